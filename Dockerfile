@@ -11,15 +11,16 @@ FROM node:lts-slim
 COPY --from=build /opt/nara-tab/package.json /opt/nara-tab/
 COPY --from=build /opt/nara-tab/node_modules /opt/nara-tab/node_modules
 COPY --from=build /opt/nara-tab/dist /opt/nara-tab/dist
-# For administration commands: docker exec CONTAINER nara-tab status
+# Put the CLI on the PATH for administration commands: docker exec CONTAINER nara-tab status
 RUN chmod +x /opt/nara-tab/dist/server/main.js && ln --symbolic /opt/nara-tab/dist/server/main.js /usr/local/bin/nara-tab
-# The server has its data folder, with the souls of its residents, in its working directory.
+# The server creates its data directory in the working directory. Use a persistent volume, because
+# the data includes the residents' souls (private keys).
 RUN install --directory --owner node --group node /var/lib/nara-tab
 WORKDIR /var/lib/nara-tab
 VOLUME /var/lib/nara-tab
-# The user node. Kubernetes can only tell by a number that it is not root.
+# Run as the user "node". The UID is numeric so that Kubernetes can verify runAsNonRoot.
 USER 1000:1000
-# With PORT, the server opens only this port, on all networks.
+# When PORT is set, the server listens only on that port, on all interfaces.
 ENV PORT=8080
 EXPOSE 8080
 HEALTHCHECK --start-period=20s \

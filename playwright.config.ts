@@ -1,7 +1,7 @@
 import { defineConfig } from "@playwright/test";
 import { ensureChromium } from "./tests/e2e/support/chromium.ts";
 
-/** Files that take minutes, or need other browsers. `npm run test:slow` runs them. */
+/** Specs that take minutes or need other browsers. `npm run test:slow` runs them. */
 const slowFiles = "*.slow.spec.ts";
 
 export default defineConfig({
@@ -12,12 +12,13 @@ export default defineConfig({
     { name: "default", testIgnore: slowFiles },
     { name: "slow", testMatch: slowFiles },
   ],
-  // On two slow cores, a test takes up to three times as long as it does alone.
+  // The timeouts are generous, because parallel tests on two slow cores take up to three times as
+  // long as a single one.
   timeout: 180_000,
   expect: { timeout: 30_000 },
   retries: 0,
   forbidOnly: true,
-  // One more than the cores of the slowest machine: most of a test is waiting for naras.
+  // One worker more than the slowest machine has cores, because tests mostly wait for naras.
   workers: 3,
   fullyParallel: true,
   reporter: "list",
@@ -34,9 +35,10 @@ export default defineConfig({
         "--disable-sync",
       ],
     },
-    // Each test has a new profile, and would store the whole app in it.
+    // Each test has a fresh browser profile, in which a service worker would precache the whole app
+    // again.
     serviceWorkers: "block",
-    // Without a graphics card, an animated page uses a third of a core. Tests of motion switch it on.
+    // Without a GPU, animations use a third of a core. Tests of animations override this setting.
     reducedMotion: "reduce",
     viewport: { width: 1280, height: 800 },
     screenshot: "only-on-failure",

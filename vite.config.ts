@@ -1,6 +1,6 @@
 /**
- * `vite build` builds the page into dist/page and the server into dist/server. The library has its own
- * script, scripts/build-library.mjs.
+ * Configures `vite build`, which builds the page into dist/page and the server into dist/server.
+ * The library is built separately, by scripts/build-library.mjs.
  */
 import { defineConfig, type EnvironmentOptions, type Plugin } from "vite";
 import { VitePWA } from "vite-plugin-pwa";
@@ -13,20 +13,22 @@ import {
   repeatableImports,
 } from "./scripts/loading-plugins.ts";
 
-/** For src/worker/messaging/messages.ts. */
+/** Injects the build id into src/worker/messaging/messages.ts. */
 const define = { injectedBuildId: computeBuildId() };
 
-/** Writes the names and hashes of all files of the app into the service worker, which stores them. */
+/** Builds the service worker, and injects the URLs and hashes of the files that it precaches. */
 const serviceWorker = VitePWA({
   strategies: "injectManifest",
   srcDir: "src/worker/service-worker",
   filename: "service-worker.ts",
-  // The page registers it (src/worker/page/app-updates.ts), and public/ has the manifest.
+  // The page registers the service worker itself (src/worker/page/app-updates.ts), and the web app
+  // manifest is in public/.
   injectRegister: false,
   manifest: false,
   injectManifest: {
     globPatterns: ["**/*.{css,html,js,svg}"],
-    // These are for other websites, and for a change of domain.
+    // Do not precache files that are needed only by embeds on other websites, or for a domain
+    // change.
     globIgnores: ["embed*", "**/village*", "handover-worker.js"],
     rollupFormat: "iife",
   },
@@ -46,8 +48,9 @@ const serviceWorker = VitePWA({
 }).map((plugin): Plugin => ({ ...plugin, applyToEnvironment: ({ name }) => name === "client" }));
 
 /**
- * A script for other websites. It is one file and no module, because the frame has no origin and can load
- * no modules, and it leaves no global names in the host page.
+ * Returns the build options for a script that other websites embed. It is a single IIFE, because
+ * the sandboxed iframe has an opaque origin and cannot load modules, and because the script must
+ * not leak globals into the embedding page.
  */
 const embedScript = (input: string, fileName: string): EnvironmentOptions => ({
   consumer: "client",
@@ -60,7 +63,7 @@ const embedScript = (input: string, fileName: string): EnvironmentOptions => ({
 
 export default defineConfig({
   plugins: [
-    solid({ solid: { moduleName: "/src/ui/base/own-nodes.ts" } }),
+    solid({ solid: { moduleName: "/src/ui/base/dom-guard.ts" } }),
     serviceWorker,
     inlineFileGuard(),
     repeatableImports(),
@@ -75,8 +78,9 @@ export default defineConfig({
         rolldownOptions: {
           input: ["index.html", "village.html"],
           preserveEntrySignatures: "allow-extension",
-          // A script that is loaded later imports only this one, which is there already. Otherwise it could
-          // not be loaded again after a failure (docs/explanation/loading.md).
+          // Put all shared code into one chunk that is loaded at startup. Lazy chunks then have no
+          // other dependencies, whose failed downloads could not be retried
+          // (docs/explanation/loading.md).
           output: {
             codeSplitting: {
               includeDependenciesRecursively: false,
@@ -93,18 +97,23 @@ export default defineConfig({
   worker: {
     format: "es",
     plugins: () => [repeatableImports()],
-    // The worker has the same name in all builds, so that pages of the last build and of this one find the
-    // same SharedWorker. There they notice that their builds differ.
+    // The worker's file name has no hash, so that pages of different builds connect to the same
+    // SharedWorker and can detect the mismatch.
     rolldownOptions: { output: { entryFileNames: "[name].js" } },
   },
-  // The development server does not look into workers for their packages.
+  // List the worker explicitly, because the dev server does not scan workers for dependencies.
   optimizeDeps: { entries: ["index.html", "src/worker/host/nara-worker.ts"] },
   server: {
     fs: {
-      // Vite's own list, and the souls of the residents.
+      // Vite's default deny list, plus `.nara`, which contains the residents' souls.
       deny: [
-        ...[".env", ".env.*", "*.{crt,pem,key,p12,pfx,cer,der}", ".npmrc", ".yarnrc.yml"],
-        ...["**/.git/**", "**/.nara/**"],
+        ".env",
+        ".env.*",
+        "*.{crt,pem,key,p12,pfx,cer,der}",
+        ".npmrc",
+        ".yarnrc.yml",
+        "**/.git/**",
+        "**/.nara/**",
       ],
     },
   },

@@ -1,18 +1,25 @@
 import { defineConfig } from "vitest/config";
 
-/** Files that take minutes, need another program, or measure their process. `npm run test:slow` runs them. */
+/**
+ * Tests that take minutes, need an external program, or measure their own process. `npm run
+ * test:slow` runs them.
+ */
 const slowTests = "**/*.slow.test.ts";
 
-/** For projects that start the built server. */
+/** Builds the server, for the projects whose tests start it. */
 const globalSetup = ["tests/server/support/build.ts"];
 
-/** No module of ours has state, so the default tests share a process and load each module once. */
+/**
+ * Isolation is disabled for the default projects, so that each module is loaded only once. This is
+ * safe because our modules have no global state.
+ */
 const projects = {
   unit: {
     include: ["{src,tests}/**/*.test.ts"],
     exclude: [slowTests, "tests/server/**"],
     isolate: false,
-    // Most objects of a simulated network are short-lived. A larger young generation saves a tenth of the time.
+    // Simulated networks allocate mostly short-lived objects, so a larger young generation saves 10
+    // % of the run time.
     execArgv: ["--min-semi-space-size=64", "--max-semi-space-size=64"],
   },
   server: {
@@ -24,7 +31,10 @@ const projects = {
   slow: { include: [`{src,tests}/${slowTests}`], globalSetup },
 };
 
-/** They only detect hangs. Many tests simulate hours, which takes a busy machine many real seconds. */
+/**
+ * The timeouts only serve to detect hangs. They are long because many tests simulate hours of
+ * virtual time, which is slow on a busy machine.
+ */
 const timeouts = {
   testTimeout: 180_000,
   hookTimeout: 180_000,
@@ -34,7 +44,7 @@ const timeouts = {
 export default defineConfig({
   test: {
     allowOnly: false,
-    // Vitest would leave one core free.
+    // Use all cores. By default, Vitest leaves one idle.
     maxWorkers: "100%",
     projects: Object.entries(projects).map(([name, files]) => ({
       test: { name, ...timeouts, ...files },

@@ -1,6 +1,9 @@
 /**
- * Times the page during each attack of the server's tests, for the two seconds of promise 4. The tests
- * record these times without asserting them. Here they run one at a time, so the times are meaningful.
+ * Reports the slowest page load during each attack test in tests/server. The page must load within
+ * 2 s during an attack (docs/explanation/threat-model.md).
+ *
+ * The tests record these times without asserting them, because they normally run in parallel. Here
+ * they run serially, so the times are meaningful.
  */
 import { readdirSync, readFileSync } from "node:fs";
 import { startVitest } from "vitest/node";
@@ -25,18 +28,18 @@ export async function reportAttackTests(isSmall: boolean): Promise<void> {
   const timed = modules
     .flatMap((module) => [...module.children.allTests()])
     .flatMap((test) => {
-      const figure = test.meta().slowestPageLoadMs;
-      return figure === undefined ? [] : { name: test.name, figure };
+      const value = test.meta().slowestPageLoadMs;
+      return value === undefined ? [] : { name: test.name, value };
     });
   if (timed.length === 0 || !modules.every((module) => module.ok()))
-    throw new Error("the attack tests have failed, or have recorded no times");
+    throw new Error("the attack tests failed, or recorded no page load times");
   console.log("  The slowest page load during each attack:");
-  for (const { name, figure } of timed)
+  for (const { name, value } of timed)
     printMeasurement({
       name: name.replace("others are served while ", ""),
-      figure,
+      value,
       unit: "ms",
       budget: `≤ ${maxPageLoadMs} ms`,
-      isWithinBudget: figure <= maxPageLoadMs,
+      isWithinBudget: value <= maxPageLoadMs,
     });
 }

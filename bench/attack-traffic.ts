@@ -1,7 +1,7 @@
 /**
- * Attacks a server that this benchmark started (docs/explanation/threat-model.md). All connections
- * use loopback addresses and a limited rate. Most come from another address of 127.0.0.0/8, as
- * if there were many attackers.
+ * Generates attack traffic against a server that this benchmark started
+ * (docs/explanation/threat-model.md). All connections use loopback addresses and a limited rate.
+ * Most connections pick a random address in 127.0.0.0/8, to simulate many attackers.
  */
 import { randomBytes } from "node:crypto";
 import { Agent, request } from "node:http";
@@ -19,39 +19,39 @@ import { signRequest } from "../src/nara/mesh/wire/auth.ts";
 export interface AttackTarget {
   readonly httpPort: number;
   readonly mqttPort: number;
-  /** Ports of naras that can be called. */
+  /** Relay ports of the naras that are reachable over the mesh. */
   readonly meshPorts: readonly number[];
-  /** Names of naras that are present. */
+  /** Names of the naras that are online. */
   readonly names: readonly string[];
 }
 
 export interface RunningAttacks {
-  /** Number of attempts by attack. */
+  /** Returns the number of attempts, by attack name. */
   counts(): Readonly<Record<string, number>>;
-  /** Descriptions of attacks that succeeded. */
+  /** Returns descriptions of the attacks that succeeded. */
   successes(): readonly string[];
   stop(): void;
 }
 
 const clock = createSystemClock();
 const crypto = createNobleCrypto();
-/** Connections that each attack keeps open at most. */
-const maxOpen = 1_500;
+/** The slow attacks open no further connections while more than this many are open. */
+const maxOpenConnections = 1_500;
 
 export function startAttacks(target: AttackTarget): RunningAttacks {
   const counts: Record<string, number> = {};
   const successes: string[] = [];
   const open = new Set<{ destroy(): void }>();
   const timers: NodeJS.Timeout[] = [];
-  let isOver = false;
+  let isStopped = false;
 
-  const repeat = (name: string, everyMs: number, attack: () => void): void => {
+  const repeat = (name: string, intervalMs: number, attack: () => void): void => {
     counts[name] = 0;
     timers.push(
       setInterval(() => {
         counts[name] = (counts[name] ?? 0) + 1;
         attack();
-      }, everyMs),
+      }, intervalMs),
     );
   };
   const openConnection = (port: number, localAddress = attackerAddress()): Socket => {
@@ -71,21 +71,21 @@ export function startAttacks(target: AttackTarget): RunningAttacks {
   /** Sends single bytes until the server closes the connection. */
   const sendByteByByte = (socket: Socket): void => {
     const timer = setInterval(() => {
-      if (isOver || socket.destroyed || !socket.writable) return clearInterval(timer);
+      if (isStopped || socket.destroyed || !socket.writable) return clearInterval(timer);
       for (let index = 0; index < 50; index++) socket.write("x");
     }, 20);
   };
 
-  repeat("an MQTT packet in one-byte pieces", 200, () => {
-    if (open.size > maxOpen) return;
+  repeat("an MQTT packet in one-byte chunks", 200, () => {
+    if (open.size > maxOpenConnections) return;
     const socket = openConnection(target.mqttPort);
     socket.write(connectAs(`drip-${randomBytes(4).toString("hex")}`));
-    // The type and length of a PUBLISH packet of 256 KB. Its content follows in single bytes.
+    // The fixed header of a 256 KB PUBLISH packet. The rest follows byte by byte.
     socket.write(Buffer.from([0x30, 0x80, 0x80, 0x10]));
     sendByteByByte(socket);
   });
-  repeat("a request body in one-byte pieces", 500, () => {
-    if (open.size > maxOpen) return;
+  repeat("a request body in one-byte chunks", 500, () => {
+    if (open.size > maxOpenConnections) return;
     const socket = openConnection(randomItem(target.meshPorts));
     socket.write(
       "POST /gossip/zine HTTP/1.1\r\nHost: localhost\r\nContent-Length: 4000000\r\n\r\n",
@@ -93,24 +93,26 @@ export function startAttacks(target: AttackTarget): RunningAttacks {
     sendByteByByte(socket);
   });
   repeat("a half-open upgrade", 50, () => {
-    if (open.size > maxOpen) return;
+    if (open.size > maxOpenConnections) return;
     openConnection(target.httpPort).end(
       "GET /nowhere HTTP/1.1\r\nHost: localhost\r\nConnection: Upgrade\r\nUpgrade: websocket\r\n" +
         "Sec-WebSocket-Version: 13\r\nSec-WebSocket-Key: AAAAAAAAAAAAAAAAAAAAAA==\r\n\r\n",
     );
   });
-  repeat("a WebSocket from another website", 200, () => {
+  repeat("a cross-origin WebSocket", 200, () => {
     for (const path of ["/mqtt", "/tunnel"]) {
       const socket = new WebSocket(`ws://127.0.0.1:${target.httpPort}${path}`, {
         headers: { host: "evil.example", origin: "http://evil.example" },
         localAddress: attackerAddress(),
       });
       socket.on("error", () => {});
-      socket.on("message", () => successes.push(`another website got an answer at ${path}`));
+      socket.on("message", () =>
+        successes.push(`a cross-origin WebSocket received a message at ${path}`),
+      );
       setTimeout(() => socket.terminate(), 3_000);
     }
   });
-  repeat("a connection with the name of another nara", 300, () => {
+  repeat("a connection with the client id of another nara", 300, () => {
     const socket = openConnection(target.mqttPort);
     socket.write(connectAs(randomItem(target.names)));
     setTimeout(() => socket.destroy(), 2_000);
@@ -121,7 +123,7 @@ export function startAttacks(target: AttackTarget): RunningAttacks {
   const message = { cmd: "publish", topic: "nara/plaza/social", payload: "{}" } as const;
   const messages = manyTimes(mqttPacket.generate({ ...message, ...plainDelivery }));
   const requests = manyTimes("GET / HTTP/1.1\r\nHost: localhost\r\n\r\n");
-  repeat("a flood of messages and requests from one source", 500, () => {
+  repeat("a flood of messages and requests from one client IP", 500, () => {
     const [toPlaza, toPage] = [target.mqttPort, target.httpPort].map((port) =>
       openConnection(port, flooder),
     );
@@ -130,13 +132,13 @@ export function startAttacks(target: AttackTarget): RunningAttacks {
   });
 
   const agent = new Agent({ keepAlive: true, maxSockets: 20 });
-  repeat("a request for all events, with a new key", 20, () => {
+  repeat("a request for all events from a Sybil identity", 20, () => {
     const name = `free-${randomBytes(5).toString("hex")}`;
     const keyPair = crypto.keyPair(randomBytes(32));
     const [method, path] = ["POST", "/events/sync"];
     const body = JSON.stringify({ from: name, mode: "sample", sample_size: 5000 });
     const headers = signRequest({ name, keyPair }, clock.nowNs(), { method, path });
-    const asked = request({
+    const outgoing = request({
       agent,
       host: "127.0.0.1",
       port: randomItem(target.meshPorts),
@@ -144,19 +146,19 @@ export function startAttacks(target: AttackTarget): RunningAttacks {
       path,
       headers: { ...Object.fromEntries(headers), "content-length": body.length },
     });
-    asked.on("error", () => {});
-    asked.on("response", (response) => response.resume());
-    asked.end(body);
+    outgoing.on("error", () => {});
+    outgoing.on("response", (response) => response.resume());
+    outgoing.end(body);
   });
 
   const hostile = createHostileNara(target, successes);
-  repeat("a request to the server's own network", 1_000, hostile.ask);
+  repeat("an SSRF request to the server's own network", 1_000, hostile.attack);
 
   return {
     counts: () => counts,
     successes: () => successes,
     stop: () => {
-      isOver = true;
+      isStopped = true;
       for (const timer of timers) clearInterval(timer);
       for (const connection of open) connection.destroy();
       agent.destroy();
@@ -166,8 +168,10 @@ export function startAttacks(target: AttackTarget): RunningAttacks {
 }
 
 /**
- * A hostile nara with a tunnel. It announces the address of the server's own page as its mesh
- * address and requests it, and it answers callers with a web page.
+ * Creates a hostile nara with a tunnel, which tries two attacks:
+ * - SSRF: it announces the server's HTTP port as its mesh address, and sends a request to that
+ *   address through the relay.
+ * - XSS: it responds to mesh requests with an HTML page, which the relay must not serve.
  */
 function createHostileNara({ httpPort, mqttPort }: AttackTarget, successes: string[]) {
   const name = "hostile";
@@ -192,16 +196,16 @@ function createHostileNara({ httpPort, mqttPort }: AttackTarget, successes: stri
   const requestOwnWebPage = (): void => {
     const [host, port] = client.address().split(":");
     if (host === undefined || port === undefined) return;
-    const asked = request({ host, port, path: "/" });
-    asked.on("error", () => {});
-    asked.on("response", (response) => {
+    const outgoing = request({ host, port, path: "/" });
+    outgoing.on("error", () => {});
+    outgoing.on("response", (response) => {
       response.resume();
       if (response.statusCode === 200) successes.push("a nara served a web page");
     });
-    asked.end();
+    outgoing.end();
   };
   return {
-    ask: () => {
+    attack: () => {
       const meshIp = `127.0.0.1:${httpPort}`;
       const event = newSyncEvent("hey-there", clock.nowNs(), {
         From: name,
@@ -211,11 +215,16 @@ function createHostileNara({ httpPort, mqttPort }: AttackTarget, successes: stri
       const topic = "nara/plaza/hey_there";
       const payload = encodeSyncEvent(signSyncEvent(event, name, keyPair));
       plaza.write(mqttPacket.generate({ cmd: "publish", topic, payload, ...plainDelivery }));
-      const question = { method: "GET", target: "/", headers: new Map(), body: new Uint8Array() };
+      const pageRequest = {
+        method: "GET",
+        target: "/",
+        headers: new Map(),
+        body: new Uint8Array(),
+      };
       void client
-        .send(`http://${meshIp}`, question, { deadlineMs: 5_000, maxBodyBytes: 1_000_000 })
-        .then((answer) => {
-          if (answer.ok) successes.push("the server's own page was reached through a tunnel");
+        .send(`http://${meshIp}`, pageRequest, { deadlineMs: 5_000, maxBodyBytes: 1_000_000 })
+        .then((response) => {
+          if (response.ok) successes.push("the server's own page was reached through a tunnel");
         });
       requestOwnWebPage();
     },
@@ -238,7 +247,7 @@ const connectAs = (clientId: string): Buffer =>
     keepalive: 60,
   });
 
-/** One of 65 000 loopback addresses, at random. */
+/** Returns a random address in 127.66.0.0/16. */
 function attackerAddress(): string {
   const [third = 0, fourth = 0] = randomBytes(2);
   return `127.66.${third}.${Math.max(1, fourth)}`;

@@ -1,8 +1,8 @@
 /**
  * Attacks a server with a small heap while three pages and seven residents use it, and measures
- * whether the attacks disturb them. It needs Linux, where all of 127.0.0.0/8 is loopback.
+ * whether the attacks disturb them. Requires Linux, where all of 127.0.0.0/8 is loopback.
  */
-import { setTimeout as pause } from "node:timers/promises";
+import { setTimeout as sleep } from "node:timers/promises";
 import type { Browser } from "@playwright/test";
 import { visitAfterBirth } from "../tests/e2e/support/nara-page.ts";
 import { listenToPlaza, type PlazaMessage } from "../tests/e2e/support/plaza-listener.ts";
@@ -16,10 +16,10 @@ import { waitUntil } from "./wait-until.ts";
 
 interface Schedule {
   readonly pages: number;
-  /** After this time all naras have greeted each other. */
+  /** Time before the attacks, in which all naras exchange their hey_theres and howdys. */
   readonly settleMs: number;
   readonly attackMs: number;
-  /** After this time the server has closed all connections of the attackers. */
+  /** Time after the attacks, in which the server closes all connections of the attackers. */
   readonly recoverMs: number;
 }
 
@@ -27,7 +27,10 @@ const full: Schedule = { pages: 3, settleMs: 30_000, attackMs: 600_000, recoverM
 const small: Schedule = { pages: 1, settleMs: 6_000, attackMs: 8_000, recoverMs: 1_000 };
 const heapMegabytes = 512;
 const residents = 7;
-/** The residents remember more than at the start, and Node does not give all free memory back. */
+/**
+ * Allowed growth of memory and open files, as a factor. Some growth is normal, because the
+ * residents' ledgers fill up and Node does not return all free memory to the operating system.
+ */
 const maxGrowth = 1.25;
 
 export async function run({ isSmall, minutes }: BenchOptions): Promise<void> {
@@ -47,11 +50,11 @@ async function measure(server: BuiltServer, browser: Browser, schedule: Schedule
     await visitAfterBirth(await browser.newPage({ reducedMotion: "reduce" }), server.url);
   }
   const count = residents + schedule.pages;
-  await waitUntil(`${count} naras are present`, () => addressesIn(plaza.messages()).size >= count);
-  await pause(schedule.settleMs);
+  await waitUntil(`${count} naras are online`, () => addressesIn(plaza.messages()).size >= count);
+  await sleep(schedule.settleMs);
   const addresses = addressesIn(plaza.messages());
   const names = [...addresses.keys()];
-  const calmLoadMs = await measurePageLoads(server, 3_000);
+  const baselineLoadMs = await measurePageLoads(server, 3_000);
   const before = printResources("before", server);
 
   const messagesBefore = plaza.messages().length;
@@ -64,7 +67,7 @@ async function measure(server: BuiltServer, browser: Browser, schedule: Schedule
       .map((address) => Number(address.split(":").at(-1))),
   });
   const pageLoadMs = await measurePageLoads(server, schedule.attackMs).finally(attacks.stop);
-  await pause(schedule.recoverMs);
+  await sleep(schedule.recoverMs);
   const afterwards = printResources("afterwards", server);
   await plaza.close();
 
@@ -77,43 +80,43 @@ async function measure(server: BuiltServer, browser: Browser, schedule: Schedule
     });
   printMeasurement({
     name: `disconnections of the ${names.length} naras`,
-    figure: disturbed.length,
+    value: disturbed.length,
     unit: "times",
     budget: "0",
     isWithinBudget: disturbed.length === 0,
   });
   reportSuccesses(attacks);
-  for (const [name, unit, figure, baseline] of [
+  for (const [name, unit, value, baseline] of [
     ["memory afterwards", "MB", afterwards.megabytes, before.megabytes],
-    ["open files afterwards", "", afterwards.openFiles, before.openFiles],
+    ["file descriptors afterwards", "", afterwards.openFiles, before.openFiles],
   ] as const) {
     printMeasurement({
       name,
-      figure,
+      value,
       unit,
       baseline,
-      budget: `≤ ${maxGrowth} times the start`,
-      isWithinBudget: figure <= maxGrowth * baseline,
+      budget: `≤ ${maxGrowth}× the initial value`,
+      isWithinBudget: value <= maxGrowth * baseline,
     });
   }
   printMeasurement({
-    name: `longest time to load the page (median ${Math.round(median(pageLoadMs))} ms)`,
-    figure: Math.max(...pageLoadMs),
+    name: `slowest page load (median ${Math.round(median(pageLoadMs))} ms)`,
+    value: Math.max(...pageLoadMs),
     unit: "ms",
-    baseline: Math.max(...calmLoadMs),
+    baseline: Math.max(...baselineLoadMs),
     budget: `≤ ${maxPageLoadMs} ms`,
     isWithinBudget: Math.max(...pageLoadMs) <= maxPageLoadMs,
   });
 }
 
 function reportSuccesses(attacks: RunningAttacks): void {
-  const figure = attacks.successes().length;
+  const value = attacks.successes().length;
   printMeasurement({
     name: "attacks that succeeded",
-    figure,
+    value,
     unit: "",
     budget: "0",
-    isWithinBudget: figure === 0,
+    isWithinBudget: value === 0,
   });
   for (const success of new Set(attacks.successes())) console.log(`      ! ${success}`);
   for (const [name, count] of Object.entries(attacks.counts())) {
@@ -121,7 +124,10 @@ function reportSuccesses(attacks: RunningAttacks): void {
   }
 }
 
-/** Mesh addresses by name. Howdys count too, because a hey_there can come before the listener. */
+/**
+ * Returns mesh addresses by name, with "" for a nara that has none. Howdys are read too, because a
+ * nara may have sent its hey_there before the listener subscribed.
+ */
 function addressesIn(messages: readonly PlazaMessage[]): ReadonlyMap<string, string> {
   const addresses = new Map<string, string>();
   for (const { topic, payload } of messages) {
@@ -136,7 +142,7 @@ function addressesIn(messages: readonly PlazaMessage[]): ReadonlyMap<string, str
   return addresses;
 }
 
-/** Loads the page once a second for this time. @returns the duration of each load in ms */
+/** Loads the page once a second for `spanMs`. Returns the duration of each load in ms. */
 async function measurePageLoads(server: BuiltServer, spanMs: number): Promise<readonly number[]> {
   const durationsMs: number[] = [];
   const beganMs = performance.now();
@@ -147,13 +153,13 @@ async function measurePageLoads(server: BuiltServer, spanMs: number): Promise<re
     if (durationsMs.length % 30 === 0) {
       printResources(`after ${Math.round((startMs - beganMs) / 1000)} s`, server);
     }
-    await pause(1_000);
+    await sleep(1_000);
   }
   return durationsMs;
 }
 
 function printResources(when: string, server: BuiltServer) {
   const { megabytes, openFiles } = resourcesOf(server);
-  console.log(`      ${when}: ${Math.round(megabytes)} MB, ${openFiles} open files`);
+  console.log(`      ${when}: ${Math.round(megabytes)} MB, ${openFiles} file descriptors`);
   return { megabytes, openFiles };
 }

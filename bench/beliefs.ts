@@ -1,9 +1,9 @@
 /**
- * Compares what naras believe about each other with the truth, once a minute, in a living network:
- * residents of a server, one page that stays, one that comes back again and again, and pages that open for a
- * minute and close again.
+ * Compares what naras believe about each other (online state, start time, restarts, uptime) with
+ * the ground truth, once a minute. The network has churn: besides a server's residents, one page
+ * stays open, one page returns repeatedly, and one-off visitors each stay for a minute.
  */
-import { setTimeout as pause } from "node:timers/promises";
+import { setTimeout as sleep } from "node:timers/promises";
 import type { Browser, BrowserContext, Page } from "@playwright/test";
 import { firstOfFreePorts } from "../tests/e2e/support/free-port.ts";
 import { naraNameOn, openView } from "../tests/e2e/support/nara-page.ts";
@@ -13,8 +13,8 @@ import { withChromium } from "./chromium.ts";
 import type { BenchOptions } from "./options.ts";
 import { printMeasurement } from "./report.ts";
 
-/** How long a page is open, and then closed, in minutes. */
-interface Habit {
+/** A page's duty cycle: how many minutes it stays open, and then closed. */
+interface DutyCycle {
   readonly open: number;
   readonly closed: number;
 }
@@ -22,27 +22,31 @@ interface Habit {
 interface Network {
   readonly browser: Browser;
   readonly pageUrl: string;
-  /** The truth, by name. */
+  /** The ground truth, by nara name. */
   readonly presences: Map<string, Presence>;
-  /** In the small size, a minute of the schedule is shorter than a real one. */
+  /** The length of one minute of the schedule. `--small` shortens it. */
   readonly minuteMs: number;
   readonly minutes: number;
 }
 
 const residentCount = 3;
-const visitorHabit: Habit = { open: 1, closed: 0.5 };
+const visitorCycle: DutyCycle = { open: 1, closed: 0.5 };
 const sizes = {
-  full: { minuteMs: 60_000, minutes: 10, regularHabit: { open: 6, closed: 3 } },
-  small: { minuteMs: 6_000, minutes: 5, regularHabit: { open: 1, closed: 0.5 } },
+  full: { minuteMs: 60_000, minutes: 10, regularCycle: { open: 6, closed: 3 } },
+  small: { minuteMs: 6_000, minutes: 5, regularCycle: { open: 1, closed: 0.5 } },
 };
 
 export async function run(options: BenchOptions): Promise<void> {
-  const { regularHabit, minuteMs, ...size } = options.isSmall ? sizes.small : sizes.full;
+  const { regularCycle, minuteMs, ...size } = options.isSmall ? sizes.small : sizes.full;
   const minutes = options.minutes ?? size.minutes;
   const firstApi = await firstOfFreePorts(residentCount);
   const server = await startBuiltServer([
-    ...["--residents", String(residentCount), "--api", String(firstApi)],
-    ...["--allow-egress", "127.0.0.0/8"],
+    "--residents",
+    String(residentCount),
+    "--api",
+    String(firstApi),
+    "--allow-egress",
+    "127.0.0.0/8",
     ...(options.plaza === undefined ? [] : ["--plaza", options.plaza]),
   ]);
   const residentApis = Array.from(
@@ -63,7 +67,7 @@ export async function run(options: BenchOptions): Promise<void> {
     await Promise.all([
       compareUntil(network, endMs, ownApis, options.referenceApis),
       visitUntil(network, endMs),
-      comeBackUntil(network, endMs, regularHabit),
+      comeBackUntil(network, endMs, regularCycle),
     ]);
   }).finally(server.stop);
 }
@@ -76,7 +80,7 @@ async function compareUntil(
 ): Promise<void> {
   const [ours, theirs] = [noMistakes(), noMistakes()];
   for (let minutesLeft = minutes - 1; minutesLeft >= 0; minutesLeft--) {
-    await pause(Math.max(0, endMs - minutesLeft * minuteMs - Date.now()));
+    await sleep(Math.max(0, endMs - minutesLeft * minuteMs - Date.now()));
     await compareBeliefs(ownApis, presences, ours);
     await compareBeliefs(referenceApis, presences, theirs);
   }
@@ -88,7 +92,7 @@ function newProfile({ browser }: Network): Promise<BrowserContext> {
   return browser.newContext({ reducedMotion: "reduce" });
 }
 
-/** Opens a page, and notes how long its nara is present. */
+/** Opens a page, and records the start and the end of its nara's session in `presences`. */
 async function openPage({ pageUrl, presences }: Network, profile: BrowserContext) {
   const page = await profile.newPage();
   const sinceS = Date.now() / 1000;
@@ -111,37 +115,40 @@ async function openPage({ pageUrl, presences }: Network, profile: BrowserContext
   };
 }
 
-/** Turns on the web API of a page, as a person does. @returns its address */
+/** Enables the web API of a page's nara through the UI, and returns the API's origin. */
 async function openWebApi(page: Page): Promise<string> {
   await openView(page, "/under-the-hood/connection");
   await page.getByLabel("Public web API").check();
   return new URL((await page.locator(".web-api code").textContent()) ?? "").origin;
 }
 
-/** The whole profile closes, so its relay has to say chau. */
+/**
+ * Opens and closes one-off visitors until `endMs`. The whole browser profile closes each time, so
+ * the relay has to publish the nara's chau as its last will.
+ */
 async function visitUntil(network: Network, endMs: number): Promise<void> {
-  const { open, closed } = visitorHabit;
+  const { open, closed } = visitorCycle;
   while (Date.now() + open * network.minuteMs < endMs) {
     const profile = await newProfile(network);
     const visitor = await openPage(network, profile);
-    await pause(open * network.minuteMs);
+    await sleep(open * network.minuteMs);
     await visitor.close();
     await profile.close();
-    await pause(closed * network.minuteMs);
+    await sleep(closed * network.minuteMs);
   }
 }
 
 async function comeBackUntil(
   network: Network,
   endMs: number,
-  { open, closed }: Habit,
+  { open, closed }: DutyCycle,
 ): Promise<void> {
   const profile = await newProfile(network);
   while (Date.now() + (open + closed) * network.minuteMs < endMs) {
     const regular = await openPage(network, profile);
-    await pause(open * network.minuteMs);
+    await sleep(open * network.minuteMs);
     await regular.close();
-    await pause(closed * network.minuteMs);
+    await sleep(closed * network.minuteMs);
   }
 }
 
@@ -149,20 +156,20 @@ function report(ours: Mistakes, theirs: Mistakes): void {
   const hasBaseline = theirs.beliefs > 0;
   const kinds = Object.keys(ours.counts) as (keyof Mistakes["counts"])[];
   for (const kind of kinds) {
-    const figure = shareOf(ours, kind);
+    const value = shareOf(ours, kind);
     const baseline = shareOf(theirs, kind);
     printMeasurement({
       name: kind,
-      figure,
+      value,
       unit: "%",
       ...(hasBaseline && { baseline }),
       budget: hasBaseline ? "≤ the reference" : "0 %",
-      isWithinBudget: figure <= (hasBaseline ? baseline : 0),
+      isWithinBudget: value <= (hasBaseline ? baseline : 0),
     });
   }
   printMeasurement({
-    name: "most minutes in which one belief was wrong",
-    figure: longestMinutes(ours),
+    name: "longest duration of one wrong belief",
+    value: longestMinutes(ours),
     unit: "min",
     ...(hasBaseline && { baseline: longestMinutes(theirs) }),
     budget: hasBaseline ? "≤ the reference" : "0 min",
@@ -177,7 +184,7 @@ function longestMinutes({ examples }: Mistakes): number {
   return Math.max(0, ...examples.values());
 }
 
-/** In percent of all compared beliefs. */
+/** Returns the mistakes of one kind as a percentage of all compared beliefs. */
 function shareOf({ counts, beliefs }: Mistakes, kind: keyof Mistakes["counts"]): number {
   return beliefs === 0 ? 0 : (100 * counts[kind]) / beliefs;
 }

@@ -1,7 +1,7 @@
 /**
- * Creates events as a busy plaza has them in 30 days, signed by many naras, oldest first. The same
- * seed gives the same events. Of 100 events 48 are social, 30 status changes, 8 seen, 5 pings,
- * 4 hey-there, 2 chau, 2 restarts and 1 first-seen.
+ * Generates 30 days of signed events, as a busy plaza would produce them, oldest first. The output
+ * is deterministic for a given seed. Of every 100 events, 48 are social, 30 status changes, 8 seen,
+ * 5 pings, 4 hey-there, 2 chau, 2 restarts and 1 first-seen.
  */
 import { createNobleCrypto } from "../src/adapters/crypto/noble-crypto.ts";
 import { encodeBase64 } from "../src/nara/codec/base64.ts";
@@ -35,9 +35,9 @@ export interface MixOptions {
   readonly seed: string;
   readonly count: number;
   readonly naras?: number;
-  /** No event is later, Unix nanoseconds. */
+  /** Upper bound of the timestamps, in Unix nanoseconds. */
   readonly untilNs?: bigint;
-  /** Selects from the `count` events. Default: all. */
+  /** Filters the `count` generated events. By default, all are returned. */
   readonly only?: (event: SyncEvent) => boolean;
 }
 
@@ -48,24 +48,24 @@ const states = ["ONLINE", "MISSING", "OFFLINE"];
 const channels = ["zine", "mesh", "ping", "sync"];
 
 /**
- * Events with random bytes as signatures, for benchmarks that do not verify. They are decoded from
- * JSON, so that they share no strings in memory, like received events.
+ * Generates events with random bytes as signatures, for benchmarks that do not verify. The events
+ * are decoded from JSON, so that, like received events, they share no strings in memory.
  */
 export function mixWithFakeSignatures(options: MixOptions): EventMix {
   const { naras, drafts, random } = draftEvents(options);
   return { naras, events: drafts.map((draft) => signAndDecode(draft, random.bytes(64))) };
 }
 
-/** The same events with valid signatures. */
+/** Generates events with valid signatures. */
 export async function mixWithRealSignatures(options: MixOptions): Promise<EventMix> {
   const { naras, drafts } = draftEvents(options);
   const keys = new Map(
     await Promise.all(naras.map(async (nara) => [nara.name, await signingKey(nara)] as const)),
   );
   const events: SyncEvent[] = [];
-  const atOnce = 1000;
-  for (let start = 0; start < drafts.length; start += atOnce) {
-    const signing = drafts.slice(start, start + atOnce).map(async (draft) => {
+  const batchSize = 1000;
+  for (let start = 0; start < drafts.length; start += batchSize) {
+    const signing = drafts.slice(start, start + batchSize).map(async (draft) => {
       const key = keys.get(draft.emitter);
       if (key === undefined) throw new Error(`${draft.emitter} has no key`);
       const digest = signedDigest(draft) as Uint8Array<ArrayBuffer>;
@@ -76,7 +76,7 @@ export async function mixWithRealSignatures(options: MixOptions): Promise<EventM
   return { naras, events };
 }
 
-/** Equal events that share no strings in memory with the given ones. */
+/** Returns copies of the events that share no strings in memory with the originals. */
 export const decodeAgain = (events: readonly SyncEvent[]): readonly SyncEvent[] =>
   events.map((event) => decode(encodeSyncEvent(event)));
 
@@ -89,24 +89,34 @@ interface Drafts {
 function draftEvents({
   seed,
   count,
-  naras: crowd = 500,
+  naras: naraCount = 500,
   untilNs = defaultUntilNs,
   only = () => true,
 }: MixOptions): Drafts {
-  const naras = mixedNaras(seed, crowd);
+  const naras = mixedNaras(seed, naraCount);
   const random = createSeededRandom(seed);
   const stepNs = Number(spanNs) / count;
   const firstNs = untilNs - spanNs;
-  const drafts = Array.from({ length: count }, (_, at) => {
-    const tsNs = firstNs + BigInt(Math.floor((at + random.fraction()) * stepNs));
-    const actor = Math.floor(random.fraction() * crowd);
-    const target = (actor + 1 + Math.floor(random.fraction() * (crowd - 1))) % crowd;
-    return draftEvent(at % 100, tsNs, firstNs, naraAt(naras, actor), naraAt(naras, target), random);
+  const drafts = Array.from({ length: count }, (_, index) => {
+    const tsNs = firstNs + BigInt(Math.floor((index + random.fraction()) * stepNs));
+    const actor = Math.floor(random.fraction() * naraCount);
+    const target = (actor + 1 + Math.floor(random.fraction() * (naraCount - 1))) % naraCount;
+    return draftEvent(
+      index % 100,
+      tsNs,
+      firstNs,
+      naraAt(naras, actor),
+      naraAt(naras, target),
+      random,
+    );
   });
   return { naras, drafts: drafts.filter(only), random };
 }
 
-/** @param kind 0 to 99, which decides the kind of event. */
+/**
+ * Creates an unsigned event.
+ * @param kind a number from 0 to 99 that selects the kind of event
+ */
 function draftEvent(
   kind: number,
   tsNs: bigint,
@@ -168,8 +178,8 @@ function draftEvent(
 function mixedNaras(mixSeed: string, count: number): readonly MixedNara[] {
   const random = createSeededRandom(`naras of ${mixSeed}`);
   const { keyPair } = createNobleCrypto();
-  return Array.from({ length: count }, (_, at) => {
-    const name = `nara-${String(at).padStart(4, "0")}`;
+  return Array.from({ length: count }, (_, index) => {
+    const name = `nara-${String(index).padStart(4, "0")}`;
     const soul = mintSoul(random.bytes(32), name);
     return {
       name,
@@ -180,9 +190,9 @@ function mixedNaras(mixSeed: string, count: number): readonly MixedNara[] {
   });
 }
 
-function naraAt(naras: readonly MixedNara[], at: number): MixedNara {
-  const nara = naras[at];
-  if (nara === undefined) throw new Error(`there is no nara ${at}`);
+function naraAt(naras: readonly MixedNara[], index: number): MixedNara {
+  const nara = naras[index];
+  if (nara === undefined) throw new Error(`there is no nara ${index}`);
   return nara;
 }
 
@@ -194,14 +204,14 @@ const signAndDecode = (draft: SyncEvent, signature: Uint8Array): SyncEvent =>
 
 function decode(text: string): SyncEvent {
   const decoded = decodeSyncEvent(text);
-  if (!decoded.ok) throw new Error(`a created event cannot be decoded: ${decoded.refusal}`);
+  if (!decoded.ok) throw new Error(`failed to decode a generated event: ${decoded.error}`);
   return decoded.value;
 }
 
-/** The head of a PKCS #8 Ed25519 key (RFC 8410 §7); the seed follows. */
-const pkcs8Head = [48, 46, 2, 1, 0, 48, 5, 6, 3, 43, 101, 112, 4, 34, 4, 32];
+/** The DER prefix of a PKCS #8 Ed25519 private key (RFC 8410 §7). The 32-byte seed follows it. */
+const pkcs8Prefix = [48, 46, 2, 1, 0, 48, 5, 6, 3, 43, 101, 112, 4, 34, 4, 32];
 
 const signingKey = ({ seed }: MixedNara): Promise<CryptoKey> =>
-  crypto.subtle.importKey("pkcs8", Uint8Array.from([...pkcs8Head, ...seed]), "Ed25519", false, [
+  crypto.subtle.importKey("pkcs8", Uint8Array.from([...pkcs8Prefix, ...seed]), "Ed25519", false, [
     "sign",
   ]);

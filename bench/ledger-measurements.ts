@@ -9,9 +9,9 @@ import { decodeAgain, mixWithFakeSignatures } from "./event-mix.ts";
 import { median } from "./report.ts";
 
 export interface LedgerSizes {
-  /** Events of the long ledger. */
+  /** The capacity of the large ledger, in events. */
   readonly capacity: number;
-  /** Events of one merge. */
+  /** The number of events in one merge. */
   readonly merged: number;
 }
 
@@ -23,7 +23,7 @@ export interface LedgerMeasurements {
 
 export interface MergeRates {
   readonly events: number;
-  /** Events per second into an array and a map by id, as a baseline. */
+  /** Baseline: events per second that are inserted into a plain array and a map by id. */
   readonly mapOnlyPerS: number;
   readonly mergedPerS: number;
   readonly duplicatesPerS: number;
@@ -32,20 +32,22 @@ export interface MergeRates {
 export interface AdditionCosts {
   readonly short: number;
   readonly long: number;
-  /** Cost of one addition to a ledger with `short` or `long` events. */
+  /** Cost of one insertion into a ledger that holds `short` or `long` events, in µs. */
   readonly shortUs: number;
   readonly longUs: number;
 }
 
 export interface FullLedger {
-  readonly kept: number;
+  readonly stored: number;
   readonly additions: number;
   readonly meanUs: number;
   readonly longestMs: number;
 }
 
 const shortLength = 1000;
-/** More events than the capacity fill a ledger, because it keeps only five pings for each nara. */
+/**
+ * Filling a ledger takes more events than its capacity, because it stores only five pings per nara.
+ */
 const surplus = 1.05;
 const timedAdditions = 10_000;
 const rounds = 9;
@@ -63,14 +65,14 @@ export function measureLedger({ capacity, merged }: LedgerSizes): LedgerMeasurem
 
 function measureMerges(events: readonly CheckedEvent[], capacity: number): MergeRates {
   const perS = (ms: number): number => (events.length / ms) * 1000;
-  const again = decodeAgain(events).map(alreadyChecked);
+  const copies = decodeAgain(events).map(alreadyChecked);
   const rates = Array.from({ length: rounds }, () => {
     const fresh = decodeAgain(events).map(alreadyChecked);
     const ledger = createLedger({ capacity });
     return {
       bare: perS(mergeIntoMapMs(fresh)),
       merged: perS(durationMs(() => addAll(ledger, fresh))),
-      duplicates: perS(durationMs(() => addAll(ledger, again))),
+      duplicates: perS(durationMs(() => addAll(ledger, copies))),
     };
   });
   return {
@@ -93,19 +95,22 @@ function mergeIntoMapMs(events: readonly CheckedEvent[]): number {
   });
 }
 
-/** Measures short and long ledgers alternately, so that other load on the machine affects both. */
+/**
+ * Measures insertions into a small and a large ledger. The measurements alternate, so that
+ * background load affects both equally.
+ */
 function measureAdditions(events: readonly CheckedEvent[], longLength: number): AdditionCosts {
-  const turns = 40;
-  const perTurn = Math.min(500, Math.floor(longLength / (2 * turns)));
+  const batches = 40;
+  const batchSize = Math.min(500, Math.floor(longLength / (2 * batches)));
   const longLedger = createLedger({ capacity: Number.POSITIVE_INFINITY });
-  addAll(longLedger, events.slice(0, longLength - turns * perTurn));
-  const costs = Array.from({ length: turns }, (_, turn) => {
+  addAll(longLedger, events.slice(0, longLength - batches * batchSize));
+  const costs = Array.from({ length: batches }, (_, batch) => {
     const shortLedger = createLedger({ capacity: Number.POSITIVE_INFINITY });
     addAll(shortLedger, events.slice(0, shortLength));
-    const from = longLength - (turns - turn) * perTurn;
-    const next = events.slice(from, from + perTurn);
+    const from = longLength - (batches - batch) * batchSize;
+    const next = events.slice(from, from + batchSize);
     const costUs = (ledger: Ledger): number =>
-      (durationMs(() => addAll(ledger, next)) * 1000) / perTurn;
+      (durationMs(() => addAll(ledger, next)) * 1000) / batchSize;
     return { shortUs: costUs(shortLedger), longUs: costUs(longLedger) };
   });
   return {
@@ -118,20 +123,20 @@ function measureAdditions(events: readonly CheckedEvent[], longLength: number): 
 
 function measureFullLedger(events: readonly CheckedEvent[], capacity: number): FullLedger {
   const ledger = createLedger({ capacity });
-  const begun = fill(ledger, events);
-  const timed = events.slice(begun, begun + timedAdditions);
+  const usedCount = fill(ledger, events);
+  const timed = events.slice(usedCount, usedCount + timedAdditions);
   const costsMs = timed.map((event) => durationMs(() => ledger.add(event)));
   if (timed.length < shortLength)
     throw new Error(`only ${timed.length} events were left for the measurement`);
   return {
-    kept: ledger.count(),
+    stored: ledger.count(),
     additions: timed.length,
     meanUs: (costsMs.reduce((sum, ms) => sum + ms, 0) * 1000) / timed.length,
     longestMs: Math.max(...costsMs),
   };
 }
 
-/** Adds events until the ledger is full. Returns the number of events that this took. */
+/** Adds events until the ledger is full. Returns the number of events that were used. */
 function fill(ledger: Ledger, events: readonly CheckedEvent[]): number {
   const full = events.findIndex((event) => {
     ledger.add(event);

@@ -1,9 +1,12 @@
-/** Measures how fast a letter travels between two open pages, and whether stored letters slow down saving. */
+/**
+ * Measures the latency of a letter between two open pages, and whether a large number of stored
+ * letters slows down saving.
+ */
 
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { setTimeout as pause } from "node:timers/promises";
+import { setTimeout as sleep } from "node:timers/promises";
 import type { Browser, Page } from "@playwright/test";
 import {
   messageRecordId,
@@ -12,7 +15,7 @@ import {
 } from "../src/nara/services/friends/conversations.ts";
 import { createRecord, recordKey } from "../src/nara/user-data/records.ts";
 import { addressOf } from "../src/shared/addresses.ts";
-import { ask, exposeWorkerPort } from "../tests/e2e/support/commands.ts";
+import { exposeWorkerPort, sendCommand } from "../tests/e2e/support/commands.ts";
 import { visitAfterBirth } from "../tests/e2e/support/nara-page.ts";
 import { startBuiltServer } from "./built-server.ts";
 import { withChromium } from "./chromium.ts";
@@ -22,9 +25,15 @@ import { median, printMeasurement } from "./report.ts";
 const sizes = { full: { samples: 21, stored: 10_000 }, small: { samples: 3, stored: 500 } };
 const fewStored = 10;
 const maxLatencyMs = 300;
-/** The cost should be constant. The margin is for noise. */
+/**
+ * The cost of saving should not depend on the number of stored letters. The margin allows for
+ * noise.
+ */
 const maxSaveRatio = 1.5;
-/** Lets the receipt and the sync of one letter finish before the next sample. */
+/**
+ * Delay before each sample, so that the delivery receipt and the sync of the previous letter can
+ * finish.
+ */
 const settleMs = 700;
 
 export async function run({ isSmall }: BenchOptions): Promise<void> {
@@ -47,18 +56,18 @@ export async function run({ isSmall }: BenchOptions): Promise<void> {
   }
 }
 
-/** Opens two new naras that are friends, each showing their conversation. */
+/** Opens two new naras, makes them friends, and shows their conversation in both pages. */
 async function openFriends(browser: Browser, url: string) {
   const open = async () => {
     const context = await browser.newContext({ reducedMotion: "reduce", serviceWorkers: "block" });
     await exposeWorkerPort(context);
     const page = await context.newPage();
     await visitAfterBirth(page, url);
-    const { code, from } = await ask(page, "invite", []);
+    const { code, from } = await sendCommand(page, "invite", []);
     return { page, code, key: from.key };
   };
   const [writer, reader] = [await open(), await open()];
-  await ask(writer.page, "acceptInvitation", [reader.code]);
+  await sendCommand(writer.page, "acceptInvitation", [reader.code]);
   await writer.page.goto(url + addressOf("letters", reader.key));
   await reader.page.goto(url + addressOf("letters", writer.key));
   for (const { page } of [writer, reader]) await page.getByLabel("Your letter").waitFor();
@@ -70,35 +79,38 @@ async function reportLatency(friends: Friends, samples: number): Promise<void> {
   const times = [];
   for (let index = 0; index < samples; index++) times.push(await sendLetter(friends, index));
   const arrivalsMs = times.map(({ arrivedMs }) => arrivedMs);
-  const figure = median(arrivalsMs);
+  const value = median(arrivalsMs);
   const baseline = median(times.map(({ savedMs }) => savedMs));
   printMeasurement({
-    name: `from the click to the friend's page (slowest ${Math.round(Math.max(...arrivalsMs))} ms)`,
-    figure,
+    name: `latency from click to the friend's page (max ${Math.round(Math.max(...arrivalsMs))} ms)`,
+    value,
     unit: "ms",
     baseline,
-    ratio: figure / baseline,
+    ratio: value / baseline,
     budget: `≤ ${maxLatencyMs} ms`,
-    isWithinBudget: figure <= maxLatencyMs,
+    isWithinBudget: value <= maxLatencyMs,
   });
 }
 
-/** The samples alternate, so that changes in the machine's load affect both sides equally. */
+/**
+ * Compares saving with few and with many stored letters. The samples alternate, so that background
+ * load affects both equally.
+ */
 async function reportSaving(few: Friends, many: Friends, samples: number, stored: number) {
   const [fewMs, manyMs]: [number[], number[]] = [[], []];
   for (let index = 0; index < samples; index++) {
     fewMs.push((await sendLetter(few, index)).savedMs);
     manyMs.push((await sendLetter(many, index)).savedMs);
   }
-  const [figure, baseline] = [median(manyMs), median(fewMs)];
+  const [value, baseline] = [median(manyMs), median(fewMs)];
   printMeasurement({
     name: `saving and showing a letter with ${stored} stored`,
-    figure,
+    value,
     unit: "ms",
     baseline,
-    ratio: figure / baseline,
+    ratio: value / baseline,
     budget: `≤ ${maxSaveRatio}× with ${fewStored} stored`,
-    isWithinBudget: figure <= maxSaveRatio * baseline,
+    isWithinBudget: value <= maxSaveRatio * baseline,
   });
 }
 
@@ -113,17 +125,23 @@ async function storeLetters({ writer, reader }: Friends, count: number): Promise
       createRecord(recordKey(messageStates, id), "delivered", atMs),
     ];
   }).flat();
-  await ask(writer.page, "importUserData", [JSON.stringify({ owner: writer.key, records })]);
-  const { length } = (await ask(writer.page, "conversationWith", [reader.key, count])).entries;
+  await sendCommand(writer.page, "importUserData", [
+    JSON.stringify({ owner: writer.key, records }),
+  ]);
+  const { length } = (await sendCommand(writer.page, "conversationWith", [reader.key, count]))
+    .entries;
   if (length !== count) throw new Error(`only ${length} of ${count} letters were stored`);
-  await ask(writer.page, "syncNow", []);
+  await sendCommand(writer.page, "syncNow", []);
 }
 
-/** The times from the click until the letter is in the writer's and in the reader's conversation. */
+/**
+ * Sends a letter. Returns the times in ms from the click until the letter appears in the writer's
+ * and in the reader's conversation.
+ */
 async function sendLetter({ writer, reader }: Friends, index: number) {
   const text = `Letter number ${index}.`;
   await writer.page.getByLabel("Your letter").fill(text);
-  await pause(settleMs);
+  await sleep(settleMs);
   const saved = await watchFor(writer.page, text);
   const arrived = await watchFor(reader.page, "Tap to open");
   const clickedAtMs = await writer.page
@@ -138,7 +156,11 @@ async function sendLetter({ writer, reader }: Friends, index: number) {
   return { savedMs: savedAtMs - clickedAtMs, arrivedMs: arrivedAtMs - clickedAtMs };
 }
 
-/** The page takes the time itself, because Playwright's polling would add to it. */
+/**
+ * Starts watching for `text` in the conversation, and returns a function that resolves to the time
+ * at which it appeared. The page records that time itself, because Playwright's polling would
+ * inflate it.
+ */
 async function watchFor(page: Page, text: string): Promise<() => Promise<number>> {
   const watcher = await page.getByRole("dialog").evaluateHandle(
     (dialog, wanted) => ({

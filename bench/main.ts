@@ -1,11 +1,13 @@
 /**
  * `npm run bench`: runs groups of benchmarks (docs/how-to/benchmarks.md).
- * Exit code 0: all have run, also if targets were missed. 1: one could not run. 2: wrong options.
+ *
+ * Exit codes: 0 if all groups ran, even if budgets were missed; 1 if a group failed to run; 2 for
+ * invalid options.
  */
 import { parseArgs } from "node:util";
 import type { BenchOptions } from "./options.ts";
 
-/** Loaded on demand, so that a group does not load the libraries of the others. */
+/** Groups are imported lazily, so that one group does not load the libraries of the others. */
 const groups = new Map<string, () => Promise<{ run(options: BenchOptions): Promise<void> }>>([
   ["memory", () => import("./memory.ts")],
   ["mesh", () => import("./mesh.ts")],
@@ -16,13 +18,13 @@ const groups = new Map<string, () => Promise<{ run(options: BenchOptions): Promi
   ["villages", () => import("./villages.ts")],
 ]);
 
-const { names, options, meshRole } = readCommandLine();
+const { names, options, meshRole } = parseCommandLine();
 if (meshRole === undefined) process.exit(await runGroups());
 else await (await import("./mesh.ts")).serve(meshRole, options);
 
-/** @returns the exit code */
+/** Runs the selected groups, and returns the exit code. */
 async function runGroups(): Promise<number> {
-  if (options.isSmall) console.log("Small size: the figures only show that the benchmarks run.");
+  if (options.isSmall) console.log("Small size: the results only show that the benchmarks run.");
   const failed: string[] = [];
   for (const [name, load] of groups) {
     if (names.length > 0 && !names.includes(name)) continue;
@@ -30,18 +32,18 @@ async function runGroups(): Promise<number> {
     const startMs = performance.now();
     try {
       await (await load()).run(options);
-      console.log(`  It took ${Math.round((performance.now() - startMs) / 1000)} s.`);
+      console.log(`  Finished in ${Math.round((performance.now() - startMs) / 1000)} s.`);
     } catch (error) {
       console.error(error);
       failed.push(name);
     }
   }
-  if (failed.length > 0) console.error(`\nCould not run: ${failed.join(", ")}`);
+  if (failed.length > 0) console.error(`\nFailed to run: ${failed.join(", ")}`);
   return failed.length === 0 ? 0 : 1;
 }
 
-/** Ends the process if the command line is wrong. */
-function readCommandLine() {
+/** Parses the command line. Exits with code 2 if it is invalid. */
+function parseCommandLine() {
   try {
     const { values, positionals } = parseArgs({
       allowPositionals: true,
@@ -50,7 +52,7 @@ function readCommandLine() {
         minutes: { type: "string" },
         plaza: { type: "string" },
         "reference-api": { type: "string", multiple: true },
-        // Not for people: the group `mesh` starts this program again for each of its servers.
+        // Internal option: the `mesh` group forks this program once for each of its servers.
         "mesh-role": { type: "string" },
       },
     });

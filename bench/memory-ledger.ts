@@ -9,40 +9,40 @@ import { printMeasurement } from "./report.ts";
 
 const minMergesPerS = 250_000;
 const minDuplicatesPerS = 500_000;
-/** How much longer an addition to a long ledger may take than one to a short ledger. */
+/** Maximum ratio between the cost of an insertion into a large ledger and into a small ledger. */
 const maxLengthRatio = 1.5;
 const maxMeanUs = 50;
 const maxLongestMs = 10;
 const maxBytesPerEvent = 600;
 /**
- * Events that are added before the first measurement, so that the compiled code is not measured.
+ * The number of events that are added before the first heap measurement, so that JIT-compiled code
+ * does not count towards the result.
  */
 const warmUpEvents = 1000;
 /**
- * More events than the capacity are needed to fill a ledger, because it keeps only five pings for
- * each nara.
+ * Filling a ledger takes more events than its capacity, because it stores only five pings per nara.
  */
 const surplus = 1.05;
 
 export function reportLedger(where: string, { merges, additions, full }: LedgerMeasurements): void {
-  for (const [name, figure, budget] of [
+  for (const [name, value, budget] of [
     [`merge of ${merges.events} events, not verified`, merges.mergedPerS, minMergesPerS],
     ["merge of the same events again, all duplicates", merges.duplicatesPerS, minDuplicatesPerS],
   ] as const) {
     printMeasurement({
       name: `${name}, ${where}`,
-      figure,
+      value,
       unit: "/s",
       baseline: merges.mapOnlyPerS,
-      ratio: figure / merges.mapOnlyPerS,
+      ratio: value / merges.mapOnlyPerS,
       budget: `≥ ${budget.toLocaleString("en-US")} /s`,
-      isWithinBudget: figure >= budget,
+      isWithinBudget: value >= budget,
     });
   }
   const ratio = additions.longUs / additions.shortUs;
   printMeasurement({
-    name: `addition to ${additions.long} events, compared with ${additions.short}, ${where}`,
-    figure: additions.longUs,
+    name: `insertion into ${additions.long} events, compared with ${additions.short}, ${where}`,
+    value: additions.longUs,
     unit: "µs",
     baseline: additions.shortUs,
     ratio,
@@ -50,22 +50,25 @@ export function reportLedger(where: string, { merges, additions, full }: LedgerM
     isWithinBudget: ratio <= maxLengthRatio,
   });
   printMeasurement({
-    name: `addition to a full ledger of ${full.kept}, ${where}`,
-    figure: full.meanUs,
+    name: `insertion into a full ledger of ${full.stored}, ${where}`,
+    value: full.meanUs,
     unit: "µs",
     budget: `≤ ${maxMeanUs} µs`,
     isWithinBudget: full.meanUs <= maxMeanUs,
   });
   printMeasurement({
-    name: `longest of ${full.additions} such additions, ${where}`,
-    figure: full.longestMs,
+    name: `slowest of ${full.additions} such insertions, ${where}`,
+    value: full.longestMs,
     unit: "ms",
     budget: `≤ ${maxLongestMs} ms`,
     isWithinBudget: full.longestMs <= maxLongestMs,
   });
 }
 
-/** Only in Node. Chromium has the same engine, with pointers of half the size. */
+/**
+ * Reports the heap usage per event. It is measured only in Node: Chromium also runs V8, but with
+ * pointer compression, which halves the size of pointers.
+ */
 export async function reportHeap(capacities: readonly number[]): Promise<void> {
   createFilledLedger(warmUpEvents);
   for (const capacity of capacities) await reportHeapAt(capacity);
@@ -74,13 +77,13 @@ export async function reportHeap(capacities: readonly number[]): Promise<void> {
 async function reportHeapAt(capacity: number): Promise<void> {
   const before = await usedBytes();
   const ledger = createFilledLedger(capacity);
-  const figure = ((await usedBytes()) - before) / ledger.count();
+  const value = ((await usedBytes()) - before) / ledger.count();
   printMeasurement({
     name: `heap per signed event at ${ledger.count()}, Node`,
-    figure,
+    value,
     unit: "bytes",
     budget: `≤ ${maxBytesPerEvent} bytes`,
-    isWithinBudget: figure <= maxBytesPerEvent,
+    isWithinBudget: value <= maxBytesPerEvent,
   });
 }
 
@@ -92,13 +95,13 @@ function createFilledLedger(capacity: number): Ledger {
 }
 
 /**
- * Collects garbage several times, because objects that are still in use the first time can be freed
- * later.
+ * Returns the bytes used by the heap and by array buffers. Runs the garbage collector several
+ * times, because some objects become unreachable only after an earlier collection.
  */
 async function usedBytes(): Promise<number> {
   const collect = globalThis.gc;
   if (collect === undefined) throw new Error("this benchmark needs node --expose-gc");
-  for (let turn = 0; turn < 3; turn++) {
+  for (let pass = 0; pass < 3; pass++) {
     await setTimeout(10);
     collect();
   }

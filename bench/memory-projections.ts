@@ -1,53 +1,58 @@
 /**
- * Measures the projections and the lives: the cost of each added or forgotten event, and of reading the
- * lives and the clout of all naras.
+ * Measures the projections: the cost per added or removed event, and the cost of reading the clout
+ * and the lives of all naras. A life is a nara's online state, start time, restarts and uptime.
  */
 import { msOf } from "../src/nara/base/nanoseconds.ts";
 import type { SyncEvent } from "../src/nara/events/sync-event.ts";
-import type { AddedEvent, ForgottenEvent } from "../src/nara/ledger/ledger.ts";
+import type { AddedEvent, RemovedEvent } from "../src/nara/ledger/ledger.ts";
 import { createProjections } from "../src/nara/projections/projections.ts";
 import { createWatchedLives } from "../src/nara/testing/watched-lives.ts";
 import type { EventMix } from "./event-mix.ts";
 import { median, printMeasurement } from "./report.ts";
 
-/** For all projections together. */
+/** Budget per event, for all projections together. */
 const perEventBudgetUs = 5;
-/** For the lives of 500 naras at 320 000 events. */
+/** Budget for reading the lives of 500 naras, with 320 000 events. */
 const livesBudgetMs = 5;
-/** For the clout of all naras: the duration of one frame. */
+/** Budget for computing the clout of all naras: one animation frame. */
 const cloutBudgetMs = 16;
 const evidenceMs = 600_000;
 const runs = 9;
 const rounds = 3;
-/** A nara with 320 000 events has run for a long time, so its code is compiled. */
+/**
+ * Warm up the JIT compiler first, because a nara with 320 000 events has been running for a long
+ * time.
+ */
 const warmUpEvents = 20_000;
 
-/** @param nowNs must not be before the newest event. */
+/**
+ * Measures and prints the costs.
+ * @param nowNs must not be earlier than the newest event
+ */
 export function reportProjections(mix: EventMix, nowNs: bigint): void {
   measure({ ...mix, events: mix.events.slice(0, warmUpEvents) }, nowNs);
   const all = Array.from({ length: rounds }, () => measure(mix, nowNs));
-  const middle = (figure: keyof ProjectionCosts): number =>
-    median(all.map((figures) => figures[figure]));
+  const medianOf = (key: keyof ProjectionCosts): number => median(all.map((costs) => costs[key]));
   const inUs = { unit: "µs", budget: `≤ ${perEventBudgetUs} µs` };
-  for (const [name, figure] of [
-    ["an added event, all projections", middle("addedUs")],
-    ["a forgotten event, all projections", middle("forgottenUs")],
+  for (const [name, value] of [
+    ["an added event, all projections", medianOf("addedUs")],
+    ["a removed event, all projections", medianOf("removedUs")],
   ] as const) {
-    printMeasurement({ name, figure, ...inUs, isWithinBudget: figure <= perEventBudgetUs });
+    printMeasurement({ name, value, ...inUs, isWithinBudget: value <= perEventBudgetUs });
   }
   const crowd = `of ${mix.naras.length} at ${mix.events.length} events`;
-  for (const [name, figure, budgetMs] of [
-    ["lives", middle("firstMs"), livesBudgetMs],
-    ["lives after a new event about each", middle("afterNewsMs"), livesBudgetMs],
-    ["clout", middle("cloutMs"), cloutBudgetMs],
+  for (const [name, value, budgetMs] of [
+    ["lives", medianOf("firstMs"), livesBudgetMs],
+    ["lives after a new event about each", medianOf("afterNewsMs"), livesBudgetMs],
+    ["clout", medianOf("cloutMs"), cloutBudgetMs],
   ] as const) {
     const budget = `≤ ${budgetMs} ms`;
     printMeasurement({
       name: `${name} ${crowd}`,
-      figure,
+      value,
       unit: "ms",
       budget,
-      isWithinBudget: figure <= budgetMs,
+      isWithinBudget: value <= budgetMs,
     });
   }
 }
@@ -58,12 +63,12 @@ function measure({ naras, events }: EventMix, nowNs: bigint) {
   const nowS = Number(nowNs / 1_000_000_000n);
   const ledger = createEventSource();
   const { clout } = createProjections(ledger, observer);
-  // Each nara has the evidence of ten minutes, which is as much as the lives keep.
+  // Give each nara ten minutes of liveness evidence, which is the maximum that is retained.
   const nowMs = msOf(nowNs);
   const { lives, passUntil } = createWatchedLives(nowMs - evidenceMs);
   for (let atMs = nowMs - evidenceMs; atMs <= nowMs; atMs += 30_000) {
     passUntil(atMs);
-    for (const { name } of naras) lives.takeContact(name, atMs);
+    for (const { name } of naras) lives.recordContact(name, atMs);
   }
   const perEventUs = (announce: (event: SyncEvent) => void): number =>
     (durationMs(() => events.forEach(announce)) * 1000) / events.length;
@@ -74,7 +79,7 @@ function measure({ naras, events }: EventMix, nowNs: bigint) {
   const livesAfterNews = (_: unknown, run: number): number => {
     const atMs = nowMs + (run + 1) * 1000;
     passUntil(atMs);
-    for (const { name } of naras) lives.takeContact(name, atMs);
+    for (const { name } of naras) lives.recordContact(name, atMs);
     return livesOfAll();
   };
 
@@ -83,9 +88,9 @@ function measure({ naras, events }: EventMix, nowNs: bigint) {
     firstMs: livesOfAll(),
     afterNewsMs: median(Array.from({ length: runs }, livesAfterNews)),
     cloutMs: median(
-      Array.from({ length: runs }, (_, at) => durationMs(() => clout.scores(nowS + at))),
+      Array.from({ length: runs }, (_, run) => durationMs(() => clout.scores(nowS + run))),
     ),
-    forgottenUs: perEventUs(ledger.announceForgotten),
+    removedUs: perEventUs(ledger.announceRemoved),
   };
 }
 
@@ -101,25 +106,26 @@ function durationMs(task: () => unknown): number {
 }
 
 /**
- * Stands in for a ledger. It stores nothing and only announces events, so that its own work is not
- * measured.
+ * Creates a stub ledger that only notifies its listeners and stores nothing, so that the ledger's
+ * own cost is not measured.
  */
 function createEventSource() {
   const proven = { proof: "proven", vouchers: [] } as const;
-  let added = (_: AddedEvent): void => {};
-  let forgotten = (_: ForgottenEvent): void => {};
+  let notifyAdded = (_: AddedEvent): void => {};
+  let notifyRemoved = (_: RemovedEvent): void => {};
   return {
     events: () => [],
     onAdd(listener: (added: AddedEvent) => void) {
-      added = listener;
+      notifyAdded = listener;
       return () => {};
     },
-    onForget(listener: (forgotten: ForgottenEvent) => void) {
-      forgotten = listener;
+    onRemove(listener: (removed: RemovedEvent) => void) {
+      notifyRemoved = listener;
       return () => {};
     },
-    announceAdded: (event: SyncEvent): void => added({ event, forgotten: undefined, ...proven }),
-    announceForgotten: (event: SyncEvent): void =>
-      forgotten({ event, reason: "capacity", ...proven }),
+    announceAdded: (event: SyncEvent): void =>
+      notifyAdded({ event, removed: undefined, ...proven }),
+    announceRemoved: (event: SyncEvent): void =>
+      notifyRemoved({ event, reason: "capacity", ...proven }),
   };
 }

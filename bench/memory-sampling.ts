@@ -1,4 +1,7 @@
-/** Measures drawing a sample of 5000 events from a long memory, for a nara that starts. */
+/**
+ * Measures how long it takes to draw a sample of 5000 events from a large ledger, as requested by a
+ * nara that is starting.
+ */
 import { createSystemRandom } from "../src/adapters/random.ts";
 import { isAlwaysSampled, type SyncEvent } from "../src/nara/events/sync-event.ts";
 import { alreadyChecked } from "../src/nara/ledger/event-trust.ts";
@@ -9,10 +12,13 @@ import { mixWithFakeSignatures } from "./event-mix.ts";
 import { median, printMeasurement } from "./report.ts";
 
 const sampleSize = 5000;
-/** The reference takes this long for 320 000 events. */
+/** The Go reference implementation takes this long with 320 000 events. */
 const budgetMs = 60;
 const runs = 9;
-/** Enough to fill a ledger without pings and without the events that are in every sample. */
+/**
+ * Generate extra events, so that the ledger is still full after pings and always-sampled events are
+ * filtered out.
+ */
 const surplus = 1.19;
 
 export function reportSampling(capacity: number, nowNs: bigint): void {
@@ -21,7 +27,7 @@ export function reportSampling(capacity: number, nowNs: bigint): void {
     count: Math.ceil(capacity * surplus),
     untilNs: nowNs,
   });
-  report("many of them in every sample", events, capacity, nowNs);
+  report("many of them always sampled", events, capacity, nowNs);
   const drawn = events.filter((event) => event.kind !== "ping" && !isAlwaysSampled(event));
   report("all drawn at random", drawn, capacity, nowNs);
 }
@@ -46,7 +52,7 @@ function report(
   );
   printMeasurement({
     name: `sample of ${sampleSize} out of ${ledger.count()}, ${description}`,
-    figure: sampleMs,
+    value: sampleMs,
     unit: "ms",
     budget: `≤ ${budgetMs} ms`,
     isWithinBudget: sampleMs <= budgetMs,

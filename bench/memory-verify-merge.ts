@@ -1,16 +1,16 @@
-/** Reports how fast events of others are decoded, verified and merged, in Node and in Chromium. */
+/** Reports how fast received events are decoded, verified and merged, in Node and in Chromium. */
 import { printMeasurement } from "./report.ts";
 import type { VerifyMergeRates } from "./verify-merge-rates.ts";
 
 /** Decoding, hashing and merging may add 15 % to the time of verification. */
 const minShareOfRaw = 0.85;
-/** A page must not wait longer than this for its nara. */
-const maxPauseMs = 50;
+/** Maximum event loop delay, which is how long a page may have to wait for its nara's worker. */
+const maxLoopDelayMs = 50;
 
 export function reportVerifyMerge(where: string, rates: VerifyMergeRates): void {
   printMeasurement({
     name: `${rates.events} events from JSON verified and merged, ${where}`,
-    figure: rates.mergedPerS,
+    value: rates.mergedPerS,
     unit: "/s",
     baseline: rates.rawPerS,
     ratio: rates.mergedToRaw,
@@ -18,11 +18,11 @@ export function reportVerifyMerge(where: string, rates: VerifyMergeRates): void 
     isWithinBudget: rates.mergedToRaw >= minShareOfRaw,
   });
   printMeasurement({
-    name: `longest pause for other tasks, ${where}`,
-    figure: rates.pauseMs,
+    name: `maximum event loop delay, ${where}`,
+    value: rates.loopDelayMs,
     unit: "ms",
-    baseline: rates.idlePauseMs,
-    budget: `≤ ${maxPauseMs} ms`,
-    isWithinBudget: rates.pauseMs <= maxPauseMs,
+    baseline: rates.idleLoopDelayMs,
+    budget: `≤ ${maxLoopDelayMs} ms`,
+    isWithinBudget: rates.loopDelayMs <= maxLoopDelayMs,
   });
 }

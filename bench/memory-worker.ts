@@ -1,15 +1,18 @@
-/** A SharedWorker that gets sizes from a page, measures, and answers (shared-worker.ts). */
+/**
+ * The SharedWorker script of the memory benchmark. It receives the ledger sizes from a page, runs
+ * the measurements, and posts the results back (shared-worker.ts).
+ */
 import { type LedgerSizes, measureLedger } from "./ledger-measurements.ts";
 import { measureVerifyMerge } from "./verify-merge-rates.ts";
 
-export type WorkerFigures = Awaited<ReturnType<typeof measure>>;
+export type WorkerResults = Awaited<ReturnType<typeof measure>>;
 
 addEventListener("connect", (event) => {
   const [port] = (event as MessageEvent).ports;
   if (port === undefined) return;
   port.onmessage = ({ data }: MessageEvent<LedgerSizes>) =>
     measure(data).then(
-      (figures) => port.postMessage({ figures }),
+      (results) => port.postMessage({ results }),
       (error: unknown) => port.postMessage({ error: String(error) }),
     );
 });

@@ -1,11 +1,11 @@
-/** Measures the ledger, the projections and sampling at the size of the longest memory. */
+/** Measures the ledger, the projections and sampling at the capacity of the largest memory mode. */
 import { mixWithFakeSignatures } from "./event-mix.ts";
 import { measureLedger } from "./ledger-measurements.ts";
 import { reportHeap, reportLedger } from "./memory-ledger.ts";
 import { reportProjections } from "./memory-projections.ts";
 import { reportSampling } from "./memory-sampling.ts";
 import { reportVerifyMerge } from "./memory-verify-merge.ts";
-import type { WorkerFigures } from "./memory-worker.ts";
+import type { WorkerResults } from "./memory-worker.ts";
 import type { BenchOptions } from "./options.ts";
 import { measureInSharedWorker } from "./shared-worker.ts";
 import { measureVerifyMerge } from "./verify-merge-rates.ts";
@@ -21,7 +21,7 @@ export async function run({ isSmall }: BenchOptions): Promise<void> {
   await reportHeap(Object.values(capacities).filter((capacity) => capacity <= sizes.capacity));
   reportLedger("Node", measureLedger(sizes));
   reportVerifyMerge("Node", await measureVerifyMerge(sizes.merged));
-  const inWorker = await measureInSharedWorker<WorkerFigures>("bench/memory-worker.ts", sizes);
+  const inWorker = await measureInSharedWorker<WorkerResults>("bench/memory-worker.ts", sizes);
   reportLedger("SharedWorker", inWorker.ledger);
   reportVerifyMerge("SharedWorker", inWorker.verifyMerge);
   const mix = mixWithFakeSignatures({ seed: "memory", count: sizes.capacity, untilNs: nowNs });

@@ -1,6 +1,6 @@
 /**
- * Measures how long a new nara without guides needs to fetch and verify 50,000 events from five
- * residents of a server, through the relay.
+ * Measures boot recovery: how long a new nara without bootstrap peers takes to fetch and verify
+ * 50,000 events from five residents of a server, through the relay.
  */
 import { WebSocket } from "ws";
 import { createSystemClock } from "../src/adapters/clock.ts";
@@ -15,7 +15,7 @@ import { memoryProfile } from "../src/nara/identity/host.ts";
 import { createIdentity } from "../src/nara/identity/identity.ts";
 import { bindSoul } from "../src/nara/identity/soul.ts";
 import { createNara, type Nara } from "../src/nara/nara.ts";
-import { remembers } from "../src/nara/trust/personality-filter.ts";
+import { storesEvent } from "../src/nara/trust/personality-filter.ts";
 import { createResidentNara } from "../src/server/residents/node-host.ts";
 import { freePortRange } from "./built-server.ts";
 import { mixWithRealSignatures } from "./event-mix.ts";
@@ -25,25 +25,27 @@ import { printMeasurement } from "./report.ts";
 import { waitUntil } from "./wait-until.ts";
 
 /**
- * `mixed` events are created, and signed by `authors` naras. A third of them can travel. The residents
- * know these together, which is twice as many as `required`.
+ * `mixed` events are generated and signed by `authors` naras. About a third of the events are
+ * shareable (`isShareable`) and are distributed over the residents, which gives twice the
+ * `required` number.
  */
 const sizes = {
   full: { required: 50_000, mixed: 300_000, authors: 400 },
   small: { required: 2_000, mixed: 12_000, authors: 50 },
 };
-/** How much longer it may take than verifying the events alone. */
+/** Maximum ratio between the recovery time and the time of signature verification alone. */
 const maxRatio = 2;
 const residents = 5;
 const nsPerS = 1_000_000_000n;
 /**
- * Enough for the events of one resident. As a short memory it fetches few events from the others.
+ * The capacity is enough for one resident's share of the events. The mode is "short", so that the
+ * residents fetch few events from each other.
  */
 const residentMemory = { ...memoryProfile("short"), maxEvents: 50_000 };
 
 /**
- * Runs the server of the residents in its own process. Reports its port when the residents know all
- * events.
+ * Runs the residents' server in this child process. Reports the port to the parent once the
+ * residents hold all events.
  */
 export async function serveResidents(isSmall: boolean): Promise<void> {
   const naras: Nara[] = [];
@@ -57,7 +59,7 @@ export async function serveResidents(isSmall: boolean): Promise<void> {
   });
   const untilNs = createSystemClock().nowNs() - 600n * nsPerS;
   const { mixed, authors } = isSmall ? sizes.small : sizes.full;
-  const mix = { seed: "boot", count: mixed, naras: authors, untilNs, only: canTravel };
+  const mix = { seed: "boot", count: mixed, naras: authors, untilNs, only: isShareable };
   const { events } = await mixWithRealSignatures(mix);
   await waitUntil("all residents have started", () => naras.length === residents);
   const introduced = new Set<string>();
@@ -70,10 +72,14 @@ export async function serveResidents(isSmall: boolean): Promise<void> {
   // through the history of only two peers, so any two residents must know enough events.
   const keys = new Set(events.filter(isFirstHeyThere));
   const others = events.filter((event) => !keys.has(event));
-  for (const [at, nara] of naras.entries()) {
-    await fill(nara, [...keys, ...others.filter((_, index) => (index + at) % residents < 2)]);
+  for (const [residentIndex, nara] of naras.entries()) {
+    await fill(nara, [
+      ...keys,
+      ...others.filter((_, index) => (index + residentIndex) % residents < 2),
+    ]);
   }
-  // The residents start too, and fetch events from each other. A real measurement begins after that.
+  // The residents run their own boot recovery from each other. A full-size measurement waits until
+  // that has finished.
   const hasRecovered = ({ view }: Nara): boolean => view().mesh.lastRecovery !== null;
   await waitUntil("the residents have recovered", () => isSmall || naras.every(hasRecovered));
   serveParent(port);
@@ -86,7 +92,7 @@ export async function reportBoot(isSmall: boolean): Promise<void> {
   const bootS = (await measureBootMs(server.port, required).finally(server.stop)) / 1000;
   printMeasurement({
     name: `fetching and verifying ${required} events from ${residents} residents`,
-    figure: bootS,
+    value: bootS,
     unit: "s",
     baseline,
     ratio: bootS / baseline,
@@ -96,27 +102,30 @@ export async function reportBoot(isSmall: boolean): Promise<void> {
 }
 
 /**
- * Whether every nara keeps the event and passes it on. No nara passes on the observations of a nara
- * that is not trusted (ledger/event-store.ts). A ledger keeps only five pings for each target. Some
- * personalities ignore social events, and the residents get random personalities.
+ * Returns whether every nara stores the event and shares it with others. This excludes:
+ * - observations, which are not shared if their author is untrusted (ledger/event-store.ts);
+ * - pings, because a ledger stores only five per target;
+ * - social events that some personalities ignore, because the residents' personalities are random.
  */
-function canTravel(event: SyncEvent): boolean {
+function isShareable(event: SyncEvent): boolean {
   const pickiest = { agreeableness: 100, sociability: 0, chill: 100 };
-  return event.kind !== "observation" && event.kind !== "ping" && remembers(pickiest, event);
+  return event.kind !== "observation" && event.kind !== "ping" && storesEvent(pickiest, event);
 }
 
-/** @throws if the nara would not pass on all of the events. */
+/**
+ * Imports events into a nara.
+ * @throws if the nara would not share all of them.
+ */
 async function fill(
-  { name, remember, runtime }: Nara,
+  { name, restoreEvents, runtime }: Nara,
   events: readonly SyncEvent[],
 ): Promise<void> {
   for (let start = 0; start < events.length; start += maxBatchEvents) {
-    await remember(events.slice(start, start + maxBatchEvents));
+    await restoreEvents(events.slice(start, start + maxBatchEvents));
   }
   const offered = new Set(Array.from(runtime.ledger.sharedSamplePool(), ({ id }) => id));
   const missing = events.filter(({ id }) => !offered.has(id)).length;
-  if (missing > 0)
-    throw new Error(`${name} does not pass on ${missing} of ${events.length} events`);
+  if (missing > 0) throw new Error(`${name} does not share ${missing} of ${events.length} events`);
 }
 
 async function measureVerifyingS(count: number): Promise<number> {
@@ -128,7 +137,10 @@ async function measureVerifyingS(count: number): Promise<number> {
   return (performance.now() - startMs) / 1000;
 }
 
-/** The time from the first request to the last event. */
+/**
+ * Starts a new nara, and returns the time from its first sync request until it holds `required`
+ * events.
+ */
 async function measureBootMs(port: number, required: number): Promise<number> {
   const shared = {
     clock: createSystemClock(),
@@ -155,8 +167,9 @@ async function measureBootMs(port: number, required: number): Promise<number> {
   const nara = createNara({
     identity,
     memory: memoryProfile("hog"),
-    // A nara with guides fetches only the latest events, not the history.
-    ports: { ...shared, mesh: { ...mesh, send, guides: () => [] }, plaza },
+    // Hide the bootstrap peers, because a nara that has them fetches only the latest events, not
+    // the history.
+    ports: { ...shared, mesh: { ...mesh, send, bootstrapPeers: () => [] }, plaza },
   });
   return new Promise<number>((resolve, reject) => {
     nara.runtime.ledger.onAdd(() => {
@@ -177,5 +190,5 @@ async function measureBootMs(port: number, required: number): Promise<number> {
 
 function explainMissingEvents({ runtime, view }: Nara): string {
   const drops = runtime.drops.all().map(({ reason, count }) => `${count} ${reason}`);
-  return [...drops, `answers from ${view().mesh.lastRecovery?.sources.join(", ")}`].join(", ");
+  return [...drops, `responses from ${view().mesh.lastRecovery?.sources.join(", ")}`].join(", ");
 }

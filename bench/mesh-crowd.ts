@@ -1,11 +1,12 @@
 /**
- * Many naras join a plaza within ten seconds. Measures how much each of them receives in its first
- * minute, how many howdys answer one hey_there, and how much memory their process uses, also in the
- * minutes in which they report about each other.
+ * Measures a join storm, in which many naras join a plaza within ten seconds: how much each nara
+ * receives in its first minute, how many howdys answer one hey_there, and the peak memory of their
+ * process. Memory is watched for longer, to include the minutes in which the naras emit
+ * observations about each other.
  *
- * One server provides the plaza. Another server runs all naras and joins this plaza.
+ * One server provides the broker. A second server runs all naras, and connects to that broker.
  */
-import { setTimeout as pause } from "node:timers/promises";
+import { setTimeout as sleep } from "node:timers/promises";
 import { listenToPlaza, type PlazaMessage } from "../tests/e2e/support/plaza-listener.ts";
 import { resourcesOf, startBuiltServer } from "./built-server.ts";
 import { median, printMeasurement } from "./report.ts";
@@ -31,19 +32,19 @@ export async function reportCrowd(isSmall: boolean): Promise<void> {
     const naras = await startBuiltServer(["--residents", String(crowd), "--plaza", plaza.mqttUrl]);
     try {
       await waitUntil("a nara says hey_there", () => listener.messages().some(isHeyThere));
-      await pause(trafficS * 1000);
+      await sleep(trafficS * 1000);
       reportTraffic(listener.messages(), crowd, trafficS);
       reportHowdys(listener.messages());
       await listener.close();
-      await pause((memoryS - trafficS) * 1000);
-      const figure = resourcesOf(naras).peakMegabytes;
+      await sleep((memoryS - trafficS) * 1000);
+      const value = resourcesOf(naras).peakMegabytes;
       printMeasurement({
-        name: `peak memory of ${crowd} naras in ${memoryS} s, compared with only a plaza`,
-        figure,
+        name: `peak memory of ${crowd} naras in ${memoryS} s, compared with a broker alone`,
+        value,
         unit: "MB",
         baseline: resourcesOf(plaza).peakMegabytes,
         budget: `≤ ${maxProcessMegabytes} MB`,
-        isWithinBudget: figure <= maxProcessMegabytes,
+        isWithinBudget: value <= maxProcessMegabytes,
       });
     } finally {
       await naras.stop();
@@ -54,14 +55,14 @@ export async function reportCrowd(isSmall: boolean): Promise<void> {
 }
 
 function reportTraffic(messages: readonly PlazaMessage[], crowd: number, spanS: number): void {
-  // A nara's own messages do not count.
-  const figure = (megabytesOf(messages) * (crowd - 1)) / crowd;
+  // Subtract the share of the traffic that the nara itself has published.
+  const value = (megabytesOf(messages) * (crowd - 1)) / crowd;
   printMeasurement({
     name: `received by each of ${crowd} naras in the first ${spanS} s`,
-    figure,
+    value,
     unit: "MB",
     budget: `≤ ${maxReceivedMegabytes} MB`,
-    isWithinBudget: figure <= maxReceivedMegabytes,
+    isWithinBudget: value <= maxReceivedMegabytes,
   });
   for (const kind of new Set(messages.map(kindOf))) {
     const ofKind = messages.filter((message) => kindOf(message) === kind);
@@ -70,31 +71,31 @@ function reportTraffic(messages: readonly PlazaMessage[], crowd: number, spanS: 
 }
 
 function reportHowdys(messages: readonly PlazaMessage[]): void {
-  const answers: { count: number }[] = [];
-  /** The answers to the latest hey_there of each nara. */
+  const counters: { count: number }[] = [];
+  /** The howdy counter for the latest hey_there of each nara, by name. */
   const latest = new Map<string, { count: number }>();
   for (const message of messages) {
     if (isHeyThere(message)) {
-      const answer = { count: 0 };
-      answers.push(answer);
-      latest.set(JSON.parse(message.payload).hey_there.From, answer);
+      const counter = { count: 0 };
+      counters.push(counter);
+      latest.set(JSON.parse(message.payload).hey_there.From, counter);
     } else if (isHowdy(message)) {
-      const answer = latest.get(JSON.parse(message.payload).To);
-      if (answer !== undefined) answer.count++;
+      const counter = latest.get(JSON.parse(message.payload).To);
+      if (counter !== undefined) counter.count++;
     }
   }
-  const counts = answers.map(({ count }) => count);
+  const counts = counters.map(({ count }) => count);
   const largestBytes = Math.max(0, ...messages.filter(isHowdy).map(bytesOf));
-  for (const [name, figure, unit, max] of [
+  for (const [name, value, unit, max] of [
     [
-      `most answers to one hey_there (median ${median(counts)})`,
+      `most howdys for one hey_there (median ${median(counts)})`,
       Math.max(...counts),
       "howdys",
       maxHowdys,
     ],
     ["largest howdy", largestBytes, "bytes", maxHowdyBytes],
   ] as const) {
-    printMeasurement({ name, figure, unit, budget: `≤ ${max}`, isWithinBudget: figure <= max });
+    printMeasurement({ name, value, unit, budget: `≤ ${max}`, isWithinBudget: value <= max });
   }
 }
 

@@ -1,12 +1,12 @@
 /**
- * Sends requests like another nara, over connections that stay open: at a fixed rate or as fast as
- * possible.
+ * An HTTP load generator. It sends POST requests over keep-alive connections, as another nara
+ * would, either at a fixed rate (open loop) or as fast as possible (closed loop).
  */
 import { Agent, request } from "node:http";
 
 export const createKeepAliveAgent = (): Agent => new Agent({ keepAlive: true, maxSockets: 64 });
 
-/** Resolves with its duration in ms. Rejects if the status is not 200. */
+/** Sends one request, and resolves to its latency in ms. Rejects if the status is not 200. */
 export function sendRequest(agent: Agent, url: string, body: Buffer): Promise<number> {
   const sentMs = performance.now();
   return new Promise((resolve, reject) => {
@@ -15,7 +15,7 @@ export function sendRequest(agent: Agent, url: string, body: Buffer): Promise<nu
       incoming.resume();
       incoming.once("end", () => {
         if (incoming.statusCode === 200) resolve(performance.now() - sentMs);
-        else reject(new Error(`${url} answered ${incoming.statusCode}`));
+        else reject(new Error(`${url} responded with status ${incoming.statusCode}`));
       });
     });
     outgoing.once("error", reject);
@@ -24,8 +24,8 @@ export function sendRequest(agent: Agent, url: string, body: Buffer): Promise<nu
 }
 
 /**
- * Sends `perS` requests per second and does not wait for the answers. Resolves with the duration of
- * each in ms.
+ * Sends `perS` requests per second without waiting for the responses. Resolves to the latency of
+ * each request in ms.
  */
 export async function sendAtRate(
   url: string,
@@ -33,22 +33,22 @@ export async function sendAtRate(
   { perS, count, agent }: { readonly perS: number; readonly count: number; readonly agent: Agent },
 ): Promise<readonly number[]> {
   const startMs = performance.now();
-  const calls: Promise<number>[] = [];
+  const requests: Promise<number>[] = [];
   await new Promise<void>((resolve) => {
     const timer = setInterval(() => {
       const due = Math.min(count, Math.floor(((performance.now() - startMs) / 1000) * perS));
-      while (calls.length < due) calls.push(sendRequest(agent, url, body));
-      if (calls.length < count) return;
+      while (requests.length < due) requests.push(sendRequest(agent, url, body));
+      if (requests.length < count) return;
       clearInterval(timer);
       resolve();
     }, 1);
   });
-  return Promise.all(calls);
+  return Promise.all(requests);
 }
 
 /**
- * Sends the next request as soon as one of the parallel ones is answered. Resolves with the
- * requests per second.
+ * Keeps `parallelRequests` requests in flight until `count` have been sent. Resolves to the
+ * throughput in requests per second.
  */
 export async function sendAsFastAsPossible(
   urls: readonly string[],

@@ -1,6 +1,6 @@
 /**
- * The other processes of the mesh benchmark: the server, and simpler servers for comparison. Each
- * runs the program of this benchmark again, with `--mesh-role`.
+ * The child processes of the mesh benchmark: the real server, and simpler servers that provide
+ * baselines. Each child runs the benchmark program again, with `--mesh-role`.
  */
 import { fork } from "node:child_process";
 import { on, once } from "node:events";
@@ -11,26 +11,32 @@ import { parseOptions } from "../src/server/options/options.ts";
 import { startServer } from "../src/server/server.ts";
 
 export interface ChildProcess {
-  /** Of its HTTP server. */
+  /** The port of the child's HTTP server. */
   readonly port: number;
-  /** Its heap and buffers after a garbage collection. */
+  /** Returns the bytes used by the child's heap and array buffers, after a garbage collection. */
   usedBytes(): Promise<number>;
   stop(): Promise<void>;
 }
 
-type ServerParts = Pick<Parameters<typeof startServer>[0], "createResident" | "sourceLimits">;
+type ServerOverrides = Pick<Parameters<typeof startServer>[0], "createResident" | "clientIpLimits">;
 
-/** Starts this program with a role and waits until it listens. @throws if it ends before that. */
+/**
+ * Forks this program with a role, and waits until the child listens.
+ * @throws if the child exits before that.
+ */
 export async function startProcess(role: string, isSmall: boolean): Promise<ChildProcess> {
   const [, program = ""] = process.argv;
   const child = fork(program, ["--mesh-role", role, ...(isSmall ? ["--small"] : [])]);
   const ended = once(child, "exit");
   const messages = on(child, "message");
-  /** Several calls can wait. They get the messages in order. */
+  /**
+   * Resolves to the child's next IPC message. Concurrent callers receive the messages in FIFO
+   * order.
+   */
   const nextNumber = async (): Promise<number> => {
     const next = await Promise.race([messages.next(), ended.then(() => undefined)]);
     const message: unknown = next?.value[0];
-    if (typeof message !== "number") throw new Error(`the process "${role}" has ended`);
+    if (typeof message !== "number") throw new Error(`the "${role}" process has exited`);
     return message;
   };
   return {
@@ -46,7 +52,10 @@ export async function startProcess(role: string, isSmall: boolean): Promise<Chil
   };
 }
 
-/** Sends the port to the parent process, answers its requests, and ends with it. */
+/**
+ * Sends the port to the parent process, responds to its memory queries, and exits when the parent
+ * disconnects.
+ */
 export function serveParent(port: number): void {
   process.on("message", () => {
     globalThis.gc?.();
@@ -57,27 +66,30 @@ export function serveParent(port: number): void {
   process.send?.(port);
 }
 
-/** Starts the server in this process, with parts that no option can replace. @returns its port */
+/**
+ * Starts the server in this process, with overrides that have no command-line option. Returns its
+ * port.
+ */
 export async function startServerWith(
   options: readonly string[],
-  parts: ServerParts,
+  overrides: ServerOverrides,
 ): Promise<number> {
   const parsed = parseOptions(["--port=0", "--plaza-tcp=off", "--souls=off", ...options], {});
-  if (!parsed.ok || parsed.value.type !== "run") throw new Error(`wrong options: ${options}`);
+  if (!parsed.ok || parsed.value.type !== "run") throw new Error(`invalid options: ${options}`);
   const started = await startServer({
-    ...parts,
+    ...overrides,
     options: parsed.value.options,
     log: () => {},
     pageFolder: "dist/page",
   });
-  if (!started.ok) throw new Error(started.refusal);
+  if (!started.ok) throw new Error(started.error);
   return Number(new URL(started.value.url).port);
 }
 
-/** Answers each request directly, as a baseline for the delay. */
+/** Runs a server that responds to each request directly, as the baseline for latency. */
 export async function serveDirectly(): Promise<void> {
   const server = createServer((incoming, outgoing) => {
-    incoming.resume().once("end", () => outgoing.writeHead(200, answerHead).end(answerBody));
+    incoming.resume().once("end", () => outgoing.writeHead(200, responseHeaders).end(responseBody));
   });
   server.listen(0, "127.0.0.1");
   await once(server, "listening");
@@ -85,19 +97,19 @@ export async function serveDirectly(): Promise<void> {
 }
 
 /**
- * Forwards each request through one WebSocket and answers with the reply, as a baseline for the
+ * Runs a minimal relay that forwards each request through one WebSocket, as the baseline for
  * throughput.
  */
 export async function serveThroughSocket(): Promise<void> {
   let socket: WebSocket | undefined;
   let requestCount = 0;
-  const waiting = new Map<number, (body: Buffer) => void>();
+  const pending = new Map<number, (body: Buffer) => void>();
   const server = createServer((incoming, outgoing) => {
     const chunks: Buffer[] = [];
     incoming.on("data", (chunk: Buffer) => chunks.push(chunk));
     incoming.once("end", () => {
       const number = requestCount++ >>> 0;
-      waiting.set(number, (body) => outgoing.writeHead(200, answerHead).end(body));
+      pending.set(number, (body) => outgoing.writeHead(200, responseHeaders).end(body));
       const head = Buffer.alloc(4);
       head.writeUInt32BE(number);
       socket?.send(Buffer.concat([head, ...chunks]));
@@ -107,8 +119,8 @@ export async function serveThroughSocket(): Promise<void> {
     socket = opened;
     opened.on("message", (data: Buffer) => {
       const number = data.readUInt32BE(0);
-      waiting.get(number)?.(data.subarray(4));
-      waiting.delete(number);
+      pending.get(number)?.(data.subarray(4));
+      pending.delete(number);
     });
   });
   server.listen(0, "127.0.0.1");
@@ -116,5 +128,8 @@ export async function serveThroughSocket(): Promise<void> {
   serveParent((server.address() as AddressInfo).port);
 }
 
-export const answerBody = Buffer.from('{"success":true}');
-const answerHead = { "content-type": "application/json", "content-length": answerBody.length };
+export const responseBody = Buffer.from('{"success":true}');
+const responseHeaders = {
+  "content-type": "application/json",
+  "content-length": responseBody.length,
+};

@@ -1,6 +1,6 @@
 /**
- * Measures the relay: its delay, its throughput, and its memory with large answers and idle
- * tunnels.
+ * Measures the relay's latency, its throughput, and its memory usage with large responses and with
+ * idle tunnels.
  */
 import { once } from "node:events";
 import { type IncomingMessage, request } from "node:http";
@@ -17,23 +17,26 @@ import { createResidentNara } from "../src/server/residents/node-host.ts";
 import { freePortRange } from "./built-server.ts";
 import { createKeepAliveAgent, sendAsFastAsPossible, sendAtRate } from "./mesh-load.ts";
 import {
-  answerBody,
   type ChildProcess,
+  responseBody,
   serveParent,
   startProcess,
   startServerWith,
 } from "./mesh-processes.ts";
 import { median, printMeasurement } from "./report.ts";
 
-/** The benchmark sends more requests from one address than the relay allows. */
+/**
+ * Lifts the rate limits, because the benchmark sends more requests from one client IP than the
+ * relay allows.
+ */
 const unlimitedRate = { perSecond: 1e9, burst: 1e9 };
-const sourceLimits = { ...limits.source, requests: unlimitedRate, readingMs: unlimitedRate };
+const clientIpLimits = { ...limits.clientIp, requests: unlimitedRate, cpuMs: unlimitedRate };
 
 const maxAddedP50Ms = 0.5;
 const maxAddedP99Ms = 3;
 const minThroughputShare = 0.65;
 const maxTunnelKb = 25;
-/** Requests are spread over these naras. */
+/** The number of naras over which the requests are spread. */
 const naraCount = 20;
 
 const sizes = {
@@ -51,66 +54,70 @@ export async function reportRelay(isSmall: boolean): Promise<void> {
   try {
     const naras = await Promise.all(
       Array.from({ length: naraCount }, (_, n) =>
-        openTunnel(relay, `nara-${n}`, answerWithSuccess),
+        openTunnel(relay, `nara-${n}`, respondWithSuccess),
       ),
     );
     const addresses = naras.map((nara) => nara.address());
-    await reportDelay(addresses[0] ?? "", direct, steadyRequests);
+    await reportLatency(addresses[0] ?? "", direct, steadyRequests);
     await reportThroughput(addresses, socket, fastRequests);
     for (const nara of naras) nara.stop();
     await reportIdleTunnels(relay, idleTunnels);
   } finally {
     await Promise.all([relay.stop(), direct.stop(), socket.stop()]);
   }
-  // A new process, because memory that is still being released would distort the figure.
+  // Use a new process, because memory that is still being released would distort the result.
   const freshRelay = await startProcess("relay", isSmall);
   await reportUnreadResponses(freshRelay).finally(freshRelay.stop);
 }
 
-/** Runs the server in its own process. */
+/** Runs the relay's server in this child process. */
 export async function serveRelay(isSmall: boolean): Promise<void> {
   const range = await freePortRange(isSmall ? 250 : 2500);
   const port = await startServerWith(["--residents=0", `--mesh-ports=${range}`], {
-    sourceLimits,
+    clientIpLimits,
     createResident: (identity, ports) => createResidentNara({ identity, ports }),
   });
   serveParent(port);
 }
 
-async function answerWithSuccess() {
+async function respondWithSuccess() {
   return {
     status: 200,
     headers: new Map([["content-type", "application/json"]]),
-    body: answerBody,
+    body: responseBody,
   };
 }
 
-/** Sends 200 requests per second to a nara behind the relay, and the same to a direct server. */
-async function reportDelay(address: string, direct: ChildProcess, count: number): Promise<void> {
+/**
+ * Reports the latency that the relay adds. Sends 200 requests per second to a nara behind the
+ * relay, and to a direct server as the baseline.
+ */
+async function reportLatency(address: string, direct: ChildProcess, count: number): Promise<void> {
   const agent = createKeepAliveAgent();
   const body = Buffer.from("{}");
   const steady = { perS: 200, count, agent };
   const urls = { direct: urlOf(direct), relay: `http://${address}/ping` };
-  const took: { readonly [way in keyof typeof urls]: number[] } = { direct: [], relay: [] };
+  const latenciesMs: { readonly [way in keyof typeof urls]: number[] } = { direct: [], relay: [] };
   for (let round = 0; round < 6; round++) {
-    for (const way of ["direct", "relay"] as const) {
-      const calls = await sendAtRate(urls[way], body, steady);
-      // The first round is not counted: it opens connections, and the code is compiled.
-      if (round > 0) took[way].push(...calls);
+    for (const route of ["direct", "relay"] as const) {
+      const samples = await sendAtRate(urls[route], body, steady);
+      // Discard the first round, which opens the connections and warms up the JIT compiler.
+      if (round > 0) latenciesMs[route].push(...samples);
     }
   }
   agent.destroy();
-  const quantile = (way: keyof typeof urls, share: number): number =>
-    took[way].toSorted((a, b) => a - b)[Math.floor(took[way].length * share)] ?? NaN;
+  const quantile = (route: keyof typeof urls, share: number): number =>
+    latenciesMs[route].toSorted((a, b) => a - b)[Math.floor(latenciesMs[route].length * share)] ??
+    NaN;
   for (const [name, share, budgetMs] of [
-    ["half of all requests", 0.5, maxAddedP50Ms],
-    ["99 of 100", 0.99, maxAddedP99Ms],
+    ["p50", 0.5, maxAddedP50Ms],
+    ["p99", 0.99, maxAddedP99Ms],
   ] as const) {
     const baseline = quantile("direct", share);
     const addedMs = quantile("relay", share) - baseline;
     printMeasurement({
-      name: `the relay adds to ${name}, at 200 a second`,
-      figure: addedMs,
+      name: `${name} latency added by the relay, at 200 requests/s`,
+      value: addedMs,
       unit: "ms",
       baseline,
       ratio: addedMs / baseline,
@@ -121,8 +128,8 @@ async function reportDelay(address: string, direct: ChildProcess, count: number)
 }
 
 /**
- * Sends small requests as fast as possible, and the same to a minimal server that forwards them
- * through one WebSocket.
+ * Reports the relay's throughput for small requests. The baseline is a minimal server that forwards
+ * them through one WebSocket.
  */
 async function reportThroughput(
   addresses: readonly string[],
@@ -131,7 +138,9 @@ async function reportThroughput(
 ): Promise<void> {
   const bare = new WebSocket(`ws://127.0.0.1:${socket.port}/`, { perMessageDeflate: false });
   await once(bare, "open");
-  bare.on("message", (data: Buffer) => bare.send(Buffer.concat([data.subarray(0, 4), answerBody])));
+  bare.on("message", (data: Buffer) =>
+    bare.send(Buffer.concat([data.subarray(0, 4), responseBody])),
+  );
   const urls = addresses.map((address) => `http://${address}/ping`);
   const agent = createKeepAliveAgent();
   const fast = { parallelRequests: 32, count, agent };
@@ -143,27 +152,28 @@ async function reportThroughput(
   }
   agent.destroy();
   bare.terminate();
-  const [figure, baseline] = [median(rates.relay.slice(1)), median(rates.bare.slice(1))];
+  const [value, baseline] = [median(rates.relay.slice(1)), median(rates.bare.slice(1))];
   printMeasurement({
     name: "small requests through the relay",
-    figure,
+    value,
     unit: "/s",
     baseline,
-    ratio: figure / baseline,
+    ratio: value / baseline,
     budget: `≥ ${minThroughputShare * 100} % of a plain WebSocket`,
-    isWithinBudget: figure >= minThroughputShare * baseline,
+    isWithinBudget: value >= minThroughputShare * baseline,
   });
 }
 
 /**
- * The relay buffers responses whole, so its bound is the memory of a client IP. One of them requests twice as much, and
- * reads nothing.
+ * Checks that a slow reader cannot exhaust the relay's memory. The relay buffers whole responses,
+ * bounded by the memory quota of the client IP. One client requests twice that quota, and reads
+ * nothing.
  */
 async function reportUnreadResponses(relay: ChildProcess): Promise<void> {
   const mb = 1024 * 1024;
   const body = new Uint8Array(4 * mb);
-  const budgetMb = limits.source.memoryBytes / mb;
-  const count = (2 * limits.source.memoryBytes) / body.length;
+  const budgetMb = limits.clientIp.memoryBytes / mb;
+  const count = (2 * limits.clientIp.memoryBytes) / body.length;
   const nara = await openTunnel(relay, "bob", async () => ({
     status: 200,
     headers: new Map(),
@@ -179,41 +189,41 @@ async function reportUnreadResponses(relay: ChildProcess): Promise<void> {
     );
     unread.push(response);
   }
-  const figure = ((await relay.usedBytes()) - before) / mb;
+  const value = ((await relay.usedBytes()) - before) / mb;
   for (const response of unread) response.destroy();
   nara.stop();
   printMeasurement({
     name: `buffered for one client IP that reads none of ${count} responses of 4 MB`,
-    figure,
+    value,
     unit: "MB",
     budget: `≤ ${budgetMb} MB`,
-    isWithinBudget: figure <= budgetMb,
+    isWithinBudget: value <= budgetMb,
   });
 }
 
-/** Opens tunnels without any requests, from ten addresses. */
+/** Reports the memory per idle tunnel. The tunnels come from ten client IPs. */
 async function reportIdleTunnels(relay: ChildProcess, count: number): Promise<void> {
   const before = await relay.usedBytes();
   const tunnels: TunnelClient[] = [];
-  const atOnce = 50;
-  for (let at = 0; at < count; at += atOnce) {
-    const opening = Array.from({ length: atOnce }, (_, n) =>
-      openTunnel(relay, `idle-${at + n}`, undefined, `127.0.0.${2 + ((at + n) % 10)}`),
+  const batchSize = 50;
+  for (let start = 0; start < count; start += batchSize) {
+    const opening = Array.from({ length: batchSize }, (_, n) =>
+      openTunnel(relay, `idle-${start + n}`, undefined, `127.0.0.${2 + ((start + n) % 10)}`),
     );
     tunnels.push(...(await Promise.all(opening)));
   }
-  const figure = ((await relay.usedBytes()) - before) / count / 1024;
+  const value = ((await relay.usedBytes()) - before) / count / 1024;
   for (const tunnel of tunnels) tunnel.stop();
   printMeasurement({
     name: `memory for each of ${count} idle tunnels`,
-    figure,
+    value,
     unit: "KB",
     budget: `≤ ${maxTunnelKb} KB`,
-    isWithinBudget: figure <= maxTunnelKb,
+    isWithinBudget: value <= maxTunnelKb,
   });
 }
 
-/** Resolves when the relay has given the nara an address. */
+/** Opens a tunnel, and resolves when the relay has assigned the nara a mesh address. */
 function openTunnel(
   relay: ChildProcess,
   name: string,
@@ -237,8 +247,8 @@ function openTunnel(
     });
     if (handler !== undefined) tunnel.serve(handler);
     tunnel.onChange(() => {
-      if (tunnel.trouble() === "") resolve(tunnel);
-      else reject(new Error(`${name} has no tunnel: ${tunnel.trouble()}`));
+      if (tunnel.unreachableReason() === "") resolve(tunnel);
+      else reject(new Error(`${name} has no tunnel: ${tunnel.unreachableReason()}`));
     });
   });
 }

@@ -1,4 +1,6 @@
-/** Measures the relay, the recovery of a new nara, and many naras that join at the same time. */
+/**
+ * Measures the relay, the boot recovery of a new nara, and many naras that join at the same time.
+ */
 import buildIfNeeded from "../tests/e2e/support/build-if-needed.ts";
 import { reportBoot, serveResidents } from "./mesh-boot.ts";
 import { reportCrowd } from "./mesh-crowd.ts";
@@ -13,7 +15,7 @@ export async function run({ isSmall }: BenchOptions): Promise<void> {
   await reportCrowd(isSmall);
 }
 
-/** Runs in a process that `startProcess` has started (mesh-processes.ts). */
+/** The entry point of a child process that `startProcess` has forked (mesh-processes.ts). */
 export function serve(role: string, { isSmall }: BenchOptions): Promise<void> {
   if (role === "relay") return serveRelay(isSmall);
   if (role === "residents") return serveResidents(isSmall);

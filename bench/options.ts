@@ -1,11 +1,16 @@
-/** What the command line tells a group of benchmarks (docs/how-to/benchmarks.md). */
+/**
+ * The command-line options that are passed to each group of benchmarks (docs/how-to/benchmarks.md).
+ */
 export interface BenchOptions {
-  /** Run all code, but with few events and short times. */
+  /** Smoke-test mode: runs all code, but with few events and short durations. */
   readonly isSmall: boolean;
-  /** Duration of `attacks` and `beliefs`. */
+  /** The duration of the groups `attacks` and `beliefs`. */
   readonly minutes: number | undefined;
-  /** For `beliefs`: the plaza to join, instead of the server's own. */
+  /** For `beliefs`: the URL of an external broker to use instead of the built-in broker. */
   readonly plaza: string | undefined;
-  /** For `beliefs`: web APIs of Go naras on that plaza. Their mistakes are the baseline. */
+  /**
+   * For `beliefs`: the web APIs of Go naras on that broker. Their rate of wrong beliefs is the
+   * baseline.
+   */
   readonly referenceApis: readonly string[];
 }

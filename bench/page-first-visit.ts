@@ -1,6 +1,6 @@
 /**
- * Measures a first visit over a slow link, in a new Chromium profile, at a server with its default
- * residents. The baseline is the same visit without a limit on the link.
+ * Measures a first visit over a slow link, with a new Chromium profile and a server with the
+ * default residents. The baseline is the same visit without throttling.
  */
 import type { Browser } from "@playwright/test";
 import { connectAsync } from "mqtt";
@@ -17,9 +17,9 @@ const maxShownS = 3.5;
 const maxKilobytes = 400;
 
 interface Visit {
-  /** From the start of the navigation until the page has the name of its nara. */
+  /** Time from the start of the navigation until the page shows the name of its nara. */
   readonly shownMs: number;
-  /** Downloaded when the hey_there of the nara reached the plaza. */
+  /** Bytes downloaded by the time that the nara's hey_there reached the plaza. */
   readonly httpBytes: number;
 }
 
@@ -32,16 +32,23 @@ export async function reportFirstVisit(server: BuiltServer, runs: number): Promi
       visits.push(await visit(browser, server, slow));
     }
   });
-  console.log(`  A first visit over 1.6 Mbit/s and 150 ms, median of ${runs}. Baseline: no limit.`);
+  console.log(
+    `  A first visit over 1.6 Mbit/s with 150 ms RTT, median of ${runs}. Baseline: unthrottled.`,
+  );
   const report = (name: string, unit: string, max: number, read: (visit: Visit) => number) => {
-    const [figure, baseline] = [median(visits.map(read)), median(baselines.map(read))];
+    const [value, baseline] = [median(visits.map(read)), median(baselines.map(read))];
     const budget = `≤ ${max} ${unit}`;
-    printMeasurement({ name, figure, unit, baseline, budget, isWithinBudget: figure <= max });
+    printMeasurement({ name, value, unit, baseline, budget, isWithinBudget: value <= max });
     const all = visits.map((visit) => read(visit).toPrecision(3));
     console.log(`      each visit: ${all.join(", ")} ${unit}`);
   };
   report("until the page shows its nara", "s", maxShownS, ({ shownMs }) => shownMs / 1000);
-  report("downloaded at its hey_there", "KB", maxKilobytes, ({ httpBytes }) => httpBytes / 1024);
+  report(
+    "downloaded before its hey_there",
+    "KB",
+    maxKilobytes,
+    ({ httpBytes }) => httpBytes / 1024,
+  );
   console.log(
     "      Counted: HTTP responses with headers, for the page, its worker and its service",
   );
@@ -76,7 +83,10 @@ async function visit(browser: Browser, server: BuiltServer, speed: LinkSpeed): P
   }
 }
 
-/** Runs in the page. Playwright's own waiting can be half a second late. */
+/**
+ * Runs in the page, and sets a performance mark when the nara's name appears. Playwright's own
+ * polling can be half a second late.
+ */
 function markWhenShown(): void {
   const observer = new MutationObserver(() => {
     if (!document.querySelector("[data-me]")?.textContent) return;

@@ -1,9 +1,9 @@
 /**
- * Measures the processor time of a visible page that nobody touches, with three calm residents on the
- * plaza. All processes of the browser count. Chromium renders in software. The habits of the nara and
- * the residents' signs of life count as idle. (docs/explanation/battery.md)
+ * Measures the CPU usage of a visible page without user input, with three passive residents on the
+ * plaza (docs/explanation/battery.md). All browser processes are counted, and Chromium renders in
+ * software. The nara's idle animations and the residents' heartbeats are part of the measurement.
  */
-import { setTimeout as pause } from "node:timers/promises";
+import { setTimeout as sleep } from "node:timers/promises";
 import type { CDPSession } from "@playwright/test";
 import { startBuiltServer } from "./built-server.ts";
 import { withChromium } from "./chromium.ts";
@@ -12,18 +12,21 @@ import { printMeasurement } from "./report.ts";
 const maxPercent = 5;
 const maxRatio = 1.5;
 
-/** @param spanMs the page settles for this time, and is then measured for the same time. */
+/**
+ * Measures and prints the idle CPU usage.
+ * @param spanMs the duration of the warm-up, and also of the measurement that follows
+ */
 export async function reportIdle(spanMs: number): Promise<void> {
   const baseline = await percentOfCore("reduce", spanMs);
-  const figure = await percentOfCore("no-preference", spanMs);
+  const value = await percentOfCore("no-preference", spanMs);
   printMeasurement({
-    name: "an idle page, compared with one without animations",
-    figure,
+    name: "CPU usage of an idle page, compared with reduced motion",
+    value,
     unit: "% of a core",
     baseline,
-    ratio: figure / baseline,
+    ratio: value / baseline,
     budget: `≤ ${maxPercent} %, and ≤ ${maxRatio} × the baseline`,
-    isWithinBudget: figure <= maxPercent && figure <= maxRatio * baseline,
+    isWithinBudget: value <= maxPercent && value <= maxRatio * baseline,
   });
 }
 
@@ -31,15 +34,15 @@ async function percentOfCore(
   reducedMotion: "reduce" | "no-preference",
   spanMs: number,
 ): Promise<number> {
-  const server = await startBuiltServer(["--residents", "3", "--calm-residents"]);
+  const server = await startBuiltServer(["--residents", "3", "--passive-residents"]);
   return withChromium(async (browser) => {
     const page = await browser.newPage({ viewport: { width: 1280, height: 900 }, reducedMotion });
     await page.goto(server.url);
-    await pause(spanMs);
+    await sleep(spanMs);
     const session = await browser.newBrowserCDPSession();
     const startMs = performance.now();
     const beforeS = await cpuS(session);
-    await pause(spanMs);
+    await sleep(spanMs);
     return (100_000 * ((await cpuS(session)) - beforeS)) / (performance.now() - startMs);
   }).finally(server.stop);
 }

@@ -1,9 +1,9 @@
 /**
- * Prints what Lighthouse says about a first visit with a phone, and what it wants to be better.
+ * Prints Lighthouse's scores for a first visit on a phone, and the audits that fail.
  *
- * The performance is only right on a machine that does nothing else. Even there it varies, so the run with
- * the median performance counts, as Lighthouse recommends. npx downloads Lighthouse, so that only this
- * measurement depends on it.
+ * The performance score is only valid on an otherwise idle machine. Even there it varies, so the
+ * run with the median score is reported, as Lighthouse recommends. npx downloads Lighthouse on
+ * demand, so that it is not a dependency of the project.
  */
 import { spawnSync } from "node:child_process";
 import { ensureChromium } from "../tests/e2e/support/chromium.ts";
@@ -38,7 +38,7 @@ export function reportLighthouse(url: string): void {
   printMedianRun(Array.from({ length: runs }, () => measure(url)));
 }
 
-/** Lighthouse's default is its phone preset. */
+/** Runs Lighthouse once. Its default preset emulates a phone. */
 function measure(url: string): LighthouseReport {
   const flags = ["--headless=new", ...sandboxFlags];
   const { status, stdout } = spawnSync(
@@ -58,13 +58,13 @@ function measure(url: string): LighthouseReport {
 function printMedianRun(reports: readonly LighthouseReport[]): void {
   const performanceOf = ({ categories }: LighthouseReport): number =>
     pointsOf(categories.performance?.score);
-  const sorted = reports.toSorted((one, other) => performanceOf(one) - performanceOf(other));
+  const sorted = reports.toSorted((a, b) => performanceOf(a) - performanceOf(b));
   const middle = sorted[Math.floor(sorted.length / 2)];
   if (middle === undefined) return;
   printReport(middle);
   console.log(`  Performance in all runs: ${sorted.map(performanceOf).join(", ")}.`);
   console.log(
-    `  Lighthouse rates this processor ${middle.environment.benchmarkIndex}. It expects at least 1000.`,
+    `  Lighthouse's CPU benchmark index is ${middle.environment.benchmarkIndex}. It should be at least 1000.`,
   );
 }
 
@@ -77,7 +77,7 @@ function printReport({ categories, audits }: LighthouseReport): void {
     const points = pointsOf(score);
     printMeasurement({
       name: title,
-      figure: points,
+      value: points,
       unit: "points",
       budget: `≥ ${minScore} points`,
       isWithinBudget: points >= minScore,

@@ -1,4 +1,7 @@
-/** Measures what a person feels of the page: the first visit, the idle page, and Lighthouse. */
+/**
+ * Measures the page's performance as users perceive it: the first visit, idle CPU usage, and
+ * Lighthouse scores.
+ */
 import { startBuiltServer } from "./built-server.ts";
 import type { BenchOptions } from "./options.ts";
 import { reportFirstVisit } from "./page-first-visit.ts";
@@ -9,11 +12,12 @@ export async function run({ isSmall }: BenchOptions): Promise<void> {
   const server = await startBuiltServer();
   try {
     await reportFirstVisit(server, isSmall ? 1 : 5);
-    if (isSmall) console.log("  The small size leaves out Lighthouse, which npx has to download.");
+    if (isSmall)
+      console.log("  The small size skips Lighthouse, which npx would have to download.");
     else reportLighthouse(server.url);
   } finally {
     await server.stop();
   }
-  // After a minute the naras have greeted each other, and the code is compiled.
+  // After a minute of warm-up, the naras have greeted each other and the JIT compiler has settled.
   await reportIdle(isSmall ? 2_000 : 60_000);
 }

@@ -1,4 +1,4 @@
-/** Verifies the signatures of events with WebCrypto and nothing else, as a baseline. */
+/** Verifies the signatures of events with plain WebCrypto, as a baseline. */
 import { decodeBase64 } from "../src/nara/codec/base64.ts";
 import { type SyncEvent, signedDigest } from "../src/nara/events/sync-event.ts";
 import type { EventMix, MixedNara } from "./event-mix.ts";
@@ -9,11 +9,8 @@ export interface RawClaim {
   readonly digest: Uint8Array<ArrayBuffer>;
 }
 
-export async function rawClaims({
-  naras: all,
-  events: said,
-}: EventMix): Promise<readonly RawClaim[]> {
-  const imported = all.map(
+export async function rawClaims({ naras, events }: EventMix): Promise<readonly RawClaim[]> {
+  const imported = naras.map(
     async ({ name, publicKey }: MixedNara) =>
       [
         name,
@@ -27,7 +24,7 @@ export async function rawClaims({
       ] as const,
   );
   const keys = new Map(await Promise.all(imported));
-  return said.map((event: SyncEvent) => {
+  return events.map((event: SyncEvent) => {
     const key = keys.get(event.emitter);
     const signature = decodeBase64(event.sig);
     if (key === undefined || signature === undefined) throw new Error("an event is not signed");
@@ -36,10 +33,10 @@ export async function rawClaims({
 }
 
 export async function rawVerify(claims: readonly RawClaim[]): Promise<void> {
-  const verdicts = await Promise.all(
+  const results = await Promise.all(
     claims.map(({ key, signature, digest }) =>
       crypto.subtle.verify("Ed25519", key, signature, digest),
     ),
   );
-  if (verdicts.includes(false)) throw new Error("a good signature was refused");
+  if (results.includes(false)) throw new Error("a valid signature was rejected");
 }

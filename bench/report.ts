@@ -2,23 +2,23 @@
 
 export interface Measurement {
   readonly name: string;
-  readonly figure: number;
+  readonly value: number;
   readonly unit: string;
-  /** The figure for comparison, in the same unit and from the same run. */
+  /** The value to compare with, in the same unit and from the same run. */
   readonly baseline?: number;
-  /** `figure / baseline`. */
+  /** `value / baseline`. */
   readonly ratio?: number;
-  /** A text for people: `≥ 85 % of WebCrypto`. */
+  /** A human-readable target, such as `≥ 85 % of WebCrypto`. */
   readonly budget: string;
   readonly isWithinBudget: boolean;
 }
 
 export function printMeasurement(measurement: Measurement): void {
-  const { name, figure, unit, baseline, ratio, budget, isWithinBudget } = measurement;
-  const compared = baseline === undefined ? "" : ` (baseline ${formatFigure(baseline)} ${unit})`;
+  const { name, value, unit, baseline, ratio, budget, isWithinBudget } = measurement;
+  const compared = baseline === undefined ? "" : ` (baseline ${formatValue(baseline)} ${unit})`;
   const columns = [
     `  ${name.padEnd(64)} `,
-    `${formatFigure(figure)} ${unit}${compared} `.padEnd(44),
+    `${formatValue(value)} ${unit}${compared} `.padEnd(44),
     (ratio === undefined ? "" : `ratio ${ratio.toPrecision(3)}`).padEnd(14),
     `budget ${budget}`.padEnd(36),
     isWithinBudget ? "ok" : "miss",
@@ -26,16 +26,18 @@ export function printMeasurement(measurement: Measurement): void {
   console.log(columns.join(""));
 }
 
-/** The middle one, or the mean of the middle two. NaN of none. */
-export function median(figures: readonly number[]): number {
-  const sorted = figures.toSorted((a, b) => a - b);
+/** Returns the median, or NaN for an empty list. */
+export function median(values: readonly number[]): number {
+  const sorted = values.toSorted((a, b) => a - b);
   const middle = sorted.slice((sorted.length - 1) >> 1, (sorted.length >> 1) + 1);
-  return middle.reduce((sum, figure) => sum + figure, 0) / middle.length;
+  return middle.reduce((sum, value) => sum + value, 0) / middle.length;
 }
 
-/** Figures from 100 are rounded to whole numbers, smaller ones to three digits. */
-function formatFigure(figure: number): string {
-  return Math.abs(figure) >= 100
-    ? Math.round(figure).toLocaleString("en-US")
-    : String(Number(figure.toPrecision(3)));
+/**
+ * Rounds values of 100 and more to whole numbers, and smaller values to three significant digits.
+ */
+function formatValue(value: number): string {
+  return Math.abs(value) >= 100
+    ? Math.round(value).toLocaleString("en-US")
+    : String(Number(value.toPrecision(3)));
 }

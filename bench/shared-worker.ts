@@ -5,17 +5,18 @@ import type { AddressInfo } from "node:net";
 import { build } from "vite";
 import { withChromium } from "./chromium.ts";
 
-type WorkerAnswer = { readonly figures: unknown } | { readonly error: string };
+type WorkerResponse = { readonly results: unknown } | { readonly error: string };
 
 /**
- * @param entry path of the worker's script from the project's root. The script gets `question` as a
- *   message, and must answer with a `WorkerAnswer`.
- * @throws if no Chromium is installed, or the script fails.
+ * Bundles a script, runs it as a SharedWorker, and returns its results.
+ * @param entry the path of the script, relative to the project root. The script receives `input` as
+ *   a message, and must respond with a `WorkerResponse`.
+ * @throws if Chromium is not installed, or if the script fails.
  */
-export async function measureInSharedWorker<Figures>(
+export async function measureInSharedWorker<Results>(
   entry: string,
-  question: unknown,
-): Promise<Figures> {
+  input: unknown,
+): Promise<Results> {
   const script = await bundle(entry);
   const server = createServer((request, response) => {
     const isScript = request.url === "/worker.js";
@@ -23,22 +24,22 @@ export async function measureInSharedWorker<Figures>(
     response.end(isScript ? script : "<!doctype html><title>bench</title>");
   });
   await once(server.listen(0, "127.0.0.1"), "listening");
-  const answer = await withChromium(async (browser) => {
+  const workerResponse = await withChromium(async (browser) => {
     const page = await browser.newPage();
     await page.goto(`http://127.0.0.1:${(server.address() as AddressInfo).port}/`);
-    return page.evaluate(askWorker, question);
+    return page.evaluate(runWorker, input);
   }).finally(() => server.close());
-  if ("error" in answer) throw new Error(answer.error);
-  return answer.figures as Figures;
+  if ("error" in workerResponse) throw new Error(workerResponse.error);
+  return workerResponse.results as Results;
 }
 
-/** Runs in the page. */
-function askWorker(question: unknown): Promise<WorkerAnswer> {
+/** Runs in the page: starts the worker, posts the input, and resolves to the worker's response. */
+function runWorker(input: unknown): Promise<WorkerResponse> {
   return new Promise((resolve) => {
     const worker = new SharedWorker("/worker.js", { type: "module" });
-    worker.port.onmessage = ({ data }: MessageEvent<WorkerAnswer>) => resolve(data);
+    worker.port.onmessage = ({ data }: MessageEvent<WorkerResponse>) => resolve(data);
     worker.onerror = () => resolve({ error: "the worker did not start" });
-    worker.port.postMessage(question);
+    worker.port.postMessage(input);
   });
 }
 

@@ -1,22 +1,26 @@
 /**
- * A TCP proxy that acts like one slow link. The throttling of DevTools cannot replace it, because it
- * does not see what a SharedWorker or a service worker loads.
+ * A TCP proxy that emulates a slow network link. DevTools throttling is no substitute, because it
+ * does not apply to the requests of a SharedWorker or a service worker.
  *
- * All connections share the link, and take turns packet by packet. A new connection first waits one
- * round trip for its handshake. The link has no TLS, no slow start and no lost packets.
+ * All connections share the bandwidth, with round-robin scheduling per packet. A new connection
+ * first waits one round trip for its handshake. TLS, TCP slow start and packet loss are not
+ * modelled.
  */
 import { once } from "node:events";
 import { type AddressInfo, connect, createServer, type Socket } from "node:net";
 
 export interface LinkSpeed {
-  /** In each direction. */
+  /** The bandwidth in each direction. */
   readonly bitsPerS: number;
   readonly roundTripMs: number;
 }
 
 export interface Link {
   readonly url: string;
-  /** Bytes that have reached the browser, compressed and with headers. WebSockets do not count. */
+  /**
+   * Returns the HTTP bytes that have reached the browser, compressed and including headers.
+   * WebSocket traffic is excluded.
+   */
   httpBytes(): number;
   close(): void;
 }
@@ -58,12 +62,12 @@ interface Packet {
 }
 
 function createDirection({ bitsPerS, roundTripMs }: LinkSpeed) {
-  /** The packets that wait, by sender. The first sender is next. */
+  /** Queued packets by sender. The order of the map is the round-robin order. */
   const queues = new Map<Socket, Packet[]>();
-  /** When the link has sent the last packet that it took. */
+  /** The time at which the link finishes transmitting its current packet. */
   let freeAtMs = 0;
 
-  /** A timer can be late, so one call sends all packets that are due. */
+  /** Sends all packets that are due. There may be several, because timers can fire late. */
   const sendDue = (): void => {
     for (const [sender, queue] of queues) {
       const nowMs = performance.now();

@@ -1,6 +1,6 @@
 /**
- * Measures a whole memory's way in, on this engine: pages of events as JSON text are read, verified
- * and merged, next to WebCrypto verifying the same signatures and nothing else.
+ * Measures bulk ingestion on the current JavaScript engine: pages of events are parsed from JSON,
+ * verified and merged into a ledger. The baseline is plain WebCrypto verifying the same signatures.
  */
 
 import pLimit from "p-limit";
@@ -12,42 +12,45 @@ import type { Crypto } from "../src/nara/base/ports.ts";
 import { encodeBase64 } from "../src/nara/codec/base64.ts";
 import type { SyncEvent } from "../src/nara/events/sync-event.ts";
 import { createLedger, type Ledger } from "../src/nara/ledger/ledger.ts";
-import { runInTurns } from "../src/nara/sync/event-list.ts";
+import { runCoroutine } from "../src/nara/sync/event-list.ts";
 import {
   readSyncResponse,
   syncResponseClaim,
   writeSyncResponse,
 } from "../src/nara/sync/sync-response.ts";
-import { createEventGate } from "../src/nara/trust/gate.ts";
-import { createIntake } from "../src/nara/trust/intake.ts";
+import { createEventVerifier } from "../src/nara/trust/event-verifier.ts";
+import { createIngestion } from "../src/nara/trust/ingestion.ts";
 import { createKeyring } from "../src/nara/trust/keyring.ts";
+import { maxEventLoopDelayMs } from "./event-loop-delay.ts";
 import { type EventMix, type MixedNara, mixWithRealSignatures } from "./event-mix.ts";
-import { longestPauseMs } from "./longest-pause.ts";
 import { type RawClaim, rawClaims, rawVerify } from "./raw-verify.ts";
 import { median } from "./report.ts";
 
 export interface VerifyMergeRates {
   readonly events: number;
-  /** Events per second from text to ledger. */
+  /** Events per second, from JSON text into the ledger. */
   readonly mergedPerS: number;
   /**
-   * Verifications per second with `subtle.verify` alone. The keys are imported before, and each
-   * page is verified in parallel.
+   * Verifications per second with `subtle.verify` alone. The keys are imported in advance, and the
+   * signatures of each page are verified in parallel.
    */
   readonly rawPerS: number;
   /** The median of `mergedPerS / rawPerS` of all rounds. */
   readonly mergedToRaw: number;
-  /** The longest time that a message waited meanwhile. */
-  readonly pauseMs: number;
-  /** The same while this process does nothing, as a baseline. */
-  readonly idlePauseMs: number;
+  /** The maximum event loop delay during ingestion. */
+  readonly loopDelayMs: number;
+  /** Baseline: the maximum event loop delay while this process is idle. */
+  readonly idleLoopDelayMs: number;
 }
 
 const naras = 500;
 const rounds = 3;
 const untilNs = 1_800_000_000_000_000_000n;
 
-/** @param count of events, a multiple of `maxSyncEvents` */
+/**
+ * Measures throughput and event loop delay.
+ * @param count the number of events, a multiple of `maxSyncEvents`
+ */
 export async function measureVerifyMerge(count: number): Promise<VerifyMergeRates> {
   const port = await chooseCrypto(crypto.subtle, clock);
   const mix = withoutIds(
@@ -55,10 +58,12 @@ export async function measureVerifyMerge(count: number): Promise<VerifyMergeRate
   );
   const pages = pagesOf(mix);
   const rates = await measureRates(port, mix, pages);
-  const pauseMs = await measurePause(port, mix.naras, pages);
+  const loopDelayMs = await measureLoopDelay(port, mix.naras, pages);
   const idleMs = (1000 * count) / rates.mergedPerS;
-  const idlePauseMs = await longestPauseMs(() => new Promise((done) => setTimeout(done, idleMs)));
-  return { events: count, ...rates, pauseMs, idlePauseMs };
+  const idleLoopDelayMs = await maxEventLoopDelayMs(
+    () => new Promise((done) => setTimeout(done, idleMs)),
+  );
+  return { events: count, ...rates, loopDelayMs, idleLoopDelayMs };
 }
 
 async function measureRates(port: Crypto, mix: EventMix, pages: readonly string[]) {
@@ -75,27 +80,30 @@ async function measureRates(port: Crypto, mix: EventMix, pages: readonly string[
   };
 }
 
-/** The median of several runs, because a busy machine causes long pauses too. */
-async function measurePause(
+/**
+ * Returns the maximum event loop delay, as the median of several runs, because background load also
+ * causes long delays.
+ */
+async function measureLoopDelay(
   port: Crypto,
   known: readonly MixedNara[],
   pages: readonly string[],
 ): Promise<number> {
-  const pausesMs: number[] = [];
+  const delaysMs: number[] = [];
   for (let round = 0; round < rounds; round++) {
     const run = createMergeRun(port, known);
-    pausesMs.push(
-      await longestPauseMs(async () => {
-        await pLimit(parallelPages).map(pages, (page) => run.take(page));
+    delaysMs.push(
+      await maxEventLoopDelayMs(async () => {
+        await pLimit(parallelPages).map(pages, (page) => run.ingest(page));
       }),
     );
   }
-  return median(pausesMs);
+  return median(delaysMs);
 }
 
 /**
- * Naras send events without ids, because no signature covers them
- * (docs/reference/protocol/events-and-ledger.md §2).
+ * Clears the nara ids in the events. Naras send events without these ids, because no signature
+ * covers them (docs/reference/protocol/events-and-ledger.md §2).
  */
 const withoutIds = (mix: EventMix): EventMix => ({
   ...mix,
@@ -107,30 +115,33 @@ const withoutIds = (mix: EventMix): EventMix => ({
 });
 
 /**
- * The two measurements alternate after each five pages, so that other load on the machine affects
- * both.
+ * Ingestion and the baseline alternate after this many pages, so that background load affects both
+ * equally.
  */
-const pagesPerTurn = 5;
+const pagesPerBatch = 5;
 /**
- * A nara that starts fetches pages from several neighbours in parallel (services/history/pull.ts).
+ * The number of pages that are ingested concurrently, because a starting nara fetches from several
+ * neighbours in parallel (services/history/pull.ts).
  */
 const parallelPages = 2;
 
 async function measureRound(pages: readonly string[], claims: readonly RawClaim[], run: MergeRun) {
   let mergedMs = 0;
   let rawMs = 0;
-  for (let start = 0; start < pages.length; start += pagesPerTurn) {
-    const turn = pages.slice(start, start + pagesPerTurn);
-    const claimsOfTurn = turn.map((_, at) => {
-      const first = (start + at) * maxSyncEvents;
+  for (let start = 0; start < pages.length; start += pagesPerBatch) {
+    const batch = pages.slice(start, start + pagesPerBatch);
+    const batchClaims = batch.map((_, index) => {
+      const first = (start + index) * maxSyncEvents;
       return claims.slice(first, first + maxSyncEvents);
     });
     const verifyRaw = async (): Promise<void> => {
-      for (const page of claimsOfTurn) await rawVerify(page);
+      for (const page of batchClaims) await rawVerify(page);
     };
-    const rawFirst = start % (2 * pagesPerTurn) === 0;
+    const rawFirst = start % (2 * pagesPerBatch) === 0;
     rawMs += rawFirst ? await durationMs(verifyRaw) : 0;
-    mergedMs += await durationMs(() => pLimit(parallelPages).map(turn, (page) => run.take(page)));
+    mergedMs += await durationMs(() =>
+      pLimit(parallelPages).map(batch, (page) => run.ingest(page)),
+    );
     rawMs += rawFirst ? 0 : await durationMs(verifyRaw);
   }
   const events = pages.length * maxSyncEvents;
@@ -138,20 +149,23 @@ async function measureRound(pages: readonly string[], claims: readonly RawClaim[
 }
 
 interface MergeRun {
-  take(page: string): Promise<void>;
+  ingest(page: string): Promise<void>;
 }
 
 const clock = createSystemClock();
 
-/** An empty ledger, and a keyring with the keys of all naras. */
+/**
+ * Creates an ingestion pipeline with an empty ledger, and with the keys of all naras in its
+ * keyring.
+ */
 function createMergeRun(port: Crypto, known: readonly MixedNara[]): MergeRun {
   const ledger: Ledger = createLedger({ capacity: Number.POSITIVE_INFINITY });
   const keyring = createKeyring({ name: "me", id: "my-id", publicKey: "" }, () => 0);
   for (const { name, publicKey } of known) keyring.pin(name, "", encodeBase64(publicKey));
   const tierOf = () => "trusted" as const;
-  let refused = 0;
-  const intake = createIntake({
-    gate: createEventGate({
+  let rejected = 0;
+  const ingestion = createIngestion({
+    verifier: createEventVerifier({
       clock: { nowNs: () => untilNs },
       crypto: port,
       keyring,
@@ -165,21 +179,21 @@ function createMergeRun(port: Crypto, known: readonly MixedNara[]): MergeRun {
     clock,
     personality: { agreeableness: 50, sociability: 50, chill: 50 },
     countDrop(reason) {
-      // Expected: the ledger keeps only five pings to a target and twenty observations by one nara
-      // of another.
-      if (reason !== "outdated") refused++;
+      // "outdated" is expected, because the ledger stores only five pings per target, and twenty
+      // observations per observer and subject.
+      if (reason !== "outdated") rejected++;
     },
   });
   return {
-    async take(page) {
-      const response = await runInTurns(readSyncResponse(page), clock);
-      if (!response.ok) throw new Error(`a page was refused: ${response.refusal}`);
+    async ingest(page) {
+      const response = await runCoroutine(readSyncResponse(page), clock);
+      if (!response.ok) throw new Error(`a page was rejected: ${response.error}`);
       const from = known.find(({ name }) => name === response.value.from);
       const claim = from && syncResponseClaim(response.value, from.publicKey);
-      const [holds] = claim === undefined ? [false] : await port.verify([claim]);
-      if (holds !== true) throw new Error("a page's signature does not hold");
-      await intake.take(response.value.events, { path: "sync", from: response.value.from });
-      if (refused > 0) throw new Error(`${refused} good events were refused`);
+      const [isValid] = claim === undefined ? [false] : await port.verify([claim]);
+      if (isValid !== true) throw new Error("a page has an invalid signature");
+      await ingestion.ingest(response.value.events, { path: "sync", from: response.value.from });
+      if (rejected > 0) throw new Error(`${rejected} valid events were rejected`);
     },
   };
 }

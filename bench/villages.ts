@@ -1,7 +1,8 @@
 /**
- * What a page receives in a village, by the size of the village, and what it costs to follow a larger plaza
- * (docs/explanation/scale.md). The networks are in memory, and their time is virtual. Bytes are topics, headers
- * and bodies, without the frames of MQTT, the tunnel and TLS.
+ * Measures the traffic that a page receives in villages of different sizes, and the traffic and CPU
+ * cost of following one large plaza (docs/explanation/scale.md). The networks run in memory on a
+ * virtual clock. Byte counts include topics, headers and bodies, but not the framing of MQTT, the
+ * tunnel or TLS.
  */
 
 import { nsOfMs, nsOfS } from "../src/nara/base/nanoseconds.ts";
@@ -9,7 +10,7 @@ import type { MeshRequest, MeshResponse } from "../src/nara/base/ports.ts";
 import { encodeBase64 } from "../src/nara/codec/base64.ts";
 import { fromUtf8, utf8 } from "../src/nara/codec/utf8.ts";
 import { chauPayload, heyTherePayload, heyThereTopic } from "../src/nara/events/presence.ts";
-import { evidencePayload } from "../src/nara/events/social.ts";
+import { heartbeatPayload } from "../src/nara/events/social.ts";
 import {
   encodeSyncEvent,
   newSyncEvent,
@@ -25,10 +26,14 @@ import {
   newspaperStatusText,
   newspaperTopic,
 } from "../src/nara/services/presence/newspaper.ts";
-import { personNamed } from "../src/nara/testing/mesh-nara.ts";
+import { testIdentityNamed } from "../src/nara/testing/mesh-nara.ts";
 import { createSeededRandom } from "../src/nara/testing/seeded-random.ts";
 import { createSimulatedCrypto } from "../src/nara/testing/simulated-crypto.ts";
-import { createTroupe, createWelcome, startDailyLife } from "../src/server/residents/troupe.ts";
+import {
+  createEntertainers,
+  createWelcome,
+  startDailyLife,
+} from "../src/server/residents/entertainers.ts";
 import { browserHost } from "../tests/support/lively-village.ts";
 import { createNetwork, type Network, seedOf } from "../tests/support/network.ts";
 import type { BenchOptions } from "./options.ts";
@@ -38,18 +43,21 @@ import { printMeasurement } from "./report.ts";
 type BytesByKind = Map<string, number>;
 
 interface CountedPage {
-  /** What it has received in each minute since its start. */
+  /** The bytes that the page received in each minute since it started. */
   readonly minutes: readonly BytesByKind[];
 }
 
 const budgetsKb = { arrival: 1500, laterMinute: 150 };
-/** In a minute: a tenth of a slow link, and a tenth of the core of a phone that is four times slower. */
+/**
+ * Budgets per minute: 10 % of a slow link, and 10 % of one core of a phone that is four times
+ * slower than this machine.
+ */
 const phoneBudgets = { kb: 1200, seconds: 1.5 };
-/** Earlier visitors of an old village. Each has left 25 events. */
+/** The number of past visitors in an old village. Each has left 25 events behind. */
 const earlierVisitors = 200;
 
 export async function run({ isSmall }: BenchOptions): Promise<void> {
-  // Visitors and residents. The first village of a server has seven.
+  // Pairs of [visitors, residents]. The first village of a server has seven residents.
   const villages = isSmall
     ? [[4, 3]]
     : [
@@ -64,8 +72,9 @@ export async function run({ isSmall }: BenchOptions): Promise<void> {
 }
 
 /**
- * One nara with real signatures follows naras that publish at the highest rate, as in every crowd: a newspaper
- * every 30 s, and evidence every two minutes. Their Status is a copy of its own.
+ * Measures one nara, with real signature verification, on a plaza of `size` simulated naras. They
+ * publish at the highest rate, as naras do in any crowd: a newspaper every 30 s and a heartbeat
+ * every two minutes. Their status is a copy of the measured nara's status.
  */
 async function measurePlaza(size: number): Promise<void> {
   const network = createNetwork();
@@ -79,10 +88,10 @@ async function measurePlaza(size: number): Promise<void> {
   const { status } = read.value;
   const [warmUpS, measuredS] = [30, 120];
   let bytes = 0;
-  for (let at = 0; at < size; at++) {
-    const person = personNamed(`crowded-nara-${at}`, network.crypto);
-    const { name, id, publicKey, keyPair } = person;
-    const offsetMs = Math.floor((30_000 * at) / size);
+  for (let number = 0; number < size; number++) {
+    const identity = testIdentityNamed(`crowded-nara-${number}`, network.crypto);
+    const { name, id, publicKey, keyPair } = identity;
+    const offsetMs = Math.floor((30_000 * number) / size);
     const publish = (afterS: number, topic: string, text: string): void => {
       if (afterS >= warmUpS) bytes += topic.length + utf8(text).length;
       clock.after(1000 * afterS + offsetMs, () => broker.inject(topic, utf8(text)));
@@ -92,13 +101,13 @@ async function measurePlaza(size: number): Promise<void> {
     publish(
       0,
       heyThereTopic,
-      signed(newSyncEvent("hey-there", atNs(0), heyTherePayload({ ...person, meshIp: "" }))),
+      signed(newSyncEvent("hey-there", atNs(0), heyTherePayload({ ...identity, meshIp: "" }))),
     );
-    const evidenceS = warmUpS + 30 * (at % 4);
+    const heartbeatS = warmUpS + 30 * (number % 4);
     publish(
-      evidenceS,
+      heartbeatS,
       "nara/plaza/social",
-      signed(newSyncEvent("social", atNs(evidenceS), evidencePayload(name))),
+      signed(newSyncEvent("social", atNs(heartbeatS), heartbeatPayload(name))),
     );
     for (let uptimeS = 0; uptimeS < warmUpS + measuredS; uptimeS += 30) {
       const hostStats = { ...status.hostStats, uptimeS };
@@ -118,16 +127,16 @@ async function measurePlaza(size: number): Promise<void> {
   const met = phone.view().neighbours.filter(({ online }) => online === "ONLINE").length;
   if (met !== size) throw new Error(`The nara has met ${met} of ${size} naras.`);
   const [kb, seconds] = [bytes / 1000, (user + system) / 1e6].map((sum) => (60 * sum) / measuredS);
-  const print = (what: string, unit: string, figure: number, most: number): void =>
+  const print = (what: string, unit: string, value: number, max: number): void =>
     printMeasurement({
       name: `a plaza of ${size} naras: ${what}`,
-      figure,
+      value,
       unit,
-      budget: `≤ ${most} ${unit}`,
-      isWithinBudget: figure <= most,
+      budget: `≤ ${max} ${unit}`,
+      isWithinBudget: value <= max,
     });
-  print("received in a minute", "KB", kb ?? 0, phoneBudgets.kb);
-  print("processor time in a minute", "s", seconds ?? 0, phoneBudgets.seconds);
+  print("received per minute", "KB", kb ?? 0, phoneBudgets.kb);
+  print("CPU time per minute", "s", seconds ?? 0, phoneBudgets.seconds);
 }
 
 async function measureVillage(visitors: number, residents: number): Promise<void> {
@@ -136,50 +145,56 @@ async function measureVillage(visitors: number, residents: number): Promise<void
   const village = `${visitors} visitors, ${residents} residents`;
   const crowd: CountedPage[] = [];
   for (let count = 0; count < visitors; count++) {
-    // Phones have a short memory, and most other machines a medium one.
+    // Phones use the short memory mode, and most other machines the medium mode.
     crowd.push(openPage(count % 2 === 0 ? "short" : "medium", true));
     await clock.advance(60_000 / visitors);
   }
   await clock.pass({ minutes: 10 });
-  printBytes(`${village}: first 3 minutes, all come together`, crowd, [0, 3]);
-  printBytes(`${village}: a later minute`, crowd, [3, 10]);
+  printBytes(`${village}: first 3 minutes, all join together`, crowd, [0, 3]);
+  printBytes(`${village}: per minute in steady state`, crowd, [3, 10]);
 
   const past = eventsOfEarlierVisitors(network);
   for (const { name, runtime } of naras)
-    await runtime.intake.take(past, { path: "import", from: name });
+    await runtime.ingestion.ingest(past, { path: "import", from: name });
   const late = [openPage("short", true), openPage("medium", false)];
   await clock.pass({ minutes: 3 });
   printBytes(`${village}: first 3 minutes, new in an old village`, late.slice(0, 1), [0, 3]);
-  printBytes(`${village}: first 3 minutes, back in an old village`, late.slice(1), [0, 3]);
+  printBytes(`${village}: first 3 minutes, returning to an old village`, late.slice(1), [0, 3]);
 }
 
-/** The residents have been there for five minutes, and do what those of a server do. */
+/**
+ * Starts a village whose residents behave like those of a server, and lets it run for five minutes.
+ */
 async function startVillage(residents: number) {
   const crypto = createSimulatedCrypto();
   const network = createNetwork({ crypto, plazaLatencyMs: 20, meshLatencyMs: 20 });
   const { clock, broker } = network;
-  const guides = Array.from({ length: residents }, (_, at) => ({
-    name: `resident-number-${at}`,
-    publicKey: encodeBase64(crypto.keyPair(seedOf(`resident ${at}`)).publicKey),
-    meshIp: `100.64.0.${at + 1}`,
+  const bootstrapPeers = Array.from({ length: residents }, (_, number) => ({
+    name: `resident-number-${number}`,
+    publicKey: encodeBase64(crypto.keyPair(seedOf(`resident ${number}`)).publicKey),
+    meshIp: `100.64.0.${number + 1}`,
   }));
-  const naras: Nara[] = guides.map(({ name, meshIp }, at) =>
+  const naras: Nara[] = bootstrapPeers.map(({ name, meshIp }, number) =>
     network.join(name, {
-      ...{ seed: `resident ${at}`, meshIp, guides, memory: memoryProfile("medium") },
-      ...{ checkpointSchedule: "early", extraEndpoints: residentEndpoints },
+      seed: `resident ${number}`,
+      meshIp,
+      bootstrapPeers,
+      memory: memoryProfile("medium"),
+      checkpointSchedule: "early",
+      extraEndpoints: residentEndpoints,
     }),
   );
-  guides.forEach(network.mesh.list);
-  const troupe = createTroupe({
+  bootstrapPeers.forEach(network.mesh.list);
+  const entertainers = createEntertainers({
     clock,
     random: createSeededRandom("company"),
-    roster: guides,
+    roster: bootstrapPeers,
     residents: () => naras,
     isQuiet: () => false,
   });
-  const welcome = createWelcome(troupe);
+  const welcome = createWelcome(entertainers);
   naras.forEach(welcome.add);
-  startDailyLife(troupe, welcome);
+  startDailyLife(entertainers, welcome);
   await clock.pass({ minutes: 5 });
 
   let pages = 0;
@@ -193,7 +208,10 @@ async function startVillage(residents: number) {
     };
     pages += 1;
     const nara = network.join(`visiting-nara-${pages}`, {
-      ...{ meshIp: `100.64.1.${pages}`, guides, isNewborn, memory: memoryProfile(memory) },
+      meshIp: `100.64.1.${pages}`,
+      bootstrapPeers,
+      isNewborn,
+      memory: memoryProfile(memory),
       checkpointSchedule: "when-asked",
       host: browserHost,
       plaza: {
@@ -215,9 +233,9 @@ async function startVillage(residents: number) {
             return handler(request);
           }),
         async send(baseUrl, request, bounds) {
-          const answer = await mesh.send(baseUrl, request, bounds);
-          if (answer.ok) count(`answer to ${kindOfRequest(request)}`, bytesOf(answer.value));
-          return answer;
+          const response = await mesh.send(baseUrl, request, bounds);
+          if (response.ok) count(`response to ${kindOfRequest(request)}`, bytesOf(response.value));
+          return response;
         },
       }),
     });
@@ -228,28 +246,34 @@ async function startVillage(residents: number) {
   return { network, naras, openPage };
 }
 
-/** Each came within the last five hours, stayed for a while, teased and pinged others, and left. */
+/**
+ * Generates the events of past visitors. Each visitor joined within the last five hours, teased and
+ * pinged others for a while, and left.
+ */
 function eventsOfEarlierVisitors({ clock, crypto }: Network): readonly SyncEvent[] {
-  return Array.from({ length: earlierVisitors }, (_, at) => {
-    const person = personNamed(`earlier-nara-${at}`, crypto);
-    const { name, keyPair } = person;
-    const atNs = (minute: number) => clock.nowNs() - nsOfS(BigInt(60 * (at + 60 - minute) + 1));
-    const other = (minute: number) => `earlier-nara-${(at + minute) % earlierVisitors}`;
-    const deeds = Array.from({ length: 23 }, (_, index) => {
-      const [tsNs, target] = [atNs(index + 1), other(index + 1)];
-      if (index % 3 === 0) return newSyncEvent("social", tsNs, evidencePayload(name));
+  return Array.from({ length: earlierVisitors }, (_, number) => {
+    const identity = testIdentityNamed(`earlier-nara-${number}`, crypto);
+    const { name, keyPair } = identity;
+    const atNs = (minute: number) => clock.nowNs() - nsOfS(BigInt(60 * (number + 60 - minute) + 1));
+    const targetAt = (minute: number) => `earlier-nara-${(number + minute) % earlierVisitors}`;
+    const activity = Array.from({ length: 23 }, (_, index) => {
+      const [tsNs, target] = [atNs(index + 1), targetAt(index + 1)];
+      if (index % 3 === 0) return newSyncEvent("social", tsNs, heartbeatPayload(name));
       if (index % 3 === 1) return newSyncEvent("ping", tsNs, { observer: name, target, rtt: 40 });
       return newSyncEvent("social", tsNs, { type: "tease", actor: name, target, reason: "random" });
     });
     return [
-      newSyncEvent("hey-there", atNs(0), heyTherePayload({ ...person, meshIp: "" })),
-      ...deeds,
-      newSyncEvent("chau", atNs(24), chauPayload(person)),
+      newSyncEvent("hey-there", atNs(0), heyTherePayload({ ...identity, meshIp: "" })),
+      ...activity,
+      newSyncEvent("chau", atNs(24), chauPayload(identity)),
     ].map((event) => signSyncEvent(event, name, keyPair));
   }).flat();
 }
 
-/** Prints the mean of the pages in these minutes, and the largest kinds. Later minutes are printed per minute. */
+/**
+ * Prints the mean traffic per page in the minutes `[from, to)`, and the largest kinds of message. A
+ * range that starts at 0 is printed as a total, and any other range per minute.
+ */
 function printBytes(
   name: string,
   pages: readonly CountedPage[],
@@ -261,23 +285,26 @@ function printBytes(
     minutes.slice(from, to).flatMap((minute) => [...minute]),
   ))
     kbByKind.set(kind, (kbByKind.get(kind) ?? 0) + bytes / divisor);
-  const figure = [...kbByKind.values()].reduce((sum, kb) => sum + kb, 0);
+  const value = [...kbByKind.values()].reduce((sum, kb) => sum + kb, 0);
   const budgetKb = from === 0 ? budgetsKb.arrival : budgetsKb.laterMinute;
   printMeasurement({
     name,
-    figure,
+    value,
     unit: "KB",
     budget: `≤ ${budgetKb} KB`,
-    isWithinBudget: figure <= budgetKb,
+    isWithinBudget: value <= budgetKb,
   });
-  const largest = [...kbByKind].sort(([, one], [, other]) => other - one).slice(0, 8);
+  const largest = [...kbByKind].sort(([, a], [, b]) => b - a).slice(0, 8);
   console.log(`    ${largest.map(([kind, kb]) => `${kind} ${Math.round(kb)}`).join(", ")}`);
 }
 
 const bytesOf = ({ headers, body }: MeshRequest | MeshResponse): number =>
   [...headers].flat().join().length + body.length;
 
-/** `nara/plaza/howdy` is a howdy, `nara/newspaper/alice` a newspaper. */
+/**
+ * Returns the kind of message: "howdy" for `nara/plaza/howdy`, "newspaper" for
+ * `nara/newspaper/alice`.
+ */
 const kindOfTopic = (topic: string): string =>
   topic.replace("nara/plaza/", "nara/").split("/")[1] ?? "";
 

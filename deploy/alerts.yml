@@ -44,7 +44,7 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: "{{ $labels.instance }} is using almost a whole core."
-          description: "A server runs on one core. Add another server, or look for a flood in nara_relay_refusals_total."
+          description: "A server runs on one core. Add another server, or look for a flood in nara_relay_rejections_total."
 
       - alert: NaraTabVersionsDiffer
         expr: count by (job) (count by (job, version) (nara_relay_build_info)) > 1

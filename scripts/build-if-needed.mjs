@@ -1,30 +1,40 @@
-/** Runs `vite build` if a source is newer than the last build. `npm start` and the tests call it. */
+/**
+ * Runs `vite build` if any source file is newer than the last build. Used by `npm start` and the
+ * tests.
+ */
 import { existsSync, readdirSync, statSync } from "node:fs";
 import { join } from "node:path";
 
-const pathsIn = (/** @type {string} */ folder) => [
-  // The time of a folder changes when a file is removed.
+const listPaths = (/** @type {string} */ folder) => [
+  // Include the folder itself, because its mtime reveals that a file was deleted.
   folder,
   ...readdirSync(folder, { recursive: true, encoding: "utf8" }).map((name) => join(folder, name)),
 ];
-const changedAtMs = (/** @type {string} */ path) =>
+const mtimeMsOf = (/** @type {string} */ path) =>
   statSync(path, { throwIfNoEntry: false })?.mtimeMs ?? 0;
 
 const sources = [
-  ...["index.html", "village.html", "vite.config.ts", "package.json", "package-lock.json"],
-  ...["src", "scripts", "public"].flatMap(pathsIn),
+  "index.html",
+  "village.html",
+  "vite.config.ts",
+  "package.json",
+  "package-lock.json",
+  ...["src", "scripts", "public"].flatMap(listPaths),
 ];
-// A build writes the first file in its first step, and the second one in its last step.
+// A build writes the page first and the server last, so an older server file indicates an
+// interrupted build.
 const [pageAtMs = 0, serverAtMs = 0] = ["dist/page/index.html", "dist/server/main.js"].map(
-  changedAtMs,
+  mtimeMsOf,
 );
-const isCurrent = serverAtMs >= pageAtMs && sources.every((path) => changedAtMs(path) < pageAtMs);
-// Platforms build first, and then remove the tools for it.
-const isFinal = serverAtMs > 0 && !existsSync("node_modules/vite");
+const isCurrent = serverAtMs >= pageAtMs && sources.every((path) => mtimeMsOf(path) < pageAtMs);
+// Hosting platforms remove devDependencies after the build. Without Vite, the existing build must
+// be used.
+const isPrebuilt = serverAtMs > 0 && !existsSync("node_modules/vite");
 
-if (!isCurrent && !isFinal) {
+if (!isCurrent && !isPrebuilt) {
   console.log("Building the page and the server …");
-  // Tests set another value, with which the page would have no service worker.
+  // Test runners set NODE_ENV to another value, which would build the page without its service
+  // worker.
   process.env.NODE_ENV = "production";
   const { createBuilder } = await import("vite");
   await (await createBuilder({ logLevel: "error" })).buildApp();

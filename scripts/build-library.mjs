@@ -1,9 +1,13 @@
-/** Builds the library into dist/library, for `import` and for `require`. `tsc` has written its types before. */
+/**
+ * Builds the library into dist/library, as ESM and CommonJS. Run `tsc` first: this script bundles
+ * the declarations from dist/types.
+ */
 import { copyFileSync, rmSync } from "node:fs";
 import { dts } from "rolldown-plugin-dts";
 import { build } from "vite";
 
-// Packages are not bundled. Everything else is built as for a browser, so that it runs everywhere.
+// Leave npm packages external. All other code is built for the browser target, so that it runs in
+// any runtime.
 const external = /^[@a-z][^:]*$/;
 
 await build({

@@ -1,5 +1,5 @@
 /**
- * Builds the page for a host that has only files into dist/static (docs/how-to/hosting.md).
+ * Builds the page for static hosting into dist/static (docs/how-to/hosting.md).
  *
  *     npm run build:static -- --plaza wss://broker.example/mqtt [--base /nara/]
  */
@@ -9,18 +9,19 @@ import { parseArgs } from "node:util";
 import { createBuilder } from "vite";
 
 const out = "dist/static";
-const text = /** @type {const} */ ({ type: "string" });
-const { values } = parseArgs({ options: { plaza: text, base: text } });
+const stringOption = /** @type {const} */ ({ type: "string" });
+const { values } = parseArgs({ options: { plaza: stringOption, base: stringOption } });
 const { plaza = "", base = "./" } = values;
 if (!(URL.canParse(plaza) && /^wss?:/.test(plaza))) {
   console.error(`--plaza must be an address that begins with wss:// or ws://, not "${plaza}".`);
   process.exit(1);
 }
 
-// src/worker/base/own-server.ts reads it.
+// Vite inlines this variable into src/worker/base/own-server.ts.
 process.env.VITE_PLAZA_URL = plaza;
 const builder = await createBuilder({ base, build: { outDir: out } });
 if (builder.environments.client) await builder.build(builder.environments.client);
 writeFileSync(join(out, "config.json"), `${JSON.stringify({ plaza }, null, 2)}\n`);
-// Static hosts answer with this file at addresses without a file, such as /nara/NAME.
+// Static hosts serve 404.html for unknown paths, so a copy of the page makes deep links such as
+// /nara/NAME work.
 if (base !== "./") copyFileSync(join(out, "index.html"), join(out, "404.html"));

@@ -1,8 +1,9 @@
 /**
  * `npm run dev`: serves the page with hot reload, and starts a server with a plaza and residents.
- * The server gets the options. The residents have new souls at each start. Restart after changes
- * outside src/ui, because only the page is reloaded. `/scenes` plays everything
- * that can happen on the first screen, and `/dreams` shows all dreams.
+ *
+ * Command-line options are passed to the server. The residents get new souls on each start. Only
+ * the page is hot-reloaded, so restart after changes outside src/ui. `/scenes` previews every
+ * animation of the home screen, and `/dreams` previews all dreams.
  */
 import { spawn } from "node:child_process";
 import { createServer } from "vite";
@@ -11,7 +12,7 @@ const options = ["--souls", "off", ...process.argv.slice(2)];
 const server = spawn(process.execPath, ["dist/server/main.js", ...options], {
   stdio: ["ignore", "pipe", "inherit"],
 });
-const target = await addressOf(server.stdout);
+const target = await readServerUrl(server.stdout);
 
 /** @type {import("vite").Plugin} */
 const developmentPages = {
@@ -26,7 +27,8 @@ const developmentPages = {
 
 const page = await createServer({
   plugins: [developmentPages],
-  // The proxy does not change `Host` and `Origin`, so that the server can refuse other websites.
+  // The proxy preserves `Host` and `Origin`, so that the server can still reject cross-origin
+  // requests.
   server: {
     proxy: {
       "/mqtt": { target, ws: true },
@@ -38,7 +40,7 @@ const page = await createServer({
       "/operator.json": target,
       "/embed": target,
       "/oembed": target,
-      // Villages use the built page.
+      // The embedded village is served from the production build, without hot reload.
       "/village/": target,
       "/assets": target,
       "/nara-worker.js": target,
@@ -57,12 +59,12 @@ process.once("SIGTERM", stop);
 server.once("close", () => void page.close());
 
 /**
- * Resolves with the first address that the server prints.
+ * Forwards the server's output to stdout, and resolves with the first URL in it.
  *
  * @param {import("node:stream").Readable} output
  * @returns {Promise<string>}
  */
-function addressOf(output) {
+function readServerUrl(output) {
   return new Promise((resolve, reject) => {
     output.once("close", () => reject(new Error("the server did not start")));
     output.on("data", (chunk) => {

@@ -1,10 +1,14 @@
 /**
- * Draws the icons and screenshots of the installed app (public/manifest.webmanifest) and the picture
- * beside links (src/server/web/link-preview.ts) into public/install, and the icon of the page (public/nara.svg).
- * The icons show a creature, the screenshots a running page:
+ * Generates the static images of the app:
+ *
+ * - public/install: the icons and screenshots of the web app manifest, and the link preview image
+ *   (src/server/web/link-preview.ts)
+ * - public/nara.svg: the favicon
+ *
+ * The screenshots need a running server:
  *
  *     npm start
- *     # on a machine with a font for emojis:
+ *     # on a machine with an emoji font:
  *     node scripts/run.mjs scripts/draw-install-images.ts http://127.0.0.1:8080
  */
 import { writeFileSync } from "node:fs";
@@ -13,17 +17,23 @@ import { chromium } from "@playwright/test";
 import { creatureSvg } from "../src/shared/creature/drawing.ts";
 import { ensureChromium } from "../tests/e2e/support/chromium.ts";
 
-/** Like `background_color` in the manifest. */
+/** Must match `background_color` in the manifest. */
 const iconBackground = "#e8d7ff";
-/** The id gives a round body, and the personality large eyes. */
+/**
+ * The creature on the icons. Its id was chosen for a round body, and its personality for large
+ * eyes.
+ */
 const mascot = creatureSvg({
   name: "nara",
   id: "tab",
   aura: { primary: "#E8935A", secondary: "#8E6BB5" },
   personality: { agreeableness: 60, sociability: 70, chill: 50 },
 });
-/** A picture of the mascot with less fog around it, so that it fills a small icon. */
-const cropped = (side: number): string =>
+/**
+ * Returns the mascot's SVG with a square viewBox of the given side, so that the mascot fills a
+ * small icon.
+ */
+const cropMascot = (side: number): string =>
   mascot.replace(/viewBox="[^>]*>/, `viewBox="${-side / 2} ${7 - side / 2} ${side} ${side}">`);
 
 const [address] = process.argv.slice(2);
@@ -33,12 +43,12 @@ if (address === undefined) {
 const browser = await chromium.launch({ executablePath: ensureChromium() });
 writeFileSync(
   join("public", "nara.svg"),
-  `${cropped(84).replace(/<circle [^>]*r="58"[^>]*>/g, "")}\n`,
+  `${cropMascot(84).replace(/<circle [^>]*r="58"[^>]*>/g, "")}\n`,
 );
-await drawIcon("icon-192.png", 192, cropped(104));
-await drawIcon("icon-512.png", 512, cropped(104));
-// The launcher may cut off everything outside a circle of 80 % of the width. The creature is inside.
-await drawIcon("icon-maskable-512.png", 512, cropped(128));
+await drawIcon("icon-192.png", 192, cropMascot(104));
+await drawIcon("icon-512.png", 512, cropMascot(104));
+// Launchers may mask everything outside a circle of 80 % of the width, so leave more padding.
+await drawIcon("icon-maskable-512.png", 512, cropMascot(128));
 await takeScreenshot("narrow.webp", 390, 844);
 await takeScreenshot("wide.webp", 1280, 800);
 await takeScreenshot("link-preview.jpg", 1200, 630);
@@ -56,7 +66,7 @@ async function takeScreenshot(name: string, width: number, height: number) {
   const page = await context.newPage();
   await page.goto(address ?? "");
   await page.getByRole("button", { name: "Tease back" }).waitFor({ timeout: 120_000 });
-  // The teaser laughs when its pebble has hit.
+  // Wait for the end of the tease animation: the teaser throws a pebble, and laughs when it hits.
   await page.locator(".hill [data-mood=laughing]").waitFor();
   const format = name.endsWith(".webp") ? "webp" : "jpeg";
   const session = await context.newCDPSession(page);

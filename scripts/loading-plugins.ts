@@ -1,4 +1,7 @@
-/** What the build adds so that a page loads quickly and survives failed downloads (docs/explanation/loading.md). */
+/**
+ * Vite plugins and build helpers that make the page load quickly and recover from failed downloads
+ * (docs/explanation/loading.md).
+ */
 import { createHash } from "node:crypto";
 import { readdirSync, readFileSync, statSync } from "node:fs";
 import { writeFile } from "node:fs/promises";
@@ -8,17 +11,20 @@ import { brotliCompress } from "node:zlib";
 import type { Plugin } from "vite";
 import { broken as en } from "../src/locales/en/common.ts";
 import { broken as es } from "../src/locales/es/common.ts";
-import { guardFiles } from "../src/ui/app/guard-files.ts";
+import { retryFailedAssets } from "../src/ui/app/retry-failed-assets.ts";
 
-/** The hash of a file, as in https://www.w3.org/TR/sri/. */
+/** Returns the Subresource Integrity hash of a file (https://www.w3.org/TR/sri/). */
 export const integrityOf = (folder: string, file: string): string =>
   `sha256-${createHash("sha256")
     .update(readFileSync(join(folder, file)))
     .digest("base64")}`;
 
 /**
- * A hash of the page's sources without their tests, so that all servers that were built from the same sources have the same id.
- * It is above 2^48, because the host of a legacy build yields only to a number above its build time.
+ * Returns the build id: a hash of the page's sources, excluding tests. Servers that were built from
+ * the same sources therefore have the same id.
+ *
+ * The id is always above 2^48. Legacy builds used their build time as the id, and their worker only
+ * gives way to a page with a higher id (docs/explanation/updates.md).
  */
 export function computeBuildId(): number {
   const sources = ["src", "scripts"]
@@ -34,8 +40,9 @@ export function computeBuildId(): number {
 }
 
 /**
- * A browser remembers that an address has failed as a module, and waits without end for one that hangs. So
- * each new attempt gets a new address. The first module that arrives is used from then on.
+ * Source code of a replacement for `import()` that retries. A browser caches a failed module URL,
+ * and never times out a stalled one, so each retry adds a cache-busting query. The first attempt
+ * that succeeds is memoized.
  */
 const importAgain = `
 function importAgain(path) {
@@ -48,16 +55,18 @@ function importAgain(path) {
   }).finally(() => clearInterval(timer)));
 }`;
 
-/** Makes every `import()` load its file again if it fails or hangs. */
+/** Makes every dynamic `import()` retry if the download fails or stalls. */
 export const repeatableImports = (): Plugin => ({
   name: "repeatable-imports",
   generateBundle: {
-    // Vite must still see `import()`, to find the styles that belong to it.
+    // Run after Vite's own plugins, which need the original `import()` to find the styles of each
+    // chunk.
     order: "post",
     handler(_options, bundle) {
       for (const file of Object.values(bundle)) {
         if (file.type !== "chunk") continue;
-        // The frame of a village loads the shared chunk too, and would then run the main page.
+        // The embedded village loads the shared chunk too. An import from an entry chunk would
+        // start the main page there.
         if (file.name === "shared" && file.imports.length > 0)
           this.error(`A module in the shared chunk imports one from ${file.imports.join(", ")}.`);
         const code = file.code.replace(/\bimport\((?=["`]\.\/)/g, "importAgain(");
@@ -67,20 +76,23 @@ export const repeatableImports = (): Plugin => ({
   },
 });
 
-/** Writes `guardFiles` into each HTML page, because a file of its own could fail too. */
+/**
+ * Inlines `retryFailedAssets`, which retries failed script and style downloads, into each HTML
+ * page. As a separate file, it could fail to load itself.
+ */
 export const inlineFileGuard = (): Plugin => ({
   name: "inline-file-guard",
   apply: "build",
   transformIndexHtml: (html) =>
     html.replace(
       "</title>",
-      () => `</title>\n    <script>(${guardFiles})(${JSON.stringify({ en, es })})</script>`,
+      () => `</title>\n    <script>(${retryFailedAssets})(${JSON.stringify({ en, es })})</script>`,
     ),
 });
 
 /**
- * Writes a Brotli copy beside each script and style sheet of the page. They are a sixth smaller than with gzip,
- * but compressing them takes seconds, so the server cannot do it when it starts.
+ * Writes a Brotli-compressed copy next to each script and style sheet of the page. Brotli is a
+ * sixth smaller than gzip, but takes seconds, which is too slow for the server's startup.
  */
 export const precompress = (): Plugin => ({
   name: "precompress",

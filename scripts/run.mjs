@@ -1,5 +1,6 @@
 /**
- * Bundles a TypeScript program and runs it in Node. Options of Node are passed on to it.
+ * Bundles a TypeScript program and runs it in Node. Node's own options are passed to the child
+ * process.
  *
  *     node --expose-gc scripts/run.mjs tests/sim/main.ts --naras 50
  */
@@ -13,7 +14,7 @@ const root = fileURLToPath(new URL("..", import.meta.url));
 const [entry, ...options] = process.argv.slice(2);
 if (entry === undefined) throw new Error("Usage: node scripts/run.mjs FILE.ts [OPTIONS]");
 
-// Dependencies are not bundled, so the bundle must be in a folder from which Node finds them.
+// Dependencies are not bundled, so write the bundle to a folder from which Node can resolve them.
 const cache = join(root, "node_modules", ".cache");
 mkdirSync(cache, { recursive: true });
 const outDir = mkdtempSync(join(cache, "run-"));

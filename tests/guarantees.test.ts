@@ -1,4 +1,7 @@
-/** Guarantees of the protocol for events and messages on the plaza, one group of tests for each. */
+/**
+ * Tests the protocol's guarantees for events and messages on the plaza. Each group of tests starts
+ * with the name of the guarantee that it covers.
+ */
 import { createHash } from "node:crypto";
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
@@ -23,7 +26,7 @@ import type { Draft, Message } from "../src/nara/runtime/behaviour.ts";
 import { builtInService } from "../src/nara/runtime/service.ts";
 import { howdy } from "../src/nara/services/presence/howdy.ts";
 import { createMockRuntime } from "../src/nara/testing/mock-runtime.ts";
-import { isSignedBy, statusTextIn } from "./support/documented.ts";
+import { isSignedBy, statusTextIn } from "./support/documented-signatures.ts";
 import { createHostilePlaza } from "./support/hostile-plaza.ts";
 import { createNetwork, onlineStates } from "./support/network.ts";
 import { signatureClaim } from "./support/reference-verification.ts";
@@ -36,12 +39,17 @@ const aliceKey = encodeBase64(alice.publicKey);
 const malloryKey = encodeBase64(mallory.publicKey);
 const tsNs = 1_790_000_000_123_456_789n;
 
-/** One payload of each kind with all fields set, and the fields that the signature covers. */
+/** A payload of each event kind with all fields set, and the fields that its signature covers. */
 const kinds: { readonly [Kind in EventKindName]: PayloadSample<Kind> } = {
   social: {
     payload: {
-      ...{ type: "tease", actor: "alice", actor_id: "A", target: "bob", target_id: "B" },
-      ...{ reason: "comeback", witness: "carol" },
+      type: "tease",
+      actor: "alice",
+      actor_id: "A",
+      target: "bob",
+      target_id: "B",
+      reason: "comeback",
+      witness: "carol",
     },
     signedFields: ["type", "actor", "target", "reason", "witness"],
   },
@@ -51,9 +59,18 @@ const kinds: { readonly [Kind in EventKindName]: PayloadSample<Kind> } = {
   },
   observation: {
     payload: {
-      ...{ observer: "alice", observer_id: "A", subject: "bob", subject_id: "B" },
-      ...{ type: "status-change", importance: 2n, is_backfill: true, online_state: "MISSING" },
-      ...{ start_time: 7n, restart_num: 8n, last_restart: 9n, cluster_name: "c" },
+      observer: "alice",
+      observer_id: "A",
+      subject: "bob",
+      subject_id: "B",
+      type: "status-change",
+      importance: 2n,
+      is_backfill: true,
+      online_state: "MISSING",
+      start_time: 7n,
+      restart_num: 8n,
+      last_restart: 9n,
+      cluster_name: "c",
       observer_uptime: 10n,
     },
     signedFields: ["observer", "subject", "type", "online_state", "start_time", "restart_num"],
@@ -68,15 +85,25 @@ const kinds: { readonly [Kind in EventKindName]: PayloadSample<Kind> } = {
   },
   seen: {
     payload: {
-      ...{ observer: "alice", observer_id: "A", subject: "bob", subject_id: "B", via: "mesh" },
+      observer: "alice",
+      observer_id: "A",
+      subject: "bob",
+      subject_id: "B",
+      via: "mesh",
     },
     signedFields: ["observer", "subject", "via"],
   },
   checkpoint: {
     payload: {
-      ...{ version: 2n, subject: "bob", subject_id: "B", previous_checkpoint_id: "P" },
-      ...{ observation: eventKinds.checkpoint.payload.zero().observation, as_of_time: 5n },
-      ...{ round: 3n, voter_ids: ["V"], signatures: ["S"] },
+      version: 2n,
+      subject: "bob",
+      subject_id: "B",
+      previous_checkpoint_id: "P",
+      observation: eventKinds.checkpoint.payload.zero().observation,
+      as_of_time: 5n,
+      round: 3n,
+      voter_ids: ["V"],
+      signatures: ["S"],
     },
     signedFields: ["subject_id", "as_of_time", "previous_checkpoint_id", "observation"],
   },
@@ -91,7 +118,7 @@ const services = Object.keys(kinds) as readonly EventKindName[];
 const eventOfKind = (kind: EventKindName): SyncEvent =>
   newSyncEvent(kind, tsNs, kinds[kind].payload as Partial<Payloads[EventKindName]>);
 
-/** Another value of the same type. */
+/** Returns a different value of the same type. */
 const changeValue = (value: unknown): unknown => {
   if (typeof value === "string") return `${value}x`;
   if (typeof value === "bigint") return value + 1n;
@@ -116,8 +143,8 @@ describe("IDStability: the id of an event depends only on its time, service and 
         .update(`${tsNs}:${kind}:${contentOf(event)}`)
         .digest("hex");
       expect(event.id).toBe(hash.slice(0, 32));
-      const again = decodeSyncEvent(encodeSyncEvent(event));
-      expect(again.ok && eventId(again.value)).toBe(event.id);
+      const decoded = decodeSyncEvent(encodeSyncEvent(event));
+      expect(decoded.ok && eventId(decoded.value)).toBe(event.id);
     },
   );
 
@@ -127,7 +154,7 @@ describe("IDStability: the id of an event depends only on its time, service and 
     expect(eventId(signSyncEvent(event, "mallory", mallory))).toBe(event.id);
   });
 
-  test("another time or content gives another id", () => {
+  test("a different time or content gives a different id", () => {
     fc.assert(
       fc.property(
         fc.bigInt({ min: 1n, max: 2n ** 62n }),
@@ -135,8 +162,8 @@ describe("IDStability: the id of an event depends only on its time, service and 
         fc.stringMatching(/^[a-z-]{1,10}$/),
         fc.stringMatching(/^[a-z-]{1,10}$/),
         (time, otherTime, reason, otherReason) => {
-          const idOf = (ts: bigint, why: string): string =>
-            newSyncEvent("social", ts, { ...kinds.social.payload, reason: why }).id;
+          const idOf = (ts: bigint, teaseReason: string): string =>
+            newSyncEvent("social", ts, { ...kinds.social.payload, reason: teaseReason }).id;
           expect(idOf(time, reason) === idOf(otherTime, reason)).toBe(time === otherTime);
           expect(idOf(time, reason) === idOf(time, otherReason)).toBe(reason === otherReason);
         },
@@ -151,16 +178,16 @@ describe("Signing: a signature is valid under the signer's key and under no othe
     const event = eventOfKind(kind);
     expect(await verifies(event)).toBe(false);
     const decoded = decodeSyncEvent(encodeSyncEvent(signSyncEvent(event, "alice", alice)));
-    if (!decoded.ok) throw new Error(decoded.refusal);
+    if (!decoded.ok) throw new Error(decoded.error);
     expect(await verifies(decoded.value)).toBe(true);
     expect(await verifies(decoded.value, mallory.publicKey)).toBe(false);
     expect(await verifies({ ...decoded.value, sig: "" })).toBe(false);
   });
 });
 
-describe("Immutability: a change of a signed field makes the signature invalid", () => {
+describe("Immutability: changing a signed field invalidates the signature", () => {
   test.each(services)(
-    "%s: every signed field, with the old id and with a new matching id",
+    "%s: every signed field is covered, with the old id and with a recomputed id",
     async (kind) => {
       const event = signSyncEvent(eventOfKind(kind), "alice", alice);
       const covered: readonly string[] = kinds[kind].signedFields;
@@ -199,8 +226,11 @@ describe("Immutability: a change of a signed field makes the signature invalid",
     const mock = createMockRuntime({ services: [sampleStash().service], crypto });
     const bob = mock.peer("bob");
     const payload = {
-      ...{ owner_id: bob.id, owner: "bob", ts: 5 },
-      ...{ nonce: new Uint8Array(24), ciphertext: Uint8Array.of(1) },
+      owner_id: bob.id,
+      owner: "bob",
+      ts: 5,
+      nonce: new Uint8Array(24),
+      ciphertext: Uint8Array.of(1),
     };
     const text = bob.say(stashStore, payload);
     const { signature } = JSON.parse(text);
@@ -237,7 +267,7 @@ describe("Immutability: a change of a signed field makes the signature invalid",
         change();
         attempts.push("altered");
       } catch (error) {
-        attempts.push(error instanceof TypeError ? "refused" : "other");
+        attempts.push(error instanceof TypeError ? "rejected" : "other");
       }
     };
     const changingService = builtInService({
@@ -246,14 +276,14 @@ describe("Immutability: a change of a signed field makes the signature invalid",
       setup(nara) {
         nara.on(howdy, (message) => {
           const { payload } = message;
-          const remembered = payload.me.observations as Map<string, unknown>;
+          const observations = payload.me.observations as Map<string, unknown>;
           attempt(() => Object.assign(message, { from: "mallory" }));
           attempt(() => Object.assign(payload, { to: "mallory" }));
           attempt(() => Object.assign(payload.me.personality, { chill: 0 }));
-          attempt(() => Object.assign(remembered.get("carol") as object, { restarts: 9 }));
-          attempt(() => remembered.set("carol", noLife));
-          attempt(() => remembered.delete("carol"));
-          attempt(() => remembered.clear());
+          attempt(() => Object.assign(observations.get("carol") as object, { restarts: 9 }));
+          attempt(() => observations.set("carol", noLife));
+          attempt(() => observations.delete("carol"));
+          attempt(() => observations.clear());
         });
         return {};
       },
@@ -265,10 +295,20 @@ describe("Immutability: a change of a signed field makes the signature invalid",
     const observations = new Map([["carol", noLife]]);
     const me = { ...zeroStatus, publicKey: bob.publicKey, id: bob.id, observations };
     const payload = { from: "bob", to: "carol", seq: 1, you: noLife, neighbours: [] };
-    const said: Partial<Draft> = { to: "carol" };
+    const overrides: Partial<Draft> = { to: "carol" };
     const draft = {
-      ...{ kind: "howdy", version: 1, tsNs, from: "bob", fromId: "", toId: "", inReplyTo: "" },
-      ...{ id: "", contentKey: "", signature: "", to: "carol", ...said },
+      kind: "howdy",
+      version: 1,
+      tsNs,
+      from: "bob",
+      fromId: "",
+      toId: "",
+      inReplyTo: "",
+      id: "",
+      contentKey: "",
+      signature: "",
+      to: "carol",
+      ...overrides,
       payload: { ...payload, me, signature: "" },
     } satisfies Message;
     const signature = encodeBase64(bob.keyPair.sign(howdy.envelope.signedBytes(draft)));
@@ -276,7 +316,7 @@ describe("Immutability: a change of a signed field makes the signature invalid",
     mock.plaza.inject("nara/plaza/howdy", utf8(text));
     await mock.clock.advance(10);
     await mock.runtime.settled();
-    expect(attempts).toEqual(Array.from({ length: 7 }, () => "refused"));
+    expect(attempts).toEqual(Array.from({ length: 7 }, () => "rejected"));
   });
 });
 
@@ -324,12 +364,12 @@ describe("SignedSyncEvents: receivers verify events from the plaza", () => {
     expect(errors).toEqual([]);
   });
 
-  test("unsigned, changed and forged events are dropped and not remembered", async () => {
+  test("unsigned, altered and forged events are dropped and not stored", async () => {
     const network = createNetwork({ startNs: tsNs });
     const host = createHostilePlaza();
     const bob = network.join("bob", { plaza: host.plaza });
     await network.clock.advance(10);
-    const hear = async (topic: string, text: string): Promise<string> => {
+    const receive = async (topic: string, text: string): Promise<string> => {
       const before = new Map(bob.runtime.drops.all().map(({ reason, count }) => [reason, count]));
       host.deliver(topic, utf8(text));
       await network.clock.settle();
@@ -338,19 +378,21 @@ describe("SignedSyncEvents: receivers verify events from the plaza", () => {
         .find(({ reason, count }) => count !== (before.get(reason) ?? 0));
       return counted?.reason ?? "accepted";
     };
-    const places = { "hey-there": "hey_there", chau: "chau", social: "social" } as const;
+    const wireNames = { "hey-there": "hey_there", chau: "chau", social: "social" } as const;
     for (const kind of ["hey-there", "chau", "social"] as const) {
-      const topic = `nara/plaza/${places[kind]}`;
+      const topic = `nara/plaza/${wireNames[kind]}`;
       const event = signSyncEvent(eventOfKind(kind), "alice", alice);
       const text = encodeSyncEvent(event);
       const parsed = JSON.parse(text);
-      const payload = parsed[places[kind]];
+      const payload = parsed[wireNames[kind]];
       const without = (field: string): string =>
         text.replace(new RegExp(`"${field}":"[^"]*",?`), "").replace(",}", "}");
-      expect(await hear(topic, without("sig"))).toBe("unsigned");
-      expect(await hear(topic, without("emitter"))).toBe("unsigned");
-      expect(await hear(topic, text.replace(/"ts":\d+/, `"ts":${tsNs - 1n}`))).toBe("id_mismatch");
-      expect(await hear(topic, text.replace(`"emitter":"alice"`, `"emitter":"mallory"`))).toBe(
+      expect(await receive(topic, without("sig"))).toBe("unsigned");
+      expect(await receive(topic, without("emitter"))).toBe("unsigned");
+      expect(await receive(topic, text.replace(/"ts":\d+/, `"ts":${tsNs - 1n}`))).toBe(
+        "id_mismatch",
+      );
+      expect(await receive(topic, text.replace(`"emitter":"alice"`, `"emitter":"mallory"`))).toBe(
         "not_its_author",
       );
       for (const field of kinds[kind].signedFields as readonly string[]) {
@@ -359,18 +401,18 @@ describe("SignedSyncEvents: receivers verify events from the plaza", () => {
           `"${field}":"gossip"`,
         );
         expect(altered).not.toBe(text);
-        expect(await hear(topic, altered)).not.toBe("accepted");
+        expect(await receive(topic, altered)).not.toBe("accepted");
       }
       const forged = encodeSyncEvent(signSyncEvent(event, "alice", mallory));
-      expect(await hear(topic, forged)).toBe("invalid_signature");
-      expect(await hear(topic, text)).toBe("accepted");
-      expect(await hear(topic, text)).toBe("duplicate");
+      expect(await receive(topic, forged)).toBe("invalid_signature");
+      expect(await receive(topic, text)).toBe("accepted");
+      expect(await receive(topic, text)).toBe("duplicate");
       expect(bob.runtime.ledger.ofKind(kind)).toHaveLength(1);
     }
   });
 });
 
-describe("NewspaperSignature: it covers the exact bytes of the Status", () => {
+describe("NewspaperSignature: the signature covers the exact bytes of the Status", () => {
   const createScene = async () => {
     const network = createNetwork();
     const host = createHostilePlaza();
@@ -381,32 +423,32 @@ describe("NewspaperSignature: it covers the exact bytes of the Status", () => {
       .filter(({ topic }) => topic === "nara/newspaper/ana")
       .map(({ payload }) => fromUtf8(payload));
     if (first === undefined || second === undefined) throw new Error("ana published no newspapers");
-    const hear = async (text: string): Promise<string> => {
+    const receive = async (text: string): Promise<string> => {
       const before = bob.runtime.drops.total;
       host.deliver("nara/newspaper/ana", utf8(text));
       await network.clock.settle();
       if (bob.runtime.drops.total === before) return "accepted";
-      return bob.runtime.drops.of("invalid_signature") > 0 ? "refused" : "refused otherwise";
+      return bob.runtime.drops.of("invalid_signature") > 0 ? "rejected" : "rejected otherwise";
     };
     return {
       first,
       second,
-      hear,
+      receive,
       ana: () => bob.view().neighbours.find(({ name }) => name === "ana"),
     };
   };
 
   test("a newspaper's signature is valid for the raw bytes, and the newspaper is accepted", async () => {
-    const { first, hear, ana } = await createScene();
+    const { first, receive, ana } = await createScene();
     const { Status, Signature } = JSON.parse(first);
     expect(isSignedBy(Status.PublicKey, utf8(statusTextIn(first)), Signature)).toBe(true);
-    expect(await hear(first)).toBe("accepted");
+    expect(await receive(first)).toBe("accepted");
     expect(ana()).toMatchObject({ id: Status.ID, flair: Status.Flair, online: "ONLINE" });
   });
 
-  test("any change, addition, reordering or whitespace inside the Status is refused", async () => {
-    const { first, second, hear, ana } = await createScene();
-    expect(await hear(first)).toBe("accepted");
+  test("any change, addition, reordering or whitespace inside the Status is rejected", async () => {
+    const { first, second, receive, ana } = await createScene();
+    expect(await receive(first)).toBe("accepted");
     const before = ana();
     const status = statusTextIn(second);
     const { Status } = JSON.parse(second);
@@ -423,21 +465,23 @@ describe("NewspaperSignature: it covers the exact bytes of the Status", () => {
       JSON.stringify(Status, null, 1),
     ]) {
       expect(altered).not.toBe(status);
-      expect(await hear(withStatus(altered))).toBe("refused");
+      expect(await receive(withStatus(altered))).toBe("rejected");
     }
     expect(ana()).toEqual(before);
-    expect(await hear(second)).toBe("accepted");
+    expect(await receive(second)).toBe("accepted");
   });
 
-  test("a change of a single byte in the Status is refused", async () => {
-    const { first, hear } = await createScene();
+  test("a change of a single byte in the Status is rejected", async () => {
+    const { first, receive } = await createScene();
     const start = first.indexOf(statusTextIn(first));
     const length = statusTextIn(first).length;
-    for (let at = start; at < start + length; at += 17) {
-      const other = first[at] === "7" ? "8" : "7";
-      expect(await hear(first.slice(0, at) + other + first.slice(at + 1))).not.toBe("accepted");
+    for (let index = start; index < start + length; index += 17) {
+      const other = first[index] === "7" ? "8" : "7";
+      expect(await receive(first.slice(0, index) + other + first.slice(index + 1))).not.toBe(
+        "accepted",
+      );
     }
-    expect(await hear(first)).toBe("accepted");
+    expect(await receive(first)).toBe("accepted");
   });
 
   test("unknown fields are signed too and are accepted", async () => {
@@ -445,7 +489,7 @@ describe("NewspaperSignature: it covers the exact bytes of the Status", () => {
     const host = createHostilePlaza();
     const bob = network.join("bob", { plaza: host.plaza });
     await network.clock.advance(10);
-    const hear = async (statusText: string, signature: string): Promise<boolean> => {
+    const receive = async (statusText: string, signature: string): Promise<boolean> => {
       const text = `{"From":"alice","Status":${statusText},"Signature":"${signature}"}`;
       const before = bob.runtime.drops.total;
       host.deliver("nara/newspaper/alice", utf8(text));
@@ -454,9 +498,9 @@ describe("NewspaperSignature: it covers the exact bytes of the Status", () => {
     };
     const statusText = `{ "Mood":{"deep":[1,2.50]}, "Flair":"🦊", "PublicKey":"${aliceKey}","ID":"id-of-alice" }`;
     const signature = encodeBase64(alice.sign(utf8(statusText)));
-    expect(await hear(statusText.replace("2.50", "2.5"), signature)).toBe(false);
-    expect(await hear(statusText.replace(aliceKey, malloryKey), signature)).toBe(false);
-    expect(await hear(statusText, signature)).toBe(true);
+    expect(await receive(statusText.replace("2.50", "2.5"), signature)).toBe(false);
+    expect(await receive(statusText.replace(aliceKey, malloryKey), signature)).toBe(false);
+    expect(await receive(statusText, signature)).toBe(true);
     expect(bob.view().neighbours).toMatchObject([{ name: "alice", flair: "🦊" }]);
   });
 });
@@ -465,24 +509,24 @@ test("ReconnectLoop: a nara reconnects after 5 to 34 whole seconds and publishes
   const { clock, broker, join, published } = createNetwork();
   const ana = join("ana");
   await clock.pass({ seconds: 10 });
-  const pausesS = new Set<number>();
+  const delaysS = new Set<number>();
   for (let round = 0; round < 60; round++) {
     broker.cut("ana", "connection lost");
     const { plaza } = ana.view();
     if (plaza.state !== "offline") throw new Error(`expected offline, not ${plaza.state}`);
     expect(plaza.reason).toBe("connection lost");
-    const pauseS = (plaza.nextTryAtMs - plaza.sinceMs) / 1000;
-    pausesS.add(pauseS);
-    await clock.advance(pauseS * 1000 - 1);
+    const delayS = (plaza.nextTryAtMs - plaza.sinceMs) / 1000;
+    delaysS.add(delayS);
+    await clock.advance(delayS * 1000 - 1);
     expect(broker.clients()).toEqual([]);
     await clock.advance(2);
     expect(broker.clients()).toEqual(["ana"]);
     expect(ana.view().plaza.state).toBe("open");
   }
-  expect(Math.min(...pausesS)).toBeGreaterThanOrEqual(5);
-  expect(Math.max(...pausesS)).toBeLessThanOrEqual(34);
-  expect([...pausesS].every(Number.isInteger)).toBe(true);
-  expect(pausesS.size).toBeGreaterThan(15);
+  expect(Math.min(...delaysS)).toBeGreaterThanOrEqual(5);
+  expect(Math.max(...delaysS)).toBeLessThanOrEqual(34);
+  expect([...delaysS].every(Number.isInteger)).toBe(true);
+  expect(delaysS.size).toBeGreaterThan(15);
   const heyTheres = published("nara/plaza/hey_there", "ana").length;
   await clock.pass({ seconds: 6 });
   expect(published("nara/plaza/hey_there", "ana")).toHaveLength(heyTheres + 1);
@@ -491,7 +535,7 @@ test("ReconnectLoop: a nara reconnects after 5 to 34 whole seconds and publishes
   expect(onlineStates(ana)).toEqual({ bob: "ONLINE" });
 });
 
-test("ReconnectLoop: a nara keeps trying while no broker answers", async () => {
+test("ReconnectLoop: a nara keeps retrying while the broker is down", async () => {
   const { clock, broker, join } = createNetwork();
   broker.down("stopped");
   const ana = join("ana");

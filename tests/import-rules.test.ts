@@ -19,7 +19,7 @@ const sources = readdirSync(join(root, "src"), { recursive: true, encoding: "utf
 
 const texts = new Map(sources.map((file) => [file, readFileSync(join(root, file), "utf8")]));
 
-test("every source file keeps to its layer", () => {
+test("every source file obeys the import rules of its layer", () => {
   const found = [...texts].flatMap(([file, text]) => violations(file, text));
   expect(found).toEqual([]);
   expect(sources.length).toBeGreaterThan(50);
@@ -34,11 +34,11 @@ test("a folder imports only itself and the folders before it", () => {
   expect(violations("src/nara/base/ports.ts", `import "../nara.ts";`)).toHaveLength(1);
 });
 
-test("no files import each other in a circle", () => {
+test("there are no import cycles between files", () => {
   expect(findCycle(importGraph(texts))).toBeUndefined();
 });
 
-test("a cycle is also found if it goes through a dynamic import or a re-export", () => {
+test("a cycle through a dynamic import or a re-export is detected", () => {
   const files = new Map([
     ["src/ui/app/views.tsx", `const Later = onDemand(() => import("./later.ts"));`],
     ["src/ui/app/later.ts", `export {\n  About,\n  Me,\n} from "./me.tsx";`],
@@ -54,12 +54,15 @@ test("Home may import a feature that is not listed, but that feature may not imp
   );
 });
 
-test.each(Object.keys(orderedFolders))("no folders of %s import each other in a circle", (top) => {
-  const inside = new Map([...texts].filter(([file]) => file.startsWith(top)));
-  expect(findCycle(folderGraph(importGraph(inside)))).toBeUndefined();
-});
+test.each(Object.keys(orderedFolders))(
+  "there are no import cycles between the folders of %s",
+  (top) => {
+    const inside = new Map([...texts].filter(([file]) => file.startsWith(top)));
+    expect(findCycle(folderGraph(importGraph(inside)))).toBeUndefined();
+  },
+);
 
 test("no type name is declared in two production files", () => {
-  // If both mean the same, import one. Otherwise give them names that say what they are.
+  // If both types mean the same, keep one and import it. Otherwise give them distinct names.
   expect(repeatedTypeNames(texts)).toEqual({});
 });

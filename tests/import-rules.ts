@@ -1,4 +1,7 @@
-/** Who may import whom. The layers are those of docs/explanation/architecture.md. */
+/**
+ * The import rules between the layers of `src`, and the functions that check them. The layers are
+ * described in docs/explanation/architecture.md.
+ */
 
 export interface Violation {
   readonly file: string;
@@ -8,15 +11,15 @@ export interface Violation {
 
 interface Import {
   readonly specifier: string;
-  /** Erased by the compiler: `import type`, `export type … from`. */
+  /** Whether the compiler erases the import, as for `import type` and `export type … from`. */
   readonly typeOnly: boolean;
 }
 
 interface Layer {
-  /** Path prefix under src/. The first layer that matches a file rules it. */
+  /** A path prefix under src/. The first layer that matches a file applies to it. */
   readonly folder: string;
   readonly rule: string;
-  /** @param target a path under src/, or a package's name. */
+  /** @param target a path under src/, or a package name. */
   mayImport(target: string, typeOnly: boolean): boolean;
 }
 
@@ -37,18 +40,20 @@ const workerFilesForPages = [
   "src/worker/base/worker-names.ts",
 ];
 
-/** Rules that the nara and the page must apply in the same way. They import nothing but types and texts. */
+/** Logic that the nara and the page must share. These files import only types and texts. */
 const naraFilesForPages = [
   "src/nara/codec/written-text.ts",
   "src/nara/events/quips.ts",
-  // Only for the village embed, because it contains the word lists.
+  // Only the village embed should import this file, because its word lists are large.
   "src/nara/identity/names.ts",
   "src/nara/view/view-parts.ts",
-  "src/nara/identity/looks.ts",
+  "src/nara/identity/appearance.ts",
   "src/nara/services/dreams/places.ts",
 ];
 
-/** Retry, token bucket, bounded cache and mutex. Every layer may import them. */
+/**
+ * Matches the general helpers that every layer may import: retry, token bucket, cache and mutex.
+ */
 const isGeneralHelper = (target: string): boolean =>
   isOneOf(
     target,
@@ -68,8 +73,9 @@ const mayPageImport = (target: string, typeOnly: boolean): boolean =>
   isOneOf(target, "solid-js", "@solidjs/router", "qr", "valibot", "@noble/hashes");
 
 /**
- * The folders of each root, from the ground up. A file imports its own folder and those before it.
- * A folder includes its unlisted subfolders. "" is the root itself, where everything is put together.
+ * The folders of each root, lowest layer first. A file may import its own folder and those listed
+ * before it. A folder includes its unlisted subfolders. "" is the root folder itself, which wires
+ * the others together.
  */
 export const orderedFolders: Readonly<Record<string, readonly string[]>> = {
   "src/nara/": [
@@ -132,7 +138,8 @@ export const orderedFolders: Readonly<Record<string, readonly string[]>> = {
     "features/settings",
     "features/handover",
     "features/friends",
-    // All other features. So Home can show the card of a new one without an entry here.
+    // Covers all unlisted features, so that Home can show a new feature's card without an entry
+    // here.
     "features",
     "features/home",
     "features/neighbours",
@@ -146,13 +153,13 @@ export const orderedFolders: Readonly<Record<string, readonly string[]>> = {
 const layers: readonly Layer[] = [
   {
     folder: "src/shared/",
-    rule: "what page and server share imports itself and the nara's types",
+    rule: "shared code imports only itself and the nara's types",
     mayImport: (target, typeOnly) =>
       target.startsWith("src/shared/") || (typeOnly && target.startsWith("src/nara/")),
   },
   {
     folder: "src/locales/",
-    rule: "texts import other texts, what is shared, and of the nara what a page may import",
+    rule: "texts import only other texts, shared code, and the nara files that a page may import",
     mayImport: (target, typeOnly) =>
       startsWithAny(target, "src/locales/", "src/shared/") || isNaraForPages(target, typeOnly),
   },
@@ -176,17 +183,17 @@ const layers: readonly Layer[] = [
   },
   {
     folder: "src/ui/",
-    rule: "the page imports itself, Solid, qr, valibot, texts, what is shared, the page protocol and a few other files for pages, and the nara's types only",
+    rule: "the page imports only itself, Solid, qr, valibot, texts, shared code, the page protocol, a few listed files, and the nara's types",
     mayImport: mayPageImport,
   },
   {
     folder: "src/tunnel/",
-    rule: "the tunnel imports itself, noble, valibot, and codecs and contracts of the nara: both its ends use it",
+    rule: "the tunnel imports only itself, noble, valibot, and the nara's codecs and contracts, because both ends use it",
     mayImport: (target) =>
       startsWithAny(target, "src/tunnel/", "src/nara/codec/") ||
       isOneOf(
         target,
-        "src/nara/base/outcome.ts",
+        "src/nara/base/result.ts",
         "src/nara/base/ports.ts",
         "src/nara/base/schemas.ts",
         "valibot",
@@ -239,16 +246,16 @@ const layers: readonly Layer[] = [
   },
 ];
 
-/** Tests and what serves only them may import anything. */
+/** Matches tests and test support code, which may import anything. */
 const isForTests = (path: string): boolean =>
   /\.test\.tsx?$|-acceptance\.ts$|\/test-[^/]+$|\/testing(\/|\.ts$)/.test(path) ||
   isOneOf(path, "vitest", "fast-check", "@playwright/test");
 
 /**
- * What a file imports against the rules of its layer.
+ * Returns the imports of a file that break the rules of its layer.
  *
- * @param file its path from the repository's root, with `/`.
- * @param source its text.
+ * @param file the path from the repository root, with `/` as the separator.
+ * @param source the content of the file.
  */
 export function violations(file: string, source: string): readonly Violation[] {
   const layer = layers.find(({ folder }) => file.startsWith(folder));
@@ -261,7 +268,7 @@ export function violations(file: string, source: string): readonly Violation[] {
   return importsOf(source).flatMap(({ specifier, typeOnly }) => {
     const target = targetOf(file, specifier);
     if (isForTests(target)) {
-      return [{ file, imported: target, rule: "only tests import what serves tests" }];
+      return [{ file, imported: target, rule: "only tests import test support code" }];
     }
     const folderRule = brokenFolderRule(file, target);
     if (folderRule !== undefined) {
@@ -273,10 +280,10 @@ export function violations(file: string, source: string): readonly Violation[] {
   });
 }
 
-/** Which rule about the order of folders an import breaks; undefined if none. */
+/** Returns the folder order rule that an import breaks, or undefined if it breaks none. */
 function brokenFolderRule(file: string, target: string): string | undefined {
   const [root, folders] =
-    Object.entries(orderedFolders).find(([one]) => file.startsWith(one)) ?? [];
+    Object.entries(orderedFolders).find(([prefix]) => file.startsWith(prefix)) ?? [];
   if (root === undefined || folders === undefined || !target.startsWith(root)) return undefined;
   const positionOf = (path: string): number => {
     const folder = path.slice(root.length, path.lastIndexOf("/"));
@@ -288,11 +295,11 @@ function brokenFolderRule(file: string, target: string): string | undefined {
   const targetPosition = positionOf(target);
   if (position === -1 || targetPosition === -1) return "a folder is missing in orderedFolders";
   if (targetPosition <= position) return undefined;
-  const others = folders.slice(0, position).map((other) => `\`${other}\``);
+  const others = folders.slice(0, position).map((folder) => `\`${folder}\``);
   return `\`${folders[position]}\` may import only ${["itself", ...others].join(", ")}`;
 }
 
-/** Which files each file imports, without packages and what serves tests. */
+/** Returns the files that each file imports, excluding packages and test support code. */
 export function importGraph(
   sources: ReadonlyMap<string, string>,
 ): ReadonlyMap<string, readonly string[]> {
@@ -308,7 +315,7 @@ export function importGraph(
   return graph;
 }
 
-/** The same for folders. */
+/** Collapses an import graph of files into the import graph of their folders. */
 export function folderGraph(
   files: ReadonlyMap<string, readonly string[]>,
 ): ReadonlyMap<string, readonly string[]> {
@@ -322,7 +329,9 @@ export function folderGraph(
   return graph;
 }
 
-/** One circle of imports, its first member once more at the end; undefined when there is none. */
+/**
+ * Returns an import cycle with its first member repeated at the end, or undefined if there is none.
+ */
 export function findCycle(
   graph: ReadonlyMap<string, readonly string[]>,
 ): readonly string[] | undefined {
@@ -347,7 +356,7 @@ export function findCycle(
   return undefined;
 }
 
-/** The type names that several production files declare, each with these files. */
+/** Returns each type name that is declared in several production files, with those files. */
 export function repeatedTypeNames(
   sources: ReadonlyMap<string, string>,
 ): Readonly<Record<string, readonly string[]>> {
@@ -365,7 +374,9 @@ export function repeatedTypeNames(
   );
 }
 
-/** Static and dynamic imports, re-exports, and modules named by `new URL(…, import.meta.url)`. */
+/**
+ * Returns the static and dynamic imports, re-exports and `new URL(…, import.meta.url)` references.
+ */
 function importsOf(source: string): readonly Import[] {
   const code = source.replace(/\/\*[\s\S]*?\*\//g, "").replace(/^\s*\/\/.*$/gm, "");
   const fromClauses = code.matchAll(

@@ -4,7 +4,7 @@ import { expect, test } from "vitest";
 const load = (options: string) =>
   spawnSync("npm", ["run", "--silent", "load", "--", ...options.split(" ")], { encoding: "utf8" });
 
-test("in the load test, real naras take light clients as their neighbours", () => {
+test("in the load test, real naras accept light clients as neighbours", () => {
   const { stdout, status } = load(
     "--visitors 8 --real 2 --minutes 0.4 --arrival 1 --village-size 4",
   );
@@ -13,12 +13,12 @@ test("in the load test, real naras take light clients as their neighbours", () =
   expect(stdout).toContain("6 are light clients");
   expect(stdout).toMatch(/^minute 0.4: 8 online, 2 villages, a real nara [1-9]\d* KB, 0 MISSING/m);
   const summary = JSON.parse(stdout.trim().split("\n").at(-1) ?? "");
-  // Three other visitors, and at least three residents.
+  // Each real nara sees the three other visitors of its village and at least three residents.
   expect(Math.min(...summary.neighboursOnline)).toBeGreaterThanOrEqual(6);
   expect(summary.servers[0].peakMegabytes).toBeGreaterThan(0);
 });
 
-test("the load test names a wrong option", () => {
+test("the load test reports an invalid option by name", () => {
   expect(load("--visitors many --minutes 1")).toMatchObject({
     status: 1,
     stderr: '--visitors must be a number from 1 to 60000, not "many". See --help.\n',

@@ -1,6 +1,7 @@
 /**
- * Writes the reference pages that follow from tables in the code. After a change of such a table, run
- * `npx vitest run tests/reference-pages.test.ts --update`.
+ * Generates the reference pages that are derived from tables in the code, and checks that they are
+ * up to date. After changing such a table, run `npx vitest run tests/reference-pages.test.ts
+ * --update`.
  */
 
 import { readFileSync } from "node:fs";
@@ -18,7 +19,7 @@ import { usage } from "../src/server/options/given-options.ts";
 import { optionRows } from "../src/server/options/option-table.ts";
 import type { Growth } from "../src/server/store/capacity.ts";
 
-type Limit = Growth | number | Rate | { readonly keptMs: number; readonly maxEntries: number };
+type Limit = Growth | number | Rate | { readonly ttlMs: number; readonly maxEntries: number };
 type Units = readonly (readonly [size: number, name: string])[];
 
 const byteUnits: Units = [
@@ -32,17 +33,29 @@ const timeUnits: Units = [
   [1, "ms"],
 ];
 
-test("the page of options shows the table of options", async () => {
+test("the options page matches the option table", async () => {
   const code = (text = ""): string => text && `\`${text.replaceAll("|", "\\|")}\``;
-  const rows = optionRows.map(([name, { preset, onPlatform, help, needs, excludes = [] }]) => {
-    const presets = [code(preset), onPlatform && `with \`PORT\`: ${code(onPlatform)}`];
-    const meaning = [
-      help.replace(/https:\/\/[\w.]+/g, code),
-      needs && `needs \`--${needs}\``,
-      ...excludes.map((other) => `not with \`--${other}\``),
-    ];
-    return row(code(usage(name)), ...[presets, meaning].map((x) => x.filter(Boolean).join("; ")));
-  });
+  const rows = optionRows.map(
+    ([
+      name,
+      { deprecatedName, defaultValue, platformDefault, help, requires, conflictsWith = [] },
+    ]) => {
+      const defaults = [
+        code(defaultValue),
+        platformDefault && `with \`PORT\`: ${code(platformDefault)}`,
+      ];
+      const meaning = [
+        help.replace(/https:\/\/[\w.]+/g, code),
+        requires && `requires \`--${requires}\``,
+        ...conflictsWith.map((other) => `not with \`--${other}\``),
+        deprecatedName && `deprecated name: \`--${deprecatedName}\``,
+      ];
+      return row(
+        code(usage(name)),
+        ...[defaults, meaning].map((x) => x.filter(Boolean).join("; ")),
+      );
+    },
+  );
 
   await expect(
     page("Options of the server", "src/server/options/option-table.ts", [
@@ -55,10 +68,10 @@ test("the page of options shows the table of options", async () => {
   ).toMatchFileSnapshot("../docs/reference/options.md");
 });
 
-test("the page of limits shows each limit with its comment", async () => {
+test("the limits page lists each limit with its comment", async () => {
   const file = "src/server/base/limits.ts";
   const source = readFileSync(new URL(`../${file}`, import.meta.url), "utf8");
-  // The comments come in the order of the table.
+  // The comments are in the same order as the limits, so one iterator serves all lookups.
   const comments = source.matchAll(/\/\*\* (.+) \*\/\s+(\w+)[:,]/g);
   const commentOn = (name: string): string => {
     const [, comment = "", commented] = comments.next().value ?? [];
@@ -83,7 +96,7 @@ test("the page of limits shows each limit with its comment", async () => {
   ).toMatchFileSnapshot("../docs/reference/limits.md");
 });
 
-test("the page of metrics shows each metric with its help text", async () => {
+test("the metrics page lists each metric with its help text", async () => {
   const labelled = (name: string, label?: string) => (label ? `${name}{${label}}` : name);
   const rows = [
     ...Object.entries(gauges),
@@ -117,7 +130,7 @@ function page(title: string, source: string, lines: readonly string[]): string {
 
 function limitText(name: string, limit: Limit): string {
   if (typeof limit === "number") return amountText(name, limit);
-  if ("keptMs" in limit) return `${limit.maxEntries} for ${inUnits(limit.keptMs, timeUnits)}`;
+  if ("ttlMs" in limit) return `${limit.maxEntries} for ${inUnits(limit.ttlMs, timeUnits)}`;
   if ("entries" in limit) return `${limit.entries} entries, ${inUnits(limit.bytes, byteUnits)}`;
   const { perSecond, burst } = limit;
   const rate =
@@ -125,7 +138,7 @@ function limitText(name: string, limit: Limit): string {
   return `${rate}, bursts of ${amountText(name, burst)}`;
 }
 
-/** The name of a limit ends with its unit. */
+/** Formats an amount in the unit that the suffix of the limit's name implies. */
 function amountText(name: string, amount: number): string {
   if (name.endsWith("Bytes")) return inUnits(amount, byteUnits);
   if (name.endsWith("Ms")) return inUnits(amount, timeUnits);

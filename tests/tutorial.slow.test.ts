@@ -5,7 +5,7 @@ import { join, resolve } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
 import { followTutorial } from "./support/follow-tutorial.ts";
 
-test("the service of the tutorial changes three files and four of texts, compiles with its card, and passes its test", () => {
+test("the tutorial's service patches three source files and four text files, compiles with its card, and passes its test", () => {
   const folder = mkdtempSync(join(tmpdir(), "nara-tutorial-"));
   onTestFinished(() => rmSync(folder, { recursive: true }));
   for (const path of ["src", "tests", "bench", "scripts", "package.json", "tsconfig.json"]) {

@@ -11,7 +11,7 @@ permissions:
 jobs:
   test:
     runs-on: ubuntu-latest
-    # The oldest Node that is supported. On Debian, the tests install Chromium themselves.
+    # Use the oldest supported Node version. On Debian, the tests install Chromium themselves.
     container: node:20-bookworm
     timeout-minutes: 20
     steps:

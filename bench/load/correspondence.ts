@@ -1,10 +1,11 @@
 /**
- * What the visitors' users do. Each visitor of the first half invites one of the second half, who usually
- * lives in another village. Both then write letters at random times (a Poisson process), and read them.
+ * Simulates the users of the load test. Each visitor of the first half invites one of the second
+ * half, who usually lives in another village. Both then write letters at random times (a Poisson
+ * process), and read the letters that arrive.
  */
 import { randomBytes } from "node:crypto";
-import { setTimeout as pause } from "node:timers/promises";
-import type { Outcome } from "../../src/nara/base/outcome.ts";
+import { setTimeout as sleep } from "node:timers/promises";
+import type { Result } from "../../src/nara/base/result.ts";
 import type { CommandsOf } from "../../src/nara/runtime/service-api.ts";
 import type { friendsService } from "../../src/nara/services/friends/friends.ts";
 import type { SyncState } from "../../src/nara/services/user-data/sync.ts";
@@ -18,9 +19,15 @@ export interface LoadUser {
 
 const letterCharacters = 200;
 const readIntervalMs = 5000;
-/** Nobody writes during the end of the test, so that every letter has time to arrive. */
+/**
+ * No letters are written during this final period of the test, so that every letter has time to
+ * arrive.
+ */
 const drainMs = 15_000;
-/** Shorter than the first retry delay of a failed sync, so that no failure is missed. */
+/**
+ * Polling interval for the sync state. It is shorter than the first retry delay of a failed sync,
+ * so that no failure is missed.
+ */
 const sampleIntervalMs = 400;
 
 export function startCorrespondence({ visitors, minutes, lettersPerHour }: LoadOptions) {
@@ -40,13 +47,13 @@ export function startCorrespondence({ visitors, minutes, lettersPerHour }: LoadO
     }
   }, sampleIntervalMs);
 
-  /** Like a user who sees an error, tries again a little later. */
-  const retry = async <Value>(command: () => Promise<Outcome<Value>>): Promise<Value> => {
+  /** Retries a command every 10 s until it succeeds, as a user would, and counts its errors. */
+  const retry = async <Value>(command: () => Promise<Result<Value>>): Promise<Value> => {
     for (;;) {
       const result = await command();
       if (result.ok) return result.value;
-      commandErrors[result.refusal] = (commandErrors[result.refusal] ?? 0) + 1;
-      await pause(10_000);
+      commandErrors[result.error] = (commandErrors[result.error] ?? 0) + 1;
+      await sleep(10_000);
     }
   };
 
@@ -54,7 +61,7 @@ export function startCorrespondence({ visitors, minutes, lettersPerHour }: LoadO
     for (;;) {
       const delayMs = (-Math.log(Math.random()) * 3_600_000) / lettersPerHour;
       if (performance.now() + delayMs > lastLetterMs) return;
-      await pause(delayMs);
+      await sleep(delayMs);
       const text = randomBytes(letterCharacters / 2).toString("hex");
       await retry(() => commands.writeLetter(friend.publicKey, text));
       counts.lettersSent += 1;
@@ -62,7 +69,7 @@ export function startCorrespondence({ visitors, minutes, lettersPerHour }: LoadO
   };
 
   const read = async ({ commands }: LoadUser, friend: LoadUser): Promise<void> => {
-    for (let seen = 0; ; await pause(readIntervalMs)) {
+    for (let seen = 0; ; await sleep(readIntervalMs)) {
       const history = await retry(() => commands.historyWith(friend.publicKey));
       const received = history.filter(({ type, isMine }) => type === "letter" && !isMine).length;
       if (received > seen) await retry(() => commands.markRead(friend.publicKey, "letters"));
@@ -71,12 +78,14 @@ export function startCorrespondence({ visitors, minutes, lettersPerHour }: LoadO
     }
   };
 
-  const correspond = async (inviter: LoadUser, guest: LoadUser): Promise<void> => {
+  const correspond = async (inviter: LoadUser, invitee: LoadUser): Promise<void> => {
     const { code } = await retry(() => inviter.commands.invite());
-    await retry(() => guest.commands.acceptInvitation(code));
-    while (!(await inviter.commands.historyWith(guest.publicKey)).ok) await pause(1000);
+    await retry(() => invitee.commands.acceptInvitation(code));
+    while (!(await inviter.commands.historyWith(invitee.publicKey)).ok) await sleep(1000);
     counts.friendships += 1;
-    await Promise.all([write, read].flatMap((act) => [act(inviter, guest), act(guest, inviter)]));
+    await Promise.all(
+      [write, read].flatMap((act) => [act(inviter, invitee), act(invitee, inviter)]),
+    );
   };
 
   return {
@@ -85,7 +94,10 @@ export function startCorrespondence({ visitors, minutes, lettersPerHour }: LoadO
       users.push(user);
       if (inviter !== undefined) void correspond(inviter, user);
     },
-    /** Totals since the start. Consecutive failures of one visitor's sync count as one error. */
+    /**
+     * Returns the totals since the start. Consecutive sync failures of one visitor count as one
+     * error.
+     */
     totals: () => ({
       ...counts,
       syncedNow: users.filter((user) => user.syncState() === "synced").length,

@@ -1,8 +1,11 @@
 /**
- * A light client connects and reconnects with the code of a real nara. It sends what a real one sends, correctly
- * signed, on the plaza (light-presence.ts) and on the mesh (light-mesh.ts). It verifies nothing, and has no memory of
- * its own (light-village.ts). It plays no games, carries no postcards and does not vote. Its sync and its
- * letters are real (light-user.ts).
+ * A light client is a cheap imitation of a nara, for load tests. It connects and reconnects with
+ * the code of a real nara, and sends the same correctly signed traffic on the plaza
+ * (light-presence.ts) and on the mesh (light-mesh.ts). It also runs the real sync and mail services
+ * (light-user.ts).
+ *
+ * To save CPU time, it verifies nothing and shares one ledger with the other light clients of its
+ * village (light-village.ts). It does not play games, forward postcards or vote.
  */
 import { connectToServer, socketUrl } from "../../src/adapters/server-connection.ts";
 import type { Ports } from "../../src/nara/base/ports.ts";
@@ -15,33 +18,33 @@ import { startLightPresence } from "./light-presence.ts";
 import { startLightUser } from "./light-user.ts";
 import type { LightVillage } from "./light-village.ts";
 
-export interface LightClientParts extends Pick<Ports, "clock" | "random" | "crypto"> {
-  /** The web address. */
+export interface LightClientDeps extends Pick<Ports, "clock" | "random" | "crypto"> {
+  /** The base URL of the server. */
   readonly server: string;
   readonly identity: Identity;
   readonly WebSocket: typeof WebSocket;
   villageAt(number: number): LightVillage;
 }
 
-export async function startLightClient(parts: LightClientParts) {
-  const { server, identity, clock } = parts;
-  const keyPair = parts.crypto.keyPair(identity.soul.seed);
+export async function startLightClient(deps: LightClientDeps) {
+  const { server, identity, clock } = deps;
+  const keyPair = deps.crypto.keyPair(identity.soul.seed);
   const urls = { plazaUrl: socketUrl("mqtt", server), relayUrl: socketUrl("tunnel", server) };
-  const connection = connectToServer({ ...parts, ...urls, keyPair });
+  const connection = connectToServer({ ...deps, ...urls, keyPair });
   const startedMs = clock.monotonicMs();
   const nara: LightNara = {
     ...connection,
     ...createTimers(clock, console),
     clock,
-    random: parts.random,
+    random: deps.random,
     me: { ...identity, keyPair, publicKey: encodeBase64(keyPair.publicKey) },
-    village: () => parts.villageAt(connection.mesh.village()),
+    village: () => deps.villageAt(connection.mesh.village()),
     uptimeS: () => Math.floor((clock.monotonicMs() - startedMs) / 1000),
   };
   const plaza = startLightPresence(nara);
   startLightMesh(nara);
   return {
-    user: await startLightUser(nara, parts.crypto),
-    isOnline: () => plaza.state().state === "open" && connection.mesh.trouble() === "",
+    user: await startLightUser(nara, deps.crypto),
+    isOnline: () => plaza.state().state === "open" && connection.mesh.unreachableReason() === "",
   };
 }

@@ -1,4 +1,4 @@
-/** What the parts of a light client share. */
+/** The context and helpers that the modules of a light client (light-client.ts) share. */
 import type { ServerConnection } from "../../src/adapters/server-connection.ts";
 import type { KeyPair, Ports } from "../../src/nara/base/ports.ts";
 import { type SyncEvent, signSyncEvent } from "../../src/nara/events/sync-event.ts";
@@ -16,7 +16,10 @@ export interface LightNara extends ServerConnection, Timers, Pick<Ports, "clock"
 export const signedBy = ({ me }: LightNara, event: SyncEvent): SyncEvent =>
   signSyncEvent(event, me.name, me.keyPair);
 
-/** As in a quiet village of real naras: 100 for two minutes, and then 20. */
+/**
+ * Returns the chattiness of a real nara in a quiet village: 100 for the first two minutes, and then
+ * 20.
+ */
 export const chattinessOf = (nara: LightNara): number =>
   chattiness({ buzz: 0, load: 0, booting: nara.uptimeS() < 125 });
 

@@ -1,9 +1,12 @@
-/** What a light client says on the plaza, at the times of services/presence/announcer.ts and howdy-responder.ts. */
+/**
+ * The plaza traffic of a light client (light-client.ts): hey_theres, howdys, newspapers and
+ * heartbeats. The schedule follows announcer.ts and howdy-responder.ts in services/presence.
+ */
 import type { Cancel } from "../../src/nara/base/ports.ts";
 import { encodeBase64 } from "../../src/nara/codec/base64.ts";
 import { utf8 } from "../../src/nara/codec/utf8.ts";
 import { chauPayload, heyTherePayload } from "../../src/nara/events/presence.ts";
-import { evidencePayload } from "../../src/nara/events/social.ts";
+import { heartbeatPayload } from "../../src/nara/events/social.ts";
 import {
   encodeSyncEvent,
   eventKinds,
@@ -21,7 +24,7 @@ import {
   type PlazaConnection,
   peerTopic,
 } from "../../src/nara/runtime/plaza-connection.ts";
-import { evidenceDelayMs } from "../../src/nara/services/presence/announcer.ts";
+import { heartbeatDelayMs } from "../../src/nara/services/presence/announcer.ts";
 import {
   chooseNeighbours,
   encodeHowdy,
@@ -43,24 +46,24 @@ const eventFilters = Object.values(eventKinds).flatMap(({ plaza }) => plaza?.fil
 export function startLightPresence(nara: LightNara): PlazaConnection {
   const { me, clock, random, mesh, village } = nara;
   let hasGreeted = false;
-  let cancelEvidence: Cancel = () => {};
+  let cancelHeartbeat: Cancel = () => {};
 
   const sign = (text: string): string => encodeBase64(me.keyPair.sign(utf8(text)));
   const publish = (topic: string, text: string) => plaza.publish(topic, utf8(text), 0);
   const publishEvent = (event: SyncEvent) =>
     publish(kindOf(event).plaza?.filter ?? "", encodeSyncEvent(signedBy(nara, event)));
 
-  const planEvidence = (delayMs = evidenceDelayMs(random.fraction())): void => {
-    cancelEvidence();
-    cancelEvidence = nara.after(delayMs, sendEvidence);
+  const scheduleHeartbeat = (delayMs = heartbeatDelayMs(random.fraction())): void => {
+    cancelHeartbeat();
+    cancelHeartbeat = nara.after(delayMs, sendHeartbeat);
   };
-  const sendEvidence = (): void => {
-    publishEvent(newSyncEvent("social", clock.nowNs(), evidencePayload(me.name)));
-    planEvidence();
+  const sendHeartbeat = (): void => {
+    publishEvent(newSyncEvent("social", clock.nowNs(), heartbeatPayload(me.name)));
+    scheduleHeartbeat();
   };
-  const leaveChau = (): void => {
+  const setLastWill = (): void => {
     const chau = newSyncEvent("chau", clock.nowNs() + 25_000_000_000n, chauPayload(me));
-    if (hasGreeted) mesh.leaveChau?.(encodeSyncEvent(signedBy(nara, chau)));
+    if (hasGreeted) mesh.setLastWill?.(encodeSyncEvent(signedBy(nara, chau)));
   };
   const publishNewspaper = (): void => {
     const statusText = newspaperStatusText(statusOf(nara));
@@ -72,9 +75,9 @@ export function startLightPresence(nara: LightNara): PlazaConnection {
     publishEvent(newSyncEvent("hey-there", clock.nowNs(), payload));
     if (hasGreeted) return;
     hasGreeted = true;
-    planEvidence(35_000);
-    leaveChau();
-    nara.every(() => 15_000, leaveChau);
+    scheduleHeartbeat(35_000);
+    setLastWill();
+    nara.every(() => 15_000, setLastWill);
     nara.after(1000, () => {
       publishNewspaper();
       nara.every(() => 1000 * newspaperIntervalS(chattinessOf(nara)), publishNewspaper);
@@ -82,7 +85,7 @@ export function startLightPresence(nara: LightNara): PlazaConnection {
   };
 
   const sendHowdy = ({ target, answeredBy, mentioned }: LightGreeting): void => {
-    const known = othersOf(nara).map((one) => ({ ...one, life: lifeOf(one) }));
+    const known = othersOf(nara).map((neighbour) => ({ ...neighbour, life: lifeOf(neighbour) }));
     const choice = { myName: me.name, target, mentioned, shortMemory: true };
     const neighbours = chooseNeighbours(known, choice);
     for (const { name } of neighbours) mentioned.add(name);
@@ -106,17 +109,18 @@ export function startLightPresence(nara: LightNara): PlazaConnection {
     ...nara,
     clientId: me.name,
     filters: [...eventFilters, howdyTopic, newspaperFilter, peerTopic(me.name)],
-    onFrame: (frame) => village().hear(listener, frame),
-    onSubscribeRefused: (filter) => console.error(`The plaza refuses ${filter}.`),
+    onFrame: (frame) => village().receive(listener, frame),
+    onSubscribeRejected: (filter) =>
+      console.error(`The broker rejected the subscription to ${filter}.`),
   });
   plaza.onOpen(() => {
     village().listeners.add(listener);
-    if (hasGreeted) for (const delayMs of [0, 1500]) nara.after(delayMs, sendEvidence);
-    const leastMs = hasGreeted ? 3000 : 0;
-    nara.after(leastMs + random.fraction() * (5000 - leastMs), sendHeyThere);
+    if (hasGreeted) for (const delayMs of [0, 1500]) nara.after(delayMs, sendHeartbeat);
+    const minDelayMs = hasGreeted ? 3000 : 0;
+    nara.after(minDelayMs + random.fraction() * (5000 - minDelayMs), sendHeyThere);
   });
   plaza.onChange(() => village().listeners.delete(listener));
-  mesh.onChange(leaveChau);
+  mesh.onChange(setLastWill);
   plaza.start();
   return plaza;
 }
@@ -134,10 +138,19 @@ function statusOf(nara: LightNara): NaraStatus {
   const uptimeS = nara.uptimeS();
   return {
     ...zeroStatus,
-    ...{ id: me.id, publicKey: me.publicKey, personality: me.personality, version: "0.2.0" },
-    ...{ licensePlate: "🍧", flair: "🔮🌸👶🪟", aura: auraOf({ ...me, uptimeS }) },
-    ...{ meshEnabled: true, meshIp: mesh.address(), transportMode: "hybrid" },
-    ...{ memoryMode: mode, memoryBudgetMb: budgetMb, memoryMaxEvents: maxEvents },
+    id: me.id,
+    publicKey: me.publicKey,
+    personality: me.personality,
+    version: "0.2.0",
+    licensePlate: "🍧",
+    flair: "🔮🌸👶🪟",
+    aura: auraOf({ ...me, uptimeS }),
+    meshEnabled: true,
+    meshIp: mesh.address(),
+    transportMode: "hybrid",
+    memoryMode: mode,
+    memoryBudgetMb: budgetMb,
+    memoryMaxEvents: maxEvents,
     hostStats: { ...zeroStatus.hostStats, uptimeS },
     chattiness: chattinessOf(nara),
     coordinates: {

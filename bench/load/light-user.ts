@@ -1,13 +1,14 @@
 /**
- * The user data, sync, mail and notifications of a light client. These are the real services, so the
- * server gets the same API requests as from a page. Only the runtime around them is left out.
+ * The user data, sync, mail and notifications of a light client (light-client.ts). These are the
+ * real services, so the server receives the same API requests as from a page. Only the runtime
+ * around them is stubbed.
  */
 
 import { type Crypto, createLogger, noMesh } from "../../src/nara/base/ports.ts";
 import { noServer } from "../../src/nara/base/server-api.ts";
 import { alwaysEnglish as texts } from "../../src/nara/base/texts.ts";
 import { createVault } from "../../src/nara/identity/seal.ts";
-import { createAirmail } from "../../src/nara/runtime/airmail.ts";
+import { createSealedBox } from "../../src/nara/runtime/sealed-box.ts";
 import type { ServiceContext } from "../../src/nara/runtime/service.ts";
 import { asMethods, checkedCommands } from "../../src/nara/runtime/service-api.ts";
 import { createSettings } from "../../src/nara/runtime/settings.ts";
@@ -37,12 +38,13 @@ export async function startLightUser(nara: LightNara, crypto: Crypto): Promise<L
     log,
     texts,
     userData: createUserData({ device, publicKey, clock, texts, warn: log.warn }),
-    airmail: createAirmail(me.keyPair, createVault(soul.seed, random), crypto),
+    sealedBox: createSealedBox(me.keyPair, createVault(soul.seed, random), crypto),
     neighbours: () => [],
-    answer() {},
+    onRequest() {},
     viewChanged() {},
   } satisfies Partial<ServiceContext>;
-  // The services use the ledger only to tell whether a friend is in this village.
+  // Stubs are enough here, because the services use the keyring and the online states only to find
+  // out whether a friend is in this village.
   const context = {
     ...members,
     identity: { soul },

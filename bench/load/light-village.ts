@@ -1,6 +1,7 @@
 /**
- * What all light clients of one village know. One of them reads the plaza for all, and nothing is verified. So they
- * can send zines and answers of a real size, without the work of a real nara.
+ * The state that all light clients (light-client.ts) of one village share. Only one client decodes
+ * the plaza's messages, and nothing is verified. The clients can therefore send zines and responses
+ * of a realistic size without the CPU cost of a real nara.
  */
 import type { MeshHint, PlazaFrame } from "../../src/nara/base/ports.ts";
 import { fromUtf8 } from "../../src/nara/codec/utf8.ts";
@@ -13,7 +14,7 @@ import { createEventPrinter, type PrintEvent } from "../../src/nara/sync/sync-re
 
 export interface LightNeighbour extends MeshHint {
   readonly id: string;
-  /** Unix seconds. */
+  /** When the neighbour's first hey_there arrived, in Unix seconds. */
   readonly sinceS: number;
 }
 
@@ -33,12 +34,15 @@ export interface LightVillage {
   readonly printEvent: PrintEvent;
   /** By name. */
   readonly neighbours: Map<string, LightNeighbour>;
-  /** The clients whose plaza is open. */
+  /** The clients that are connected to the plaza. */
   readonly listeners: Set<LightListener>;
-  /** Discards the message, unless this is the first listener. */
-  hear(listener: LightListener, frame: PlazaFrame): void;
+  /**
+   * Processes a plaza message if `listener` is the first of `listeners`. The other clients' copies
+   * are dropped.
+   */
+  receive(listener: LightListener, frame: PlazaFrame): void;
   isFromPlaza(id: string): boolean;
-  remember(event: SyncEvent): void;
+  store(event: SyncEvent): void;
 }
 
 export function createLightVillage(): LightVillage {
@@ -47,11 +51,11 @@ export function createLightVillage(): LightVillage {
   const listeners = new Set<LightListener>();
   const greetings = new Map<string, LightGreeting>();
   const idsFromPlaza = new Set<string>();
-  const remember = (event: SyncEvent): void => void ledger.add(alreadyChecked(event));
+  const store = (event: SyncEvent): void => void ledger.add(alreadyChecked(event));
 
-  const hearEvent = (event: SyncEvent): void => {
+  const handleEvent = (event: SyncEvent): void => {
     idsFromPlaza.add(event.id);
-    remember(event);
+    store(event);
     if (event.kind !== "hey-there") return;
     const { From: name, PublicKey: publicKey, MeshIP: meshIp, ID: id } = event.payload;
     const sinceS = neighbours.get(name)?.sinceS ?? Math.floor(Date.now() / 1000);
@@ -62,10 +66,13 @@ export function createLightVillage(): LightVillage {
   };
 
   return {
-    ...{ ledger, neighbours, listeners, remember },
+    ledger,
+    neighbours,
+    listeners,
+    store,
     printEvent: createEventPrinter(1024 * 1024, (name) => neighbours.get(name)?.id ?? ""),
     isFromPlaza: (id) => idsFromPlaza.has(id),
-    hear(listener, { topic, payload }) {
+    receive(listener, { topic, payload }) {
       const [first] = listeners;
       if (listener !== first || !topic.startsWith("nara/plaza/")) return;
       if (topic === howdyTopic) {
@@ -73,7 +80,7 @@ export function createLightVillage(): LightVillage {
         return void (names && greetings.get(names.to)?.answeredBy.add(names.from));
       }
       const event = decodeSyncEvent(fromUtf8(payload));
-      if (event.ok) hearEvent(event.value);
+      if (event.ok) handleEvent(event.value);
     },
   };
 }

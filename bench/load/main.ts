@@ -1,17 +1,20 @@
-/** The load test: `npm run load -- --help`. It prints a line each minute, and one line of JSON at the end. */
-import { setTimeout as pause } from "node:timers/promises";
+/**
+ * The load test: `npm run load -- --help`. It prints a progress line every minute, and a one-line
+ * JSON summary at the end.
+ */
+import { setTimeout as sleep } from "node:timers/promises";
 import { createSystemClock } from "../../src/adapters/clock.ts";
 import { createNodeCrypto } from "../../src/adapters/crypto/server-crypto.ts";
 import { createSystemRandom } from "../../src/adapters/random.ts";
-import { errorMessage } from "../../src/nara/base/outcome.ts";
+import { errorMessage } from "../../src/nara/base/result.ts";
 import { type Identity, mintIdentity } from "../../src/nara/identity/identity.ts";
 import { startCorrespondence } from "./correspondence.ts";
-import { type Crowd, createFigures } from "./figures.ts";
 import { startLightClient } from "./light-client.ts";
 import { createLightVillage, type LightVillage } from "./light-village.ts";
-import { type LoadOptions, readLoadOptions, usage } from "./options.ts";
+import { type LoadOptions, parseLoadOptions, usage } from "./options.ts";
 import { startRealVisitor } from "./real-visitor.ts";
 import { type LoadedServers, startLoadedServers } from "./servers.ts";
+import { type Crowd, createLoadStats } from "./stats.ts";
 import { createVisitorSockets } from "./visitor-socket.ts";
 
 const minuteMs = 60_000;
@@ -24,44 +27,50 @@ async function runLoadTest(options: LoadOptions, servers: LoadedServers): Promis
       "but verify nothing and discard most of what they receive.",
   );
   const crowd: Crowd = { all: [], real: [], correspondence: startCorrespondence(options) };
-  const figures = createFigures(crowd, servers);
+  const stats = createLoadStats(crowd, servers);
   const startMs = performance.now();
-  const until = (ms: number) => pause(Math.max(0, startMs + ms - performance.now()));
-  /** Null while they are not back. */
+  const until = (ms: number) => sleep(Math.max(0, startMs + ms - performance.now()));
+  /** The recovery time after the injected fault. Null until all visitors and residents are back. */
   let secondsUntilAllBack: number | null = null;
 
-  const causeFault = async ({ type, minute }: NonNullable<typeof fault>): Promise<void> => {
+  const injectFault = async ({ type, minute }: NonNullable<typeof fault>): Promise<void> => {
     await until(minute * minuteMs);
     const [faultMs, villages] = [performance.now(), await servers.villages()];
     console.log(type === "kill" ? "Killing a server and a NATS node." : "Restarting the servers.");
     await servers[type]();
-    do await pause(500);
-    while (!crowd.all.every((one) => one.isOnline()) || (await servers.villages()) < villages);
+    do await sleep(500);
+    while (
+      !crowd.all.every((visitor) => visitor.isOnline()) ||
+      (await servers.villages()) < villages
+    );
     secondsUntilAllBack = Math.round((performance.now() - faultMs) / 1000);
     console.log(`All visitors and residents are back after ${secondsUntilAllBack} s.`);
   };
   const printLines = async (): Promise<void> => {
     for (let minute = 1; minute - 1 < minutes; minute++) {
       await until(Math.min(minute, minutes) * minuteMs);
-      console.log(`minute ${Math.min(minute, minutes)}: ${await figures.line()}`);
+      console.log(`minute ${Math.min(minute, minutes)}: ${await stats.line()}`);
     }
   };
 
-  // The test ends on time, also if a task has not ended. But it ends early if one fails.
+  // The test ends on time even if a task is still running, and ends early if a task fails.
   const tasks = Promise.all([
     arrive(options, servers.url, crowd, until),
-    fault && causeFault(fault),
+    fault && injectFault(fault),
   ]);
   const printed = printLines();
   await Promise.race([printed, tasks.then(() => printed)]);
-  const { serverLog, ...summary } = await figures.summary();
+  const { serverLog, ...summary } = await stats.summary();
   for (const line of serverLog) console.error(line);
   const settings = { visitors, realNaras, lightClients: visitors - realNaras, minutes };
   const afterFault = fault && { fault: { ...fault, secondsUntilAllBack } };
   console.log(JSON.stringify({ ...settings, ...summary, ...afterFault }));
 }
 
-/** @param until waits until this many ms after the start */
+/**
+ * Starts the visitors, evenly spread over the arrival period.
+ * @param until waits until the given number of ms after the start of the test
+ */
 async function arrive(
   { visitors, realNaras, arrivalS }: LoadOptions,
   server: string,
@@ -79,7 +88,8 @@ async function arrive(
     names.add(identity.name);
     return identity;
   };
-  // Steps of the golden ratio put the real naras at different places in the order of their villages.
+  // Offset each real nara by a multiple of the golden ratio (a low-discrepancy sequence), so that
+  // the real naras join their villages at different positions in the order of arrival.
   const indexOfReal = (count: number): number =>
     Math.floor(((count + ((0.5 + count * 0.618) % 1)) * visitors) / realNaras);
 
@@ -91,35 +101,35 @@ async function arrive(
       for (const list of [crowd.all, crowd.real]) list.push(visitor);
       crowd.correspondence.add(visitor.user);
     } else {
-      const parts = { ...ports, ...sockets, server, villageAt, identity: newIdentity() };
-      const client = await startLightClient(parts);
+      const deps = { ...ports, ...sockets, server, villageAt, identity: newIdentity() };
+      const client = await startLightClient(deps);
       crowd.all.push(client);
       crowd.correspondence.add(client.user);
     }
   }
 }
 
-/** @returns the exit code */
+/** Runs the load test, and returns the exit code. */
 async function main(): Promise<number> {
-  const options = readLoadOptions(process.argv.slice(2));
+  const options = parseLoadOptions(process.argv.slice(2));
   if (!options.ok) {
-    console.error(`${options.refusal} See --help.`);
+    console.error(`${options.error} See --help.`);
     return 1;
   }
   if (options.value === "help") {
     console.log(usage);
     return 0;
   }
-  const stops: (() => unknown)[] = [];
+  const cleanups: (() => unknown)[] = [];
   const stop = async (): Promise<void> => {
-    for (const stopPart of stops.splice(0).reverse()) await stopPart();
+    for (const cleanup of cleanups.splice(0).reverse()) await cleanup();
   };
   for (const signal of ["SIGINT", "SIGTERM"])
     process.once(signal, () => void stop().then(() => process.exit(1)));
   try {
     await runLoadTest(
       options.value,
-      await startLoadedServers(options.value, (one) => stops.push(one)),
+      await startLoadedServers(options.value, (cleanup) => cleanups.push(cleanup)),
     );
     return 0;
   } catch (error) {
@@ -130,5 +140,5 @@ async function main(): Promise<number> {
   }
 }
 
-// The visitors never stop by themselves.
+// Exit explicitly, because the visitors' sockets and timers would keep the process alive.
 process.exit(await main());

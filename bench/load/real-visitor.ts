@@ -1,4 +1,7 @@
-/** A real nara of the library, and what is measured at it. */
+/**
+ * A visitor of the load test that runs a real nara from the library, and the measurements taken on
+ * it.
+ */
 import { createNara } from "../../src/index.ts";
 import { createMemoryDevice } from "../../src/nara/testing/memory-device.ts";
 import type { LoadUser } from "./correspondence.ts";
@@ -7,20 +10,29 @@ import type { ReceivedBytes, VisitorSockets } from "./visitor-socket.ts";
 export interface RealVisitor extends Pick<VisitorSockets, "received"> {
   readonly user: LoadUser;
   isOnline(): boolean;
-  /** Undefined until these minutes are over. */
+  /** Returns the bytes received in the first three minutes, or undefined until they have passed. */
   firstThreeMinutes(): ReceivedBytes | undefined;
-  /** The mean of a minute after them. Undefined until half a minute of it has passed. */
+  /**
+   * Returns the mean bytes per minute after the first three minutes, or undefined until another 30
+   * s have passed.
+   */
   laterMinute(): ReceivedBytes | undefined;
-  /** All that it has ever believed MISSING. Nobody leaves, so each of them is a mistake. */
+  /**
+   * Names of all neighbours that this nara has ever marked MISSING. No visitor leaves, so each is a
+   * false positive.
+   */
   readonly missing: ReadonlySet<string>;
   neighboursOnline(): number;
-  /** The restarts that it counts for all its neighbours together. */
+  /** Returns the sum of the restarts that this nara counts for its neighbours. */
   restarts(): { readonly ofVisitors: number; readonly ofResidents: number };
 }
 
 const minuteMs = 60_000;
 
-/** Start one after the other, because the library takes the global WebSocket. */
+/**
+ * Starts a real nara. Calls must not overlap, because the library reads the global `WebSocket`,
+ * which this function replaces.
+ */
 export async function startRealVisitor(
   server: string,
   { WebSocket, received }: VisitorSockets,
@@ -32,17 +44,18 @@ export async function startRealVisitor(
   setTimeout(() => {
     first = { bytes: received(), endMs: performance.now() };
   }, 3 * minuteMs);
-  // Watching would compute the whole view for each change. Nobody is MISSING for less than a second.
+  // Poll, because `watch` would recompute the whole view on every change. The MISSING state always
+  // lasts longer than the polling interval.
   setInterval(() => {
     for (const { name, online } of nara.view().neighbours)
       if (online === "MISSING") missing.add(name);
   }, 1000);
   nara.start();
 
-  const restartsOf = (areGuides: boolean): number =>
+  const restartsOf = (ofResidents: boolean): number =>
     nara
       .view()
-      .neighbours.filter(({ isGuide }) => isGuide === areGuides)
+      .neighbours.filter(({ isBootstrapPeer }) => isBootstrapPeer === ofResidents)
       .reduce((sum, { restarts }) => sum + restarts, 0);
 
   return {
@@ -55,7 +68,7 @@ export async function startRealVisitor(
     missing,
     isOnline() {
       const { plaza, mesh } = nara.view();
-      return plaza.state === "open" && mesh.trouble === "";
+      return plaza.state === "open" && mesh.error === "";
     },
     firstThreeMinutes: () => first?.bytes,
     laterMinute() {
@@ -66,7 +79,8 @@ export async function startRealVisitor(
         tunnel: (received().tunnel - first.bytes.tunnel) / minutes,
       };
     },
-    neighboursOnline: () => nara.view().neighbours.filter((one) => one.online === "ONLINE").length,
+    neighboursOnline: () =>
+      nara.view().neighbours.filter((peer) => peer.online === "ONLINE").length,
     restarts: () => ({ ofVisitors: restartsOf(false), ofResidents: restartsOf(true) }),
   };
 }

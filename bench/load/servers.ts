@@ -1,4 +1,7 @@
-/** The servers of a load test: one with a temporary data folder, or several on NATS behind a proxy. */
+/**
+ * Starts the servers of a load test: either one server with a temporary data folder, or a cluster
+ * on NATS behind a round-robin proxy.
+ */
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -8,13 +11,19 @@ import { type BuiltServer, resourcesOf, startBuiltServer } from "../built-server
 import type { LoadOptions } from "./options.ts";
 
 export interface LoadedServers {
-  /** Where visitors come. */
+  /** The URL to which visitors connect. */
   readonly url: string;
-  /** Of each server, also across its restarts. A killed one keeps its last figures, and has no memory. */
+  /**
+   * Returns the resource usage of each server, accumulated across restarts. A killed server reports
+   * its last CPU time and peak memory, and 0 as its current memory.
+   */
   usage(): readonly ServerUsage[];
-  /** Villages whose residents run, at all servers that answer. */
+  /**
+   * Returns the number of villages whose residents are running, summed over all servers that
+   * respond.
+   */
   villages(): Promise<number>;
-  /** What the servers have logged since their start. */
+  /** Returns the warnings and errors that the servers have logged since they started. */
   logLines(): readonly string[];
   restart(): Promise<void>;
   /** Kills one server and one NATS node. */
@@ -22,20 +31,24 @@ export interface LoadedServers {
 }
 
 export interface ServerUsage {
-  readonly processorS: number;
+  readonly cpuS: number;
   readonly megabytes: number;
   readonly peakMegabytes: number;
 }
 
-/** @param atEnd gets everything that must be stopped, also if a later part cannot start */
+/**
+ * Starts the servers, and NATS and the proxy if there is more than one server.
+ * @param onCleanup registers a cleanup function as soon as a resource exists, so that it is
+ *   released even if a later step fails
+ */
 export async function startLoadedServers(
   { servers: count, villageSize, profileFolder }: LoadOptions,
-  atEnd: (stop: () => unknown) => void,
+  onCleanup: (stop: () => unknown) => void,
 ): Promise<LoadedServers> {
   const folder = mkdtempSync(join(tmpdir(), "nara-load-"));
-  atEnd(() => rmSync(folder, { recursive: true, force: true }));
+  onCleanup(() => rmSync(folder, { recursive: true, force: true }));
   const nats = count > 1 ? await startNatsCluster() : undefined;
-  atEnd(() => nats?.stop());
+  onCleanup(() => nats?.stop());
   const options = [
     "--metrics",
     ...(nats ? ["--nats", nats.urls.join(), "--trust-proxy", "127.0.0.1"] : ["--data-dir", folder]),
@@ -45,50 +58,52 @@ export async function startLoadedServers(
     ? ["--cpu-prof", "--cpu-prof-interval=5000", `--cpu-prof-dir=${profileFolder}`]
     : [];
 
-  /** For each server, all its processes. The last one is the present one. */
+  /** The processes of each server, in order of their start. The last process is the current one. */
   const runs: BuiltServer[][] = [];
   const lastUsage = new Map<BuiltServer, ServerUsage>();
-  const present = (): readonly BuiltServer[] => runs.flatMap((ofOne) => ofOne.slice(-1));
+  const current = (): readonly BuiltServer[] => runs.flatMap((processes) => processes.slice(-1));
   const end = (server: BuiltServer, signal: NodeJS.Signals): Promise<void> => {
     if (!lastUsage.has(server)) lastUsage.set(server, { ...resourcesOf(server), megabytes: 0 });
     return server.stopBy(signal);
   };
-  const stop = async () => void (await Promise.all(present().map((one) => end(one, "SIGTERM"))));
-  atEnd(stop);
+  const stop = async () =>
+    void (await Promise.all(current().map((server) => end(server, "SIGTERM"))));
+  onCleanup(stop);
   while (runs.length < count) runs.push([await startBuiltServer(options, nodeOptions)]);
-  const proxy = nats && (await startRoundRobin(present().map(({ port }) => port)));
-  atEnd(() => proxy?.stop());
+  const proxy = nats && (await startRoundRobin(current().map(({ port }) => port)));
+  onCleanup(() => proxy?.stop());
 
   return {
-    url: proxy?.url ?? present()[0]?.url ?? "",
+    url: proxy?.url ?? current()[0]?.url ?? "",
     usage: () =>
-      runs.map((ofOne) => {
-        const all = ofOne.map((one) => lastUsage.get(one) ?? resourcesOf(one));
+      runs.map((processes) => {
+        const all = processes.map((server) => lastUsage.get(server) ?? resourcesOf(server));
         return {
-          processorS: all.reduce((sum, { processorS }) => sum + processorS, 0),
+          cpuS: all.reduce((sum, { cpuS }) => sum + cpuS, 0),
           megabytes: all.at(-1)?.megabytes ?? 0,
           peakMegabytes: Math.max(...all.map(({ peakMegabytes }) => peakMegabytes)),
         };
       }),
     villages: async () =>
-      (await Promise.all(present().map(villagesAt))).reduce((sum, one) => sum + one, 0),
+      (await Promise.all(current().map(villagesAt))).reduce((sum, villages) => sum + villages, 0),
     logLines: () =>
-      runs.flat().flatMap((one) => one.output().match(/^(!|✗|nara-tab:) .*$/gm) ?? []),
+      runs.flat().flatMap((server) => server.output().match(/^(!|✗|nara-tab:) .*$/gm) ?? []),
     async restart() {
       await stop();
-      for (const ofOne of runs) ofOne.push(...(await Promise.all(ofOne.slice(-1).map(again))));
+      for (const processes of runs)
+        processes.push(...(await Promise.all(processes.slice(-1).map(startAgain))));
     },
     async kill() {
       nats?.nodes[0]?.signal("SIGKILL");
-      for (const server of present().slice(0, 1)) await end(server, "SIGKILL");
+      for (const server of current().slice(0, 1)) await end(server, "SIGKILL");
     },
   };
 }
 
-const again = (server: BuiltServer): Promise<BuiltServer> => server.startAgain();
+const startAgain = (server: BuiltServer): Promise<BuiltServer> => server.startAgain();
 
 const villagesAt = ({ url }: BuiltServer): Promise<number> =>
   fetch(`${url}/metrics`)
-    .then((answer) => answer.text())
+    .then((response) => response.text())
     .then((text) => Number(/villages_hosted (\d+)/.exec(text)?.[1] ?? 0))
     .catch(() => 0);

@@ -1,4 +1,7 @@
-/** The WebSockets of one visitor. They come from its own loopback address, and count what it receives. */
+/**
+ * Creates the WebSocket class of one load-test visitor. Its sockets connect from the visitor's own
+ * loopback address, and count the bytes that they receive.
+ */
 import type { Socket } from "node:net";
 import { WebSocket as NodeWebSocket } from "ws";
 
@@ -9,11 +12,11 @@ export interface ReceivedBytes {
 
 export interface VisitorSockets {
   readonly WebSocket: typeof WebSocket;
-  /** As they came over TCP, in all connections so far. */
+  /** Returns the bytes read at the TCP level, summed over all connections so far. */
   received(): ReceivedBytes;
 }
 
-/** @param index of the visitor, from 0 */
+/** @param index the zero-based number of the visitor, which determines its IP address */
 export function createVisitorSockets(index: number): VisitorSockets {
   const localAddress = `127.2.${Math.floor(index / 250)}.${1 + (index % 250)}`;
   const sockets = { plaza: [] as Socket[], tunnel: [] as Socket[] };
@@ -24,9 +27,10 @@ export function createVisitorSockets(index: number): VisitorSockets {
       this.once("upgrade", ({ socket }) => ofKind.push(socket));
     }
   }
-  const bytesOf = (all: readonly Socket[]) => all.reduce((sum, one) => sum + one.bytesRead, 0);
+  const bytesOf = (all: readonly Socket[]) =>
+    all.reduce((sum, socket) => sum + socket.bytesRead, 0);
   return {
-    // That of `ws` has all that a nara uses.
+    // The cast is safe, because the `ws` class implements every WebSocket member that a nara uses.
     WebSocket: VisitorSocket as unknown as typeof WebSocket,
     received: () => ({ plaza: bytesOf(sockets.plaza), tunnel: bytesOf(sockets.tunnel) }),
   };

@@ -9,7 +9,7 @@ afterEach(() => {
   vi.useRealTimers();
 });
 
-/** Wall and monotonic time that the test sets. */
+/** Creates a time source whose wall clock and monotonic clock the test controls. */
 function createTestTime() {
   const time = { wallMs: 1_700_000_000_000, monotonicMs: 5000.25 };
   const advance = (ms: number) => {
@@ -23,7 +23,7 @@ function createTestTime() {
   };
 }
 
-test("two times read at the same instant differ, and the second one is later", () => {
+test("nowNs is strictly increasing, even within the same instant", () => {
   const { source } = createTestTime();
   const clock = createSystemClock(source);
   expect([clock.nowNs(), clock.nowNs(), clock.nowNs()]).toEqual([
@@ -40,7 +40,7 @@ test("the fraction of a millisecond comes from the monotonic clock", () => {
   expect(clock.nowNs()).toBe(1_700_000_000_000_123_456n);
 });
 
-test("after a sleep in which the monotonic clock stood still, the time follows the wall clock", () => {
+test("after a system sleep that paused the monotonic clock, the time follows the wall clock", () => {
   const { time, advance, source } = createTestTime();
   const clock = createSystemClock(source);
   time.wallMs += 8 * 3_600_000;
@@ -74,7 +74,7 @@ test("the system clock differs by less than a second from Date, and advances", (
   expect(clock.monotonicMs()).toBeLessThanOrEqual(clock.monotonicMs());
 });
 
-test("a task runs once, when its delay is over", () => {
+test("a task runs once, after its delay", () => {
   const task = vi.fn();
   createSystemClock().after(1000, task);
   vi.advanceTimersByTime(999);
@@ -116,46 +116,46 @@ test("a negative delay runs the task soon, but not immediately", () => {
 });
 
 /**
- * An event loop that runs its turns when the test says so, and a clock that only work moves
- * forward.
+ * Creates a fake event loop that the test runs turn by turn. Its clock advances only through
+ * simulated work.
  */
 function createLoop() {
   vi.useRealTimers();
   let nowMs = 0;
   const turns: (() => void)[] = [];
-  const longest = { ms: 0, turns: 0 };
+  const stats = { ms: 0, turns: 0 };
   const yieldToEventLoop = createYieldToEventLoop({
     monotonicMs: () => nowMs,
     nextTurn: (task) => void turns.push(task),
   });
-  /** Resolves when all promises that need no turn have been handled. */
-  const promisesHandled = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));
+  /** Resolves when the microtask queue is empty. */
+  const flushMicrotasks = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));
   return {
     yieldToEventLoop,
-    longest,
-    async work(parts: number, partMs: number): Promise<void> {
-      for (let part = 0; part < parts; part++) {
+    longest: stats,
+    async work(steps: number, stepMs: number): Promise<void> {
+      for (let step = 0; step < steps; step++) {
         await yieldToEventLoop();
-        nowMs += partMs;
+        nowMs += stepMs;
       }
     },
-    /** Runs turns until none is requested, and records the longest one. */
+    /** Runs turns until none is scheduled, and records their number and the longest duration. */
     async run(): Promise<void> {
       let startMs = 0;
       for (;;) {
-        await promisesHandled();
-        longest.ms = Math.max(longest.ms, nowMs - startMs);
+        await flushMicrotasks();
+        stats.ms = Math.max(stats.ms, nowMs - startMs);
         startMs = nowMs;
         const next = turns.shift();
         if (next === undefined) return;
-        longest.turns++;
+        stats.turns++;
         next();
       }
     },
   };
 }
 
-test("a long task ends its turn after every slice", async () => {
+test("a long task yields after each time slice", async () => {
   const loop = createLoop();
   const work = loop.work(1000, 1);
   await loop.run();
@@ -164,18 +164,18 @@ test("a long task ends its turn after every slice", async () => {
   expect(loop.longest.turns).toBe(125);
 });
 
-test("any number of long tasks share one slice in each turn", async () => {
+test("concurrent tasks share one time slice per turn", async () => {
   for (const workers of [2, 10, 100]) {
     const loop = createLoop();
     const all = Promise.all(Array.from({ length: workers }, () => loop.work(20, 3)));
     await loop.run();
     await all;
-    // A part that has begun cannot be interrupted.
+    // A running step cannot be preempted, so it may overrun the slice.
     expect(loop.longest.ms).toBeLessThanOrEqual(8 + 3);
   }
 });
 
-test("all tasks get their parts in the order in which they asked", async () => {
+test("tasks are resumed in FIFO order", async () => {
   const loop = createLoop();
   const done: string[] = [];
   const names = ["alice", "bob", "carol"];
@@ -192,7 +192,7 @@ test("a short task does not wait for another turn", async () => {
   expect(loop.longest.turns).toBe(0);
 });
 
-test("a slice begins anew after a pause", async () => {
+test("a new time slice starts after an idle period", async () => {
   const loop = createLoop();
   await loop.work(1, 20);
   await loop.run();

@@ -1,38 +1,41 @@
-/** The system's clock, for pages, workers and Node. */
+/** Implements the `Clock` port with the system's time and timers, for pages, workers and Node. */
 import type { Cancel, Clock } from "../nara/base/ports.ts";
 
-/** The times that the clock reads. Tests replace it. */
+/** The underlying clocks. Injected so that tests can replace them. */
 export interface TimeSource {
-  /** Unix milliseconds, whole. */
+  /** Returns the Unix time in whole milliseconds. */
   wallMs(): number;
-  /** Milliseconds with a fraction, since an arbitrary origin. */
+  /** Returns fractional milliseconds since an arbitrary origin. */
   monotonicMs(): number;
 }
 
 /**
- * `setTimeout` stores its delay in 31 bits. It runs longer delays immediately (HTML §8.7, Node
- * timers).
+ * The maximum delay of `setTimeout`. A longer delay overflows 31 bits and fires immediately (HTML
+ * §8.7).
  */
-const longestTimeoutMs = 2 ** 31 - 1;
+const maxTimeoutMs = 2 ** 31 - 1;
 
 /**
- * When the wall clock differs from the monotonic clock by more than this, its new time is used.
- * This is more than its rounding of 1 ms, and less than anybody would notice.
+ * If the wall clock drifts further than this from the monotonic clock, `nowNs` resynchronises with
+ * the wall clock. The threshold is above the wall clock's resolution of 1 ms, but too small to
+ * notice.
  */
 const maxDriftMs = 5;
 
 /**
- * A smaller step backward is only a correction of the clock, and is ignored. After a larger step,
- * somebody has changed the time.
+ * A backward step of the wall clock below this size is treated as a clock correction, and `nowNs`
+ * keeps increasing. A larger step means that the system time was changed, and `nowNs` follows it.
  */
 const maxCorrectionNs = 1_000_000_000n;
 
 const nsPerMs = 1_000_000;
 
 /**
- * `nowNs` never returns the same time twice, so two events of one nara always have different times.
- * The milliseconds come from the wall clock, the fraction from the monotonic clock. `nowNs` follows
- * the wall clock after a sleep and when somebody changes the time.
+ * Creates the system clock.
+ *
+ * `nowNs` increases strictly, so two events of one nara never have the same timestamp. It takes the
+ * milliseconds from the wall clock and the fraction from the monotonic clock. After a system sleep
+ * or a change of the system time, it follows the wall clock, even backwards.
  */
 export function createSystemClock(source: TimeSource = systemTime): Clock {
   let anchorWallMs = source.wallMs();
@@ -66,11 +69,14 @@ export const systemTime: TimeSource = {
   monotonicMs: () => performance.now(),
 };
 
-/** `Clock.after` alone, for code that needs no other part of a clock. */
+/**
+ * Runs `task` after `delayMs`, which may exceed the limit of `setTimeout`. This is `Clock.after`,
+ * for callers that do not need a whole clock.
+ */
 export function after(delayMs: number, task: () => void): Cancel {
-  if (delayMs > longestTimeoutMs) {
-    let cancel = after(longestTimeoutMs, () => {
-      cancel = after(delayMs - longestTimeoutMs, task);
+  if (delayMs > maxTimeoutMs) {
+    let cancel = after(maxTimeoutMs, () => {
+      cancel = after(delayMs - maxTimeoutMs, task);
     });
     return () => cancel();
   }
@@ -79,9 +85,10 @@ export function after(delayMs: number, task: () => void): Cancel {
 }
 
 /**
- * Runs tasks in later turns of the event loop. Browsers delay timers in hidden pages and after
- * several timers in a row (HTML §8.7), so there the task waits for a message. Node has
- * `setImmediate`, and would not exit while a message channel is open.
+ * Returns a function that schedules a task for a later turn of the event loop.
+ *
+ * Browsers throttle nested timers and timers in hidden pages (HTML §8.7), so a `MessageChannel` is
+ * used there. Node uses `setImmediate`, because an open channel would keep the process alive.
  */
 function createTaskRunner(): (task: () => void) => void {
   if (typeof setImmediate === "function") return (task) => void setImmediate(task);
@@ -95,41 +102,40 @@ function createTaskRunner(): (task: () => void) => void {
 }
 
 /**
- * Length of the slice. The page must never wait for more than 50 ms. A message that arrives during
- * a slice may also have to wait for the next slice, and a part that has begun cannot be interrupted
- * (docs/explanation/ed25519.md).
+ * The time that long tasks may use in one turn of the event loop. It is well below the page's
+ * latency budget of 50 ms, because an incoming message may wait for two slices, and a running step
+ * cannot be preempted (docs/explanation/ed25519.md).
  */
 const sliceMs = 8;
 
 interface YieldDeps {
-  /** Milliseconds since an arbitrary origin. */
+  /** Returns milliseconds since an arbitrary origin. */
   monotonicMs(): number;
-  /** Runs `task` in a later turn of the event loop, soon. */
+  /** Schedules `task` for an upcoming turn of the event loop. */
   nextTurn(task: () => void): void;
 }
 
 /**
- * Divides long tasks into parts, so that they do not block the event loop. All long tasks share one
- * slice of time in each turn of the event loop. When the slice is used up, they continue in a later
- * turn.
+ * Implements `Clock.yieldToEventLoop` by cooperative time slicing.
  *
- * See `Clock.yieldToEventLoop`.
+ * Long tasks await the returned function between their steps. All tasks share one time slice per
+ * turn of the event loop. When the slice is used up, they resume in a later turn, in FIFO order.
  */
 export function createYieldToEventLoop({ monotonicMs, nextTurn }: YieldDeps): () => Promise<void> {
   let sliceEndMs = 0;
-  /** The slice of this turn has begun, and the next turn has not. */
-  let hasBegun = false;
+  /** True from the start of a slice until the next turn of the event loop. */
+  let isSliceActive = false;
   let resume: (() => void) | undefined;
   let lastCall: Promise<void> = Promise.resolve();
 
   const beginSlice = (): void => {
-    hasBegun = true;
+    isSliceActive = true;
     sliceEndMs = monotonicMs() + sliceMs;
     nextTurn(endSlice);
   };
 
   const endSlice = (): void => {
-    hasBegun = false;
+    isSliceActive = false;
     if (resume === undefined) return;
     beginSlice();
     resume();
@@ -137,7 +143,7 @@ export function createYieldToEventLoop({ monotonicMs, nextTurn }: YieldDeps): ()
   };
 
   const waitForSlice = (): Promise<void> | undefined => {
-    if (!hasBegun) beginSlice();
+    if (!isSliceActive) beginSlice();
     return monotonicMs() < sliceEndMs
       ? undefined
       : new Promise((resolve) => {
@@ -146,8 +152,8 @@ export function createYieldToEventLoop({ monotonicMs, nextTurn }: YieldDeps): ()
   };
 
   return () => {
-    // Calls are handled one after the other, so that each sees how much time the part before it
-    // took.
+    // Serialise the calls, so that each caller checks the time after the previous caller's step has
+    // run.
     lastCall = lastCall.then(waitForSlice);
     return lastCall;
   };

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { createSystemRandom } from "./random.ts";
 
-test("the requested number of bytes is returned, also when it needs several calls of the engine", () => {
+test("the requested number of bytes is returned, even above the limit of getRandomValues", () => {
   const random = createSystemRandom();
   for (const length of [0, 1, 32, 65_536, 65_537, 200_000]) {
     expect(random.bytes(length)).toHaveLength(length);

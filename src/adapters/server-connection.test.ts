@@ -2,43 +2,49 @@ import { expect, test } from "vitest";
 import { createListeners } from "../nara/base/listeners.ts";
 import { createInMemoryPlaza } from "../nara/testing/in-memory-plaza.ts";
 import { createVirtualClock } from "../nara/testing/virtual-clock.ts";
-import type { TunnelEnd } from "./mesh/tunnel-client.ts";
+import type { TunnelCloseReason } from "./mesh/tunnel-client.ts";
 import { plazaAfterWelcome } from "./server-connection.ts";
 
-/** @param address that of the tunnel; "" before its first welcome */
+/**
+ * Connects through a fake tunnel.
+ * @param address the tunnel's mesh address, or "" before the relay's first welcome message
+ */
 async function connect(address: string) {
   const clock = createVirtualClock();
   const changes = createListeners<void>();
   const villages = [createInMemoryPlaza({ clock }).plaza, createInMemoryPlaza({ clock }).plaza];
   const plazaIn = (village: number) => villages[village - 1] ?? expect.fail("no such village");
   let village = 1;
-  let lastEnd: TunnelEnd = "lost";
+  let lastCloseReason: TunnelCloseReason = "lost";
   const mesh = {
-    ...{ address: () => address, village: () => village, onChange: changes.add },
-    ...{ trouble: () => "no tunnel", lastEnd: () => lastEnd },
+    address: () => address,
+    village: () => village,
+    onChange: changes.add,
+    unreachableReason: () => "no tunnel",
+    lastCloseReason: () => lastCloseReason,
   };
-  const noticed: string[] = [];
+  const events: string[] = [];
   const link = plazaAfterWelcome(plazaIn, mesh, clock).connect({
     clientId: "alice",
-    onOpen: () => void noticed.push("open"),
-    onFrame: ({ topic }) => void noticed.push(topic),
-    onClosed: () => void noticed.push("closed"),
+    onOpen: () => void events.push("open"),
+    onFrame: ({ topic }) => void events.push(topic),
+    onClosed: () => void events.push("closed"),
   });
   await clock.pass({ seconds: 4 });
-  const welcomeTo = async (named: number): Promise<void> => {
-    [address, village] = ["relay.example:7500", named];
+  const welcomeTo = async (assigned: number): Promise<void> => {
+    [address, village] = ["relay.example:7500", assigned];
     changes.notify();
     await clock.pass({ seconds: 1 });
   };
-  const refuse = async (how: TunnelEnd): Promise<void> => {
-    lastEnd = how;
+  const closeTunnel = async (reason: TunnelCloseReason): Promise<void> => {
+    lastCloseReason = reason;
     changes.notify();
     await clock.pass({ seconds: 1 });
   };
-  return { clock, plazaIn, link, noticed, welcomeTo, refuse };
+  return { clock, plazaIn, link, noticed: events, welcomeTo, closeTunnel };
 }
 
-test("a nara joins the village that the relay names, and none before", async () => {
+test("a nara joins only the village that the relay assigns", async () => {
   const { clock, plazaIn, link, noticed, welcomeTo } = await connect("");
   expect(noticed).toEqual([]);
   await welcomeTo(2);
@@ -57,7 +63,7 @@ test("a nara joins the village that the relay names, and none before", async () 
   expect(noticed).toEqual(["open", "nara/village-2"]);
 });
 
-test("a relay that is late does not keep a nara from the plaza, but can call it away", async () => {
+test("without a welcome, the plaza opens after a timeout, and closes if another village is assigned later", async () => {
   const { clock, noticed, welcomeTo } = await connect("");
   await clock.pass({ seconds: 57 });
   expect(noticed).toEqual(["open"]);
@@ -67,17 +73,17 @@ test("a relay that is late does not keep a nara from the plaza, but can call it 
 
 test.for([
   ["lost", []],
-  ["put off", ["closed"]],
-  ["refused", ["open"]],
+  ["overloaded", ["closed"]],
+  ["rejected", ["open"]],
 ] as const)(
-  "if its first tunnel is %s, a nara notices of the first village: %j",
-  async ([how, state]) => {
-    const { noticed, refuse } = await connect("");
-    await refuse(how);
+  "if the first tunnel closes as %s, the plaza of the first village reports %j",
+  async ([reason, state]) => {
+    const { noticed, closeTunnel } = await connect("");
+    await closeTunnel(reason);
     expect(noticed).toEqual(state);
   },
 );
 
-test("a nara that has had a welcome does not wait", async () => {
+test("a nara that has already received a welcome does not wait", async () => {
   expect((await connect("relay.example:7500")).noticed).toEqual(["open"]);
 });

@@ -1,4 +1,14 @@
-/** Connects a nara to a server: to its relay, and to its plaza or another one. */
+/**
+ * Creates the network ports of a nara that connects to a server: the plaza (MQTT), the mesh and the
+ * server API. The mesh and the API use a tunnel: a WebSocket to the server's relay, which forwards
+ * HTTP requests between naras.
+ *
+ * A server may split its plaza into several villages. The relay's welcome message, which completes
+ * the tunnel handshake, assigns the nara to one of them. It also lists the nara's bootstrap peers:
+ * the residents that the nara trusts by configuration.
+ *
+ * A website village is the separate plaza of a third-party site that embeds naras. It has no relay.
+ */
 import {
   type Cancel,
   type Clock,
@@ -22,24 +32,27 @@ import { createWebSocketPlaza } from "./plaza/mqtt-web-socket.ts";
 export interface ServerConnectionOptions extends Pick<Ports, "clock" | "random"> {
   readonly identity: Identity;
   readonly keyPair: KeyPair;
-  /** The default is English. */
+  /** Provides the translations of connection errors. Defaults to English. */
   readonly texts?: CurrentTexts;
-  /** `ws://` or `wss://`. */
+  /** The broker's `ws://` or `wss://` URL. */
   readonly plazaUrl: string;
-  /** `ws://…/tunnel` or `wss://…/tunnel`; "" for none. */
+  /** `ws://…/tunnel` or `wss://…/tunnel`, or "" to connect without a relay. */
   readonly relayUrl: string;
-  /** The plaza is the village of a website. */
+  /** True if `plazaUrl` points to a website village. `relayUrl` is then ignored. */
   readonly isOnWebsite?: boolean;
-  /** The name of the friend who has invited this nara. A new nara joins its village. */
+  /**
+   * The name of the nara whose user sent the invitation. A new nara asks to join the inviter's
+   * village.
+   */
   readonly invitedBy?: string | undefined;
-  /** The default is the global one, which Node 20 does not have. */
+  /** Defaults to the global `WebSocket`. Required on Node 20, which has none. */
   readonly WebSocket?: typeof WebSocket;
 }
 
 export interface ServerConnection {
   readonly plaza: Plaza;
   readonly mesh: TunnelClient;
-  /** Absent without a relay. */
+  /** The server API. Absent if there is no relay. */
   readonly server?: ServerApi;
 }
 
@@ -49,8 +62,8 @@ const noRelay: TunnelClient = {
   isDisplaced: () => false,
   isErased: () => false,
   needsUpdate: () => false,
-  lastEnd: () => "refused",
-  guides: () => [],
+  lastCloseReason: () => "rejected",
+  bootstrapPeers: () => [],
   reconnectNow: () => {},
   stop: () => {},
 };
@@ -74,15 +87,18 @@ export function connectToServer(options: ServerConnectionOptions): ServerConnect
     inVillage: isPlazaOfServer ? { near: options.invitedBy ?? "" } : undefined,
   });
   const plazaIn = (village: number): Plaza =>
-    // The nara announces its mesh address when the plaza opens, so others must be able to call it there.
+    // When the plaza opens, the nara announces its mesh address. Reconnect the tunnel immediately,
+    // so that peers can reach that address.
     withOpenListener(plazaAt(urlOfVillage(plazaUrl, village)), mesh.reconnectNow);
-  // At the server, two clients may have the same id (src/server/plaza/client-session.ts).
+  // The server's own broker allows duplicate client ids (src/server/plaza/client-session.ts), so
+  // `withNewClientIds` is not needed.
   if (isPlazaOfServer) return { plaza: plazaAfterWelcome(plazaIn, mesh, clock), mesh, server };
-  // The server and its residents know nobody at another plaza.
+  // The plaza is an unrelated broker whose naras the server does not know, so do not use the
+  // server's name lookup or bootstrap peers.
   const { findOwners: _, ...withoutVillages } = mesh;
   return {
     plaza: withNewClientIds(plazaIn(firstVillage)),
-    mesh: { ...withoutVillages, guides: () => [] },
+    mesh: { ...withoutVillages, bootstrapPeers: () => [] },
     server,
   };
 }
@@ -107,27 +123,38 @@ const withOpenListener = (plaza: Plaza, listener: () => void): Plaza => ({
 });
 
 /**
- * After this time, the plaza of the first village opens without a welcome. An overloaded relay is slow, and would get
- * much more work if its whole crowd met there.
+ * How long to wait for the relay's welcome before falling back to the first village. The timeout is
+ * long because a slow relay is probably overloaded, and all its clients joining one village would
+ * increase the load.
  */
 const maxWaitForWelcomeMs = 60_000;
 
 /**
- * The plaza of the nara's village. It opens when the relay has answered: its welcome names the village and the guides,
- * and a nara without guides would believe everybody (docs/explanation/trust-and-life.md). To save time, it connects
- * to the likeliest village meanwhile. For a nara that must do without a tunnel, it is the plaza of the first village.
+ * Returns a plaza that connects to the nara's village, and reports that it is open only after the
+ * relay's welcome.
+ *
+ * The nara must not start earlier: the welcome assigns the village and the bootstrap peers, and
+ * without those peers the nara would trust any stranger (docs/explanation/trust-and-life.md). To
+ * save time, the MQTT connection is opened optimistically to the last known village, and replaced
+ * if the welcome assigns a different one.
+ *
+ * If the relay rejects the nara, the plaza of the first village opens. If the relay is overloaded,
+ * the connection closes.
  */
 export function plazaAfterWelcome(
   plazaIn: (village: number) => Plaza,
-  mesh: Pick<TunnelClient, "address" | "village" | "trouble" | "lastEnd" | "onChange">,
+  mesh: Pick<
+    TunnelClient,
+    "address" | "village" | "unreachableReason" | "lastCloseReason" | "onChange"
+  >,
   clock: Pick<Clock, "after">,
 ): Plaza {
   const waitForRelay = async (): Promise<void> => {
-    if (mesh.address() !== "" || mesh.lastEnd() === "refused") return;
+    if (mesh.address() !== "" || mesh.lastCloseReason() === "rejected") return;
     let stopListening!: Cancel;
     const changed = new Promise<void>((resolve) => {
       stopListening = mesh.onChange(() => {
-        if (mesh.address() !== "" || mesh.lastEnd() !== "lost") resolve();
+        if (mesh.address() !== "" || mesh.lastCloseReason() !== "lost") resolve();
       });
     });
     await waitAtMost(clock, maxWaitForWelcomeMs, changed);
@@ -137,15 +164,15 @@ export function plazaAfterWelcome(
   const connect: Plaza["connect"] = (attempt) => {
     let state: "waiting" | "open" | "closed" = "waiting";
     let village = mesh.village();
-    let refusal: PlazaClosed | undefined;
+    let error: PlazaClosed | undefined;
     const join = (wanted: number): PlazaLink =>
       plazaIn(wanted).connect({
         ...attempt,
         async onOpen() {
           await waitForRelay();
           if (wanted !== village || state !== "waiting") return;
-          if (mesh.address() === "" && mesh.lastEnd() === "put off") {
-            refusal = { reason: mesh.trouble(), isRefused: true };
+          if (mesh.address() === "" && mesh.lastCloseReason() === "overloaded") {
+            error = { reason: mesh.unreachableReason(), isRefused: true };
             return link.close();
           }
           state = "open";
@@ -154,7 +181,7 @@ export function plazaAfterWelcome(
         onClosed(closed) {
           if (wanted !== village) return;
           end();
-          attempt.onClosed(refusal ?? closed);
+          attempt.onClosed(error ?? closed);
         },
       });
     const end = (): void => {
@@ -163,13 +190,14 @@ export function plazaAfterWelcome(
     };
     const stopFollowing = mesh.onChange(() => {
       if (mesh.village() === village) return;
-      const wrong = link;
-      // If the nara has subscribed already, it learns that the plaza has closed, and connects again.
+      const staleLink = link;
+      // If the plaza has already opened, only close it. The nara then reconnects, to the new
+      // village, and subscribes again.
       if (state === "waiting") {
         village = mesh.village();
         link = join(village);
       }
-      void wrong.close();
+      void staleLink.close();
     });
     let link = join(village);
     return {
@@ -186,8 +214,11 @@ export function plazaAfterWelcome(
   return { address: plazaIn(firstVillage).address, connect };
 }
 
-/** The same plaza, whose subscriptions wait. A nara publishes nothing before it has subscribed. */
-export function subscribingAfter(plaza: Plaza, wait: () => Promise<unknown>): Plaza {
+/**
+ * Wraps a plaza so that each subscription first awaits `wait()`. This also delays publishing,
+ * because a nara publishes nothing until it has subscribed.
+ */
+export function delaySubscriptions(plaza: Plaza, wait: () => Promise<unknown>): Plaza {
   return {
     ...plaza,
     connect(attempt) {
@@ -203,19 +234,27 @@ export function subscribingAfter(plaza: Plaza, wait: () => Promise<unknown>): Pl
   };
 }
 
-/** @param origin web address, with `http:` or `https:` */
+/**
+ * Returns the WebSocket URL of a path.
+ * @param origin an `http:` or `https:` origin
+ */
 export function socketUrl(path: string, origin: string): string {
   const url = new URL(path, origin);
   url.protocol = url.protocol === "https:" ? "wss:" : "ws:";
   return url.href;
 }
 
-/** Nobody receives these messages. Each is a chau event, or empty to withdraw the earlier one. */
-export const keptChauTopic = "chau";
+/**
+ * The topic on which a nara registers its last will with the broker of a website village. The
+ * broker intercepts these messages and does not deliver them to clients. The payload is a signed
+ * chau event, or empty to withdraw the previous one.
+ */
+export const lastWillTopic = "chau";
 
 /**
- * A village has no relay. So a nara leaves its chau with the plaza of the village, which publishes it if the
- * nara disappears (docs/explanation/hosts.md).
+ * Connects to a website village. A nara normally leaves its last will (a pre-signed chau) with the
+ * relay. A website village has no relay, so its broker stores the last will, and publishes it if
+ * the nara disconnects unexpectedly (docs/explanation/hosts.md).
  */
 function connectOnWebsite(plaza: Plaza): ServerConnection {
   let link: PlazaLink | undefined;
@@ -229,7 +268,7 @@ function connectOnWebsite(plaza: Plaza): ServerConnection {
     },
     mesh: {
       ...noRelay,
-      leaveChau: (event: string) => link?.publish(keptChauTopic, utf8(event), 0),
+      setLastWill: (event: string) => link?.publish(lastWillTopic, utf8(event), 0),
     },
   };
 }

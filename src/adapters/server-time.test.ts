@@ -9,20 +9,20 @@ function openDevice(aheadMs: number) {
   const time = createServerTime({
     after: clock.after,
     device: { wallMs: () => trueMs() + world.aheadMs, monotonicMs: clock.monotonicMs },
-    askServer: async () => (world.isOnline ? trueMs() : undefined),
+    fetchServerTime: async () => (world.isOnline ? trueMs() : undefined),
   });
   const changes: boolean[] = [];
-  time.onChange(({ isFirstAnswer }) => changes.push(isFirstAnswer));
+  time.onChange(({ isFirstResponse }) => changes.push(isFirstResponse));
   return { clock, time, world, changes, errorMs: () => time.wallMs() - trueMs() };
 }
 
-test("a small difference is left alone", async () => {
+test("a small clock skew is not corrected", async () => {
   const { time, errorMs, changes } = openDevice(2000);
   await time.check();
   expect([errorMs(), changes]).toEqual([2000, []]);
 });
 
-test("the time is corrected when the server answers at last, and again after each jump", async () => {
+test("the time is corrected once the server responds, and again after each clock jump", async () => {
   const { clock, time, world, errorMs, changes } = openDevice(180_000);
   world.isOnline = false;
   await time.check();

@@ -1,6 +1,9 @@
 /**
- * The time of a device, corrected by the time of its server. Naras reject messages with a wrong time,
- * and many devices have a wrong clock. Until the server has answered, the time is that of the device.
+ * Corrects the device's clock with the server's time, because many devices have a wrong clock, and
+ * naras reject messages with a skewed timestamp.
+ *
+ * The offset is estimated from one request and half its round-trip time (Cristian's algorithm).
+ * Until the server has responded, the offset is zero.
  */
 import { createListeners } from "../nara/base/listeners.ts";
 import type { Cancel, Clock } from "../nara/base/ports.ts";
@@ -10,22 +13,31 @@ export type ServerTime = ReturnType<typeof createServerTime>;
 
 export interface ServerTimeDeps extends Pick<Clock, "after"> {
   readonly device: TimeSource;
-  /** Unix milliseconds; undefined if the server does not answer. Never rejects. */
-  askServer(): Promise<number | undefined>;
+  /**
+   * Resolves to the server's time in Unix milliseconds, or to undefined if the request fails. Never
+   * rejects.
+   */
+  fetchServerTime(): Promise<number | undefined>;
 }
 
-/** A smaller difference does no harm, and the server tells only whole seconds. */
+/**
+ * A smaller skew is not corrected: it is harmless, and the server's time has a resolution of only
+ * one second.
+ */
 const toleranceMs = 3000;
 const requestTimeoutMs = 10_000;
-const askAgainAfterMs = 5000;
+const retryDelayMs = 5000;
 
-export function createServerTime({ device, askServer, after }: ServerTimeDeps) {
-  const changes = createListeners<{ readonly isFirstAnswer: boolean }>();
-  /** It changes when somebody sets the clock, and in some browsers during a sleep. */
+export function createServerTime({ device, fetchServerTime, after }: ServerTimeDeps) {
+  const changes = createListeners<{ readonly isFirstResponse: boolean }>();
+  /**
+   * Returns the wall-clock time of the monotonic clock's origin. The value is constant, unless the
+   * system time is changed or the monotonic clock pauses during sleep, as it does in some browsers.
+   */
   const originMs = (): number => device.wallMs() - device.monotonicMs();
   let checkedOriginMs = originMs();
   let offsetMs = 0;
-  let answers = 0;
+  let responses = 0;
   let requests = 0;
   let cancelRetry: Cancel = () => {};
   let markKnown = (): void => {};
@@ -38,22 +50,23 @@ export function createServerTime({ device, askServer, after }: ServerTimeDeps) {
     cancelRetry();
     checkedOriginMs = originMs();
     const request = ++requests;
-    const askedAtMs = device.monotonicMs();
-    const serverMs = await askServer();
+    const sentAtMs = device.monotonicMs();
+    const serverMs = await fetchServerTime();
     if (request !== requests) return;
     if (hasJumped()) return check();
     if (serverMs === undefined) {
-      cancelRetry = after(askAgainAfterMs, () => void check());
+      cancelRetry = after(retryDelayMs, () => void check());
       return;
     }
-    answers += 1;
+    responses += 1;
     markKnown();
-    const oneWayMs = (device.monotonicMs() - askedAtMs) / 2;
+    const oneWayMs = (device.monotonicMs() - sentAtMs) / 2;
     const measuredMs = Math.round(serverMs + oneWayMs - device.wallMs());
-    const fits = (ms: number): boolean => Math.abs(measuredMs - ms) < toleranceMs + oneWayMs;
-    if (fits(offsetMs)) return;
-    offsetMs = fits(0) ? 0 : measuredMs;
-    changes.notify({ isFirstAnswer: answers === 1 });
+    const isWithinTolerance = (ms: number): boolean =>
+      Math.abs(measuredMs - ms) < toleranceMs + oneWayMs;
+    if (isWithinTolerance(offsetMs)) return;
+    offsetMs = isWithinTolerance(0) ? 0 : measuredMs;
+    changes.notify({ isFirstResponse: responses === 1 });
   };
 
   return {
@@ -62,25 +75,32 @@ export function createServerTime({ device, askServer, after }: ServerTimeDeps) {
       return device.wallMs() + offsetMs;
     },
     monotonicMs: device.monotonicMs,
-    /** What is added to the time of the device. */
+    /** Returns the correction that is added to the device's time. */
     offsetMs: () => offsetMs,
-    /** Asks the server. This also happens when the clock of the device jumps. Never rejects. */
+    /**
+     * Measures the offset, and retries until the server responds. Also runs automatically when the
+     * device's clock jumps. Never rejects.
+     */
     check,
-    /** Resolves when the server has answered for the first time. */
+    /** Resolves after the server's first response. */
     known,
-    /** @param listener is called when the offset has changed */
+    /** Adds a listener that is called when the offset changes. */
     onChange: changes.add,
   };
 }
 
-/** Reads the `Date` of any answer, also of an error. It is rounded down, so the middle of its second is the best guess. */
+/**
+ * Returns the server's time in Unix milliseconds, from the `Date` header of a HEAD response with
+ * any status. Returns undefined if the request fails. The header is truncated to whole seconds, so
+ * 500 ms are added as the best estimate.
+ */
 export async function fetchTime(
   url: string,
   onHeaders?: (headers: Headers) => void,
 ): Promise<number | undefined> {
   const signal = AbortSignal.timeout(requestTimeoutMs);
-  const answer = await fetch(url, { method: "HEAD", cache: "no-store", signal }).catch(() => {});
-  if (answer) onHeaders?.(answer.headers);
-  const dateMs = Date.parse(answer?.headers.get("date") ?? "");
+  const response = await fetch(url, { method: "HEAD", cache: "no-store", signal }).catch(() => {});
+  if (response) onHeaders?.(response.headers);
+  const dateMs = Date.parse(response?.headers.get("date") ?? "");
   return Number.isNaN(dateMs) ? undefined : dateMs + 500;
 }

@@ -1,17 +1,27 @@
-/** The catalogue of all texts in one language, and how a page loads it (docs/explanation/texts.md). */
+/**
+ * Defines and loads the catalogue: all user-facing texts in one language
+ * (docs/explanation/texts.md).
+ *
+ * An entry is a string, or a function that builds one. A function with a `Part` type parameter
+ * returns a list of strings and UI elements, so that each language decides where a link or a name
+ * goes. English is part of the main bundle, and other languages are loaded on demand.
+ */
 import { retryDownload } from "../shared/retry-download.ts";
 import * as english from "./en/index.ts";
 import type { Language } from "./languages.ts";
 
-/** All texts, by topic. */
+/** All texts in one language, grouped by feature. */
 export type Catalogue = typeof english & {
   readonly language: Language;
-  /** The page adds the residents' jokes, by topic, when it has loaded them (resident-lines.ts). */
+  /**
+   * `about` holds the residents' jokes by topic. It is undefined until the page has loaded
+   * resident-lines.ts.
+   */
   readonly jokes: { readonly about?: Readonly<Record<string, string>> | undefined };
 };
 
 interface LanguageEntry {
-  /** In the language itself. */
+  /** The native name of the language, such as "Español". */
   readonly name: string;
   readonly direction: "ltr" | "rtl";
   load(): Promise<typeof english>;
@@ -22,12 +32,15 @@ export const languages = {
   es: { name: "Español", direction: "ltr", load: () => import("./es/index.ts") },
 } satisfies Readonly<Record<Language, LanguageEntry>>;
 
-/** The page waits for its texts, so it stops trying after this time. */
-const patienceMs = 10_000;
+/**
+ * The timeout for loading a language, including retries. The page cannot render until its texts
+ * have loaded.
+ */
+const loadTimeoutMs = 10_000;
 
-/** English if the texts of the language cannot be loaded. */
+/** Loads the catalogue of a language. Falls back to English if the download fails. */
 export async function loadCatalogue(language: Language): Promise<Catalogue> {
   const { load }: LanguageEntry = languages[language];
-  const texts = await retryDownload(load, AbortSignal.timeout(patienceMs));
+  const texts = await retryDownload(load, AbortSignal.timeout(loadTimeoutMs));
   return texts === undefined ? { ...english, language: "en" } : { ...texts, language };
 }

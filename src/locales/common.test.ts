@@ -3,7 +3,7 @@ import { common as commonTexts } from "./en/common.ts";
 
 const { character, duration, timeAgo } = commonTexts;
 
-test("a character has three words, also at the ends of the scale", () => {
+test("a personality is described in three words, even at the ends of the scale", () => {
   expect(character({ agreeableness: 0, sociability: 0, chill: 0 })).toEqual([
     "contrary",
     "solitary",
@@ -21,7 +21,7 @@ test("a character has three words, also at the ends of the scale", () => {
   ]);
 });
 
-test("the founder of a trend does not copy it", () => {
+test("the founder of a trend is not described as copying it", () => {
   expect(commonTexts.trend("bob-style", "ann")).toBe("copying bob's style");
   expect(commonTexts.trend("bob-style", "bob")).toBe("started a trend");
 });

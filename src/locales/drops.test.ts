@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { loadCatalogue } from "./catalogue.ts";
 import { drops as dropTexts } from "./en/under-the-hood.ts";
 
-test("every reason to drop a message has its own meaning in each language", async () => {
+test("every drop reason has a distinct description in each language", async () => {
   const { meanings } = (await loadCatalogue("es")).drops;
   const all = [...Object.values(dropTexts.meanings), ...Object.values(meanings)];
   expect(new Set(all).size).toBe(2 * Object.keys(dropTexts.meanings).length);

@@ -1,10 +1,13 @@
-/** How all languages write numbers, durations and dates. */
+/** Number, duration and date formatting that all languages share. */
 
 import { clamp } from "../shared/clamp.ts";
 
 export type TimeUnit = "s" | "min" | "h" | "days" | "years";
 
-/** A duration in its largest whole unit. There are always at least two days or years. */
+/**
+ * Converts a duration to its largest whole unit. Days and years are used only from a count of two,
+ * so they never need a singular form.
+ */
 export const largestUnit = (ms: number): readonly [number, TimeUnit] => {
   const seconds = Math.max(0, Math.floor(ms / 1000));
   if (seconds < 60) return [seconds, "s"];
@@ -16,22 +19,25 @@ export const largestUnit = (ms: number): readonly [number, TimeUnit] => {
   return days < 730 ? [days, "days"] : [Math.floor(days / 365), "years"];
 };
 
-/** 0 for the last minute, and negative for a time that is clearly in the future. */
+/**
+ * Returns the age of a timestamp in milliseconds, rounded down to whole seconds. The result is 0
+ * for ages below a minute, and negative only for times more than five seconds in the future.
+ */
 export const roundedAgeMs = (nowMs: number, atMs: number): number => {
   const seconds = Math.floor((nowMs - atMs) / 1000);
-  // Seconds are not shown, because each change costs a frame (docs/explanation/battery.md).
+  // Do not count seconds, because each update would repaint the page (docs/explanation/battery.md).
   return seconds >= -5 && seconds < 60 ? 0 : seconds * 1000;
 };
 
-/** "20 000". */
+/** Formats a number with narrow no-break spaces between groups of digits: "20 000". */
 export const withThinSpaces = (count: number): string =>
   count.toLocaleString("en").replaceAll(",", "\u202f");
 
-/** One of five words for a trait from 0 to 100. */
+/** Selects one of five words for a trait value from 0 to 100. */
 export const fifthOf = (trait: number, words: readonly string[]): string =>
   words[clamp(Math.floor(trait / 20), 0, 4)] ?? "";
 
-/** "+2.1", "0", "−0.3". */
+/** Formats a number with its sign and at most one decimal: "+2.1", "0", "−0.3". */
 export const withSign = (points: number): string => {
   const rounded = Math.round(Math.abs(points) * 10) / 10;
   if (rounded === 0) return "0";
@@ -41,7 +47,9 @@ export const withSign = (points: number): string => {
 export const buzzLevel = (buzz: number) =>
   buzz < 15 ? "quiet" : buzz < 60 ? "humming" : buzz < 120 ? "buzzing" : "allAbuzz";
 
-/** The examples are in English. */
+/**
+ * Creates date and time formatters that take Unix milliseconds. The examples below are for English.
+ */
 export const dateFormats = (dayLocale: string, clockLocale: string) => {
   const day = (style: Intl.DateTimeFormatOptions) => (ms: number) =>
     new Date(ms).toLocaleDateString(dayLocale, style);

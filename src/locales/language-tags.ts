@@ -1,14 +1,19 @@
-/** Finds a language by tags such as "es-AR". It imports no texts, so that small scripts can use it. */
+/**
+ * Language negotiation by BCP 47 tags such as "es-AR". This module imports no texts, so that small
+ * bundles can use it.
+ */
 
 /**
- * @param known has an entry for each language
- * @param wishes language tags, the most wanted first
- * @returns English if no wish is known
+ * Returns the first preferred language that is supported, or English if there is none. Region
+ * subtags are ignored.
+ *
+ * @param supported an object with a key for each supported language
+ * @param preferred language tags in order of preference
  */
 export const firstLanguageIn = <Code extends string>(
-  known: Readonly<Record<Code, unknown>>,
-  wishes: readonly string[],
+  supported: Readonly<Record<Code, unknown>>,
+  preferred: readonly string[],
 ): Code | "en" =>
-  wishes
+  preferred
     .map((tag) => tag.toLowerCase().split("-")[0] ?? "")
-    .find((code): code is Code => Object.hasOwn(known, code)) ?? "en";
+    .find((code): code is Code => Object.hasOwn(supported, code)) ?? "en";

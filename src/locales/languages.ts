@@ -1,4 +1,7 @@
-/** The languages, each with the texts of the nara and its host. The worker contains all of them. */
+/**
+ * The supported languages, each with the texts of the nara and its host. The worker bundles all of
+ * them.
+ */
 import * as english from "./en/nara.ts";
 import * as spanish from "./es/nara.ts";
 

@@ -1,9 +1,12 @@
-/** A failure stays local, and `stop()` stops everything. */
+/**
+ * Tests that an exception in one listener, timer or view does not affect the others, and that
+ * `stop()` cancels all pending work.
+ */
 
 import { expect, test } from "vitest";
 import { createNetwork, onlineStates } from "../../tests/support/network.ts";
 import { createListeners } from "./base/listeners.ts";
-import { accept, refuse } from "./base/outcome.ts";
+import { err, ok } from "./base/result.ts";
 import { english } from "./base/texts.ts";
 import type { Nara } from "./nara.ts";
 import { createNaraWebApi } from "./nara-web-api.ts";
@@ -20,24 +23,27 @@ test.for<[string, (nara: Nara, listener: () => void) => unknown]>([
   ["the view", (nara, listener) => nara.watch(listener)],
   ["the ledger", (nara, listener) => nara.runtime.ledger.onAdd(listener)],
   ["the keyring", (nara, listener) => nara.runtime.keyring.onKeyPinned(listener)],
-])("a listener of %s that throws is logged, and affects nobody else", async ([, listen]) => {
-  const { clock, join, errors } = createNetwork({ crypto });
-  const alice = join("alice");
-  let laterCalls = 0;
-  listen(alice, fail);
-  listen(alice, async () => fail());
-  listen(alice, () => laterCalls++);
-  join("bob");
-  await clock.pass({ seconds: 20 });
-  join("carol");
-  await clock.pass({ seconds: 20 });
-  expect(onlineStates(alice)).toEqual({ bob: "ONLINE", carol: "ONLINE" });
-  expect(laterCalls).toBeGreaterThan(0);
-  expect(errors).toHaveLength(2 * laterCalls);
-  expect(JSON.stringify(errors[0])).toContain("broken listener");
-});
+])(
+  "an exception in a listener of %s is logged, and other listeners still run",
+  async ([, listen]) => {
+    const { clock, join, errors } = createNetwork({ crypto });
+    const alice = join("alice");
+    let laterCalls = 0;
+    listen(alice, fail);
+    listen(alice, async () => fail());
+    listen(alice, () => laterCalls++);
+    join("bob");
+    await clock.pass({ seconds: 20 });
+    join("carol");
+    await clock.pass({ seconds: 20 });
+    expect(onlineStates(alice)).toEqual({ bob: "ONLINE", carol: "ONLINE" });
+    expect(laterCalls).toBeGreaterThan(0);
+    expect(errors).toHaveLength(2 * laterCalls);
+    expect(JSON.stringify(errors[0])).toContain("broken listener");
+  },
+);
 
-test("a listener of the web API's stream that throws is logged, and affects nobody else", async () => {
+test("an exception in a listener of the web API's stream is logged, and other listeners still run", async () => {
   const { clock, join, errors } = createNetwork({ crypto });
   const alice = join("alice");
   alice.setWebApi(createNaraWebApi);
@@ -60,7 +66,7 @@ test("without a log, all listeners are called before the first exception is reth
   expect(laterCalls).toBe(1);
 });
 
-/** Alice, with a service that gives its context to the test. */
+/** Starts alice with a probe service that exposes its context to the test. */
 async function startWithContext() {
   const network = createNetwork({ crypto });
   const contexts: ServiceContext[] = [];
@@ -76,7 +82,7 @@ async function startWithContext() {
   return { ...network, alice, context: contexts[0]! };
 }
 
-test("a listener of the transport mode that throws is logged, and affects nobody else", async () => {
+test("an exception in a listener of the transport mode is logged, and other listeners still run", async () => {
   const { alice, context, errors } = await startWithContext();
   let laterCalls = 0;
   context.settings.transport.onChange(fail);
@@ -107,17 +113,17 @@ test("after stop, no timer of the nara remains or can be set", async () => {
   expect(fired).toEqual([]);
 });
 
-const stopped = refuse(english.refusals.stopped);
+const stopped = err(english.commandErrors.stopped);
 
-test("after stop, commands are refused unless they only read", async () => {
+test("after stop, commands are rejected unless they are read-only", async () => {
   const { clock, alice } = await startWithContext();
   await Promise.all([alice.stop(), clock.pass({ seconds: 10 })]);
   expect(await alice.writeNote("too late")).toEqual(stopped);
   expect(await alice.sendPostcard("too late")).toEqual(stopped);
-  expect(await alice.readNote()).toEqual(accept({ note: undefined, earlier: undefined }));
+  expect(await alice.readNote()).toEqual(ok({ note: undefined, earlier: undefined }));
 });
 
-test("a command that is still running at stop is refused", async () => {
+test("a command that is still running at stop is rejected", async () => {
   const endless = builtInService({
     name: "endless",
     setup: () => ({

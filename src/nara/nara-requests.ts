@@ -1,5 +1,6 @@
 /**
- * Answers the requests that a nara gets over HTTP: from other naras, and from tools and dashboards.
+ * Wires a nara's services to its HTTP handlers: the mesh router for peers, and the optional web API
+ * for tools and dashboards.
  */
 import type { KeyPair, MeshHandler, MeshRequest, Ports } from "./base/ports.ts";
 import type { CreateEndpoint, MeshNeighbour } from "./mesh/endpoints/endpoint.ts";
@@ -17,15 +18,15 @@ import { listAcquaintances } from "./trust/acquaintances.ts";
 import type { WebApi } from "./web-api/web-api.ts";
 
 /**
- * `createNaraWebApi` of nara-web-api.ts. It is passed as an argument, so that programs without a web
- * API do not contain its code.
+ * The type of `createNaraWebApi` (nara-web-api.ts). The factory is injected, so that programs
+ * without a web API do not bundle its code.
  *
- * @param otherwise answers all requests that are not for the web API
+ * @param fallback handles all requests that do not match a route of the web API
  */
-export type WebApiFactory = (nara: WebApiSources, otherwise: MeshHandler) => WebApi;
+export type WebApiFactory = (nara: WebApiFactoryDeps, fallback: MeshHandler) => WebApi;
 
-/** The parts of a nara that its web API uses. */
-export interface WebApiSources extends NaraRequestsDeps {
+/** The dependencies of the web API. */
+export interface WebApiFactoryDeps extends NaraRequestsDeps {
   readonly workBudget: WorkBudget;
 }
 
@@ -46,7 +47,7 @@ export function createNaraRequests(
   const history = runtime.apiOf(historyService);
   const presence = runtime.apiOf(presenceService);
   const coordinates = runtime.apiOf(coordinatesService);
-  const { mesh, keyring, ledger, projections, intake } = runtime;
+  const { mesh, keyring, ledger, projections, ingestion } = runtime;
   const workBudget = createWorkBudget({
     clock: ports.clock,
     tierOf: runtime.trust.tierOf,
@@ -57,7 +58,7 @@ export function createNaraRequests(
     isOnline: life.online === "ONLINE",
   });
 
-  const answerPeers = createMeshRouter({
+  const meshRouter = createMeshRouter({
     ...ports,
     workBudget,
     me: runtime.me,
@@ -66,7 +67,7 @@ export function createNaraRequests(
     ledger,
     clout: projections.clout,
     extraEndpoints,
-    intake,
+    ingestion,
     meshIp: mesh.address,
     hasSaidChau: presence.hasLeft,
     coordinates: coordinates.place,
@@ -76,27 +77,27 @@ export function createNaraRequests(
     },
     neighbours: () => presence.neighbours().map(toMeshNeighbour),
     acquaintances: () => listAcquaintances(runtime).filter(({ name }) => history.isChecked(name)),
-    onSignOfLife: presence.signOfLife,
+    onLivenessEvidence: presence.recordMeshContact,
     onZine: gossip.countExchange,
     zineContents: gossip.zineContents,
     resolveKey: mesh.resolveKey,
     countDrop: runtime.drops.count,
     receiveMessage: runtime.receiveFromPeer,
-    // In read-only mode, the reference carries no postcards if it has no mesh of its own
-    // (`network.go`).
+    // Forward no postcards in read-only mode. The reference does not forward postcards either while
+    // its mesh is disabled (`network.go`).
     get carryPostcard() {
-      return settings.manners.readOnly ? undefined : postcards.carry;
+      return settings.preferences.readOnly ? undefined : postcards.carry;
     },
   });
 
   let webApi: WebApi | undefined;
 
   return {
-    handle: (request: MeshRequest) => (webApi?.handle ?? answerPeers)(request),
-    /** Undefined while it is off. */
+    handle: (request: MeshRequest) => (webApi?.handle ?? meshRouter)(request),
+    /** Returns the web API, or undefined while it is disabled. */
     webApi: () => webApi,
     setWebApi(create: WebApiFactory | undefined): void {
-      webApi = create?.({ ...deps, workBudget }, answerPeers);
+      webApi = create?.({ ...deps, workBudget }, meshRouter);
     },
   };
 }

@@ -6,7 +6,7 @@ import { encodeBase64 } from "./codec/base64.ts";
 import { utf8 } from "./codec/utf8.ts";
 import { newSyncEvent, signSyncEvent } from "./events/sync-event.ts";
 import { createIdentity } from "./identity/identity.ts";
-import { openManners } from "./identity/manners.ts";
+import { defaultPreferences } from "./identity/preferences.ts";
 import { bindSoul } from "./identity/soul.ts";
 import { signRequest } from "./mesh/wire/auth.ts";
 import { createNara, type Nara } from "./nara.ts";
@@ -20,14 +20,16 @@ import { createVirtualClock } from "./testing/virtual-clock.ts";
 
 const realCrypto = await chooseCrypto(globalThis.crypto.subtle);
 
-/** Alice shows herself, bob does not; a tool asks both over the mesh. */
+/**
+ * Starts alice with the web API and bob without it, and a client that sends mesh requests to both.
+ */
 async function aliceAndBob() {
   const clock = createVirtualClock();
   const plaza = createInMemoryPlaza({ clock });
   const mesh = createInMemoryMesh({ clock });
   const crypto = createAwaitedCrypto(realCrypto, clock);
   const tool = mesh.join("127.0.0.1:9");
-  const join = (name: string, port: number, shows: boolean): Nara => {
+  const join = (name: string, port: number, hasWebApi: boolean): Nara => {
     const seed = utf8(`${name} of the seed`.padEnd(32, ".").slice(0, 32));
     const nara = createNara({
       identity: createIdentity(bindSoul(seed, name), name),
@@ -39,7 +41,7 @@ async function aliceAndBob() {
         random: createSeededRandom(name),
         log: () => {},
       },
-      ...(shows && { webApi: createNaraWebApi }),
+      ...(hasWebApi && { webApi: createNaraWebApi }),
     });
     clock.beforeNext(() => nara.runtime.settled());
     nara.start();
@@ -48,7 +50,7 @@ async function aliceAndBob() {
   const alice = join("alice", 7001, true);
   const bob = join("bob", 7002, false);
   await clock.pass({ minutes: 5 });
-  const ask = async (
+  const send = async (
     port: number,
     target: string,
     rest: { method?: string; headers?: readonly (readonly [string, string])[]; body?: string } = {},
@@ -60,16 +62,16 @@ async function aliceAndBob() {
       body: utf8(rest.body ?? ""),
     };
     const bounds = { deadlineMs: 5000, maxBodyBytes: 1_000_000 };
-    const answered = await tool.send(`http://127.0.0.1:${port}`, request, bounds);
-    if (!answered.ok) throw new Error(answered.refusal.why);
-    return answered.value;
+    const sent = await tool.send(`http://127.0.0.1:${port}`, request, bounds);
+    if (!sent.ok) throw new Error(sent.error.message);
+    return sent.value;
   };
-  return { clock, alice, bob, ask };
+  return { clock, alice, bob, send };
 }
 
-test("the web API answers at the mesh address if it is on, and is missing if it is off", async () => {
-  const { bob, ask } = await aliceAndBob();
-  const { naras, server } = JSON.parse(textOf(await ask(7001, "/narae.json")));
+test("the web API is served at the mesh address only if it is enabled", async () => {
+  const { bob, send } = await aliceAndBob();
+  const { naras, server } = JSON.parse(textOf(await send(7001, "/narae.json")));
   expect(server).toBe("alice");
   expect(naras.map(({ Name, Online }: { Name: string; Online: string }) => [Name, Online])).toEqual(
     [
@@ -77,30 +79,41 @@ test("the web API answers at the mesh address if it is on, and is missing if it 
       ["alice", "ONLINE"],
     ],
   );
-  expect((await ask(7001, "/ping")).status).toBe(200);
+  expect((await send(7001, "/ping")).status).toBe(200);
   for (const path of [
-    ...["/api.json", "/status/bob.json", "/profile/alice.json", "/profile/bob.json", "/metrics"],
-    ...["/social/clout", "/social/teases", "/social/recent", "/world/journeys", "/network/map"],
-    ...["/proximity", "/api/inspector/events", "/api/inspector/checkpoints"],
-    ...["/api/inspector/projections", "/api/inspector/uptime/bob"],
+    "/api.json",
+    "/status/bob.json",
+    "/profile/alice.json",
+    "/profile/bob.json",
+    "/metrics",
+    "/social/clout",
+    "/social/teases",
+    "/social/recent",
+    "/world/journeys",
+    "/network/map",
+    "/proximity",
+    "/api/inspector/events",
+    "/api/inspector/checkpoints",
+    "/api/inspector/projections",
+    "/api/inspector/uptime/bob",
     ...["online_status", "clout", "opinion"].map((type) => `/api/inspector/projection/${type}/bob`),
   ]) {
-    expect((await ask(7001, path)).status, path).toBe(200);
-    expect((await ask(7002, path)).status, path).toBe(404);
+    expect((await send(7001, path)).status, path).toBe(200);
+    expect((await send(7002, path)).status, path).toBe(404);
   }
-  expect((await ask(7001, "/events")).status).toBe(500);
+  expect((await send(7001, "/events")).status).toBe(500);
   expect(bob.webApi).toBeUndefined();
 });
 
 test("the inspector shows a hey_there with the id of its author", async () => {
-  const { alice, bob, ask } = await aliceAndBob();
+  const { alice, bob, send } = await aliceAndBob();
   const [heyThere] = alice.runtime.ledger.targeting("hey-there", "bob");
-  const answer = textOf(await ask(7001, `/api/inspector/event/${heyThere?.id}`));
-  expect(JSON.parse(answer).event.hey_there.ID).toBe(bob.runtime.me.id);
+  const body = textOf(await send(7001, `/api/inspector/event/${heyThere?.id}`));
+  expect(JSON.parse(body).event.hey_there.ID).toBe(bob.runtime.me.id);
 });
 
 test("naras of a restored backup are listed, and have a profile", async () => {
-  const { clock, alice, ask } = await aliceAndBob();
+  const { clock, alice, send } = await aliceAndBob();
   const keyPair = realCrypto.keyPair(utf8("carol of the seed".padEnd(32, ".")));
   const heyThere = newSyncEvent("hey-there", clock.nowNs() - 3_600_000_000_000n, {
     From: "carol",
@@ -115,31 +128,33 @@ test("naras of a restored backup are listed, and have a profile", async () => {
     ID: "",
     Signature: "",
   });
-  await alice.remember([heyThere, chau].map((event) => signSyncEvent(event, "carol", keyPair)));
+  await alice.restoreEvents(
+    [heyThere, chau].map((event) => signSyncEvent(event, "carol", keyPair)),
+  );
   await clock.pass({ seconds: 5 });
-  const { naras } = JSON.parse(textOf(await ask(7001, "/narae.json")));
+  const { naras } = JSON.parse(textOf(await send(7001, "/narae.json")));
   expect(naras.find(({ Name }: { Name: string }) => Name === "carol")).toMatchObject({
     Online: "OFFLINE",
     LastSeen: secondsOf(chau.tsNs),
   });
-  expect(JSON.parse(textOf(await ask(7001, "/profile/carol.json")))).toMatchObject({
+  expect(JSON.parse(textOf(await send(7001, "/profile/carol.json")))).toMatchObject({
     name: "carol",
     online: "OFFLINE",
   });
 });
 
-test("only the owner can send a postcard over the web API, and it is shown when it is home", async () => {
-  const { clock, alice, bob, ask } = await aliceAndBob();
+test("only the owner can send a postcard over the web API, and it is listed once it has returned", async () => {
+  const { clock, alice, bob, send } = await aliceAndBob();
   const post = (signer: Nara) => {
     const seed = utf8(`${signer.name} of the seed`.padEnd(32, ".").slice(0, 32));
     const author = { name: signer.name, keyPair: realCrypto.keyPair(seed) };
     const headers = signRequest(author, clock.nowNs(), { method: "POST", path: "/world/start" });
-    return ask(7001, "/world/start", { method: "POST", headers, body: '{"message":"hello"}' });
+    return send(7001, "/world/start", { method: "POST", headers, body: '{"message":"hello"}' });
   };
   expect((await post(bob)).status).toBe(401);
   expect((await post(alice)).status).toBe(200);
   await clock.pass({ seconds: 10 });
-  const { journeys } = JSON.parse(textOf(await ask(7001, "/world/journeys")));
+  const { journeys } = JSON.parse(textOf(await send(7001, "/world/journeys")));
   expect(journeys).toMatchObject([
     { message: "hello", originator: "alice", complete: true, rewards: { alice: 10, bob: 2 } },
   ]);
@@ -147,17 +162,17 @@ test("only the owner can send a postcard over the web API, and it is shown when 
 });
 
 test("in read-only mode, a nara does not list itself and sends no postcards", async () => {
-  const { clock, alice, ask } = await aliceAndBob();
-  await alice.setPreferences({ ...openManners, readOnly: true });
+  const { clock, alice, send } = await aliceAndBob();
+  await alice.setPreferences({ ...defaultPreferences, readOnly: true });
   for (const path of ["/narae.json", "/api.json"]) {
-    const { naras } = JSON.parse(textOf(await ask(7001, path)));
+    const { naras } = JSON.parse(textOf(await send(7001, path)));
     expect(naras.map(({ Name }: { Name: string }) => Name)).toEqual(["bob"]);
   }
-  expect(textOf(await ask(7001, "/metrics"))).not.toContain('nara_online{name="alice"}');
+  expect(textOf(await send(7001, "/metrics"))).not.toContain('nara_online{name="alice"}');
   const seed = utf8("alice of the seed".padEnd(32, ".").slice(0, 32));
   const author = { name: "alice", keyPair: realCrypto.keyPair(seed) };
   const path = "/world/start";
   const headers = signRequest(author, clock.nowNs(), { method: "POST", path });
-  const started = await ask(7001, path, { method: "POST", headers, body: '{"message":"hello"}' });
+  const started = await send(7001, path, { method: "POST", headers, body: '{"message":"hello"}' });
   expect([started.status, textOf(started)]).toEqual([503, "World journey not initialized\n"]);
 });

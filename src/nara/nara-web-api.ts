@@ -7,7 +7,7 @@ import { stashService } from "./services/stash/stash.ts";
 import type { WebApiDeps } from "./web-api/route.ts";
 import { createWebApi } from "./web-api/web-api.ts";
 
-export const createNaraWebApi: WebApiFactory = (nara, otherwise) => {
+export const createNaraWebApi: WebApiFactory = (nara, fallback) => {
   const { ports, runtime, settings, workBudget } = nara;
   const { keyring, ledger, projections } = runtime;
   const postcards = runtime.apiOf(postcardsService);
@@ -31,11 +31,11 @@ export const createNaraWebApi: WebApiFactory = (nara, otherwise) => {
     neighbours: presence.neighbours,
     journeys: postcards.home,
     get startJourney() {
-      return settings.manners.readOnly ? undefined : postcards.send;
+      return settings.preferences.readOnly ? undefined : postcards.send;
     },
-    isReadOnly: () => settings.manners.readOnly,
+    isReadOnly: () => settings.preferences.readOnly,
     stash,
     countDrop: runtime.drops.count,
   };
-  return createWebApi(deps, otherwise);
+  return createWebApi(deps, fallback);
 };

@@ -21,11 +21,14 @@ import { withDelta } from "./view/view-parts.ts";
 
 const crypto = createSimulatedCrypto();
 
-/** Several naras on one plaza, under virtual time, of whom none may log an error. */
+/**
+ * Creates a network of naras on one plaza, with a virtual clock. The test fails if any nara logs an
+ * error.
+ */
 function network(): Network {
-  const made = createNetwork({ crypto });
-  onTestFinished(() => expect(made.errors).toEqual([]));
-  return made;
+  const created = createNetwork({ crypto });
+  onTestFinished(() => expect(created.errors).toEqual([]));
+  return created;
 }
 
 /** Advances the clock in steps until the condition is true. Fails after 20 seconds. */
@@ -43,13 +46,16 @@ async function passUntil(
 const keyPairOf = (name: string) => crypto.keyPair(seedOf(name));
 const publicKeyOf = (name: string): string => encodeBase64(keyPairOf(name).publicKey);
 
-/** Imports events, each signed by its actor. The nara knows all naras that they name. */
+/**
+ * Signs each event as its actor and imports it, after pinning the keys of all naras that the events
+ * mention.
+ */
 async function receive(nara: Nara, events: readonly SyncEvent[]): Promise<void> {
   for (const name of events.flatMap(namesIn)) nara.runtime.keyring.pin(name, "", publicKeyOf(name));
   const signed = events.map((event) =>
     signSyncEvent(event, actorOf(event), keyPairOf(actorOf(event))),
   );
-  expect((await nara.remember(signed)).added).toBe(events.length);
+  expect((await nara.restoreEvents(signed)).added).toBe(events.length);
 }
 
 test("two naras meet: hey_there, howdy, newspapers, and each lists the other", async () => {
@@ -73,7 +79,7 @@ test("two naras meet: hey_there, howdy, newspapers, and each lists the other", a
 test("a newcomer without a mesh can play as soon as a neighbour has greeted it", async () => {
   const { clock, join } = network();
   join("alice");
-  // The next newspaper of alice is far away.
+  // After this, alice's next newspaper is not due for a long time.
   await clock.pass({ seconds: 7 });
   const bob = join("bob");
   await passUntil(clock, 100, () => bob.view().neighbours[0]?.greetedMe === true);
@@ -96,12 +102,12 @@ test.each([
   expect(alice.view().neighbours).toEqual([]);
   const done = act(bob);
   await clock.pass({ ms: 400 });
-  const told = alice.view().timeline.flatMap((entry) => [entry.kind, entry.action]);
-  expect(told).toContain(kind);
+  const timelineKinds = alice.view().timeline.flatMap((entry) => [entry.kind, entry.action]);
+  expect(timelineKinds).toContain(kind);
   expect(await done).toMatchObject({ ok: true });
 });
 
-test("a nara that only ever listens to the plaza stays evident: never 300 s without evidence", async () => {
+test("a nara without a mesh never goes 300 s without publishing liveness evidence", async () => {
   const { clock, broker, join } = network();
   const alice = join("alice");
   const bob = join("bob");
@@ -122,7 +128,7 @@ test("a nara that only ever listens to the plaza stays evident: never 300 s with
   expect(alice.view().drops).toEqual([]);
 });
 
-test("hey_theres and chaus in saved memories contain the ids of their authors", async () => {
+test("exported hey_theres and chaus contain the ids of their authors", async () => {
   const { clock, join } = network();
   const alice = join("alice");
   const bob = join("bob");
@@ -130,7 +136,7 @@ test("hey_theres and chaus in saved memories contain the ids of their authors", 
   void bob.stop();
   await clock.pass({ seconds: 1 });
   const ids = alice
-    .memories()
+    .dumpEvents()
     .filter(({ kind, emitter }) => emitter === "bob" && (kind === "hey-there" || kind === "chau"))
     .map(({ payload }) => "ID" in payload && payload.ID);
   expect(ids).toEqual([bob.runtime.me.id, bob.runtime.me.id]);
@@ -169,13 +175,13 @@ test("a nara that disappears without a chau is missing after eight minutes, and 
   join("alice");
   const bob = join("bob");
   await clock.pass({ minutes: 4 });
-  broker.refuseWith("gone");
+  broker.rejectWith("gone");
   broker.cut("alice");
   await clock.pass({ minutes: 1 });
   expect(onlineStates(bob)).toEqual({ alice: "ONLINE" });
   await clock.pass({ minutes: 8 });
   expect(onlineStates(bob)).toEqual({ alice: "MISSING" });
-  broker.refuseWith(undefined);
+  broker.rejectWith(undefined);
   await clock.pass({ minutes: 1 });
   expect(onlineStates(bob)).toEqual({ alice: "ONLINE" });
   expect(bob.view().neighbours[0]?.restarts).toBe(0);
@@ -186,13 +192,13 @@ test("a missing nara that starts again has restarted", async () => {
   const before = join("alice");
   const bob = join("bob");
   await clock.pass({ minutes: 4 });
-  broker.refuseWith("gone");
+  broker.rejectWith("gone");
   broker.cut("alice");
-  // Its chau reaches nobody.
+  // Alice is disconnected, so her chau reaches nobody.
   void before.stop();
   await clock.pass({ minutes: 9 });
   expect(onlineStates(bob)).toEqual({ alice: "MISSING" });
-  broker.refuseWith(undefined);
+  broker.rejectWith(undefined);
   join("alice");
   await clock.pass({ seconds: 7 });
   expect(onlineStates(bob)).toEqual({ alice: "ONLINE" });
@@ -211,7 +217,7 @@ test("a nara that slept for a night does not report that others restarted", asyn
   expect(alice.view().neighbours[0]?.restarts).toBe(0);
 });
 
-test("at most ten howdys answer one hey_there, however many are there", async () => {
+test("at most ten howdys respond to one hey_there, however many naras are online", async () => {
   const { clock, join, published } = network();
   for (let n = 0; n < 14; n++) join(`nara-${n}`);
   await clock.pass({ seconds: 60 });
@@ -237,7 +243,7 @@ test("messages that a broker retained are ignored", async () => {
   expect(bob.view().drops).toMatchObject([{ reason: "retained", count: 1 }]);
 });
 
-test("somebody with another key under a known name is refused, and shown", async () => {
+test("an impostor with another key under a known name is rejected, and the conflict is shown", async () => {
   const { clock, broker, join, published } = network();
   join("alice");
   const bob = join("bob");
@@ -269,28 +275,28 @@ test("a snapshot plus the deltas that follow is the next snapshot", async () => 
   expect(followed).toEqual(alice.view());
 });
 
-test("the number of remembered events is sent at most twice a second, and only to watchers", async () => {
+test("the event count is sent to watchers at most twice a second", async () => {
   const { clock, join } = network();
   const alice = join("alice");
   await clock.pass({ seconds: 20 });
-  const told: number[] = [];
+  const counts: number[] = [];
   alice.watch(({ memory }) => {
-    if (memory !== undefined) told.push(memory.held);
+    if (memory !== undefined) counts.push(memory.held);
   });
   const before = alice.view().memory.held;
-  const tease = (at: number) =>
-    newSyncEvent("social", clock.nowNs() - BigInt(at + 1), {
+  const tease = (index: number) =>
+    newSyncEvent("social", clock.nowNs() - BigInt(index + 1), {
       type: "tease",
       actor: "ann",
       target: "bob",
     });
-  for (let at = 0; at < 1000; at++) addEvent(alice.runtime.ledger, tease(at));
-  expect(told).toEqual([]);
+  for (let index = 0; index < 1000; index++) addEvent(alice.runtime.ledger, tease(index));
+  expect(counts).toEqual([]);
   await clock.pass({ seconds: 1 });
-  expect(told).toEqual([before + 1000]);
+  expect(counts).toEqual([before + 1000]);
 });
 
-test("old memories that come back are no news, but are remembered", async () => {
+test("old imported events are stored, but do not appear in the timeline", async () => {
   const { clock, join } = network();
   const alice = join("alice");
   await clock.pass({ seconds: 20 });
@@ -354,7 +360,7 @@ test("the timeline says once that a nara has left, however many neighbours notic
   expect(news.map(({ text }) => text)).toEqual(["zoe says chau", "yan has left"]);
 });
 
-test("with less room a nara forgets immediately, and says so in what it publishes", async () => {
+test("a smaller capacity evicts events immediately, and is reported in the next newspaper", async () => {
   const { clock, join, published } = network();
   const alice = join("alice");
   join("bob");
@@ -364,15 +370,15 @@ test("with less room a nara forgets immediately, and says so in what it publishe
   });
   alice.setMemory({ ...memoryProfile("custom"), maxEvents: 2 });
   expect(alice.view().memory).toMatchObject({ mode: "custom", capacity: 2, held: 2 });
-  const gone = alice.view().memory.kinds.flatMap(({ forgotten }) => forgotten.capacity ?? 0);
-  expect(gone.reduce((sum, count) => sum + count, 0)).toBeGreaterThan(0);
+  const evicted = alice.view().memory.kinds.flatMap(({ forgotten }) => forgotten.capacity ?? 0);
+  expect(evicted.reduce((sum, count) => sum + count, 0)).toBeGreaterThan(0);
   await clock.pass({ minutes: 10 });
   expect(published("nara/newspaper", "alice").at(-1)).toMatchObject({
     Status: { memory_mode: "custom", memory_max_events: 2 },
   });
 });
 
-test("after a change of the language, earlier lines, the search and refusals are in the new one", async () => {
+test("after a change of language, the existing timeline, the search and errors use the new language", async () => {
   const { clock, join } = network();
   let texts = english;
   const alice = join("alice", { texts: () => texts });
@@ -387,14 +393,17 @@ test("after a change of the language, earlier lines, the search and refusals are
   texts = spanish;
   const { timeline, plaza, mesh } = alice.view();
   expect(timeline.map(({ id }) => id)).toEqual(before.map(({ id }) => id));
-  expect(timeline.filter(({ text }, at) => text === before[at]?.text)).toEqual([]);
+  expect(timeline.filter(({ text }, index) => text === before[index]?.text)).toEqual([]);
   expect(timeline.map(({ text }) => text)).toContain("ves a bob");
   expect(plaza).toMatchObject({ reason: "la plaza está desactivada" });
-  expect(mesh.trouble).toBe("este nara no está conectado a la malla");
+  expect(mesh.error).toBe("este nara no está conectado a la malla");
   expect([await found("bob anuncia su llegada"), await found("bob says hey there")]).toEqual([
     1, 0,
   ]);
-  expect(await alice.tease("zoe")).toEqual({ ok: false, refusal: spanish.refusals.notMet("zoe") });
+  expect(await alice.tease("zoe")).toEqual({
+    ok: false,
+    error: spanish.commandErrors.notMet("zoe"),
+  });
 });
 
 test("flushing the view sends what commands and settings have changed, without waiting", async () => {

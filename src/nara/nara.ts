@@ -1,5 +1,7 @@
 /**
- * A nara: an identity, its services, and a runtime that uses the ports of a host.
+ * Assembles a nara from an identity, its services (one per feature) and the runtime, which routes
+ * their messages. All I/O goes through the ports (clock, cryptography, plaza, mesh) that the
+ * calling program provides. The "view" is the nara's state as plain data, for a UI to show.
  *
  * @example
  * const nara = createNara({ identity: createIdentity(soul, "alice"), ports });
@@ -27,7 +29,7 @@ import { historyService } from "./services/history/history.ts";
 import { ownCloutService } from "./services/own-clout/own-clout.ts";
 import { presenceService } from "./services/presence/presence.ts";
 import { listServices, type ServiceCommands } from "./services/service-list.ts";
-import type { MemoryOwner } from "./sync/dump.ts";
+import type { EventArchive } from "./sync/dump.ts";
 import { liveViewsService } from "./view/live-views.ts";
 import { timelineService } from "./view/timeline.ts";
 import type { MeView, TransportChoice } from "./view/view.ts";
@@ -40,24 +42,31 @@ export type { WebApiFactory } from "./nara-requests.ts";
 export interface NaraDeps extends SettingsOptions {
   readonly identity: Identity;
   readonly ports: Ports;
-  /** The language of the view and of refusals. The default is English. */
+  /** Returns the localised texts for the view and for error messages. Default: English. */
   readonly texts?: CurrentTexts;
-  /** Mesh endpoints that not every nara has, such as `residentEndpoints`. Pages do not load their code. */
+  /**
+   * Additional mesh endpoints, such as `residentEndpoints`. They are injected, so that the browser
+   * bundle omits them.
+   */
   readonly extraEndpoints?: readonly CreateEndpoint[];
-  /** Services besides those of services/service-list.ts, with their views and commands. */
+  /** Services to run in addition to the built-in services (services/service-list.ts). */
   readonly extraServices?: readonly Service[];
-  /** Persists the user data. Without it, the data is only in memory and in the synced copy. */
+  /**
+   * Persists the user data locally. If omitted, the data exists only in memory and in the synced
+   * copy on the server.
+   */
   readonly device?: DeviceStore | undefined;
-  /** Turns the web API on from the start. It is off by default. */
+  /** Enables the web API from the start. Default: disabled. */
   readonly webApi?: WebApiFactory;
 }
 
-/** The commands of its services are methods too, for example `tease` and `play`. */
-export interface Nara extends MemoryOwner, ServiceCommands {
+/** A nara. The commands of its services are exposed as methods, for example `tease` and `play`. */
+export interface Nara extends EventArchive, ServiceCommands {
   readonly name: string;
   readonly runtime: Runtime;
   /**
-   * Changes how much the nara remembers. Events that no longer fit are forgotten in several steps.
+   * Changes the memory profile, which sets the capacity of the ledger. Excess events are evicted
+   * incrementally.
    */
   setMemory(memory: MemoryProfile): void;
   /**
@@ -65,37 +74,44 @@ export interface Nara extends MemoryOwner, ServiceCommands {
    * zines.
    */
   setTransport(choice: TransportChoice): void;
-  /** Turns the web API on, or off with undefined. It answers at the mesh address. */
+  /** Enables the web API at the nara's mesh address. Pass undefined to disable it. */
   setWebApi(create: WebApiFactory | undefined): void;
   /**
-   * Connects to the plaza, and runs until `stop`. If the connection is lost, it is opened again.
+   * Starts the services and connects to the plaza. The nara reconnects automatically until `stop`
+   * is called.
    */
   start(): void;
-  /** Undefined while it is off. */
+  /** Undefined while the web API is disabled. */
   readonly webApi: WebApi | undefined;
-  /** What it knows about another nara. */
+  /** Returns the record of another nara; undefined if that nara is unknown. */
   neighbour(name: string): Neighbour | undefined;
-  /** All known naras, in the order in which they became known. */
+  /** Returns all known naras, in the order in which they became known. */
   neighbours(): readonly Neighbour[];
   /**
-   * Says chau before it returns, and then leaves the plaza. Afterwards no timer remains,
-   * and commands are refused unless they only read. Those that are still running are refused too.
+   * Publishes a chau synchronously, and then disconnects from the plaza. Once the promise resolves,
+   * all timers are cancelled. Pending and new commands then fail, except for read-only commands.
    */
   stop(): Promise<void>;
-  /** For a nara that goes on elsewhere, or immediately again. Others notice nothing. */
+  /**
+   * Stops without publishing a chau, so that peers see no interruption. Use it if the same nara
+   * restarts at once or continues on another device.
+   */
   stopWithoutChau(): Promise<void>;
-  /** Fetches the most important events since a time. @param sinceNs Unix nanoseconds */
+  /** Fetches the most important events since `sinceNs` (Unix nanoseconds) from peers. */
   catchUp(sinceNs: bigint): void;
-  /** Keeps the part `clout` of the view up to date. See services/own-clout/own-clout.ts. */
+  /** Starts updating the `clout` part of the view (services/own-clout/own-clout.ts). */
   readonly followClout: ApiOf<typeof ownCloutService>["follow"];
-  /** When it was born, its restarts and its uptime. */
+  /** Returns this nara's first start time, restarts and total uptime. */
   life(): EarlierLife;
   view(): NaraView;
-  /** Only this part of the view, which takes less time. */
+  /** Returns only `view().me`, which is cheaper than building the whole view. */
   me(): MeView;
-  /** Calls `listener` with each change of the view. Call `view()` at the same moment. Exceptions are logged. */
+  /**
+   * Calls `listener` with a delta for each change of the view. To get the matching snapshot, call
+   * `view()` in the same tick. Exceptions in the listener are logged.
+   */
   watch(listener: (delta: NaraViewDelta) => void): Cancel;
-  /** Sends throttled changes of the view to the listeners now. */
+  /** Sends pending view changes to the listeners immediately, bypassing the throttle. */
   flushView(): void;
 }
 
@@ -129,14 +145,14 @@ export function createNara(options: NaraDeps): Nara {
   );
   const setWebApi: Nara["setWebApi"] = (create) => {
     requests.setWebApi(create);
-    connectivity.showWebApi(create !== undefined);
+    connectivity.setWebApiEnabled(create !== undefined);
   };
   setWebApi(options.webApi);
 
-  let stopAnswering: Cancel = () => {};
+  let stopServing: Cancel = () => {};
   let stopping: Promise<void> | undefined;
   const stop = (): Promise<void> => {
-    stopping ??= runtime.stop().finally(stopAnswering).finally(clock.close);
+    stopping ??= runtime.stop().finally(stopServing).finally(clock.close);
     return stopping;
   };
 
@@ -151,9 +167,9 @@ export function createNara(options: NaraDeps): Nara {
     setTransport: connectivity.chooseTransport,
     setWebApi,
     start() {
-      stopAnswering = ports.mesh.serve(requests.handle);
+      stopServing = ports.mesh.serve(requests.handle);
       void runtime.start().then((started) => {
-        if (!started.ok) log.error(started.refusal);
+        if (!started.ok) log.error(started.error);
       });
     },
     stop,
@@ -176,9 +192,10 @@ export function createNara(options: NaraDeps): Nara {
     me: runtime.apiOf(liveViewsService).views.me,
     watch: feed.watch,
     flushView: feed.flush,
-    memories: () =>
+    dumpEvents: () =>
       exportableEvents(runtime.ledger).map((event) => withKnownId(event, runtime.keyring.idOf)),
-    remember: (events) => runtime.intake.take(events, { path: "import", from: identity.name }),
+    restoreEvents: (events) =>
+      runtime.ingestion.ingest(events, { path: "import", from: identity.name }),
   };
   return joinTables([asMethods(runtime.commands)], nara) as Nara;
 }

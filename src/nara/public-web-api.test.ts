@@ -12,7 +12,7 @@ import { createVirtualClock } from "./testing/virtual-clock.ts";
 
 const crypto = await chooseCrypto(globalThis.crypto.subtle);
 
-/** Starts alice at a mesh address, with a tool that sends requests to her. */
+/** Starts alice at a mesh address, together with a client that sends requests to her. */
 function alice() {
   const clock = createVirtualClock();
   const mesh = createInMemoryMesh({ clock });
@@ -20,56 +20,66 @@ function alice() {
   const nara = createNara({
     identity: createIdentity(bindSoul(new Uint8Array(32).fill(7), "alice"), "alice"),
     ports: {
-      ...{ clock, crypto, plaza: plaza.plaza, mesh: mesh.join("relay.example:7501") },
+      clock,
+      crypto,
+      plaza: plaza.plaza,
+      mesh: mesh.join("relay.example:7501"),
       random: createSeededRandom("alice"),
       log: () => {},
     },
   });
   nara.start();
   const tool = mesh.join("127.0.0.1:9");
-  const ask = async (target: string): Promise<readonly [number, string]> => {
+  const send = async (target: string): Promise<readonly [number, string]> => {
     const request = { method: "GET", target, headers: new Map(), body: new Uint8Array() };
     const bounds = { deadlineMs: 5000, maxBodyBytes: 1_000_000 };
-    const answered = await tool.send("http://relay.example:7501", request, bounds);
-    if (!answered.ok) throw new Error(answered.refusal.why);
-    return [answered.value.status, textOf(answered.value)];
+    const sent = await tool.send("http://relay.example:7501", request, bounds);
+    if (!sent.ok) throw new Error(sent.error.message);
+    return [sent.value.status, textOf(sent.value)];
   };
-  return { clock, nara, ask };
+  return { clock, nara, send };
 }
 
-const shown = [
-  ...["/narae.json", "/api.json", "/profile/alice.json", "/metrics", "/social/clout"],
-  ...["/world/journeys", "/network/map", "/proximity", "/api/inspector/events"],
+const publicPaths = [
+  "/narae.json",
+  "/api.json",
+  "/profile/alice.json",
+  "/metrics",
+  "/social/clout",
+  "/world/journeys",
+  "/network/map",
+  "/proximity",
+  "/api/inspector/events",
 ];
 
-test("the web API answers at the mesh address only while it is public, without a restart", async () => {
-  const { nara, ask } = alice();
-  const statuses = () => Promise.all(shown.map(async (path) => (await ask(path))[0]));
-  expect(await statuses()).toEqual(shown.map(() => 404));
+test("the web API is served at the mesh address only while it is enabled, without a restart", async () => {
+  const { nara, send } = alice();
+  const statuses = () => Promise.all(publicPaths.map(async (path) => (await send(path))[0]));
+  expect(await statuses()).toEqual(publicPaths.map(() => 404));
   expect(nara.view().mesh.isWebApiOn).toBe(false);
 
   nara.setWebApi(createNaraWebApi);
-  expect(await statuses()).toEqual(shown.map(() => 200));
-  expect(JSON.parse((await ask("/narae.json"))[1])).toMatchObject({ server: "alice" });
+  expect(await statuses()).toEqual(publicPaths.map(() => 200));
+  expect(JSON.parse((await send("/narae.json"))[1])).toMatchObject({ server: "alice" });
   expect(nara.view().mesh.isWebApiOn).toBe(true);
-  expect((await ask("/world/start"))[0]).toBe(405);
-  expect((await ask("/api/stash/status"))[0]).toBe(401);
+  expect((await send("/world/start"))[0]).toBe(405);
+  expect((await send("/api/stash/status"))[0]).toBe(401);
 
   nara.setWebApi(undefined);
-  expect(await statuses()).toEqual(shown.map(() => 404));
+  expect(await statuses()).toEqual(publicPaths.map(() => 404));
   expect(nara.view().mesh.isWebApiOn).toBe(false);
-  expect((await ask("/ping"))[0]).toBe(200);
+  expect((await send("/ping"))[0]).toBe(200);
 });
 
 test("the view shows whether the web API is public", async () => {
   const { clock, nara } = alice();
-  const told: boolean[] = [];
+  const states: boolean[] = [];
   nara.watch(({ mesh }) => {
-    if (mesh !== undefined) told.push(mesh.isWebApiOn);
+    if (mesh !== undefined) states.push(mesh.isWebApiOn);
   });
   nara.setWebApi(createNaraWebApi);
   await clock.pass({ seconds: 2 });
   nara.setWebApi(undefined);
   await clock.pass({ seconds: 2 });
-  expect(told).toEqual([true, false]);
+  expect(states).toEqual([true, false]);
 });

@@ -8,16 +8,20 @@ import { createNodeHost, createResidentNara } from "./residents/node-host.ts";
 import { run } from "./run.ts";
 import { startServer } from "./server.ts";
 
-/** The `nara-tab` command: the page, a plaza and a few naras in one process. `--help` lists the options. */
+/**
+ * The entry point of the `nara-tab` command. One process serves the web app, an MQTT broker and a
+ * relay, and runs a few naras of its own, the residents. `--help` lists the options.
+ */
 
-/** The build puts the page beside the server. */
+/** The build puts the web app in a folder next to the server's. */
 const pageFolder = join(dirname(fileURLToPath(import.meta.url)), "..", "page");
 
 const host = createNodeHost();
 
 /**
- * `npm start` and `npx` run the server in a shell, and send their signals only to the shell. Debian's shell
- * then ends alone, and the server gets another parent.
+ * Calls `listener` when the npm process that started the server has exited. `npm start` and `npx`
+ * run the server in a shell, and forward signals only to that shell. Debian's shell exits without
+ * passing them on, so the server detects this by polling its parent process id.
  */
 function onNpmEnded(listener: () => void): void {
   if (!["start", "npx"].includes(process.env.npm_lifecycle_event ?? "")) return;
@@ -25,7 +29,7 @@ function onNpmEnded(listener: () => void): void {
   setInterval(() => process.ppid !== parent && listener(), 250).unref();
 }
 
-// The reader of a pipe may stop early, as in `nara-tab status | head`.
+// Ignore EPIPE, because the reader of a pipe may exit early, as in `nara-tab status | head`.
 process.stdout.on("error", (error) => {
   if (errorCode(error) !== "EPIPE") throw error;
 });
@@ -43,8 +47,8 @@ await run(
       process.on("SIGTERM", listener);
     },
     onNpmEnded,
-    onDumpSignal: (listener) => process.on("SIGUSR2", listener),
-    onUncaughtError: (caught) => process.on("uncaughtException", caught),
+    onExportSignal: (listener) => process.on("SIGUSR2", listener),
+    onUncaughtError: (listener) => process.on("uncaughtException", listener),
   },
   (options, log) =>
     startServer({
@@ -57,9 +61,10 @@ await run(
           ports,
           host,
           transport: options.transport,
-          manners: options.manners,
+          preferences: options.preferences,
           memory,
-          // Nobody writes notes for souls that the server has made itself.
+          // Only a soul imported with `--souls` can have an existing stash to recover. A soul that
+          // the server generated has none.
           mayHaveNote: typeof options.souls === "string" && !identity.isNewborn,
           ...(options.api !== undefined && { webApi: createNaraWebApi }),
         }),

@@ -1,7 +1,7 @@
 import { PassThrough } from "node:stream";
 import decodeQR from "qr/decode.js";
 import { expect, test } from "vitest";
-import { accept, type Outcome, refuse } from "../nara/base/outcome.ts";
+import { err, ok, type Result } from "../nara/base/result.ts";
 import { banner, type ProcessPorts, run, type StartServer } from "./run.ts";
 import type { RunningServer } from "./server.ts";
 
@@ -11,7 +11,7 @@ interface FakeProcess extends ProcessPorts {
   /** Resolves with the first exit code. */
   readonly ended: Promise<number>;
   signal(): void;
-  dumpSignal(): void;
+  exportSignal(): void;
   throwUncaught(error: unknown): void;
 }
 
@@ -19,7 +19,7 @@ function fakeProcess(line = ""): FakeProcess {
   const printed: string[] = [];
   const errors: string[] = [];
   let signal = (): void => {};
-  let dumpSignal = (): void => {};
+  let exportSignal = (): void => {};
   let throwUncaught = (_error: unknown): void => {};
   let exit = (_code: number): void => {};
   const ended = new Promise<number>((resolve) => {
@@ -36,8 +36,8 @@ function fakeProcess(line = ""): FakeProcess {
       signal = listener;
     },
     onNpmEnded: () => {},
-    onDumpSignal: (listener) => {
-      dumpSignal = listener;
+    onExportSignal: (listener) => {
+      exportSignal = listener;
     },
     onUncaughtError: (listener) => {
       throwUncaught = listener;
@@ -46,24 +46,24 @@ function fakeProcess(line = ""): FakeProcess {
     errors,
     ended,
     signal: () => signal(),
-    dumpSignal: () => dumpSignal(),
+    exportSignal: () => exportSignal(),
     throwUncaught: (error) => throwUncaught(error),
   };
 }
 
-const serverThat = (parts: Partial<RunningServer> = {}): StartServer => {
+const serverThat = (overrides: Partial<RunningServer> = {}): StartServer => {
   const server: RunningServer = {
     url: "http://127.0.0.1:8080/",
     webApis: [],
     plazaAddresses: ["ws://127.0.0.1:8080/mqtt", "mqtt://127.0.0.1:1883"],
     residents: ["alice", "bob"],
-    dump: async () => {},
+    exportEvents: async () => {},
     stop: async () => {},
-    ...parts,
+    ...overrides,
   };
-  return async () => accept(server);
+  return async () => ok(server);
 };
-const neverStarts: StartServer = () => new Promise<Outcome<RunningServer>>(() => {});
+const neverStarts: StartServer = () => new Promise<Result<RunningServer>>(() => {});
 
 test("after the start, the addresses and the names of the residents are printed", async () => {
   const program = fakeProcess();
@@ -75,7 +75,7 @@ test("after the start, the addresses and the names of the residents are printed"
   expect(program.errors).toEqual([]);
 });
 
-test("with --public-url, people are sent there, and the address of the server itself comes first", async () => {
+test("with --public-url, the banner shows the local address and then the public URL", async () => {
   const program = fakeProcess("--public-url https://nara.example");
   await run(program, serverThat());
   expect(program.printed[0]).toMatch(/127\.0\.0\.1:8080.*Open https:\/\/nara\.example/s);
@@ -88,14 +88,14 @@ test("help is printed and nothing is started", async () => {
   expect(await program.ended).toBe(0);
 });
 
-test("a wrong option and a failed start print one line on stderr and exit with 1", async () => {
+test("an invalid option or a failed startup prints one line on stderr and exits with 1", async () => {
   const typo = fakeProcess("--prot 80");
   await run(typo, neverStarts);
   expect(await typo.ended).toBe(1);
   expect(typo.errors).toEqual([`nara-tab: unknown option "--prot" (see --help)`]);
 
   const failed = fakeProcess();
-  await run(failed, async () => refuse("port 8080\non 127.0.0.1 is already in use"));
+  await run(failed, async () => err("port 8080\non 127.0.0.1 is already in use"));
   expect(await failed.ended).toBe(1);
   expect(failed.errors).toEqual(["nara-tab: port 8080 on 127.0.0.1 is already in use"]);
   expect(failed.printed).toEqual([]);
@@ -126,22 +126,22 @@ test("a signal stops the server and exits with 0", async () => {
   expect(stopped).toBe(true);
 });
 
-test("a signal writes the memories if an option names a file", async () => {
+test("SIGUSR2 exports the events only with --export-events", async () => {
   let dumps = 0;
   const server = serverThat({
-    dump: async () => {
+    exportEvents: async () => {
       dumps += 1;
     },
   });
-  const forgetful = fakeProcess();
-  await run(forgetful, server);
-  forgetful.dumpSignal();
+  const withoutExport = fakeProcess();
+  await run(withoutExport, server);
+  withoutExport.exportSignal();
   expect(dumps).toBe(0);
 
-  const program = fakeProcess("--dump memories.jsonl");
+  const program = fakeProcess("--export-events memories.jsonl");
   await run(program, server);
-  program.dumpSignal();
-  program.dumpSignal();
+  program.exportSignal();
+  program.exportSignal();
   expect(dumps).toBe(2);
 });
 
@@ -165,7 +165,7 @@ test("any uncaught error is printed with its stack, and ends the process", async
 
 const server = { url: "http://localhost:8080/", plazaAddresses: [], residents: [], webApis: [] };
 
-/** Reads the QR code in a text, as a camera sees it on a dark terminal. */
+/** Decodes the QR code in a text, as a camera would see it on a dark terminal. */
 function scan(text: string): string {
   const lines = text.split("\n").filter((line) => /[█▀▄]/.test(line));
   const rows = lines.flatMap((line) =>
@@ -185,7 +185,7 @@ test("with --lan, the banner has the address for phones, its QR code, and what n
     lanAddresses: ["192.168.1.20", "10.0.0.7"],
   });
   expect(text).toMatch(/open http:\/\/192\.168\.1\.20:8080\/\n.*try http:\/\/10\.0\.0\.7:8080\//);
-  expect(text).toContain("on all networks");
+  expect(text).toContain("on all interfaces");
   expect(scan(text)).toBe("http://192.168.1.20:8080/");
   expect(text).toMatch(/Installing the app.* need HTTPS/);
 });

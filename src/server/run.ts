@@ -1,16 +1,19 @@
-/** Runs the server as a program: reads options, prints lines, handles signals and exits. */
+/**
+ * The command-line program around the server. It parses the arguments, runs an administration
+ * command or starts the server, prints the banner, and handles signals and graceful shutdown.
+ */
 import encodeQR from "qr";
-import type { Outcome } from "../nara/base/outcome.ts";
 import type { Log } from "../nara/base/ports.ts";
+import type { Result } from "../nara/base/result.ts";
 import { describeCommands, parseCommandLine, runCommand } from "./admin/cli.ts";
 import type { StandardStreams } from "./admin/command.ts";
-import { createLog, jsonLine, oneLine } from "./base/context.ts";
+import { createLog, jsonLine, toSingleLine } from "./base/context.ts";
 import { limits } from "./base/limits.ts";
 import { type Options, parseOptions } from "./options/options.ts";
 import type { RunningServer } from "./server.ts";
 import { findDomainChange } from "./web/domain-change.ts";
 
-/** What the program needs from its process. Tests replace it. */
+/** The program's access to its process, injected so that tests can replace it. */
 export interface ProcessPorts {
   readonly args: readonly string[];
   readonly environment: Readonly<Record<string, string | undefined>>;
@@ -18,27 +21,27 @@ export interface ProcessPorts {
   printError(line: string): void;
   openStreams(): StandardStreams;
   exit(code: number): void;
-  /** SIGINT and SIGTERM. */
+  /** Registers a listener for SIGINT and SIGTERM. */
   onSignal(listener: () => void): void;
-  /** Called when the npm process that started the server has ended. */
+  /** Registers a listener for the exit of the npm process that started the server. */
   onNpmEnded(listener: () => void): void;
-  /** SIGUSR2. */
-  onDumpSignal(listener: () => void): void;
+  /** Registers a listener for SIGUSR2, which triggers the export of events. */
+  onExportSignal(listener: () => void): void;
   onUncaughtError(listener: (error: unknown) => void): void;
 }
 
-export type StartServer = (options: Options, log: Log) => Promise<Outcome<RunningServer>>;
+export type StartServer = (options: Options, log: Log) => Promise<Result<RunningServer>>;
 
 export async function run(ports: ProcessPorts, start: StartServer): Promise<void> {
   const fail = (error: string): void => {
-    ports.printError(`nara-tab: ${oneLine(error)}`);
+    ports.printError(`nara-tab: ${toSingleLine(error)}`);
     ports.exit(1);
   };
   const line = parseCommandLine(ports.args);
-  if (!line.ok) return fail(line.refusal);
+  if (!line.ok) return fail(line.error);
   const { invocation, optionArgs } = line.value;
   const command = parseOptions(optionArgs, ports.environment);
-  if (!command.ok) return fail(command.refusal);
+  if (!command.ok) return fail(command.error);
   if (command.value.type === "print") {
     const { text, isHelp } = command.value;
     ports.print(isHelp ? `${text}\n\n${describeCommands()}` : text);
@@ -47,7 +50,7 @@ export async function run(ports: ProcessPorts, start: StartServer): Promise<void
   const { options, warnings } = command.value;
   const isJson = options.logFormat === "json";
   const log = createLog(options.logFormat, options.verbose, ports.printError);
-  const complain = (text: string): void =>
+  const reportError = (text: string): void =>
     isJson
       ? log({ level: "error", service: "server", text })
       : ports.printError(`nara-tab: ${text}`);
@@ -55,23 +58,23 @@ export async function run(ports: ProcessPorts, start: StartServer): Promise<void
   if (invocation !== undefined) {
     const terminal = { ...ports.openStreams(), print: ports.print, printError: ports.printError };
     const result = await runCommand(invocation, { options, log, terminal });
-    // Exiting would drop output that a slow pipe has not taken yet.
+    // Flush stdout first, because exiting would drop output that a slow pipe has not read yet.
     await new Promise((resolve) => terminal.stdout.write("", resolve));
-    return result.ok ? ports.exit(0) : fail(result.refusal);
+    return result.ok ? ports.exit(0) : fail(result.error);
   }
 
   let server: RunningServer | undefined;
   let signals = 0;
   const shutDown = (code: number): void => {
-    const writesMemories = options.backup || options.dump !== undefined;
-    const deadlineMs = limits.server.stopMs + (writesMemories ? limits.server.dumpMs : 0);
+    const writesState = options.persistResidents || options.exportEvents !== undefined;
+    const deadlineMs = limits.server.stopMs + (writesState ? limits.server.dumpMs : 0);
     const deadline = setTimeout(() => {
-      complain("ended before all connections were closed");
+      reportError("shutdown timed out before all connections were closed");
       ports.exit(code === 0 ? 1 : code);
     }, deadlineMs);
     const stopped = server === undefined ? Promise.resolve() : server.stop();
     stopped
-      .catch((error: unknown) => complain(oneLine(String(error))))
+      .catch((error: unknown) => reportError(toSingleLine(String(error))))
       .finally(() => {
         clearTimeout(deadline);
         ports.exit(code);
@@ -85,32 +88,33 @@ export async function run(ports: ProcessPorts, start: StartServer): Promise<void
   ports.onSignal(receiveSignal);
   ports.onNpmEnded(() => {
     if (signals > 0) return;
-    complain("stopping, because npm has ended");
+    reportError("stopping, because npm has exited");
     receiveSignal();
   });
   ports.onUncaughtError((error) => {
     const details = error instanceof Error ? (error.stack ?? error.message) : String(error);
-    complain(`internal error: ${details}`);
+    reportError(`internal error: ${details}`);
     if (signals === 0) shutDown(1);
     signals += 1;
   });
 
   const started = await start(options, log);
   if (!started.ok) {
-    complain(oneLine(started.refusal));
+    reportError(toSingleLine(started.error));
     return ports.exit(1);
   }
   server = started.value;
-  if (options.dump !== undefined) ports.onDumpSignal(() => void server?.dump());
+  if (options.exportEvents !== undefined) ports.onExportSignal(() => void server?.exportEvents());
   const { url, plazaAddresses, residents, webApis } = server;
   const running = { level: "info", service: "server", text: "The server is running." } as const;
   if (isJson) return ports.print(jsonLine(running, { url, plazaAddresses, residents, webApis }));
   ports.print(banner(server, options));
-  if (options.readOnly) ports.print("  The residents are read-only, so pages do not see them.\n");
+  if (options.readOnly) ports.print("  The residents are read-only, so users do not see them.\n");
 }
 
 type BannerDeps = Pick<RunningServer, "url" | "plazaAddresses" | "residents" | "webApis">;
 
+/** Returns the text that is printed after startup. */
 export function banner(
   { url, plazaAddresses, residents, webApis }: BannerDeps,
   options: Pick<Options, "host" | "publicUrl" | "origin" | "lanAddresses">,
@@ -119,7 +123,7 @@ export function banner(
   const [publicUrl] = options.publicUrl;
   const retired = findDomainChange(options)?.retired ?? [];
   const names = residents.length === 0 ? "nobody yet: you will be the first" : residents.join(", ");
-  const where = ["0.0.0.0", "::"].includes(host) ? " on all networks" : "";
+  const where = ["0.0.0.0", "::"].includes(host) ? " on all interfaces" : "";
   const lines = [
     "",
     `The server is running${where}${publicUrl === undefined ? "." : ` at ${url}`}`,

@@ -1,11 +1,12 @@
 /**
- * The whole server, as a list of its parts (docs/explanation/server.md). They start from top to bottom, and
- * stop in the opposite order, also if one of them cannot start.
+ * The composition root of the server (docs/explanation/server.md). Components start in the order in
+ * which they appear here, and stop in reverse order. If one fails to start, those before it are
+ * stopped.
  */
 import type { Server as HttpsServer } from "node:https";
 import type { Server } from "node:net";
-import { accept, type Outcome, refuse } from "../nara/base/outcome.ts";
 import type { Log, Ports } from "../nara/base/ports.ts";
+import { err, ok, type Result } from "../nara/base/result.ts";
 import type { MemoryProfile } from "../nara/identity/host.ts";
 import type { Identity } from "../nara/identity/identity.ts";
 import type { Nara } from "../nara/nara.ts";
@@ -15,24 +16,24 @@ import { createApi } from "./api/api.ts";
 import { openPushNotifier } from "./api/push.ts";
 import { createContext } from "./base/context.ts";
 import type { MetricsSample } from "./base/metrics.ts";
-import { createCensus } from "./cluster/census.ts";
 import { openCluster } from "./cluster/cluster.ts";
+import { createOccupancy } from "./cluster/occupancy.ts";
 import { openBlocklist } from "./entry/blocklist.ts";
+import { type ClientIpLimits, createClientIps } from "./entry/client-ips.ts";
 import { hostAndPort, listenOn, readCertificate, renewCertificate } from "./entry/http-server.ts";
 import { createRequestRules } from "./entry/request-rules.ts";
-import { createSources, type SourceLimits } from "./entry/sources.ts";
 import { openErasures } from "./erasure/erasures.ts";
 import type { Options } from "./options/options.ts";
 import { createTcpServer, labelOf } from "./plaza/plaza.ts";
 import { openBridge, openUplink } from "./plaza/uplink.ts";
-import { createHomes, createVillages } from "./plaza/villages.ts";
+import { createVillageAssignments, createVillages } from "./plaza/villages.ts";
 import { createPushEgress } from "./relay/egress.ts";
-import { openInternetOf, resolveHost } from "./relay/egress-policy.ts";
+import { publicAddressFilterOf, resolveHost } from "./relay/egress-policy.ts";
 import { createRelay } from "./relay/relay.ts";
 import { createEmbeddedNaras } from "./residents/embedded-naras.ts";
 import { createHeapGuard, watchHeap } from "./residents/heap-guard.ts";
-import { guideOf, prepareResidents } from "./residents/own-residents.ts";
 import { chooseResidents } from "./residents/souls.ts";
+import { bootstrapPeerOf, prepareResidents } from "./residents/village-residents.ts";
 import { watchCapacity } from "./store/capacity.ts";
 import { upgradeFormat } from "./store/format.ts";
 import { tables } from "./store/store.ts";
@@ -45,127 +46,139 @@ import { createWebServer } from "./web/web-server.ts";
 export interface ServerDeps {
   readonly options: Options;
   readonly log: Log;
-  /** The built page. */
+  /** The folder with the built web app. */
   readonly pageFolder: string;
-  /** Benchmarks replace `limits.source`. */
-  readonly sourceLimits?: SourceLimits;
+  /** Overrides the limits per client IP. For benchmarks. */
+  readonly clientIpLimits?: ClientIpLimits;
   createResident(identity: Identity, ports: Ports, memory: MemoryProfile): Nara;
 }
 
 export interface RunningServer {
   /** The URL to open in a browser. */
   readonly url: string;
-  /** The plaza's addresses for others. */
+  /** The MQTT URLs at which other clients can reach the plaza. */
   readonly plazaAddresses: readonly string[];
-  /** Names of the residents. */
+  /** The names of the first village's residents, the naras that the server runs itself. */
   readonly residents: readonly string[];
-  /** URLs of the residents' web APIs, in the order of the residents. Empty while they are off. */
+  /** The URLs of the residents' web APIs, in the same order. Empty if web APIs are disabled. */
   readonly webApis: readonly string[];
-  /** Writes the residents' memories into the file that the options name, and logs the result. */
-  dump(): Promise<void>;
-  /** Residents say chau, all connections are closed, and memories are written if the options say so. */
+  /** Writes the residents' events to the file of `--export-events`, and logs the result. */
+  exportEvents(): Promise<void>;
+  /**
+   * Shuts down gracefully: the residents say chau, their state is written, and all connections are
+   * closed.
+   */
   stop(): Promise<void>;
 }
 
-/** A refusal is one line for people. It says what prevents the start. */
-export async function startServer(deps: ServerDeps): Promise<Outcome<RunningServer>> {
+/**
+ * Starts the server. An error is a one-line message for the operator that says why startup failed.
+ */
+export async function startServer(deps: ServerDeps): Promise<Result<RunningServer>> {
   const stops: (() => unknown)[] = [];
   const stop = async (): Promise<void> => {
-    for (const stopPart of stops.splice(0).reverse()) await stopPart();
+    for (const stopComponent of stops.splice(0).reverse()) await stopComponent();
   };
   try {
-    return accept({ ...(await startComponents(deps, (step) => void stops.push(step))), stop });
+    return ok({ ...(await startComponents(deps, (step) => void stops.push(step))), stop });
   } catch (error) {
     await stop();
-    if (error instanceof StartRefused) return refuse(error.message);
+    if (error instanceof StartupError) return err(error.message);
     throw error;
   }
 }
 
 async function startComponents(
-  { options, log, pageFolder, sourceLimits, createResident }: ServerDeps,
+  { options, log, pageFolder, clientIpLimits, createResident }: ServerDeps,
   atStop: (stop: () => unknown) => void,
 ): Promise<Omit<RunningServer, "stop">> {
   const { host, publicUrl, embedOn, certificateFiles, mesh } = options;
   const context = createContext(log);
   const domainChange = findDomainChange(options);
-  const pages = must(createStaticPages(pageFolder, publicUrl[0], embedOn, domainChange));
-  const certificate = certificateFiles && must(readCertificate(certificateFiles));
+  const pages = unwrapOrThrow(createStaticPages(pageFolder, publicUrl[0], embedOn, domainChange));
+  const certificate = certificateFiles && unwrapOrThrow(readCertificate(certificateFiles));
 
-  // What the server keeps, and how it reaches other servers.
-  const cluster = must(await openCluster(context, options));
+  // Storage and clustering.
+  const cluster = unwrapOrThrow(await openCluster(context, options));
   atStop(cluster.close);
-  must(await upgradeFormat(cluster.store, options.soulsFile));
+  unwrapOrThrow(await upgradeFormat(cluster.store, options.soulsFile));
   const erasures = await openErasures({ ...context, ...cluster });
   atStop(erasures.stop);
   const { bus, leases } = cluster;
   const { store } = erasures;
   const isInCluster = options.nats.length > 0;
-  const census = createCensus(context.clock, bus);
-  atStop(census.stop);
-  atStop(serveStatus(bus, census));
-  const first = must(await chooseResidents({ ...context, store }, options));
+  const occupancy = createOccupancy(context.clock, bus);
+  atStop(occupancy.stop);
+  atStop(serveStatus(bus, occupancy));
+  const first = unwrapOrThrow(await chooseResidents({ ...context, store }, options));
   atStop(() => first.release?.());
   const { identities } = first;
 
-  // Who may come in, and how much.
+  // Access control and rate limits.
   const blocklist = await openBlocklist({ store, bus, log }, options);
   atStop(blocklist.stop);
   const trustedProxies = options.trustProxy;
   const { maxTableBytes } = store;
-  const sources = createSources({
+  const clientIps = createClientIps({
     ...context,
     maxTableBytes,
     blocklist,
     trustedProxies,
-    sourceLimits,
+    clientIpLimits,
   });
-  atStop(sources.waitForClosing);
+  atStop(clientIps.waitForClosing);
   const rules = createRequestRules({ ...options, ...context, usesTls: certificate !== undefined });
-  const shared = { ...context, store, bus, blocklist, erasures, sources, rules };
+  const shared = { ...context, store, bus, blocklist, erasures, clientIps, rules };
 
-  // Where naras meet.
-  const remote = { urls: options.plaza, insecure: options.plazaInsecure };
-  const uplink = remote.urls.length === 0 ? undefined : must(await openUplink(context, remote));
+  // Villages, each with its own plaza.
+  const externalBroker = { urls: options.plaza, insecure: options.plazaInsecure };
+  const uplink =
+    externalBroker.urls.length === 0
+      ? undefined
+      : unwrapOrThrow(await openUplink(context, externalBroker));
   const villages = createVillages({
     ...shared,
     leases,
-    census,
+    occupancy,
     websites: embedOn.map((website) => new URL(website).hostname),
     uplinkOf: (village) =>
       (village === firstVillage ? uplink : undefined) ??
       (isInCluster ? openBridge(bus, labelOf(village)) : undefined),
   });
   atStop(villages.stop);
-  const homes = createHomes({ store, villages, villageSize: options.villageSize });
+  const assignments = createVillageAssignments({
+    store,
+    villages,
+    villageSize: options.villageSize,
+  });
 
-  // What the server does for its visitors.
+  // Services for clients: push notifications, embeds, the relay and the server API.
   const sendPush =
     mesh &&
     createPushEgress({
       ...shared,
       allowed: options.allowEgress,
-      openInternet: openInternetOf(context.clock, { ...options, addressing: mesh }),
+      publicAddressFilter: publicAddressFilterOf(context.clock, { ...options, addressing: mesh }),
       resolve: resolveHost,
     });
   const notifier = sendPush && (await openPushNotifier({ ...shared, publicUrl, send: sendPush }));
   atStop(() => notifier?.stop());
   const pats = openPatCounter(shared);
-  const embeddedNaras = createEmbeddedNaras({ store, bus, homes });
-  const guides = identities.map((identity) => guideOf(context.crypto, identity));
+  const embeddedNaras = createEmbeddedNaras({ store, bus, assignments });
+  const bootstrapPeers = identities.map((identity) => bootstrapPeerOf(context.crypto, identity));
   const relay =
     mesh &&
     createRelay(
-      { ...shared, villages, homes, embeddedNaras },
-      { ...options, addressing: mesh, residents: guides },
+      { ...shared, villages, assignments, embeddedNaras },
+      { ...options, addressing: mesh, residents: bootstrapPeers },
     );
   atStop(() => relay?.stop());
   const api = createApi({
     ...shared,
     isSyncEnabled: options.sync,
-    refusesFriendRequests: options.strangers === "hidden",
+    rejectsFriendRequests: options.strangers === "hidden",
     ownerOf: async (name) => relay?.names.ownerOf(name),
-    villageOf: homes.homeOf,
+    villageOf: assignments.assignedVillageOf,
     lookUp: embeddedNaras.lookUp,
     takePats: pats.take,
     notify: notifier?.notify,
@@ -174,12 +187,12 @@ async function startComponents(
   atStop(api.stop);
 
   // The residents.
-  const residents = must(
+  const residents = unwrapOrThrow(
     await prepareResidents({
       ...shared,
       options,
       identities,
-      homes,
+      assignments,
       embeddedNaras,
       relay,
       createResident,
@@ -187,24 +200,28 @@ async function startComponents(
   );
 
   // Monitoring.
-  const troubles = () =>
-    troublesOf({ plaza: villages.first.trouble(), bus: bus.trouble(), store: store.trouble() });
+  const outages = () =>
+    describeOutages({
+      plaza: villages.first.outageReason(),
+      bus: bus.outage(),
+      store: store.outage(),
+    });
   const sample = async (): Promise<MetricsSample> => {
     const usage = await store.usage();
     const gauges = {
       ...relay?.gauges(),
       ...villages.gauges(),
-      ...census.gauges(),
-      ready: troubles().length === 0 ? 1 : 0,
+      ...occupancy.gauges(),
+      ready: outages().length === 0 ? 1 : 0,
       daily_active_users: usage.get(tables.activeUsers.name)?.entries,
-      waiting_mail: usage.get(tables.mail.name)?.entries,
+      pending_mail: usage.get(tables.mail.name)?.entries,
     };
     return { gauges, tables: usage };
   };
   if (options.metrics) context.metrics.watchProcess();
   atStop(watchCapacity(context, store));
 
-  // The ports.
+  // Listeners.
   const web = createWebServer({
     ...shared,
     pages,
@@ -214,18 +231,18 @@ async function startComponents(
     operator: { contact: options.contact, termsUrl: options.termsUrl },
     tls: certificate?.secureContext,
     admitToPlaza: villages.admit,
-    admitTunnel: relay?.serveTunnels(api, residents.guidesOf),
+    admitTunnel: relay?.serveTunnels(api, residents.bootstrapPeersOf),
     findNara: async (name) => (blocklist.hasNara(name) ? undefined : embeddedNaras.find(name)),
-    troubles,
+    outages,
     metricsText: options.metrics ? async () => context.metrics.text(await sample()) : undefined,
   });
   const listen = async (server: Server, port: number, optionToChange: string) => {
     atStop(() => server.close());
-    return must(await listenOn(server, { host, port, optionToChange }));
+    return unwrapOrThrow(await listenOn(server, { host, port, optionToChange }));
   };
   const port = await listen(web, options.port, "--port");
   if (certificate !== undefined) renewCertificate(web as HttpsServer, certificate, log);
-  const tcp = createTcpServer(sources, (client) =>
+  const tcp = createTcpServer(clientIps, (client) =>
     villages.first.admit(client, residents.recentMessagesOn),
   );
   const tcpPort =
@@ -233,13 +250,15 @@ async function startComponents(
       ? undefined
       : await listen(tcp, options.plazaTcp, "--plaza-tcp PORT, or --plaza-tcp off");
   const apis = options.api === undefined ? [] : residents.webApis();
-  const webApis = must(await startWebApis({ ...shared, host, port: options.api ?? 0, apis }));
+  const webApis = unwrapOrThrow(
+    await startWebApis({ ...shared, host, port: options.api ?? 0, apis }),
+  );
   atStop(webApis.stop);
 
-  // The residents come last and leave first.
+  // The residents start last and stop first.
   await first.save?.();
   villages.startHosting(residents.start);
-  atStop(() => villages.stopHosting().then(residents.dump));
+  atStop(() => villages.stopHosting().then(residents.exportEvents));
   const guarded = { villages, memory: options.memoryMode, residents: residents.running };
   atStop(watchHeap(createHeapGuard({ ...context, ...guarded })));
 
@@ -251,16 +270,18 @@ async function startComponents(
     plazaAddresses: [`ws${secure}://${shown(port)}/mqtt`, ...otherAddresses],
     residents: identities.map(({ name }) => name),
     webApis: webApis.urls,
-    dump: residents.dump,
+    exportEvents: residents.exportEvents,
   };
 }
 
-const troublesOf = (parts: Readonly<Record<string, string>>): readonly string[] =>
-  Object.entries(parts).flatMap(([part, why]) => (why === "" ? [] : `the ${part} is lost`));
+const describeOutages = (reasons: Readonly<Record<string, string>>): readonly string[] =>
+  Object.entries(reasons).flatMap(([component, reason]) =>
+    reason === "" ? [] : `the ${component} is unavailable`,
+  );
 
-class StartRefused extends Error {}
+class StartupError extends Error {}
 
-function must<Part>(started: Outcome<Part>): Part {
-  if (!started.ok) throw new StartRefused(started.refusal);
+function unwrapOrThrow<Component>(started: Result<Component>): Component {
+  if (!started.ok) throw new StartupError(started.error);
   return started.value;
 }

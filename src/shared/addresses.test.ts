@@ -10,7 +10,7 @@ import {
   withDecodedHash,
 } from "./addresses.ts";
 
-test("every view is found at its own address", () => {
+test("every view's address resolves back to that view", () => {
   for (const name of Object.keys(addresses) as ViewName[]) {
     const subject = addresses[name].includes(":subject") ? "río, 50 % / <b> $& ?#" : "";
     expect(viewAt(addressOf(name, subject))).toEqual({ name, subject });
@@ -24,7 +24,7 @@ test.each(["/mqtt", "/metrics", "/nara", "/nara/", "/nara//game", "/post/a/b", "
   },
 );
 
-test("a wrongly encoded name is taken as it is written", () => {
+test("a name with invalid percent-encoding is used literally", () => {
   expect(viewAt("/nara/%E0%")).toEqual({ name: "nara", subject: "%E0%" });
 });
 

@@ -1,7 +1,10 @@
 /**
- * The address of every view of the page (docs/explanation/layout.md, Addresses). The page shows the view, the
- * server answers with the page and a title for link previews, and the service worker does so without
- * a connection. `:subject` stands for any text without a slash, such as a name.
+ * The route table: the URL path of every view of the page (docs/explanation/layout.md,
+ * "Addresses").
+ *
+ * A view is one screen or dialog. The page uses the table for routing. The server uses it to give
+ * each view a title for link previews. The service worker uses it to serve the page offline.
+ * `:subject` is a path parameter that matches one segment, such as a nara's name.
  */
 
 export const addresses = {
@@ -32,7 +35,7 @@ export const addresses = {
 
 export type ViewName = keyof typeof addresses;
 
-/** Views that fill the screen. All others are sheets, which lie over a page. */
+/** The full-screen views. All other views are sheets, which overlay a full-screen view. */
 const pages = ["home", "neighbours", "post", "me"] as const satisfies readonly ViewName[];
 export type PageName = (typeof pages)[number];
 
@@ -41,16 +44,19 @@ export const isPage = (name: ViewName): name is PageName =>
 
 export interface View {
   readonly name: ViewName;
-  /** The name, id or tab in the address; "" if the view needs none. */
+  /**
+   * The value of the `:subject` parameter (a name, an id or a tab), or "" if the route has none.
+   */
   readonly subject: string;
 }
 
 export const addressOf = (name: ViewName, subject = ""): string =>
   addresses[name].replace(":subject", () => encodeURIComponent(subject));
 
-/** Undefined if no view has this path. */
+/** Returns the view whose route matches the path, or undefined if there is none. */
 export const viewAt = (path: string): View | undefined => {
-  // The page restores the `#` of an invitation that a messenger has percent-encoded.
+  // Some messengers percent-encode the `#` of an invitation link. Serve the page anyway, which then
+  // restores the `#`.
   if (withDecodedHash(path) !== path) return { name: "accept", subject: "" };
   for (const name of Object.keys(addresses) as ViewName[]) {
     const pattern = new RegExp(`^${addresses[name].replace(":subject", "([^/]+)")}$`);
@@ -60,7 +66,7 @@ export const viewAt = (path: string): View | undefined => {
   return undefined;
 };
 
-/** A text that is not encoded correctly stays as it is. */
+/** Decodes a path parameter. Returns it unchanged if its percent-encoding is invalid. */
 export const decodeSubject = (encoded: string): string => {
   try {
     return decodeURIComponent(encoded);
@@ -69,29 +75,35 @@ export const decodeSubject = (encoded: string): string => {
   }
 };
 
-/** The only path to which a page's recovery cookie is sent, relative to the app's folder. */
+/**
+ * Returns the path to which the recovery cookie is scoped, relative to the app's base URL. The
+ * cookie restores a nara after the browser has evicted its storage. The path includes the port,
+ * because cookies do not distinguish ports (docs/explanation/devices.md).
+ */
 export const recoveryCookiePath = (page: {
   readonly protocol: string;
   readonly port: string;
 }): string => `recovery/cookie/${page.port || (page.protocol === "https:" ? 443 : 80)}`;
 
-/** The end of an address whose `#` was percent-encoded, possibly more than once. */
+/** Matches a `#` after `/accept` that has been percent-encoded one or more times. */
 const encodedHash = /(?<=\/accept)%(25)*23/;
 
-/** More than the longest code, so that only the text after one is cut. */
+/** Longer than any invitation code, so truncation only removes text that follows the code. */
 const maxCodeLength = 2000;
 
 export const withDecodedHash = (address: string): string => address.replace(encodedHash, "#");
 
 /**
- * Finds the code of an invitation, and undoes what messengers and mail programs do to links.
+ * Extracts an invitation code from text, undoing the ways in which messengers and email clients
+ * mangle links.
  *
  * @param text a link, its fragment, a bare code, or a whole message that contains the link
- * @returns undefined if there is none. Words that followed the link may be attached to the code
+ * @returns the code, or undefined if there is none. Whitespace is removed, so words that followed
+ *   the link may be appended to the code.
  */
 export function findInvitationCode(text: string): string | undefined {
   const joined = percentDecode(percentDecode(text))
-    // Quoted-printable encodes a space at the end of a line, and ends a wrapped line with `=`.
+    // Quoted-printable encodes a trailing space as `=20`, and marks a soft line break with `=`.
     .replace(/=20(?=\s)/g, "")
     .replace(/[\s\p{Cf}=>|*\\]/gu, "")
     .replace(/\p{Pd}/gu, "-");
@@ -99,7 +111,10 @@ export function findInvitationCode(text: string): string | undefined {
   return match?.[1]?.slice(0, maxCodeLength);
 }
 
-/** Unlike `decodeURIComponent`, it never throws. A code is ASCII, so other bytes are dropped. */
+/**
+ * Decodes percent-encoded ASCII without ever throwing. Other encoded bytes are dropped, because
+ * invitation codes are ASCII.
+ */
 const percentDecode = (text: string): string =>
   text
     .replace(/%[89a-f][0-9a-f]/gi, "")

@@ -1,3 +1,3 @@
-/** The value, or the nearer limit if it is outside the limits. */
-export const clamp = (value: number, least: number, most: number): number =>
-  Math.min(most, Math.max(least, value));
+/** Restricts a value to the range from `min` to `max`, inclusive. */
+export const clamp = (value: number, min: number, max: number): number =>
+  Math.min(max, Math.max(min, value));

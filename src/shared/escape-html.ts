@@ -1,3 +1,3 @@
-/** Makes any text safe in HTML, SVG and their attributes. */
+/** Escapes text for use in HTML or SVG content and in quoted attribute values. */
 export const escapeHtml = (text: string): string =>
   text.replace(/[&<>"']/g, (character) => `&#${character.charCodeAt(0)};`);

@@ -1,8 +1,11 @@
-/** Colour arithmetic: `#RRGGBB` ↔ OKLCH (Ottosson's OKLab matrices, CSS Color 4 §10) and WCAG contrast. */
+/**
+ * Converts between `#RRGGBB` and OKLCH (Ottosson's OKLab matrices, CSS Color 4 §10), and computes
+ * WCAG contrast ratios.
+ */
 
 import { clamp } from "./clamp.ts";
 
-/** `l` 0–1, `c` 0–~0.37, `h` degrees 0–360. */
+/** Lightness from 0 to 1, chroma from 0 to about 0.37, and hue in degrees. */
 export interface Oklch {
   readonly l: number;
   readonly c: number;
@@ -11,7 +14,7 @@ export interface Oklch {
 
 type Rgb = readonly [number, number, number];
 
-/** Undefined for anything but `#RRGGBB`. */
+/** Parses `#RRGGBB` into channels from 0 to 1. Returns undefined for any other format. */
 export const parseHex = (hex: string): Rgb | undefined => {
   if (!/^#[0-9a-f]{6}$/i.test(hex)) return undefined;
   const value = Number.parseInt(hex.slice(1), 16);
@@ -32,7 +35,10 @@ export const hexToOklch = (hex: string): Oklch | undefined => {
   return { l, c: Math.hypot(a, bb), h: (h + 360) % 360 };
 };
 
-/** Keeps lightness and hue, and lowers the chroma until the colour exists in sRGB. */
+/**
+ * Converts to `#rrggbb`. A colour outside the sRGB gamut keeps its lightness and hue, and its
+ * chroma is reduced until it fits.
+ */
 export const oklchToHex = ({ l, c, h }: Oklch): string => {
   let low = 0;
   let high = c;
@@ -48,9 +54,9 @@ export const oklchToHex = ({ l, c, h }: Oklch): string => {
   return `#${rgb.map(toByte).join("")}`;
 };
 
-/** WCAG 2.2 contrast ratio, 1–21. Both are `#RRGGBB`. */
-export const contrast = (one: string, other: string): number => {
-  const [a, b] = [luminance(one), luminance(other)];
+/** Returns the WCAG 2.2 contrast ratio of two `#RRGGBB` colours, from 1 to 21. */
+export const contrast = (first: string, second: string): number => {
+  const [a, b] = [luminance(first), luminance(second)];
   return (Math.max(a, b) + 0.05) / (Math.min(a, b) + 0.05);
 };
 
@@ -72,16 +78,17 @@ const toRgb = (l: number, c: number, h: number): Rgb => {
   ];
 };
 
-const inGamut = (rgb: Rgb): boolean => rgb.every((part) => part >= -0.001 && part <= 1.001);
+const inGamut = (rgb: Rgb): boolean =>
+  rgb.every((channel) => channel >= -0.001 && channel <= 1.001);
 
-/** A number from 0 to 1 as two hexadecimal digits. */
-const toByte = (part: number): string =>
-  Math.round(clamp(part, 0, 1) * 255)
+/** Formats a channel from 0 to 1 as two hexadecimal digits. */
+const toByte = (channel: number): string =>
+  Math.round(clamp(channel, 0, 1) * 255)
     .toString(16)
     .padStart(2, "0");
 
-const toLinear = (part: number): number =>
-  part <= 0.04045 ? part / 12.92 : ((part + 0.055) / 1.055) ** 2.4;
+const toLinear = (channel: number): number =>
+  channel <= 0.04045 ? channel / 12.92 : ((channel + 0.055) / 1.055) ** 2.4;
 
-const fromLinear = (part: number): number =>
-  part <= 0.0031308 ? part * 12.92 : 1.055 * part ** (1 / 2.4) - 0.055;
+const fromLinear = (channel: number): number =>
+  channel <= 0.0031308 ? channel * 12.92 : 1.055 * channel ** (1 / 2.4) - 0.055;

@@ -4,7 +4,7 @@ import { retryDownload } from "./retry-download.ts";
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());
 
-test("attempts go on until one succeeds", async () => {
+test("a download is retried until it succeeds", async () => {
   const attempt = vi.fn().mockRejectedValueOnce(1).mockRejectedValueOnce(2).mockResolvedValue("ok");
   const result = retryDownload(attempt, new AbortController().signal);
   await vi.runAllTimersAsync();
@@ -12,20 +12,20 @@ test("attempts go on until one succeeds", async () => {
   expect(attempt).toHaveBeenCalledTimes(3);
 });
 
-test("attempts become rare, and end with the signal", async () => {
+test("retries back off, and stop when the signal aborts", async () => {
   const attempt = vi.fn().mockRejectedValue(1);
-  const wanted = new AbortController();
-  const result = retryDownload(attempt, wanted.signal);
+  const controller = new AbortController();
+  const result = retryDownload(attempt, controller.signal);
   await vi.advanceTimersByTimeAsync(3_600_000);
-  wanted.abort();
+  controller.abort();
   await vi.runAllTimersAsync();
   expect(await result).toBeUndefined();
   expect(attempt.mock.calls.length).toBeLessThan(45);
 });
 
-test("the signal also ends the wait for an attempt that hangs", async () => {
-  const wanted = new AbortController();
-  const result = retryDownload(() => new Promise(() => {}), wanted.signal);
-  wanted.abort();
+test("aborting also resolves while an attempt hangs", async () => {
+  const controller = new AbortController();
+  const result = retryDownload(() => new Promise(() => {}), controller.signal);
+  controller.abort();
   expect(await result).toBeUndefined();
 });

@@ -1,4 +1,4 @@
-/** Repeats a download that has failed (docs/explanation/loading.md). */
+/** Retries failed downloads (docs/explanation/loading.md). */
 import { retry } from "../nara/base/retry.ts";
 
 const clock = {
@@ -9,14 +9,14 @@ const clock = {
 };
 
 /**
- * Calls `attempt` until it resolves, with exponential backoff.
+ * Calls `attempt` with exponential backoff until it resolves, and returns its result.
  *
- * @param signal ends the wait at once, also if an attempt hangs. Then the result is undefined.
+ * @param signal aborting resolves with undefined immediately, even while an attempt is pending
  */
-export function retryDownload<Result>(
-  attempt: () => Promise<Result>,
+export function retryDownload<Output>(
+  attempt: () => Promise<Output>,
   signal: AbortSignal,
-): Promise<Result | undefined> {
+): Promise<Output | undefined> {
   return new Promise((resolve) => {
     if (signal.aborted) return resolve(undefined);
     signal.addEventListener("abort", () => resolve(undefined));

@@ -1,11 +1,12 @@
 /**
- * What the server tells its pages outside the tunnel: its operator, its policy for strangers, erasures,
- * push messages and a change of domain. Both ends take the paths and formats from here.
+ * The paths and formats that the server and its pages share, apart from the server API: operator
+ * information, the stranger policy, the erasure marker, push payloads, and the handover to a new
+ * domain.
  */
 
 import type { Notice } from "../nara/base/server-api.ts";
 
-/** The JSON at `operatorPath`. The server has validated both values. */
+/** The JSON document at `operatorPath`. The server has already validated both values. */
 export interface OperatorInfo {
   /** An email address, or an http or https URL. */
   readonly contact?: string | undefined;
@@ -15,28 +16,35 @@ export interface OperatorInfo {
 export const operatorPath = "operator.json";
 
 const blocked = "blocked by the operator of this server";
-/** `blockedReason` must fit into the 123 bytes of a WebSocket close frame. */
+/**
+ * The maximum length of the operator's contact address. With this limit, `blockedReason` fits into
+ * the 123 bytes of a WebSocket close reason.
+ */
 export const maxContactLength = 80;
 
-/** The reason with which the server closes the connections of a blocked user. */
+/** Returns the WebSocket close reason for a user whom the operator has blocked. */
 export const blockedReason = (contact: string | undefined): string =>
   contact === undefined ? blocked : `${blocked}: ${contact}`;
 
-/** Returns undefined for any other reason. */
+/** Parses a close reason from `blockedReason`. Returns undefined for any other reason. */
 export const parseBlockedReason = (reason: string): Pick<OperatorInfo, "contact"> | undefined =>
   reason.startsWith(blocked)
     ? { contact: reason.slice(`${blocked}: `.length) || undefined }
     : undefined;
 
-/** How pages show what strangers write (`--strangers`, docs/how-to/hosting.md). */
+/**
+ * How pages display content from strangers, meaning naras that are neither friends nor residents
+ * (`--strangers`, docs/how-to/hosting.md).
+ */
 export const strangerPolicies = ["shown", "folded", "hidden"] as const;
 export type StrangerPolicy = (typeof strangerPolicies)[number];
 
 export const defaultStrangerPolicy: StrangerPolicy = "folded";
 
 /**
- * The response header of `/healthz` that carries the policy. A page's nara requests that path for the
- * time before it subscribes to the plaza, and again after each reconnection.
+ * The response header of `/healthz` that carries the stranger policy. No extra request is needed,
+ * because a nara in a browser already fetches that path for the server's time, before it subscribes
+ * to the plaza and after each reconnect.
  */
 export const strangerPolicyHeader = "nara-strangers";
 
@@ -44,53 +52,70 @@ export const parseStrangerPolicy = (value: unknown): StrangerPolicy | undefined 
   strangerPolicies.find((policy) => policy === value);
 
 /**
- * What the server stores and returns in place of the wrapped soul of an erased nara, so that its recovery
- * cookie, link and passkeys can say what has happened.
+ * The tombstone that replaces the encrypted soul of an erased nara on the server. A user who tries
+ * to sign in can then be told that the nara was erased.
  */
 export const erasedMarker = "erased";
 
-/** The JSON that the server sends to the service worker. The push service cannot read it (RFC 8291). */
+/**
+ * The JSON payload of a Web Push message. It is encrypted, so the push service cannot read it (RFC
+ * 8291).
+ */
 export interface PushPayload {
   readonly notice: Notice;
-  /** Has no key if the sender has used an invitation and is not a friend yet. */
+  /** The sender. `key` is absent if the sender used an invitation and is not a friend yet. */
   readonly from: { readonly key?: string | undefined; readonly name: string };
   readonly toKey: string;
   readonly language: string;
 }
 
-/** How the server tells pages that it has changed its domain (docs/explanation/devices.md). */
+/** Announces to pages that the server has moved to a new domain (docs/explanation/devices.md). */
 export interface DomainChange {
-  /** The origin that users move to. */
+  /** The new origin. */
   readonly current: string;
-  /** The origins that they move from. */
+  /** The previous origins. */
   readonly retired: readonly string[];
 }
 
-/** It is not a view, so the service worker leaves it to the server, and both origins run the same version. */
+/**
+ * The path of the handover page, which transfers a nara from a retired origin to the current
+ * origin. The transfer takes several steps, in which the tab navigates back and forth between the
+ * origins. The path is deliberately not a route of the app, so that the service worker never serves
+ * a cached copy, and both origins run the same version.
+ */
 export const handoverPath = "/handover";
-/** A cached app gets the `DomainChange` here. An empty response means that there is none. */
+/**
+ * The endpoint from which a cached app fetches the `DomainChange`. An empty response means that the
+ * domain has not changed.
+ */
 export const domainChangePath = "/handover/origins";
-/** A page that comes from the server finds it in the `<meta>` element with this name. */
+/** The name of the `<meta>` element in which the server embeds the `DomainChange` into the page. */
 export const domainChangeMeta = "domain-change";
 
 export const formatDomainChange = ({ current, retired }: DomainChange): string =>
   [current, ...retired].join(" ");
 
-/** Undefined for any other text, such as the page of a captive portal. */
+/**
+ * Parses the output of `formatDomainChange`. Returns undefined for any other text, such as a
+ * captive portal's page.
+ */
 export function parseDomainChange(text: string): DomainChange | undefined {
   const [current = "", ...retired] = text.split(" ");
   return /^https?:\/\/[^/]+$/.test(current) ? { current, retired } : undefined;
 }
 
-/** The fragment of the handover page. Any website can forge it. */
+/**
+ * The URL fragment of the handover page. It is untrusted, because any website can link to that
+ * page.
+ */
 export interface HandoverFragment {
-  /** Where the user wants to go, with its query and fragment. */
+  /** The user's original destination, including query and fragment. */
   readonly path: string;
-  /** The origin of the previous step. */
+  /** The origin from which the tab has just navigated here. */
   readonly from?: string;
-  /** JSON (src/worker/handover/handover.ts). */
+  /** A handover message, as JSON (src/worker/handover/handover.ts). */
   readonly message?: string;
-  /** The previous step has failed. */
+  /** Present if the handover failed at the origin from which the tab has just navigated. */
   readonly failed?: string;
 }
 
@@ -99,6 +124,7 @@ export const handoverUrl = (origin: string, fragment: HandoverFragment): string 
 
 export function parseHandoverFragment(hash: string): HandoverFragment {
   const params = Object.fromEntries(new URLSearchParams(hash.slice(1)));
-  // Without the slash, a path could change the host of the origin that it is appended to.
+  // Require a leading slash to prevent an open redirect: appended to an origin, a path such as
+  // `@evil.example` would change the host.
   return { ...params, path: params.path?.startsWith("/") ? params.path : "/" };
 }

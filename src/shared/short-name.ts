@@ -1,20 +1,29 @@
-/** How a generated name is written for people. The page decides between the two forms in ui/base/names.ts. */
+/**
+ * Formats generated nara names, such as `salty-donut-996`, for display. ui/base/names.ts chooses
+ * between the short and the numbered form.
+ */
 
-/** The residents of a website's village have generated names without a number. */
+/**
+ * Matches a generated name. The number is optional, because the residents of a village that is
+ * embedded in a third-party website have names without a number.
+ */
 const generatedShape = /^([a-z]+)-([a-z]+)(-\d{3})?$/;
 
-/** "Salty Donut" for `salty-donut-996`. A name of another shape stays as it is. */
+/**
+ * Returns "Salty Donut" for `salty-donut-996`. Names that were not generated are returned
+ * unchanged.
+ */
 export const shortName = (name: string): string =>
   name.replace(
     generatedShape,
     (_, adjective: string, noun: string) => `${capitalise(adjective)} ${capitalise(noun)}`,
   );
 
-/** "Salty Donut 996". Unlike the short name, it is unique. */
+/** Returns "Salty Donut 996" for `salty-donut-996`. Unlike the short name, this form is unique. */
 export const numberedName = (name: string): string =>
   generatedShape.exec(name)?.[3] ? `${shortName(name)} ${name.slice(-3)}` : name;
 
 const capitalise = (word: string): string => word.charAt(0).toUpperCase() + word.slice(1);
 
-/** The shape of a generated name, for a regular expression. */
-export const generatedName = "[a-z]+-[a-z]+-\\d{3}";
+/** The source of a regular expression that matches a generated name. */
+export const generatedNamePattern = "[a-z]+-[a-z]+-\\d{3}";

@@ -9,14 +9,14 @@ const hex = fc
   .integer({ min: 0, max: 0xffffff })
   .map((value) => `#${value.toString(16).toUpperCase().padStart(6, "0")}`);
 
-test("a colour stays the same when it is converted to OKLCH and back", () => {
+test("a colour survives a round trip through OKLCH", () => {
   fc.assert(
     fc.property(hex, (colour) => {
       const back = oklchToHex(hexToOklch(colour)!);
-      for (let at = 1; at < 7; at += 2) {
+      for (let offset = 1; offset < 7; offset += 2) {
         const drift =
-          Number.parseInt(colour.slice(at, at + 2), 16) -
-          Number.parseInt(back.slice(at, at + 2), 16);
+          Number.parseInt(colour.slice(offset, offset + 2), 16) -
+          Number.parseInt(back.slice(offset, offset + 2), 16);
         expect(Math.abs(drift)).toBeLessThanOrEqual(1);
       }
     }),
@@ -32,14 +32,14 @@ test("OKLCH agrees with published values", () => {
   expect(contrast("#777777", "#ffffff")).toBeCloseTo(4.48, 2);
 });
 
-test("text has the contrast of WCAG AA for every aura, in light and dark mode", () => {
+test("text meets WCAG AA contrast for every aura, in light and dark mode", () => {
   fc.assert(
     fc.property(hex, hex, (primary, secondary) => {
       const both = tokensFromAura({ primary, secondary });
       for (const tokens of [both.light, both.dark]) {
-        for (const ground of ["surface", "card", "sky-top", "sky-low", "unlit"] as const) {
+        for (const background of ["surface", "card", "sky-top", "sky-low", "unlit"] as const) {
           for (const text of ["ink", "ink-soft", "accent-text"] as const) {
-            expect(contrast(tokens[text], tokens[ground])).toBeGreaterThanOrEqual(4.5);
+            expect(contrast(tokens[text], tokens[background])).toBeGreaterThanOrEqual(4.5);
           }
         }
         expect(contrast(tokens.ink, tokens.lit)).toBeGreaterThanOrEqual(4.5);
@@ -52,13 +52,21 @@ test("text has the contrast of WCAG AA for every aura, in light and dark mode", 
   );
 });
 
-test("no ground is brown or olive in dark mode", () => {
-  const grounds = ["surface", "card", "sky-top", "sky-low", "hill-far", "hill-mid", "lit"] as const;
+test("no background is brown or olive in dark mode", () => {
+  const backgrounds = [
+    "surface",
+    "card",
+    "sky-top",
+    "sky-low",
+    "hill-far",
+    "hill-mid",
+    "lit",
+  ] as const;
   fc.assert(
     fc.property(hex, hex, (primary, secondary) => {
       const { dark } = tokensFromAura({ primary, secondary });
-      const brown = grounds.filter((ground) => {
-        const { c, h } = hexToOklch(dark[ground])!;
+      const brown = backgrounds.filter((background) => {
+        const { c, h } = hexToOklch(dark[background])!;
         return c > 0.015 && h > 20 && h < 120;
       });
       expect(brown).toEqual([]);

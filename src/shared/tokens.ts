@@ -1,6 +1,6 @@
 /**
- * Derives the colours of the page from a nara's aura, for light and dark mode. All text has the
- * contrast of WCAG AA (4.5 : 1) for every aura (tokens.test.ts).
+ * Derives the page's colour tokens from a nara's aura, for light and dark mode. For every aura, all
+ * text meets the WCAG AA contrast ratio of 4.5 : 1 (verified by tokens.test.ts).
  */
 
 import type { Aura } from "../nara/view/view.ts";
@@ -38,7 +38,7 @@ export interface SchemeTokens {
   readonly dark: Tokens;
 }
 
-/** Used until the aura of the nara is known. */
+/** The aura that is used until the nara's own aura is known. */
 export const defaultAura: Aura = { primary: "#E8935A", secondary: "#8E6BB5" };
 
 const textContrast = 4.6;
@@ -60,7 +60,7 @@ const lightTokens = (primary: Oklch, secondary: Oklch): Tokens => {
   const hillNear = surface;
   const lit = oklchToHex({ l: 0.93, c: 0.085, h: 88 });
   const unlit = oklchToHex({ l: 0.905, c: 0.016 * tint, h: primary.h });
-  const grounds = [surface, card, skyTop, skyLow, lit, unlit];
+  const backgrounds = [surface, card, skyTop, skyLow, lit, unlit];
   const accent = readableColour(
     { l: 0.6, c: Math.min(primary.c, 0.17), h: primary.h },
     [surface, card],
@@ -70,16 +70,21 @@ const lightTokens = (primary: Oklch, secondary: Oklch): Tokens => {
     surface,
     card,
     edge: oklchToHex({ l: 0.87, c: 0.035 * tint, h: primary.h }),
-    ink: readableColour({ l: 0.28, c: 0.055 * tint, h: primary.h }, grounds, -1),
-    "ink-soft": readableColour({ l: 0.48, c: 0.05 * tint, h: primary.h }, grounds, -1),
+    ink: readableColour({ l: 0.28, c: 0.055 * tint, h: primary.h }, backgrounds, -1),
+    "ink-soft": readableColour({ l: 0.48, c: 0.05 * tint, h: primary.h }, backgrounds, -1),
     accent,
     "accent-ink": oklchToHex({ l: 0.995, c: 0.004, h: primary.h }),
     "accent-text": readableColour(
       { l: 0.5, c: Math.min(primary.c, 0.16), h: primary.h },
-      grounds,
+      backgrounds,
       -1,
     ),
-    ring: readableColour({ l: 0.5, c: 0.15 * second, h: secondary.h }, grounds, -1, shapeContrast),
+    ring: readableColour(
+      { l: 0.5, c: 0.15 * second, h: secondary.h },
+      backgrounds,
+      -1,
+      shapeContrast,
+    ),
     "sky-top": skyTop,
     "sky-low": skyLow,
     orb: oklchToHex({ l: 0.955, c: 0.075, h: 85 }),
@@ -104,13 +109,13 @@ const darkTokens = (primary: Oklch, secondary: Oklch): Tokens => {
   const skyLow = oklchToHex({ l: 0.31, c: 0.07 * tint, h: hue });
   const lit = oklchToHex({ l: 0.37, c: 0.075, h: hue });
   const unlit = oklchToHex({ l: 0.225, c: 0.02 * tint, h: hue });
-  const grounds = [surface, card, skyTop, skyLow, unlit];
+  const backgrounds = [surface, card, skyTop, skyLow, unlit];
   return {
     surface,
     card,
     edge: oklchToHex({ l: 0.37, c: 0.045 * tint, h: hue }),
-    ink: readableColour({ l: 0.945, c: 0.02 * tint, h: hue }, [...grounds, lit], 1),
-    "ink-soft": readableColour({ l: 0.78, c: 0.035 * tint, h: hue }, grounds, 1),
+    ink: readableColour({ l: 0.945, c: 0.02 * tint, h: hue }, [...backgrounds, lit], 1),
+    "ink-soft": readableColour({ l: 0.78, c: 0.035 * tint, h: hue }, backgrounds, 1),
     accent: readableColour(
       { l: 0.78, c: Math.min(primary.c, 0.15), h: primary.h },
       [surface, card],
@@ -119,12 +124,12 @@ const darkTokens = (primary: Oklch, secondary: Oklch): Tokens => {
     "accent-ink": oklchToHex({ l: 0.19, c: 0.03, h: primary.h }),
     "accent-text": readableColour(
       { l: 0.8, c: Math.min(primary.c, 0.14), h: primary.h },
-      grounds,
+      backgrounds,
       1,
     ),
     ring: readableColour(
       { l: 0.75, c: 0.14 * second, h: secondary.h },
-      [...grounds, lit],
+      [...backgrounds, lit],
       1,
       shapeContrast,
     ),
@@ -142,28 +147,41 @@ const darkTokens = (primary: Oklch, secondary: Oklch): Tokens => {
 };
 
 const plumHue = 330;
-/** The warm hues go from plum through red (about 30) to this yellow-green. */
+/**
+ * The OKLCH hue at which the warm hues end (yellow-green). The warm range starts at plum, and
+ * includes red at about 30°.
+ */
 const lastWarmHue = 135;
 
-/** Dark red, orange and yellow look brown. So red becomes plum, and yellow becomes night blue. */
+/**
+ * Returns the hue for dark mode. Dark red, orange and yellow look brown, so warm hues are remapped:
+ * red to plum, and yellow to dark blue.
+ */
 const nightHue = ({ h }: Oklch): number =>
   h < lastWarmHue ? plumHue - h / 2 : Math.min(h, plumHue);
 
-/** How strongly a colour tints the page: 0 for grey, 1.5 at most. */
+/** Returns how strongly a colour tints the page, from 0 for grey up to 1.5. */
 const tintStrength = (colour: Oklch): number => Math.min(1.5, colour.c / 0.1);
 
-/** Makes the colour darker (-1) or lighter (+1) until it is readable on every background. */
+/**
+ * Darkens (`direction` -1) or lightens (+1) a colour until it reaches the minimum contrast against
+ * every background.
+ */
 const readableColour = (
-  wanted: Oklch,
-  grounds: readonly string[],
+  preferred: Oklch,
+  backgrounds: readonly string[],
   direction: -1 | 1,
-  least = textContrast,
+  minContrast = textContrast,
 ): string => {
-  let l = wanted.l;
-  let hex = oklchToHex(wanted);
-  while (grounds.some((ground) => contrast(hex, ground) < least) && l > 0 && l < 1) {
+  let l = preferred.l;
+  let hex = oklchToHex(preferred);
+  while (
+    backgrounds.some((background) => contrast(hex, background) < minContrast) &&
+    l > 0 &&
+    l < 1
+  ) {
     l = clamp(l + direction * 0.01, 0, 1);
-    hex = oklchToHex({ ...wanted, l });
+    hex = oklchToHex({ ...preferred, l });
   }
   return hex;
 };

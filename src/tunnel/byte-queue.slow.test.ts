@@ -1,11 +1,11 @@
-/** These tests measure the memory of their process, so they need one of their own. */
+/** These tests measure the memory of the process, so they run in a process of their own. */
 import { expect, test } from "vitest";
 import { usedBytes } from "../../tests/support/used-bytes.ts";
 import { createByteQueue } from "./byte-queue.ts";
 
 const mib = 1024 * 1024;
 
-test("a body in pieces of one byte takes about twice its size in memory, not a hundred times", async () => {
+test("a body pushed in one-byte chunks uses about twice its size in memory", async () => {
   const before = await usedBytes();
   const queue = createByteQueue();
   for (let count = 0; count < mib; count++) queue.push(new Uint8Array(1));
@@ -13,7 +13,7 @@ test("a body in pieces of one byte takes about twice its size in memory, not a h
   expect(queue.length()).toBe(mib);
 });
 
-test("a small view does not keep its large buffer in memory", async () => {
+test("a small view does not pin its large buffer", async () => {
   const before = await usedBytes();
   const queue = createByteQueue();
   for (let count = 0; count < 100; count++) queue.push(new Uint8Array(mib).subarray(0, 5_000));

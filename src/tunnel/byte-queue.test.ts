@@ -2,7 +2,7 @@ import fc from "fast-check";
 import { expect, test } from "vitest";
 import { createByteQueue } from "./byte-queue.ts";
 
-test("bytes come out in the order in which they were added, in pieces of any size", () => {
+test("bytes are returned in FIFO order, for chunks of any size", () => {
   const size = fc.oneof(fc.nat(3), fc.nat(200), fc.integer({ min: 3_000, max: 70_000 }));
   const step = fc.record({ push: size, spare: fc.constantFrom(0, 100_000), take: size });
   fc.assert(
@@ -12,10 +12,10 @@ test("bytes come out in the order in which they were added, in pieces of any siz
       let next = 0;
       for (const { push, spare, take } of steps) {
         // A view into a larger buffer, like bytes from a socket.
-        const piece = Buffer.from(new ArrayBuffer(push + spare), spare / 2, push);
-        for (let at = 0; at < push; at++) piece[at] = next++ & 255;
-        for (const byte of piece) expected.push(byte);
-        queue.push(piece);
+        const chunk = Buffer.from(new ArrayBuffer(push + spare), spare / 2, push);
+        for (let index = 0; index < push; index++) chunk[index] = next++ & 255;
+        for (const byte of chunk) expected.push(byte);
+        queue.push(chunk);
         expect(queue.at(0)).toBe(expected[0]);
         expect(queue.at(expected.length - 1)).toBe(expected.at(-1));
         expect(queue.at(expected.length)).toBe(undefined);

@@ -1,18 +1,26 @@
 /**
- * A queue of bytes, first in, first out. It takes at most about twice the size of the bytes in
- * memory, even when they come in small pieces. A list of the pieces would take more: an array of
- * one byte costs about 100 bytes, and a piece that is a view keeps its whole buffer in memory.
+ * A FIFO queue of bytes whose memory use stays within about twice its content, even if the bytes
+ * arrive in tiny chunks. A plain list of chunks has no such bound: a one-byte array costs about 100
+ * bytes, and a view pins its whole underlying buffer.
  */
 export interface ByteQueue {
-  /** How many bytes are in the queue. */
+  /** Returns the number of bytes in the queue. */
   length(): number;
-  /** The memory that the queue retains, including unused space and the objects of its blocks. */
+  /**
+   * Returns the memory that the queue retains, in bytes, including unused space and object
+   * overhead.
+   */
   retainedBytes(): number;
-  /** Adds bytes. The caller must not change them afterwards: they may not be copied. */
-  push(piece: Uint8Array): void;
-  /** The byte at this index, without removing it. Undefined after the end. */
+  /**
+   * Appends bytes. The queue may store them without copying, so the caller must not modify them
+   * afterwards.
+   */
+  push(chunk: Uint8Array): void;
+  /**
+   * Returns the byte at an index without removing it, or undefined if the index is past the end.
+   */
   at(index: number): number | undefined;
-  /** Removes the first `count` bytes, or all if there are fewer, and returns them in one piece. */
+  /** Removes and returns the first `count` bytes as one array, or all bytes if there are fewer. */
   take(count: number): Uint8Array;
   clear(): void;
 }
@@ -21,16 +29,25 @@ interface Block {
   bytes: Uint8Array;
   /** Index of the first byte that is still in the queue. */
   start: number;
-  /** Index after the last byte. The rest of `bytes` can be filled if `isOwnMemory` is true. */
+  /**
+   * Index after the last byte. If `isOwnMemory` is true, more bytes can be written from here on.
+   */
   end: number;
-  /** Whether this queue created `bytes`. False for a piece that was kept without copying. */
+  /**
+   * Whether the queue allocated `bytes`. False for a caller's chunk that was stored without
+   * copying.
+   */
   readonly isOwnMemory: boolean;
 }
 
 const smallestBlockBytes = 64;
 const largestBlockBytes = 64 * 1024;
-/** From this size on, the memory for one more object does not matter. */
+/**
+ * Chunks of at least this size are stored without copying, because their object overhead is
+ * negligible.
+ */
 const minUncopiedBytes = 4 * 1024;
+/** The estimated object overhead of one block. */
 const bytesPerBlock = 256;
 
 const memoryOf = ({ bytes }: Block): number => bytes.buffer.byteLength + bytesPerBlock;
@@ -48,15 +65,15 @@ export function createByteQueue(): ByteQueue {
   const removeFirst = (count: number): void => {
     for (const block of blocks.splice(0, count)) retainedBytes -= memoryOf(block);
   };
-  const copyIn = (piece: Uint8Array): void => {
+  const copyIn = (chunk: Uint8Array): void => {
     const last = blocks.at(-1);
     const freeBytes = last?.isOwnMemory ? last.bytes.length - last.end : 0;
-    const fits = piece.subarray(0, freeBytes);
+    const fits = chunk.subarray(0, freeBytes);
     if (last !== undefined && fits.length > 0) {
       last.bytes.set(fits, last.end);
       last.end += fits.length;
     }
-    const rest = piece.subarray(fits.length);
+    const rest = chunk.subarray(fits.length);
     if (rest.length === 0) return;
     // New blocks grow with the queue, so that at most half of the memory is unused.
     const size = Math.max(smallestBlockBytes, rest.length, Math.min(length, largestBlockBytes));
@@ -65,7 +82,8 @@ export function createByteQueue(): ByteQueue {
     append(bytes, rest.length, true);
   };
   /**
-   * Frees the unused part of the last block. Call it when nothing more will be added to that block.
+   * Shrinks the last block if more than half of it is unused. Call it when no more bytes will be
+   * written to that block.
    */
   const trimLast = (): void => {
     const last = blocks.at(-1);
@@ -77,16 +95,16 @@ export function createByteQueue(): ByteQueue {
   return {
     length: () => length,
     retainedBytes: () => retainedBytes,
-    push: (piece) => {
-      if (piece.length === 0) return;
-      // Most bodies arrive in one piece, so the first one is worth an object of its own.
-      if ((length === 0 || piece.length >= minUncopiedBytes) && fillsItsBuffer(piece)) {
+    push: (chunk) => {
+      if (chunk.length === 0) return;
+      // Most bodies arrive as a single chunk, so the first chunk is not copied even if it is small.
+      if ((length === 0 || chunk.length >= minUncopiedBytes) && fillsItsBuffer(chunk)) {
         trimLast();
-        // Not a `Buffer`, because its `slice` does not copy.
-        const bytes = new Uint8Array(piece.buffer, piece.byteOffset, piece.length);
+        // Use a plain Uint8Array, because `slice` on a Node `Buffer` does not copy.
+        const bytes = new Uint8Array(chunk.buffer, chunk.byteOffset, chunk.length);
         append(bytes, bytes.length, false);
-      } else copyIn(piece);
-      length += piece.length;
+      } else copyIn(chunk);
+      length += chunk.length;
     },
     at: (index) => {
       let offset = index;
@@ -128,5 +146,5 @@ export function createByteQueue(): ByteQueue {
   };
 }
 
-/** Whether a piece uses at least half of the buffer that it keeps in memory. */
-const fillsItsBuffer = (piece: Uint8Array): boolean => piece.length * 2 >= piece.buffer.byteLength;
+/** Returns whether a chunk covers at least half of its underlying buffer. */
+const fillsItsBuffer = (chunk: Uint8Array): boolean => chunk.length * 2 >= chunk.buffer.byteLength;

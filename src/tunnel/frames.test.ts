@@ -55,7 +55,7 @@ const frames: fc.Arbitrary<TunnelFrame> = fc.oneof(
   fc.record({ type: fc.constantFrom("ping" as const, "ack" as const), id: uint32 }),
 );
 
-test("an encoded frame is decoded to the same frame", () => {
+test("a frame survives an encode and decode round trip", () => {
   fc.assert(
     fc.property(frames, (frame) => {
       expect(decodeFrame(encodeFrame(frame))).toEqual({ ok: true, value: frame });
@@ -63,7 +63,7 @@ test("an encoded frame is decoded to the same frame", () => {
   );
 });
 
-test("changed and shortened frames never throw, and a decoded frame survives encoding", () => {
+test("corrupted and truncated frames never throw, and a decoded frame round-trips", () => {
   const changes = fc.array(fc.tuple(fc.nat(), fc.nat(255)), { maxLength: 4 });
   fc.assert(
     fc.property(frames, changes, fc.nat(500), (frame, changed, length) => {
@@ -76,18 +76,18 @@ test("changed and shortened frames never throw, and a decoded frame survives enc
   );
 });
 
-const requestWith = (parts: object): RequestHead => ({
+const requestWith = (overrides: object): RequestHead => ({
   method: "GET",
   authority: "",
   target: "/ping",
   fields: [],
-  ...parts,
+  ...overrides,
 });
 const encodeRequest = (head: RequestHead): Uint8Array =>
   encodeFrame({ type: "request", id: 1, head, body: new Uint8Array(), chunkedBytes: 0 });
 
-test("heads that would be invalid in HTTP are refused", () => {
-  const refused: readonly (RequestHead | ResponseHead)[] = [
+test("heads that would be invalid in HTTP are rejected", () => {
+  const invalidHeads: readonly (RequestHead | ResponseHead)[] = [
     requestWith({ method: "GET /x HTTP/1.1\r\n" }),
     requestWith({ method: "" }),
     requestWith({ target: "ping" }),
@@ -107,31 +107,31 @@ test("heads that would be invalid in HTTP are refused", () => {
         ["a", "2"],
       ],
     }),
-    requestWith({ fields: Array.from({ length: 65 }, (_, at) => [`a${at}`, ""]) }),
+    requestWith({ fields: Array.from({ length: 65 }, (_, index) => [`a${index}`, ""]) }),
     requestWith({ target: `/${"a".repeat(maxHeadBytes)}` }),
     requestWith({ fields: [["a", "ж"]] }),
     { status: 101, fields: [] },
     { status: 600, fields: [] },
     { status: 200.5, fields: [] },
   ];
-  for (const head of refused) expect(validateHead(head), JSON.stringify(head)).toBeDefined();
+  for (const head of invalidHeads) expect(validateHead(head), JSON.stringify(head)).toBeDefined();
 });
 
-test("invalid heads are refused when they are decoded, too", () => {
+test("invalid heads are also rejected by the decoder", () => {
   const bytes = encodeRequest(requestWith({ target: "/ping?x", fields: [["a", "bcd"]] }));
   const at = bytes.indexOf("b".charCodeAt(0));
   for (const evil of [0x0d, 0x00, 0x20, 0x7f]) {
     const forged = bytes.slice();
     forged[at] = evil;
-    expect(decodeFrame(forged)).toEqual({ ok: false, refusal: "not a header value" });
+    expect(decodeFrame(forged)).toEqual({ ok: false, error: "not a header value" });
   }
 });
 
-test("a head that is longer than its frame or than the limit is refused", () => {
+test("a head that exceeds its frame or the size limit is rejected", () => {
   const truncated = encodeRequest(requestWith({})).subarray(0, -1);
   const oversized = encodeRequest(requestWith({ target: `/${"a".repeat(maxHeadBytes)}` }));
   for (const bytes of [truncated, oversized])
-    expect(decodeFrame(bytes)).toEqual({ ok: false, refusal: "not a head" });
+    expect(decodeFrame(bytes)).toEqual({ ok: false, error: "not a head" });
 });
 
 test("a name in any script is sent as its UTF-8 bytes", () => {

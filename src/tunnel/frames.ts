@@ -1,23 +1,27 @@
 /**
- * The frames of a tunnel. Each one is one binary WebSocket message (docs/reference/tunnel.md §3), and begins
- * with its type (1 byte) and the id of its exchange (4 bytes). Numbers are big-endian.
+ * Encodes and decodes the frames of a tunnel, which carries HTTP over a WebSocket
+ * (docs/reference/tunnel.md §3). Each frame is one binary WebSocket message. It starts with its
+ * type (1 byte) and the id of its exchange (4 bytes), where an exchange is one request and its
+ * response. Numbers are big-endian.
  *
- * | type | frame | payload |
+ * | type | frame | payload (sizes in bytes) |
  * |---|---|---|
- * | 1, 2 | request, response | body bytes that follow in chunks (4), length of the head (2), head, body |
+ * | 1, 2 | request, response | length of the body that follows in chunks (4), head length (2), head, inline body |
  * | 3 | chunk | the next bytes of a large body |
- * | 4 | cancel | the reason (1) |
+ * | 4 | cancel | reason (1) |
  * | 5 | ping | none |
- * | 6 | ack | none: a chunk or a ping has arrived |
+ * | 6 | ack | none; acknowledges one chunk or ping |
  *
- * A head is a list of lines. Each of its characters stands for one byte (`latin1`), so that signed headers
- * arrive unchanged.
+ * A head holds the HTTP start line and headers as a list of lines. It is encoded as latin1, one
+ * byte per character, so that signed headers arrive unchanged.
  */
 
-import { accept, type Outcome, refuse } from "../nara/base/outcome.ts";
+import { err, ok, type Result } from "../nara/base/result.ts";
 import { fromUtf8, utf8 } from "../nara/codec/utf8.ts";
 
-/** Header names in lower case. Values hold one character for each byte. */
+/**
+ * HTTP headers. Names are in lower case, and values are latin1 strings with one character per byte.
+ */
 export type HeadFields = readonly (readonly [name: string, value: string])[];
 
 export interface RequestHead {
@@ -34,7 +38,7 @@ export interface ResponseHead {
   readonly fields: HeadFields;
 }
 
-/** Why an exchange was cancelled. */
+/** The reasons for cancelling an exchange. The index in this list is the code on the wire. */
 export const cancelReasons = [
   "gone",
   "deadline",
@@ -52,7 +56,7 @@ export type MessageFrame = (
 ) & {
   readonly id: number;
   readonly body: Uint8Array;
-  /** How many more bytes of the body follow in chunks. */
+  /** The number of body bytes that follow in chunk frames. */
   readonly chunkedBytes: number;
 };
 
@@ -66,54 +70,57 @@ const frameTypes = ["request", "response", "chunk", "cancel", "ping", "ack"] as 
 const payloadOffset = 5;
 const headOffset = payloadOffset + 6;
 
-/** Node accepts 16 KB of header lines by default, Go 1 MB. */
+/** The same as Node's default limit for HTTP headers. Go allows 1 MB. */
 export const maxHeadBytes = 16 * 1024;
 export const maxChunkBytes = 32 * 1024;
 export const maxFrameBytes = payloadOffset + maxChunkBytes;
 /** A nara's request has about ten headers. */
 const maxFields = 64;
 
-/** RFC 9110 §5.6.2. */
-const methodForm = /^[!#$%&'*+.^_`|~0-9A-Za-z-]{1,20}$/;
-const fieldNameForm = /^[!#$%&'*+.^_`|~0-9a-z-]{1,255}$/;
+/** An HTTP token (RFC 9110 §5.6.2). */
+const methodPattern = /^[!#$%&'*+.^_`|~0-9A-Za-z-]{1,20}$/;
+const fieldNamePattern = /^[!#$%&'*+.^_`|~0-9a-z-]{1,255}$/;
 /**
- * Visible bytes, spaces, tabs, and bytes above ASCII. Spaces and tabs are not allowed at the edges,
- * because HTTP removes them there.
+ * A header value may contain visible ASCII, bytes above 0x7f, spaces and tabs. It must not start or
+ * end with whitespace, because HTTP would strip that.
  */
-const fieldValueForm =
+const fieldValuePattern =
   /^(?:[\x21-\x7e\x80-\xff](?:[\t\x20-\x7e\x80-\xff]*[\x21-\x7e\x80-\xff])?)?$/;
-const targetForm = /^\/[\x21-\x7e\x80-\xff]*$/;
-const authorityForm = /^[A-Za-z0-9._:[\]-]{0,255}$/;
+const targetPattern = /^\/[\x21-\x7e\x80-\xff]*$/;
+const authorityPattern = /^[A-Za-z0-9._:[\]-]{0,255}$/;
 
-/** Returns why a head is invalid, or undefined. No part of a valid head contains a line break. */
+/**
+ * Returns an error message if a head is invalid, otherwise undefined. A valid head contains no line
+ * breaks, which prevents header injection.
+ */
 export function validateHead(head: RequestHead | ResponseHead): string | undefined {
   if ("status" in head) {
     const { status } = head;
     if (!Number.isInteger(status) || status < 200 || status > 599) return "not a final status";
   } else {
-    if (!methodForm.test(head.method)) return "not a method";
-    if (!targetForm.test(head.target)) return "not a path";
-    if (!authorityForm.test(head.authority)) return "not an authority";
+    if (!methodPattern.test(head.method)) return "not a method";
+    if (!targetPattern.test(head.target)) return "not a path";
+    if (!authorityPattern.test(head.authority)) return "not an authority";
   }
   if (head.fields.length > maxFields) return "too many headers";
   const seen = new Set<string>();
   for (const [name, value] of head.fields) {
-    if (!fieldNameForm.test(name)) return "not a header name";
-    if (!fieldValueForm.test(value)) return "not a header value";
+    if (!fieldNamePattern.test(name)) return "not a header name";
+    if (!fieldValuePattern.test(value)) return "not a header value";
     if (seen.has(name)) return "the same header twice";
     seen.add(name);
   }
   return headLength(head) > maxHeadBytes ? "a head that is too large" : undefined;
 }
 
-/** The number of bytes that a head takes in a frame. */
+/** Returns the encoded size of a head in bytes. */
 export function headLength(head: RequestHead | ResponseHead): number {
   let length = formatStartLines(head).length;
   for (const [name, value] of head.fields) length += name.length + value.length + 2;
   return length;
 }
 
-/** A head must have passed {@link validateHead}. */
+/** Encodes a frame. The head of a request or response must have passed {@link validateHead}. */
 export function encodeFrame(frame: TunnelFrame): Uint8Array {
   switch (frame.type) {
     case "request":
@@ -141,23 +148,26 @@ export function encodeFrame(frame: TunnelFrame): Uint8Array {
   }
 }
 
-/** Never throws. A body is a view into `bytes`. */
-export function decodeFrame(bytes: Uint8Array): Outcome<TunnelFrame> {
+/**
+ * Decodes and validates a frame. Never throws. The returned body is a view into `bytes`, not a
+ * copy.
+ */
+export function decodeFrame(bytes: Uint8Array): Result<TunnelFrame> {
   const type = frameTypes[readUint(bytes, 0, 1) - 1];
-  if (bytes.length < payloadOffset || type === undefined) return refuse("not a frame");
+  if (bytes.length < payloadOffset || type === undefined) return err("not a frame");
   const id = readUint(bytes, 1, 4);
   switch (type) {
     case "request":
     case "response":
       return decodeMessage(type, id, bytes);
     case "chunk":
-      return accept({ type, id, body: bytes.subarray(payloadOffset) });
+      return ok({ type, id, body: bytes.subarray(payloadOffset) });
     case "cancel": {
       const reason = cancelReasons[bytes[payloadOffset] ?? cancelReasons.length];
-      return reason ? accept({ type, id, reason }) : refuse("a cancel without a reason");
+      return reason ? ok({ type, id, reason }) : err("a cancel without a reason");
     }
     default:
-      return accept({ type, id });
+      return ok({ type, id });
   }
 }
 
@@ -165,11 +175,11 @@ function decodeMessage(
   type: MessageFrame["type"],
   id: number,
   bytes: Uint8Array,
-): Outcome<MessageFrame> {
+): Result<MessageFrame> {
   const chunkedBytes = readUint(bytes, payloadOffset, 4);
   const headBytes = readUint(bytes, payloadOffset + 4, 2);
   const bodyOffset = headOffset + headBytes;
-  if (headBytes > maxHeadBytes || bodyOffset > bytes.length) return refuse("not a head");
+  if (headBytes > maxHeadBytes || bodyOffset > bytes.length) return err("not a head");
   const lines = readLatin1(bytes.subarray(headOffset, bodyOffset)).split("\n");
   const body = bytes.subarray(bodyOffset);
   const frame: MessageFrame =
@@ -177,7 +187,7 @@ function decodeMessage(
       ? { type, id, head: parseRequestHead(lines), body, chunkedBytes }
       : { type, id, head: parseResponseHead(lines), body, chunkedBytes };
   const error = validateHead(frame.head);
-  return error === undefined ? accept(frame) : refuse(error);
+  return error === undefined ? ok(frame) : err(error);
 }
 
 const formatStartLines = (head: RequestHead | ResponseHead): string =>
@@ -199,10 +209,11 @@ const parseResponseHead = (lines: readonly string[]): ResponseHead => ({
   fields: pairFields(lines, 1),
 });
 
-/** @param list alternating names and values, from index `start` on */
+/** Groups alternating names and values into pairs, beginning at index `start`. */
 function pairFields(list: readonly string[], start: number): HeadFields {
   const fields: [string, string][] = [];
-  for (let at = start; at < list.length; at += 2) fields.push([list[at] ?? "", list[at + 1] ?? ""]);
+  for (let index = start; index < list.length; index += 2)
+    fields.push([list[index] ?? "", list[index + 1] ?? ""]);
   return fields;
 }
 
@@ -214,35 +225,37 @@ function allocateFrame({ type, id }: TunnelFrame, length: number): Uint8Array {
 }
 
 function writeUint(bytes: Uint8Array, offset: number, size: number, value: number): void {
-  for (let at = 0; at < size; at++) bytes[offset + at] = value >>> (8 * (size - 1 - at));
+  for (let index = 0; index < size; index++)
+    bytes[offset + index] = value >>> (8 * (size - 1 - index));
 }
 
-/** Missing bytes count as 0. */
+/** Reads a big-endian unsigned integer of `size` bytes. Bytes past the end count as 0. */
 function readUint(bytes: Uint8Array, offset: number, size: number): number {
   let value = 0;
-  for (let at = 0; at < size; at++) value = value * 256 + (bytes[offset + at] ?? 0);
+  for (let index = 0; index < size; index++) value = value * 256 + (bytes[offset + index] ?? 0);
   return value;
 }
 
 function writeLatin1(bytes: Uint8Array, offset: number, text: string): Uint8Array {
-  for (let at = 0; at < text.length; at++) bytes[offset + at] = text.charCodeAt(at);
+  for (let index = 0; index < text.length; index++) bytes[offset + index] = text.charCodeAt(index);
   return bytes;
 }
 
 function readLatin1(bytes: Uint8Array): string {
   let text = "";
-  // A call can only have a limited number of arguments, and spreading the bytes would take ten times as long.
-  for (let at = 0; at < bytes.length; at += 4096)
-    text += Reflect.apply(String.fromCharCode, undefined, bytes.subarray(at, at + 4096));
+  // Convert in batches, because the number of arguments of a call is limited. `Reflect.apply` is
+  // ten times faster here than spread syntax.
+  for (let offset = 0; offset < bytes.length; offset += 4096)
+    text += Reflect.apply(String.fromCharCode, undefined, bytes.subarray(offset, offset + 4096));
   return text;
 }
 
 const isAscii = (text: string): boolean => !/[\u0080-\uffff]/.test(text);
 
-/** Writes each UTF-8 byte of a text as one character, as Go does in headers. */
+/** Encodes text as a header value with one character per UTF-8 byte, which is what Go sends. */
 export const toFieldText = (text: string): string =>
   isAscii(text) ? text : readLatin1(utf8(text));
 
-/** Reads a text from characters that each stand for one UTF-8 byte. */
+/** Decodes a header value with one character per UTF-8 byte. It is the inverse of `toFieldText`. */
 export const fromFieldText = (text: string): string =>
   isAscii(text) ? text : fromUtf8(writeLatin1(new Uint8Array(text.length), 0, text));

@@ -1,90 +1,119 @@
 /**
- * With this handshake, a nara proves its key to a relay before the first frame (docs/reference/tunnel.md §2).
- * It has three text messages of JSON: challenge, answer, welcome. The answer signs all parts of the
- * challenge, so it is not valid at another relay, in another connection or later.
+ * The challenge-response handshake that opens a tunnel (docs/reference/tunnel.md §2). A tunnel is a
+ * nara's WebSocket to a relay, the server component that forwards mesh requests. The handshake
+ * authenticates the nara, and consists of three JSON text messages: the relay's challenge, the
+ * nara's response, and the relay's welcome.
+ *
+ * The response signs every field of the challenge, so it cannot be replayed at another relay, on
+ * another connection or at a later time.
  */
 
 import * as v from "valibot";
-import { accept, type Outcome, refuse } from "../nara/base/outcome.ts";
-import { type Guide, type KeyPair, maxGuides, type SignatureClaim } from "../nara/base/ports.ts";
+import {
+  type BootstrapPeer,
+  type KeyPair,
+  maxBootstrapPeers,
+  type SignatureClaim,
+} from "../nara/base/ports.ts";
+import { err, ok, type Result } from "../nara/base/result.ts";
 import { parseJsonAs, wholeNumber } from "../nara/base/schemas.ts";
 import { decodeBase64, encodeBase64 } from "../nara/codec/base64.ts";
 import { utf8 } from "../nara/codec/utf8.ts";
 
 /** The WebSocket subprotocol. */
 export const tunnelProtocol = "nara-tunnel";
-/** The close reason of a tunnel whose key has opened another one. */
+/** The close reason when the same key has opened a newer tunnel. */
 export const displacedReason = "opened again elsewhere";
-/** The close reason of a tunnel whose key has been erased. */
+/** The close reason when the nara's data has been erased from the server. */
 export const erasedReason = "this nara has been erased";
-/** The frames of docs/reference/tunnel.md §3. */
+/** The protocol version. It covers the frame format in docs/reference/tunnel.md §3. */
 const tunnelVersion = 2;
-/** The same as for signed requests of the mesh (docs/reference/protocol/mesh-runtime-checkpoints.md §1). */
+/**
+ * The same tolerance as for signed mesh requests
+ * (docs/reference/protocol/mesh-runtime-checkpoints.md §1).
+ */
 const maxClockSkewMs = 30_000;
-/** Longest time between a challenge and its answer. */
+/** The maximum time between a challenge and its response. */
 export const handshakeTimeoutMs = 10_000;
-/** How long the relay keeps a nara's address after its tunnel has ended. */
-export const addressKeptMs = 30_000;
-/** A name of 63 code points with 4 bytes each and a host of 255 characters fit easily. */
+/** How long the relay reserves a nara's mesh address after its tunnel has closed. */
+export const addressReservationMs = 30_000;
+/**
+ * The size limit of a handshake message. It leaves ample space for a name of 63 four-byte code
+ * points and a host of 255 characters.
+ */
 export const maxHandshakeBytes = 4 * 1024;
 const nonceBytes = 32;
-/** Why a nara does not answer the challenge of a relay from another release. */
+/** The error when the relay does not support this protocol version. */
 export const otherVersionReason = "the relay speaks another version";
 /** The close reason of a server that offers no tunnels. */
 export const noMeshReason = "this server has no mesh";
-/** Go naras live there, and all naras of a server that has few. */
+/**
+ * The number of the default village. All Go naras live there. Other naras join it until it is full.
+ */
 export const firstVillage = 1;
 
-/** Where a nara wants to live. Only a nara that is new to the server has a say. */
-export interface VillageWish {
-  /** The village in which it has lived since its start; 0 for none. */
+/**
+ * The village that a nara would like to join. The relay considers it only if the nara has no
+ * village assignment yet.
+ */
+export interface VillagePreference {
+  /** The village that the nara has been in since it started, or 0 if it has not joined one. */
   readonly village: number;
-  /** The name of the friend who has invited it; "" for none. */
+  /** The name of the friend who invited the nara and whose village it wants to join, or "". */
   readonly near: string;
 }
 
 export interface Challenge {
   /** 32 random bytes for this challenge only. */
   readonly nonce: Uint8Array;
-  /** The relay's address as the nara called it, `host:port`. */
+  /** The relay's address as the nara dialled it, as `host:port`. */
   readonly host: string;
   /** The relay's time, Unix milliseconds. */
   readonly timeMs: number;
 }
 
-export interface ChallengeAnswer {
+export interface ChallengeResponse {
   readonly name: string;
   readonly id: string;
   readonly publicKey: Uint8Array;
-  /** The signature. Verify it before you believe anything in the answer. */
+  /** The signature that the caller must verify. The other fields are untrusted until then. */
   readonly claim: SignatureClaim;
-  /** Undefined if the nara does not use the plaza of this server, or knows no villages. */
-  readonly wish: VillageWish | undefined;
+  /** Undefined if the nara does not use this server's plaza, or does not support villages. */
+  readonly villagePreference: VillagePreference | undefined;
 }
 
 export interface Welcome {
-  /** The address at which others call the nara. The nara announces it as its mesh address. */
+  /**
+   * The mesh address that the relay has assigned. The nara announces it, and receives requests at
+   * it.
+   */
   readonly address: string;
   readonly village: number;
-  /** The residents of that village. */
-  readonly guides: readonly Guide[];
+  /**
+   * The bootstrap peers: residents of the nara's village, which the nara trusts by configuration.
+   */
+  readonly guides: readonly BootstrapPeer[];
   /** The ephemeral X25519 key for the server API (relay-requests.ts). */
   readonly sessionKey?: Uint8Array | undefined;
 }
 
-/** The nara that answers a challenge. */
+/** The identity with which a nara responds to a challenge. */
 export interface TunnelIdentity {
   readonly name: string;
   readonly id: string;
   readonly keyPair: KeyPair;
 }
 
+/** Returns a schema for base64 text that decodes to exactly `byteCount` bytes. */
 export const base64Of = (byteCount: number) =>
   v.pipe(
     v.string(),
     v.check((text) => decodeBase64(text)?.length === byteCount),
   );
-/** A list whose invalid entries are left out. */
+/**
+ * Returns a schema for a list that is truncated to `maxLength` and whose invalid entries are
+ * dropped.
+ */
 export const lenientList = <Entry>(entry: v.GenericSchema<unknown, Entry>, maxLength: number) =>
   v.pipe(
     v.fallback(v.array(v.unknown()), []),
@@ -92,7 +121,9 @@ export const lenientList = <Entry>(entry: v.GenericSchema<unknown, Entry>, maxLe
       list.slice(0, maxLength).filter((item): item is Entry => v.is(entry, item)),
     ),
   );
-/** The signed text has one line for each field. */
+/**
+ * Signed fields must not contain line breaks, because these separate the fields in the signed text.
+ */
 const singleLine = v.regex(/^[^\n\r]*$/);
 
 const challengeSchema = v.object({
@@ -102,88 +133,95 @@ const challengeSchema = v.object({
   time: wholeNumber(1),
 });
 const versionSchema = v.object({ version: v.literal(tunnelVersion) });
-const answerSchema = v.object({
+const responseSchema = v.object({
   name: v.pipe(v.string(), singleLine),
   /** Base58. */
   id: v.pipe(v.string(), v.regex(/^[1-9A-HJ-NP-Za-km-z]{1,64}$/)),
   key: v.pipe(v.string(), singleLine),
   signature: v.string(),
 });
-const wishSchema = v.object({ village: wholeNumber(0), near: v.string() });
+const villagePreferenceSchema = v.object({ village: wholeNumber(0), near: v.string() });
 const welcomeSchema = v.object({
   ...versionSchema.entries,
   address: v.pipe(v.string(), v.maxLength(255)),
   village: v.fallback(wholeNumber(1), firstVillage),
-  guides: v.optional(lenientList(v.object({ name: v.string(), key: base64Of(32) }), maxGuides), []),
+  guides: v.optional(
+    lenientList(v.object({ name: v.string(), key: base64Of(32) }), maxBootstrapPeers),
+    [],
+  ),
   session: v.optional(v.string()),
 });
 
 const parseMessage = <Value>(schema: v.GenericSchema<unknown, Value>, text: string) =>
   text.length > maxHandshakeBytes ? undefined : parseJsonAs(schema, text);
 
-export const challengeText = ({ nonce, host, timeMs }: Challenge): string =>
+export const encodeChallenge = ({ nonce, host, timeMs }: Challenge): string =>
   JSON.stringify({ versions: [tunnelVersion], nonce: encodeBase64(nonce), host, time: timeMs });
 
-export const welcomeText = ({ address, village, guides, sessionKey }: Welcome): string =>
+export const encodeWelcome = ({ address, village, guides, sessionKey }: Welcome): string =>
   JSON.stringify({
     version: tunnelVersion,
     address,
     village,
-    guides: guides.slice(0, maxGuides).map(({ name, publicKey }) => ({ name, key: publicKey })),
+    guides: guides
+      .slice(0, maxBootstrapPeers)
+      .map(({ name, publicKey }) => ({ name, key: publicKey })),
     session: sessionKey && encodeBase64(sessionKey),
   });
 
 /**
- * Answers a challenge, or refuses one that must not be answered.
+ * Validates a challenge, and returns the signed response as JSON. Returns an error if the challenge
+ * is malformed, or has the wrong version, host or time.
  *
- * @param calledHost the host that the nara called. If a relay forwards the challenge of another
- * relay, the hosts differ.
- * @param nowMs the nara's own time, Unix milliseconds.
+ * @param dialledHost the host to which the nara connected. It differs from the challenge's host if
+ *   a malicious relay forwards the challenge of another relay
+ * @param nowMs the nara's time in Unix milliseconds
  */
-export function answerChallenge(
+export function respondToChallenge(
   text: string,
   identity: TunnelIdentity,
-  calledHost: string,
+  dialledHost: string,
   nowMs: number,
-  wish?: VillageWish,
-): Outcome<string> {
+  villagePreference?: VillagePreference,
+): Result<string> {
   const challenge = parseMessage(challengeSchema, text);
-  if (challenge === undefined) return refuse("the server at this address is not a relay");
+  if (challenge === undefined) return err("the server at this address is not a relay");
   const { versions, nonce, host, time } = challenge;
-  if (!versions.includes(tunnelVersion)) return refuse(otherVersionReason);
-  if (host !== calledHost) return refuse("the relay's challenge is meant for another host");
+  if (!versions.includes(tunnelVersion)) return err(otherVersionReason);
+  if (host !== dialledHost) return err("the relay's challenge is meant for another host");
   const skewMs = nowMs - time;
   if (Math.abs(skewMs) > maxClockSkewMs) {
     const ahead = skewMs > 0 ? "ahead of" : "behind";
-    return refuse(`this clock is ${Math.round(Math.abs(skewMs) / 1000)} s ${ahead} the relay's`);
+    return err(`this clock is ${Math.round(Math.abs(skewMs) / 1000)} s ${ahead} the relay's`);
   }
   const key = encodeBase64(identity.keyPair.publicKey);
   const { name, id } = identity;
   const signature = encodeBase64(
     identity.keyPair.sign(utf8(signedText({ nonce, host, time, name, id, key }))),
   );
-  return accept(JSON.stringify({ version: tunnelVersion, name, id, key, signature, ...wish }));
+  return ok(
+    JSON.stringify({ version: tunnelVersion, name, id, key, signature, ...villagePreference }),
+  );
 }
 
 /**
- * Reads the answer to a challenge. The signature is not verified here.
+ * Parses the response to a challenge. The caller must verify the signature in the returned `claim`.
  *
- * @param nowMs the relay's time, Unix milliseconds.
+ * @param nowMs the relay's time in Unix milliseconds
  */
-export function readAnswer(
+export function parseChallengeResponse(
   text: string,
   challenge: Challenge,
   nowMs: number,
-): Outcome<ChallengeAnswer> {
-  if (!parseMessage(versionSchema, text))
-    return refuse(`this relay speaks version ${tunnelVersion}`);
-  const answer = parseMessage(answerSchema, text);
-  if (answer === undefined) return refuse("not an answer");
-  const { name, id, key, signature } = answer;
-  if (Math.abs(nowMs - challenge.timeMs) > maxClockSkewMs) return refuse("an answer too late");
+): Result<ChallengeResponse> {
+  if (!parseMessage(versionSchema, text)) return err(`this relay speaks version ${tunnelVersion}`);
+  const response = parseMessage(responseSchema, text);
+  if (response === undefined) return err("not an answer");
+  const { name, id, key, signature } = response;
+  if (Math.abs(nowMs - challenge.timeMs) > maxClockSkewMs) return err("an answer too late");
   const publicKey = decodeBase64(key);
   const signatureBytes = decodeBase64(signature);
-  if (publicKey?.length !== 32 || signatureBytes?.length !== 64) return refuse("not an answer");
+  if (publicKey?.length !== 32 || signatureBytes?.length !== 64) return err("not an answer");
   const message = utf8(
     signedText({
       nonce: encodeBase64(challenge.nonce),
@@ -194,21 +232,21 @@ export function readAnswer(
       key,
     }),
   );
-  const wish = parseMessage(wishSchema, text);
-  return accept({
+  const villagePreference = parseMessage(villagePreferenceSchema, text);
+  return ok({
     name,
     id,
     publicKey,
-    wish,
+    villagePreference,
     claim: { publicKey, message, signature: signatureBytes },
   });
 }
 
-export function readWelcome(text: string): Outcome<Welcome> {
+export function parseWelcome(text: string): Result<Welcome> {
   const welcome = parseMessage(welcomeSchema, text);
-  if (welcome === undefined) return refuse("the relay sent an invalid welcome");
+  if (welcome === undefined) return err("the relay sent an invalid welcome");
   const { address, village, guides, session } = welcome;
-  return accept({
+  return ok({
     address,
     village,
     guides: guides.map(({ name, key }) => ({ name, publicKey: key })),
@@ -225,6 +263,9 @@ interface SignedFields {
   readonly key: string;
 }
 
-/** No other signed text of a nara begins like this, because names have no spaces. */
+/**
+ * Returns the text that the response signs. Its first line provides domain separation: no other
+ * text that a nara signs can start with it, because names contain no spaces.
+ */
 const signedText = ({ nonce, host, time, name, id, key }: SignedFields): string =>
   ["nara tunnel v1", nonce, host, time, name, id, key].join("\n");

@@ -3,54 +3,57 @@ import { encodeBase64 } from "../nara/codec/base64.ts";
 import {
   createApiCipher,
   directoryTarget,
-  directoryText,
+  encodeDirectory,
   maxDirectoryBytes,
   maxListedNaras,
-  readDirectory,
+  parseDirectory,
 } from "./relay-requests.ts";
 
 const publicKey = encodeBase64(new Uint8Array(32).fill(7));
 const bob = { name: "bob", publicKey, meshIp: "relay.example:7501" };
 
-test("a list is read as it was written", () => {
-  expect(readDirectory(directoryText([bob]))).toEqual([bob]);
-  expect(readDirectory(directoryText([]))).toEqual([]);
+test("a directory survives an encode and parse round trip", () => {
+  expect(parseDirectory(encodeDirectory([bob]))).toEqual([bob]);
+  expect(parseDirectory(encodeDirectory([]))).toEqual([]);
   expect(directoryTarget()).toBe("/naras");
   expect(directoryTarget("señor bob&co")).toBe("/naras?name=se%C3%B1or%20bob%26co");
 });
 
-test("a list with sixteen long entries fits into an answer, and further entries are ignored", () => {
+test("sixteen long entries fit into a response, and further entries are ignored", () => {
   const long = { ...bob, name: "𝒏".repeat(63), meshIp: "h".repeat(255) };
-  const text = directoryText(Array(maxListedNaras).fill(long));
+  const text = encodeDirectory(Array(maxListedNaras).fill(long));
   expect(Buffer.byteLength(text)).toBeLessThan(maxDirectoryBytes);
-  expect(readDirectory(directoryText(Array(40).fill(bob)))).toHaveLength(maxListedNaras);
+  expect(parseDirectory(encodeDirectory(Array(40).fill(bob)))).toHaveLength(maxListedNaras);
 });
 
-test("invalid entries are left out", () => {
+test("invalid entries are dropped", () => {
   const { name, meshIp: address } = bob;
   const key = publicKey;
   const naras = [
-    ...[null, 7, "bob", [], {}],
-    ...[
-      { name, key },
-      { name, address },
-      { key, address },
-    ],
-    ...[
-      { name, key: "AAAA", address },
-      { name, key: 7, address },
-      { name, key, address: "" },
-      { name, key, address: "h".repeat(256) },
-    ],
+    null,
+    7,
+    "bob",
+    [],
+    {},
+    { name, key },
+    { name, address },
+    { key, address },
+    { name, key: "AAAA", address },
+    { name, key: 7, address },
+    { name, key, address: "" },
+    { name, key, address: "h".repeat(256) },
     { name: "carol", key, address },
   ];
-  expect(readDirectory(JSON.stringify({ naras }))).toEqual([{ ...bob, name: "carol" }]);
+  expect(parseDirectory(JSON.stringify({ naras }))).toEqual([{ ...bob, name: "carol" }]);
   for (const text of ["", "null", "[]", "{}", '{"naras":{}}', '{"naras":']) {
-    expect(readDirectory(text)).toEqual([]);
+    expect(parseDirectory(text)).toEqual([]);
   }
 });
 
-/** Every connection has the same secret, as after a replayed welcome. */
+/**
+ * Creates the cipher of a new connection. All have the same secret, as they would after a replayed
+ * welcome.
+ */
 const connect = () => createApiCipher(new Uint8Array(32).fill(7));
 
 test("a replayed welcome neither repeats a keystream nor makes an old response valid", () => {

@@ -1,6 +1,9 @@
 /**
- * The requests between a nara and its relay itself (docs/reference/tunnel.md §5): the directory of naras, the
- * last will, the server API and the new-mail notification.
+ * The requests between a nara and its relay (docs/reference/tunnel.md §5): the directory of naras,
+ * the last will, the server API and the new-mail notification.
+ *
+ * The relay is the server component that forwards mesh requests between naras. A nara connects to
+ * it by a WebSocket, the tunnel. The requests in this module are not forwarded.
  */
 
 import { xchacha20poly1305 } from "@noble/ciphers/chacha.js";
@@ -17,9 +20,12 @@ import { base64Of, lenientList } from "./handshake.ts";
 /** Requests with this authority are for the relay itself. */
 export const relayAuthority = "";
 export const directoryPath = "/naras";
-/** Most entries in one answer. A gossip round calls at most 5 naras (events-and-ledger §7). */
+/**
+ * The maximum number of entries in a directory response. This is ample, because a nara exchanges
+ * zines with at most 5 naras per round (events-and-ledger.md §7).
+ */
 export const maxListedNaras = 16;
-/** 16 entries with names of 63 code points and addresses of 255 characters fit. */
+/** Large enough for 16 entries with names of 63 code points and addresses of 255 characters. */
 export const maxDirectoryBytes = 16 * 1024;
 const entrySchema = v.object({
   name: v.string(),
@@ -28,35 +34,44 @@ const entrySchema = v.object({
 });
 const directorySchema = v.object({ naras: lenientList(entrySchema, maxListedNaras) });
 
-/** @param name the nara to ask for. Without it, the relay chooses some naras. */
+/**
+ * Returns the request target for looking up one nara, or for a random sample of naras if `name` is
+ * omitted.
+ */
 export const directoryTarget = (name?: string): string =>
   name === undefined ? directoryPath : `${directoryPath}?name=${encodeURIComponent(name)}`;
 
-/** Asks to which keys these names belong. */
+/** Returns the request target for looking up the public keys that own these names. */
 export const ownersTarget = (names: readonly string[]): string =>
   `${directoryPath}?owners=${names.map(encodeURIComponent).join()}`;
 
-export const directoryText = (listed: readonly MeshHint[]): string =>
+export const encodeDirectory = (listed: readonly MeshHint[]): string =>
   JSON.stringify({
     naras: listed.map(({ name, publicKey, meshIp }) => ({ name, key: publicKey, address: meshIp })),
   });
 
 /**
- * Invalid entries are left out, and so are those after the sixteenth. The list proves nothing: each nara in it
- * must still prove its key.
+ * Parses a directory response. Invalid entries and those beyond `maxListedNaras` are dropped. The
+ * directory is untrusted: each listed nara must still prove its key.
  */
-export function readDirectory(text: string): readonly MeshHint[] {
+export function parseDirectory(text: string): readonly MeshHint[] {
   const naras = parseJsonAs(directorySchema, text)?.naras ?? [];
   return naras.map(({ name, key, address }) => ({ name, publicKey: key, meshIp: address }));
 }
 
-/** The body is a chau that the relay publishes if the nara disappears, or empty to withdraw the earlier one. */
-export const keptChauPath = "/chau";
+/**
+ * The path at which a nara sets its last will. The body is a chau that the relay publishes if the
+ * nara disappears. An empty body withdraws the last will.
+ */
+export const lastWillPath = "/chau";
 
-/** The largest body of a request or a response. */
+/** The size limit for the body of a server API request or response. */
 export const maxApiBodyBytes = 256 * 1024;
 
-/** @param sequence counts the requests of one connection, from 1 */
+/**
+ * Returns the head of a server API request.
+ * @param sequence the request's number within its connection, starting at 1
+ */
 export const apiRequestHead = (sequence: number): RequestHead => ({
   method: "POST",
   authority: relayAuthority,
@@ -64,8 +79,8 @@ export const apiRequestHead = (sequence: number): RequestHead => ({
   fields: [],
 });
 
-/** Returns undefined unless this is an API request. */
-export function readApiSequence({ method, authority, target }: RequestHead): number | undefined {
+/** Returns the sequence number of a server API request, or undefined for any other request. */
+export function parseApiSequence({ method, authority, target }: RequestHead): number | undefined {
   if (method !== "POST" || authority !== relayAuthority) return undefined;
   const digits = /^\/api\/(\d{1,15})$/.exec(target)?.[1];
   return digits === undefined ? undefined : Number(digits);
@@ -81,29 +96,38 @@ export const mailNotificationHead: RequestHead = {
 };
 export const isMailNotification = ({ fields }: RequestHead): boolean =>
   fields.some(([name, value]) => name === notificationHeader && value === "mail");
-/** The status of the response to a notification. */
+/**
+ * The response statuses with which a nara tells the relay whether its page has the user's focus,
+ * after a new-mail notification.
+ */
 export const focusStatus = { focused: 200, away: 202 } as const;
 
 const nonceBytes = 24;
 
 /**
- * The client chooses a random nonce for each request, and the response uses it under a second key. A
- * counter would not do: an intermediary can replay a welcome, so that the client derives the same keys again.
- * Decryption returns JSON, or undefined if the body is not authentic.
+ * AEAD (XChaCha20-Poly1305) for the server API. The decrypt methods return JSON text, or undefined
+ * if authentication fails.
+ *
+ * The client chooses a random nonce for each request, and the response reuses that nonce under a
+ * second key. A counter would be unsafe as a nonce, because an intermediary can replay the relay's
+ * handshake message and so make the client derive the same keys again.
  */
 export interface ApiCipher {
   encryptRequest(sequence: number, message: unknown): Uint8Array;
   decryptRequest(sequence: number, request: Uint8Array): string | undefined;
-  /** Call this only once for each request. */
+  /** Encrypts the response to `request`. Call it only once per request, or the nonce is reused. */
   encryptResponse(request: Uint8Array, message: unknown): Uint8Array;
   decryptResponse(request: Uint8Array, response: Uint8Array): string | undefined;
 }
 
 /**
- * A server that does not know its host names cannot detect that a hostile server has relayed its
- * challenge. Requests and responses are therefore encrypted with a session key, which comes from X25519
- * between the nara's identity key and an ephemeral key of the server. An intermediary cannot compute it.
- * Signing only the requests would not be enough, because forged responses can make a nara delete its data.
+ * Creates the cipher of one connection. Its keys are derived with HKDF from the X25519 secret
+ * between the nara's identity key and an ephemeral key of the server.
+ *
+ * The encryption defends against a man in the middle. A malicious server could forward the
+ * handshake between a nara and an honest server. The honest server cannot detect this unless it
+ * knows its own host names. The malicious server still cannot compute the secret. Signing only the
+ * requests would not be enough, because forged responses can make a nara delete its data.
  */
 export function createApiCipher(sharedSecret: Uint8Array): ApiCipher {
   const keys = hkdf(sha256, sharedSecret, undefined, utf8("nara server api v1"), 64);

@@ -1,25 +1,25 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { accept, refuse } from "../nara/base/outcome.ts";
+import { err, ok } from "../nara/base/result.ts";
 import { createVirtualClock } from "../nara/testing/virtual-clock.ts";
 import { encodeFrame, maxChunkBytes, type RequestHead, type TunnelFrame } from "./frames.ts";
 import {
-  type CallResult,
   type CancelToken,
   createTunnel,
-  type RequestOptions,
+  type ExchangeResult,
   signalCancel,
+  type TunnelRequestOptions,
   tunnelLimits,
 } from "./tunnel.ts";
 
 const head: RequestHead = { method: "POST", authority: "", target: "/dm", fields: [] };
-const ok = { status: 200, fields: [] };
+const okHead = { status: 200, fields: [] };
 const mb = 1024 * 1024;
 const bytesOf = (length: number) => new Uint8Array(length).fill(length % 251);
-const responseOf = (length: number): CallResult => accept({ head: ok, body: bytesOf(length) });
+const responseOf = (length: number): ExchangeResult => ok({ head: okHead, body: bytesOf(length) });
 const sum = (numbers: readonly number[]): number => numbers.reduce((a, b) => a + b, 0);
 
-/** Two ends of a tunnel. Frames wait in `unsent` until they are delivered. */
+/** Creates both ends of a tunnel. Frames stay in `unsent` until the test delivers them. */
 function createPair(memoryBytes = Number.POSITIVE_INFINITY) {
   const clock = createVirtualClock();
   const createEnd = (side: "nara" | "relay") => {
@@ -28,7 +28,7 @@ function createPair(memoryBytes = Number.POSITIVE_INFINITY) {
     const served: {
       body: Uint8Array;
       token: CancelToken | undefined;
-      respond(result: CallResult): void;
+      respond(result: ExchangeResult): void;
     }[] = [];
     const tunnel = createTunnel({
       side,
@@ -46,7 +46,7 @@ function createPair(memoryBytes = Number.POSITIVE_INFINITY) {
         return state.chargedBytes <= memoryBytes;
       },
     });
-    const request = (length: number, options: Partial<RequestOptions> = {}) =>
+    const request = (length: number, options: Partial<TunnelRequestOptions> = {}) =>
       tunnel.request(head, bytesOf(length), { maxResponseBytes: 16 * mb, ...options });
     return { tunnel, state, unsent, served, request };
   };
@@ -64,13 +64,13 @@ function createPair(memoryBytes = Number.POSITIVE_INFINITY) {
 }
 
 test.each([0, 10, tunnelLimits.inlineBodyBytes + 1, 2 * maxChunkBytes, mb + 1])(
-  "both ends can send and answer requests of %i bytes at the same time",
+  "both ends can exchange requests and responses of %i bytes concurrently",
   async (length) => {
     const { nara, relay, deliver } = createPair();
     const results = [nara.request(length), relay.request(length)];
     await deliver();
     for (const { body, respond } of [...nara.served, ...relay.served])
-      respond(accept({ head: ok, body }));
+      respond(ok({ head: okHead, body }));
     await deliver();
     for (const result of await Promise.all(results))
       expect(result.ok && Buffer.compare(result.value.body, bytesOf(length))).toBe(0);
@@ -107,7 +107,7 @@ test("all incomplete bodies together take no more memory than the largest one", 
   expect(relay.state.peakBytes).toBeLessThanOrEqual(1.01 * 4 * mb);
 });
 
-test("a body that is too large is refused at its head, and the rest is not sent", async () => {
+test("an oversized body is rejected at its head, and the rest is not sent", async () => {
   const { nara, relay, deliver } = createPair();
   const results = [
     nara.request(tunnelLimits.requestBodyBytes + 1),
@@ -116,33 +116,33 @@ test("a body that is too large is refused at its head, and the rest is not sent"
   await deliver();
   relay.served[0]?.respond(responseOf(mb + 1));
   await deliver();
-  expect(await Promise.all(results)).toEqual([refuse("too large"), refuse("too large")]);
+  expect(await Promise.all(results)).toEqual([err("too large"), err("too large")]);
   expect([nara.state.peakBytes, relay.state.chargedBytes]).toEqual([0, 0]);
 });
 
-test("an exchange without memory is cancelled, and the tunnel stays open", async () => {
+test("an exchange that exceeds the memory limit is cancelled, and the tunnel stays open", async () => {
   const { nara, relay, deliver } = createPair(100_000);
   const results = [nara.request(mb), nara.request(0), nara.request(0)];
   await deliver();
   relay.served[0]?.respond(responseOf(mb));
   relay.served[1]?.respond(responseOf(10));
   await deliver();
-  expect(await Promise.all(results)).toEqual([refuse("busy"), refuse("busy"), responseOf(10)]);
+  expect(await Promise.all(results)).toEqual([err("busy"), err("busy"), responseOf(10)]);
   expect(relay.state).toMatchObject({ chargedBytes: 0, closeReason: "" });
 });
 
-test("a request above the limit is refused until another one is cancelled", async () => {
+test("a request above the concurrency limit is rejected until another one is cancelled", async () => {
   const { nara, relay, deliver } = createPair();
   const token: CancelToken = { isCancelled: false };
   const first = nara.request(0, { token });
   for (let count = 1; count < tunnelLimits.openRequests; count++) void nara.request(0);
   const excess = nara.request(0);
   await deliver();
-  expect(await excess).toEqual(refuse("busy"));
+  expect(await excess).toEqual(err("busy"));
   signalCancel(token);
   void nara.request(0);
   await deliver();
-  expect(await first).toEqual(refuse("gone"));
+  expect(await first).toEqual(err("gone"));
   expect(relay.served[0]?.token?.isCancelled).toBe(true);
   expect(relay.served).toHaveLength(tunnelLimits.openRequests + 1);
 });
@@ -151,11 +151,11 @@ test("no exchange begins while the socket is congested", async () => {
   const { nara, relay, deliver } = createPair();
   const incoming = nara.request(0);
   relay.unsent.push(new Uint8Array(tunnelLimits.unsentBytes + 1));
-  expect(await relay.request(0)).toEqual(refuse("busy"));
+  expect(await relay.request(0)).toEqual(err("busy"));
   for (const frame of nara.unsent.splice(0)) relay.tunnel.receive(frame);
   relay.unsent.shift();
   await deliver();
-  expect(await incoming).toEqual(refuse("busy"));
+  expect(await incoming).toEqual(err("busy"));
 });
 
 test("an invalid head is never sent", async () => {
@@ -164,18 +164,18 @@ test("an invalid head is never sent", async () => {
   const request = nara.tunnel.request({ ...head, fields }, bytesOf(0), { maxResponseBytes: 0 });
   const response = nara.request(0);
   await deliver();
-  relay.served[0]?.respond(accept({ head: { status: 200, fields }, body: bytesOf(0) }));
+  relay.served[0]?.respond(ok({ head: { status: 200, fields }, body: bytesOf(0) }));
   await deliver();
-  expect([await request, await response]).toEqual([refuse("failed"), refuse("failed")]);
+  expect([await request, await response]).toEqual([err("failed"), err("failed")]);
 });
 
-test("an exchange that takes too long is cancelled at both ends", async () => {
+test("an exchange that times out is cancelled at both ends", async () => {
   const { clock, nara, relay, deliver } = createPair();
   const result = nara.request(0, { timeoutMs: 10_000 });
   await deliver();
   await clock.advance(10_000);
   await deliver();
-  expect(await result).toEqual(refuse("deadline"));
+  expect(await result).toEqual(err("deadline"));
   expect(relay.served[0]?.token?.isCancelled).toBe(true);
 });
 
@@ -194,7 +194,7 @@ test("a half-sent request and an unread response are released after the timeout"
   expect(relay.state).toMatchObject({ chargedBytes: 0, closeReason: "" });
 });
 
-test("a silent other end gets a ping, and later the tunnel is closed", async () => {
+test("an idle peer is pinged, and the tunnel is closed after the idle timeout", async () => {
   const { clock, relay, deliver } = createPair();
   for (let count = 0; count < 4; count++) {
     await clock.advance(15_000);
@@ -204,7 +204,7 @@ test("a silent other end gets a ping, and later the tunnel is closed", async () 
   const result = relay.request(0);
   await clock.advance(45_000);
   expect(relay.state.closeReason).toBe("nothing was heard any more");
-  expect([await result, await relay.request(0)]).toEqual([refuse("gone"), refuse("gone")]);
+  expect([await result, await relay.request(0)]).toEqual([err("gone"), err("gone")]);
 });
 
 const request = (id: number, chunkedBytes = 0): TunnelFrame => ({
@@ -217,7 +217,7 @@ const request = (id: number, chunkedBytes = 0): TunnelFrame => ({
 const response = (id: number, chunkedBytes = 0): TunnelFrame => ({
   type: "response",
   id,
-  head: ok,
+  head: okHead,
   body: bytesOf(0),
   chunkedBytes,
 });
@@ -256,7 +256,7 @@ test.each<TunnelFrame>([
   {
     type: "response",
     id: 2,
-    head: { ...ok, fields: largeFields },
+    head: { ...okHead, fields: largeFields },
     body: bytesOf(0),
     chunkedBytes: 1,
   },
@@ -280,7 +280,7 @@ test("a tiny chunk is charged with the block that is allocated for it", () => {
   expect(relay.state.chargedBytes).toBeGreaterThan(2 * maxChunkBytes);
 });
 
-test("no body keeps the read buffer of the socket in memory", () => {
+test("no body pins the socket's read buffer", () => {
   const { relay } = createPair();
   const readBuffer = new Uint8Array(2 * maxChunkBytes);
   const small: TunnelFrame = { type: "request", id: 3, head, body: bytesOf(10), chunkedBytes: 0 };
@@ -299,7 +299,7 @@ test("no body keeps the read buffer of the socket in memory", () => {
   expect(relay.served.map(({ body }) => body)).toEqual([bytesOf(10), large]);
 });
 
-test("random frames never throw, and leave no memory and no open request behind", async () => {
+test("random frames never throw, and leak neither memory nor requests", async () => {
   const [id, length] = [fc.nat(9), fc.nat(3)];
   const frame = fc.oneof(
     ...[request, response, chunk].map((make) => fc.tuple(id, length).map((all) => make(...all))),

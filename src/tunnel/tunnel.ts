@@ -1,16 +1,19 @@
 /**
- * Multiplexes HTTP requests over one WebSocket (docs/reference/tunnel.md §4). Both ends run this code, and both
- * can send requests. An exchange is one request and its response. Each is delivered whole.
+ * Multiplexes HTTP requests over one WebSocket (docs/reference/tunnel.md §4). One end is a nara,
+ * and the other end is the server's relay, which forwards mesh requests. Both ends run this code,
+ * and both can send requests. An exchange is one request and its response. Messages are buffered
+ * and delivered whole, not streamed.
  *
- * A small message is one frame. A large body follows its head in chunks, of which only a few may be
- * unacknowledged, so that other frames never queue behind all of it. The body with the fewest remaining bytes
- * goes first. So all incomplete bodies at the receiver together are never larger than the largest one.
+ * A small message is a single frame. A large body follows its head in chunks, with a sliding window
+ * of unacknowledged chunks to avoid head-of-line blocking. The body with the fewest remaining bytes
+ * is sent first, so the incomplete bodies at the receiver never add up to more than the largest
+ * body.
  *
- * An exchange that exceeds a limit is cancelled. An end that violates the protocol loses the tunnel.
+ * An exchange that exceeds a limit is cancelled. A protocol violation closes the tunnel.
  */
 
-import { accept, type Outcome, refuse } from "../nara/base/outcome.ts";
 import type { Cancel, Clock } from "../nara/base/ports.ts";
+import { err, ok, type Result } from "../nara/base/result.ts";
 import { type ByteQueue, createByteQueue } from "./byte-queue.ts";
 import {
   type CancelReason,
@@ -30,11 +33,14 @@ export const tunnelLimits = {
   inlineBodyBytes: 4 * 1024,
   unacknowledgedChunks: 8,
   requestBodyBytes: 4 * 1024 * 1024,
-  /** Requests that the other end may have open. */
+  /** The maximum number of concurrent incoming requests. */
   openRequests: 64,
-  /** For a whole exchange, from its first byte to its last. */
+  /** The timeout for a whole exchange, from its first byte to its last. */
   exchangeTimeoutMs: 60_000,
-  /** No exchange begins while more bytes than this wait for the socket. */
+  /**
+   * Backpressure: new exchanges are rejected while the socket's send buffer holds more bytes than
+   * this.
+   */
   unsentBytes: 1024 * 1024,
   /** A ping is sent after this time without a frame from the other end. */
   pingIntervalMs: 15_000,
@@ -42,18 +48,24 @@ export const tunnelLimits = {
   idleTimeoutMs: 40_000,
 } as const;
 
-export interface CallResponse {
+export interface TunnelResponse {
   readonly head: ResponseHead;
   readonly body: Uint8Array;
 }
-export type CallResult = Outcome<CallResponse, CancelReason>;
+export type ExchangeResult = Result<TunnelResponse, CancelReason>;
 
-/** Lets a caller cancel its call. An `AbortSignal` costs too much time for each request. */
+/**
+ * Lets a caller cancel its request. It replaces `AbortSignal`, which is too slow to create for
+ * every request.
+ */
 export interface CancelToken {
   isCancelled: boolean;
   /** Set by the callee. */
   onCancel?: () => void;
-  /** Set by the caller. Gets the size of the incomplete response so far, and returns false to cancel. */
+  /**
+   * Set by the caller. Receives the number of response bytes so far, and returns false to cancel
+   * the request.
+   */
   onProgress?: (bytes: number) => boolean;
 }
 
@@ -62,22 +74,26 @@ export function signalCancel(token: CancelToken): void {
   token.onCancel?.();
 }
 
-/** Makes one HTTP request on the mesh. Never rejects. */
-export type Call = (
+/** Sends one HTTP request on the mesh. The promise never rejects: failures are in the result. */
+export type SendRequest = (
   head: RequestHead,
   body: Uint8Array,
   token?: CancelToken,
-) => Promise<CallResult>;
+) => Promise<ExchangeResult>;
 
-export interface RequestOptions {
+export interface TunnelRequestOptions {
   readonly maxResponseBytes: number;
   readonly timeoutMs?: number;
   readonly token?: CancelToken | undefined;
 }
 
 export interface Tunnel {
-  /** Never rejects. */
-  request(head: RequestHead, body: Uint8Array, options: RequestOptions): Promise<CallResult>;
+  /** Sends a request to the other end. The promise never rejects: failures are in the result. */
+  request(
+    head: RequestHead,
+    body: Uint8Array,
+    options: TunnelRequestOptions,
+  ): Promise<ExchangeResult>;
   /** Handles one binary message from the socket. */
   receive(bytes: Uint8Array): void;
   /** Cancels all exchanges. Call it when the socket has closed. */
@@ -85,31 +101,36 @@ export interface Tunnel {
 }
 
 export interface TunnelDeps {
-  /** The requests of a nara have odd ids, and those of a relay even ones. */
+  /** Determines the request ids: a nara uses odd ids, and a relay uses even ids. */
   readonly side: "nara" | "relay";
   readonly clock: Pick<Clock, "after" | "monotonicMs">;
   readonly socket: {
     send(frame: Uint8Array): void;
     unsentBytes(): number;
-    /** @param reason for people */
+    /**
+     * Closes the socket.
+     * @param reason a human-readable close reason
+     */
     close(reason: string): void;
   };
   /** Handles the requests of the other end. */
-  serve(...call: Required<Parameters<Call>>): Promise<CallResult>;
+  serve(...request: Required<Parameters<SendRequest>>): Promise<ExchangeResult>;
   /**
-   * Accounts for all that the tunnel retains: incomplete incoming messages with their heads, and unsent
-   * responses. An outgoing request belongs to its caller, and a complete incoming one to `serve`.
+   * Accounts for the memory that the tunnel retains: incomplete incoming messages, including their
+   * heads, and unsent responses. Outgoing requests are accounted for by their caller, and complete
+   * incoming requests by `serve`.
    *
-   * @param bytes negative when they are released
-   * @returns false if there is no memory for them. Then their exchange is cancelled, which releases them
+   * @param bytes the change in retained bytes, negative when memory is released
+   * @returns false if the memory limit is exceeded. The tunnel then cancels the exchange and
+   *   releases its bytes
    */
   readonly charge?: (bytes: number) => boolean;
 }
 
 interface Exchange extends CancelToken {
   readonly id: number;
-  /** Undefined if the other end has sent the request. */
-  readonly resolve: ((result: CallResult) => void) | undefined;
+  /** Settles an outgoing request. Undefined if the exchange is an incoming request. */
+  readonly resolve: ((result: ExchangeResult) => void) | undefined;
   readonly callerToken: CancelToken | undefined;
   readonly maxIncomingBytes: number;
   readonly stopTimer: Cancel;
@@ -124,10 +145,10 @@ interface IncomingMessage {
   readonly body: ByteQueue;
 }
 
-/** What the objects and the timer of an exchange take, and the objects of one header. */
+/** The estimated memory overhead of one exchange, including its timer, and of one header. */
 const bytesPerExchange = 2048;
 const bytesPerField = 128;
-/** A view may keep this many other bytes of its buffer in memory. */
+/** A view is copied if it would pin more than this many other bytes of its buffer. */
 const maxPinnedBytes = 512;
 
 const noBytes = new Uint8Array();
@@ -135,14 +156,17 @@ const isLarge = (body: Uint8Array): boolean => body.length > tunnelLimits.inline
 const memoryOf = ({ head, body }: IncomingMessage): number =>
   headLength(head) + bytesPerField * head.fields.length + body.retainedBytes();
 
-/** Copies a view that would keep a larger buffer in memory, such as the read buffer of the socket. */
+/**
+ * Returns the view, or a copy if the view would pin a larger buffer, such as the socket's read
+ * buffer.
+ */
 const unpinned = (view: Uint8Array): Uint8Array =>
   view.buffer.byteLength - view.length > maxPinnedBytes ? new Uint8Array(view) : view;
 
 export function createTunnel(deps: TunnelDeps): Tunnel {
   const { clock, socket } = deps;
   const exchanges = new Map<number, Exchange>();
-  /** The rest of each large body that is being sent. */
+  /** The remaining bytes of each large body that is being sent. */
   const unsentBodies = new Map<Exchange, Uint8Array>();
   let lastOwnId = deps.side === "nara" ? 1 : 0;
   let servedCount = 0;
@@ -162,7 +186,7 @@ export function createTunnel(deps: TunnelDeps): Tunnel {
   function open(
     id: number,
     maxIncomingBytes: number,
-    { timeoutMs = tunnelLimits.exchangeTimeoutMs, token }: Partial<RequestOptions> = {},
+    { timeoutMs = tunnelLimits.exchangeTimeoutMs, token }: Partial<TunnelRequestOptions> = {},
     resolve?: Exchange["resolve"],
   ): Exchange {
     const exchange: Exchange = {
@@ -180,8 +204,12 @@ export function createTunnel(deps: TunnelDeps): Tunnel {
     return exchange;
   }
 
-  /** Ends an exchange at this end. @param result undefined if this end has sent its response */
-  function finish(exchange: Exchange, result?: CallResult): void {
+  /**
+   * Ends an exchange locally, without notifying the other end.
+   *
+   * @param result undefined if the exchange ends because this end has sent its response
+   */
+  function finish(exchange: Exchange, result?: ExchangeResult): void {
     if (!isOpen(exchange)) return;
     exchanges.delete(exchange.id);
     unsentBodies.delete(exchange);
@@ -196,11 +224,13 @@ export function createTunnel(deps: TunnelDeps): Tunnel {
   /** Ends an exchange at both ends. */
   function cancel(exchange: Exchange, reason: CancelReason): void {
     if (!isOpen(exchange)) return;
-    finish(exchange, refuse(reason));
+    finish(exchange, err(reason));
     send({ type: "cancel", id: exchange.id, reason });
   }
 
-  /** Sets the bytes that an exchange retains now. False if there is no memory for them. */
+  /**
+   * Updates the memory charged for an exchange to `bytes`. Returns false if that exceeds the limit.
+   */
   function retain(exchange: Exchange, bytes: number): boolean {
     const moreBytes = bytes - exchange.chargedBytes;
     exchange.chargedBytes = bytes;
@@ -239,9 +269,9 @@ export function createTunnel(deps: TunnelDeps): Tunnel {
     }
   }
 
-  function respond(exchange: Exchange, result: CallResult) {
+  function respond(exchange: Exchange, result: ExchangeResult) {
     if (!isOpen(exchange)) return;
-    if (!result.ok) return cancel(exchange, result.refusal);
+    if (!result.ok) return cancel(exchange, result.error);
     const { head, body } = result.value;
     if (validateHead(head) !== undefined) cancel(exchange, "failed");
     else if (isLarge(body) && !retain(exchange, bytesPerExchange + body.length))
@@ -279,12 +309,13 @@ export function createTunnel(deps: TunnelDeps): Tunnel {
   function deliver(exchange: Exchange, head: RequestHead | ResponseHead, bytes: Uint8Array): void {
     const body = unpinned(bytes);
     release(exchange);
-    if ("status" in head) finish(exchange, accept({ head, body }));
+    if ("status" in head) finish(exchange, ok({ head, body }));
     else void deps.serve(head, body, exchange).then((result) => respond(exchange, result));
   }
 
   function onFrame(frame: TunnelFrame) {
-    // A frame for an unknown exchange is ignored, because it may have crossed a cancel.
+    // Frames for an unknown exchange are ignored, because they may have been in flight when it was
+    // cancelled.
     const exchange = exchanges.get(frame.id);
     switch (frame.type) {
       case "request":
@@ -298,7 +329,7 @@ export function createTunnel(deps: TunnelDeps): Tunnel {
         if (exchange !== undefined) onChunk(exchange, frame.body);
         return send({ type: "ack", id: 0 });
       case "cancel":
-        return exchange && finish(exchange, refuse(frame.reason));
+        return exchange && finish(exchange, err(frame.reason));
       case "ping":
         return send({ type: "ack", id: 0 });
       case "ack":
@@ -318,7 +349,7 @@ export function createTunnel(deps: TunnelDeps): Tunnel {
   function dispose(): void {
     isClosed = true;
     stopHeartbeat();
-    for (const exchange of exchanges.values()) finish(exchange, refuse("gone"));
+    for (const exchange of exchanges.values()) finish(exchange, err("gone"));
   }
 
   function close(reason: string): void {
@@ -330,9 +361,9 @@ export function createTunnel(deps: TunnelDeps): Tunnel {
     request: (head, body, options) =>
       new Promise((resolve) => {
         const { maxResponseBytes, token } = options;
-        if (isClosed || token?.isCancelled) return resolve(refuse("gone"));
-        if (validateHead(head) !== undefined) return resolve(refuse("failed"));
-        if (isCongested()) return resolve(refuse("busy"));
+        if (isClosed || token?.isCancelled) return resolve(err("gone"));
+        if (validateHead(head) !== undefined) return resolve(err("failed"));
+        if (isCongested()) return resolve(err("busy"));
         lastOwnId = (lastOwnId + 2) % 2 ** 32;
         const exchange = open(lastOwnId, maxResponseBytes, options, resolve);
         if (token !== undefined) token.onCancel = () => cancel(exchange, "gone");
@@ -343,7 +374,7 @@ export function createTunnel(deps: TunnelDeps): Tunnel {
       lastFrameAtMs = clock.monotonicMs();
       const frame = decodeFrame(bytes);
       if (frame.ok) onFrame(frame.value);
-      else close(frame.refusal);
+      else close(frame.error);
     },
     dispose,
   };

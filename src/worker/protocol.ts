@@ -1,6 +1,6 @@
 /**
- * What a page knows of its host and its nara: the types of messages and commands, and the limits and pure
- * rules that both sides apply. Nothing here loads the nara itself.
+ * The part of the worker's API that UI code may import: message and command types, shared limits,
+ * and pure functions. None of these exports pulls the nara itself into the page's bundle.
  */
 import type { CommandName } from "./host/commands.ts";
 
@@ -10,13 +10,13 @@ export {
   minAbsenceMs,
   minCheckpointIntervalS,
 } from "../nara/base/limits.ts";
-export { maxGuides } from "../nara/base/ports.ts";
+export { maxBootstrapPeers } from "../nara/base/ports.ts";
 export { nicknameLimit, postcardLimit } from "../nara/codec/written-text.ts";
 export { compareHands, handIcons, hands, jokeKeyOfIndex, stamps } from "../nara/events/gestures.ts";
+export { founderOf, trendNameOf } from "../nara/identity/appearance.ts";
 export { maxMemoryEvents, minMemoryEvents } from "../nara/identity/host.ts";
-export { founderOf, trendNameOf } from "../nara/identity/looks.ts";
 export { transportChoices } from "../nara/mesh/transport-mode.ts";
-export { keepsSocial, remembersPostcards } from "../nara/trust/personality-filter.ts";
+export { storesPostcards, storesSocial } from "../nara/trust/personality-filter.ts";
 export { viewPartOf, withDelta } from "../nara/view/view-parts.ts";
 export type { CommandInputs, CommandName, CommandResults, ReplacedNara } from "./host/commands.ts";
 export type { PageView } from "./hosted-nara/hosted-nara.ts";
@@ -28,13 +28,13 @@ export type { StorageState } from "./storage/storage.ts";
 
 const defaultTimeoutMs = 20_000;
 const timeoutsMs: { readonly [Name in CommandName]?: number } = {
-  // Files with 320 000 events need much less.
+  // A generous limit: even a file with 320,000 events takes much less time.
   exportEvents: 600_000,
   importEvents: 600_000,
   importSoul: 600_000,
-  // It waits for the server, and then for the deletion of the cookie.
+  // Covers two consecutive requests: the erasure, and the deletion of the recovery cookie.
   erase: 90_000,
 };
 
-/** How long a page waits for the result of a command. */
+/** Returns how long a page waits for the result of a command. */
 export const commandTimeoutMs = (name: CommandName): number => timeoutsMs[name] ?? defaultTimeoutMs;

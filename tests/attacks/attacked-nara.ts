@@ -1,4 +1,7 @@
-/** A ledger with its intake and keyring, and naras that sign events for it, one of them hostile. */
+/**
+ * Fixtures for attacks on event ingestion: the ledger, keyring and verifier of the victim alice,
+ * and naras that sign events for her. Mallory is the attacker.
+ */
 import { createSystemClock } from "../../src/adapters/clock.ts";
 import { createNodeCrypto } from "../../src/adapters/crypto/server-crypto.ts";
 import type { DropReason } from "../../src/nara/base/drops.ts";
@@ -16,8 +19,8 @@ import {
 } from "../../src/nara/events/sync-event.ts";
 import { createLedger, type Ledger } from "../../src/nara/ledger/ledger.ts";
 import { createVirtualClock } from "../../src/nara/testing/virtual-clock.ts";
-import { createEventGate, type IntakeSource } from "../../src/nara/trust/gate.ts";
-import { createIntake } from "../../src/nara/trust/intake.ts";
+import { createEventVerifier, type EventOrigin } from "../../src/nara/trust/event-verifier.ts";
+import { createIngestion } from "../../src/nara/trust/ingestion.ts";
 import { createKeyring, type Keyring } from "../../src/nara/trust/keyring.ts";
 import type { Personality } from "../../src/nara/view/view.ts";
 
@@ -26,16 +29,16 @@ const crypto = createNodeCrypto(createSystemClock());
 export interface SigningNara {
   readonly name: string;
   readonly id: string;
-  /** Base64. */
+  /** Base64-encoded Ed25519 public key. */
   readonly publicKey: string;
   readonly keyPair: KeyPair;
-  /** An event that this nara signed. */
+  /** Creates an event and signs it as this nara. */
   signEvent<Kind extends EventKindName>(
     kind: Kind,
     payload: Partial<Payloads[Kind]>,
     tsNs?: bigint,
   ): SyncEvent;
-  /** Its signature of these facts, as a vote. */
+  /** Returns this nara's base64 signature of the checkpoint, which serves as its vote. */
   signVote(checkpoint: CheckpointPayload): string;
 }
 
@@ -43,7 +46,7 @@ export const nowNs = 1_800_000_000_000_000_000n;
 export const nowS = nowNs / 1_000_000_000n;
 export const secondsNs = (count: number): bigint => BigInt(count) * 1_000_000_000n;
 
-export const repeat = <Made>(count: number, make: (index: number) => Made): Made[] =>
+export const repeat = <Item>(count: number, make: (index: number) => Item): Item[] =>
   Array.from({ length: count }, (_, index) => make(index));
 
 export function signingNara(name: string): SigningNara {
@@ -66,18 +69,18 @@ export const carol = signingNara("carol");
 export const dave = signingNara("dave");
 /** The attacker. Alice knows her name, id and key. */
 export const mallory = signingNara("mallory");
-/** Alice does not know this nara. */
+/** A nara whose key alice does not know. */
 export const unknownNara = signingNara("stranger");
 
-/** The same event without its signature. */
+/** Returns a copy of the event without its emitter and signature. */
 export const withoutSignature = (event: SyncEvent): SyncEvent => ({
   ...event,
   emitter: "",
   sig: "",
 });
 
-const sourcesByPath: {
-  readonly [Path in IntakeSource["path"]]: IntakeSource & { readonly path: Path };
+const originsByPath: {
+  readonly [Path in EventOrigin["path"]]: EventOrigin & { readonly path: Path };
 } = {
   plaza: { path: "plaza" },
   direct: { path: "direct" },
@@ -87,32 +90,35 @@ const sourcesByPath: {
   import: { path: "import", from: "mallory" },
 };
 
-/** All ways in which events arrive. Mallory sends the lists. */
-export const allSources: readonly IntakeSource[] = Object.values(sourcesByPath);
+/** One origin for each path on which events arrive. Where a path has a sender, it is mallory. */
+export const allOrigins: readonly EventOrigin[] = Object.values(originsByPath);
 
 export interface AttackedNara {
   readonly ledger: Ledger;
   readonly keyring: Keyring;
-  /** Names of authors whose keys alice does not know. */
+  /** Names of the event authors whose keys alice did not know. */
   readonly unknown: readonly string[];
-  /** All dropped events by reason. */
+  /** Number of events dropped so far, by reason. */
   readonly drops: ReadonlyMap<DropReason, number>;
-  take(events: readonly SyncEvent[], source?: IntakeSource): Promise<TakeResult>;
+  ingest(events: readonly SyncEvent[], origin?: EventOrigin): Promise<IngestSummary>;
 }
 
-export interface TakeResult {
+export interface IngestSummary {
   readonly added: number;
-  /** Dropped events by reason. */
+  /** Number of events dropped from this batch, by reason. */
   readonly dropped: { readonly [Reason in DropReason]?: number };
 }
 
-/** Only these naras are trusted. */
+/** Returns a `TierOf` that rates the given naras as "trusted" and all others as "new". */
 export const trusting =
   (...names: readonly string[]): TierOf =>
   (name) =>
     names.includes(name) ? "trusted" : "new";
 
-/** Alice's ledger. She knows the names, ids and keys of bob, carol, dave and mallory. By default she trusts all known naras. */
+/**
+ * Creates alice's ingestion pipeline. She knows the names, ids and keys of bob, carol, dave and
+ * mallory. By default she trusts all known naras.
+ */
 export function createAttackedNara(
   options: {
     readonly capacity?: number;
@@ -132,7 +138,7 @@ export function createAttackedNara(
   });
   const unknown: string[] = [];
   const drops = new Map<DropReason, number>();
-  const gate = createEventGate({
+  const verifier = createEventVerifier({
     clock,
     crypto,
     keyring,
@@ -140,8 +146,8 @@ export function createAttackedNara(
     me: alice.name,
     onUnknown: (name) => void unknown.push(name),
   });
-  const intake = createIntake({
-    gate,
+  const ingestion = createIngestion({
+    verifier,
     ledger,
     keyring,
     tierOf,
@@ -154,18 +160,18 @@ export function createAttackedNara(
     keyring,
     unknown,
     drops,
-    async take(events, source = { path: "direct" }) {
-      const { added, dropped } = await intake.take(events, source);
+    async ingest(events, origin = { path: "direct" }) {
+      const { added, dropped } = await ingestion.ingest(events, origin);
       return { added, dropped: Object.fromEntries(dropped) };
     },
   };
 }
 
-/** A checkpoint about `subject` with the votes of `voters`. */
+/** Creates a checkpoint about `subject` that is signed by `voters`. */
 export function checkpointOf(
   subject: SigningNara,
   voters: readonly SigningNara[],
-  parts: Partial<CheckpointPayload> = {},
+  overrides: Partial<CheckpointPayload> = {},
 ): CheckpointPayload {
   const { payload } = newSyncEvent("checkpoint", nowNs, {});
   const unvoted: CheckpointPayload = {
@@ -180,13 +186,13 @@ export function checkpointOf(
       total_uptime: 86_400n,
       start_time: nowS - 1_000_000n,
     },
-    ...parts,
+    ...overrides,
   };
   return {
     ...unvoted,
     voter_ids: voters.map(({ id }) => id),
     signatures: voters.map((voter) => voter.signVote(unvoted)),
-    ...parts,
+    ...overrides,
   };
 }
 

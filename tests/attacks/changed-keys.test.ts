@@ -1,25 +1,32 @@
-/** A free key takes the name of a trusted nara, reports about others, and then gives the name to its owner. */
+/**
+ * Tests an attack in which an impostor squats the name of a trusted nara and reports about other
+ * naras. When the name passes to its real owner, the reports must not inherit the owner's trust.
+ */
 import { expect, test } from "vitest";
 import { nsOfS } from "../../src/nara/base/nanoseconds.ts";
 import { encodeBase64 } from "../../src/nara/codec/base64.ts";
 import type { SyncEvent } from "../../src/nara/events/sync-event.ts";
 import { createSimulatedCrypto } from "../../src/nara/testing/simulated-crypto.ts";
-import { inventedNara } from "../support/invented-nara.ts";
 import { createNetwork, seedOf } from "../support/network.ts";
+import { createScriptedNara } from "../support/scripted-nara.ts";
 import { repeat, withoutSignature } from "./attacked-nara.ts";
 
-/** The guide of alice trusts the real bob, but alice knows the name with the key of an impostor. */
+/**
+ * Creates a scene in which alice's bootstrap peer trusts the real bob, but alice has pinned an
+ * impostor's key for that name.
+ */
 async function createScene() {
   const crypto = createSimulatedCrypto();
   const { clock, broker, join } = createNetwork({ crypto });
-  const guideKey = encodeBase64(crypto.keyPair(seedOf("guide")).publicKey);
-  const alice = join("alice", { guides: [{ name: "guide", publicKey: guideKey }] });
-  const { keyring, ledger, trust, intake } = alice.runtime;
-  const bob = inventedNara("bob", crypto);
-  const impostor = inventedNara("bob", crypto, "impostor");
+  const bootstrapKey = encodeBase64(crypto.keyPair(seedOf("guide")).publicKey);
+  const alice = join("alice", { bootstrapPeers: [{ name: "guide", publicKey: bootstrapKey }] });
+  const { keyring, ledger, trust, ingestion } = alice.runtime;
+  const bob = createScriptedNara("bob", crypto);
+  const impostor = createScriptedNara("bob", crypto, "impostor");
   await clock.pass({ seconds: 5 });
   trust.setRecommended([{ name: "bob", publicKey: bob.publicKey }]);
-  for (const name of ["carol", "dave"]) keyring.pin(name, "", inventedNara(name, crypto).publicKey);
+  for (const name of ["carol", "dave"])
+    keyring.pin(name, "", createScriptedNara(name, crypto).publicKey);
   keyring.pin("bob", "", impostor.publicKey);
 
   const lieAbout = (startTimeS: number): SyncEvent =>
@@ -28,8 +35,10 @@ async function createScene() {
       clock.nowNs() - BigInt(startTimeS),
     );
   const sendAs = (from: string, events: readonly SyncEvent[]) =>
-    Promise.all([intake.take(events, { path: "sync", from }), clock.pass({ seconds: 1 })]);
-  /** A nara forgets the key of a stranger, for example in a flood of names. */
+    Promise.all([ingestion.ingest(events, { path: "sync", from }), clock.pass({ seconds: 1 })]);
+  /**
+   * Evicts the impostor's key, as a flood of names would, and lets the real bob announce himself.
+   */
   const giveNameToOwner = async (): Promise<void> => {
     keyring.forget("bob");
     broker.inject("nara/plaza/hey_there", bob.heyThere(clock.nowNs()));
@@ -41,7 +50,7 @@ async function createScene() {
 
 const forms = { signed: (event: SyncEvent) => event, unsigned: withoutSignature };
 
-test("the reports of a key are forgotten when its name gets another key", async () => {
+test("the reports of a key are purged when its name is pinned to another key", async () => {
   const { ledger, lieAbout, sendAs, giveNameToOwner } = await createScene();
   const lies = [lieAbout(1000), withoutSignature(lieAbout(2000))];
   await sendAs("bob", lies);
@@ -50,7 +59,7 @@ test("the reports of a key are forgotten when its name gets another key", async 
   expect(lies.filter(({ id }) => ledger.has(id))).toEqual([]);
 });
 
-test("hearsay keeps its other vouchers when one of them gets another key", async () => {
+test("hearsay retains its other vouchers when one voucher's name is pinned to another key", async () => {
   const { ledger, lieAbout, sendAs, giveNameToOwner } = await createScene();
   const report = withoutSignature(lieAbout(1000));
   for (const voucher of ["dave", "bob"]) await sendAs(voucher, [report]);
@@ -58,7 +67,7 @@ test("hearsay keeps its other vouchers when one of them gets another key", async
   expect(ledger.reportersOf(report.id)).toEqual(["dave"]);
 });
 
-test("old hey_theres of an absent nara that the guides know do not erase its reports", async () => {
+test("replayed hey_theres of an offline nara that bootstrap peers know do not purge its reports", async () => {
   const { clock, broker, keyring, ledger, bob, sendAs } = await createScene();
   keyring.forget("bob");
   keyring.pin("bob", "", bob.publicKey);
@@ -74,12 +83,12 @@ test("old hey_theres of an absent nara that the guides know do not erase its rep
 });
 
 test.each(["signed", "unsigned"] as const)(
-  "the rest of a list of %s reports is refused if its sender's name gets another key",
+  "the rest of a batch of %s reports is dropped if its sender's key changes during ingestion",
   async (form) => {
     const { keyring, ledger, bob, lieAbout, sendAs } = await createScene();
     const lies = repeat(3, (index) => forms[form](lieAbout(1000 + index)));
-    const stopListening = ledger.onAdd(() => {
-      stopListening();
+    const unsubscribe = ledger.onAdd(() => {
+      unsubscribe();
       keyring.forget("bob");
       keyring.pin("bob", "", bob.publicKey);
     });

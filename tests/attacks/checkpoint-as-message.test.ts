@@ -6,7 +6,7 @@ import { createMeshNara } from "../../src/nara/testing/mesh-nara.ts";
 import { createVirtualClock } from "../../src/nara/testing/virtual-clock.ts";
 import { alice, bob, carol, checkpointOf, dave, nowNs } from "./attacked-nara.ts";
 
-test("a checkpoint in a direct message does not show that its emitter is online", async () => {
+test("a checkpoint in a direct message is not liveness evidence for its emitter", async () => {
   const clock = createVirtualClock({ startNs: nowNs });
   const nara = createMeshNara({
     me: alice,
@@ -16,9 +16,10 @@ test("a checkpoint in a direct message does not show that its emitter is online"
   });
   const checkpoint = newSyncEvent("checkpoint", nowNs, checkpointOf(carol, [carol, dave]));
   const body = utf8(encodeSyncEvent({ ...checkpoint, emitter: bob.name, sig: "invented" }));
-  // Mallory has these headers from a message that bob sent to her. They do not cover the body.
+  // Mallory replays the headers of a request that bob sent to her. This works because the request
+  // signature does not cover the body.
   const headers = new Map(signRequest(bob, nowNs, { method: "POST", path: "/dm" }));
-  await nara.ask({ method: "POST", target: "/dm", headers, body });
+  await nara.handle({ method: "POST", target: "/dm", headers, body });
   expect(nara.ledger.has(checkpoint.id)).toBe(true);
   expect(nara.heardFrom).toEqual([]);
 });

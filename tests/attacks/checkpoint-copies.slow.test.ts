@@ -1,6 +1,7 @@
 /**
- * Proposals and votes are public, and nobody signs the time of a checkpoint's event. So anybody can build a true
- * checkpoint before its subject does, and give each nara a copy with another id.
+ * Tests attacks with copies of a valid checkpoint. Proposals and votes are public, and the
+ * timestamp of a checkpoint event is unsigned. An attacker can therefore assemble the checkpoint
+ * before its subject does, and give each nara a copy with a different event id.
  */
 import { expect, test } from "vitest";
 import { encodeBase64 } from "../../src/nara/codec/base64.ts";
@@ -21,31 +22,37 @@ const names = ["alice", "bob", "carol", "dave", "erin", "frank", "grace"];
 async function createScene() {
   const crypto = createSimulatedCrypto();
   const { clock, broker, join } = createNetwork({ crypto });
-  const guides = names.map((name) => ({
+  const bootstrapPeers = names.map((name) => ({
     name,
     publicKey: encodeBase64(crypto.keyPair(seedOf(`${name} of the seed`)).publicKey),
   }));
   const resident = (name: string) =>
-    join(name, { meshIp: `100.64.0.${names.indexOf(name) + 1}`, guides });
+    join(name, { meshIp: `100.64.0.${names.indexOf(name) + 1}`, bootstrapPeers });
   const alice = resident("alice");
   const residents = [alice, ...names.slice(1).map(resident)];
   const mallory = join("mallory", { meshIp: "100.64.0.66" });
   await clock.pass({ minutes: 12 });
 
-  const heardSince = (start: number, kind: typeof proposal | typeof vote): readonly Attestation[] =>
+  const publishedSince = (
+    start: number,
+    kind: typeof proposal | typeof vote,
+  ): readonly Attestation[] =>
     broker.traffic.slice(start).flatMap(({ topic, payload }) => {
       if (topic !== kind.plaza?.filter) return [];
-      const read = kind.envelope.decode(fromUtf8(payload), { topic, atNs: clock.nowNs() });
-      return read.ok ? [read.value.message.payload] : [];
+      const decoded = kind.envelope.decode(fromUtf8(payload), { topic, atNs: clock.nowNs() });
+      return decoded.ok ? [decoded.value.message.payload] : [];
     });
 
-  /** Alice asks for a checkpoint. Mallory sends copies to `receivers` when a vote agrees with the proposal. */
+  /**
+   * Lets alice propose a checkpoint. As soon as one vote agrees with the proposal, mallory sends
+   * each of `receivers` a different copy.
+   */
   const voteWithCopiesFor = async (receivers: readonly string[]): Promise<void> => {
     const start = broker.traffic.length;
     expect((await alice.proposeCheckpoint()).ok).toBe(true);
     const findSigners = () => {
-      const [proposed] = heardSince(start, proposal);
-      const agreeing = heardSince(start, vote).find(
+      const [proposed] = publishedSince(start, proposal);
+      const agreeing = publishedSince(start, vote).find(
         ({ attester, last_seen_checkpoint_id }) =>
           names.includes(attester) && last_seen_checkpoint_id === proposed?.last_seen_checkpoint_id,
       );
@@ -66,15 +73,15 @@ async function createScene() {
       ]);
     }
     await clock.pass({ minutes: 3 });
-    expect(alice.view().checkpoints.ballot?.outcome).toMatchObject({ is: "agreed" });
+    expect(alice.view().checkpoints.ballot?.outcome).toMatchObject({ status: "agreed" });
     await clock.pass({ minutes: 8 });
   };
   const countLatestIds = (): number =>
     new Set(residents.map(({ runtime }) => latestCheckpointOf(runtime.ledger, "alice")?.id)).size;
-  return { clock, broker, alice, heardSince, voteWithCopiesFor, countLatestIds };
+  return { clock, broker, alice, publishedSince, voteWithCopiesFor, countLatestIds };
 }
 
-test("copies of a checkpoint with different ids do not prevent the next one", async () => {
+test("copies of a checkpoint with different ids do not prevent the next checkpoint", async () => {
   const { voteWithCopiesFor, countLatestIds } = await createScene();
   await voteWithCopiesFor(names);
   expect(countLatestIds()).toBe(names.length);
@@ -83,14 +90,14 @@ test("copies of a checkpoint with different ids do not prevent the next one", as
 });
 
 test("voters that hold different copies agree in the first round", async () => {
-  const { voteWithCopiesFor, heardSince } = await createScene();
+  const { voteWithCopiesFor, publishedSince } = await createScene();
   await voteWithCopiesFor(["bob", "carol", "dave"]);
   await voteWithCopiesFor(["bob", "carol", "dave"]);
-  expect(heardSince(0, proposal).filter(({ subject }) => subject === "alice")).toHaveLength(2);
+  expect(publishedSince(0, proposal).filter(({ subject }) => subject === "alice")).toHaveLength(2);
 });
 
-test("a copy of a proposal with another round gets no second vote", async () => {
-  const { clock, broker, alice, heardSince } = await createScene();
+test("a proposal that is replayed with another round number gets no second vote", async () => {
+  const { clock, broker, alice, publishedSince } = await createScene();
   const start = broker.traffic.length;
   expect((await alice.proposeCheckpoint()).ok).toBe(true);
   await clock.pass({ ms: 10 });
@@ -99,6 +106,6 @@ test("a copy of a proposal with another round gets no second vote", async () => 
     broker.inject(topic, utf8(fromUtf8(payload).replace('"round":1', '"round":2')));
   }
   await clock.pass({ seconds: 5 });
-  expect(heardSince(start, proposal)).toHaveLength(2);
-  expect(heardSince(start, vote).filter(({ attester }) => attester === "bob")).toHaveLength(1);
+  expect(publishedSince(start, proposal)).toHaveLength(2);
+  expect(publishedSince(start, vote).filter(({ attester }) => attester === "bob")).toHaveLength(1);
 });

@@ -1,9 +1,12 @@
-/** Free keys that ask for checkpoints about themselves, to use the time and memory of voters. */
+/**
+ * Tests Sybil identities that propose checkpoints about themselves to exhaust the CPU time and
+ * memory of voters.
+ */
 import { expect, test } from "vitest";
 import { newSyncEvent } from "../../src/nara/events/sync-event.ts";
 import { createLedger } from "../../src/nara/ledger/ledger.ts";
-import { maxCheckpointsOfStrangers } from "../../src/nara/ledger/untrusted-limits.ts";
-import { votesPerMinuteOfGroup } from "../../src/nara/services/checkpoints/checkpoints.ts";
+import { maxCheckpointsAboutUntrusted } from "../../src/nara/ledger/untrusted-limits.ts";
+import { votesPerMinutePerTier } from "../../src/nara/services/checkpoints/checkpoints.ts";
 import { addEvent } from "../../src/nara/testing/add-event.ts";
 import {
   bob,
@@ -18,17 +21,17 @@ import {
 } from "./attacked-nara.ts";
 import { createVotingNara, proposalBy } from "./voting-nara.ts";
 
-test("new keys share a limit of votes, and leave those for trusted naras", async () => {
-  const freeKeys = repeat(votesPerMinuteOfGroup + 20, (index) => signingNara(`key-${index}`));
-  const nara = await createVotingNara([bob], freeKeys);
-  for (const subject of [...freeKeys, bob]) await nara.receive("propose", proposalBy(subject));
+test("new keys share one rate limit for votes, which does not affect trusted naras", async () => {
+  const sybils = repeat(votesPerMinutePerTier + 20, (index) => signingNara(`key-${index}`));
+  const nara = await createVotingNara([bob], sybils);
+  for (const subject of [...sybils, bob]) await nara.receive("propose", proposalBy(subject));
   await nara.pass(5);
   const subjects = nara.published("vote").map((wire) => JSON.parse(wire).subject);
-  expect(subjects).toHaveLength(votesPerMinuteOfGroup + 1);
+  expect(subjects).toHaveLength(votesPerMinutePerTier + 1);
   expect(subjects).toContain(bob.name);
 });
 
-test("a ledger keeps only the latest checkpoints about naras that are not trusted", () => {
+test("a ledger stores only the most recent checkpoints about untrusted naras", () => {
   const trusted = new Set(["bob"]);
   const ledger = createLedger({ capacity: 20_000, tierOf: (name) => trusting(...trusted)(name) });
   const payload = checkpointOf(bob, [carol, dave]);
@@ -39,15 +42,15 @@ test("a ledger keeps only the latest checkpoints about naras that are not truste
   add("steady", 1e9 + 1);
   trusted.add("steady");
   add("latest", 0);
-  const count = maxCheckpointsOfStrangers + 100;
+  const count = maxCheckpointsAboutUntrusted + 100;
   for (let index = count; index > 0; index--) add(`key-${index}`, index);
-  expect(ledger.count()).toBe(maxCheckpointsOfStrangers + 2);
-  const isKept = (name: string): boolean => ledger.targeting("checkpoint", name).length > 0;
+  expect(ledger.count()).toBe(maxCheckpointsAboutUntrusted + 2);
+  const isStored = (name: string): boolean => ledger.targeting("checkpoint", name).length > 0;
   const names = ["bob", "steady", "latest", "key-1", `key-${count}`];
-  expect(names.map(isKept)).toEqual([true, true, true, true, false]);
+  expect(names.map(isStored)).toEqual([true, true, true, true, false]);
 });
 
-test("votes with long texts are removed from a checkpoint", async () => {
+test("votes with oversized fields are stripped from a checkpoint", async () => {
   const honest = checkpointOf(bob, [bob, carol, dave]);
   const padded = {
     ...honest,
@@ -55,18 +58,18 @@ test("votes with long texts are removed from a checkpoint", async () => {
     signatures: ["b".repeat(250), "b".repeat(88), ...(honest.signatures ?? [])],
   };
   const nara = createAttackedNara();
-  await nara.take([newSyncEvent("checkpoint", nowNs, padded)], { path: "sync", from: "mallory" });
+  await nara.ingest([newSyncEvent("checkpoint", nowNs, padded)], { path: "sync", from: "mallory" });
   expect(nara.ledger.ofKind("checkpoint").map(({ payload }) => payload)).toMatchObject([
     { voter_ids: honest.voter_ids, signatures: honest.signatures },
   ]);
 });
 
-test("line breaks in signatures cannot make a nara keep a checkpoint without its votes", async () => {
+test("line breaks in signatures cannot make a nara store a checkpoint without its votes", async () => {
   const honest = checkpointOf(bob, [bob, carol, dave]);
   const signatures = honest.signatures?.map((signature) => `${signature}\n`) ?? [];
   const nara = createAttackedNara();
   for (const payload of [{ ...honest, signatures }, honest]) {
-    await nara.take([newSyncEvent("checkpoint", nowNs, payload)], {
+    await nara.ingest([newSyncEvent("checkpoint", nowNs, payload)], {
       path: "sync",
       from: "mallory",
     });
@@ -76,7 +79,7 @@ test("line breaks in signatures cannot make a nara keep a checkpoint without its
   ]);
 });
 
-test("the checkpoints about a nara are found without reading its other events", () => {
+test("looking up the checkpoints about a nara does not scan its other events", () => {
   const ledger = createLedger({ capacity: 100 });
   const report = { observer: "mallory", subject: "bob", type: "first-seen", importance: 3n };
   let reads = 0;

@@ -1,6 +1,6 @@
 /**
- * Forged checkpoints, votes and proposals (docs/reference/protocol/mesh-runtime-checkpoints.md §5, Weaknesses
- * 1 to 3).
+ * Tests forged checkpoints, votes and proposals
+ * (docs/reference/protocol/mesh-runtime-checkpoints.md §5, Weaknesses 1 to 3).
  */
 import { expect, test } from "vitest";
 import type { DropReason } from "../../src/nara/base/drops.ts";
@@ -8,7 +8,7 @@ import { newSyncEvent, type SyncEvent } from "../../src/nara/events/sync-event.t
 import { createRound } from "../../src/nara/services/checkpoints/voting.ts";
 import {
   alice,
-  allSources,
+  allOrigins,
   bob,
   carol,
   checkpointOf,
@@ -29,28 +29,31 @@ const eventOf = (payload: ReturnType<typeof checkpointOf>, tsNs = nowNs): SyncEv
   newSyncEvent("checkpoint", tsNs, payload);
 const honestCheckpoint = checkpointOf(bob, [bob, carol, dave]);
 
-/** There is no agreement on a checkpoint without a start time. */
+/** Adds a start time to a vote, because a checkpoint without one cannot reach consensus. */
 const withStartTime = { observation: { start_time: nowS - 1000n } };
 
-async function expectRefusedOnAllPaths(event: SyncEvent, reason: DropReason): Promise<void> {
-  for (const source of allSources) {
+async function expectDroppedOnAllPaths(event: SyncEvent, reason: DropReason): Promise<void> {
+  for (const origin of allOrigins) {
     const nara = createAttackedNara();
-    expect(await nara.take([event], source)).toEqual({ added: 0, dropped: { [reason]: 1 } });
+    expect(await nara.ingest([event], origin)).toEqual({ added: 0, dropped: { [reason]: 1 } });
     expect(nara.ledger.count()).toBe(0);
   }
 }
 
-test("an honest checkpoint is proven on every path, whoever sends it", async () => {
-  for (const source of allSources) {
+test("a valid checkpoint is accepted as proven on every path, whoever sends it", async () => {
+  for (const origin of allOrigins) {
     const nara = createAttackedNara();
-    expect(await nara.take([eventOf(honestCheckpoint)], source)).toEqual({ added: 1, dropped: {} });
+    expect(await nara.ingest([eventOf(honestCheckpoint)], origin)).toEqual({
+      added: 1,
+      dropped: {},
+    });
     expect(nara.ledger.trustOf(eventOf(honestCheckpoint).id)).toMatchObject({ proof: "proven" });
   }
 });
 
 test("one key cannot create a checkpoint by voting several times", async () => {
   const minted = checkpointOf(bob, Array(5).fill(mallory));
-  await expectRefusedOnAllPaths(eventOf(minted), "repeated_voter");
+  await expectDroppedOnAllPaths(eventOf(minted), "repeated_voter");
 });
 
 test("one key cannot vote under several names and ids", async () => {
@@ -60,17 +63,17 @@ test("one key cannot vote under several names and ids", async () => {
       signatures: [mallory.signVote(honestCheckpoint), mallory.signVote(honestCheckpoint)],
     }),
   );
-  for (const source of allSources) {
+  for (const origin of allOrigins) {
     const nara = createAttackedNara();
     nara.keyring.pin("mallory-too", "mallory-too-id", mallory.publicKey);
-    expect((await nara.take([event], source)).dropped).toEqual({ repeated_voter: 1 });
+    expect((await nara.ingest([event], origin)).dropped).toEqual({ repeated_voter: 1 });
   }
 });
 
-test("a checkpoint with no vote or one vote is refused, even if its sender signed it", async () => {
-  await expectRefusedOnAllPaths(eventOf(checkpointOf(bob, [])), "too_few_voters");
-  await expectRefusedOnAllPaths(eventOf(checkpointOf(bob, [bob])), "too_few_voters");
-  await expectRefusedOnAllPaths(
+test("a checkpoint with fewer than two votes is dropped, even if its sender signed it", async () => {
+  await expectDroppedOnAllPaths(eventOf(checkpointOf(bob, [])), "too_few_voters");
+  await expectDroppedOnAllPaths(eventOf(checkpointOf(bob, [bob])), "too_few_voters");
+  await expectDroppedOnAllPaths(
     mallory.signEvent("checkpoint", checkpointOf(bob, [mallory])),
     "too_few_voters",
   );
@@ -78,43 +81,43 @@ test("a checkpoint with no vote or one vote is refused, even if its sender signe
 
 const sybils = ["sybil-1", "sybil-2", "sybil-3"].map(signingNara);
 
-test("votes of unknown naras do not count, and do no harm", async () => {
-  await expectRefusedOnAllPaths(eventOf(checkpointOf(bob, sybils)), "unknown_voter");
-  await expectRefusedOnAllPaths(
+test("votes of unknown naras are ignored, and do not invalidate a checkpoint", async () => {
+  await expectDroppedOnAllPaths(eventOf(checkpointOf(bob, sybils)), "unknown_voter");
+  await expectDroppedOnAllPaths(
     eventOf(checkpointOf(bob, [carol, ...sybils, unknownNara])),
     "unknown_voter",
   );
   const nara = createAttackedNara();
   const attested = eventOf(checkpointOf(bob, [unknownNara, carol, dave]));
-  expect((await nara.take([attested])).added).toBe(1);
+  expect((await nara.ingest([attested])).added).toBe(1);
 });
 
-test("votes of known naras that are not trusted do not count, however many there are", async () => {
+test("votes of known but untrusted naras do not count, however many there are", async () => {
   const nara = createAttackedNara({ tierOf: trusting("bob", "carol") });
   for (const { name, id, publicKey } of sybils) nara.keyring.pin(name, id, publicKey);
   const forged = eventOf(checkpointOf(bob, [carol, ...sybils]));
-  expect((await nara.take([forged])).dropped).toEqual({ untrusted_voters: 1 });
+  expect((await nara.ingest([forged])).dropped).toEqual({ untrusted_voters: 1 });
   const attested = eventOf(checkpointOf(bob, [...sybils, bob, carol]));
-  expect((await nara.take([attested])).added).toBe(1);
+  expect((await nara.ingest([attested])).added).toBe(1);
 });
 
-test("a voter that left is known by its id and key, and nobody can use another key for its id", async () => {
+test("a departed voter is identified by its id and key, and no other key can vote with its id", async () => {
   const left = ["left-1", "left-2"].map(signingNara);
   const attested = eventOf(checkpointOf(bob, left));
   const nara = createAttackedNara();
   nara.keyring.pin("mallory-too", "", mallory.publicKey);
   for (const { id } of left) nara.keyring.claimId(id, "mallory-too");
   const forged = checkpointOf(bob, [mallory, mallory], { voter_ids: left.map(({ id }) => id) });
-  expect((await nara.take([eventOf(forged)])).added).toBe(0);
-  expect((await nara.take([attested])).added).toBe(0);
+  expect((await nara.ingest([eventOf(forged)])).added).toBe(0);
+  expect((await nara.ingest([attested])).added).toBe(0);
   for (const { name, id, publicKey } of left) {
     nara.keyring.pin(name, "", publicKey);
     nara.keyring.claimId(id, name);
   }
-  expect((await nara.take([attested])).added).toBe(1);
+  expect((await nara.ingest([attested])).added).toBe(1);
 });
 
-test("neither copies of a hey_there with other ids nor invented naras push out the key of a voter that left", () => {
+test("neither replayed hey_theres with other ids nor Sybil identities evict the key of a departed voter", () => {
   const { keyring } = createAttackedNara({ tierOf: trusting("left", "erin") });
   const left = signingNara("left");
   keyring.pin("erin", "", "the key of erin");
@@ -130,13 +133,13 @@ test("neither copies of a hey_there with other ids nor invented naras push out t
   expect(keyring.ownersOfId("invented id 0")).toEqual([]);
 });
 
-test("one vote in another nara's name is removed, and a malformed one makes the checkpoint invalid", async () => {
+test("a forged vote is stripped from a checkpoint, and a malformed vote invalidates the checkpoint", async () => {
   const forged = {
     ...honestCheckpoint,
     signatures: [bob, carol, mallory].map((by) => by.signVote(honestCheckpoint)),
   };
   const nara = createAttackedNara();
-  await nara.take([eventOf(forged)]);
+  await nara.ingest([eventOf(forged)]);
   expect(nara.ledger.events().map(({ payload }) => payload)).toEqual([
     checkpointOf(bob, [bob, carol], { round: 1n }),
   ]);
@@ -144,76 +147,76 @@ test("one vote in another nara's name is removed, and a malformed one makes the 
     ...honestCheckpoint,
     signatures: [...(honestCheckpoint.signatures ?? []).slice(0, 2), "????"],
   };
-  await expectRefusedOnAllPaths(eventOf(garbage), "invalid_signature");
+  await expectDroppedOnAllPaths(eventOf(garbage), "invalid_signature");
 });
 
-test("votes for other facts do not count", async () => {
+test("votes do not count if the signed values have been altered", async () => {
   const { observation } = honestCheckpoint;
-  await expectRefusedOnAllPaths(
+  await expectDroppedOnAllPaths(
     eventOf({ ...honestCheckpoint, observation: { ...observation, restarts: 0n } }),
     "invalid_signature",
   );
-  await expectRefusedOnAllPaths(
+  await expectDroppedOnAllPaths(
     eventOf({ ...honestCheckpoint, as_of_time: nowS }),
     "invalid_signature",
   );
-  await expectRefusedOnAllPaths(
+  await expectDroppedOnAllPaths(
     eventOf({ ...honestCheckpoint, previous_checkpoint_id: "ab".repeat(16) }),
     "invalid_signature",
   );
-  await expectRefusedOnAllPaths(eventOf({ ...honestCheckpoint, version: 1n }), "invalid_signature");
+  await expectDroppedOnAllPaths(eventOf({ ...honestCheckpoint, version: 1n }), "invalid_signature");
 });
 
-test("votes about one nara cannot be used for another one", async () => {
-  await expectRefusedOnAllPaths(eventOf({ ...honestCheckpoint, subject: "carol" }), "id_conflict");
-  await expectRefusedOnAllPaths(
+test("votes about one nara cannot be reused for another nara", async () => {
+  await expectDroppedOnAllPaths(eventOf({ ...honestCheckpoint, subject: "carol" }), "id_conflict");
+  await expectDroppedOnAllPaths(
     eventOf({ ...honestCheckpoint, subject: "unheard-of" }),
     "id_conflict",
   );
-  await expectRefusedOnAllPaths(
+  await expectDroppedOnAllPaths(
     eventOf({ ...honestCheckpoint, subject_id: carol.id }),
     "id_conflict",
   );
 });
 
-test("a checkpoint about an unknown id is refused", async () => {
-  await expectRefusedOnAllPaths(
+test("a checkpoint about an unknown id is dropped", async () => {
+  await expectDroppedOnAllPaths(
     eventOf(checkpointOf(unknownNara, [bob, carol])),
     "unknown_subject",
   );
-  await expectRefusedOnAllPaths(
+  await expectDroppedOnAllPaths(
     eventOf(checkpointOf(bob, [bob, carol], { subject_id: "" })),
     "id_conflict",
   );
 });
 
-test("the same checkpoint with another event time is not accepted as a second one", async () => {
+test("the same checkpoint with another event timestamp is dropped as a duplicate", async () => {
   const nara = createAttackedNara();
-  expect((await nara.take([eventOf(honestCheckpoint)])).added).toBe(1);
-  const again = eventOf(honestCheckpoint, nowNs - secondsNs(1));
-  expect(again.id).not.toBe(eventOf(honestCheckpoint).id);
-  expect((await nara.take([again], { path: "sync", from: "mallory" })).dropped).toEqual({
+  expect((await nara.ingest([eventOf(honestCheckpoint)])).added).toBe(1);
+  const replayed = eventOf(honestCheckpoint, nowNs - secondsNs(1));
+  expect(replayed.id).not.toBe(eventOf(honestCheckpoint).id);
+  expect((await nara.ingest([replayed], { path: "sync", from: "mallory" })).dropped).toEqual({
     repeated_checkpoint: 1,
   });
   const later = checkpointOf(bob, [bob, carol], { as_of_time: nowS - 30n });
-  expect((await nara.take([eventOf(later)])).added).toBe(1);
+  expect((await nara.ingest([eventOf(later)])).added).toBe(1);
 });
 
-test("a checkpoint whose event time is far from its as_of_time is refused", async () => {
-  await expectRefusedOnAllPaths(
+test("a checkpoint whose event timestamp is far from its as_of_time is dropped", async () => {
+  await expectDroppedOnAllPaths(
     eventOf(honestCheckpoint, nowNs - secondsNs(86_400)),
     "out_of_range",
   );
   const old = checkpointOf(bob, [bob, carol], { as_of_time: nowS - 86_400n });
-  await expectRefusedOnAllPaths(eventOf(old), "out_of_range");
+  await expectDroppedOnAllPaths(eventOf(old), "out_of_range");
 });
 
-test("fields that no vote covers are removed: online state, pings, impossible rounds", async () => {
+test("fields that no vote covers are stripped: online state, pings, impossible rounds", async () => {
   const nara = createAttackedNara();
   const { observation } = honestCheckpoint;
   const changed = { ...observation, online: "OFFLINE", last_seen: nowS, avg_ping_rtt: 1e300 };
   const event = eventOf({ ...honestCheckpoint, observation: changed, round: 99n });
-  expect((await nara.take([{ ...event, emitter: "mallory", sig: "AAAA" }])).added).toBe(1);
+  expect((await nara.ingest([{ ...event, emitter: "mallory", sig: "AAAA" }])).added).toBe(1);
   expect(nara.ledger.get(event.id)).toMatchObject({
     emitter: "",
     sig: "",
@@ -224,19 +227,19 @@ test("fields that no vote covers are removed: online state, pings, impossible ro
 test("checkpoints before the cutoff of the specification are ignored, whoever they are about", async () => {
   const cutoffS = 1_768_271_051n;
   const { observation } = honestCheckpoint;
-  const at = (as_of_time: bigint): SyncEvent => {
-    const parts = { as_of_time, observation: { ...observation, start_time: 0n } };
-    return eventOf(checkpointOf(bob, [bob, carol], parts), (as_of_time + 60n) * 1_000_000_000n);
+  const checkpointAt = (as_of_time: bigint): SyncEvent => {
+    const overrides = { as_of_time, observation: { ...observation, start_time: 0n } };
+    return eventOf(checkpointOf(bob, [bob, carol], overrides), (as_of_time + 60n) * 1_000_000_000n);
   };
-  await expectRefusedOnAllPaths(at(cutoffS - 1n), "stale");
-  expect((await createAttackedNara().take([at(cutoffS)])).added).toBe(1);
+  await expectDroppedOnAllPaths(checkpointAt(cutoffS - 1n), "stale");
+  expect((await createAttackedNara().ingest([checkpointAt(cutoffS)])).added).toBe(1);
 });
 
-test("known wrong checkpoints are refused", async () => {
+test("checkpoints that are known to be incorrect are dropped", async () => {
   const r2d2 = signingNara("r2d2");
   const cutoffS = 1_768_774_453n;
   const { observation } = honestCheckpoint;
-  const at = (asOfS: bigint): SyncEvent =>
+  const checkpointAt = (asOfS: bigint): SyncEvent =>
     eventOf(
       checkpointOf(r2d2, [bob, carol], {
         as_of_time: asOfS,
@@ -246,8 +249,8 @@ test("known wrong checkpoints are refused", async () => {
     );
   const alice = createAttackedNara();
   alice.keyring.pin(r2d2.name, r2d2.id, r2d2.publicKey);
-  expect((await alice.take([at(cutoffS)])).dropped).toEqual({ invalid: 1 });
-  expect((await alice.take([at(cutoffS + 1n)])).added).toBe(1);
+  expect((await alice.ingest([checkpointAt(cutoffS)])).dropped).toEqual({ invalid: 1 });
+  expect((await alice.ingest([checkpointAt(cutoffS + 1n)])).added).toBe(1);
 });
 
 // ── Votes and proposals on the plaza ────────────────────────────────────────────────────────────
@@ -264,7 +267,7 @@ test("a second vote of the same nara does not count, whatever its content", asyn
   expect([nara.dropped("duplicate"), nara.dropped("repeated_voter")]).toEqual([1, 1]);
 });
 
-test("copies of a vote do not use up the limit of its voter", async () => {
+test("replays of a vote do not count against its voter's rate limit", async () => {
   const { proposal, nara } = await openVote([bob, ...voters]);
   for (let count = 0; count < 20; count++) await nara.receive("vote", voteBy(bob, proposal));
   await nara.receive("vote", voteBy(bob, proposal, { observation: { restarts: 9n } }));
@@ -272,7 +275,7 @@ test("copies of a vote do not use up the limit of its voter", async () => {
   expect(nara.countedVotes()).toBe(1);
 });
 
-test("hundreds of free keys that vote first do not keep out trusted naras", async () => {
+test("hundreds of Sybil identities that vote first do not lock out trusted naras", async () => {
   const { proposal } = await openVote([bob, ...voters]);
   const round = createRound(proposal, 7, (name) => name === "bob");
   const vote = voteBy(mallory, proposal);
@@ -283,7 +286,7 @@ test("hundreds of free keys that vote first do not keep out trusted naras", asyn
   expect(voteOf("bob")).toBeUndefined();
 });
 
-test("copies of a checkpoint do not use up the limit of its subject", async () => {
+test("replays of a checkpoint do not count against its subject's rate limit", async () => {
   const nara = await createVotingNara([bob, ...voters]);
   const earlier = checkpointOf(bob, voters);
   for (let copy = 0n; copy < 20n; copy++) await nara.receiveFinal(eventOf(earlier, nowNs - copy));
@@ -311,7 +314,7 @@ test("votes of unknown naras and votes in another nara's name do not count", asy
   await nara.receive("vote", signAs(mallory, { ...voteBy(bob, proposal) }));
   expect(nara.dropped("invalid_signature")).toBe(1);
   expect(nara.countedVotes()).toBe(0);
-  // The vote of the unknown nara waited for its id, which never became known.
+  // The unknown nara's vote is postponed until its id is known, and is dropped after a timeout.
   await nara.pass(311);
   await nara.receive("vote", voteBy(bob, proposal));
   expect(nara.dropped("unknown_sender")).toBe(1);
@@ -347,7 +350,7 @@ test("five junk votes of one nara do not prevent a checkpoint", async () => {
   expect(nara.checkpoints()[0]?.voters.map(({ name }) => name)).not.toContain("mallory");
 });
 
-test("proposals and votes with absurd numbers are refused", async () => {
+test("proposals and votes with out-of-range values are dropped", async () => {
   const { proposal, nara } = await openVote([bob, ...voters]);
   const absurd = [
     { restarts: 1_000_001n },
@@ -367,7 +370,7 @@ test("proposals and votes with absurd numbers are refused", async () => {
   expect(nara.published("vote")).toEqual([]);
 });
 
-test("proposals for another nara, in another nara's name or for another time are refused", async () => {
+test("proposals for another nara, in another nara's name or for another time are dropped", async () => {
   const nara = await createVotingNara([bob, carol, mallory]);
   const forBob = { subject: "bob", subject_id: bob.id };
   await nara.receive("propose", signAs(mallory, { ...proposalBy(mallory), ...forBob }));
@@ -383,14 +386,14 @@ test("proposals for another nara, in another nara's name or for another time are
   expect(nara.dropped("stale")).toBe(1);
   await nara.receive("propose", proposalBy(carol, { as_of_time: nowS + 1000n }));
   expect(nara.dropped("future")).toBe(1);
-  // The proposal of the unknown nara waits for its id, which never becomes known.
+  // The unknown nara's proposal is postponed until its id is known, and is dropped after a timeout.
   await nara.pass(311);
   await nara.receive("propose", proposalBy(carol));
   expect(nara.dropped("unknown_sender")).toBe(1);
   expect(nara.published("vote")).toEqual([]);
 });
 
-test("a nara does not vote about a life that it does not know", async () => {
+test("a nara does not vote on a subject whose history it does not know", async () => {
   const nara = await createVotingNara([bob, carol]);
   nara.forgetLifeOf("bob");
   await nara.receive("propose", proposalBy(bob));
@@ -400,11 +403,11 @@ test("a nara does not vote about a life that it does not know", async () => {
   expect(nara.published("vote")[0]).toContain('"subject":"carol"');
 });
 
-test("a nara does not vote if another one claims the id of a proposer that is not trusted", async () => {
+test("a nara does not vote for an untrusted proposer whose id another nara also claims", async () => {
   const nara = await createVotingNara([bob], [carol, mallory]);
   for (const { id } of [bob, mallory]) {
     const claim = { From: "stranger", PublicKey: unknownNara.publicKey, ID: id };
-    await nara.takeFromSync(unknownNara.signEvent("hey-there", claim));
+    await nara.ingestFromSync(unknownNara.signEvent("hey-there", claim));
   }
   for (const proposer of [bob, carol, mallory]) {
     await nara.receive("propose", proposalBy(proposer));
@@ -415,20 +418,20 @@ test("a nara does not vote if another one claims the id of a proposer that is no
   expect(nara.dropped("id_conflict")).toBe(1);
 });
 
-test("a checkpoint from the first round does not keep its receivers from voting in the second", async () => {
+test("a checkpoint from the first round does not prevent its receivers from voting in the second", async () => {
   const nara = await createVotingNara([bob, ...voters]);
   const { observation } = proposalBy(bob);
-  await nara.takeFromSync(eventOf(checkpointOf(bob, [bob, carol], { observation })));
+  await nara.ingestFromSync(eventOf(checkpointOf(bob, [bob, carol], { observation })));
   await nara.receive("propose", proposalBy(bob, { as_of_time: nowS - 1n }));
   await nara.receive("propose", proposalBy(bob, { round: 2n }));
   await nara.pass(5);
   expect(nara.published("vote").map((wire) => JSON.parse(wire).round)).toEqual([2]);
 });
 
-test("a flood of proposals gets only a few votes a minute", async () => {
+test("a flood of proposals is rate-limited to a few votes per minute", async () => {
   const nara = await createVotingNara([bob, mallory]);
-  for (let at = 0n; at < 50n; at++) {
-    await nara.receive("propose", proposalBy(mallory, { as_of_time: nowS - at }));
+  for (let ageS = 0n; ageS < 50n; ageS++) {
+    await nara.receive("propose", proposalBy(mallory, { as_of_time: nowS - ageS }));
   }
   await nara.pass(5);
   expect(nara.published("vote").length).toBeLessThanOrEqual(6);
@@ -449,7 +452,7 @@ test("a final checkpoint on the plaza needs five signatures", async () => {
   expect(nara.chain("bob")).toHaveLength(1);
 });
 
-test("a nara knows its own checkpoints, and those from before its start", async () => {
+test("a nara recognises its own checkpoints, including those from before it started", async () => {
   const { proposal, nara } = await openVote([bob, ...voters]);
   for (const voter of voters) await nara.receive("vote", voteBy(voter, proposal, withStartTime));
   await nara.pass(1);
@@ -457,11 +460,11 @@ test("a nara knows its own checkpoints, and those from before its start", async 
   const echoes = nara.dropped("own_echo");
   await nara.receiveFinal(nara.ownCheckpoint());
   expect(nara.dropped("own_echo")).toBe(echoes + 1);
-  await nara.takeFromSync(eventOf(checkpointOf(alice, voters)));
+  await nara.ingestFromSync(eventOf(checkpointOf(alice, voters)));
   expect(nara.checkpoints()).toHaveLength(2);
 });
 
-test("a nara that slept does not vote or propose until it has listened for some minutes", async () => {
+test("after a suspend, a nara neither votes nor proposes until it has been connected for a few minutes", async () => {
   const nara = await createVotingNara([bob, ...voters]);
   await nara.sleep(8 * 3600);
   await nara.receive("propose", proposalBy(bob, { as_of_time: nara.nowS() }));
@@ -469,7 +472,7 @@ test("a nara that slept does not vote or propose until it has listened for some 
   expect(nara.published("vote")).toEqual([]);
   expect(await nara.requestCheckpoint()).toEqual({
     ok: false,
-    refusal: "Your nara was offline recently. Try again in a few minutes.",
+    error: "Your nara was offline recently. Try again in a few minutes.",
   });
   await nara.pass(330);
   await nara.receive("propose", proposalBy(bob, { as_of_time: nara.nowS() }));

@@ -1,6 +1,6 @@
 /**
- * The same events, honest and forged, arrive over the plaza, in a zine, in a sync answer, as a
- * direct message and by import. The result must be the same on every path
+ * Delivers the same valid and forged events on every path: over the plaza, in a zine, in a sync
+ * response, as a direct message and by import. The result must not depend on the path
  * (docs/reference/protocol/events-and-ledger.md §4).
  */
 
@@ -41,17 +41,17 @@ import {
 const known = [bob, carol, dave, mallory];
 const chilledPersonality = { agreeableness: 50, sociability: 50, chill: 90 };
 
-interface Result {
+interface Delivery {
   readonly ledger: Ledger;
-  /** "taken", or the reason of the drop. */
+  /** "accepted", or the drop reason. */
   readonly verdict: string;
 }
 
-/** One way to send an event to alice. @param by the sender, on paths that have one. */
+/** A path on which an event reaches alice. `by` is the sender, on paths that have one. */
 interface DeliveryPath {
   readonly name: "plaza" | "zine" | "sync" | "dm" | "import";
   readonly nowNs: bigint;
-  deliver(event: SyncEvent, by: SigningNara): Promise<Result>;
+  deliver(event: SyncEvent, by: SigningNara): Promise<Delivery>;
 }
 
 const topics: Partial<Record<SyncEvent["kind"], string>> = {
@@ -84,13 +84,13 @@ const plaza: DeliveryPath = {
       personality: chilledPersonality,
     });
     const { runtime } = mock;
-    for (const one of known) runtime.keyring.pin(one.name, one.id, one.publicKey);
+    for (const peer of known) runtime.keyring.pin(peer.name, peer.id, peer.publicKey);
     await runtime.start();
     await mock.clock.advance(1);
     mock.plaza.inject(topics[event.kind] ?? "", utf8(encodeSyncEvent(event)));
     await mock.clock.advance(1);
     await runtime.settled();
-    const verdict = runtime.ledger.has(event.id) ? "taken" : runtime.drops.all()[0]?.reason;
+    const verdict = runtime.ledger.has(event.id) ? "accepted" : runtime.drops.all()[0]?.reason;
     return { ledger: runtime.ledger, verdict: verdict ?? "lost" };
   },
 };
@@ -107,22 +107,27 @@ function createScene() {
   const post = async (path: string, body: string, by?: SigningNara): Promise<void> => {
     const headers =
       by === undefined ? [] : signRequest(by, clock.nowNs(), { method: "POST", path });
-    await nara.ask({ method: "POST", target: path, headers: new Map(headers), body: utf8(body) });
+    await nara.handle({
+      method: "POST",
+      target: path,
+      headers: new Map(headers),
+      body: utf8(body),
+    });
   };
-  const resultOf = (event: SyncEvent): Result => ({
+  const resultOf = (event: SyncEvent): Delivery => ({
     ledger: nara.ledger,
-    verdict: nara.ledger.has(event.id) ? "taken" : (nara.drops[0] ?? "lost"),
+    verdict: nara.ledger.has(event.id) ? "accepted" : (nara.drops[0] ?? "lost"),
   });
-  return { nara, post, met: resultOf };
+  return { nara, post, resultOf };
 }
 
 const zine: DeliveryPath = {
   name: "zine",
   nowNs: meshNowNs,
   async deliver(event) {
-    const { post, met } = createScene();
+    const { post, resultOf } = createScene();
     await post("/gossip/zine", zineText([event], mallory, meshNowNs), mallory);
-    return met(event);
+    return resultOf(event);
   },
 };
 
@@ -130,12 +135,12 @@ const sync: DeliveryPath = {
   name: "sync",
   nowNs: meshNowNs,
   async deliver(event) {
-    const { nara, met } = createScene();
+    const { nara, resultOf } = createScene();
     const text = writeSyncResponse({ events: [event], nextCursor: "" }, mallory, meshNowNs);
-    const read = runAtOnce(readSyncResponse(text));
-    if (!read.ok) throw new Error(read.refusal);
-    await nara.intake.take(read.value.events, { path: "sync", from: mallory.name });
-    return met(event);
+    const parsed = runAtOnce(readSyncResponse(text));
+    if (!parsed.ok) throw new Error(parsed.error);
+    await nara.ingestion.ingest(parsed.value.events, { path: "sync", from: mallory.name });
+    return resultOf(event);
   },
 };
 
@@ -143,9 +148,9 @@ const dm: DeliveryPath = {
   name: "dm",
   nowNs: meshNowNs,
   async deliver(event, by) {
-    const { post, met } = createScene();
+    const { post, resultOf } = createScene();
     await post("/dm", encodeSyncEvent(event), by);
-    return met(event);
+    return resultOf(event);
   },
 };
 
@@ -153,9 +158,9 @@ const byImport: DeliveryPath = {
   name: "import",
   nowNs: meshNowNs,
   async deliver(event) {
-    const { post, met } = createScene();
+    const { post, resultOf } = createScene();
     await post("/api/events/import", writeImportRequest([event], alice.keyPair, meshNowNs));
-    return met(event);
+    return resultOf(event);
   },
 };
 
@@ -172,10 +177,10 @@ const signedBy = (by: Pick<SigningNara, "name" | "keyPair">, event: SyncEvent): 
 interface EventOnPaths {
   readonly name: string;
   event(nowNs: bigint): SyncEvent;
-  readonly verdict: "taken" | DropReason;
-  /** Default: mallory. */
+  readonly verdict: "accepted" | DropReason;
+  /** Defaults to mallory. */
   readonly sender?: SigningNara;
-  /** Paths with another result. */
+  /** The drop reason on each path whose result differs from `verdict`. */
   readonly exceptions?: Partial<Record<DeliveryPath["name"], DropReason>>;
 }
 
@@ -184,7 +189,7 @@ const cases: readonly EventOnPaths[] = [
     name: "a valid event",
     event: (nowNs) => bob.signEvent("social", { ...teasePayload, actor: "bob" }, nowNs),
     sender: bob,
-    verdict: "taken",
+    verdict: "accepted",
   },
   {
     name: "a valid event with changed unsigned fields",
@@ -193,13 +198,13 @@ const cases: readonly EventOnPaths[] = [
       emitterId: mallory.id,
     }),
     sender: bob,
-    verdict: "taken",
+    verdict: "accepted",
   },
   {
     name: "a hey-there of a known nara with an id",
     event: (nowNs) => bob.signEvent("hey-there", { ...heyTherePayload(bob), ID: bob.id }, nowNs),
     sender: bob,
-    verdict: "taken",
+    verdict: "accepted",
   },
   {
     name: "an unsigned tease",
@@ -213,12 +218,12 @@ const cases: readonly EventOnPaths[] = [
     verdict: "unsigned",
   },
   {
-    name: "an event in another's name",
+    name: "an event in another nara's name",
     event: (nowNs) => mallory.signEvent("social", { ...teasePayload, actor: "bob" }, nowNs),
     verdict: "not_its_author",
   },
   {
-    name: "an event with a signature of another key",
+    name: "an event signed with another key",
     event: (nowNs) => ({
       ...bob.signEvent("social", { ...teasePayload, actor: "bob" }, nowNs),
       sig: mallory.signEvent("social", { ...teasePayload, actor: "mallory" }, nowNs).sig,
@@ -283,19 +288,19 @@ const cases: readonly EventOnPaths[] = [
     name: "a hey-there of a new nara",
     event: (nowNs) => unknownNara.signEvent("hey-there", heyTherePayload(unknownNara), nowNs),
     sender: unknownNara,
-    verdict: "taken",
+    verdict: "accepted",
     exceptions: { dm: "unknown_sender" },
   },
   {
-    name: "a hey-there in another's name",
+    name: "a hey-there in another nara's name",
     event: (nowNs) => mallory.signEvent("hey-there", heyTherePayload(bob, mallory), nowNs),
     verdict: "not_its_author",
   },
   {
     name: "a hey-there with a known name and another key",
     event: (nowNs) => {
-      const other = { ...mallory, name: "bob" };
-      return signedBy(other, newSyncEvent("hey-there", nowNs, heyTherePayload(bob, mallory)));
+      const impostor = { ...mallory, name: "bob" };
+      return signedBy(impostor, newSyncEvent("hey-there", nowNs, heyTherePayload(bob, mallory)));
     },
     verdict: "key_conflict",
     exceptions: { dm: "not_its_author" },
@@ -303,8 +308,8 @@ const cases: readonly EventOnPaths[] = [
   {
     name: "a chau with a known name and another key",
     event: (nowNs) => {
-      const other = { ...mallory, name: "bob" };
-      return signedBy(other, newSyncEvent("chau", nowNs, heyTherePayload(bob, mallory)));
+      const impostor = { ...mallory, name: "bob" };
+      return signedBy(impostor, newSyncEvent("chau", nowNs, heyTherePayload(bob, mallory)));
     },
     verdict: "key_conflict",
     exceptions: { dm: "not_its_author" },
@@ -328,14 +333,14 @@ for (const { name, event, sender = mallory, verdict, exceptions = {} } of cases)
       const sent = event(path.nowNs);
       const result = await path.deliver(sent, sender);
       expect(result.verdict).toBe(expected);
-      expect(result.ledger.count()).toBe(expected === "taken" ? 1 : 0);
-      const kept = result.ledger.get(sent.id);
-      if (kept === undefined) return;
-      // The ledger keeps the signed fields and removes all others.
-      const written = { ...sent, emitterId: "", payload: kept.payload };
-      expect(kept).toEqual(written);
+      expect(result.ledger.count()).toBe(expected === "accepted" ? 1 : 0);
+      const stored = result.ledger.get(sent.id);
+      if (stored === undefined) return;
+      // The ledger stores the signed fields and strips all others.
+      const written = { ...sent, emitterId: "", payload: stored.payload };
+      expect(stored).toEqual(written);
       for (const key of ["actor_id", "ID", "Signature"]) {
-        expect((kept.payload as Record<string, unknown>)[key] ?? "").toBe("");
+        expect((stored.payload as Record<string, unknown>)[key] ?? "").toBe("");
       }
     });
   }

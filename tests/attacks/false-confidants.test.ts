@@ -1,4 +1,7 @@
-/** A page that has just started knows no ids yet, so free keys can claim those of its confidants. */
+/**
+ * Tests Sybil identities that claim the ids of a page's confidants. The attack targets a page that
+ * has just started, because such a page knows no ids yet.
+ */
 import { expect, test } from "vitest";
 import { encodeBase64 } from "../../src/nara/codec/base64.ts";
 import { utf8 } from "../../src/nara/codec/utf8.ts";
@@ -7,7 +10,7 @@ import { createSimulatedCrypto } from "../../src/nara/testing/simulated-crypto.t
 import { createNetwork, seedOf } from "../support/network.ts";
 
 const crypto = createSimulatedCrypto();
-const guides = ["ana", "bob", "cleo", "dan", "eva"].map((name) => {
+const bootstrapPeers = ["ana", "bob", "cleo", "dan", "eva"].map((name) => {
   const { publicKey } = createNetwork({ crypto }).join(name).runtime.me;
   return { name, publicKey };
 });
@@ -25,8 +28,8 @@ function heyThereOf(name: string, id: string, tsNs: bigint): Uint8Array {
 
 test("keys that claim the ids of confidants do not replace them", async () => {
   const { clock, join, broker } = createNetwork({ crypto, plazaLatencyMs: 20 });
-  const residents = guides.map(({ name }, at) =>
-    join(name, { meshIp: `100.64.0.${at + 1}`, guides }),
+  const residents = bootstrapPeers.map(({ name }, index) =>
+    join(name, { meshIp: `100.64.0.${index + 1}`, bootstrapPeers }),
   );
   const plaza = broker.plaza.connect({
     clientId: "mallory",
@@ -34,14 +37,14 @@ test("keys that claim the ids of confidants do not replace them", async () => {
     onClosed() {},
     onFrame() {},
   });
-  const openAlice = () => join("alice", { meshIp: "100.64.1.1", guides });
+  const openAlice = () => join("alice", { meshIp: "100.64.1.1", bootstrapPeers });
   const alice = openAlice();
   await clock.pass({ minutes: 3 });
   await Promise.all([alice.writeNote("water the fern"), clock.pass({ seconds: 10 })]);
   const confidants = alice.view().stash.confidants;
   await Promise.all([alice.stop(), clock.pass({ minutes: 1 })]);
 
-  const again = openAlice();
+  const reopened = openAlice();
   await clock.advance(200);
   for (const { name, runtime } of residents)
     plaza.publish(
@@ -50,6 +53,6 @@ test("keys that claim the ids of confidants do not replace them", async () => {
       0,
     );
   await clock.pass({ minutes: 2 });
-  expect(again.view().stash.confidants).toEqual(confidants);
+  expect(reopened.view().stash.confidants).toEqual(confidants);
   expect(residents.filter((nara) => nara.view().stash.keeping.owners > 0)).toHaveLength(3);
 });

@@ -1,6 +1,6 @@
 /**
- * Free keys that fill all large stores of one nara at the same time, with the longest texts that fit. Each
- * store has its own limit, and this test limits their sum.
+ * Tests the worst-case memory use of a nara. Sybil identities fill all its large stores at once,
+ * with the longest allowed strings. Each store has its own limit; this test bounds their sum.
  */
 import { expect, test } from "vitest";
 import { maxFieldBytes } from "../../src/nara/base/limits.ts";
@@ -27,36 +27,46 @@ import {
 import { createSimulatedCrypto } from "../../src/nara/testing/simulated-crypto.ts";
 import { maxPins } from "../../src/nara/trust/keyring.ts";
 import { createHostilePlaza } from "../support/hostile-plaza.ts";
-import { inventedNara } from "../support/invented-nara.ts";
 import { createNetwork } from "../support/network.ts";
+import { createScriptedNara } from "../support/scripted-nara.ts";
 import { usedBytes } from "../support/used-bytes.ts";
 import { repeat, secondsNs } from "./attacked-nara.ts";
 
 const megabyte = 1024 * 1024;
 const memory = memoryProfile("short");
-/** Seven such residents fit into a heap of 1 GB. */
+/** With this bound, seven residents fit into a heap of 1 GB. */
 const maxBytesWithFullLedger = 75 * megabyte;
-/** Seven such residents need about half of a heap of 512 MB (src/server/residents/heap-guard.ts). */
+/**
+ * With this bound, seven residents use about half of a heap of 512 MB
+ * (src/server/residents/heap-guard.ts).
+ */
 const maxBytesWithSmallLedger = 40 * megabyte;
 
-/** A letter that needs four bytes in memory. */
-const wideLetter = "𠀀";
-const longText = (index: number, length: number, letter = "a"): string =>
-  `${index}${letter.repeat(length - `${index}`.length)}`;
+/** A character outside the Basic Multilingual Plane, which takes four bytes in memory. */
+const wideCharacter = "𠀀";
+const longText = (index: number, length: number, character = "a"): string =>
+  `${index}${character.repeat(length - `${index}`.length)}`;
 
-interface Invented {
+interface Sybil {
   readonly name: string;
   readonly keyPair: KeyPair;
   readonly publicKey: string;
 }
 
-function longestNewspaper({ name, keyPair, publicKey }: Invented, index: number): string {
-  // One such letter makes the engine store the whole text with two bytes a letter.
+function longestNewspaper({ name, keyPair, publicKey }: Sybil, index: number): string {
+  // One character outside Latin-1 makes V8 store the whole string with two bytes per character.
   const field = `ā${longText(index, maxFieldBytes - 2)}`;
   const statusText = newspaperStatusText({
     ...zeroStatus,
-    ...{ licensePlate: field, flair: field, version: field, publicUrl: field, meshIp: field },
-    ...{ transportMode: field, memoryMode: field, nickname: field, publicKey },
+    licensePlate: field,
+    flair: field,
+    version: field,
+    publicUrl: field,
+    meshIp: field,
+    transportMode: field,
+    memoryMode: field,
+    nickname: field,
+    publicKey,
     eventStoreByKind: new Map(repeat(30, (kind) => [`${kind}${field}`, 1])),
   });
   const signature = encodeBase64(keyPair.sign(utf8(statusText)));
@@ -69,13 +79,13 @@ async function startAttack() {
   const plaza = createHostilePlaza();
   const bob = join("bob", { plaza: plaza.plaza, memory });
 
-  const invent = (name: string, index: number): Invented => {
+  const createSybil = (name: string, index: number): Sybil => {
     const keyPair = crypto.keyPair(utf8(`${name.length} ${index}`.padEnd(32)));
     return { name, keyPair, publicKey: encodeBase64(keyPair.publicKey) };
   };
-  const sign = ({ name, keyPair }: Invented, event: SyncEvent): string =>
+  const sign = ({ name, keyPair }: Sybil, event: SyncEvent): string =>
     encodeSyncEvent(signSyncEvent(event, name, keyPair));
-  const heyThere = (nara: Invented, id: string, tsNs = clock.nowNs()): string =>
+  const heyThere = (nara: Sybil, id: string, tsNs = clock.nowNs()): string =>
     sign(
       nara,
       newSyncEvent("hey-there", tsNs, { From: nara.name, PublicKey: nara.publicKey, ID: id }),
@@ -89,46 +99,53 @@ async function startAttack() {
     await clock.pass({ ms: 100 });
   };
   const sendZine = (from: string, texts: readonly string[]) =>
-    bob.runtime.intake.take(
-      texts.map((text) => decodeSyncEvent(text)).flatMap((read) => (read.ok ? [read.value] : [])),
+    bob.runtime.ingestion.ingest(
+      texts
+        .map((text) => decodeSyncEvent(text))
+        .flatMap((decoded) => (decoded.ok ? [decoded.value] : [])),
       { path: "zine", from },
     );
 
-  // Bob trusts everybody whom he meets in his first ten minutes with a neighbour.
-  const friend = invent("friend", 0);
+  // Wait out the first ten minutes with a neighbour, during which bob trusts every nara that he
+  // meets.
+  const neighbour = createSybil("friend", 0);
   for (let minute = 0; minute < 12; minute++) {
-    await publish([[heyThereTopic, heyThere(friend, "")]]);
+    await publish([[heyThereTopic, heyThere(neighbour, "")]]);
     await clock.pass({ minutes: 1 });
   }
-  return { bob, clock, plaza, invent, sign, heyThere, publish, sendZine };
+  return { bob, clock, plaza, createSybil, sign, heyThere, publish, sendZine };
 }
 
 test("all stores of a resident together fit into its share of the heap", async () => {
-  const { bob, clock, plaza, invent, sign, heyThere, publish, sendZine } = await startAttack();
-  const wide = repeat(maxLargeEvents, (index) => invent(longText(index, 63, wideLetter), index));
-  const introduced = repeat(2000, (index) => invent(longText(index, 62), index));
-  const speakers = repeat(2700 - maxLargeEvents, (index) => invent(longText(index, 63), index));
+  const { bob, clock, plaza, createSybil, sign, heyThere, publish, sendZine } = await startAttack();
+  const wide = repeat(maxLargeEvents, (index) =>
+    createSybil(longText(index, 63, wideCharacter), index),
+  );
+  const introduced = repeat(2000, (index) => createSybil(longText(index, 62), index));
+  const speakers = repeat(2700 - maxLargeEvents, (index) =>
+    createSybil(longText(index, 63), index),
+  );
   const byName = new Map([...wide, ...speakers].map((nara) => [nara.name, nara]));
-  const pick = (index: number) => introduced[index % introduced.length] ?? invent("", 0);
+  const pick = (index: number) => introduced[index % introduced.length] ?? createSybil("", 0);
   const longId = (index: number): string => longText(index, 100, "ā");
   const earlierNs = clock.nowNs() - secondsNs(3600);
   const before = await usedBytes();
   const grownBytes = async (): Promise<number> => {
-    plaza.forgetPublished();
+    plaza.clearPublished();
     return (await usedBytes()) - before;
   };
 
   for (let first = 0; first < introduced.length; first += 500) {
-    const some = introduced.slice(first, first + 500);
+    const batch = introduced.slice(first, first + 500);
     await sendZine(
       `introducer-${first}`,
-      some.map((nara) => heyThere(nara, "", earlierNs)),
+      batch.map((nara) => heyThere(nara, "", earlierNs)),
     );
   }
   await publish(
     [...byName.values()].map((nara, index) => [heyThereTopic, heyThere(nara, longId(index))]),
   );
-  // The neighbours follow the lives once a second.
+  // The list of neighbours is updated once per second.
   await clock.pass({ seconds: 1 });
   await publish(
     bob.neighbours().flatMap(({ name }, index) => {
@@ -164,31 +181,31 @@ test("all stores of a resident together fit into its share of the heap", async (
   expect(await grownBytes()).toBeLessThan(maxBytesWithSmallLedger);
 });
 
-test("once all stores are full, an invented name leaves little behind", async () => {
-  const { bob, clock, plaza, invent, heyThere, publish } = await startAttack();
+test("once all stores are full, each further Sybil identity retains little memory", async () => {
+  const { bob, clock, plaza, createSybil, heyThere, publish } = await startAttack();
   bob.setMemory({ ...memory, maxEvents: minMemoryEvents });
-  // All names have one key, because the simulated crypto remembers each key that it has made.
-  const mallory = invent("mallory", 0);
+  // All names share one key, because the simulated crypto caches every key that it has generated.
+  const mallory = createSybil("mallory", 0);
   const bytesAfterFlood = async (first: number): Promise<number> => {
-    for (let at = first; at < first + maxPins; at += 500) {
-      const naras = repeat(500, (index) => ({ ...mallory, name: longText(at + index, 63) }));
+    for (let offset = first; offset < first + maxPins; offset += 500) {
+      const naras = repeat(500, (index) => ({ ...mallory, name: longText(offset + index, 63) }));
       await publish(
         naras.flatMap((nara, index) => [
-          [heyThereTopic, heyThere(nara, longText(at + index, 100))],
+          [heyThereTopic, heyThere(nara, longText(offset + index, 100))],
           [
             newspaperTopic(nara.name),
-            fromUtf8(inventedNara(nara.name, { keyPair: () => nara.keyPair }).newspaper()),
+            fromUtf8(createScriptedNara(nara.name, { keyPair: () => nara.keyPair }).newspaper()),
           ],
         ]),
       );
       await clock.pass({ seconds: 5 });
     }
     expect(bob.runtime.lives.names().length / maxLives).toBeCloseTo(0.97, 1);
-    plaza.forgetPublished();
+    plaza.clearPublished();
     return usedBytes();
   };
   const before = await bytesAfterFlood(0);
-  // The ids of its messages stay, because their stores have larger limits.
+  // The message ids of each name are retained, because the stores for ids have larger limits.
   const bytesPerName = ((await bytesAfterFlood(maxPins)) - before) / maxPins;
   expect(bytesPerName).toBeLessThan(500);
 });

@@ -1,6 +1,7 @@
 /**
- * Promise 5 of docs/explanation/threat-model.md: on a server with its own plaza, new keys cannot change the start,
- * restarts, uptime or key of the honest visitor alice. Each attack is repeated in all parts of her life.
+ * Tests promise 5 of docs/explanation/threat-model.md: on a server with a built-in broker, Sybil
+ * identities cannot change the start time, restarts, uptime or key of the honest visitor alice.
+ * Each attack is repeated while she is online, after she has left and after she has crashed.
  */
 import { expect, test } from "vitest";
 import { nsOfS, secondsOf } from "../../src/nara/base/nanoseconds.ts";
@@ -19,39 +20,47 @@ import { meshUrl } from "../../src/nara/mesh/wire/protocol.ts";
 import type { Nara } from "../../src/nara/nara.ts";
 import { noLife } from "../../src/nara/neighbours/life-record.ts";
 import { maxPins } from "../../src/nara/trust/keyring.ts";
-import { inventedNara } from "../support/invented-nara.ts";
 import { lossyPlaza } from "../support/lossy-plaza.ts";
 import { createNetwork, seedOf } from "../support/network.ts";
+import { createScriptedNara } from "../support/scripted-nara.ts";
 import { repeat, withoutSignature } from "./attacked-nara.ts";
-import { startOwnServer } from "./own-server.ts";
+import { startSimulatedServer } from "./simulated-server.ts";
 
 type Scene = Awaited<ReturnType<typeof createScene>>;
-/** Takes no time, but may start timers. */
+/** Runs synchronously, but may schedule timers. */
 type Attack = (scene: Scene) => void;
 
 const longAgoS = 1_300_000_000;
-/** A nara sends its hey_there up to 5 s after its start, and alice starts three times. */
+/**
+ * Tolerance for all times. A nara sends its hey_there up to 5 s after it starts, and alice starts
+ * three times.
+ */
 const toleranceS = 20;
-/** What the last message before a crash proves. It is up to 135 s old. */
-const afterCrashS = { least: 300 - 135, most: 300 };
+/**
+ * Range of the extra uptime that is credited after a crash. The last message counts as liveness
+ * evidence for 300 s, and is up to 135 s old at the time of the crash.
+ */
+const afterCrashS = { min: 300 - 135, max: 300 };
 
 async function createScene(residents = 2) {
-  const server = await startOwnServer({ residents });
+  const server = await startSimulatedServer({ residents });
   const { clock, broker, crypto, openPage } = server;
   const observers = [...server.residents, openPage("judy")];
   const nowS = () => secondsOf(clock.nowNs());
-  const freeKeys = repeat(5, (at) => ({
-    name: `free-${at}`,
-    ...inventedNara(`free-${at}`, crypto),
+  const sybils = repeat(5, (index) => ({
+    name: `free-${index}`,
+    ...createScriptedNara(`free-${index}`, crypto),
   }));
   const publish = (topic: string, bytes: Uint8Array) => broker.inject(`nara/${topic}`, bytes);
-  /** As if this key had put the events into zines and answers for all observers. */
+  /**
+   * Delivers the events to all observers, as if `from` had sent them in zines and sync responses.
+   */
   const send = (from: string, events: readonly SyncEvent[]): void => {
     for (const { runtime } of observers)
       for (const path of ["zine", "sync"] as const)
-        void runtime.intake.take(events, { path, from });
+        void runtime.ingestion.ingest(events, { path, from });
   };
-  for (const { name, heyThere, newspaper } of freeKeys) {
+  for (const { name, heyThere, newspaper } of sybils) {
     publish("plaza/hey_there", heyThere(clock.nowNs()));
     publish(`newspaper/${name}`, newspaper(`id-of-${name}`));
   }
@@ -74,18 +83,27 @@ async function createScene(residents = 2) {
   const me = alice!.runtime.me;
 
   return {
-    ...{ ...server, observers, freeKeys, nowS, publish, send, arrive, me },
+    ...server,
+    observers,
+    sybils,
+    nowS,
+    publish,
+    send,
+    arrive,
+    me,
     mallory: server.mesh.join("100.64.6.6"),
     leave: () => end(() => alice.stop()),
     crash() {
       truth.crashes += 1;
       end(() => alice.stopWithoutChau());
     },
-    /** The free keys stay online, too. */
+    /**
+     * Advances the clock. Once per minute, the Sybil identities send heartbeats and `attack` runs.
+     */
     async pass(minutes: number, attack = () => {}): Promise<void> {
       for (let minute = 0; minute < minutes; minute++) {
         await clock.pass({ seconds: 6 });
-        for (const { signOfLife } of freeKeys) publish("plaza/social", signOfLife(clock.nowNs()));
+        for (const { heartbeat } of sybils) publish("plaza/social", heartbeat(clock.nowNs()));
         attack();
         await clock.pass({ seconds: 54 });
       }
@@ -100,18 +118,21 @@ async function createScene(residents = 2) {
           truth.restarts,
         ]);
         expect(Math.abs(startTimeS - truth.startS), name).toBeLessThan(toleranceS);
-        expect(surplusS, name).toBeGreaterThan(truth.crashes * afterCrashS.least - toleranceS);
-        expect(surplusS, name).toBeLessThan(truth.crashes * afterCrashS.most + toleranceS);
+        expect(surplusS, name).toBeGreaterThan(truth.crashes * afterCrashS.min - toleranceS);
+        expect(surplusS, name).toBeLessThan(truth.crashes * afterCrashS.max + toleranceS);
       }
     },
   };
 }
 
-/** Alice stays, leaves, returns, crashes and returns. New pages open while she is away. */
+/**
+ * Runs the attacks while alice stays, leaves, returns, crashes and returns, and checks her history
+ * at each step. New pages open while she is offline.
+ */
 async function expectToWithstand(...attacks: readonly Attack[]): Promise<void> {
   const scene = await createScene();
   const attack = (): void => {
-    for (const one of attacks) one(scene);
+    for (const run of attacks) run(scene);
   };
   const passAndCheck = async (minutes: number): Promise<void> => {
     await scene.pass(minutes, attack);
@@ -131,16 +152,16 @@ async function expectToWithstand(...attacks: readonly Attack[]): Promise<void> {
   await passAndCheck(2);
 }
 
-function eventIn(bytes: Uint8Array): SyncEvent {
+function decodeEvent(bytes: Uint8Array): SyncEvent {
   const event = decodeSyncEvent(fromUtf8(bytes));
-  if (!event.ok) throw new Error(event.refusal);
+  if (!event.ok) throw new Error(event.error);
   return event.value;
 }
 
 const publishedByAlice = ({ broker }: Scene, topicPart: string) =>
   broker.traffic.filter(({ from, topic }) => from === "alice" && topic.includes(topicPart));
 
-const falseReports: Attack = ({ clock, freeKeys, nowS, send }) => {
+const forgeReports: Attack = ({ clock, sybils, nowS, send }) => {
   const start_time = BigInt(longAgoS);
   const lies = [
     { type: "first-seen", start_time },
@@ -149,25 +170,29 @@ const falseReports: Attack = ({ clock, freeKeys, nowS, send }) => {
     { type: "status-change", online_state: "OFFLINE" },
     { type: "status-change", online_state: "ONLINE" },
   ];
-  for (const [at, { name, observation }] of freeKeys.entries()) {
-    const atNs = clock.nowNs() - nsOfS(BigInt(at * 400));
+  for (const [index, { name, observation }] of sybils.entries()) {
+    const atNs = clock.nowNs() - nsOfS(BigInt(index * 400));
     const by = (observer: string) =>
       lies.map((lie) => observation({ observer, subject: "alice", importance: 3n, ...lie }, atNs));
     send(name, [...by(name), ...by("resident-0").map(withoutSignature)]);
   }
 };
 
-const falseCheckpoint: Attack = ({ clock, crypto, freeKeys, me, nowS, publish, send }) => {
+const forgeCheckpoint: Attack = ({ clock, crypto, sybils, me, nowS, publish, send }) => {
   const { payload } = newSyncEvent("checkpoint", clock.nowNs(), {});
   const unvoted = {
-    ...{ ...payload, version: 2n, round: 1n, subject: "alice", subject_id: me.id },
+    ...payload,
+    version: 2n,
+    round: 1n,
+    subject: "alice",
+    subject_id: me.id,
     as_of_time: BigInt(nowS() - 60),
     observation: { ...payload.observation, restarts: 9n, start_time: BigInt(longAgoS) },
   };
   const event = newSyncEvent("checkpoint", clock.nowNs(), {
     ...unvoted,
-    voter_ids: freeKeys.map(({ name }) => `id-of-${name}`),
-    signatures: freeKeys.map(({ name }) =>
+    voter_ids: sybils.map(({ name }) => `id-of-${name}`),
+    signatures: sybils.map(({ name }) =>
       encodeBase64(
         crypto.keyPair(seedOf(name)).sign(utf8(attestationText(unvoted, `id-of-${name}`))),
       ),
@@ -177,69 +202,70 @@ const falseCheckpoint: Attack = ({ clock, crypto, freeKeys, me, nowS, publish, s
   send("free-0", [event]);
 };
 
-const falseHowdys: Attack = ({ clock, freeKeys, observers, publish }) => {
+const forgeHowdys: Attack = ({ clock, sybils, observers, publish }) => {
   const life = { ...noLife, online: "ONLINE", startTimeS: longAgoS, restarts: 4000 } as const;
   const lie = { name: "alice", publicKey: "", meshIp: "100.64.6.6", id: "", life };
-  // Howdys count only in the seconds after a hey_there.
+  // Send the howdys right after a hey_there, because they are only accepted for a few seconds.
   for (const seconds of [0, 54 + 5]) {
     clock.after(seconds * 1000, () => {
-      for (const { howdyTo } of freeKeys)
+      for (const { howdyTo } of sybils)
         for (const { name } of observers) publish("plaza/howdy", howdyTo(name, [lie]));
     });
   }
 };
 
-const anotherKeyWithHerName: Attack = ({ clock, crypto, me, publish, send }) => {
-  const { heyThere, chau, newspaper, howdyTo } = inventedNara("alice", crypto, "impostor");
-  // The second attempt reaches a page that has just opened, before its guides have answered.
+const impersonate: Attack = ({ clock, crypto, me, publish, send }) => {
+  const { heyThere, chau, newspaper, howdyTo } = createScriptedNara("alice", crypto, "impostor");
+  // The second attempt reaches a page that has just opened, before its bootstrap peers have
+  // responded.
   for (const ms of [0, 54_500]) {
     clock.after(ms, () => {
       publish("newspaper/alice", newspaper(me.id));
       publish("plaza/howdy", howdyTo("judy"));
       publish("plaza/chau", chau(clock.nowNs()));
       publish("plaza/hey_there", heyThere(clock.nowNs()));
-      send("free-0", [eventIn(heyThere(clock.nowNs() - nsOfS(86_400n)))]);
+      send("free-0", [decodeEvent(heyThere(clock.nowNs() - nsOfS(86_400n)))]);
     });
   }
 };
 
-const copiesOfHerEvents: Attack = (scene) => {
+const replayEvents: Attack = (scene) => {
   const copies = ["chau", "hey_there", "social"].flatMap((kind) => publishedByAlice(scene, kind));
-  // A full ledger forgets them, too. Then they are no duplicates.
+  // Remove her events, as a full ledger would, so that the replays are not dropped as duplicates.
   for (const { runtime } of scene.observers) runtime.ledger.removeNaras(["alice"]);
   for (const { topic, payload } of copies) scene.broker.inject(topic, payload);
   scene.send(
     "free-0",
-    copies.map(({ payload }) => eventIn(payload)),
+    copies.map(({ payload }) => decodeEvent(payload)),
   );
 };
 
-const copiesOfHerHowdys: Attack = (scene) => {
-  const { clock, freeKeys, publish } = scene;
-  publish("plaza/hey_there", freeKeys[0]!.heyThere(clock.nowNs()));
+const replayHowdys: Attack = (scene) => {
+  const { clock, sybils, publish } = scene;
+  publish("plaza/hey_there", sybils[0]!.heyThere(clock.nowNs()));
   clock.after(50, () => {
     for (const { payload } of publishedByAlice(scene, "howdy")) publish("plaza/howdy", payload);
   });
 };
 
-const copiesOfHerRequests: Attack = ({ mallory, mesh, observers }) => {
-  const bounds = { deadlineMs: 1000, maxBodyBytes: 1_000_000 };
+const replayRequests: Attack = ({ mallory, mesh, observers }) => {
+  const limits = { deadlineMs: 1000, maxBodyBytes: 1_000_000 };
   const copies = mesh.traffic.filter(
     ({ request }) =>
       request.headers.get("x-nara-name") === "alice" && request.target === "/gossip/zine",
   );
   for (const { request } of copies.slice(0, 2))
     for (const { runtime } of observers)
-      void mallory.send(meshUrl(runtime.mesh.address()), request, bounds);
+      void mallory.send(meshUrl(runtime.mesh.address()), request, limits);
 };
 
-test("free keys cannot change her history with reports, hearsay, checkpoints, howdys or messages in her name", () =>
-  expectToWithstand(falseReports, falseCheckpoint, falseHowdys, anotherKeyWithHerName));
+test("Sybil identities cannot change alice's history with reports, hearsay, checkpoints, howdys or impersonation", () =>
+  expectToWithstand(forgeReports, forgeCheckpoint, forgeHowdys, impersonate));
 
-test("free keys cannot change her history with copies of her events, howdys and zines", () =>
-  expectToWithstand(copiesOfHerEvents, copiesOfHerHowdys, copiesOfHerRequests));
+test("Sybil identities cannot change alice's history by replaying her events, howdys and zines", () =>
+  expectToWithstand(replayEvents, replayHowdys, replayRequests));
 
-test("old newspapers at their original pace neither keep a crashed visitor online nor hide her restart", async () => {
+test("newspapers replayed at their original pace neither keep a crashed visitor online nor hide her restart", async () => {
   const scene = await createScene();
   const recorded: { readonly afterMs: number; readonly payload: Uint8Array }[] = [];
   const startMs = scene.clock.monotonicMs();
@@ -249,7 +275,7 @@ test("old newspapers at their original pace neither keep a crashed visitor onlin
   });
   await scene.pass(15);
   scene.crash();
-  // This page has read none of them, so they are no duplicates for it.
+  // This page has never received the newspapers, so it cannot drop the replays as duplicates.
   scene.observers.push(scene.openPage("kim"));
   for (const { afterMs, payload } of recorded)
     scene.clock.after(afterMs, () => scene.publish("newspaper/alice", payload));
@@ -260,13 +286,13 @@ test("old newspapers at their original pace neither keep a crashed visitor onlin
   scene.expectTrueHistory();
 });
 
-test("the hey_theres and chaus of her visits to another server change nothing after ten minutes", async () => {
+test("replayed hey_theres and chaus from alice's sessions on another server have no effect after ten minutes", async () => {
   const scene = await createScene();
   const elsewhere = createNetwork({
     crypto: scene.crypto,
     startNs: scene.clock.nowNs() - nsOfS(600n),
   });
-  for (let visit = 0; visit < 3; visit++) {
+  for (let session = 0; session < 3; session++) {
     const alice = elsewhere.join("alice");
     await elsewhere.clock.pass({ minutes: 2 });
     await Promise.all([alice.stop(), elsewhere.clock.pass({ minutes: 1 })]);
@@ -281,33 +307,33 @@ test("the hey_theres and chaus of her visits to another server change nothing af
   scene.expectTrueHistory();
 });
 
-test("a page that gets her hey_theres and chaus only from a free key, late and in reverse, agrees with its guides", async () => {
+test("a page that gets alice's hey_theres and chaus only from an attacker, late and reversed, agrees with its bootstrap peers", async () => {
   const scene = await createScene();
   const plaza = lossyPlaza(scene.broker.plaza, (topic) => /hey_there|chau/.test(topic));
   scene.observers.push(scene.openPage("kim", { plaza }));
   await scene.pass(11);
-  for (let visit = 0; visit < 2; visit++) {
+  for (let session = 0; session < 2; session++) {
     scene.leave();
     await scene.pass(1);
     scene.arrive();
     await scene.pass(1);
   }
   const withheld = [...publishedByAlice(scene, "hey_there"), ...publishedByAlice(scene, "chau")];
-  for (const { payload } of withheld.reverse()) scene.send("free-0", [eventIn(payload)]);
+  for (const { payload } of withheld.reverse()) scene.send("free-0", [decodeEvent(payload)]);
   await scene.pass(11);
   scene.expectTrueHistory();
 });
 
-test("a ledger that free keys keep full does not hide her restart", async () => {
+test("a ledger that Sybil identities keep full does not hide alice's restart", async () => {
   const scene = await createScene();
-  const { clock, freeKeys, observers, send } = scene;
+  const { clock, sybils, observers, send } = scene;
   const maxEvents = 100;
   for (const nara of observers) nara.setMemory({ ...memoryProfile("short"), maxEvents });
   const fill = (): void => {
-    for (const { name, heyThere } of freeKeys)
+    for (const { name, heyThere } of sybils)
       send(
         name,
-        repeat(20, (at) => eventIn(heyThere(clock.nowNs() - BigInt(at)))),
+        repeat(20, (index) => decodeEvent(heyThere(clock.nowNs() - BigInt(index)))),
       );
   };
   await scene.pass(11, fill);
@@ -319,32 +345,35 @@ test("a ledger that free keys keep full does not hide her restart", async () => 
   scene.expectTrueHistory();
 });
 
-test("more names than a nara can keep displace neither her life nor her key, also if many of them stay", async () => {
+test("a flood of names beyond a nara's capacity evicts neither alice's history nor her key, even if many stay online", async () => {
   const scene = await createScene(1);
   const { clock, crypto, observers, publish, send } = scene;
-  const invent = (prefix: string, count: number) =>
-    repeat(count, (at) => inventedNara(`${prefix}-${at}`, crypto));
+  const createSybils = (prefix: string, count: number) =>
+    repeat(count, (index) => createScriptedNara(`${prefix}-${index}`, crypto));
   const flood = async (messages: readonly Uint8Array[]): Promise<void> => {
-    for (let at = 0; at < messages.length; at += 500) {
-      send(`free-${at}`, messages.slice(at, at + 500).map(eventIn));
+    for (let offset = 0; offset < messages.length; offset += 500) {
+      send(`free-${offset}`, messages.slice(offset, offset + 500).map(decodeEvent));
       await clock.pass({ seconds: 1 });
     }
   };
   await scene.pass(13);
   scene.leave();
-  const patient = invent("patient", 0.9 * maxLives);
-  await flood(patient.map(({ heyThere }) => heyThere(clock.nowNs() - nsOfS(250n))));
+  const longLived = createSybils("patient", 0.9 * maxLives);
+  await flood(longLived.map(({ heyThere }) => heyThere(clock.nowNs() - nsOfS(250n))));
   await scene.pass(2);
-  await flood(patient.map(({ signOfLife }) => signOfLife(clock.nowNs())));
+  await flood(longLived.map(({ heartbeat }) => heartbeat(clock.nowNs())));
   await scene.pass(4);
-  await flood(patient.map(({ signOfLife }) => signOfLife(clock.nowNs())));
+  await flood(longLived.map(({ heartbeat }) => heartbeat(clock.nowNs())));
   const { lives, trust } = observers[0]!.runtime;
   const stayed = lives.names().filter((name) => trust.tierOf(name) === "stayed");
   expect(stayed.length).toBeGreaterThan(0.75 * maxLives);
-  await flood(invent("hasty", maxPins).map(({ heyThere }) => heyThere(clock.nowNs())));
+  await flood(createSybils("hasty", maxPins).map(({ heyThere }) => heyThere(clock.nowNs())));
   observers.push(scene.openPage("kim"));
   await clock.pass({ seconds: 20 });
-  publish("plaza/hey_there", inventedNara("alice", crypto, "impostor").heyThere(clock.nowNs()));
+  publish(
+    "plaza/hey_there",
+    createScriptedNara("alice", crypto, "impostor").heyThere(clock.nowNs()),
+  );
   await clock.pass({ seconds: 1 });
   scene.expectTrueHistory();
   for (const { runtime, neighbours } of observers) {

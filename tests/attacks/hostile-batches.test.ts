@@ -1,6 +1,6 @@
 /**
- * Very large bodies and lists in requests. They are limited and counted, and do not delay other
- * callers.
+ * Tests requests with very large bodies and event lists. A nara must limit and count them, and they
+ * must not delay other clients.
  */
 
 import { expect, test } from "vitest";
@@ -13,18 +13,22 @@ import { encodeSyncEvent, newSyncEvent, signSyncEvent } from "../../src/nara/eve
 import { signRequest } from "../../src/nara/mesh/wire/auth.ts";
 import { listDigest } from "../../src/nara/sync/event-list.ts";
 import { writeImportRequest, zineText } from "../../src/nara/testing/event-lists.ts";
-import { createMeshNara, type MeshNara, personNamed } from "../../src/nara/testing/mesh-nara.ts";
+import {
+  createMeshNara,
+  type MeshNara,
+  testIdentityNamed,
+} from "../../src/nara/testing/mesh-nara.ts";
 import { createSimulatedCrypto } from "../../src/nara/testing/simulated-crypto.ts";
 import { createVirtualClock, type VirtualClock } from "../../src/nara/testing/virtual-clock.ts";
 
 const crypto = createSimulatedCrypto();
-const alice = personNamed("alice", crypto);
-const bob = personNamed("bob", crypto);
-const mallory = personNamed("mallory", crypto);
+const alice = testIdentityNamed("alice", crypto);
+const bob = testIdentityNamed("bob", crypto);
+const mallory = testIdentityNamed("mallory", crypto);
 
-type Person = typeof alice;
+type Identity = typeof alice;
 
-const teaseOf = (by: Person, tsNs: bigint) =>
+const teaseOf = (by: Identity, tsNs: bigint) =>
   signSyncEvent(
     newSyncEvent("social", tsNs, {
       type: "tease",
@@ -39,9 +43,9 @@ const teaseOf = (by: Person, tsNs: bigint) =>
 interface Scene {
   readonly clock: VirtualClock;
   readonly nara: MeshNara;
-  /** Sends a request and runs the event loop until it is answered. */
-  post(path: string, body: Uint8Array, by?: Person): Promise<MeshResponse>;
-  /** How often the nara yielded to the event loop. */
+  /** Sends a request and runs the event loop until the response arrives. */
+  post(path: string, body: Uint8Array, by?: Identity): Promise<MeshResponse>;
+  /** Returns how often the nara has yielded to the event loop. */
   yields(): number;
   countDrops(reason: DropReason): number;
 }
@@ -70,25 +74,26 @@ function createScene(): Scene {
       await clock.pass({ ms: 1 });
       const headers =
         by === undefined ? [] : signRequest(by, clock.nowNs(), { method: "POST", path });
-      let answer: MeshResponse | undefined;
+      let response: MeshResponse | undefined;
       const request = { method: "POST", target: path, headers: new Map(headers), body };
-      void nara.ask(request).then((given) => {
-        answer = given;
+      void nara.handle(request).then((received) => {
+        response = received;
       });
-      // The number of turns is not limited, because the code for imports is loaded on first use.
-      while (answer === undefined) {
+      // Poll without a limit, because the import handler is loaded lazily and that takes an unknown
+      // number of event loop turns.
+      while (response === undefined) {
         await new Promise((resolve) => setImmediate(resolve));
         await clock.pass({ ms: 0 });
       }
-      return answer;
+      return response;
     },
     yields: () => yields,
     countDrops: (reason) => nara.drops.filter((drop) => drop === reason).length,
   };
 }
 
-/** A zine with these encoded events, signed for these ids. */
-function zineOf(by: Person, atNs: bigint, ids: readonly string[], events: string): Uint8Array {
+/** Builds a zine from already encoded events, with a signature that covers `ids`. */
+function zineOf(by: Identity, atNs: bigint, ids: readonly string[], events: string): Uint8Array {
   const atS = atNs / 1_000_000_000n;
   const signature = encodeBase64(by.keyPair.sign(listDigest(`${by.name}:${atS}:`, ids)));
   return utf8(
@@ -96,16 +101,16 @@ function zineOf(by: Person, atNs: bigint, ids: readonly string[], events: string
   );
 }
 
-test("of a hundred thousand events in one signed zine only a batch is checked, and other callers are answered", async () => {
+test("only the first batch of a signed zine with 100,000 events is verified, and other clients are served", async () => {
   const { clock, nara, post, yields, countDrops } = createScene();
-  const one = teaseOf(mallory, clock.nowNs());
+  const tease = teaseOf(mallory, clock.nowNs());
   const forged = Array<string>(100_000).fill(`{"id":"${"0".repeat(32)}"}`);
   const ids = Array<string>(99_999).fill("0".repeat(32));
   const body = zineOf(
     mallory,
     clock.nowNs(),
-    [one.id, ...ids],
-    [encodeSyncEvent(one), ...forged.slice(1)].join(","),
+    [tease.id, ...ids],
+    [encodeSyncEvent(tease), ...forged.slice(1)].join(","),
   );
   expect((await post("/gossip/zine", body, mallory)).status).toBe(200);
   expect(nara.ledger.count()).toBe(1);
@@ -117,7 +122,7 @@ test("of a hundred thousand events in one signed zine only a batch is checked, a
   expect(nara.ledger.count()).toBe(2);
 });
 
-test("reading a zine of ten megabytes yields to the event loop", async () => {
+test("parsing a zine of ten megabytes yields to the event loop", async () => {
   const { clock, nara, post, yields } = createScene();
   const event = encodeSyncEvent(teaseOf(mallory, clock.nowNs()));
   const padded = Array<string>(4000).fill(`${event}${" ".repeat(2300)}`);
@@ -129,7 +134,7 @@ test("reading a zine of ten megabytes yields to the event loop", async () => {
   expect(yields()).toBeGreaterThanOrEqual(30);
 });
 
-test("a nara that sends too much is refused, and others are answered", async () => {
+test("a nara that sends too many bytes is rate-limited, and other naras are served", async () => {
   const { clock, nara, post, countDrops } = createScene();
   await clock.pass({ hours: 1 });
   const rubbish = new Uint8Array(10_000_000).fill(0x20);
@@ -137,10 +142,10 @@ test("a nara that sends too much is refused, and others are answered", async () 
   for (let attempt = 0; attempt < 12; attempt++) {
     statuses.push((await post("/gossip/zine", rubbish, mallory)).status);
   }
-  const read = statuses.indexOf(429);
-  expect(read).toBeGreaterThan(0);
-  expect(new Set(statuses.slice(read))).toEqual(new Set([429]));
-  expect(countDrops("rate_limited")).toBe(12 - read);
+  const firstRejected = statuses.indexOf(429);
+  expect(firstRejected).toBeGreaterThan(0);
+  expect(new Set(statuses.slice(firstRejected))).toEqual(new Set([429]));
+  expect(countDrops("rate_limited")).toBe(12 - firstRejected);
   const honest = zineText([teaseOf(alice, clock.nowNs())], alice, clock.nowNs());
   expect((await post("/gossip/zine", utf8(honest), alice)).status).toBe(200);
   expect(nara.ledger.count()).toBe(1);
@@ -148,7 +153,7 @@ test("a nara that sends too much is refused, and others are answered", async () 
   expect((await post("/gossip/zine", rubbish, mallory)).status).toBe(400);
 });
 
-test("a nara that sends zines full of invented naras is refused", async () => {
+test("a nara that sends zines full of Sybil identities is rate-limited", async () => {
   const { clock, post } = createScene();
   const { publicKey, keyPair } = mallory;
   const statuses: number[] = [];
@@ -165,10 +170,10 @@ test("a nara that sends zines full of invented naras is refused", async () => {
   expect(statuses.at(-1)).toBe(429);
 });
 
-test("forged imports have a limit, and the owner's imports have none", async () => {
+test("forged imports are rate-limited, and the user's own imports are not", async () => {
   const { clock, nara, post, countDrops } = createScene();
-  const events = Array.from({ length: 2000 }, (_, at) =>
-    teaseOf(alice, clock.nowNs() - BigInt(at)),
+  const events = Array.from({ length: 2000 }, (_, index) =>
+    teaseOf(alice, clock.nowNs() - BigInt(index)),
   );
   for (let batch = 0; batch < 3; batch++) {
     const batchEvents = events.slice(batch * 100, batch * 100 + 100);
@@ -193,11 +198,13 @@ test("forged imports have a limit, and the owner's imports have none", async () 
   expect((await post("/api/events/import", batchEvents)).status).toBe(200);
 });
 
-test("forged and repeated imports do not block the imports of the owner", async () => {
+test("forged and replayed imports do not block the user's own imports", async () => {
   const { clock, nara, post, countDrops } = createScene();
-  const events = Array.from({ length: 100 }, (_, at) => teaseOf(alice, clock.nowNs() - BigInt(at)));
-  const importBy = (person: Person, from: number) =>
-    utf8(writeImportRequest(events.slice(from, from + 50), person.keyPair, clock.nowNs()));
+  const events = Array.from({ length: 100 }, (_, index) =>
+    teaseOf(alice, clock.nowNs() - BigInt(index)),
+  );
+  const importBy = (identity: Identity, from: number) =>
+    utf8(writeImportRequest(events.slice(from, from + 50), identity.keyPair, clock.nowNs()));
   const first = importBy(bob, 0);
   expect((await post("/api/events/import", first)).status).toBe(200);
   const forged = importBy(mallory, 50);
@@ -209,7 +216,7 @@ test("forged and repeated imports do not block the imports of the owner", async 
   expect(nara.ledger.count()).toBe(100);
 });
 
-test("a body of sixteen megabytes of invalid bytes is refused", async () => {
+test("a body of sixteen megabytes of invalid UTF-8 is rejected", async () => {
   const { nara, post } = createScene();
   const broken = new Uint8Array(16 * 1024 * 1024).fill(0xc3);
   expect((await post("/api/events/import", broken)).status).toBe(400);

@@ -1,18 +1,21 @@
-/** Invalid requests of a peer. Each gets a normal answer and changes nothing. */
+/**
+ * Fuzzes the mesh endpoints with malformed requests from a known peer. No request may cause a
+ * server error or add an unverified event.
+ */
 
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { accept } from "../../src/nara/base/outcome.ts";
+import { ok } from "../../src/nara/base/result.ts";
 import { utf8 } from "../../src/nara/codec/utf8.ts";
 import { encodeSyncEvent, newSyncEvent, signSyncEvent } from "../../src/nara/events/sync-event.ts";
 import { signRequest } from "../../src/nara/mesh/wire/auth.ts";
 import { writeImportRequest, zineText } from "../../src/nara/testing/event-lists.ts";
-import { createMeshNara, personNamed } from "../../src/nara/testing/mesh-nara.ts";
+import { createMeshNara, testIdentityNamed } from "../../src/nara/testing/mesh-nara.ts";
 import { createVirtualClock } from "../../src/nara/testing/virtual-clock.ts";
 import { byteEdits, editBytes, hostileValues } from "../support/mutations.ts";
 
-const alice = personNamed("alice");
-const bob = personNamed("bob");
+const alice = testIdentityNamed("alice");
+const bob = testIdentityNamed("bob");
 const clock = createVirtualClock();
 
 const tease = signSyncEvent(
@@ -43,43 +46,43 @@ const createBob = () =>
     keyPair: bob.keyPair,
     clock,
     known: [alice],
-    more: { receiveMessage: async () => {}, carryPostcard: async () => accept(undefined) },
+    more: { receiveMessage: async () => {}, carryPostcard: async () => ok(undefined) },
   });
 
-/** Accepted or refused. A 500 would be a bug. */
+/** The statuses for accepted and rejected requests. A 500 would be a bug. */
 const expectedStatuses = new Set([200, 307, 400, 401, 403, 404, 405, 413]);
 
 async function post(path: string, body: Uint8Array) {
   const nara = createBob();
   const headers = new Map(signRequest(alice, clock.nowNs(), { method: "POST", path }));
-  const answer = await nara.ask({ method: "POST", target: path, headers, body });
-  return { nara, answer };
+  const response = await nara.handle({ method: "POST", target: path, headers, body });
+  return { nara, response };
 }
 
-test("a body with changed, removed, repeated or added bytes gets an answer, and no unproven event is kept", async () => {
+test("a body with changed, removed, repeated or added bytes causes no server error and stores no unproven event", async () => {
   await fc.assert(
     fc.asyncProperty(fc.constantFrom(...paths), byteEdits, async (path, edits) => {
-      const { nara, answer } = await post(path, editBytes(utf8(bodies[path] ?? ""), edits));
-      expect(expectedStatuses, `${path} ${answer.status}`).toContain(answer.status);
+      const { nara, response } = await post(path, editBytes(utf8(bodies[path] ?? ""), edits));
+      expect(expectedStatuses, `${path} ${response.status}`).toContain(response.status);
       for (const { id } of nara.ledger.events()) expect(id).toBe(tease.id);
     }),
     { numRuns: 400 },
   );
 });
 
-test("a body with an invalid value in any place gets an answer", async () => {
+test("a body with an invalid value causes no server error", async () => {
   for (const path of paths) {
     for (const value of hostileValues) {
       const whole = await post(path, utf8(value));
-      expect(expectedStatuses, `${path} ${value.slice(0, 40)}`).toContain(whole.answer.status);
+      expect(expectedStatuses, `${path} ${value.slice(0, 40)}`).toContain(whole.response.status);
       const inside = (bodies[path] ?? "").replace(/:("[^"]*"|\d+|null|\[\])/, () => `:${value}`);
-      const { answer } = await post(path, utf8(inside));
-      expect(expectedStatuses, `${path} ${value.slice(0, 40)} inside`).toContain(answer.status);
+      const { response } = await post(path, utf8(inside));
+      expect(expectedStatuses, `${path} ${value.slice(0, 40)} inside`).toContain(response.status);
     }
   }
 });
 
-test("any path and any header value gets an answer", async () => {
+test("no path or header value causes a server error", async () => {
   const nara = createBob();
   await fc.assert(
     fc.asyncProperty(
@@ -91,11 +94,11 @@ test("any path and any header value gets an answer", async () => {
         const headers = new Map(signRequest(alice, clock.nowNs(), { method: "GET", path }));
         headers.set(header, text);
         const request = { method: "GET", headers, body: new Uint8Array() };
-        const answers = [
-          await nara.ask({ ...request, target: head + text }),
-          await nara.ask({ ...request, target: path }),
+        const responses = [
+          await nara.handle({ ...request, target: head + text }),
+          await nara.handle({ ...request, target: path }),
         ];
-        for (const { status } of answers) expect(expectedStatuses, head + text).toContain(status);
+        for (const { status } of responses) expect(expectedStatuses, head + text).toContain(status);
       },
     ),
     { numRuns: 300 },

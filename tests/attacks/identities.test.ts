@@ -1,13 +1,13 @@
 /**
- * Events in the name of other naras, and attempts to take over names, keys and ids
- * (docs/reference/protocol/events-and-ledger.md §3, §4, Traps).
+ * Tests impersonation: events in the name of other naras, and attempts to take over names, keys and
+ * ids (docs/reference/protocol/events-and-ledger.md §3, §4, Traps).
  */
 import { expect, test } from "vitest";
 import { decodeBase64 } from "../../src/nara/codec/base64.ts";
 import { newSyncEvent, type SyncEvent, signSyncEvent } from "../../src/nara/events/sync-event.ts";
 import {
   alice,
-  allSources,
+  allOrigins,
   bob,
   createAttackedNara,
   mallory,
@@ -23,7 +23,7 @@ import {
 
 const fromBob = bob.signEvent("social", { ...teasePayload, actor: "bob" });
 
-test("unsigned events are refused on every path, except observations", async () => {
+test("unsigned events other than observations are dropped on every path", async () => {
   const kinds: readonly SyncEvent[] = [
     fromBob,
     bob.signEvent("ping", { observer: "bob", target: "carol", rtt: 10 }),
@@ -31,44 +31,44 @@ test("unsigned events are refused on every path, except observations", async () 
     bob.signEvent("hey-there", { From: "bob", PublicKey: bob.publicKey }),
     bob.signEvent("chau", { From: "bob", PublicKey: bob.publicKey }),
   ];
-  for (const source of allSources) {
+  for (const origin of allOrigins) {
     const nara = createAttackedNara();
     const stripped = kinds.map(withoutSignature);
-    expect(await nara.take(stripped, source)).toEqual({ added: 0, dropped: { unsigned: 5 } });
+    expect(await nara.ingest(stripped, origin)).toEqual({ added: 0, dropped: { unsigned: 5 } });
     const half = kinds.flatMap((event) => [
       { ...event, sig: "" },
       { ...event, emitter: "" },
     ]);
-    expect(await nara.take(half, source)).toEqual({ added: 0, dropped: { unsigned: 10 } });
+    expect(await nara.ingest(half, origin)).toEqual({ added: 0, dropped: { unsigned: 10 } });
   }
 });
 
-test("an unsigned observation is hearsay in a signed list, and refused elsewhere", async () => {
+test("an unsigned observation is hearsay in a signed list, and is dropped elsewhere", async () => {
   const hearsay = withoutSignature(
     bob.signEvent("observation", { ...missingPayload, observer: "bob" }),
   );
-  for (const source of allSources) {
+  for (const origin of allOrigins) {
     const nara = createAttackedNara();
-    const { added, dropped } = await nara.take([hearsay], source);
-    if ("from" in source) {
-      expect([source.path, added, dropped]).toEqual([source.path, 1, {}]);
+    const { added, dropped } = await nara.ingest([hearsay], origin);
+    if ("from" in origin) {
+      expect([origin.path, added, dropped]).toEqual([origin.path, 1, {}]);
       expect(nara.ledger.trustOf(hearsay.id)).toEqual({
         proof: "vouched",
         vouchers: ["mallory"],
       });
       expect(nara.ledger.get(hearsay.id)).toMatchObject({ emitter: "", sig: "" });
     } else {
-      expect([source.path, added, dropped]).toEqual([source.path, 0, { unsigned: 1 }]);
+      expect([origin.path, added, dropped]).toEqual([origin.path, 0, { unsigned: 1 }]);
     }
   }
 });
 
-test("a nara refuses hearsay about its own observations", async () => {
+test("a nara drops hearsay that names it as the observer", async () => {
   const nara = createAttackedNara();
   const mine = withoutSignature(
     alice.signEvent("observation", { ...missingPayload, observer: "alice" }),
   );
-  expect((await nara.take([mine], { path: "zine", from: "mallory" })).dropped).toEqual({
+  expect((await nara.ingest([mine], { path: "zine", from: "mallory" })).dropped).toEqual({
     not_its_author: 1,
   });
 });
@@ -76,10 +76,10 @@ test("a nara refuses hearsay about its own observations", async () => {
 test("a signature by another key is invalid, whatever the key hint says", async () => {
   const event = newSyncEvent("social", nowNs, { ...teasePayload, actor: "bob" });
   const forged = signSyncEvent(event, "bob", mallory.keyPair);
-  for (const source of allSources) {
+  for (const origin of allOrigins) {
     const nara = createAttackedNara();
     const hinted = { ...forged, emitterId: mallory.id };
-    expect((await nara.take([forged, hinted], source)).dropped).toEqual({ invalid_signature: 2 });
+    expect((await nara.ingest([forged, hinted], origin)).dropped).toEqual({ invalid_signature: 2 });
   }
 });
 
@@ -87,21 +87,21 @@ test("the signer of an event must be its actor", async () => {
   const nara = createAttackedNara();
   const inBobsName = mallory.signEvent("social", { ...teasePayload, actor: "bob" });
   const carolSaw = mallory.signEvent("observation", { ...missingPayload, observer: "carol" });
-  expect((await nara.take([inBobsName, carolSaw])).dropped).toEqual({ not_its_author: 2 });
+  expect((await nara.ingest([inBobsName, carolSaw])).dropped).toEqual({ not_its_author: 2 });
 });
 
-test("a changed event no longer matches its id, and a new id no longer matches the signature", async () => {
+test("a tampered event no longer matches its id, and a recomputed id no longer matches the signature", async () => {
   const nara = createAttackedNara();
   if (fromBob.kind !== "social") throw new Error("not social");
   const edited = { ...fromBob, payload: { ...fromBob.payload, reason: "random" } };
   const renumbered = { ...edited, id: newSyncEvent("social", nowNs, edited.payload).id };
-  expect((await nara.take([edited, renumbered])).dropped).toEqual({
+  expect((await nara.ingest([edited, renumbered])).dropped).toEqual({
     id_mismatch: 1,
     invalid_signature: 1,
   });
 });
 
-test("invalid events with the id of a valid one do not block it", async () => {
+test("invalid events that squat the id of a valid event do not block it", async () => {
   const nara = createAttackedNara();
   const squatters = [
     { ...mallory.signEvent("social", { ...teasePayload, actor: "mallory" }), id: fromBob.id },
@@ -112,23 +112,23 @@ test("invalid events with the id of a valid one do not block it", async () => {
     withoutSignature(fromBob),
     { ...fromBob, sig: mallory.signEvent("social", { ...teasePayload, actor: "mallory" }).sig },
   ];
-  expect((await nara.take(squatters)).dropped).toEqual({
+  expect((await nara.ingest(squatters)).dropped).toEqual({
     id_mismatch: 2,
     unsigned: 1,
     invalid_signature: 1,
   });
-  expect(await nara.take([fromBob])).toEqual({ added: 1, dropped: {} });
+  expect(await nara.ingest([fromBob])).toEqual({ added: 1, dropped: {} });
   expect(nara.ledger.get(fromBob.id)).toEqual(fromBob);
 });
 
-test("a signed event replaces earlier hearsay of it", async () => {
+test("a signed event replaces an earlier hearsay copy", async () => {
   const nara = createAttackedNara();
   const original = bob.signEvent("observation", { ...missingPayload, observer: "bob" });
-  const source = { path: "zine", from: "mallory" } as const;
-  await nara.take([withoutSignature(original)], source);
-  expect(await nara.take([original], source)).toEqual({ added: 1, dropped: {} });
+  const origin = { path: "zine", from: "mallory" } as const;
+  await nara.ingest([withoutSignature(original)], origin);
+  expect(await nara.ingest([original], origin)).toEqual({ added: 1, dropped: {} });
   expect(nara.ledger.trustOf(original.id)).toEqual({ proof: "proven", vouchers: [] });
-  expect(await nara.take([withoutSignature(original)], source)).toEqual({
+  expect(await nara.ingest([withoutSignature(original)], origin)).toEqual({
     added: 0,
     dropped: { duplicate: 1 },
   });
@@ -142,14 +142,14 @@ test("the key of a known name cannot be replaced, and the attempt is counted", a
     "bob",
     mallory.keyPair,
   );
-  const parting = signSyncEvent(
+  const forgedChau = signSyncEvent(
     newSyncEvent("chau", nowNs, { From: "bob", PublicKey: mallory.publicKey }) as SyncEvent,
     "bob",
     mallory.keyPair,
   );
-  for (const source of allSources) {
+  for (const origin of allOrigins) {
     const nara = createAttackedNara();
-    const { dropped } = await nara.take([takeover, parting, fromBob], source);
+    const { dropped } = await nara.ingest([takeover, forgedChau, fromBob], origin);
     expect(dropped).toEqual({ key_conflict: 2 });
     expect(nara.keyring.keyOf("bob")).toBe(bob.publicKey);
     expect(nara.keyring.conflictsOf("bob")).toBe(2);
@@ -157,7 +157,7 @@ test("the key of a known name cannot be replaced, and the attempt is counted", a
   }
 });
 
-test("a hey-there with a key that did not sign it is refused", async () => {
+test("a hey-there that is not signed by the key it announces is dropped", async () => {
   const nara = createAttackedNara();
   const forged = signSyncEvent(
     newSyncEvent("hey-there", nowNs, {
@@ -167,7 +167,7 @@ test("a hey-there with a key that did not sign it is refused", async () => {
     "stranger",
     mallory.keyPair,
   );
-  expect((await nara.take([forged])).dropped).toEqual({ invalid_signature: 1 });
+  expect((await nara.ingest([forged])).dropped).toEqual({ invalid_signature: 1 });
   expect(nara.keyring.keyOf("stranger")).toBeUndefined();
 });
 
@@ -179,34 +179,34 @@ test("a hey-there cannot claim the id of another nara", async () => {
     ID: bob.id,
     Signature: "anything",
   });
-  expect((await nara.take([event])).added).toBe(1);
+  expect((await nara.ingest([event])).added).toBe(1);
   expect(nara.keyring.keyOfId(bob.id)).toBe(bob.publicKey);
   expect(nara.keyring.idOf("stranger")).toBe("");
   expect(nara.ledger.get(event.id)).toMatchObject({ payload: { ID: "", Signature: "" } });
 });
 
-test("a key in another base64 spelling is refused", async () => {
+test("a key in non-canonical base64 is dropped", async () => {
   const nara = createAttackedNara();
-  const spelled = `${unknownNara.publicKey.slice(0, 4)}\n${unknownNara.publicKey.slice(4)}`;
-  expect(decodeBase64(spelled)).toEqual(decodeBase64(unknownNara.publicKey));
-  const event = unknownNara.signEvent("hey-there", { From: "stranger", PublicKey: spelled });
-  expect((await nara.take([event])).dropped).toEqual({ invalid_signature: 1 });
+  const nonCanonical = `${unknownNara.publicKey.slice(0, 4)}\n${unknownNara.publicKey.slice(4)}`;
+  expect(decodeBase64(nonCanonical)).toEqual(decodeBase64(unknownNara.publicKey));
+  const event = unknownNara.signEvent("hey-there", { From: "stranger", PublicKey: nonCanonical });
+  expect((await nara.ingest([event])).dropped).toEqual({ invalid_signature: 1 });
 });
 
-test("events of an unknown nara are refused, unless its hey-there is in the same zine", async () => {
+test("events of an unknown nara are dropped, unless its hey-there is in the same zine", async () => {
   const zine = { path: "zine", from: "mallory" } as const;
   const event = unknownNara.signEvent("social", { ...teasePayload, actor: "stranger" });
   const nara = createAttackedNara();
-  expect((await nara.take([event], zine)).dropped).toEqual({ unknown_sender: 1 });
+  expect((await nara.ingest([event], zine)).dropped).toEqual({ unknown_sender: 1 });
   expect(nara.unknown).toEqual(["stranger"]);
   const hello = unknownNara.signEvent("hey-there", {
     From: "stranger",
     PublicKey: unknownNara.publicKey,
   });
-  expect(await nara.take([event, hello], zine)).toEqual({ added: 2, dropped: {} });
+  expect(await nara.ingest([event, hello], zine)).toEqual({ added: 2, dropped: {} });
 });
 
-test("changes of unsigned fields are removed", async () => {
+test("tampered unsigned fields are stripped", async () => {
   const nara = createAttackedNara();
   const original = bob.signEvent("observation", { ...restartPayload, observer: "bob" });
   if (original.kind !== "observation") throw new Error("not an observation");
@@ -225,17 +225,17 @@ test("changes of unsigned fields are removed", async () => {
       observer_uptime: nowS,
     },
   };
-  expect(await nara.take([altered], { path: "zine", from: "mallory" })).toEqual({
+  expect(await nara.ingest([altered], { path: "zine", from: "mallory" })).toEqual({
     added: 1,
     dropped: {},
   });
   expect(nara.ledger.get(original.id)).toEqual(original);
   const tagged = bob.signEvent("social", { ...teasePayload, actor: "bob", actor_id: mallory.id });
-  await nara.take([tagged]);
+  await nara.ingest([tagged]);
   expect(nara.ledger.get(tagged.id)).toMatchObject({ payload: { actor_id: "" } });
 });
 
-test("texts with colons, which could change the signed content, are refused", async () => {
+test("fields with colons, which would make the signed content ambiguous, are dropped", async () => {
   const nara = createAttackedNara();
   const colons = [
     mallory.signEvent("social", { type: "tease", actor: "mallory", target: "carol:x", reason: "" }),
@@ -243,13 +243,13 @@ test("texts with colons, which could change the signed content, are refused", as
     signingNara("mal:lory").signEvent("social", { ...teasePayload, actor: "mal:lory" }),
     mallory.signEvent("seen", { observer: "mallory", subject: "carol", via: "a:b" }),
   ];
-  expect((await nara.take(colons)).dropped).toEqual({ bad_name: 2, invalid: 2 });
+  expect((await nara.ingest(colons)).dropped).toEqual({ bad_name: 2, invalid: 2 });
 });
 
 test("an event that is already in the ledger is not verified again", async () => {
   const nara = createAttackedNara();
-  await nara.take([fromBob]);
+  await nara.ingest([fromBob]);
   const copies = Array.from({ length: 50 }, () => ({ ...fromBob, sig: "not even base64" }));
-  expect((await nara.take(copies)).dropped).toEqual({ duplicate: 50 });
+  expect((await nara.ingest(copies)).dropped).toEqual({ duplicate: 50 });
   expect(nara.ledger.get(fromBob.id)).toEqual(fromBob);
 });

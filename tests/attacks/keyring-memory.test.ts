@@ -1,11 +1,11 @@
-/** Messages that make the keyring keep more than its limits intend. */
+/** Tests that an attacker cannot make the keyring use more memory than its limits allow. */
 import { expect, test } from "vitest";
 import { createKeyring, type KeyConflict, maxPins } from "../../src/nara/trust/keyring.ts";
 import { alice, mallory, repeat } from "./attacked-nara.ts";
 
 const longId = "a".repeat(4000);
 
-test("a keyring keeps no long id, whether it is pinned or only claimed", () => {
+test("a keyring stores no oversized id, whether pinned or only claimed", () => {
   const conflicts: KeyConflict[] = [];
   const keyring = createKeyring(alice, () => 0);
   keyring.onConflict((conflict) => conflicts.push(conflict));
@@ -16,7 +16,7 @@ test("a keyring keeps no long id, whether it is pinned or only claimed", () => {
   expect(conflicts).toEqual([{ name: alice.name, times: 1 }]);
 });
 
-test("invented names and their ids stay within the capacity of the keyring", () => {
+test("Sybil names and their ids stay within the capacity of the keyring", () => {
   const keyring = createKeyring(alice, () => 0);
   for (let index = 0; index < 2 * maxPins; index++) {
     keyring.pin(`key-${index}`, `id-${index}`, `key ${index}`, false);

@@ -1,10 +1,10 @@
-/** Valid events that need several times the memory and the bytes of honest ones. */
+/** Tests valid events that are padded to several times the memory and wire size of honest ones. */
 import { expect, test } from "vitest";
 import { utf8 } from "../../src/nara/codec/utf8.ts";
 import { encodeSyncEvent, newSyncEvent, type SyncEvent } from "../../src/nara/events/sync-event.ts";
 import { createLedger } from "../../src/nara/ledger/ledger.ts";
 import { maxLargeEvents } from "../../src/nara/ledger/untrusted-limits.ts";
-import { readSyncRequest, writeSyncAnswer } from "../../src/nara/sync/sync-request.ts";
+import { readSyncRequest, respondToSync } from "../../src/nara/sync/sync-request.ts";
 import { maxListUnits } from "../../src/nara/sync/sync-response.ts";
 import { addEvent } from "../../src/nara/testing/add-event.ts";
 import { createMeshNara, textOf } from "../../src/nara/testing/mesh-nara.ts";
@@ -21,8 +21,10 @@ import {
 } from "./attacked-nara.ts";
 
 const longText = `ā${"<".repeat(249)}`;
-/** The room for the names, numbers and signature around a list. */
-const maxAnswerUnits = maxListUnits + 1000;
+/**
+ * Size limit of a response: the limit of its event list, plus an allowance for the other fields.
+ */
+const maxResponseUnits = maxListUnits + 1000;
 
 const socialEvent = (actor: string, reason: string, tsNs: bigint): SyncEvent => ({
   ...newSyncEvent("social", tsNs, { type: "observation", actor, target: actor, reason }),
@@ -38,22 +40,22 @@ function ledgerFullOfLargeEvents() {
   return ledger;
 }
 
-test("new naras share a few places for large events", () => {
+test("new naras share a small quota of large events", () => {
   const ledger = ledgerFullOfLargeEvents();
   expect(ledger.count()).toBe(maxLargeEvents);
   const large = socialEvent("mallory", longText, nowNs);
-  expect(addEvent(ledger, large)).toEqual({ ok: false, refusal: "ledger_full" });
+  expect(addEvent(ledger, large)).toEqual({ ok: false, error: "ledger_full" });
   ledger.removeNaras(["key-0"]);
   expect(addEvent(ledger, large).ok).toBe(true);
 });
 
-test("a copy of a large event is a duplicate, also when all places are taken", () => {
+test("a copy of a large event is a duplicate, even when the quota is exhausted", () => {
   const ledger = ledgerFullOfLargeEvents();
   const copy = socialEvent("key-0", longText, nowNs);
-  expect(addEvent(ledger, copy)).toEqual({ ok: false, refusal: "duplicate" });
+  expect(addEvent(ledger, copy)).toEqual({ ok: false, error: "duplicate" });
 });
 
-test("a large copy cannot replace a small event when all places are taken", () => {
+test("a large copy cannot replace a small event when the quota is exhausted", () => {
   const ledger = ledgerFullOfLargeEvents();
   const small = newSyncEvent("observation", nowNs, { ...missingPayload, observer: "dave" });
   addEvent(ledger, small, { proof: "vouched", voucher: "mallory" });
@@ -74,7 +76,7 @@ test("hearsay with long unsigned fields counts as a large event", () => {
   expect(addEvent(ledger, hearsay, { proof: "vouched", voucher: "bob" }).ok).toBe(true);
 });
 
-test("large events leave room for long names, checkpoints and trusted naras", () => {
+test("the quota of large events does not apply to long names, checkpoints and trusted naras", () => {
   const ledger = ledgerFullOfLargeEvents();
   const honest = [
     socialEvent("n".repeat(63), "journey-complete", nowNs),
@@ -85,12 +87,15 @@ test("large events leave room for long names, checkpoints and trusted naras", ()
   expect(honest.map((event) => addEvent(ledger, event).ok)).toEqual([true, true, true, true]);
 });
 
-function answer(events: readonly SyncEvent[], question: object) {
-  const request = readSyncRequest(JSON.stringify({ from: "bob", ...question }));
-  if (!request.ok) throw new Error(request.refusal);
+function requestSync(events: readonly SyncEvent[], query: object) {
+  const request = readSyncRequest(JSON.stringify({ from: "bob", ...query }));
+  if (!request.ok) throw new Error(request.error);
   let printed = 0;
-  const text = writeSyncAnswer(request.value, events, {
-    ...{ name: alice.name, keyPair: alice.keyPair, nowNs, random: createSeededRandom("a") },
+  const text = respondToSync(request.value, events, {
+    name: alice.name,
+    keyPair: alice.keyPair,
+    nowNs,
+    random: createSeededRandom("a"),
     printEvent(event) {
       printed++;
       return encodeSyncEvent(event);
@@ -101,36 +106,36 @@ function answer(events: readonly SyncEvent[], question: object) {
   return { units: text.length, printed, ids, cursor: sent.next_cursor ?? "" };
 }
 
-test("a sync answer stops printing at its size limit, in every mode", () => {
+test("a sync response stops serialising events at its size limit, in every mode", () => {
   const events = largeEvents(3000);
   for (const mode of ["page", "sample", "recent", ""]) {
-    const { units, printed, ids, cursor } = answer(events, { mode, limit: 5000 });
-    expect(units).toBeLessThan(maxAnswerUnits);
+    const { units, printed, ids, cursor } = requestSync(events, { mode, limit: 5000 });
+    expect(units).toBeLessThan(maxResponseUnits);
     expect(printed).toBe(ids.length + 1);
     expect(cursor).not.toBe("");
   }
 });
 
-test("pages that end at the size limit leave out no event", () => {
+test("pages that end at the size limit skip no event", () => {
   const events = repeat(3000, (index) =>
     socialEvent(`key-${index}`, longText, nowNs + BigInt(Math.floor(index / 1000))),
   );
-  const first = answer(events, { mode: "page" });
-  const second = answer(events, { mode: "page", cursor: first.cursor });
-  expect(first.units).toBeLessThan(maxAnswerUnits);
+  const first = requestSync(events, { mode: "page" });
+  const second = requestSync(events, { mode: "page", cursor: first.cursor });
+  expect(first.units).toBeLessThan(maxResponseUnits);
   expect([...first.ids, ...second.ids]).toEqual(events.map(({ id }) => id));
   expect(second.cursor).toBe("");
 });
 
-test("too many large events of one time do not hide later pages", () => {
+test("too many large events with the same timestamp do not hide later pages", () => {
   const later = socialEvent("bob", "online", nowNs + 1n);
   const events = [...repeat(3000, (index) => socialEvent(`key-${index}`, longText, nowNs)), later];
-  const first = answer(events, { mode: "page", page_size: 1 });
-  expect(first.units).toBeLessThan(maxAnswerUnits);
-  expect(answer(events, { mode: "page", cursor: first.cursor }).ids).toEqual([later.id]);
+  const first = requestSync(events, { mode: "page", page_size: 1 });
+  expect(first.units).toBeLessThan(maxResponseUnits);
+  expect(requestSync(events, { mode: "page", cursor: first.cursor }).ids).toEqual([later.id]);
 });
 
-test("a list of checkpoints ends at the size limit, and says that there are more", async () => {
+test("a list of checkpoints is truncated at the size limit, and sets has_more", async () => {
   const clock = createVirtualClock({ startNs: nowNs });
   const nara = createMeshNara({ me: alice, keyPair: alice.keyPair, clock, known: [bob] });
   const texts = Array(20).fill(longText);
@@ -140,9 +145,9 @@ test("a list of checkpoints ends at the size limit, and says that there are more
   }
   const target = "/api/checkpoints/all";
   const text = textOf(
-    await nara.ask({ method: "GET", target, headers: new Map(), body: utf8("") }),
+    await nara.handle({ method: "GET", target, headers: new Map(), body: utf8("") }),
   );
-  expect(text.length).toBeLessThan(maxAnswerUnits);
+  expect(text.length).toBeLessThan(maxResponseUnits);
   const sent = JSON.parse(text);
   expect(sent).toMatchObject({ count: sent.checkpoints.length, has_more: true, total: 100 });
 });

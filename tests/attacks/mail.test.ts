@@ -1,4 +1,7 @@
-/** Strangers and the operator's store against the mail of two friends (docs/explanation/friends.md). */
+/**
+ * Tests attacks on the mail of two friends, by strangers and by an operator who reads the server's
+ * store (docs/explanation/friends.md).
+ */
 
 import { expect, test } from "vitest";
 import { fromUtf8 } from "../../src/nara/codec/utf8.ts";
@@ -14,8 +17,11 @@ import { startPostNetwork } from "../support/post-network.ts";
 
 const secretText = "the key is under the fern";
 
-/** Ben has accepted Ana's invitation and has written to her. She is away. */
-async function letterWaits() {
+/**
+ * Creates a scene in which Ben has accepted Ana's invitation and sent her a letter while she is
+ * offline.
+ */
+async function startWithPendingLetter() {
   const base = createNetwork();
   const store = createInspectableStore(base.clock);
   const network = await startPostNetwork({ store }, base);
@@ -34,15 +40,15 @@ async function letterWaits() {
   const sendToAna = async (ticket: string | undefined, sealed: string, id = "0".repeat(32)) => {
     const mails = [{ to: anaKey, id, ticket, sealed }];
     const response = await during(mallory.server.request("mail.send", { mails }));
-    return response.ok ? response.value[0] : response.refusal;
+    return response.ok ? response.value[0] : response.error;
   };
   const mail = store.table(tables.mail);
   const secret = parseCode(code)?.secret ?? "";
   return { ...network, store, ben, anaKey, code, secret, mallory, sendToAna, mail };
 }
 
-test("neither the store nor the traffic has the text of a letter or the secret of an invitation", async () => {
-  const { open, store, mail, mesh, broker, secret, ben, done } = await letterWaits();
+test("neither the store nor the traffic reveals the text of a letter or the secret of an invitation", async () => {
+  const { open, store, mail, mesh, broker, secret, ben, done } = await startWithPendingLetter();
   expect(await mail.list("")).toHaveLength(2);
   const ana = await open("ana");
   expect((await done(ana.historyWith(ben.runtime.me.publicKey))).at(-1)?.text).toBe(secretText);
@@ -56,29 +62,33 @@ test("neither the store nor the traffic has the text of a letter or the secret o
   for (const hidden of [secretText, secret]) expect(seen).not.toContain(hidden);
 });
 
-test("a stranger can neither leave mail in a mailbox, nor fetch or delete what waits there", async () => {
-  const { mallory, sendToAna, during, mail, anaKey } = await letterWaits();
+test("a stranger can neither send mail to a mailbox, nor fetch or delete its pending mail", async () => {
+  const { mallory, sendToAna, during, mail, anaKey } = await startWithPendingLetter();
   expect([await sendToAna(undefined, "junk"), await sendToAna(ticketOf("guess"), "junk")]).toEqual([
     "rejected",
     "rejected",
   ]);
-  const waiting = await mail.list("");
-  const slots = waiting.map((key) => key.slice(anaKey.length + 1));
+  const pending = await mail.list("");
+  const slots = pending.map((key) => key.slice(anaKey.length + 1));
   await during(mallory.server.request("mail.acknowledge", { slots }));
   expect(await during(mallory.server.request("mail.fetch", { skip: [] }))).toMatchObject({
     value: [],
   });
-  expect(await mail.list("")).toEqual(waiting);
+  expect(await mail.list("")).toEqual(pending);
 });
 
-test("with the ticket that the post office knows, nobody becomes a friend or writes as one", async () => {
-  const { open, done, mallory, sendToAna, secret, anaKey, ben } = await letterWaits();
+test("the ticket that the server knows is not enough to become a friend or to impersonate one", async () => {
+  const { open, done, mallory, sendToAna, secret, anaKey, ben } = await startWithPendingLetter();
   const cardOf = ({ name, id, publicKey: key }: ServiceContext["me"]) => ({
-    ...{ key, name, id, nickname: "", personality: mallory.personality },
+    key,
+    name,
+    id,
+    nickname: "",
+    personality: mallory.personality,
     aura: { primary: "", secondary: "" },
   });
-  for (const [at, from] of [mallory.me, ben.runtime.me].map(cardOf).entries()) {
-    const id = String(at).repeat(32);
+  for (const [index, from] of [mallory.me, ben.runtime.me].map(cardOf).entries()) {
+    const id = String(index).repeat(32);
     const forged = {
       id,
       atMs: 1,
@@ -86,7 +96,7 @@ test("with the ticket that the post office knows, nobody becomes a friend or wri
       secret: "f".repeat(32),
       content: { type: "letter", text: "forged" },
     };
-    const sealed = (await mallory.airmail.seal(anaKey, JSON.stringify(forged))) ?? "";
+    const sealed = (await mallory.sealedBox.seal(anaKey, JSON.stringify(forged))) ?? "";
     expect(await sendToAna(ticketOf(secret), sealed, id)).toBe("sent");
   }
   const ana = await open("ana");
@@ -94,41 +104,45 @@ test("with the ticket that the post office knows, nobody becomes a friend or wri
   expect(await done(ana.exportUserData())).not.toContain("forged");
 });
 
-test("a full mailbox refuses a letter, which is kept and arrives when there is room", async () => {
-  const { open, done, ben, anaKey, clock, mail } = await letterWaits();
-  for (let count = 2; count <= limits.post.sender; count++)
+test("a full mailbox rejects a letter, which stays in the outbox and arrives once there is capacity", async () => {
+  const { open, done, ben, anaKey, clock, mail } = await startWithPendingLetter();
+  for (let count = 2; count <= limits.mail.sender; count++)
     await done(ben.writeLetter(anaKey, `letter ${count}`));
   expect(ben.view().friends.all[0]?.lastLetter).toMatchObject({ state: "full", text: "letter 50" });
-  expect(await mail.list("")).toHaveLength(limits.post.sender);
+  expect(await mail.list("")).toHaveLength(limits.mail.sender);
   const ana = await open("ana");
   await clock.pass({ minutes: 1 });
-  expect(ana.view().friends.unreadLetters).toBe(limits.post.sender);
+  expect(ana.view().friends.unreadLetters).toBe(limits.mail.sender);
 });
 
-test("a removed friend cannot write, and cannot return with the same invitation", async () => {
-  const { open, done, during, ben, anaKey } = await letterWaits();
+test("a removed friend can neither send mail nor reuse the invitation", async () => {
+  const { open, done, during, ben, anaKey } = await startWithPendingLetter();
   const ana = await open("ana");
   await done(ana.removeFriend(ben.runtime.me.publicKey));
   await done(ben.writeLetter(anaKey, "Hello?"));
-  expect(ben.view().friends.all[0]?.standing).toBe("refused");
+  expect(ben.view().friends.all[0]?.standing).toBe("rejected");
   const code = ana.view().friends.invitations[0]?.code ?? "";
   expect(await during(ben.acceptInvitation(code))).toMatchObject({
-    refusal: expect.stringContaining("withdrawn"),
+    error: expect.stringContaining("withdrawn"),
   });
   expect(ana.view().friends.all).toEqual([]);
 });
 
-test("mail that would not fit into an answer is refused", async () => {
-  const { sendToAna, secret } = await letterWaits();
+test("mail that would not fit into a response is rejected", async () => {
+  const { sendToAna, secret } = await startWithPendingLetter();
   expect(await sendToAna(ticketOf(secret), "<".repeat(16_000))).toBe("invalid");
 });
 
 test.each(["an invitation", "an acceptance", "a friend request"])(
-  "%s under a free name, or that of a nara from another village, is rejected, and the real one is welcome",
+  "%s under an unregistered name, or that of a nara in another village, is rejected, and the genuine one is accepted",
   async (forgery) => {
     const { ben, open, close, done, during, mallory, sendToAna, secret, code, anaKey, clock } =
-      await letterWaits();
-    const elsewhere = { village: 2, plaza: createInMemoryPlaza({ clock }).plaza, guides: [] };
+      await startWithPendingLetter();
+    const elsewhere = {
+      village: 2,
+      plaza: createInMemoryPlaza({ clock }).plaza,
+      bootstrapPeers: [],
+    };
     await close(await open("alice", elsewhere));
     const ana = await open("ana");
     expect(ana.runtime.keyring.keyOf("alice")).toBeUndefined();
@@ -136,7 +150,7 @@ test.each(["an invitation", "an acceptance", "a friend request"])(
     const forge = async (name: string): Promise<void> => {
       const from = { ...card, name, key: mallory.me.publicKey };
       const seal = async (content: object) =>
-        (await mallory.airmail.seal(
+        (await mallory.sealedBox.seal(
           anaKey,
           JSON.stringify({ id: secret, atMs: 1, from, secret, content }),
         ))!;
@@ -146,7 +160,9 @@ test.each(["an invitation", "an acceptance", "a friend request"])(
         await sendToAna(ticketOf(secret), await seal({ type: "accept" }));
       else {
         const sealed = await seal({ type: "ask", secret, expiresAtMs });
-        await during(mallory.call(directMail, { sealed }, { to: ana.runtime.me, timeoutMs: 1000 }));
+        await during(
+          mallory.request(directMail, { sealed }, { to: ana.runtime.me, timeoutMs: 1000 }),
+        );
       }
     };
 

@@ -1,8 +1,8 @@
-/** Measures the memory of a nara after many hostile requests. */
+/** Tests that floods of hostile requests leak no memory. */
 import { expect, test } from "vitest";
 import { maxFrameBytes } from "../../src/nara/base/limits.ts";
-import { refuse } from "../../src/nara/base/outcome.ts";
 import type { MeshHandler, MeshTransport } from "../../src/nara/base/ports.ts";
+import { err } from "../../src/nara/base/result.ts";
 import { utf8 } from "../../src/nara/codec/utf8.ts";
 import { createIdentity } from "../../src/nara/identity/identity.ts";
 import { bindSoul } from "../../src/nara/identity/soul.ts";
@@ -14,27 +14,27 @@ import {
 } from "../../src/nara/mesh/wire/auth.ts";
 import { createNara } from "../../src/nara/nara.ts";
 import { createInMemoryPlaza } from "../../src/nara/testing/in-memory-plaza.ts";
-import { personNamed } from "../../src/nara/testing/mesh-nara.ts";
+import { testIdentityNamed } from "../../src/nara/testing/mesh-nara.ts";
 import { createSeededRandom } from "../../src/nara/testing/seeded-random.ts";
 import { createVirtualClock } from "../../src/nara/testing/virtual-clock.ts";
 import { realCrypto } from "../support/network.ts";
 import { usedBytes } from "../support/used-bytes.ts";
 
-const eve = personNamed("eve");
+const eve = testIdentityNamed("eve");
 const requestsPerRound = 3000;
 
-/** A nara without a plaza, so that only requests can use its memory. */
+/** Creates a nara that is alone on its plaza, so that only requests affect its memory use. */
 function createScene() {
   const clock = createVirtualClock();
-  let answer: MeshHandler | undefined;
+  let handle: MeshHandler | undefined;
   const mesh: MeshTransport = {
-    send: async () => refuse({ type: "unreachable", why: "nobody is there" }),
+    send: async () => err({ type: "unreachable", message: "nobody is there" }),
     serve(handler) {
-      answer = handler;
+      handle = handler;
       return () => {};
     },
     address: () => "100.64.0.1",
-    trouble: () => "",
+    unreachableReason: () => "",
     onChange: () => () => {},
   };
   const nara = createNara({
@@ -51,36 +51,38 @@ function createScene() {
   nara.start();
   nara.runtime.keyring.pin("eve", eve.id, eve.publicKey);
   const post = async (path: string, body: Uint8Array, headers: ReadonlyMap<string, string>) => {
-    if (answer === undefined) throw new Error("nobody answers");
-    return (await answer({ method: "POST", target: path, headers, body })).status;
+    if (handle === undefined) throw new Error("the nara has registered no request handler");
+    return (await handle({ method: "POST", target: path, headers, body })).status;
   };
   return { clock, nara, post };
 }
 
-test("floods of unknown callers, junk, old requests and large bodies use no memory afterwards", async () => {
+test("floods of unknown senders, junk, stale requests and large bodies retain no memory", async () => {
   const { clock, nara, post } = createScene();
   await clock.settle();
   const large = new Uint8Array(maxFrameBytes).fill(0x20);
   const paths = ["/gossip/zine", "/dm", "/events/sync", "/mesh/message", "/world/relay"];
 
   const attack = async (round: number): Promise<void> => {
-    const answers = new Set<string>();
-    for (let at = 0; at < requestsPerRound; at++) {
-      const path = paths[at % paths.length] ?? "";
+    const responses = new Set<string>();
+    for (let index = 0; index < requestsPerRound; index++) {
+      const path = paths[index % paths.length] ?? "";
       const nowMs = clock.nowNs() / 1_000_000n;
       const postAndRecord = async (body: Uint8Array, headers: ReadonlyMap<string, string>) =>
-        answers.add(`${path} ${await post(path, body, headers)}`);
+        responses.add(`${path} ${await post(path, body, headers)}`);
       await postAndRecord(
         utf8("{}"),
-        unsignedHeaders(`minted-${round}-${at}`.padEnd(500, "x"), nowMs),
+        unsignedHeaders(`minted-${round}-${index}`.padEnd(500, "x"), nowMs),
       );
       await postAndRecord(large, unsignedHeaders("eve", nowMs - 60_000n));
-      if (at % 20 > 4) continue;
-      const proof = signRequest(eve, clock.nowNs() + BigInt(at), { method: "POST", path });
+      if (index % 20 > 4) continue;
+      const proof = signRequest(eve, clock.nowNs() + BigInt(index), { method: "POST", path });
       await postAndRecord(utf8("{"), new Map(proof));
     }
-    // The answer to a runtime message is the same, whether it is accepted or not.
-    expect([...answers].filter((answer) => !/ 4\d\d$/.test(answer))).toEqual(["/mesh/message 200"]);
+    // `/mesh/message` responds with 200 whether or not it accepts the message.
+    expect([...responses].filter((response) => !/ 4\d\d$/.test(response))).toEqual([
+      "/mesh/message 200",
+    ]);
     await clock.advance(61_000);
   };
 
@@ -96,7 +98,8 @@ test("floods of unknown callers, junk, old requests and large bodies use no memo
 });
 
 /**
- * Headers with an invalid signature. Unknown and late callers are refused before it is verified.
+ * Returns headers with an invalid signature. The signature does not matter, because requests from
+ * unknown senders and stale requests are rejected before verification.
  */
 const unsignedHeaders = (name: string, atMs: bigint): ReadonlyMap<string, string> =>
   new Map([

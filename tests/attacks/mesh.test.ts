@@ -1,6 +1,6 @@
 /**
- * Hostile answers of a known neighbour. Attacks on the relay are in relay/, hostile requests in
- * ../hostile-mesh.slow.test.ts.
+ * Tests hostile responses from a known neighbour. Hostile requests are tested in
+ * hostile-mesh.slow.test.ts, and attacks on the relay in tests/server/relay-attacks.test.ts.
  */
 import { expect, test } from "vitest";
 import { maxBatchBytes } from "../../src/nara/base/limits.ts";
@@ -13,16 +13,16 @@ import { signResponse } from "../../src/nara/mesh/wire/auth.ts";
 import { meshUrl } from "../../src/nara/mesh/wire/protocol.ts";
 import type { Nara } from "../../src/nara/nara.ts";
 import { writeSyncResponse } from "../../src/nara/sync/sync-response.ts";
-import { personNamed } from "../../src/nara/testing/mesh-nara.ts";
+import { testIdentityNamed } from "../../src/nara/testing/mesh-nara.ts";
 import { createSimulatedCrypto } from "../../src/nara/testing/simulated-crypto.ts";
 import { createNetwork, type Network } from "../support/network.ts";
 
 const addresses = { carol: "100.64.0.1", bob: "100.64.0.2", eve: "100.64.0.66" };
-const bounds = { deadlineMs: 5000, maxBodyBytes: 1_000_000 };
+const limits = { deadlineMs: 5000, maxBodyBytes: 1_000_000 };
 const crypto = createSimulatedCrypto();
-const witness = personNamed("witness", crypto);
+const witness = testIdentityNamed("witness", crypto);
 
-/** The keys of the nara `name` in a test network. */
+/** Derives the key pair that the test network gives to the nara `name`. */
 function authorNamed(name: string) {
   const seed = new Uint8Array(32).fill(0x2e);
   seed.set(utf8(`${name} of the seed`));
@@ -34,47 +34,48 @@ function authorNamed(name: string) {
 const eve = authorNamed("eve");
 
 /**
- * Carol fetches events from bob, who has 50 pings, and from eve, who answers with `answerAsEve`.
+ * Creates a scene in which carol fetches events from bob, who has 50 pings, and from the attacker
+ * eve, whose responses come from `respondAsEve`.
  */
-async function createScene(answerAsEve: MeshHandler) {
+async function createScene(respondAsEve: MeshHandler) {
   const network = createNetwork({ crypto });
   const bob = network.join("bob", { meshIp: addresses.bob });
   network.join("eve", { meshIp: addresses.eve });
   await network.clock.pass({ minutes: 3 });
   bob.runtime.keyring.pin("witness", witness.id, witness.publicKey);
-  await bob.runtime.intake.take(history(network), { path: "import", from: "bob" });
+  await bob.runtime.ingestion.ingest(history(network), { path: "import", from: "bob" });
   const eveMesh = network.mesh.join(addresses.eve);
-  let asked = 0;
+  let requestCount = 0;
   eveMesh.serve((request) => {
-    asked += 1;
-    return answerAsEve(request);
+    requestCount += 1;
+    return respondAsEve(request);
   });
   const carol = network.join("carol", { meshIp: addresses.carol });
   carol.runtime.keyring.pin("witness", witness.id, witness.publicKey);
   carol.runtime.mesh.peers.setProven("eve", addresses.eve);
-  return { network, bob, carol, requestsToEve: () => asked };
+  return { network, bob, carol, requestsToEve: () => requestCount };
 }
 
 const history = ({ clock }: Network): readonly SyncEvent[] =>
-  Array.from({ length: 50 }, (_, at) => {
-    const tsNs = clock.nowNs() - 3_600_000_000_000n - BigInt(at);
-    const payload = { observer: "witness", target: `t${at}`, rtt: 20 };
+  Array.from({ length: 50 }, (_, index) => {
+    const tsNs = clock.nowNs() - 3_600_000_000_000n - BigInt(index);
+    const payload = { observer: "witness", target: `t${index}`, rtt: 20 };
     return signSyncEvent(newSyncEvent("ping", tsNs, payload), "witness", witness.keyPair);
   });
 
 const countWitnessEvents = (nara: Nara): number =>
   nara.runtime.ledger.events().filter(({ emitter }) => emitter === "witness").length;
 
-/** Carol got all events of bob and can still call him. */
+/** Asserts that carol has received all events from bob and can still reach him. */
 async function expectBobUnaffected(network: Network, carol: Nara): Promise<void> {
   expect(countWitnessEvents(carol)).toBe(50);
-  const asking = carol.runtime.mesh.client.ping("bob");
+  const pending = carol.runtime.mesh.client.ping("bob");
   await network.clock.advance(100);
-  expect(await asking).toMatchObject({ ok: true });
+  expect(await pending).toMatchObject({ ok: true });
   expect(network.errors).toEqual([]);
 }
 
-/** An answer with eve's signature. */
+/** Creates a response that eve has signed. */
 function signedByEve(network: Network, body: string): MeshResponse {
   const bytes = utf8(body);
   const headers = new Map(signResponse(eve, network.clock.nowNs(), bytes));
@@ -85,7 +86,7 @@ const noEvents = { events: [], nextCursor: "" };
 const isSync = ({ target }: MeshRequest): boolean => target === "/events/sync";
 const notFound: MeshResponse = { status: 404, headers: new Map(), body: new Uint8Array() };
 
-test("a list of pages that never ends is followed up to a limit, and other naras are asked", async () => {
+test("endless pagination is followed up to a limit, and other naras are still queried", async () => {
   let pages = 0;
   const scene = await createScene(async (request) => {
     if (!isSync(request)) return notFound;
@@ -112,17 +113,18 @@ test("a list of pages that never ends is followed up to a limit, and other naras
   await expectBobUnaffected(network, carol);
 });
 
-test("a nara whose answers never end is given up after some deadlines", async () => {
+test("a nara that never responds is abandoned after a few timeouts", async () => {
   const { network, carol } = await createScene(() => new Promise(() => {}));
   await network.clock.pass({ minutes: 10 });
   expect(carol.view().mesh.lastRecovery).toMatchObject({ sources: ["bob"] });
   await expectBobUnaffected(network, carol);
 });
 
-test("an answer that is too large is refused and counted", async () => {
+test("an oversized response is rejected and counted", async () => {
   const flood = new Uint8Array(maxBatchBytes + 1).fill(0x20);
   const { network, carol } = await createScene(async () => ({
-    ...{ status: 200, headers: new Map() },
+    status: 200,
+    headers: new Map(),
     body: flood,
   }));
   await network.clock.pass({ minutes: 10 });
@@ -131,14 +133,14 @@ test("an answer that is too large is refused and counted", async () => {
   await expectBobUnaffected(network, carol);
 });
 
-test("a valid answer of another nara is refused and counted", async () => {
-  const place = await createScene(async (request) => {
-    const sent = await place.network.mesh
+test("a valid response proxied from another nara is rejected and counted", async () => {
+  const scene = await createScene(async (request) => {
+    const sent = await scene.network.mesh
       .join("100.64.0.67")
-      .send(meshUrl(addresses.bob), request, bounds);
+      .send(meshUrl(addresses.bob), request, limits);
     return sent.ok ? sent.value : notFound;
   });
-  const { network, carol } = place;
+  const { network, carol } = scene;
   await network.clock.pass({ minutes: 10 });
   expect(carol.view().mesh.lastRecovery?.sources).toEqual(["bob"]);
   expect(carol.runtime.drops.of("not_its_author")).toBeGreaterThan(0);
@@ -146,58 +148,58 @@ test("a valid answer of another nara is refused and counted", async () => {
   await expectBobUnaffected(network, carol);
 });
 
-test("an answer in another nara's name with the own key is refused and counted", async () => {
-  const place = await createScene(async () => {
-    const { clock } = place.network;
+test("a response in another nara's name, signed with the attacker's key, is rejected and counted", async () => {
+  const scene = await createScene(async () => {
+    const { clock } = scene.network;
     const body = utf8(writeSyncResponse(noEvents, { ...eve, name: "bob" }, clock.nowNs()));
     const headers = new Map(signResponse({ ...eve, name: "bob" }, clock.nowNs(), body));
     return { status: 200, headers, body };
   });
-  const { network, carol } = place;
+  const { network, carol } = scene;
   await network.clock.pass({ minutes: 10 });
   expect(carol.view().mesh.lastRecovery?.sources).toEqual(["bob"]);
   expect(carol.runtime.drops.of("invalid_signature")).toBeGreaterThan(0);
   await expectBobUnaffected(network, carol);
 });
 
-test("a list of another nara inside the own signature is refused and counted", async () => {
-  const place = await createScene(async () =>
+test("another nara's event list in a response signed by the attacker is rejected and counted", async () => {
+  const scene = await createScene(async () =>
     signedByEve(
-      place.network,
-      writeSyncResponse(noEvents, authorNamed("bob"), place.network.clock.nowNs()),
+      scene.network,
+      writeSyncResponse(noEvents, authorNamed("bob"), scene.network.clock.nowNs()),
     ),
   );
-  const { network, carol } = place;
+  const { network, carol } = scene;
   await network.clock.pass({ minutes: 10 });
   expect(carol.view().mesh.lastRecovery?.sources).toEqual(["bob"]);
   expect(carol.runtime.drops.of("not_its_author")).toBeGreaterThan(0);
   await expectBobUnaffected(network, carol);
 });
 
-test("an old answer is refused and counted", async () => {
-  let oldAnswer: MeshResponse | undefined;
-  const place = await createScene(async () => {
-    oldAnswer ??= signedByEve(
-      place.network,
-      writeSyncResponse(noEvents, eve, place.network.clock.nowNs()),
+test("a stale response is rejected and counted", async () => {
+  let staleResponse: MeshResponse | undefined;
+  const scene = await createScene(async () => {
+    staleResponse ??= signedByEve(
+      scene.network,
+      writeSyncResponse(noEvents, eve, scene.network.clock.nowNs()),
     );
-    return oldAnswer;
+    return staleResponse;
   });
-  const { network, carol } = place;
-  const ask = async () => {
-    const asking = carol.runtime.mesh.client.fetchEvents("eve", { mode: "recent", limit: 1 });
+  const { network, carol } = scene;
+  const fetchFromEve = async () => {
+    const pending = carol.runtime.mesh.client.fetchEvents("eve", { mode: "recent", limit: 1 });
     await network.clock.settle();
-    return asking;
+    return pending;
   };
   await network.clock.pass({ seconds: 10 });
-  expect(await ask()).toMatchObject({ ok: true });
+  expect(await fetchFromEve()).toMatchObject({ ok: true });
   await network.clock.pass({ minutes: 10 });
-  expect(await ask()).toMatchObject({ ok: false, refusal: { type: "untrusted" } });
+  expect(await fetchFromEve()).toMatchObject({ ok: false, error: { type: "untrusted" } });
   expect(carol.runtime.drops.of("stale")).toBeGreaterThan(0);
   await expectBobUnaffected(network, carol);
 });
 
-test("an address that belongs to another nara is forgotten after the first request", async () => {
+test("an address that belongs to another nara is discarded after the first request", async () => {
   const { network, carol } = await createScene(async () => notFound);
   await network.clock.pass({ minutes: 5 });
   const { client, peers } = carol.runtime.mesh;
@@ -208,19 +210,19 @@ test("an address that belongs to another nara is forgotten after the first reque
     .serve(async () =>
       signedByEve(network, writeSyncResponse(noEvents, eve, network.clock.nowNs())),
     );
-  const asking = client.fetchEvents("bob", { mode: "recent", limit: 1 });
+  const pending = client.fetchEvents("bob", { mode: "recent", limit: 1 });
   await network.clock.settle();
-  expect(await asking).toMatchObject({ ok: false, refusal: { type: "untrusted" } });
+  expect(await pending).toMatchObject({ ok: false, error: { type: "untrusted" } });
   expect(peers.addressesOf("bob")).toEqual([]);
   expect(carol.runtime.drops.of("not_its_author")).toBeGreaterThan(0);
 });
 
-test("neighbours that redirect to each other are asked once each", async () => {
-  const place = await createScene(async ({ target }) => {
+test("neighbours that redirect to each other are queried once each", async () => {
+  const scene = await createScene(async ({ target }) => {
     if (!target.startsWith("/peer/query")) return notFound;
     return { ...notFound, status: 307, headers: new Map([["x-nara-redirect-to", "bob"]]) };
   });
-  const { network, carol, requestsToEve } = place;
+  const { network, carol, requestsToEve } = scene;
   network.mesh.join(addresses.bob).serve(async ({ target }) => ({
     ...notFound,
     status: target.startsWith("/peer/query") ? 307 : 404,
@@ -234,7 +236,7 @@ test("neighbours that redirect to each other are asked once each", async () => {
   expect(requestsToEve() - before).toBe(1);
 });
 
-test("a copied request that is sent again is refused and counted", async () => {
+test("a replayed request is rejected and counted", async () => {
   const { network, bob } = await createScene(async () => notFound);
   await network.clock.pass({ minutes: 5 });
   const zine = [...network.mesh.traffic]
@@ -242,10 +244,10 @@ test("a copied request that is sent again is refused and counted", async () => {
     .find(({ request, from }) => request.target === "/gossip/zine" && from === addresses.carol);
   expect(zine).toBeDefined();
   const before = bob.runtime.ledger.count();
-  const again = await network.mesh
+  const replayed = await network.mesh
     .join("100.64.0.67")
-    .send(meshUrl(addresses.bob), zine?.request as MeshRequest, bounds);
-  expect(again).toMatchObject({ ok: true, value: { status: 401 } });
+    .send(meshUrl(addresses.bob), zine?.request as MeshRequest, limits);
+  expect(replayed).toMatchObject({ ok: true, value: { status: 401 } });
   expect(bob.runtime.ledger.count()).toBe(before);
   expect(bob.runtime.drops.of("stale") + bob.runtime.drops.of("duplicate")).toBeGreaterThan(0);
 });

@@ -1,4 +1,7 @@
-/** Free keys that vote nonsense on each proposal, before anybody else has voted. */
+/**
+ * Tests Sybil identities that vote for bogus values on each proposal, before any honest nara has
+ * voted.
+ */
 
 import { expect, test } from "vitest";
 import type { KeyPair } from "../../src/nara/base/ports.ts";
@@ -7,14 +10,14 @@ import { fromUtf8, utf8 } from "../../src/nara/codec/utf8.ts";
 import { attestationText } from "../../src/nara/events/checkpoint.ts";
 import { newSyncEvent } from "../../src/nara/events/sync-event.ts";
 import type { Nara } from "../../src/nara/nara.ts";
-import { chainOf } from "../../src/nara/services/checkpoints/checkpoints-view.ts";
+import { listCheckpointsAbout } from "../../src/nara/services/checkpoints/checkpoints-view.ts";
 import { createSimulatedCrypto } from "../../src/nara/testing/simulated-crypto.ts";
-import { inventedNara } from "../support/invented-nara.ts";
 import { createNetwork, type Network } from "../support/network.ts";
+import { createScriptedNara } from "../support/scripted-nara.ts";
 
 const residentNames = ["ana", "bob", "cleo", "dan", "eva", "finn", "gil"];
 const crypto = createSimulatedCrypto();
-const guideOf = ({ runtime: { me } }: Nara) => ({ name: me.name, publicKey: me.publicKey });
+const bootstrapPeerOf = ({ runtime: { me } }: Nara) => ({ name: me.name, publicKey: me.publicKey });
 
 interface Attacker {
   readonly name: string;
@@ -23,9 +26,9 @@ interface Attacker {
   readonly keyPair: KeyPair;
 }
 
-/** Makes the attacker known: a hey_there with its key, and a newspaper with its id. */
+/** Announces the attacker's key in a hey_there, and its id in a newspaper. */
 function introduce({ name, id, publicKey, keyPair }: Attacker, { broker, clock }: Network): void {
-  const heyThere = inventedNara(name, crypto).heyThere(clock.nowNs());
+  const heyThere = createScriptedNara(name, crypto).heyThere(clock.nowNs());
   broker.inject("nara/plaza/hey_there", heyThere, { from: name });
   const status = JSON.stringify({ PublicKey: publicKey, ID: id, Version: "0.2.0" });
   const signature = encodeBase64(keyPair.sign(utf8(status)));
@@ -33,8 +36,8 @@ function introduce({ name, id, publicKey, keyPair }: Attacker, { broker, clock }
   broker.inject(`nara/newspaper/${name}`, utf8(newspaper), { from: name });
 }
 
-/** The attacker's vote on a proposal, as JSON. */
-function nonsense({ name, id, keyPair }: Attacker, proposalText: string): string {
+/** Returns the JSON of the attacker's signed vote for bogus values. */
+function createBogusVote({ name, id, keyPair }: Attacker, proposalText: string): string {
   const proposal = JSON.parse(proposalText);
   const observation = { restarts: 900, total_uptime: 1, start_time: 1_000_000 };
   const { payload: zero } = newSyncEvent("checkpoint", 1n, {});
@@ -67,17 +70,17 @@ function nonsense({ name, id, keyPair }: Attacker, proposalText: string): string
 }
 
 /**
- * Alice asks seven residents for a checkpoint, and free keys vote first.
+ * Lets alice propose a checkpoint to seven residents, while Sybil identities vote first.
  *
- * @returns the restarts in her checkpoints
+ * @returns the restart count in each of her checkpoints
  */
 async function restartsDespite(attackerCount: number, haveLeft: boolean) {
   const keys = createNetwork({ crypto });
-  const guides = residentNames.map((name) => guideOf(keys.join(name)));
+  const bootstrapPeers = residentNames.map((name) => bootstrapPeerOf(keys.join(name)));
   const network = createNetwork({ crypto, plazaLatencyMs: 20 });
   const { clock, broker } = network;
   const [alice] = ["alice", ...residentNames].map((name, index) =>
-    network.join(name, { meshIp: `100.64.0.${index + 1}`, guides }),
+    network.join(name, { meshIp: `100.64.0.${index + 1}`, bootstrapPeers }),
   );
   await clock.pass({ minutes: 12 });
   const attackers = Array.from({ length: attackerCount }, (_, index): Attacker => {
@@ -89,7 +92,7 @@ async function restartsDespite(attackerCount: number, haveLeft: boolean) {
   await clock.pass({ seconds: 20 });
   if (haveLeft) {
     for (const { name } of attackers) {
-      broker.inject("nara/plaza/chau", inventedNara(name, crypto).chau(clock.nowNs()));
+      broker.inject("nara/plaza/chau", createScriptedNara(name, crypto).chau(clock.nowNs()));
     }
     await clock.pass({ seconds: 20 });
   }
@@ -101,7 +104,7 @@ async function restartsDespite(attackerCount: number, haveLeft: boolean) {
     onFrame({ payload }) {
       for (const attacker of attackers) {
         votes += 1;
-        const vote = utf8(nonsense(attacker, fromUtf8(payload)));
+        const vote = utf8(createBogusVote(attacker, fromUtf8(payload)));
         broker.inject("nara/checkpoint/vote", vote, { from: attacker.name });
       }
     },
@@ -110,13 +113,13 @@ async function restartsDespite(attackerCount: number, haveLeft: boolean) {
   expect((await alice?.proposeCheckpoint())?.ok).toBe(true);
   await clock.pass({ minutes: 2 });
   expect(votes).toBeGreaterThan(0);
-  return alice && chainOf(alice.runtime, "alice").map(({ figures }) => figures.restarts);
+  return alice && listCheckpointsAbout(alice.runtime, "alice").map(({ stats }) => stats.restarts);
 }
 
-test("five free keys that vote first cannot prevent a checkpoint", async () => {
+test("five Sybil identities that vote first cannot prevent a checkpoint", async () => {
   expect(await restartsDespite(5, false)).toEqual([0]);
 });
 
-test("free keys that have said chau cannot end a vote", async () => {
+test("Sybil identities that have sent a chau cannot end a vote", async () => {
   expect(await restartsDespite(7, true)).toEqual([0]);
 });

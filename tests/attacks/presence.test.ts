@@ -1,26 +1,28 @@
-/** Attacks on what naras believe about who is here, with copies of old messages and with free keys. */
+/** Tests replay and Sybil attacks on presence, which is a nara's view of who is online. */
 import { expect, test } from "vitest";
 import { utf8 } from "../../src/nara/codec/utf8.ts";
-import { pingAnswer } from "../../src/nara/mesh/endpoints/peer-info.ts";
-import { jsonAnswer } from "../../src/nara/mesh/wire/http.ts";
+import { pingResponse } from "../../src/nara/mesh/endpoints/peer-info.ts";
+import { goJsonResponse } from "../../src/nara/mesh/wire/http.ts";
 import { createSimulatedCrypto } from "../../src/nara/testing/simulated-crypto.ts";
-import { inventedNara } from "../support/invented-nara.ts";
 import { createNetwork, onlineStates } from "../support/network.ts";
-import { startOwnServer } from "./own-server.ts";
+import { createScriptedNara } from "../support/scripted-nara.ts";
+import { startSimulatedServer } from "./simulated-server.ts";
 
-/** The longest silence of a nara without an address that still counts as online, and the time to notice it. */
+/**
+ * The timeout after which a silent nara without a mesh address is MISSING, plus 5 s to detect it.
+ */
 const missingAfterS = 485 + 5;
 
-/** Some residents that are each other's guides. */
+/** Starts `count` residents that are each other's bootstrap peers. */
 async function startResidents(count: number) {
-  const network = await startOwnServer({ residents: count, minutes: 11 });
+  const network = await startSimulatedServer({ residents: count, minutes: 11 });
   return { crypto: network.crypto, network, residents: network.residents };
 }
 
-test("a nara whose id another one has claimed first is greeted, and seen when it leaves", async () => {
+test("a nara whose id an attacker claimed first is still greeted, and its departure is noticed", async () => {
   const { crypto, network, residents } = await startResidents(2);
   const { broker, clock } = network;
-  const thief = inventedNara("thief", crypto);
+  const thief = createScriptedNara("thief", crypto);
   broker.inject("nara/plaza/hey_there", thief.heyThere(clock.nowNs()));
   await network.onPublished("nara/plaza/hey_there", (message) => {
     const { ID: id } = message.hey_there as { readonly ID: string };
@@ -39,7 +41,7 @@ test("a nara whose id another one has claimed first is greeted, and seen when it
   expect(residents.map((resident) => onlineStates(resident).alice)).toEqual(["ONLINE", "ONLINE"]);
 });
 
-test("copies of old howdys do not keep a newcomer from receiving the real ones", async () => {
+test("replayed howdys do not prevent a newcomer from receiving the real ones", async () => {
   const { network, residents } = await startResidents(2);
   const { broker, clock } = network;
   const old = network.published("nara/plaza/howdy");
@@ -57,12 +59,12 @@ test("copies of old howdys do not keep a newcomer from receiving the real ones",
   expect(greeters.map(({ name }) => name).sort()).toEqual(residents.map(({ name }) => name));
 });
 
-test("a copy of an old howdy does not make a nara that has crashed look online", async () => {
+test("a replayed howdy does not make a crashed nara appear online", async () => {
   const { crypto, network, residents } = await startResidents(2);
   const { broker, clock } = network;
   network.join("gopher");
   await clock.pass({ minutes: 3 });
-  const knock = inventedNara("knock", crypto);
+  const knock = createScriptedNara("knock", crypto);
   const greet = () => broker.inject("nara/plaza/hey_there", knock.heyThere(clock.nowNs()));
   greet();
   await clock.pass({ seconds: 15 });
@@ -70,7 +72,7 @@ test("a copy of an old howdy does not make a nara that has crashed look online",
     .published("nara/plaza/howdy")
     .find(({ From: from, To: to }) => from === "gopher" && to === "knock");
   expect(howdy).toBeDefined();
-  broker.refuseWith("gopher has crashed");
+  broker.rejectWith("gopher has crashed");
   for (const client of broker.clients().filter((id) => id.includes("gopher"))) broker.cut(client);
   for (let restarts = 1; restarts <= 5; restarts++) {
     greet();
@@ -85,7 +87,7 @@ test("a copy of an old howdy does not make a nara that has crashed look online",
   ]);
 });
 
-test("the unsigned part of a howdy changes neither the looks of its sender nor a known age", async () => {
+test("the unsigned part of a howdy changes neither its sender's appearance nor a known start time", async () => {
   const { network, residents } = await startResidents(3);
   const { broker, clock } = network;
   const alice = network.join("alice", { meshIp: "100.64.0.99" });
@@ -105,7 +107,7 @@ test("the unsigned part of a howdy changes neither the looks of its sender nor a
     expect(flair).not.toBe("💩");
 });
 
-test("old newspapers of a nara that has left do not make it look online to a newcomer", async () => {
+test("replayed newspapers do not make a departed nara appear online to a newcomer", async () => {
   const { network } = await startResidents(2);
   const { broker, clock } = network;
   const alice = network.join("alice", { meshIp: "100.64.0.99" });
@@ -121,7 +123,7 @@ test("old newspapers of a nara that has left do not make it look online to a new
   }
 });
 
-test("old newspapers do not keep a nara online that has crashed, even if nobody has read them before", async () => {
+test("replayed newspapers do not keep a crashed nara online, even if the observer has never seen them", async () => {
   const { network } = await startResidents(1);
   const { broker, clock } = network;
   network.join("gopher");
@@ -129,7 +131,7 @@ test("old newspapers do not keep a nara online that has crashed, even if nobody 
   const old = broker.traffic.filter(({ topic }) => topic === "nara/newspaper/gopher");
   const resident = network.join("resident-1", { meshIp: "100.64.0.2" });
   await clock.pass({ minutes: 10 });
-  broker.refuseWith("gopher has crashed");
+  broker.rejectWith("gopher has crashed");
   for (const client of broker.clients().filter((id) => id.includes("gopher"))) broker.cut(client);
   expect(old.length).toBeGreaterThan(4);
   for (const { topic, payload } of old.slice(0, 5)) {
@@ -139,10 +141,10 @@ test("old newspapers do not keep a nara online that has crashed, even if nobody 
   expect(onlineStates(resident).gopher).toBe("MISSING");
 });
 
-test("a newspaper does not bring back a nara that has left, even if nobody has read it before", async () => {
+test("a newspaper does not revive a departed nara, even if the observer has never seen it", async () => {
   const { crypto, network, residents } = await startResidents(2);
   const { broker, clock } = network;
-  const visitor = inventedNara("visitor", crypto);
+  const visitor = createScriptedNara("visitor", crypto);
   const states = () => residents.map((resident) => onlineStates(resident).visitor);
   broker.inject("nara/plaza/hey_there", visitor.heyThere(clock.nowNs()));
   await clock.pass({ minutes: 1 });
@@ -156,10 +158,10 @@ test("a newspaper does not bring back a nara that has left, even if nobody has r
   expect(states()).toEqual(["ONLINE", "ONLINE"]);
 });
 
-test("copies of old hey_theres and chaus do not use up the limit of their author", async () => {
+test("replayed hey_theres and chaus do not count against their author's rate limit", async () => {
   const { crypto, network, residents } = await startResidents(2);
   const { broker, clock } = network;
-  const visitor = inventedNara("visitor", crypto);
+  const visitor = createScriptedNara("visitor", crypto);
   const hoursAgo = (hours: number) => clock.nowNs() - BigInt(hours) * 3_600_000_000_000n;
   const steps = [
     ["hey_there", visitor.heyThere, "ONLINE"],
@@ -176,25 +178,25 @@ test("copies of old hey_theres and chaus do not use up the limit of their author
   }
 });
 
-test("hey_theres in the names of guides do not cut a newcomer off from them", async () => {
+test("hey_theres that impersonate bootstrap peers do not cut a newcomer off from them", async () => {
   const { crypto, network, residents } = await startResidents(3);
   const { broker, clock } = network;
-  const guides = residents.map(({ runtime: { me } }) => ({
+  const bootstrapPeers = residents.map(({ runtime: { me } }) => ({
     name: me.name,
     publicKey: me.publicKey,
   }));
   await network.onPublished("nara/plaza/hey_there", ({ emitter }) => {
     if (emitter !== "alice") return;
-    for (const { name } of guides) {
-      const thief = inventedNara(name, crypto, `thief of ${name}`);
+    for (const { name } of bootstrapPeers) {
+      const thief = createScriptedNara(name, crypto, `thief of ${name}`);
       broker.inject("nara/plaza/hey_there", thief.heyThere(clock.nowNs()));
     }
   });
-  const alice = network.join("alice", { meshIp: "100.64.0.99", guides });
+  const alice = network.join("alice", { meshIp: "100.64.0.99", bootstrapPeers });
   await clock.pass({ minutes: 1 });
   const { keyring, trust } = alice.runtime;
-  for (const { name, publicKey } of guides) expect(keyring.keyOf(name)).toBe(publicKey);
-  expect(guides.every(({ name }) => trust.tierOf(name) === "guide")).toBe(true);
+  for (const { name, publicKey } of bootstrapPeers) expect(keyring.keyOf(name)).toBe(publicKey);
+  expect(bootstrapPeers.every(({ name }) => trust.tierOf(name) === "bootstrap")).toBe(true);
   expect(alice.neighbours().every(({ greetedMe }) => greetedMe)).toBe(true);
 });
 
@@ -205,7 +207,7 @@ test("nobody can take the name or the id of a visitor that left a day ago", asyn
   await clock.pass({ minutes: 8 });
   await Promise.all([alice.stop(), clock.pass({ minutes: 1 })]);
   await clock.pass({ hours: 26 });
-  const thief = inventedNara("alice", crypto, "thief");
+  const thief = createScriptedNara("alice", crypto, "thief");
   broker.inject("nara/plaza/hey_there", thief.heyThere(clock.nowNs()));
   await clock.pass({ seconds: 1 });
   for (const { neighbours, runtime } of residents) {
@@ -215,12 +217,12 @@ test("nobody can take the name or the id of a visitor that left a day ago", asyn
   }
 });
 
-test("an answer to a ping at an invented address does not keep a nara online that has crashed", async () => {
+test("a ping response from a spoofed address does not keep a crashed nara online", async () => {
   const { crypto, network, residents } = await startResidents(3);
   const { broker, clock, mesh } = network;
   const { me } = network.join("gopher", { meshIp: "100.64.0.99" }).runtime;
   await clock.pass({ minutes: 5 });
-  const knock = inventedNara("knock", crypto);
+  const knock = createScriptedNara("knock", crypto);
   const greet = () => broker.inject("nara/plaza/hey_there", knock.heyThere(clock.nowNs()));
   greet();
   await clock.pass({ seconds: 45 });
@@ -228,13 +230,13 @@ test("an answer to a ping at an invented address does not keep a nara online tha
     .published("nara/plaza/howdy")
     .find(({ From: from, To: to }) => from === "gopher" && to === "knock");
   expect(howdy).toBeDefined();
-  const answer = { from: me.name, mesh_ip: "", public_key: me.publicKey };
-  // It cannot sign, so it leaves all other requests without an answer.
+  const pong = { from: me.name, mesh_ip: "", public_key: me.publicKey };
+  // The attacker cannot sign as gopher, so it responds only to pings, which are unsigned.
   mesh
     .join("100.64.0.66")
     .serve(({ target }) =>
       target === "/ping"
-        ? Promise.resolve(jsonAnswer(pingAnswer, { ...answer, t: clock.nowNs() }))
+        ? Promise.resolve(goJsonResponse(pingResponse, { ...pong, t: clock.nowNs() }))
         : new Promise(() => {}),
     );
   greet();
@@ -242,17 +244,17 @@ test("an answer to a ping at an invented address does not keep a nara online tha
   const status = { ...(howdy?.Me as object), MeshIP: "100.64.0.66" };
   broker.inject("nara/plaza/howdy", utf8(JSON.stringify({ ...howdy, Me: status })));
   await clock.pass({ seconds: 30 });
-  broker.refuseWith("gopher has crashed");
+  broker.rejectWith("gopher has crashed");
   for (const client of broker.clients().filter((id) => id.includes("gopher"))) broker.cut(client);
   mesh.cut("100.64.0.99");
   await clock.pass({ minutes: 15 });
   for (const resident of residents) expect(onlineStates(resident).gopher).toBe("MISSING");
 });
 
-test("restarts that a free key reports in advance do not keep residents from reporting the real ones", async () => {
+test("restarts that an attacker reports in advance do not prevent residents from reporting the real ones", async () => {
   const { crypto, network, residents } = await startResidents(3);
   const { broker, clock } = network;
-  const mallory = inventedNara("mallory", crypto);
+  const mallory = createScriptedNara("mallory", crypto);
   broker.inject("nara/plaza/hey_there", mallory.heyThere(clock.nowNs()));
   const alice = network.join("alice", { meshIp: "100.64.0.99" });
   await clock.pass({ minutes: 9 });
@@ -261,7 +263,7 @@ test("restarts that a free key reports in advance do not keep residents from rep
     const next = { start_time: BigInt(startTimeS), restart_num: BigInt(restarts + 1) };
     const lie = { subject: "alice", type: "restart", importance: 3n, ...next };
     const event = mallory.observation(lie, clock.nowNs());
-    const { added } = await runtime.intake.take([event], { path: "zine", from: "mallory" });
+    const { added } = await runtime.ingestion.ingest([event], { path: "zine", from: "mallory" });
     expect(added).toBe(1);
   }
   await Promise.all([alice.stop(), clock.pass({ minutes: 1 })]);
@@ -276,10 +278,10 @@ test("restarts that a free key reports in advance do not keep residents from rep
   expect(reporters.filter((name) => name !== "mallory")).not.toEqual([]);
 });
 
-test("a newspaper from before a reboot does not make its author look missing", async () => {
+test("a newspaper from before a reboot does not make its author appear missing", async () => {
   const { crypto, network, residents } = await startResidents(1);
   const { broker, clock } = network;
-  const gopher = inventedNara("gopher", crypto);
+  const gopher = createScriptedNara("gopher", crypto);
   broker.inject("nara/plaza/hey_there", gopher.heyThere(clock.nowNs()));
   broker.inject("nara/newspaper/gopher", gopher.newspaper("", 2_000_000));
   for (let minutes = 1; minutes <= 20; minutes++) {
@@ -290,36 +292,36 @@ test("a newspaper from before a reboot does not make its author look missing", a
   expect(residents.map((resident) => onlineStates(resident).gopher)).toEqual(["ONLINE"]);
 });
 
-test("a silent reader is missing after the usual time, also if it claims to only gossip", async () => {
+test("a silent nara without an address is missing after the usual timeout, even if it claims to be gossip-only", async () => {
   const crypto = createSimulatedCrypto();
   const network = createNetwork({ crypto });
   const { broker, clock } = network;
-  const reader = network.join("reader");
+  const observer = network.join("reader");
   await clock.pass({ minutes: 6 });
   for (const mode of ["mqtt", "gossip"]) {
-    const invented = inventedNara(mode, crypto);
-    broker.inject("nara/plaza/hey_there", invented.heyThere(clock.nowNs()));
-    broker.inject(`nara/newspaper/${mode}`, invented.newspaper("", 0, mode));
+    const sybil = createScriptedNara(mode, crypto);
+    broker.inject("nara/plaza/hey_there", sybil.heyThere(clock.nowNs()));
+    broker.inject(`nara/newspaper/${mode}`, sybil.newspaper("", 0, mode));
   }
   await clock.pass({ seconds: 1 });
-  expect(onlineStates(reader)).toEqual({ mqtt: "ONLINE", gossip: "ONLINE" });
+  expect(onlineStates(observer)).toEqual({ mqtt: "ONLINE", gossip: "ONLINE" });
   await clock.pass({ seconds: missingAfterS });
-  expect(onlineStates(reader)).toEqual({ mqtt: "MISSING", gossip: "MISSING" });
+  expect(onlineStates(observer)).toEqual({ mqtt: "MISSING", gossip: "MISSING" });
 });
 
-test("a sign of life from the future does not keep a reader online for longer", async () => {
+test("a heartbeat from the future does not keep a nara online for longer", async () => {
   const crypto = createSimulatedCrypto();
   const network = createNetwork({ crypto });
   const { broker, clock } = network;
-  const reader = network.join("reader");
-  const invented = inventedNara("invented", crypto);
+  const observer = network.join("reader");
+  const invented = createScriptedNara("invented", crypto);
   await clock.pass({ minutes: 6 });
   broker.inject("nara/plaza/hey_there", invented.heyThere(clock.nowNs()));
   await clock.pass({ minutes: 9 });
-  expect(onlineStates(reader)).toEqual({ invented: "MISSING" });
-  broker.inject("nara/plaza/social", invented.signOfLife(clock.nowNs() + 59_000_000_000n));
+  expect(onlineStates(observer)).toEqual({ invented: "MISSING" });
+  broker.inject("nara/plaza/social", invented.heartbeat(clock.nowNs() + 59_000_000_000n));
   await clock.pass({ seconds: 1 });
-  expect(onlineStates(reader)).toEqual({ invented: "ONLINE" });
+  expect(onlineStates(observer)).toEqual({ invented: "ONLINE" });
   await clock.pass({ seconds: missingAfterS });
-  expect(onlineStates(reader)).toEqual({ invented: "MISSING" });
+  expect(onlineStates(observer)).toEqual({ invented: "MISSING" });
 });

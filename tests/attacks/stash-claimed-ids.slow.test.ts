@@ -1,4 +1,7 @@
-/** Anybody can claim the id of another nara. That nara must still get its note (docs/explanation/stash.md). */
+/**
+ * Tests that a nara can still store and recover its note when an attacker claims its id, which
+ * anybody can do (docs/explanation/stash.md).
+ */
 
 import { expect, test } from "vitest";
 import { createIdentity } from "../../src/nara/identity/identity.ts";
@@ -7,13 +10,13 @@ import { createNara, type Nara } from "../../src/nara/nara.ts";
 import { createAwaitedCrypto } from "../../src/nara/testing/awaited-crypto.ts";
 import { createSeededRandom } from "../../src/nara/testing/seeded-random.ts";
 import { unwrap } from "../../src/nara/testing/unwrap.ts";
-import { inventedNara } from "../support/invented-nara.ts";
 import { seedOf } from "../support/network.ts";
 import { noteAtResidents, oldNote } from "../support/note-at-residents.ts";
+import { createScriptedNara } from "../support/scripted-nara.ts";
 
 type Scene = Awaited<ReturnType<typeof noteAtResidents>>;
 
-/** An ordinary nara with its own key and name, but with the id of alice. */
+/** Starts an attacker that has its own key and name, but uses alice's id. */
 function startMallory({ alice, clock, crypto, broker, mesh }: Scene): Nara {
   const identity = createIdentity(bindSoul(seedOf("mallory"), "mallory"), "mallory");
   const mallory = createNara({
@@ -36,7 +39,7 @@ function startMallory({ alice, clock, crypto, broker, mesh }: Scene): Nara {
 const ownerOfId = (observer: Nara, victim: Nara) =>
   observer.runtime.keyring.nameOfId(victim.runtime.me.id);
 
-test("a visitor whose id was claimed after a restart of the server can save a note", async () => {
+test("a visitor whose id was claimed after a server restart can save a note", async () => {
   const scene = await noteAtResidents();
   const { alice, stop, clock, openPage } = scene;
   await stop(alice, ...scene.residents);
@@ -47,7 +50,8 @@ test("a visitor whose id was claimed after a restart of the server can save a no
   await clock.pass({ seconds: 120 });
   for (const resident of residents) expect(ownerOfId(resident, alice)).toBe("mallory");
   void second.writeNote("milk");
-  // Alice may ask mallory, too. She refuses its answers, and waits 30 s for another one.
+  // Alice may also choose mallory as a confidant. She rejects mallory's responses, so allow for the
+  // request timeout of 30 s.
   await clock.pass({ seconds: 40 });
   expect(second.view().stash.confidants).toHaveLength(3);
   await stop(second);
@@ -68,28 +72,28 @@ test("a trusted key that takes the id of an owner cannot replace its note", asyn
   void mallory.writeNote("junk");
   await clock.pass({ seconds: 10 });
   expect(mallory.view().stash.confidants).toHaveLength(3);
-  const again = openPage();
+  const reopened = openPage();
   await clock.pass({ seconds: 60 });
-  expect((await unwrap(again.readNote())).note?.text).toBe(oldNote);
+  expect((await unwrap(reopened.readNote())).note?.text).toBe(oldNote);
 });
 
-test("a nara without guides gets and stores its note with confidants whose ids were claimed", async () => {
+test("a nara without bootstrap peers recovers and stores its note with confidants whose ids were claimed", async () => {
   const { alice, residents, broker, clock, crypto, stop, openPage } = await noteAtResidents();
   const plaza = broker.plaza.connect({ clientId: "m", onOpen() {}, onClosed() {}, onFrame() {} });
   await stop(alice);
   await clock.pass({ seconds: 300 });
-  const again = openPage([]);
+  const reopened = openPage([]);
   await clock.pass({ seconds: 0.2 });
   for (const { name, runtime } of residents) {
-    const thief = inventedNara(`false-${name}`, crypto);
+    const thief = createScriptedNara(`false-${name}`, crypto);
     plaza.publish("nara/plaza/hey_there", thief.heyThere(clock.nowNs()), 0);
     plaza.publish(`nara/newspaper/false-${name}`, thief.newspaper(runtime.me.id), 0);
   }
   await clock.pass({ seconds: 120 });
   for (const resident of residents)
-    expect(ownerOfId(again, resident)).toBe(`false-${resident.name}`);
-  expect((await unwrap(again.readNote())).note?.text).toBe(oldNote);
-  void again.writeNote("milk");
+    expect(ownerOfId(reopened, resident)).toBe(`false-${resident.name}`);
+  expect((await unwrap(reopened.readNote())).note?.text).toBe(oldNote);
+  void reopened.writeNote("milk");
   await clock.pass({ seconds: 10 });
-  expect(again.view().stash.confidants).toHaveLength(3);
+  expect(reopened.view().stash.confidants).toHaveLength(3);
 });

@@ -1,6 +1,6 @@
 /**
- * Messages that name an unknown id wait until the id is known (src/nara/runtime/inbox.ts).
- * Attackers must not gain anything from this.
+ * Tests that attackers gain nothing from postponed messages. The inbox postpones a message that
+ * names an unknown id until that id is known (src/nara/runtime/inbox.ts).
  */
 import { expect, test } from "vitest";
 import { maxPostponed } from "../../src/nara/base/limits.ts";
@@ -21,7 +21,10 @@ import { createVotingNara, proposalBy, type VotingNara } from "./voting-nara.ts"
 const erin = signingNara("erin");
 const knownNaras = [bob, carol, dave, mallory];
 
-/** After each message the nara checks whether ids have become known. */
+/**
+ * Delivers an irrelevant message, because the nara retries postponed messages after each message
+ * that it receives.
+ */
 const receiveAnyMessage = (nara: VotingNara): Promise<void> =>
   nara.receive("propose", { ...proposalBy(mallory), round: 77n });
 
@@ -30,7 +33,7 @@ const votesAbout = (nara: VotingNara, name: string): number =>
 
 const proposalOfErin = proposalBy(erin);
 
-test("a proposal waits until the id of its author is known", async () => {
+test("a proposal is postponed until the id of its author is known", async () => {
   const nara = await createVotingNara(knownNaras);
   await nara.receive("propose", proposalOfErin);
   await nara.pass(10);
@@ -42,20 +45,20 @@ test("a proposal waits until the id of its author is known", async () => {
   expect(votesAbout(nara, "erin")).toBe(1);
 });
 
-test("a checkpoint waits until the ids of its subject and of two of its voters are known", async () => {
+test("a checkpoint is postponed until the ids of its subject and of two voters are known", async () => {
   const nara = await createVotingNara([bob]);
   const voters = [bob, mallory, carol, dave, signingNara("frank")];
   await nara.receiveFinal(newSyncEvent("checkpoint", nowNs, checkpointOf(erin, voters)));
-  for (const somebody of [erin, mallory]) {
+  for (const peer of [erin, mallory]) {
     expect(nara.chain("erin")).toHaveLength(0);
-    nara.learnKeyOf(somebody);
+    nara.learnKeyOf(peer);
     await receiveAnyMessage(nara);
   }
   expect(nara.chain("erin")).toHaveLength(1);
   expect(nara.dropped("unknown_subject") + nara.dropped("unknown_voter")).toBe(0);
 });
 
-test("a message that waited for an id is checked by all rules when the id is known", async () => {
+test("a postponed message is fully validated once the id is known", async () => {
   const nara = await createVotingNara(knownNaras);
   const forged = { ...proposalOfErin, signature: proposalBy(mallory).signature };
   await nara.receive("propose", forged);
@@ -74,7 +77,7 @@ test("a message that waited for an id is checked by all rules when the id is kno
   expect(votesAbout(nara, "erin") + votesAbout(nara, "frank")).toBe(0);
 });
 
-test("the id of a checkpoint that has to wait is checked only after the wait", async () => {
+test("the event id of a postponed checkpoint is validated only when the checkpoint is retried", async () => {
   const nara = await createVotingNara(knownNaras);
   const event = newSyncEvent("checkpoint", nowNs, checkpointOf(erin, knownNaras.concat(erin)));
   await nara.receiveFinal({ ...event, tsNs: nowNs - 1n });
@@ -85,10 +88,10 @@ test("the id of a checkpoint that has to wait is checked only after the wait", a
   expect(nara.chain("erin")).toHaveLength(0);
 });
 
-test("a checkpoint from the future does not wait until its time has come", async () => {
+test("a checkpoint from the future is dropped instead of postponed", async () => {
   const nara = await createVotingNara(knownNaras);
-  const told = checkpointOf(erin, knownNaras.concat(erin));
-  await nara.receiveFinal(newSyncEvent("checkpoint", nowNs + secondsNs(100), told));
+  const checkpoint = checkpointOf(erin, knownNaras.concat(erin));
+  await nara.receiveFinal(newSyncEvent("checkpoint", nowNs + secondsNs(100), checkpoint));
   expect(nara.dropped("future")).toBe(1);
   await nara.pass(100);
   nara.learnKeyOf(erin);
@@ -96,13 +99,13 @@ test("a checkpoint from the future does not wait until its time has come", async
   expect(nara.chain("erin")).toHaveLength(0);
 });
 
-test("a flood of messages with unknown ids does not push out those of known naras", async () => {
+test("a flood of messages with unknown ids does not evict the postponed messages of known naras", async () => {
   const nara = await createVotingNara(knownNaras);
-  // Erin's key is known from her hey_there. Her id will be known from a newspaper.
+  // Erin's key is known from her hey_there, but her id only arrives later in a newspaper.
   nara.learnKeyOf({ ...erin, id: "" });
   await nara.receive("propose", proposalOfErin);
   const flood = repeat(3 * maxPostponed, (index) => proposalBy(signingNara(`sybil-${index}`)));
-  for (const said of flood) await nara.receive("propose", said);
+  for (const proposal of flood) await nara.receive("propose", proposal);
   expect(nara.dropped("unknown_sender")).toBe(flood.length + 1 - maxPostponed);
   nara.learnKeyOf(erin);
   await receiveAnyMessage(nara);
@@ -110,7 +113,7 @@ test("a flood of messages with unknown ids does not push out those of known nara
   expect(votesAbout(nara, "erin")).toBe(1);
 });
 
-test("a message that waits for an id is dropped after five minutes, or immediately if it is long or repeated", async () => {
+test("a postponed message is dropped after five minutes, or immediately if it is long or a duplicate", async () => {
   const nara = await createVotingNara(knownNaras);
   await nara.receive("propose", proposalOfErin);
   await nara.receive("propose", proposalOfErin);

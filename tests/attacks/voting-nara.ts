@@ -1,14 +1,17 @@
-/** Alice with her checkpoint service, and votes and proposals of other naras for her. */
+/**
+ * Fixtures for checkpoint votes: the nara alice with her checkpoint service, and builders for the
+ * votes and proposals that other naras send to her.
+ */
 
 import type { DropReason } from "../../src/nara/base/drops.ts";
-import type { Outcome } from "../../src/nara/base/outcome.ts";
+import type { Result } from "../../src/nara/base/result.ts";
 import { encodeBase64 } from "../../src/nara/codec/base64.ts";
 import { utf8 } from "../../src/nara/codec/utf8.ts";
 import { formatAttestation } from "../../src/nara/events/checkpoint.ts";
 import { encodeSyncEvent, type SyncEvent } from "../../src/nara/events/sync-event.ts";
 import { unknownLife } from "../../src/nara/life/fold.ts";
 import type { Runtime } from "../../src/nara/runtime/runtime.ts";
-import { chainOf } from "../../src/nara/services/checkpoints/checkpoints-view.ts";
+import { listCheckpointsAbout } from "../../src/nara/services/checkpoints/checkpoints-view.ts";
 import {
   type Attestation,
   type CheckpointVote,
@@ -23,39 +26,46 @@ import { alice, nowNs, nowS, type SigningNara, secondsNs } from "./attacked-nara
 
 export interface VotingNara {
   readonly runtime: Runtime;
-  receive(kind: "propose" | "vote", said: Proposal | CheckpointVote): Promise<void>;
+  receive(kind: "propose" | "vote", attestation: Proposal | CheckpointVote): Promise<void>;
   receiveFinal(event: SyncEvent): Promise<void>;
-  /** Takes an event from a sync answer of bob. */
-  takeFromSync(event: SyncEvent): Promise<void>;
-  learnKeyOf(somebody: SigningNara): void;
-  requestCheckpoint(): Promise<Outcome<void>>;
-  /** Number of accepted votes in the current ballot. */
+  /** Ingests an event as if it came in a sync response from bob. */
+  ingestFromSync(event: SyncEvent): Promise<void>;
+  learnKeyOf(peer: SigningNara): void;
+  requestCheckpoint(): Promise<Result<void>>;
+  /** Returns the number of accepted votes in the current ballot. */
   countedVotes(): number;
   chain(name: string): readonly CheckpointView[];
-  /** Checkpoints about alice. */
+  /** Returns the checkpoints about alice. */
   checkpoints(): readonly CheckpointView[];
-  /** The latest checkpoint about alice in her ledger. */
+  /** Returns the latest checkpoint about alice in her ledger. */
   ownCheckpoint(): SyncEvent;
   forgetLifeOf(name: string): void;
   dropped(reason: DropReason): number;
-  /** Alice's messages, as JSON. */
+  /** Returns the messages of this kind that alice has published, as JSON. */
   published(kind: "propose" | "vote" | "final"): readonly string[];
   pass(seconds: number): Promise<void>;
   sleep(seconds: number): Promise<void>;
   nowS(): bigint;
 }
 
-/** Alice has no guides, so she trusts the naras that she meets in this time. */
-const trustingS = 600;
-/** When all other naras have started, as far as alice knows. */
+/**
+ * Alice has no bootstrap peers, so she trusts every nara that she meets during this initial period.
+ */
+const initialTrustS = 600;
+/** The start time that alice has recorded for every other nara, in Unix seconds. */
 const startTimeS = nowS - 1000n;
 
-/** @param known are trusted. @param newcomers are known too, but not trusted */
+/**
+ * Starts alice with her checkpoint service.
+ *
+ * @param known naras that she knows and trusts
+ * @param newcomers naras that she knows but does not trust
+ */
 export async function createVotingNara(
   known: readonly SigningNara[],
   newcomers: readonly SigningNara[] = [],
 ): Promise<VotingNara> {
-  const earlierS = newcomers.length > 0 ? trustingS : 0;
+  const earlierS = newcomers.length > 0 ? initialTrustS : 0;
   const voter = await createVoter({
     who: alice,
     keyPair: alice.keyPair,
@@ -72,16 +82,16 @@ export async function createVotingNara(
   newcomers.forEach(learnKeyOf);
   return {
     runtime,
-    receive: (kind, said) => voter.receive(`nara/checkpoint/${kind}`, encode(said)),
+    receive: (kind, attestation) => voter.receive(`nara/checkpoint/${kind}`, encode(attestation)),
     receiveFinal: (event) => voter.receive("nara/checkpoint/final", encodeSyncEvent(event)),
-    async takeFromSync(event) {
-      await runtime.intake.take([event], { path: "sync", from: "bob" });
+    async ingestFromSync(event) {
+      await runtime.ingestion.ingest([event], { path: "sync", from: "bob" });
     },
     learnKeyOf,
     requestCheckpoint: async () => checkpoints.commands.proposeCheckpoint.run(),
     countedVotes: () => checkpoints.views.checkpoints().ballot?.votes.length ?? 0,
-    chain: (name) => chainOf(runtime, name),
-    checkpoints: () => chainOf(runtime, alice.name),
+    chain: (name) => listCheckpointsAbout(runtime, name),
+    checkpoints: () => listCheckpointsAbout(runtime, alice.name),
     ownCheckpoint: () => runtime.ledger.targeting("checkpoint", alice.name).at(-1)!,
     forgetLifeOf: (name) => runtime.lives.forget(name),
     dropped: (reason) => runtime.drops.of(reason),
@@ -92,27 +102,27 @@ export async function createVotingNara(
   };
 }
 
-/** Alice proposes a checkpoint about herself. */
+/** Starts alice and lets her propose a checkpoint about herself. */
 export async function openVote(
   known: readonly SigningNara[],
 ): Promise<{ readonly nara: VotingNara; readonly proposal: Proposal }> {
   const nara = await createVotingNara(known);
-  const asked = await nara.requestCheckpoint();
-  if (!asked.ok) throw new Error(asked.refusal);
+  const result = await nara.requestCheckpoint();
+  if (!result.ok) throw new Error(result.error);
   return { nara, proposal: proposalIn(nara.published("propose")[0] ?? "") };
 }
 
 export function proposalIn(wire: string): Proposal {
   const decoded = proposal.envelope.decode(wire, context);
-  if (!decoded.ok) throw new Error(decoded.refusal);
+  if (!decoded.ok) throw new Error(decoded.error);
   return decoded.value.message.payload;
 }
 
-type Changes<Said> = Partial<Omit<Said, "observation">> & {
+type Changes<Message> = Partial<Omit<Message, "observation">> & {
   readonly observation?: Partial<Attestation["observation"]>;
 };
 
-/** A vote that approves the proposal, with `changes`. */
+/** Creates a signed vote that approves the proposal. `changes` overrides fields before signing. */
 export function voteBy(
   voter: SigningNara,
   proposed: Proposal,
@@ -129,7 +139,10 @@ export function voteBy(
   });
 }
 
-/** A proposal with what alice knows about every nara, and with `changes`. */
+/**
+ * Creates a signed proposal whose values match alice's records. `changes` overrides fields before
+ * signing.
+ */
 export function proposalBy(subject: SigningNara, changes: Changes<Proposal> = {}): Proposal {
   const known = toObservation({ restarts: 0n, totalUptimeS: 0n, startTimeS });
   return signAs(subject, {
@@ -147,13 +160,16 @@ export function proposalBy(subject: SigningNara, changes: Changes<Proposal> = {}
   });
 }
 
-/** Replaces the signature with one by this nara. */
-export const signAs = <Said extends Attestation>(by: SigningNara, said: Said): Said => ({
-  ...said,
-  signature: encodeBase64(by.keyPair.sign(utf8(formatAttestation(said)))),
+/** Returns a copy of the proposal or vote that is signed by `by`. */
+export const signAs = <Message extends Attestation>(
+  by: SigningNara,
+  attestation: Message,
+): Message => ({
+  ...attestation,
+  signature: encodeBase64(by.keyPair.sign(utf8(formatAttestation(attestation)))),
 });
 
-const encode = (said: Proposal | CheckpointVote): string => {
+const encode = (attestation: Proposal | CheckpointVote): string => {
   const message = {
     kind: "",
     version: 1,
@@ -165,11 +181,11 @@ const encode = (said: Proposal | CheckpointVote): string => {
     to: "",
     toId: "",
     inReplyTo: "",
-    signature: said.signature,
+    signature: attestation.signature,
   };
-  return "approved" in said
-    ? vote.envelope.encode({ ...message, payload: said })
-    : proposal.envelope.encode({ ...message, payload: said });
+  return "approved" in attestation
+    ? vote.envelope.encode({ ...message, payload: attestation })
+    : proposal.envelope.encode({ ...message, payload: attestation });
 };
 
 const context = { topic: "", atNs: 0n };

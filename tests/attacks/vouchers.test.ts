@@ -1,11 +1,14 @@
-/** Many keys that vouch for the same hearsay. Each voucher needs almost as much memory as an event. */
+/**
+ * Tests Sybil identities that all vouch for the same hearsay (an unsigned event). Vouchers must be
+ * limited, because each takes almost as much memory as an event.
+ */
 import { expect, test } from "vitest";
 import { newSyncEvent } from "../../src/nara/events/sync-event.ts";
 import { createLedger } from "../../src/nara/ledger/ledger.ts";
 import { addEvent } from "../../src/nara/testing/add-event.ts";
 import { nowNs, repeat, trusting } from "./attacked-nara.ts";
 
-test("all events together have a limited number of vouchers that are not trusted", () => {
+test("the number of untrusted vouchers is capped across all events", () => {
   const ledger = createLedger({ capacity: 100, tierOf: trusting("bob") });
   const reports = repeat(10, (index) => {
     const report = {

@@ -1,5 +1,5 @@
 import { expect, type Page, test } from "@playwright/test";
-import { complaintsOf } from "./support/axe.ts";
+import { axeViolationsOf } from "./support/axe.ts";
 import {
   firstNeighbourName,
   navigateTo,
@@ -12,9 +12,10 @@ import {
 } from "./support/nara-page.ts";
 import { serverForAllTests } from "./support/shared-server.ts";
 
+/** Accessibility: axe checks, reflow, keyboard navigation, focus and reduced motion. */
 test.describe.configure({ mode: "default" });
 
-const server = serverForAllTests("--calm-residents");
+const server = serverForAllTests("--passive-residents");
 
 test.use({ reducedMotion: "no-preference" });
 
@@ -24,13 +25,13 @@ async function openWithNeighbours(page: Page): Promise<void> {
   await expect(neighbours(page).first()).toBeVisible();
 }
 
-/** The present step of the birth animation. */
+/** Returns the current step of the birth animation. */
 async function stepOf(page: Page): Promise<string> {
   return (await page.locator("html").getAttribute("data-step")) ?? "";
 }
 
-/** Moves the paused clock of the page on, a millisecond at a time, until the work in the page is done. */
-async function inPausedTime<Result>(page: Page, work: Promise<Result>): Promise<Result> {
+/** Advances the page's paused clock one millisecond at a time until `work` settles. */
+async function inPausedTime<Output>(page: Page, work: Promise<Output>): Promise<Output> {
   let done = false;
   const end = (): void => {
     done = true;
@@ -42,7 +43,7 @@ async function inPausedTime<Result>(page: Page, work: Promise<Result>): Promise<
   return work;
 }
 
-/** The controls that had no focus yet. Events that arrive in the meantime can add controls. */
+/** Returns the HTML of the visible controls that have not had the focus yet. */
 function unreachedControls(page: Page): Promise<readonly string[]> {
   return page.evaluate(() => {
     const all = document.querySelectorAll<HTMLElement>(
@@ -55,11 +56,12 @@ function unreachedControls(page: Page): Promise<readonly string[]> {
 }
 
 for (const colorScheme of ["light", "dark"] as const) {
-  test.describe(`in the ${colorScheme}`, () => {
+  test.describe(`in ${colorScheme} mode`, () => {
     test.use({ colorScheme });
 
     test("axe finds no violation in any step of the birth animation", async ({ page }) => {
-      // With two cores, the page waits for its worker, which takes hundreds of steps of the paused clock.
+      // Report four cores. With two, the page waits for its worker, which takes hundreds of steps
+      // of the paused clock.
       await page.addInitScript(() =>
         Object.defineProperty(navigator, "hardwareConcurrency", { value: 4 }),
       );
@@ -69,7 +71,7 @@ for (const colorScheme of ["light", "dark"] as const) {
       const steps = new Set<string>();
       for (let step = await stepOf(page); step !== "home"; step = await stepOf(page)) {
         if (!steps.has(step)) {
-          expect.soft(await inPausedTime(page, complaintsOf(page)), step).toEqual([]);
+          expect.soft(await inPausedTime(page, axeViolationsOf(page)), step).toEqual([]);
           steps.add(step);
         }
         await page.clock.runFor(500);
@@ -79,7 +81,7 @@ for (const colorScheme of ["light", "dark"] as const) {
   });
 }
 
-test("nothing scrolls sideways at any width, nor with text of twice the size", async ({ page }) => {
+test("no page scrolls horizontally at any width, even at 200 % text size", async ({ page }) => {
   await openWithNeighbours(page);
   const devTools = await page.context().newCDPSession(page);
   for (const standard of [16, 32]) {
@@ -88,18 +90,16 @@ test("nothing scrolls sideways at any width, nor with text of twice the size", a
       await navigateTo(page, name);
       for (const width of [360, 390, 820, 1280, 3840]) {
         await page.setViewportSize({ width, height: 800 });
-        const overhang = await page.evaluate(
+        const overflow = await page.evaluate(
           () => document.documentElement.scrollWidth - document.documentElement.clientWidth,
         );
-        expect.soft(overhang, `${name} at ${width} px, text of ${standard} px`).toBe(0);
+        expect.soft(overflow, `${name} at ${width} px, text of ${standard} px`).toBe(0);
       }
     }
   }
 });
 
-test("with text of twice the size, the beliefs about a neighbour fit on a phone", async ({
-  page,
-}) => {
+test("at 200 % text size, the details of a neighbour fit on a phone", async ({ page }) => {
   await openWithNeighbours(page);
   await openView(page, `/under-the-hood/nara?name=${await firstNeighbourName(page)}`);
   await page.setViewportSize({ width: 390, height: 800 });
@@ -108,14 +108,14 @@ test("with text of twice the size, the beliefs about a neighbour fit on a phone"
   const values = page.locator(".belief");
   await expect(values).toHaveCount(6);
   for (const value of await values.all()) {
-    expect(await value.evaluate((one) => one.scrollWidth - one.clientWidth)).toBe(0);
+    expect(await value.evaluate((element) => element.scrollWidth - element.clientWidth)).toBe(0);
   }
-  expect(await page.getByRole("dialog").evaluate((one) => one.scrollWidth - one.clientWidth)).toBe(
-    0,
-  );
+  expect(
+    await page.getByRole("dialog").evaluate((element) => element.scrollWidth - element.clientWidth),
+  ).toBe(0);
 });
 
-test("the keyboard reaches every control, and a closed dialog returns the focus", async ({
+test("the keyboard reaches every control, and closing a dialog restores the focus", async ({
   page,
 }) => {
   await openWithNeighbours(page);
@@ -125,10 +125,10 @@ test("the keyboard reaches every control, and a closed dialog returns the focus"
       (target as HTMLElement).dataset.reached = "";
     });
   });
-  // New events add controls, so the test waits for a moment in which every control had the focus.
+  // Incoming events add controls, so keep tabbing until no unreached control is left.
   let unreached = await unreachedControls(page);
-  const stepsAtMost = 20 * unreached.length;
-  for (let step = 0; step < stepsAtMost && unreached.length > 0; step++) {
+  const maxSteps = 20 * unreached.length;
+  for (let step = 0; step < maxSteps && unreached.length > 0; step++) {
     await page.keyboard.press("Tab");
     unreached = await unreachedControls(page);
   }
@@ -143,32 +143,29 @@ test("the keyboard reaches every control, and a closed dialog returns the focus"
 });
 
 test.describe("with one resident", () => {
-  const small = serverForAllTests("--residents", "1", "--calm-residents");
+  const small = serverForAllTests("--residents", "1", "--passive-residents");
   test.use({ reducedMotion: "reduce" });
 
-  test("a neighbour keeps the focus when the order of the list changes", async ({
-    browser,
-    page,
-  }) => {
+  test("a neighbour keeps the focus when the list is reordered", async ({ browser, page }) => {
     await visit(page, small.url);
     await openView(page, "/neighbours");
-    const guests = new Map<string, Page>();
-    for (const other of [await browser.newPage(), await browser.newPage()]) {
-      guests.set(await visit(other, small.url), other);
+    const visitors = new Map<string, Page>();
+    for (const visitorPage of [await browser.newPage(), await browser.newPage()]) {
+      visitors.set(await visit(visitorPage, small.url), visitorPage);
     }
     const people = page.getByRole("region", { name: "People" }).getByRole("listitem");
     await expect(people).toHaveCount(2, { timeout: 60_000 });
-    // A nara that has left comes after those that are online.
+    // The list sorts offline naras after online naras, so the first one moves when it leaves.
     const leaver = await firstNeighbourName(page);
     await neighbourLink(page, leaver).focus();
-    await guests.get(leaver)?.goto("about:blank");
+    await visitors.get(leaver)?.goto("about:blank");
     await expect(people.last()).toContainText(shortName(leaver), { timeout: 90_000 });
     await expect(neighbourLink(page, leaver)).toBeFocused();
-    for (const other of guests.values()) await other.close();
+    for (const visitorPage of visitors.values()) await visitorPage.close();
   });
 });
 
-test.describe("for people who want no animations", () => {
+test.describe("with reduced motion", () => {
   test.use({ reducedMotion: "reduce" });
 
   test("there is no birth animation, and nothing moves", async ({ page }) => {
@@ -178,7 +175,7 @@ test.describe("for people who want no animations", () => {
       () => document.getAnimations().filter(({ playState }) => playState === "running").length,
     );
     expect(running).toBe(0);
-    const pictures = () =>
+    const countDistinctFrames = () =>
       page.evaluate(async () => {
         const creature = document.querySelector(".pat .creature");
         const seen = new Set<string>();
@@ -188,7 +185,7 @@ test.describe("for people who want no animations", () => {
         }
         return seen.size;
       });
-    // A new nara changes its looks once when it comes to the plaza, so the test tries several times.
-    await expect.poll(pictures).toBe(1);
+    // Poll, because a new nara changes its appearance once when it joins the plaza.
+    await expect.poll(countDistinctFrames).toBe(1);
   });
 });

@@ -1,4 +1,7 @@
-/** Every view has an address (docs/explanation/layout.md, Addresses). */
+/**
+ * Deep links: every view has a URL (docs/explanation/layout.md). A sheet is a view that opens as a
+ * dialog.
+ */
 import { expect, type Page, test } from "@playwright/test";
 import { firstNeighbourName, naraNameOn, visit, visitAfterBirth } from "./support/nara-page.ts";
 import { serverForAllTests } from "./support/shared-server.ts";
@@ -9,10 +12,7 @@ test.use({ reducedMotion: "no-preference" });
 
 const sheet = (page: Page) => page.getByRole("dialog");
 
-test("a shared link opens what it names, and the home page is below it", async ({
-  page,
-  context,
-}) => {
+test("a deep link opens its sheet, with the home page underneath", async ({ page, context }) => {
   await visitAfterBirth(page, server.url);
   const name = await firstNeighbourName(page);
   const shared = await context.newPage();
@@ -24,9 +24,9 @@ test("a shared link opens what it names, and the home page is below it", async (
   expect(await naraNameOn(shared)).toBe(await naraNameOn(page));
 });
 
-test("a shared link also shows a nara that is asleep", async ({ page, browser }) => {
+test("a deep link also shows a nara that is offline", async ({ page, browser }) => {
   const asleep = await visitAfterBirth(page, server.url);
-  // The resident has heard of the nara.
+  // Wait for the resident's howdy, which shows that the server knows the nara.
   await expect(page.getByRole("region", { name: "Diary" })).toContainText("says howdy");
   await page.close({ runBeforeUnload: true });
   const newcomer = await browser.newPage();
@@ -37,7 +37,9 @@ test("a shared link also shows a nara that is asleep", async ({ page, browser })
   await newcomer.close();
 });
 
-test("a link to something unknown says so, whatever its address contains", async ({ page }) => {
+test("a link to something unknown shows a message, even if the URL is malformed or contains HTML", async ({
+  page,
+}) => {
   const errors: string[] = [];
   page.on("pageerror", ({ message }) => errors.push(message));
   await visit(page, server.url);

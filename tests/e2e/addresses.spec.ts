@@ -1,4 +1,7 @@
-/** Every view has an address (docs/explanation/layout.md, Addresses). */
+/**
+ * Browser history: every view has a URL (docs/explanation/layout.md). A sheet is a view that opens
+ * as a dialog.
+ */
 import { expect, type Page, test } from "@playwright/test";
 import { firstNeighbourName, neighbours, visitAfterBirth } from "./support/nara-page.ts";
 import { serverForAllTests } from "./support/shared-server.ts";

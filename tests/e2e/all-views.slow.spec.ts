@@ -1,29 +1,29 @@
-/** Checks every view with axe, on a laptop and on a phone, in light and dark. */
+/** Checks every view with axe, at laptop and phone width, in light and dark mode. */
 import { expect, type Locator, type Page, test } from "@playwright/test";
 import { addressOf, type ViewName } from "../../src/shared/addresses.ts";
-import { expectNoComplaints } from "./support/axe.ts";
+import { expectNoAxeViolations } from "./support/axe.ts";
 import { createMemoryDump } from "./support/memory-dump.ts";
 import {
   firstNeighbourName,
-  importMemories,
+  importDump,
   naraNameOn,
   openView,
   visit,
 } from "./support/nara-page.ts";
 import { serverForAllTests } from "./support/shared-server.ts";
 
-const server = serverForAllTests("--residents", "3", "--calm-residents");
+const server = serverForAllTests("--residents", "3", "--passive-residents");
 
-/** Each test runs axe up to fifty times. */
+/** The timeout is long, because each test runs axe up to fifty times. */
 test.describe.configure({ timeout: 240_000 });
 
 const sheet = (page: Page): Locator => page.getByRole("dialog");
 
-/** Opens a sheet, waits for this text in it, and checks it. */
+/** Opens a sheet (a view in a dialog), waits until it contains `text`, and checks it with axe. */
 async function checkSheet(page: Page, address: string, text: string | RegExp = ""): Promise<void> {
   await openView(page, address);
   await expect(sheet(page)).toContainText(text || /\S/);
-  await expectNoComplaints(page, address);
+  await expectNoAxeViolations(page, address);
 }
 
 async function closeSheet(page: Page): Promise<void> {
@@ -31,13 +31,13 @@ async function closeSheet(page: Page): Promise<void> {
   await expect(page.locator("dialog")).toHaveCount(0);
 }
 
-/** @returns the name of a neighbour */
+/** Opens the page, waits for a neighbour, and returns the neighbour's name. */
 async function openWithNeighbour(page: Page): Promise<string> {
   await visit(page, server.url);
   return firstNeighbourName(page);
 }
 
-test("a laptop and a phone show the whole map when it is chosen", async ({ page }) => {
+test("selecting the map shows all of it, on a laptop and on a phone", async ({ page }) => {
   await openWithNeighbour(page);
   await openView(page, addressOf("hood", "table"));
   for (const size of [
@@ -55,13 +55,15 @@ test("a laptop and a phone show the whole map when it is chosen", async ({ page 
   }
 });
 
-test("axe finds no violation in the settings and the sheets of my nara", async ({ page }) => {
+test("axe finds no violation in the settings and in the sheets of the user's own nara", async ({
+  page,
+}) => {
   await openWithNeighbour(page);
   await checkSheet(page, addressOf("nara", await naraNameOn(page)), "This is your nara.");
   await closeSheet(page);
   await checkSheet(page, addressOf("settings"));
-  for (const fold of await sheet(page).locator("summary").all()) await fold.click();
-  await expectNoComplaints(page, "all steps of the settings");
+  for (const summary of await sheet(page).locator("summary").all()) await summary.click();
+  await expectNoAxeViolations(page, "settings with all sections expanded");
   await closeSheet(page);
   for (const tab of ["nara", "table", "map", "connection"]) {
     await checkSheet(page, addressOf("hood", tab));
@@ -82,26 +84,27 @@ test("axe finds no violation in the settings and the sheets of my nara", async (
   }
 });
 
-test("axe finds no violation in the sheets that show memories", async ({ page }) => {
+test("axe finds no violation in the sheets that show events", async ({ page }) => {
   const neighbour = await openWithNeighbour(page);
-  // With these teases, there is a ladder of clout.
+  // The dump contains teases, which fill the clout ranking.
   const { dump, events } = createMemoryDump(200, neighbour, Date.now());
   await openView(page, addressOf("hood", "memory"));
   await sheet(page).getByLabel("Size").selectOption("Custom");
-  await importMemories(page, dump);
+  await importDump(page, dump);
   await expect(sheet(page)).toContainText("200 imported");
-  await expectNoComplaints(page, "memory settings");
+  await expectNoAxeViolations(page, "memory settings");
   await closeSheet(page);
 
   await openView(page, addressOf("hood", "events"));
   const search = sheet(page).getByRole("combobox", { name: "Search" });
-  // The list renders only its first rows, and the imported events are the oldest.
+  // Search for the imported events, because they are the oldest and the list renders only its first
+  // rows.
   await search.fill("citizen-");
   await expect(sheet(page).getByRole("listitem").first()).toContainText("citizen-");
-  await expectNoComplaints(page, "memories");
+  await expectNoAxeViolations(page, "event list");
   await search.fill("nobody-at-all");
   await expect(sheet(page)).toContainText("No events found.");
-  await expectNoComplaints(page, "no memories");
+  await expectNoAxeViolations(page, "empty event list");
   await closeSheet(page);
 
   await checkSheet(page, addressOf("nara", neighbour), "You two");
@@ -109,14 +112,14 @@ test("axe finds no violation in the sheets that show memories", async ({ page })
   const online = page.getByRole("group").filter({ hasText: /^Online status/ });
   await online.getByText("Online status").click();
   await expect(online).toHaveAttribute("open", "");
-  await expectNoComplaints(page, "details of a neighbour");
+  await expectNoAxeViolations(page, "details of a neighbour");
   await closeSheet(page);
 
   await checkSheet(page, addressOf("event", events[0]?.id), "says hey there");
   await expect(sheet(page)).not.toContainText("Raw event");
   await sheet(page).getByText("Under the hood").click();
   await expect(sheet(page)).toContainText("Raw event");
-  await expectNoComplaints(page, "an event under the hood");
+  await expectNoAxeViolations(page, "an event under the hood");
   await closeSheet(page);
 
   for (const [address, text] of [

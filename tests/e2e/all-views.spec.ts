@@ -1,16 +1,16 @@
 /** Checks the main pages with axe. */
 import { test } from "@playwright/test";
-import { expectNoComplaints } from "./support/axe.ts";
+import { expectNoAxeViolations } from "./support/axe.ts";
 import { firstNeighbourName, navigateTo, visit } from "./support/nara-page.ts";
 import { serverForAllTests } from "./support/shared-server.ts";
 
-const server = serverForAllTests("--residents", "3", "--calm-residents");
+const server = serverForAllTests("--residents", "3", "--passive-residents");
 
 test("axe finds no violation in any page", async ({ page }) => {
   await visit(page, server.url);
   await firstNeighbourName(page);
   for (const name of ["Home", "Post", "Me", "Neighbours"]) {
     await navigateTo(page, name);
-    await expectNoComplaints(page, name);
+    await expectNoAxeViolations(page, name);
   }
 });

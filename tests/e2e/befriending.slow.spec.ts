@@ -1,7 +1,7 @@
-/** How two people become friends in the page, what they do together, and how they part. */
+/** How two users become friends in the page, interact, and block or remove each other. */
 import { type Browser, expect, type Page, test } from "@playwright/test";
 import decodeQR from "qr/decode.js";
-import { complaintsOf } from "./support/axe.ts";
+import { axeViolationsOf } from "./support/axe.ts";
 import { navigateTo, openView, shortName, visitAfterBirth } from "./support/nara-page.ts";
 import { pixelsOf } from "./support/qr-codes.ts";
 import { startServer, type TestServer } from "./support/server.ts";
@@ -9,7 +9,7 @@ import { startServer, type TestServer } from "./support/server.ts";
 let server: TestServer;
 
 test.beforeEach(async () => {
-  server = await startServer("--residents", "1", "--calm-residents");
+  server = await startServer("--residents", "1", "--passive-residents");
 });
 test.afterEach(() => server.stop());
 
@@ -21,7 +21,9 @@ const newPhone = async (browser: Browser, motion: "reduce" | "no-preference" = "
 const button = (page: Page, name: string) => page.getByRole("button", { name, exact: true });
 const linkField = (page: Page) => page.getByRole("textbox", { name: "Invitation link" });
 
-test("a newcomer accepts a link, and the two play a game", async ({ browser }) => {
+test("a new user accepts an invitation link, and the two friends play a game", async ({
+  browser,
+}) => {
   const ana = await newPhone(browser);
   const anaName = await visitAfterBirth(ana, server.url);
   await ana.getByRole("link", { name: "Invite a friend" }).click();
@@ -29,7 +31,7 @@ test("a newcomer accepts a link, and the two play a game", async ({ browser }) =
   await expect(ana.locator("[data-me]")).toHaveText("Ana");
   const link = await linkField(ana).inputValue();
   expect(decodeQR(await pixelsOf(ana.getByRole("img", { name: "QR code" })))).toBe(link);
-  expect(await complaintsOf(ana)).toEqual([]);
+  expect(await axeViolationsOf(ana)).toEqual([]);
   await ana.reload();
   await expect(linkField(ana)).toHaveValue(link);
   await expect(ana.getByText("Earlier invitations")).toHaveCount(0);
@@ -39,7 +41,7 @@ test("a newcomer accepts a link, and the two play a game", async ({ browser }) =
   await expect(ben.getByText(`Ana ${anaName} wants to be your friend.`)).toBeVisible();
   await ben.emulateMedia({ reducedMotion: "reduce", colorScheme: "dark" });
   await ben.getByLabel("Your name").fill("Ben");
-  expect(await complaintsOf(ben)).toEqual([]);
+  expect(await axeViolationsOf(ben)).toEqual([]);
   await button(ben, "Accept").click();
   await expect(ben).toHaveURL(/\/letters\/[\w-]{43}$/);
   await expect(ben.getByRole("textbox", { name: "Your letter" })).toBeVisible();
@@ -51,7 +53,7 @@ test("a newcomer accepts a link, and the two play a game", async ({ browser }) =
   await ana.getByRole("region", { name: "Friends" }).getByRole("link", { name: "Ben" }).click();
   await button(ana, "Wave at Ben").click();
   await expect(ana.getByRole("region", { name: "You two" })).toContainText("Waves: 1 sent");
-  expect(await complaintsOf(ana)).toEqual([]);
+  expect(await axeViolationsOf(ana)).toEqual([]);
   await ana.getByRole("link", { name: "Play", exact: true }).click();
   await button(ana, "Rock").click();
   await expect(ana.getByText("Ben's turn.")).toBeVisible();
@@ -64,7 +66,7 @@ test("a newcomer accepts a link, and the two play a game", async ({ browser }) =
   await expect(ben.getByText("Last game: Your paper wraps Ana's rock.")).toBeVisible();
 });
 
-test("a link that was withdrawn makes no friend", async ({ browser }) => {
+test("a withdrawn invitation cannot be accepted", async ({ browser }) => {
   const ana = await newPhone(browser);
   await ana.goto(`${server.url}/invite`);
   const link = await linkField(ana).inputValue();
@@ -80,14 +82,16 @@ test("a link that was withdrawn makes no friend", async ({ browser }) => {
   await expect(ben.getByText("has expired or was withdrawn")).toBeVisible();
 });
 
-test("a neighbour asks, is accepted, blocked and removed", async ({ browser }) => {
+test("a neighbour's friend request is accepted, and the friend can then be blocked and removed", async ({
+  browser,
+}) => {
   const [ana, ben] = [await newPhone(browser), await newPhone(browser)];
   const anaName = await visitAfterBirth(ana, server.url);
   const benName = await visitAfterBirth(ben, server.url);
   await openView(ben, `/nara/${anaName}`);
   await button(ben, "Ask to be friends").click({ timeout: 60_000 });
   await expect(ana.getByText(`${benName} wants to be your friend.`)).toBeVisible();
-  expect(await complaintsOf(ana)).toEqual([]);
+  expect(await axeViolationsOf(ana)).toEqual([]);
   await button(ana, "Accept").click();
   await expect(ben.getByRole("link", { name: "Write a letter" })).toBeVisible();
 

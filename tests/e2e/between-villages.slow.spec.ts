@@ -1,7 +1,10 @@
-/** What crosses the villages of one server: invitations, friends, profiles, cards and pats. */
+/**
+ * Features that work across the villages of one server: invitations, friends, profiles, link
+ * previews and pats (clicks on an embedded nara).
+ */
 import { type Browser, expect, type Page, test } from "@playwright/test";
 import { createNara } from "../../src/index.ts";
-import { complaintsOf } from "./support/axe.ts";
+import { axeViolationsOf } from "./support/axe.ts";
 import {
   naraNameOn,
   navigateTo,
@@ -16,8 +19,8 @@ let server: TestServer;
 let website: Website;
 
 test.beforeEach(async () => {
-  // A village takes one newcomer, and a second one only if it is invited.
-  server = await startServer("--residents", "1", "--calm-residents", "--village-size", "1");
+  // With size 1, a village admits one new visitor, and a second visitor only by invitation.
+  server = await startServer("--residents", "1", "--passive-residents", "--village-size", "1");
 });
 test.afterEach(() => server.stop());
 test.beforeAll(async () => {
@@ -46,7 +49,7 @@ async function expectVillage(page: Page, village: number): Promise<void> {
   await expect(page.getByText(`Your nara is in village ${village} on`)).toBeVisible();
 }
 
-test("an invited newcomer joins the village of its friend, and returns to it", async ({
+test("an invited user joins the friend's village, and is assigned to it again later", async ({
   browser,
 }) => {
   const first = await createNara({ server: server.url });
@@ -69,7 +72,7 @@ test("an invited newcomer joins the village of its friend, and returns to it", a
   await expect(ben.getByRole("textbox", { name: "Your letter" })).toBeVisible();
   await expectVillage(ben, 2);
 
-  // Now a newcomer would get a place in the first village.
+  // Free the slot in village 1, so that a nara without an assignment would be placed there.
   await first.stop();
   await ana.close();
   const otherPlaza = ben.getByLabel("Custom plaza");
@@ -89,13 +92,13 @@ test("an invited newcomer joins the village of its friend, and returns to it", a
   await naraNameOn(tablet);
   await expectVillage(tablet, 2);
 
-  const reader = await tablet.context().newPage();
+  const guest = await tablet.context().newPage();
   website.html = `<script src="${server.url}/embed.js" async></script>`;
-  await reader.goto(website.url);
-  const frame = reader.frameLocator("nara-embed iframe");
+  await guest.goto(website.url);
+  const iframe = guest.frameLocator("nara-embed iframe");
   const opened = tablet.context().waitForEvent("page");
-  await frame.getByRole("button", { name: "What is this?" }).click();
-  await frame.getByRole("link", { name: "Bring my own nara" }).click();
+  await iframe.getByRole("button", { name: "What is this?" }).click();
+  await iframe.getByRole("link", { name: "Bring my own nara" }).click();
   await (await opened).getByRole("button", { name: "Let's go" }).click();
   await expect(tablet.getByText("Your nara is in village")).toHaveCount(0);
   await tablet.goto(server.url);
@@ -103,7 +106,7 @@ test("an invited newcomer joins the village of its friend, and returns to it", a
   await expectVillage(tablet, 2);
 });
 
-test("a nara in another village has a page, a card and pats, and can be a friend", async ({
+test("a nara in another village has a profile and a link preview, receives pats, and can be a friend", async ({
   browser,
   request,
 }) => {
@@ -123,7 +126,7 @@ test("a nara in another village has a page, a card and pats, and can be a friend
   await expect(portrait).toContainText("It lives in another village.");
   await expect(portrait.locator(".creature")).toHaveAttribute("data-mood", "awake");
   await expect(ana.getByRole("button", { name: "Tease" })).toHaveCount(0);
-  expect(await complaintsOf(ana)).toEqual([]);
+  expect(await axeViolationsOf(ana)).toEqual([]);
   await ana.keyboard.press("Escape");
 
   await ana.goto(await invitationOf(ben));

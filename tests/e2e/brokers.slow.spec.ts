@@ -4,6 +4,7 @@ import { type PasswordBroker, startMosquitto } from "./support/mosquitto.ts";
 import { neighbours, openView, visit, visitAfterBirth } from "./support/nara-page.ts";
 import { startServer, type TestServer } from "./support/server.ts";
 
+/** Pages and servers on an external MQTT broker that requires a password. */
 const user = "plaza";
 const password = "a password, with: odd/characters";
 
@@ -15,7 +16,7 @@ test.beforeEach(async ({ browserName: _ }, testInfo) => {
     (await startMosquitto(user, password)) ??
     Object.assign(await startBroker({ user, password }), { kind: "aedes" });
   if (plaza.kind !== "mosquitto") {
-    const notice = "mosquitto is not installed: an aedes with a password stands in for it";
+    const notice = "mosquitto is not installed: falling back to aedes with a password";
     console.log(notice);
     testInfo.annotations.push({ type: "stand-in", description: notice });
   }
@@ -27,12 +28,12 @@ test.afterEach(async () => {
   await plaza.stop();
 });
 
-test("a page meets the residents on a broker behind its server", async ({ page }) => {
+test("a page meets the residents on an external broker, through its server", async ({ page }) => {
   await visit(page, server.url);
   await expect.poll(() => neighbours(page).count()).toBeGreaterThan(0);
 });
 
-test("a page meets the residents on the broker's own WebSocket, without its server", async ({
+test("a page meets the residents directly on the broker's WebSocket, bypassing its server", async ({
   page,
 }) => {
   const elsewhere = await startServer("--residents", "0");
@@ -43,7 +44,7 @@ test("a page meets the residents on the broker's own WebSocket, without its serv
   await elsewhere.stop();
 });
 
-test("a server with a wrong password reports that without the password, and ends", async () => {
+test("a server with a wrong password exits with an error that does not contain the password", async () => {
   const starting = startServer(
     "--plaza",
     plaza.url,
@@ -52,18 +53,18 @@ test("a server with a wrong password reports that without the password, and ends
     "--plaza-pass",
     "open barley",
   );
-  await expect(starting).rejects.toThrow(/ended with 1:\n.*username or password/);
+  await expect(starting).rejects.toThrow(/exited with code 1:\n.*username or password/);
   await expect(starting).rejects.not.toThrow("open barley");
 });
 
-test("a page with a wrong password shows what is wrong", async ({ page }) => {
+test("a page with a wrong password shows the authentication error", async ({ page }) => {
   await visitAfterBirth(page, server.url);
   await changePlaza(page, plaza.webSocketUrl.replace("://", `://${user}:barley@`));
   await page.getByRole("link", { name: "Connection details" }).click();
   await expect(page.getByRole("dialog").getByText("username or password")).toBeVisible();
 });
 
-/** Changes the plaza under the hood. */
+/** Sets a custom plaza URL in the connection settings. */
 async function changePlaza(page: Page, address: string): Promise<void> {
   await openView(page, "/under-the-hood/connection");
   await page.getByLabel("Custom plaza").fill(address);

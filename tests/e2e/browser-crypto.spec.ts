@@ -20,7 +20,7 @@ test.afterEach(async () => {
 
 for (const kind of ["web-crypto", "noble"] as const) {
   test(`${kind} in this browser verifies and signs like Go`, async ({ page }) => {
-    const answer = await page.evaluate(
+    const result = await page.evaluate(
       async ([kind, cases]) => {
         const path = "/src/adapters/crypto/web-crypto.ts";
         const { chooseCrypto } = (await import(
@@ -44,10 +44,10 @@ for (const kind of ["web-crypto", "noble"] as const) {
     const signedHere = createNobleCrypto()
       .keyPair(new Uint8Array(32).fill(7))
       .sign(new Uint8Array(3));
-    const wrong = cases.filter(({ go }, index) => answer.verdicts[index] !== go);
+    const wrong = cases.filter(({ go }, index) => result.verdicts[index] !== go);
     expect(wrong.map(({ name }) => name)).toEqual([]);
-    expect(answer.verdicts).toHaveLength(cases.length);
-    expect(answer.kind).toBe(kind);
-    expect(answer.signature).toEqual([...signedHere]);
+    expect(result.verdicts).toHaveLength(cases.length);
+    expect(result.kind).toBe(kind);
+    expect(result.signature).toEqual([...signedHere]);
   });
 }

@@ -23,40 +23,42 @@ const withPassword = (given: string): string =>
   broker.webSocketUrl.replace("://", `://${user}:${encodeURIComponent(given)}@`);
 
 /** Runs in the page: connects, publishes a message, receives it, and disconnects. */
-async function joinAndSpeak(url: string) {
+async function connectAndPublish(url: string) {
   const path = "/src/adapters/plaza/mqtt-web-socket.ts";
   const { createWebSocketPlaza } = (await import(
     path
   )) as typeof import("../../src/adapters/plaza/mqtt-web-socket.ts");
   const plaza = createWebSocketPlaza({ url });
-  return new Promise<{ readonly heard: readonly string[]; readonly reason: string }>((resolve) => {
-    const heard: string[] = [];
-    const link = plaza.connect({
-      clientId: "alice",
-      onOpen: async () => {
-        await link.subscribe("nara/plaza/#");
-        link.publish("nara/plaza/hey_there", new TextEncoder().encode("it is me"), 0);
-      },
-      onFrame: ({ payload }) => {
-        heard.push(new TextDecoder().decode(payload));
-        void link.close();
-      },
-      onClosed: ({ reason }) => resolve({ heard, reason }),
-    });
-  });
+  return new Promise<{ readonly received: readonly string[]; readonly reason: string }>(
+    (resolve) => {
+      const received: string[] = [];
+      const link = plaza.connect({
+        clientId: "alice",
+        onOpen: async () => {
+          await link.subscribe("nara/plaza/#");
+          link.publish("nara/plaza/hey_there", new TextEncoder().encode("it is me"), 0);
+        },
+        onFrame: ({ payload }) => {
+          received.push(new TextDecoder().decode(payload));
+          void link.close();
+        },
+        onClosed: ({ reason }) => resolve({ received, reason }),
+      });
+    },
+  );
 }
 
-test("the plaza in a browser connects, publishes and disconnects", async ({ page }) => {
-  const answer = await page.evaluate(joinAndSpeak, withPassword(password));
-  expect(answer.heard).toEqual(["it is me"]);
+test("the browser's MQTT adapter connects, publishes and disconnects", async ({ page }) => {
+  const result = await page.evaluate(connectAndPublish, withPassword(password));
+  expect(result.received).toEqual(["it is me"]);
   await expect
     .poll(() => broker.published().map(({ clientId, topic }) => [clientId, topic]))
     .toEqual([["alice", "nara/plaza/hey_there"]]);
   await expect.poll(() => broker.clients()).toEqual([]);
 });
 
-test("the plaza in a browser says that the password is wrong", async ({ page }) => {
-  const answer = await page.evaluate(joinAndSpeak, withPassword("open barley"));
-  expect(answer.heard).toEqual([]);
-  expect(answer.reason).toContain("password");
+test("the browser's MQTT adapter reports a wrong password", async ({ page }) => {
+  const result = await page.evaluate(connectAndPublish, withPassword("open barley"));
+  expect(result.received).toEqual([]);
+  expect(result.reason).toContain("password");
 });

@@ -1,26 +1,27 @@
 import { createPublicKey, verify } from "node:crypto";
 import { expect, type Locator, type Page, test } from "@playwright/test";
-import { complaintsOf } from "./support/axe.ts";
+import { axeViolationsOf } from "./support/axe.ts";
 import { neighbourNamed, neighbours, openView, visitAfterBirth } from "./support/nara-page.ts";
 import { listenToPlaza, type PlazaListener } from "./support/plaza-listener.ts";
 import { startServer, type TestServer } from "./support/server.ts";
 
 /**
- * Naras agree on a checkpoint when they know the start time of its subject. They report it about eight
- * minutes after its start (docs/explanation/trust-and-life.md).
+ * The timeouts are long, because naras can agree on a checkpoint only once they know its subject's
+ * start time. They report that time about eight minutes after the subject starts
+ * (docs/explanation/trust-and-life.md).
  */
 test.describe.configure({ timeout: 720_000 });
 const votingMs = 600_000;
 
 let server: TestServer;
-let tap: PlazaListener;
+let listener: PlazaListener;
 
 test.beforeEach(async () => {
   server = await startServer("--residents", "7");
-  tap = await listenToPlaza(server.plazaUrl);
+  listener = await listenToPlaza(server.plazaUrl);
 });
 test.afterEach(async () => {
-  await tap.close();
+  await listener.close();
   await server.stop();
 });
 
@@ -35,16 +36,16 @@ test("seven residents and a page agree on a checkpoint about the page's nara", a
 
   await openView(page, "/under-the-hood/nara");
   await expect(dialog(page).getByText("No checkpoints yet.")).toBeVisible();
-  const ask = dialog(page).getByRole("button", { name: "Request a checkpoint" });
-  await ask.click();
+  const requestButton = dialog(page).getByRole("button", { name: "Request a checkpoint" });
+  await requestButton.click();
   await expect(dialog(page).getByText("Try again in a few minutes.")).toBeVisible();
   await expect(dialog(page).getByText(/Available within \d min/)).toBeVisible();
   await expect(async () => {
-    if (await ask.isEnabled()) await ask.click({ timeout: 6000 });
+    if (await requestButton.isEnabled()) await requestButton.click({ timeout: 6000 });
     await expect(chain(page)).toBeVisible({ timeout: 6000 });
   }).toPass({ timeout: votingMs, intervals: [4000] });
   await expect(dialog(page).getByText(/^Available again in \d+ min/)).toBeVisible();
-  await expect(ask).toBeDisabled();
+  await expect(requestButton).toBeDisabled();
 
   await chain(page).locator("summary").click();
   await expect(chain(page)).toContainText(/Verified signatures from trusted peers: \d+/);
@@ -57,15 +58,16 @@ test("seven residents and a page agree on a checkpoint about the page's nara", a
   await expect(dialog(page).getByText(/^\d+ naras agreed/)).toBeVisible();
   await expect(dialog(page).getByRole("list", { name: "Votes on your nara" })).toBeVisible();
 
-  // The checkpoint on the plaza has the same voters, and all signatures are valid.
-  const { checkpoint } = finalOn(tap, name);
-  const keys = keysOn(tap);
+  // The checkpoint that was published on the plaza has distinct voters, and all its signatures are
+  // valid.
+  const { checkpoint } = finalOn(listener, name);
+  const keys = keysOn(listener);
   expect(new Set(checkpoint.voter_ids).size).toBe(checkpoint.voter_ids.length);
-  for (const [at, id] of checkpoint.voter_ids.entries()) {
-    const signature = Buffer.from(checkpoint.signatures[at] ?? "", "base64");
+  for (const [index, id] of checkpoint.voter_ids.entries()) {
+    const signature = Buffer.from(checkpoint.signatures[index] ?? "", "base64");
     expect(verify(null, attestationOf(checkpoint, id), keyOf(keys, id), signature), id).toBe(true);
   }
-  expect(await complaintsOf(page)).toEqual([]);
+  expect(await axeViolationsOf(page)).toEqual([]);
 
   await page.keyboard.press("Escape");
   const [voter = ""] = names;
@@ -75,7 +77,7 @@ test("seven residents and a page agree on a checkpoint about the page's nara", a
   await expect(dialog(page)).toBeVisible();
 });
 
-interface Final {
+interface FinalCheckpoint {
   readonly subject: string;
   readonly subject_id: string;
   readonly previous_checkpoint_id?: string;
@@ -85,7 +87,7 @@ interface Final {
   readonly signatures: readonly string[];
 }
 
-function finalOn(plaza: PlazaListener, subject: string): { readonly checkpoint: Final } {
+function finalOn(plaza: PlazaListener, subject: string): { readonly checkpoint: FinalCheckpoint } {
   const finals = plaza
     .messages()
     .filter(({ topic }) => topic === "nara/checkpoint/final")
@@ -95,7 +97,7 @@ function finalOn(plaza: PlazaListener, subject: string): { readonly checkpoint: 
   return finals[0];
 }
 
-/** The public keys from newspapers, by id. */
+/** Returns the public keys from the recorded newspapers, by nara id. */
 function keysOn(plaza: PlazaListener): ReadonlyMap<string, string> {
   const statuses = plaza
     .messages()
@@ -104,23 +106,30 @@ function keysOn(plaza: PlazaListener): ReadonlyMap<string, string> {
   return new Map(statuses.map(({ ID, PublicKey }) => [ID, PublicKey]));
 }
 
-/** SubjectPublicKeyInfo of Ed25519 before the 32 bytes of the key (RFC 8410, §4). */
-const spkiHead = Buffer.from("302a300506032b6570032100", "hex");
+/** The DER prefix of an Ed25519 SubjectPublicKeyInfo (RFC 8410 §4). The 32-byte key follows it. */
+const spkiPrefix = Buffer.from("302a300506032b6570032100", "hex");
 
 const keyOf = (keys: ReadonlyMap<string, string>, id: string) =>
   createPublicKey({
-    key: Buffer.concat([spkiHead, Buffer.from(keys.get(id) ?? "", "base64")]),
+    key: Buffer.concat([spkiPrefix, Buffer.from(keys.get(id) ?? "", "base64")]),
     format: "der",
     type: "spki",
   });
 
-/** What a voter signs (docs/reference/protocol/mesh-runtime-checkpoints.md §5). */
-const attestationOf = (final: Final, voterId: string): Buffer => {
+/**
+ * Returns the bytes that a voter signs (docs/reference/protocol/mesh-runtime-checkpoints.md §5).
+ */
+const attestationOf = (final: FinalCheckpoint, voterId: string): Buffer => {
   const { restarts = 0, total_uptime = 0, start_time = 0 } = final.observation;
   return Buffer.from(
     [
       "attestation:v2",
-      ...[voterId, final.subject_id, final.as_of_time, restarts, total_uptime, start_time],
+      voterId,
+      final.subject_id,
+      final.as_of_time,
+      restarts,
+      total_uptime,
+      start_time,
       final.previous_checkpoint_id ?? "",
     ].join(":"),
   );

@@ -1,6 +1,6 @@
 import { expect, type Page, test } from "@playwright/test";
 import { addressIsAnnounced } from "./support/announced-address.ts";
-import { complaintsOf } from "./support/axe.ts";
+import { axeViolationsOf } from "./support/axe.ts";
 import { navigateTo, openView, visitAfterBirth } from "./support/nara-page.ts";
 import { listenToPlaza } from "./support/plaza-listener.ts";
 import { startServer } from "./support/server.ts";
@@ -8,7 +8,7 @@ import { findSoul, storeSoul } from "./support/souls.ts";
 
 const residents = 5;
 
-/** The different contents of the card during this time, in order. */
+/** Watches the clout card for `durationMs`, and returns each distinct content in order. */
 const sampleCard = (page: Page, durationMs: number) =>
   page.evaluate(async (forMs) => {
     const samples: { points: string; note: string }[] = [];
@@ -30,17 +30,17 @@ const sampleCard = (page: Page, durationMs: number) =>
     return samples;
   }, durationMs);
 
-test("closing the page costs no clout, and the sheet has the rank", async ({ page }) => {
+test("clout survives closing the page, and the clout sheet shows the rank", async ({ page }) => {
   const server = await startServer(
     "--residents",
     String(residents),
-    "--calm-residents",
+    "--passive-residents",
     "--mesh-host",
     "127.0.0.1",
   );
   const plaza = await listenToPlaza(server.plazaUrl);
   try {
-    // A reserved nara gives no clout for postcards.
+    // Use a sociable soul, because a reserved nara awards no clout for postcards.
     const soul = findSoul("guest-1", ({ sociability, chill }) => sociability > 50 && chill < 50);
     await storeSoul(page, server.url, soul);
     const name = await visitAfterBirth(page, server.url);
@@ -55,7 +55,8 @@ test("closing the page costs no clout, and the sheet has the rank", async ({ pag
 
     await page.reload();
     await expect(card.locator("[data-clout]")).toHaveText(before);
-    // In Chromium, the nara outlives a quick reload. After a slow one, it starts without memories.
+    // In Chromium, the worker survives a quick reload. Leave the page until the nara has sent its
+    // chau, so that it restarts with an empty ledger.
     await page.goto("about:blank");
     await expect
       .poll(() => plaza.messages().some(({ topic }) => topic.endsWith("/chau")))
@@ -67,12 +68,12 @@ test("closing the page costs no clout, and the sheet has the rank", async ({ pag
     await card.click();
     const ladder = page.getByRole("dialog", { name: "Clout" });
     const rank = await ladder.getByText(/^You're \d+/).textContent();
-    const [, place = "", naras] = /(\d+)\w\w of (\d+)/.exec(rank ?? "") ?? [];
+    const [, position = "", naras] = /(\d+)\w\w of (\d+)/.exec(rank ?? "") ?? [];
     await expect(ladder.locator(".step")).toHaveCount(Number(naras));
     const myStep = ladder.locator(".step").filter({ hasText: "(you)" });
-    await expect(myStep.locator(".step-place")).toHaveText(place);
+    await expect(myStep.locator(".step-place")).toHaveText(position);
     await expect(myStep.locator("summary strong")).toHaveText(before);
-    expect(await complaintsOf(page)).toEqual([]);
+    expect(await axeViolationsOf(page)).toEqual([]);
   } finally {
     await plaza.close();
     await server.stop();

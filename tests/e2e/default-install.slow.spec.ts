@@ -1,4 +1,6 @@
-/** The first ten minutes of a server that was started without options, seen by its residents. */
+/**
+ * The first ten minutes of a server with default options, as its residents' web APIs report them.
+ */
 import { expect, test } from "@playwright/test";
 import { compareBeliefs, noMistakes, type Presence } from "../../bench/belief-mistakes.ts";
 import { firstOfFreePorts } from "./support/free-port.ts";
@@ -9,7 +11,7 @@ const residentCount = 7;
 const minuteMs = 60_000;
 const toleranceS = 60;
 
-test("within ten minutes the residents of a new server know who is here, for how long, and who has left", async ({
+test("within ten minutes, the residents of a new server agree on online states, start times and uptimes", async ({
   browser,
 }) => {
   test.setTimeout(13 * minuteMs);
@@ -32,12 +34,13 @@ test("within ten minutes the residents of a new server know who is here, for how
     const page = await open();
     const visitor = await open();
     const visitorAt = (api: string) => beliefAt(api, visitor.name);
-    // Before its tunnel is open, a nara cannot leave a chau with the relay.
+    // Wait for the tunnel, because a nara registers its last will with the relay only once the
+    // tunnel is open.
     await expect.poll(() => meshAddressAt(apis[0] ?? "", visitor.name)).toBeTruthy();
     await visitor.context.close();
     presences.set(visitor.name, { sinceS: visitor.sinceS, untilS: Date.now() / 1000 });
 
-    // The condition is true sooner or later; ten minutes is the latest.
+    // The residents converge eventually. The deadline is ten minutes after the server's start.
     await expect(async () => {
       const mistakes = noMistakes();
       await compareBeliefs(apis, presences, mistakes, 0);
@@ -62,7 +65,9 @@ test("within ten minutes the residents of a new server know who is here, for how
   }
 });
 
-/** @param name default: the nara that has this API */
+/**
+ * Returns what the nara behind `api` reports about `name`, or about itself if `name` is omitted.
+ */
 async function beliefAt(
   api: string,
   name?: string,
@@ -78,6 +83,6 @@ async function checkpointsAt(
 }
 
 async function meshAddressAt(api: string, name: string): Promise<string | undefined> {
-  const answer = await fetch(`${api}/profile/${name}.json`);
-  return answer.ok ? (await answer.json()).mesh_ip : undefined;
+  const response = await fetch(`${api}/profile/${name}.json`);
+  return response.ok ? (await response.json()).mesh_ip : undefined;
 }

@@ -1,7 +1,10 @@
-/** One nara on several devices, which are browser profiles here, and its recovery (docs/explanation/devices.md). */
+/**
+ * One nara on several devices, and its recovery (docs/explanation/devices.md). Each device is a
+ * browser profile.
+ */
 import { readFileSync } from "node:fs";
 import { expect, type Page, test } from "@playwright/test";
-import { complaintsOf } from "./support/axe.ts";
+import { axeViolationsOf } from "./support/axe.ts";
 import { continueAs, openSetting, ownName, shownCode, useHereButton } from "./support/devices.ts";
 import { expectOwnName, openView, shortName, visit, visitAfterBirth } from "./support/nara-page.ts";
 import { startServer, type TestServer } from "./support/server.ts";
@@ -12,11 +15,11 @@ test.use({ viewport: { width: 390, height: 844 } });
 
 let server: TestServer;
 let proxy: SilentProxy;
-/** Passkeys need a host name. */
+/** The server's URL with `localhost`, because passkeys do not work on an IP address. */
 let url: string;
 
 test.beforeEach(async () => {
-  server = await startServer("--residents", "1", "--calm-residents");
+  server = await startServer("--residents", "1", "--passive-residents");
   proxy = await startSilentProxy(server.url);
   url = server.url.replace("127.0.0.1", "localhost");
 });
@@ -61,7 +64,8 @@ test("a user alternates between two devices, and recovers by cookie, passkey and
   const link = await test.step("the first friendship offers a passkey", async () => {
     await addAuthenticator(phone);
     await openView(phone, "/");
-    // Home shows one offer at a time, and that of notifications comes first.
+    // Dismiss the offer of notifications, because Home shows one offer at a time and that offer
+    // comes first.
     await button(phone, "No thanks").click();
     await button(phone, "Set up recovery").click();
     await button(phone, "Create a passkey").click();
@@ -102,7 +106,7 @@ test("a user alternates between two devices, and recovers by cookie, passkey and
   });
 
   const data = await test.step("both devices have identical data", async () => {
-    // Opening the page again takes over without a question.
+    // Reopening the page takes the nara over without a prompt.
     await visit(laptop, proxy.url);
     await expect(useHereButton(phone)).toBeVisible();
     await expectAllLetters(laptop);
@@ -114,13 +118,13 @@ test("a user alternates between two devices, and recovers by cookie, passkey and
     return exported;
   });
 
-  await test.step("without script storage, the nara returns by itself", async () => {
+  await test.step("after script storage is cleared, the cookie restores the nara", async () => {
     await clearSiteData(phone, "indexeddb,local_storage,cache_storage,service_workers");
     expect(await visit(phone, url)).toBe(ana);
     expect(await exportData(phone)).toEqual(data);
   });
 
-  await test.step("without any site data, it returns by the passkey", async () => {
+  await test.step("after all site data is cleared, the passkey restores the nara", async () => {
     await clearSiteData(phone, "all");
     expect(await visitAfterBirth(phone, url)).not.toBe(ana);
     const signIn = phone.getByRole("link", { name: "I already have a nara" });
@@ -134,7 +138,7 @@ test("a user alternates between two devices, and recovers by cookie, passkey and
     expect(await exportData(phone)).toEqual(data);
   });
 
-  await test.step("and by the link", async () => {
+  await test.step("the recovery link also restores the nara", async () => {
     await clearSiteData(phone, "all");
     await phone.goto(link);
     await expect(phone).toHaveURL(`${url}/sign-in`);
@@ -144,7 +148,7 @@ test("a user alternates between two devices, and recovers by cookie, passkey and
   });
 });
 
-test("signing out warns, and leaves nothing in any tab", async ({ page, context }) => {
+test("signing out shows a warning, and clears all data in every tab", async ({ page, context }) => {
   const name = await visitWithCookie(page, proxy.url);
   const otherTab = await context.newPage();
   await visit(otherTab, proxy.url);
@@ -178,7 +182,7 @@ test("signing out shows a recovery link that the user may not have saved", async
   await inspect(page, "save-link");
 });
 
-test("linking discards an empty newborn, and turning sync off warns on both devices", async ({
+test("linking discards a new nara without data, and turning sync off warns on both devices", async ({
   page: phone,
   browser,
 }) => {
@@ -218,7 +222,10 @@ test("linking discards an empty newborn, and turning sync off warns on both devi
   await expect(phone.getByText("This code is wrong, used or expired.")).toBeVisible();
 });
 
-test("a link asks before it replaces a nara that has user data", async ({ page, browser }) => {
+test("a recovery link asks for confirmation before it replaces a nara that has user data", async ({
+  page,
+  browser,
+}) => {
   const stranger = await browser.newPage();
   await visitAfterBirth(stranger, url);
   await openSetting(stranger, "Recovery");
@@ -231,27 +238,31 @@ test("a link asks before it replaces a nara that has user data", async ({ page, 
   await stranger.context().close();
 });
 
-test("an embed on the same site neither sends nor uses the cookie", async ({ page }) => {
+test("an embed on the same site neither sends nor uses the recovery cookie", async ({ page }) => {
   const name = await visitWithCookie(page, proxy.url);
   const website = await startWebsite();
   website.html = `<script src="${proxy.url}/embed.js" async></script>`;
   expect(proxy.takeRequests()).toContain("/recovery/cookie/");
   await page.goto(website.url.replace("localhost", "127.0.0.1"));
-  const frame = page.frameLocator("nara-embed iframe");
-  await expect(frame.getByRole("button", { name: "Keep this nara" })).toBeVisible();
-  await expect(frame.getByText(shortName(name))).toHaveCount(0);
+  const iframe = page.frameLocator("nara-embed iframe");
+  await expect(iframe.getByRole("button", { name: "Keep this nara" })).toBeVisible();
+  await expect(iframe.getByText(shortName(name))).toHaveCount(0);
   expect(proxy.takeRequests()).not.toMatch(/nara-recovery|\/recovery\//);
   website.stop();
 });
 
 const button = (page: Page, name: string) => page.getByRole("button", { name, exact: true });
 
+/** Saves a screenshot, and checks the page with axe. */
 async function inspect(page: Page, name: string): Promise<void> {
   await page.screenshot({ path: test.info().outputPath(`${name}.png`) });
-  expect.soft(await complaintsOf(page)).toEqual([]);
+  expect.soft(await axeViolationsOf(page)).toEqual([]);
 }
 
-/** Gives a newborn a nickname, which starts sync. */
+/**
+ * Opens a new nara and sets a nickname, which starts sync and so sets the recovery cookie. Returns
+ * the nara's name.
+ */
 async function visitWithCookie(page: Page, address: string): Promise<string> {
   const name = await visitAfterBirth(page, address);
   await openView(page, "/settings");
@@ -262,7 +273,7 @@ async function visitWithCookie(page: Page, address: string): Promise<string> {
   return name;
 }
 
-/** The soul and the user data in a backup file. */
+/** Downloads a backup file, and returns the soul and the user data in it. */
 async function exportData(page: Page): Promise<unknown> {
   await openView(page, "/settings");
   await expect(page.getByText(/^Backed up/)).toBeVisible();
@@ -287,7 +298,10 @@ async function addAuthenticator(page: Page): Promise<void> {
   });
 }
 
-/** Waits until the worker has ended first, because it holds the nara in memory. */
+/**
+ * Clears the origin's storage. Waits for the worker to terminate first, because it holds the nara
+ * in memory.
+ */
 async function clearSiteData(page: Page, storageTypes: string): Promise<void> {
   await page.goto(`${url}/healthz`);
   const session = await page.context().newCDPSession(page);

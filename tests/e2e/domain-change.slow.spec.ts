@@ -1,4 +1,7 @@
-/** A server changes its domain (docs/how-to/hosting.md). 127.0.0.1 and `localhost` are different sites. */
+/**
+ * Migration of naras when a server changes its domain (docs/how-to/hosting.md). 127.0.0.1 is the
+ * old domain and `localhost` the new one, because browsers treat them as different sites.
+ */
 import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -6,7 +9,7 @@ import { expect, type Page, test } from "@playwright/test";
 import { createRecord } from "../../src/nara/user-data/records.ts";
 import { shortName } from "../../src/shared/short-name.ts";
 import { startFirefox } from "./engines/firefox.ts";
-import { complaintsOf } from "./support/axe.ts";
+import { axeViolationsOf } from "./support/axe.ts";
 import { continueAs, ownName, shownCode } from "./support/devices.ts";
 import { freePort } from "./support/free-port.ts";
 import { expectOwnName, openView, visit, visitAfterBirth } from "./support/nara-page.ts";
@@ -39,7 +42,7 @@ async function restart(...options: readonly string[]): Promise<void> {
 const changeDomain = (...options: readonly string[]) =>
   restart("--public-url", `${newUrl},${oldUrl}`, ...options);
 
-test.describe("with the app in the cache", () => {
+test.describe("with the app cached by the service worker", () => {
   test.use({ serviceWorkers: "allow" });
 
   test("without sync, a nara moves with megabytes of data, and the server never sees its soul", async ({
@@ -67,7 +70,7 @@ test.describe("with the app in the cache", () => {
     expect((await saveBackup(page)).userData.records).toEqual(expect.arrayContaining(largeData));
     expect(seen.filter((text) => text.includes(soul))).toEqual([]);
 
-    await test.step("the old domain is empty, and only redirects", async () => {
+    await test.step("the old domain stores nothing, and only redirects", async () => {
       await page.goto(`${oldUrl}/healthz`);
       expect(await page.evaluate(inDatabase("store.count()"))).toBe(0);
       await page.goto(oldUrl, { waitUntil: "commit" });
@@ -95,7 +98,7 @@ test("old invitations, recovery links, cookies and embeds keep working", async (
   await page.close();
   await changeDomain();
 
-  await test.step("a newcomer opens the invitation, and is born at the new domain", async () => {
+  await test.step("a new user opens the invitation, and gets a nara at the new domain", async () => {
     const newcomer = await browser.newPage();
     await newcomer.goto(invitation, { waitUntil: "commit" });
     await expect(newcomer.getByRole("button", { name: "Accept" })).toBeVisible();
@@ -129,7 +132,9 @@ test("old invitations, recovery links, cookies and embeds keep working", async (
   });
 });
 
-test("a user with a nara at each domain chooses one, and keeps the other", async ({ page }) => {
+test("a user with a nara at each domain chooses one, and can restore the other", async ({
+  page,
+}) => {
   await restart();
   const [atOld, atNew] = [await visit(page, oldUrl), await visit(page, newUrl)];
   await changeDomain();
@@ -147,7 +152,7 @@ test("a user with a nara at each domain chooses one, and keeps the other", async
   await expectOwnName(page, atNew);
 });
 
-test("if the new domain fails, the user can continue at the old one, and try again", async ({
+test("if the new domain fails, the user can continue at the old domain and retry", async ({
   page,
   context,
 }) => {
@@ -189,7 +194,7 @@ test("a nara moves with megabytes of data in Firefox", async () => {
   const firefox = await startFirefox();
   try {
     const tab = await firefox.openTab(oldUrl);
-    // It fails while the tab navigates.
+    // Errors are ignored, because `evaluate` fails while the tab is navigating.
     const shown = () =>
       tab
         .evaluate(`location.origin + " " + document.querySelector("[data-me]").dataset.me`)
@@ -207,12 +212,15 @@ test("a nara moves with megabytes of data in Firefox", async () => {
   }
 });
 
-/** More than fits into one URL in any browser. */
+/** 2.5 MB of records, which exceeds the URL length limit of every browser. */
 const largeData = Array.from({ length: 50 }, (_, id) =>
   createRecord(`test/${id}`, "x".repeat(50_000), 1),
 );
 
-/** JavaScript that resolves with the result of a request to the page's object store. */
+/**
+ * Returns a JavaScript expression that runs `request` on the app's IndexedDB object store, and
+ * resolves to its result.
+ */
 const inDatabase = (request: string): string => `new Promise((resolve) => {
   indexedDB.open("nara").onsuccess = ({ target: { result: database } }) => {
     const store = database.transaction("keep", "readwrite").objectStore("keep");
@@ -234,7 +242,8 @@ async function saveBackup(page: Page) {
   return { soul, userData: JSON.parse(json) as { owner: string; records: unknown[] } };
 }
 
+/** Saves a screenshot, and checks the page with axe. */
 async function inspect(page: Page, name: string): Promise<void> {
   await page.screenshot({ path: test.info().outputPath(`${name}.png`), fullPage: true });
-  expect(await complaintsOf(page)).toEqual([]);
+  expect(await axeViolationsOf(page)).toEqual([]);
 }

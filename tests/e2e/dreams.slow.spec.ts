@@ -1,13 +1,16 @@
-/** Dreams on Home and in the album (docs/explanation/dreams.md). */
+/**
+ * Dreams, the daily picture that a nara brings back, on Home and in the album
+ * (docs/explanation/dreams.md).
+ */
 import { expect, test } from "@playwright/test";
 import { openView, visitAfterBirth } from "./support/nara-page.ts";
 import { serverForAllTests } from "./support/shared-server.ts";
 
-const server = serverForAllTests("--residents", "3", "--calm-residents");
+const server = serverForAllTests("--residents", "3", "--passive-residents");
 
 test.use({ viewport: { width: 390, height: 800 } });
 
-test("a newcomer is offered a nap, and sends its dream to a friend", async ({ page, browser }) => {
+test("a new user is offered a nap, and sends the dream to a friend", async ({ page, browser }) => {
   await visitAfterBirth(page, server.url);
   await page.getByLabel("What should the neighbours call you?").fill("Ana");
   await page.keyboard.press("Enter");
@@ -17,7 +20,8 @@ test("a newcomer is offered a nap, and sends its dream to a friend", async ({ pa
   await ben.getByRole("button", { name: "Accept" }).click();
   await page.keyboard.press("Escape");
 
-  // The first friendship brings two other offers, which come first.
+  // Dismiss the two offers that the first friendship triggers, because they take precedence over
+  // the nap.
   for (const offer of ["Yes, notify me", "Set up recovery"]) {
     await expect(page.getByRole("button", { name: offer })).toBeVisible();
     await page.getByRole("button", { name: "No thanks" }).click();
@@ -35,7 +39,7 @@ test("a newcomer is offered a nap, and sends its dream to a friend", async ({ pa
   await expect(conversation).toContainText(caption);
   await ben.context().close();
 
-  // A resident has written in the first minute.
+  // The album also has the welcome postcard that a resident sent in the first minute.
   await openView(page, "/album");
   await expect(page.locator(".postcard-thumbnail")).toHaveText([/Ana/]);
 });

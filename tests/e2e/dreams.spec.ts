@@ -1,15 +1,18 @@
-/** Dreams on Home and in the album (docs/explanation/dreams.md). */
+/**
+ * Dreams, the daily picture that a nara brings back, on Home and in the album
+ * (docs/explanation/dreams.md).
+ */
 import { expect, test } from "@playwright/test";
-import { complaintsOf } from "./support/axe.ts";
+import { axeViolationsOf } from "./support/axe.ts";
 import { returnAfterDays } from "./support/calendar.ts";
 import { visitAfterBirth } from "./support/nara-page.ts";
 import { serverForAllTests } from "./support/shared-server.ts";
 
-const server = serverForAllTests("--residents", "3", "--calm-residents");
+const server = serverForAllTests("--residents", "3", "--passive-residents");
 
 test.use({ viewport: { width: 390, height: 800 } });
 
-test("a return on another day shows one dream, which stays in the album", async ({ page }) => {
+test("returning on another day shows one dream, which is saved in the album", async ({ page }) => {
   await visitAfterBirth(page, server.url);
   await expect(page.locator(".hill > li").first()).toBeVisible();
   await returnAfterDays(page, 1);
@@ -18,7 +21,7 @@ test("a return on another day shows one dream, which stays in the album", async 
   const title = (await dream.getByRole("img").getAttribute("alt")) ?? "";
   const caption = (await dream.locator(".dream-caption").textContent()) ?? "";
   await expect(dream.getByRole("button", { name: /^Good/ })).toBeInViewport();
-  expect(await complaintsOf(page)).toEqual([]);
+  expect(await axeViolationsOf(page)).toEqual([]);
   await dream.getByRole("button", { name: /^Good/ }).click();
   await expect(dream).toBeHidden();
 
@@ -29,7 +32,7 @@ test("a return on another day shows one dream, which stays in the album", async 
   await expect(dream).toBeHidden();
   await album.getByRole("img", { name: title }).click();
   await expect(album).toContainText(caption);
-  expect(await complaintsOf(page)).toEqual([]);
+  expect(await axeViolationsOf(page)).toEqual([]);
   const download = page.waitForEvent("download");
   await album.getByRole("button", { name: "Share" }).click();
   expect((await download).suggestedFilename()).toMatch(/^nara-dream-.+\.png$/);

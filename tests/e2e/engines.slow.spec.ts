@@ -1,4 +1,4 @@
-/** The core of nara in three browser engines. */
+/** Smoke tests of the core features in Chromium, Firefox and WebKit. */
 
 import { expect, type LaunchOptions, test } from "@playwright/test";
 import { startChromium } from "./engines/chromium.ts";
@@ -16,43 +16,45 @@ const engines: Readonly<Record<string, (options: LaunchOptions) => Promise<Engin
   WebKit: startWebKit,
 };
 
-/** One after the other, because a second WebKit does not start while another one runs. */
+/**
+ * Run the tests serially, because a second WebKit instance does not start while another is running.
+ */
 test.describe.configure({ mode: "default" });
 test.use({ reducedMotion: "no-preference" });
 
 for (const [engineName, startEngine] of Object.entries(engines)) {
-  test(`a nara lives in ${engineName}`, async ({ launchOptions }) => {
+  test(`a nara runs in ${engineName}`, async ({ launchOptions }) => {
     const server = await startServer("--residents", "1");
     const plaza = await listenToPlaza(server.plazaUrl);
     const engine = await startEngine(launchOptions);
     try {
       const tab = await engine.openTab(server.url);
-      const me = await test.step("it is born", () => nameOfNara(tab));
+      const me = await test.step("the page creates a nara", () => nameOfNara(tab));
 
-      const resident = await test.step("a resident greets it", async () => {
+      const resident = await test.step("a resident sends a howdy", async () => {
         await expect.poll(() => plaza.greetersOf(me), { timeout: 50_000 }).toHaveLength(1);
         const [greeter = ""] = plaza.greetersOf(me);
         return greeter;
       });
 
-      await test.step("it teases the resident", async () => {
+      await test.step("the nara teases the resident", async () => {
         await openPageOf(tab, resident);
         await click(tab, "button", "Tease");
         await expect.poll(() => textOf(tab, "dialog [role=status]")).toMatch(/^“.+”/);
       });
 
-      await test.step("it is the same after a reload", async () => {
+      await test.step("the nara is the same after a reload", async () => {
         await tab.evaluate(`history.replaceState(null, "", "/under-the-hood/connection")`);
         await tab.reload();
         expect(await nameOfNara(tab)).toBe(me);
       });
 
-      await test.step("its worker loads the web API, and still hosts only one nara", async () => {
+      await test.step("the worker lazily loads the web API, and still hosts only one nara", async () => {
         await click(tab, "dialog label", "Public web API");
         await expect.poll(() => textOf(tab, ".web-api code")).toMatch(/^http/);
       });
 
-      await test.step("a second tab shows the same nara, also when the first one closes", async () => {
+      await test.step("a second tab shows the same nara, even after the first tab closes", async () => {
         const second = await engine.openTab(server.url);
         expect(await nameOfNara(second)).toBe(me);
         await tab.close();
@@ -68,7 +70,7 @@ for (const [engineName, startEngine] of Object.entries(engines)) {
 }
 
 for (const [engineName, startEngine] of Object.entries(engines)) {
-  test(`the reader of a website is a nara in ${engineName}`, async ({ launchOptions }) => {
+  test(`a visitor of a website gets a guest nara in ${engineName}`, async ({ launchOptions }) => {
     const server = await startServer("--residents", "0");
     const website = await startWebsite();
     website.html = `<script src="${server.url}/embed.js" async></script>`;
@@ -76,15 +78,16 @@ for (const [engineName, startEngine] of Object.entries(engines)) {
     const engine = await startEngine(launchOptions);
     try {
       const tab = await engine.openTab(website.url);
-      // WebKit's driver hides the page, and hidden pages load no lazy frames.
-      const frame = "document.querySelector('nara-embed')?.shadowRoot.querySelector('iframe')";
-      await expect.poll(() => tab.evaluate(`${frame} !== undefined`)).toBe(true);
-      await tab.evaluate(`${frame}.setAttribute("loading", "eager")`);
+      // Load the iframe eagerly, because WebKit's driver hides the page and hidden pages do not
+      // load lazy iframes.
+      const iframe = "document.querySelector('nara-embed')?.shadowRoot.querySelector('iframe')";
+      await expect.poll(() => tab.evaluate(`${iframe} !== undefined`)).toBe(true);
+      await tab.evaluate(`${iframe}.setAttribute("loading", "eager")`);
       const names = new Set<string>();
       await village.waitFor(({ payload }) => {
         for (const [, name = ""] of payload.matchAll(/"(?:emitter|From)":"([^"]+)"/g))
           names.add(name);
-        // A village has two residents.
+        // The village has two residents, so a third name must be the guest.
         return names.size > 2;
       });
     } finally {
@@ -97,8 +100,8 @@ for (const [engineName, startEngine] of Object.entries(engines)) {
 }
 
 /**
- * Goes through the list of neighbours. WebKit's driver hides the page, and a hidden page plays no scenes,
- * so nobody may stand on the hill.
+ * Opens a nara's profile through the list of neighbours. The hill on Home cannot be used: WebKit's
+ * driver hides the page, and a hidden page plays no scenes, so the hill may be empty.
  */
 async function openPageOf(tab: Tab, name: string): Promise<void> {
   await click(tab, "nav a", "Neighbours");

@@ -1,6 +1,6 @@
 /** "Delete my nara", as the user, their other devices and a friend see it (docs/explanation/erasure.md). */
 import { expect, type Page, test } from "@playwright/test";
-import { complaintsOf } from "./support/axe.ts";
+import { axeViolationsOf } from "./support/axe.ts";
 import { continueAs, openSetting, shownCode, useHereButton } from "./support/devices.ts";
 import { expectOwnName, openView, visit, visitAfterBirth } from "./support/nara-page.ts";
 import { startServer, type TestServer } from "./support/server.ts";
@@ -9,11 +9,11 @@ test.use({ viewport: { width: 390, height: 800 } });
 
 let server: TestServer;
 test.beforeEach(async () => {
-  server = await startServer("--residents", "1", "--calm-residents");
+  server = await startServer("--residents", "1", "--passive-residents");
 });
 test.afterEach(() => server.stop());
 
-test("deleting a nara clears all its tabs, and its other devices, links and friends are told", async ({
+test("deleting a nara clears all its tabs, and its other devices, links and friends show the deletion", async ({
   page: phone,
   context,
   browser,
@@ -61,7 +61,7 @@ test("deleting a nara clears all its tabs, and its other devices, links and frie
     await expectNothingStored(phone);
   });
 
-  await test.step("another device says so, and can be cleared", async () => {
+  await test.step("another device reports the deletion, and can be cleared", async () => {
     await useHereButton(laptop).click();
     await expect(laptop.getByRole("heading", { name: /has been deleted/ })).toBeVisible();
     await inspect(laptop, "other-device");
@@ -71,7 +71,7 @@ test("deleting a nara clears all its tabs, and its other devices, links and frie
     await expectNothingStored(laptop);
   });
 
-  await test.step("neither the link nor the backup brings it back", async () => {
+  await test.step("neither the recovery link nor the backup restores the nara", async () => {
     await laptop.goto(link);
     await expect(laptop.getByText("has been deleted and can't be recovered")).toBeVisible();
     await openSetting(friend, "I already have a nara");
@@ -84,7 +84,7 @@ test("deleting a nara clears all its tabs, and its other devices, links and frie
     await expectOwnName(friend, ben);
   });
 
-  await test.step("a letter to it is not delivered", async () => {
+  await test.step("a letter to the deleted nara is not delivered", async () => {
     await openView(friend, `/letters/${ana}`);
     await friend.getByLabel("Your letter").fill("Are you there?");
     await button(friend, "Send letter").click();
@@ -99,9 +99,10 @@ test("deleting a nara clears all its tabs, and its other devices, links and frie
 
 const button = (page: Page, name: string) => page.getByRole("button", { name, exact: true });
 
+/** Saves a screenshot, and checks the page with axe. */
 async function inspect(page: Page, name: string): Promise<void> {
   await page.screenshot({ path: test.info().outputPath(`${name}.png`) });
-  expect.soft(await complaintsOf(page)).toEqual([]);
+  expect.soft(await axeViolationsOf(page)).toEqual([]);
 }
 
 async function expectNothingStored(page: Page): Promise<void> {

@@ -16,15 +16,15 @@ test.afterEach(async () => {
 });
 
 for (const width of [1280, 390]) {
-  test(`within a minute a newborn is named, drawn, greeted and has news, ${width} px wide`, async ({
+  test(`within a minute, a new nara has a name, a creature, howdys and diary entries, at ${width} px`, async ({
     page,
   }, testInfo) => {
     test.setTimeout(60_000);
     await page.setViewportSize({ width, height: 844 });
-    const tap = await listenToPlaza(server.plazaUrl);
+    const listener = await listenToPlaza(server.plazaUrl);
     const name = await visit(page, server.url);
     await expect(page.locator(".pat .creature .eye").first()).toBeVisible();
-    const greeters = () => tap.greetersOf(name).length;
+    const greeters = () => listener.greetersOf(name).length;
     await expect.poll(greeters, { timeout: 50_000 }).toBeGreaterThanOrEqual(3);
     await expect.poll(() => timeline(page).count(), { timeout: 50_000 }).toBeGreaterThanOrEqual(4);
     await expect(page.getByRole("button", { name: "Skip the animation" })).toHaveCount(0);
@@ -39,6 +39,6 @@ for (const width of [1280, 390]) {
       await page.screenshot({ path });
       await testInfo.attach(`${place}, ${width} px wide`, { path });
     }
-    await tap.close();
+    await listener.close();
   });
 }

@@ -1,13 +1,13 @@
 import { expect, test } from "@playwright/test";
-import { complaintsOf } from "./support/axe.ts";
+import { axeViolationsOf } from "./support/axe.ts";
 import { neighbours, openView, timeline, visitAfterBirth } from "./support/nara-page.ts";
 import { startServer, type TestServer } from "./support/server.ts";
 
 let server: TestServer;
 
 test.beforeEach(async () => {
-  // The test counts games, so the resident must not begin one.
-  server = await startServer("--residents", "1", "--calm-residents");
+  // The test counts games, so the resident must not start one.
+  server = await startServer("--residents", "1", "--passive-residents");
 });
 test.afterEach(async () => {
   await server.stop();
@@ -20,16 +20,16 @@ test("a page plays rock-paper-scissors with a resident, by keyboard alone", asyn
   await page.getByRole("link", { name: "Play", exact: true }).press("Enter");
   const game = page.getByRole("dialog", { name: /^Game with/ });
 
-  const told = /Your paper wraps .*rock|scissors cut your paper|You both chose paper/;
-  // Both naras have just started, and cannot call each other yet.
+  const outcome = /Your paper wraps .*rock|scissors cut your paper|You both chose paper/;
+  // Retry, because both naras have just started and may not be able to reach each other yet.
   await expect(async () => {
     await game.getByRole("button", { name: "Paper" }).press("Enter");
-    await expect(game.getByRole("status")).toHaveText(told, { timeout: 9000 });
+    await expect(game.getByRole("status")).toHaveText(outcome, { timeout: 9000 });
   }).toPass({ timeout: 60_000 });
   await expect(game.getByText(/^This visit: (1 won|0 won, 1 lost|.* 1 drawn)/)).toBeVisible();
   await expect(game.getByRole("button", { name: "Paper" })).toBeFocused();
 
-  expect(await complaintsOf(page)).toEqual([]);
+  expect(await axeViolationsOf(page)).toEqual([]);
   await page.keyboard.press("Escape");
   await page.keyboard.press("Escape");
   await expect(timeline(page).filter({ hasText: "a game with" })).toHaveCount(1);

@@ -1,13 +1,13 @@
-/** The first screen, and the creature on it. */
+/** The layout of Home, and the creature on it. */
 import { expect, type Locator, test } from "@playwright/test";
-import { complaintsOf } from "./support/axe.ts";
-import { openView, skipNameQuestion, visitAfterBirth } from "./support/nara-page.ts";
+import { axeViolationsOf } from "./support/axe.ts";
+import { openView, skipNamePrompt, visitAfterBirth } from "./support/nara-page.ts";
 import { serverForAllTests } from "./support/shared-server.ts";
 
 const server = serverForAllTests("--residents", "3");
 
-const boxOf = async (part: Locator) => {
-  const { x, y, width, height } = (await part.boundingBox())!;
+const boxOf = async (element: Locator) => {
+  const { x, y, width, height } = (await element.boundingBox())!;
   return { left: x, top: y, right: x + width, bottom: y + height };
 };
 
@@ -20,32 +20,33 @@ for (const viewport of [
   }) => {
     await page.setViewportSize(viewport);
     await page.addInitScript(() => {
-      // Private windows of Chromium install no apps.
+      // Dispatch the event manually, because Chromium does not offer installation in incognito
+      // contexts.
       addEventListener("load", () => dispatchEvent(new Event("beforeinstallprompt")));
     });
     await visitAfterBirth(page, server.url);
-    await skipNameQuestion(page);
+    await skipNamePrompt(page);
     await page.reload();
     await expect(page.locator(".install-offer")).toBeAttached();
     const events = page.locator(".latest-events").getByRole("listitem");
     await expect(events).toHaveCount(3, { timeout: 60_000 });
-    const parts = [
+    const elements = [
       page.getByRole("button", { name: /^Pat / }),
       page.getByRole("heading", { level: 1 }),
       page.getByRole("link", { name: /^Aura \w+/ }),
       page.getByRole("link", { name: /^Clout/ }),
-      // After half a minute, the offer of a nap takes its place.
+      // Match any offer, because the offer of a nap replaces the install offer after 30 s.
       page.locator(".offers"),
       page.locator(".latest-events"),
       page.getByRole("navigation"),
     ];
-    for (const part of parts) await expect(part).toBeInViewport({ ratio: 0.99 });
-    const boxes = await Promise.all(parts.map(boxOf));
-    const overlaps = boxes.flatMap((one, at) =>
+    for (const element of elements) await expect(element).toBeInViewport({ ratio: 0.99 });
+    const boxes = await Promise.all(elements.map(boxOf));
+    const overlaps = boxes.flatMap((box, index) =>
       boxes
-        .slice(at + 1)
-        .filter(({ left, right }) => left < one.right && one.left < right)
-        .filter(({ top, bottom }) => top < one.bottom && one.top < bottom),
+        .slice(index + 1)
+        .filter(({ left, right }) => left < box.right && box.left < right)
+        .filter(({ top, bottom }) => top < box.bottom && box.top < bottom),
     );
     expect(overlaps).toEqual([]);
     const tags = await page
@@ -55,18 +56,18 @@ for (const viewport of [
 
     await page.getByRole("link", { name: /^Aura/ }).click();
     await expect(page.getByRole("dialog")).toContainText(/soul and name.*tint/);
-    expect(await complaintsOf(page)).toEqual([]);
+    expect(await axeViolationsOf(page)).toEqual([]);
   });
 }
 
 test.describe("with animations", () => {
   test.use({ reducedMotion: "no-preference" });
 
-  test("my nara blinks, follows the pointer, likes a pat, and can do without eyes", async ({
+  test("the user's nara blinks, follows the pointer, reacts to a pat, and can be drawn without eyes", async ({
     page,
   }) => {
     await visitAfterBirth(page, server.url);
-    // On this page, no scene changes its mood.
+    // Use the "Me" page, where no scene changes the creature's mood.
     await page.getByRole("link", { name: "Me", exact: true }).click();
     const creature = page.locator("main .creature").first();
     const gaze = creature.locator(".gaze");

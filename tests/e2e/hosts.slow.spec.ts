@@ -1,4 +1,7 @@
-/** Where the nara runs in browsers without SharedWorker (docs/explanation/hosts.md). */
+/**
+ * Leader election in browsers without SharedWorker: one tab hosts the nara for all tabs
+ * (docs/explanation/hosts.md).
+ */
 import { expect, type Page, test } from "@playwright/test";
 import { startBroker, type TestBroker } from "./support/broker.ts";
 import { shortName, timeline, visit, visitAfterBirth } from "./support/nara-page.ts";
@@ -23,7 +26,7 @@ test.afterEach(async () => {
 const countOf = (kind: "hey_there" | "chau", name: string): number =>
   broker.sendersOf(kind).filter((sender) => sender === name).length;
 
-test("when the leading tab closes, another one continues the nara with its memories", async ({
+test("when the leader tab closes, another tab takes over the nara with its events", async ({
   browser,
   context,
 }) => {
@@ -31,19 +34,19 @@ test("when the leading tab closes, another one continues the nara with its memor
   const name = await visitAfterBirth(first, server.url);
   const neighbour = await browser.newPage();
   const neighbourName = await visit(neighbour, server.url);
-  const memories = (tab: Page) => timeline(tab).filter({ hasText: shortName(neighbourName) });
-  await expect(memories(first)).not.toHaveCount(0);
+  const diaryEntries = (tab: Page) => timeline(tab).filter({ hasText: shortName(neighbourName) });
+  await expect(diaryEntries(first)).not.toHaveCount(0);
   await neighbour.close({ runBeforeUnload: true });
 
   const second = await context.newPage();
   expect(await visitAfterBirth(second, server.url)).toBe(name);
-  await expect(memories(second)).not.toHaveCount(0);
+  await expect(diaryEntries(second)).not.toHaveCount(0);
   expect(second.workers()).toHaveLength(0);
 
   const greetings = countOf("hey_there", name);
   await first.close();
   await expect.poll(() => countOf("hey_there", name)).toBeGreaterThan(greetings);
   await expect.poll(() => second.workers().length).toBe(1);
-  await expect(memories(second)).not.toHaveCount(0);
+  await expect(diaryEntries(second)).not.toHaveCount(0);
   expect(countOf("chau", name)).toBe(0);
 });

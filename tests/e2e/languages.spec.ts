@@ -1,4 +1,4 @@
-/** The page and its frames in Spanish (docs/explanation/texts.md). */
+/** The page and its embeds in Spanish (docs/explanation/texts.md). */
 import { expect, test } from "@playwright/test";
 import { naraNameOn, shortName, visit } from "./support/nara-page.ts";
 import { startServer, type TestServer } from "./support/server.ts";
@@ -23,7 +23,7 @@ const withScript = (html: string): string =>
 test.describe("in a Spanish browser", () => {
   test.use({ locale: "es-AR" });
 
-  test("the page is Spanish until the person chooses English, and the nara stays the same", async ({
+  test("the page is in Spanish until the user chooses English, and the nara stays the same", async ({
     page,
   }) => {
     const name = await visit(page, server.url);
@@ -47,7 +47,7 @@ test.describe("in a Spanish browser", () => {
     await expect(page.getByText(`${shortName(name)} says hey there`).first()).toBeVisible();
   });
 
-  test("a frame is Spanish, unless the website is English", async ({ page }) => {
+  test("an embed is in Spanish, unless the website is in English", async ({ page }) => {
     website.html = withScript(
       '<nara-embed nara="fox"></nara-embed><p lang="en"><nara-embed nara="owl"></nara-embed></p>',
     );
@@ -61,7 +61,9 @@ test.describe("in a Spanish browser", () => {
   });
 });
 
-test("a village follows a dark website, also if its translation arrives late", async ({ page }) => {
+test("an embedded village adopts the website's dark mode, even if its translation loads late", async ({
+  page,
+}) => {
   website.html = withScript('<nara-embed lang="es" style="color-scheme: dark"></nara-embed>');
   const isLoaded = page.waitForEvent("frameattached").then(async (frame) => {
     await frame.waitForURL(/village/);
@@ -74,8 +76,9 @@ test("a village follows a dark website, also if its translation arrives late", a
   await expect(page.frameLocator("iframe").locator("html")).toHaveCSS("color-scheme", "dark");
 });
 
-test("frames on a Spanish website are Spanish, also in an English browser", async ({ page }) => {
-  // These frames have no storage. In the same village, each of them would count as a reader.
+test("embeds on a Spanish website are in Spanish, even in an English browser", async ({ page }) => {
+  // Use two villages. These iframes have no storage, so in one village each would count as a
+  // separate guest.
   website.html = withScript(`<html lang="es"><nara-embed nara="fox"></nara-embed>
     <nara-embed village="blog"></nara-embed><nara-embed village="shop" count></nara-embed>`);
   await page.goto(website.url);

@@ -1,4 +1,7 @@
-/** Pages close, and browsers end (docs/explanation/hosts.md). */
+/**
+ * A nara's chau is published when its page closes or its browser is killed
+ * (docs/explanation/hosts.md).
+ */
 import { chromium, expect, test } from "@playwright/test";
 import { addressIsAnnounced } from "./support/announced-address.ts";
 import { startBroker, type TestBroker } from "./support/broker.ts";
@@ -18,21 +21,23 @@ test.afterEach(async () => {
   await broker.stop();
 });
 
-test("a nara says chau even if its worker ends together with the last page", async ({ page }) => {
-  // Like browsers that do not support `extendedLifetime`.
+test("a nara sends its chau even if its worker terminates together with the last page", async ({
+  page,
+}) => {
+  // Drop the `extendedLifetime` option, to imitate browsers that do not support it.
   await page.addInitScript(() => {
     window.SharedWorker = new Proxy(SharedWorker, {
       construct: (Native, [url, { type, name }]) => new Native(url, { type, name }),
     });
   });
   const name = await visit(page, server.url);
-  // A nara says hey there again if its tunnel opens late.
+  // Compare as sets, because a nara repeats its hey_there if its tunnel opens late.
   await expect.poll(() => new Set(broker.sendersOf("hey_there"))).toEqual(new Set([name]));
   await page.close({ runBeforeUnload: true });
   await expect.poll(() => broker.sendersOf("chau")).toEqual([name]);
 });
 
-test("a neighbour whose browser was killed is offline, because its relay publishes its chau", async ({
+test("a neighbour whose browser was killed goes offline, because the relay publishes its last will", async ({
   page,
   launchOptions,
 }) => {
@@ -40,7 +45,8 @@ test("a neighbour whose browser was killed is offline, because its relay publish
   const connection = await chromium.connect(otherBrowser.wsEndpoint());
   await visitAfterBirth(page, server.url);
   const name = await visit(await connection.newPage(), server.url);
-  // Before its tunnel is open, a nara cannot leave a chau with the relay.
+  // Wait for the tunnel, because a nara registers its last will with the relay only once the tunnel
+  // is open.
   await addressIsAnnounced(broker.published, name);
   await page.getByRole("link", { name: "Neighbours", exact: true }).click();
   const neighbour = neighbourNamed(page, name);
@@ -50,7 +56,7 @@ test("a neighbour whose browser was killed is offline, because its relay publish
     broker.published().filter(({ topic, payload }) => {
       return topic === "nara/plaza/chau" && payload.includes(`"From":"${name}"`);
     });
-  // The relay waits 30 s for the nara to return.
+  // The relay publishes the last will after a reconnect grace period of 30 s.
   await expect.poll(chaus, { timeout: 60_000 }).toHaveLength(1);
   await expect(neighbour).toContainText("asleep");
 });

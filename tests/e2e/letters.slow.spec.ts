@@ -1,18 +1,18 @@
-/** Two friends write to each other, and the page shows where each letter is. */
+/** Two friends exchange letters, and the page shows the delivery status of each letter. */
 import { expect, test } from "@playwright/test";
-import { complaintsOf } from "./support/axe.ts";
-import { ask, newPhone } from "./support/commands.ts";
+import { axeViolationsOf } from "./support/axe.ts";
+import { newPhone, sendCommand } from "./support/commands.ts";
 import { navigateTo, shortName, visit, visitAfterBirth } from "./support/nara-page.ts";
 import { startServer, type TestServer } from "./support/server.ts";
 
 let server: TestServer;
 
 test.beforeEach(async () => {
-  server = await startServer("--residents", "1", "--calm-residents");
+  server = await startServer("--residents", "1", "--passive-residents");
 });
 test.afterEach(() => server.stop());
 
-test("a letter waits for a friend who is away, and comes first when she returns", async ({
+test("a letter to an offline friend is stored, and is shown first when the friend returns", async ({
   browser,
 }) => {
   const ana = await newPhone(browser);
@@ -22,24 +22,24 @@ test("a letter waits for a friend who is away, and comes first when she returns"
   await expect(ana.getByRole("region", { name: "Letters" }).getByRole("link")).toHaveText(
     "Invite a friend",
   );
-  const { code, from } = await ask(ana, "invite", []);
+  const { code, from } = await sendCommand(ana, "invite", []);
   await ana.close();
 
   const ben = await newPhone(browser);
   const benName = await visitAfterBirth(ben, server.url);
-  await ask(ben, "acceptInvitation", [code]);
-  await ask(ben, "greetFriend", [from.key, "tease"]);
+  await sendCommand(ben, "acceptInvitation", [code]);
+  await sendCommand(ben, "greetFriend", [from.key, "tease"]);
   await expect(ben.getByRole("link", { name: `${shortName(anaName)}, on the hill` })).toBeVisible();
   await navigateTo(ben, "Post");
   await ben.getByRole("link", { name: "Write the first letter" }).click();
-  const paper = ben.getByLabel("Your letter");
-  await paper.fill("a".repeat(1002));
+  const letterField = ben.getByLabel("Your letter");
+  await letterField.fill("a".repeat(1002));
   await expect(ben.getByText("2 characters too long")).toBeVisible();
-  await paper.fill("Dear Ana,\nthe worm wants a rematch.");
+  await letterField.fill("Dear Ana,\nthe worm wants a rematch.");
   await ben.reload();
-  await expect(paper).toHaveValue("Dear Ana,\nthe worm wants a rematch.");
+  await expect(letterField).toHaveValue("Dear Ana,\nthe worm wants a rematch.");
   await ben.getByRole("button", { name: "Send letter" }).click();
-  await expect(paper).toHaveValue("");
+  await expect(letterField).toHaveValue("");
   const bensLetters = ben.getByRole("list", { name: "Letters" }).getByRole("listitem");
   await expect(bensLetters).toHaveText([/rematch.*Sent/]);
 
@@ -51,7 +51,7 @@ test("a letter waits for a friend who is away, and comes first when she returns"
   await expect(
     back.getByRole("list", { name: "Latest events" }).getByRole("listitem"),
   ).toContainText([`${shortName(benName)} teases you`, `${shortName(benName)} said yes`]);
-  expect(await complaintsOf(back)).toEqual([]);
+  expect(await axeViolationsOf(back)).toEqual([]);
   await expect(bensLetters).toHaveText([/Delivered/]);
   await ben.keyboard.press("Escape");
 
@@ -60,7 +60,7 @@ test("a letter waits for a friend who is away, and comes first when she returns"
   await expect(envelope).toBeVisible();
   await expect(back.getByRole("dialog")).not.toContainText("rematch");
   await expect(back.locator("html")).toHaveAttribute("data-badge", "1");
-  expect(await complaintsOf(back)).toEqual([]);
+  expect(await axeViolationsOf(back)).toEqual([]);
   await envelope.press("Enter");
   await expect(back.locator(":focus")).toContainText("the worm wants a rematch.");
   await expect(back.locator("html")).toHaveAttribute("data-badge", "0");
@@ -68,7 +68,7 @@ test("a letter waits for a friend who is away, and comes first when she returns"
   await back.getByRole("button", { name: "Send letter" }).click();
   const inbox = ben.getByRole("region", { name: "Letters" });
   await expect(inbox).toContainText("A sealed letter");
-  expect(await complaintsOf(back)).toEqual([]);
+  expect(await axeViolationsOf(back)).toEqual([]);
   await inbox.getByRole("link").click();
   await ben.getByRole("button", { name: "Tap to open" }).click();
   await expect(ben.getByRole("log")).toContainText("Any time.");
@@ -76,14 +76,14 @@ test("a letter waits for a friend who is away, and comes first when she returns"
   await expect(inbox).toContainText("Any time.");
 });
 
-test("a letter that arrives in an open conversation can be heard, followed and selected", async ({
+test("a letter that arrives in an open conversation is announced, has working links, and can be selected", async ({
   browser,
 }) => {
   const [ana, ben] = [await newPhone(browser), await newPhone(browser)];
   await visitAfterBirth(ana, server.url);
   await visitAfterBirth(ben, server.url);
-  const { code, from } = await ask(ana, "invite", []);
-  await ask(ben, "acceptInvitation", [code]);
+  const { code, from } = await sendCommand(ana, "invite", []);
+  await sendCommand(ben, "acceptInvitation", [code]);
   await navigateTo(ana, "Post");
   await ana.getByRole("link", { name: "Write the first letter" }).click();
 
@@ -92,8 +92,8 @@ test("a letter that arrives in an open conversation can be heard, followed and s
   await field.fill("one\ntwo\nthree");
   expect((await field.boundingBox())!.height).toBeGreaterThan(emptyHeight);
 
-  await ask(ben, "writeLetter", [from.key, "Look: https://example.org/soup.\nשלום!"]);
-  await ask(ben, "writeLetter", [from.key, "Bring a spoon"]);
+  await sendCommand(ben, "writeLetter", [from.key, "Look: https://example.org/soup.\nשלום!"]);
+  await sendCommand(ben, "writeLetter", [from.key, "Bring a spoon"]);
   const log = ana.getByRole("dialog").getByRole("log");
   await log.getByRole("button", { name: "2 letters from" }).click();
   await expect(log.locator(".letter-text p:dir(ltr)")).toHaveText([/^Look/, "Bring a spoon"]);
@@ -116,17 +116,17 @@ test("the postcard of a blocked nara is hidden in Post and in the diary", async 
   const benName = await visitAfterBirth(ben, server.url);
   await expect(ben.getByRole("link", { name: `${shortName(anaName)}, on the hill` })).toBeVisible();
   await expect(ana.getByRole("link", { name: `${shortName(benName)}, on the hill` })).toBeVisible();
-  const { from } = await ask(ben, "invite", []);
-  await ask(ben, "queuePostcard", ["buy my pebbles"]);
+  const { from } = await sendCommand(ben, "invite", []);
+  await sendCommand(ben, "queuePostcard", ["buy my pebbles"]);
   const diary = ana.getByRole("region", { name: "Diary" });
   await expect(diary).toContainText(`postcard from ${shortName(benName)}`, { ignoreCase: true });
   await expect(diary).not.toContainText("buy my pebbles");
-  await ask(ana, "block", [from.key, benName, true]);
+  await sendCommand(ana, "block", [from.key, benName, true]);
   await expect(diary).not.toContainText(shortName(benName));
   await expect(ana.getByRole("link", { name: `${shortName(benName)}, on the hill` })).toBeHidden();
   await navigateTo(ana, "Post");
   await expect(ana.getByRole("main")).not.toContainText(`From ${shortName(benName)}`);
-  await ask(ana, "block", [from.key, benName, false]);
+  await sendCommand(ana, "block", [from.key, benName, false]);
   await ana.getByRole("button", { name: "Show message" }).click();
   await expect(ana.getByRole("main")).toContainText("buy my pebbles");
   const card = ana.getByRole("listitem").filter({ hasText: "buy my pebbles" });

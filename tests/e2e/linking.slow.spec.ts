@@ -1,4 +1,4 @@
-/** The ways to link a device (docs/explanation/devices.md). */
+/** Linking a second device, by link, QR code or typed code (docs/explanation/devices.md). */
 import { type Browser, chromium, expect, type Locator, type Page, test } from "@playwright/test";
 import { startBroker, type TestBroker } from "./support/broker.ts";
 import { continueAs, openSetting, shownCode, useHereButton } from "./support/devices.ts";
@@ -37,7 +37,7 @@ test.afterEach(async () => {
 });
 
 test("either device can show the code, and the nara stays online", async ({ page: laptop }) => {
-  // Two browsers start.
+  // The timeout is long, because the test starts two browsers.
   test.setTimeout(360_000);
   const name = await visitAfterBirth(laptop, server.url);
   await expect(neighbours(laptop)).toHaveCount(1);
@@ -69,7 +69,7 @@ test("either device can show the code, and the nara stays online", async ({ page
   expect(chaus).toEqual([]);
 });
 
-test("an app on an iPhone asks for the code of the nara in Safari, and shows none", async ({
+test("an installed app on an iPhone asks for the link code from Safari, and shows no code itself", async ({
   page: safari,
 }) => {
   const name = await visitAfterBirth(safari, server.url);
@@ -93,7 +93,7 @@ test("an app on an iPhone asks for the code of the nara in Safari, and shows non
 
 const qrCode = (page: Page): Locator => page.getByRole("img", { name: "QR code" });
 
-/** What the resident believes about a nara. */
+/** Returns the online state and the number of restarts that the resident reports for a nara. */
 async function lifeOf(name: string): Promise<Readonly<Record<string, unknown>> | undefined> {
   const { naras } = await (await fetch(`${residentUrl}/narae.json`)).json();
   const found = naras.find(({ Name }: { readonly Name: string }) => Name === name);

@@ -1,10 +1,13 @@
-/** Links that users share: to a sleeping nara, and invitations that other programs have changed or opened. */
+/**
+ * Links that users share: to an offline nara, and invitations that other apps have mangled or
+ * opened in an in-app browser.
+ */
 import { type Browser, expect, type Page, test } from "@playwright/test";
-import { complaintsOf } from "./support/axe.ts";
+import { axeViolationsOf } from "./support/axe.ts";
 import { shortName, timeline, visitAfterBirth } from "./support/nara-page.ts";
 import { serverForAllTests } from "./support/shared-server.ts";
 
-const server = serverForAllTests("--residents", "1", "--calm-residents");
+const server = serverForAllTests("--residents", "1", "--passive-residents");
 
 const newPhone = async (browser: Browser, userAgent?: string): Promise<Page> => {
   const viewport = { width: 390, height: 800 };
@@ -22,7 +25,7 @@ async function createInvitation(browser: Browser): Promise<string> {
   return link;
 }
 
-test("a newcomer pats a sleeping nara and asks to be friends", async ({ browser, request }) => {
+test("a new user pats an offline nara and sends a friend request", async ({ browser, request }) => {
   const ana = await newPhone(browser);
   const name = await visitAfterBirth(ana, server.url);
   await expect
@@ -38,20 +41,20 @@ test("a newcomer pats a sleeping nara and asks to be friends", async ({ browser,
   await expect(ben.getByText(`${shortName(name)} will find out`)).toBeVisible();
   await button(ben, "Ask to be friends").click();
   await expect(ben.getByText("Request sent.")).toBeVisible();
-  expect(await complaintsOf(ben)).toEqual([]);
+  expect(await axeViolationsOf(ben)).toEqual([]);
   await ben.context().close();
 
   const back = await ana.context().newPage();
   await back.goto(server.url);
   await expect(offer(back)).toBeVisible();
   await expect(timeline(back).filter({ hasText: "patted you" }).first()).toBeVisible();
-  expect(await complaintsOf(back)).toEqual([]);
+  expect(await axeViolationsOf(back)).toEqual([]);
   await button(back, "Accept").click();
   await expect(back).toHaveURL(/\/letters\//);
   await back.context().close();
 });
 
-test("an invitation survives an encoded hash, and one that was cut off can be pasted", async ({
+test("an invitation survives a percent-encoded hash, and a truncated invitation can be pasted in full", async ({
   browser,
 }) => {
   const link = await createInvitation(browser);
@@ -68,7 +71,9 @@ test("an invitation survives an encoded hash, and one that was cut off can be pa
   await ben.context().close();
 });
 
-test("an in-app browser suggests the real one before a nara is born", async ({ browser }) => {
+test("an in-app browser suggests the default browser before a nara is created", async ({
+  browser,
+}) => {
   const link = await createInvitation(browser);
   const page = await newPhone(browser, "Mozilla/5.0 (Linux; Android 14; wv) Instagram 360.0");
   await page.goto(link);
@@ -77,7 +82,7 @@ test("an in-app browser suggests the real one before a nara is born", async ({ b
     `${link.replace("http:", "intent:")}#Intent;scheme=http;end`,
   );
   await expect(page.getByLabel("Link to this page")).toHaveValue(link);
-  expect(await complaintsOf(page)).toEqual([]);
+  expect(await axeViolationsOf(page)).toEqual([]);
   expect(await page.evaluate(() => indexedDB.databases())).toEqual([]);
 
   await button(page, "Continue here anyway").click();

@@ -1,4 +1,4 @@
-/** Pages use the mesh through the relay (docs/reference/server.md, The mesh). */
+/** Pages use the mesh through the server's relay (docs/reference/server.md). */
 import { type Browser, expect, type Page, test } from "@playwright/test";
 import { addressIsAnnounced } from "./support/announced-address.ts";
 import {
@@ -16,7 +16,7 @@ let server: TestServer;
 let plaza: PlazaListener;
 
 test.beforeEach(async () => {
-  server = await startServer("--residents", "3", "--calm-residents");
+  server = await startServer("--residents", "3", "--passive-residents");
   plaza = await listenToPlaza(server.plazaUrl);
 });
 
@@ -25,11 +25,17 @@ test.afterEach(async () => {
   await server.stop();
 });
 
-/** A nara sends its first zines a minute after its start, and then every 30 s while it boots. */
+/**
+ * Timeout for a zine. A nara sends its first zines a minute after it starts, and then every 30 s
+ * while booting.
+ */
 const zineRoundMs = 170_000;
 
-/** Opens a page in a new browser profile. Its nara is sociable and not too calm, so it remembers every tease. */
-async function moveIn(browser: Browser, name: string): Promise<Page> {
+/**
+ * Opens a page in a new browser profile. Its nara is sociable and not too chill, so that it stores
+ * every tease.
+ */
+async function openNara(browser: Browser, name: string): Promise<Page> {
   const page = await browser.newPage();
   const soul = findSoul(name, ({ sociability, chill }) => sociability > 40 && chill < 50);
   await storeSoul(page, server.url, soul);
@@ -37,15 +43,15 @@ async function moveIn(browser: Browser, name: string): Promise<Page> {
   return page;
 }
 
-const zines = async (page: Page, way: "sent" | "received"): Promise<number> =>
-  Number(await page.locator(`[data-zines-${way}]`).getAttribute(`data-zines-${way}`));
+const zines = async (page: Page, direction: "sent" | "received"): Promise<number> =>
+  Number(await page.locator(`[data-zines-${direction}]`).getAttribute(`data-zines-${direction}`));
 
 test("two pages and three residents exchange zines, postcards and teases, and a third page fetches missed events", async ({
   browser,
 }) => {
   test.setTimeout(300_000);
   const [me, you] = ["guest-1", "guest-2"];
-  const [here, there] = [await moveIn(browser, me), await moveIn(browser, you)];
+  const [here, there] = [await openNara(browser, me), await openNara(browser, you)];
   for (const name of [me, you]) await addressIsAnnounced(plaza.messages, name);
   await expect(neighbourNamed(here, you)).toHaveCount(1);
   await expect(neighbourNamed(there, me)).toHaveCount(1);
@@ -62,33 +68,35 @@ test("two pages and three residents exchange zines, postcards and teases, and a 
 
   await test.step("a postcard returns", async () => {
     await here.getByRole("link", { name: "Post", exact: true }).click();
-    const desk = here.getByRole("main");
-    await desk.getByLabel("Message").fill("greetings from a page");
-    await desk.getByRole("button", { name: "Send" }).click();
-    const card = desk.getByRole("article").filter({ hasText: "greetings from a page" });
+    const postPage = here.getByRole("main");
+    await postPage.getByLabel("Message").fill("greetings from a page");
+    await postPage.getByRole("button", { name: "Send" }).click();
+    const card = postPage.getByRole("article").filter({ hasText: "greetings from a page" });
     await expect(card).toHaveCount(1, { timeout: 60_000 });
-    await desk.locator("summary").first().click();
-    await expect(desk.getByRole("listitem").filter({ hasText: you })).not.toHaveCount(0);
+    await postPage.locator("summary").first().click();
+    await expect(postPage.getByRole("listitem").filter({ hasText: you })).not.toHaveCount(0);
   });
 
   const late = await test.step("a third page fetches missed events", async () => {
-    const page = await moveIn(browser, "guest-3");
+    const page = await openNara(browser, "guest-3");
     await missedEventsAreFetched(page);
     await openView(page, "/under-the-hood/events");
-    const memories = page.getByRole("dialog");
-    // The page fetches from one resident, which has heard every hey_there, but may not know of a direct tease.
-    // The list renders only its first rows, so the test searches for the whole text.
+    const eventList = page.getByRole("dialog");
+    // Look for a hey_there, because the page fetches from one resident, which has every hey_there
+    // but may lack a direct tease. Search for it, because the list renders only its first rows.
     const text = `${me} says hey there`;
-    await memories.getByLabel("Search").fill(text);
-    await expect(memories.getByRole("listitem").first()).toContainText(text);
+    await eventList.getByLabel("Search").fill(text);
+    await expect(eventList.getByRole("listitem").first()).toContainText(text);
     return page;
   });
 
   await test.step("both pages send and receive zines", async () => {
     for (const page of [here, there]) {
       await openView(page, "/under-the-hood/connection");
-      for (const way of ["sent", "received"] as const) {
-        await expect.poll(() => zines(page, way), { timeout: zineRoundMs }).toBeGreaterThan(0);
+      for (const direction of ["sent", "received"] as const) {
+        await expect
+          .poll(() => zines(page, direction), { timeout: zineRoundMs })
+          .toBeGreaterThan(0);
       }
     }
   });

@@ -5,8 +5,8 @@ import { join } from "node:path";
 import { type Browser, expect, type Page, test } from "@playwright/test";
 import { shortName } from "../../src/shared/short-name.ts";
 import { runServer } from "../server/support/server.ts";
-import { complaintsOf } from "./support/axe.ts";
-import { ask, exposeWorkerPort } from "./support/commands.ts";
+import { axeViolationsOf } from "./support/axe.ts";
+import { exposeWorkerPort, sendCommand } from "./support/commands.ts";
 import { navigateTo, openView, visitAfterBirth } from "./support/nara-page.ts";
 import { startServer, type TestServer } from "./support/server.ts";
 
@@ -16,7 +16,7 @@ let folder: string;
 test.beforeEach(async () => {
   folder = mkdtempSync(join(tmpdir(), "nara-moderation-"));
   server = await startServer(
-    ...["--residents", "1", "--calm-residents", "--data-dir", folder],
+    ...["--residents", "1", "--passive-residents", "--data-dir", folder],
     ...["--contact", "abuse@nara.example", "--terms-url", "https://nara.example/terms"],
   );
 });
@@ -39,18 +39,18 @@ test("reports reach the operator, who blocks the sender", async ({ browser }) =>
   const [ana, eve] = [await newPhone(browser), await newPhone(browser)];
   await visitAfterBirth(ana, server.url);
   const eveName = await visitAfterBirth(eve, server.url);
-  await ask(eve, "setPreferences", [{ nickname: "Eve" }]);
-  const invitation = await ask(ana, "invite", []);
-  await ask(eve, "acceptInvitation", [invitation.code]);
-  await ask(eve, "writeLetter", [invitation.from.key, "You smell"]);
-  await ask(eve, "queuePostcard", ["Buy my pebbles"]);
+  await sendCommand(eve, "setPreferences", [{ nickname: "Eve" }]);
+  const invitation = await sendCommand(ana, "invite", []);
+  await sendCommand(eve, "acceptInvitation", [invitation.code]);
+  await sendCommand(eve, "writeLetter", [invitation.from.key, "You smell"]);
+  await sendCommand(eve, "queuePostcard", ["Buy my pebbles"]);
 
   await openView(ana, `/letters/${eveName}`);
   await ana.getByRole("button", { name: /to open/i }).click();
   await ana.getByRole("dialog").getByRole("link", { name: "Block or report" }).click();
   await expect(ana.getByText("Whoever runs this site will see this letter")).toBeVisible();
   await ana.getByLabel("What's wrong?").fill("Rude");
-  expect(await complaintsOf(ana)).toEqual([]);
+  expect(await axeViolationsOf(ana)).toEqual([]);
   await button(ana, "Send report").click();
   await expect(ana.getByText("Your report has been sent.")).toBeFocused();
   await ana.keyboard.press("Escape");

@@ -1,11 +1,9 @@
-/** The device keeps the note, and the page warns before a draft is lost (docs/explanation/stash.md). */
+/**
+ * The device stores the user's note even without confidants, and the page warns before a draft is
+ * lost (docs/explanation/stash.md).
+ */
 import { type Browser, expect, type Page, test } from "@playwright/test";
-import {
-  expectQuestionBeforeClosing,
-  openView,
-  shortName,
-  visitAfterBirth,
-} from "./support/nara-page.ts";
+import { expectUnloadPrompt, openView, shortName, visitAfterBirth } from "./support/nara-page.ts";
 import { startServer, type TestServer } from "./support/server.ts";
 
 let server: TestServer;
@@ -40,7 +38,7 @@ async function openMove(page: Page): Promise<void> {
   await page.getByText("Add a device", { exact: true }).click();
 }
 
-test("a note that no friend keeps is there at the next visit, and new friends get it", async ({
+test("a note without confidants persists until the next visit, and is then sent to new confidants", async ({
   page,
   browser,
 }) => {
@@ -51,14 +49,17 @@ test("a note that no friend keeps is there at the next visit, and new friends ge
   const port = new URL(server.url).port;
   server = await startServer("--port", port, "--residents", "3", "--mesh-host", "127.0.0.1");
 
-  const again = await browser.newPage({ storageState });
-  await again.goto(`${server.url}/notebook`);
-  await expect(again.getByLabel("Your note")).toHaveValue("milk");
-  await expect(again.getByText("Your note is safe")).toBeVisible({ timeout: 120_000 });
-  await again.close();
+  const nextVisit = await browser.newPage({ storageState });
+  await nextVisit.goto(`${server.url}/notebook`);
+  await expect(nextVisit.getByLabel("Your note")).toHaveValue("milk");
+  await expect(nextVisit.getByText("Your note is safe")).toBeVisible({ timeout: 120_000 });
+  await nextVisit.close();
 });
 
-test("a note that no friend keeps moves with its nara", async ({ page, browser }) => {
+test("a note without confidants moves to another device with its nara", async ({
+  page,
+  browser,
+}) => {
   await save(page);
   await openMove(page);
   const phone = await moveToPhone(page, browser);
@@ -75,6 +76,6 @@ test("a draft can be copied after the nara has moved to another device", async (
   await openMove(page);
   const phone = await moveToPhone(page, browser);
   await expect(page.getByLabel("Unsaved text from your notebook")).toHaveValue("milk");
-  await expectQuestionBeforeClosing(page);
+  await expectUnloadPrompt(page);
   await phone.close();
 });

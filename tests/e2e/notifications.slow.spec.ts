@@ -1,8 +1,11 @@
-/** From the offer to a notification on the screen. Only the push service is a stand-in. */
+/**
+ * Web Push end to end, from the offer to a notification on the screen. Only the push service is
+ * faked.
+ */
 import { chromium, expect, type Page, test } from "@playwright/test";
 import { createNara } from "../../src/index.ts";
 import { startPushService } from "../support/push-service.ts";
-import { ask, exposeWorkerPort } from "./support/commands.ts";
+import { exposeWorkerPort, sendCommand } from "./support/commands.ts";
 import { visit, visitAfterBirth } from "./support/nara-page.ts";
 import { startServer } from "./support/server.ts";
 
@@ -10,20 +13,20 @@ declare const registration: ServiceWorkerRegistration;
 
 const offerOn = (page: Page) => page.getByRole("button", { name: "Yes, notify me" });
 
-/** Playwright gives every page the focus, so losing it has to be simulated. */
+/** Simulates gaining or losing the focus, because Playwright reports every page as focused. */
 const setFocus = (page: Page, hasFocus: boolean) =>
   page.evaluate((focused) => {
     document.hasFocus = () => focused;
     window.dispatchEvent(new Event(focused ? "focus" : "blur"));
   }, hasFocus);
 
-test("a person turns notifications on, leaves, and hears of a letter", async ({
+test("a user enables notifications, leaves, and is notified of a letter", async ({
   launchOptions,
 }, testInfo) => {
   const service = await startPushService();
   const server = await startServer("--residents", "1", "--allow-egress", service.host);
   const friend = await createNara({ server: server.url });
-  // Chromium shows no notifications in private windows.
+  // Use a persistent profile, because Chromium shows no notifications in incognito contexts.
   const browser = await chromium.launchPersistentContext("", {
     ...launchOptions,
     serviceWorkers: "allow",
@@ -36,7 +39,7 @@ test("a person turns notifications on, leaves, and hears of a letter", async ({
     await exposeWorkerPort(browser);
     await browser.addInitScript((subscription) => {
       if (!("PushManager" in window)) return;
-      // Like a browser, it returns the same subscription until the page unsubscribes.
+      // Like a real browser, the stub returns the same subscription until the page unsubscribes.
       const current = async () => {
         const generation = Number(localStorage.getItem("push generation"));
         const endpoint = `${subscription.endpoint}/${generation}`;
@@ -55,9 +58,9 @@ test("a person turns notifications on, leaves, and hears of a letter", async ({
     const name = await visitAfterBirth(page, server.url);
     await expect(offerOn(page)).toHaveCount(0);
 
-    await expect.poll(() => friend.view().friends.postOffice).toBe("open");
+    await expect.poll(() => friend.view().friends.mailbox).toBe("open");
     const invitation = await friend.invite();
-    if (!invitation.ok) throw new Error(invitation.refusal);
+    if (!invitation.ok) throw new Error(invitation.error);
     await page.goto(`${server.url}/accept#${invitation.value.code}`);
     await page.getByRole("button", { name: "Accept" }).click();
     await expect.poll(() => friend.view().friends.all).toHaveLength(1);
@@ -74,29 +77,31 @@ test("a person turns notifications on, leaves, and hears of a letter", async ({
 
     const key = friend.view().friends.all[0]?.key ?? "";
     const lastLetter = () => friend.view().friends.all[0]?.lastLetter?.state;
-    // Another tab that loses the focus does not override this one.
+    // A second tab that loses the focus must not mark the user as away while the first tab is
+    // focused.
     const otherTab = await browser.newPage();
     await visit(otherTab, server.url);
     await setFocus(otherTab, false);
     await otherTab.close();
-    await ask(page, "syncNow", []);
+    await sendCommand(page, "syncNow", []);
     await friend.writeLetter(key, "Are you there?");
     await expect.poll(lastLetter).toBe("delivered");
     expect(service.received).toEqual([]);
 
-    // A visible window without the focus counts as away. Its subscription turns out to be gone.
-    service.answer.status = 410;
+    // A visible window without the focus counts as away, so a push is sent. The push service
+    // responds with 410 Gone, which must make the page subscribe again.
+    service.nextResponse.status = 410;
     await setFocus(page, false);
-    await ask(page, "syncNow", []);
+    await sendCommand(page, "syncNow", []);
     await friend.writeLetter(key, "Still there?");
     await expect.poll(() => service.received).toHaveLength(1);
     await expect.poll(lastLetter).toBe("delivered");
-    service.answer.status = 201;
+    service.nextResponse.status = 201;
     const generation = () => page.evaluate(() => localStorage.getItem("push generation"));
     const goneGeneration = await generation();
     await setFocus(page, true);
     await expect.poll(generation).not.toBe(goneGeneration);
-    await ask(page, "syncNow", []);
+    await sendCommand(page, "syncNow", []);
 
     const devTools = await browser.newCDPSession(page);
     const registered = new Promise<string>((resolve) =>
@@ -113,7 +118,8 @@ test("a person turns notifications on, leaves, and hears of a letter", async ({
         data,
       });
     await page.goto("about:blank");
-    // The navigation can finish before the old page has told its nara.
+    // Wait until the nara is offline, because the navigation can finish before the old page has
+    // notified its worker.
     await expect
       .poll(() => friend.view().neighbours.find((nara) => nara.name === name)?.online)
       .toBe("OFFLINE");
@@ -130,13 +136,17 @@ test("a person turns notifications on, leaves, and hears of a letter", async ({
       return counts;
     });
     await push(pushed);
-    // The badge is set last, so the notifications are not listed while one is still being shown.
+    // Wait for the badge, which is set last, so that notifications are not listed while one is
+    // still being created.
     await expect.poll(() => badges?.jsonValue()).toEqual([2]);
     const titles = () =>
-      worker?.evaluate(async () => (await registration.getNotifications()).map((one) => one.title));
+      worker?.evaluate(async () =>
+        (await registration.getNotifications()).map((notification) => notification.title),
+      );
     await expect.poll(titles).toEqual(["A letter from Mochi"]);
 
-    // A test cannot tap a notification, so it sends the event.
+    // A test cannot click a notification, so keep a handle to it and dispatch `notificationclick`
+    // later.
     const shown = await worker?.evaluateHandle(() => registration.getNotifications());
     await page.goto(`${server.url}/settings`);
     await expect.poll(titles).toEqual([]);

@@ -3,6 +3,7 @@ import { startBroker, type TestBroker } from "./support/broker.ts";
 import { naraNameOn, neighbourNamed, visit } from "./support/nara-page.ts";
 import { startServer, type TestServer } from "./support/server.ts";
 
+/** All tabs of a browser profile share one nara, with one connection to the plaza. */
 let broker: TestBroker;
 let server: TestServer;
 
@@ -16,7 +17,7 @@ test.afterEach(async () => {
   await broker.stop();
 });
 
-/** One name for each connection to the plaza, as the server's log tells. */
+/** Returns one name per open plaza connection, parsed from the server's log. */
 function naras(): readonly string[] {
   const names: string[] = [];
   for (const [, name = "", what] of server.output().matchAll(/(\S+) (connected|disconnected)$/gm)) {
@@ -26,14 +27,14 @@ function naras(): readonly string[] {
   return names;
 }
 
-test("three tabs are one nara on the plaza, which says chau when the last one closes", async ({
+test("three tabs share one nara, which sends its chau when the last tab closes", async ({
   context,
 }) => {
   const tabs = [await context.newPage(), await context.newPage(), await context.newPage()];
   const names = await Promise.all(tabs.map((tab) => visit(tab, server.url)));
   const name = names[0]!;
   expect(names).toEqual([name, name, name]);
-  // A nara says hey there again if its tunnel opens late.
+  // Compare as sets, because a nara repeats its hey_there if its tunnel opens late.
   await expect.poll(() => new Set(broker.sendersOf("hey_there"))).toEqual(new Set([name]));
   expect(naras()).toEqual([name]);
 
@@ -49,7 +50,9 @@ test("three tabs are one nara on the plaza, which says chau when the last one cl
   await expect.poll(naras).toEqual([]);
 });
 
-test("another browser profile is another nara, and the two see each other", async ({ browser }) => {
+test("another browser profile has another nara, and the two see each other", async ({
+  browser,
+}) => {
   const [mine, yours] = [await browser.newContext(), await browser.newContext()];
   const [here, there] = [await mine.newPage(), await yours.newPage()];
   const [me, you] = [await visit(here, server.url), await visit(there, server.url)];
@@ -60,13 +63,13 @@ test("another browser profile is another nara, and the two see each other", asyn
   await yours.close();
 });
 
-test("a reload keeps soul and name", async ({ page }) => {
+test("a reload preserves the soul and the name", async ({ page }) => {
   const name = await visit(page, server.url);
   await page.reload();
   expect(await naraNameOn(page)).toBe(name);
 });
 
-test("a nara connects again when the plaza comes back", async ({ page }) => {
+test("a nara reconnects when the broker comes back", async ({ page }) => {
   const name = await visit(page, server.url);
   await expect.poll(naras).toEqual([name]);
   await broker.stop();

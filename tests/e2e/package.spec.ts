@@ -1,4 +1,4 @@
-/** The package that `npm pack` makes, installed into an empty folder. */
+/** Tests the package that `npm pack` creates, installed into an empty folder. */
 import { execSync } from "node:child_process";
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -15,7 +15,7 @@ test.describe.configure({ mode: "default" });
 
 const { version } = JSON.parse(readFileSync("package.json", "utf8"));
 const archive = `nara-tab-${version}.tgz`;
-/** Outside the project, so that Node finds none of its packages. */
+/** A folder outside the project, so that Node cannot resolve the project's dependencies. */
 let folder: string;
 
 const run = (command: string, cwd = folder): string =>
@@ -30,14 +30,14 @@ test.beforeAll(() => {
 
 test.afterAll(() => rmSync(folder, { recursive: true }));
 
-test("with only PORT set, the installed server brings a postcard home, and stops with npx", async ({
+test("with only PORT set, the installed server delivers a postcard, and exits together with npx", async ({
   page,
   request,
 }) => {
   const PORT = String(await freePort());
   const url = `http://127.0.0.1:${PORT}`;
-  const place = { cwd: folder, env: { ...process.env, PORT } };
-  const server = await startProgram("npx", ["--no", "nara-tab"], /Ctrl\+C/, place);
+  const spawnOptions = { cwd: folder, env: { ...process.env, PORT } };
+  const server = await startProgram("npx", ["--no", "nara-tab"], /Ctrl\+C/, spawnOptions);
   expect(server.output()).toContain(`Open ${url}/`);
   const plaza = await listenToPlaza(`ws://127.0.0.1:${PORT}/mqtt`);
   try {

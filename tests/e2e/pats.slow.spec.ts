@@ -1,12 +1,15 @@
-/** Readers pat an embedded nara, and its owner learns how many did (docs/explanation/embedding.md). */
+/**
+ * Visitors of a website pat (click) an embedded nara, and its user sees how many did
+ * (docs/explanation/embedding.md).
+ */
 import { expect, test } from "@playwright/test";
-import { embedLine } from "../../src/ui/base/embedding.ts";
+import { naraSnippet } from "../../src/ui/base/embedding.ts";
 import { statusAt } from "../server/support/web-client.ts";
 import { navigateTo, shortName, visitAfterBirth } from "./support/nara-page.ts";
 import { serverForAllTests } from "./support/shared-server.ts";
 import { startWebsite, type Website } from "./support/website.ts";
 
-const server = serverForAllTests("--residents", "1", "--calm-residents");
+const server = serverForAllTests("--residents", "1", "--passive-residents");
 let website: Website;
 
 test.beforeAll(async () => {
@@ -14,41 +17,41 @@ test.beforeAll(async () => {
 });
 test.afterAll(() => website.stop());
 
-test("readers pat a sleeping nara, and its owner sees the count after returning", async ({
+test("visitors pat an offline nara, and its user sees the count after returning", async ({
   page,
   context,
   browser,
 }) => {
   const name = await visitAfterBirth(page, server.url);
-  website.html = embedLine(name, server.url);
-  const reader = await browser.newPage({ hasTouch: true });
-  await reader.goto(website.url);
-  const frame = reader.frameLocator("nara-embed iframe");
-  await expect(frame.getByText("Visit")).toBeVisible();
+  website.html = naraSnippet(name, server.url);
+  const visitor = await browser.newPage({ hasTouch: true });
+  await visitor.goto(website.url);
+  const iframe = visitor.frameLocator("nara-embed iframe");
+  await expect(iframe.getByText("Visit")).toBeVisible();
   await page.close({ runBeforeUnload: true });
-  await expect(frame.getByText("asleep", { exact: true })).toBeVisible();
+  await expect(iframe.getByText("asleep", { exact: true })).toBeVisible();
 
-  const button = frame.getByRole("button", { name: `Pat ${shortName(name)}` });
-  const creature = frame.locator(".creature");
+  const button = iframe.getByRole("button", { name: `Pat ${shortName(name)}` });
+  const creature = iframe.locator(".creature");
   for (const pat of [() => button.tap(), () => button.press("Enter")]) {
-    await reader.reload();
-    await expect(reader.locator("iframe")).toHaveCSS("opacity", "1");
+    await visitor.reload();
+    await expect(visitor.locator("iframe")).toHaveCSS("opacity", "1");
     await expect(creature).toHaveAttribute("data-mood", "asleep");
-    const answer = reader.waitForResponse(`${server.url}/embed/${name}/pat`);
+    const response = visitor.waitForResponse(`${server.url}/embed/${name}/pat`);
     await pat();
     await expect(creature).toHaveAttribute("data-mood", "stirring");
-    await expect(frame.locator("#heart")).toBeVisible();
-    expect((await answer).status()).toBe(204);
+    await expect(iframe.locator("#heart")).toBeVisible();
+    expect((await response).status()).toBe(204);
   }
-  await reader.close();
+  await visitor.close();
   const port = Number(new URL(server.url).port);
-  const otherReader = { method: "POST", from: "127.0.0.2" };
-  expect(await statusAt({ port }, `/embed/${name}/pat`, otherReader)).toBe(204);
+  const otherVisitor = { method: "POST", from: "127.0.0.2" };
+  expect(await statusAt({ port }, `/embed/${name}/pat`, otherVisitor)).toBe(204);
 
-  const owner = await context.newPage();
-  await owner.goto(server.url);
-  await navigateTo(owner, "Me");
-  await owner.getByText("Embed", { exact: true }).click();
-  // The first reader has patted twice, and counts once.
-  await expect(owner.getByText("Visitors have patted your nara 2 times.")).toBeVisible();
+  const userPage = await context.newPage();
+  await userPage.goto(server.url);
+  await navigateTo(userPage, "Me");
+  await userPage.getByText("Embed", { exact: true }).click();
+  // The first visitor has patted twice, but counts only once.
+  await expect(userPage.getByText("Visitors have patted your nara 2 times.")).toBeVisible();
 });

@@ -1,4 +1,7 @@
-/** Two people whose pages are never open at the same time (docs/explanation/friends.md). */
+/**
+ * Store-and-forward between two friends whose pages are never open at the same time
+ * (docs/explanation/friends.md).
+ */
 import { mkdtempSync, readdirSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -15,7 +18,14 @@ let server: TestServer;
 
 async function start(...options: string[]): Promise<void> {
   const souls = join(folder, "souls");
-  server = await startServer("--residents", "2", "--calm-residents", "--souls", souls, ...options);
+  server = await startServer(
+    "--residents",
+    "2",
+    "--passive-residents",
+    "--souls",
+    souls,
+    ...options,
+  );
 }
 
 test.beforeEach(async () => {
@@ -27,10 +37,13 @@ test.afterEach(async () => {
   rmSync(folder, { recursive: true });
 });
 
-/** Each visit is a new browser with the storage of the last one. */
-function person(browser: Browser) {
+/**
+ * Returns a function that runs one session of a user. Each session gets a new browser context with
+ * the storage of the previous session.
+ */
+function createUser(browser: Browser) {
   let storageState: Awaited<ReturnType<ReturnType<Page["context"]>["storageState"]>> | undefined;
-  return async <Result>(visit: (page: Page) => Promise<Result>): Promise<Result> => {
+  return async <Output>(visit: (page: Page) => Promise<Output>): Promise<Output> => {
     const context = await browser.newContext({ ...phone, ...(storageState && { storageState }) });
     const result = await visit(await context.newPage());
     storageState = await context.storageState({ indexedDB: true });
@@ -57,11 +70,11 @@ const allFiles = (): string =>
     .map((entry) => readFileSync(join(entry.parentPath, entry.name), "utf8"))
     .join();
 
-test("they become friends, write across a restart, play, and take their letters along", async ({
+test("two users become friends, write across a server restart, play, and keep their letters on new devices", async ({
   browser,
 }, info) => {
   test.setTimeout(360_000);
-  const [asAna, asBen] = [person(browser), person(browser)];
+  const [asAna, asBen] = [createUser(browser), createUser(browser)];
   const screenshot = (page: Page, name: string) =>
     page.screenshot({ path: info.outputPath(`${name}.png`) });
 
@@ -114,7 +127,7 @@ test("they become friends, write across a restart, play, and take their letters 
     await openView(page, `/nara/${ana}/game`);
     await button(page, "Paper").click();
     await expect(page.getByText("You lead 1–0.")).toBeVisible();
-    // Mail goes out in order, so the move is there when this letter is.
+    // Mail is sent in order, so once this letter is sent, the move has been sent too.
     await openView(page, `/letters/${ana}`);
     await write(page, "Your move.");
   });
@@ -139,7 +152,7 @@ test("they become friends, write across a restart, play, and take their letters 
   await (await download).saveAs(backup);
   await moved.context().close();
 
-  await person(browser)(async (page) => {
+  await createUser(browser)(async (page) => {
     await visitAfterBirth(page, server.url);
     await openView(page, "/settings");
     await page.locator("summary").getByText("I already have a nara").click();

@@ -1,6 +1,6 @@
-/** Two people among residents: the page tells them apart, and calls them by their nicknames. */
+/** The page distinguishes users from residents, and shows users by their nicknames. */
 import { type Browser, expect, type Page, test } from "@playwright/test";
-import { complaintsOf } from "./support/axe.ts";
+import { axeViolationsOf } from "./support/axe.ts";
 import { navigateTo, openView, visitAfterBirth } from "./support/nara-page.ts";
 import { startServer, type TestServer } from "./support/server.ts";
 import { findSoul, storeSoul, storeValue } from "./support/souls.ts";
@@ -8,11 +8,11 @@ import { findSoul, storeSoul, storeValue } from "./support/souls.ts";
 let server: TestServer;
 
 test.beforeEach(async () => {
-  server = await startServer("--residents", "3", "--calm-residents");
+  server = await startServer("--residents", "3", "--passive-residents");
 });
 test.afterEach(() => server.stop());
 
-async function moveIn(browser: Browser, name: string, nickname: string): Promise<Page> {
+async function openNara(browser: Browser, name: string, nickname: string): Promise<Page> {
   const page = await (
     await browser.newContext({ viewport: { width: 390, height: 844 } })
   ).newPage();
@@ -33,9 +33,9 @@ async function moveIn(browser: Browser, name: string, nickname: string): Promise
 const latestEvents = (page: Page) =>
   page.getByRole("list", { name: "Latest events" }).getByRole("listitem");
 
-test("people come before residents, by their nicknames", async ({ browser }) => {
-  const mochi = await moveIn(browser, "zebra-1", "Mochi");
-  const ben = await moveIn(browser, "zebra-2", "Ben");
+test("users are listed before residents, by their nicknames", async ({ browser }) => {
+  const mochi = await openNara(browser, "zebra-1", "Mochi");
+  const ben = await openNara(browser, "zebra-2", "Ben");
   await navigateTo(ben, "Neighbours");
   const person = ben.getByRole("region", { name: "People" }).getByRole("link");
   await expect(person).toHaveText("Mochi", { timeout: 60_000 });
@@ -44,14 +44,14 @@ test("people come before residents, by their nicknames", async ({ browser }) => 
   await expect(residents).toContainText("collects stones");
   await expect(residents.getByRole("listitem")).toHaveCount(3);
   await expect(residents.locator(".person")).toHaveCount(0);
-  expect(await complaintsOf(ben)).toEqual([]);
+  expect(await axeViolationsOf(ben)).toEqual([]);
 
   await person.click();
   await expect(ben).toHaveTitle("Mochi · nara");
   const profile = ben.getByRole("dialog", { name: "Mochi zebra-1" });
   await profile.getByRole("button", { name: "Tease Mochi" }).click();
   await expect(profile.getByRole("list", { name: "Lately" })).toContainText("you tease Mochi");
-  expect(await complaintsOf(ben)).toEqual([]);
+  expect(await axeViolationsOf(ben)).toEqual([]);
 
   const first = latestEvents(mochi).first();
   await expect(first).toContainText("Ben teases you", { timeout: 60_000 });
@@ -61,21 +61,26 @@ test("people come before residents, by their nicknames", async ({ browser }) => 
   await expect(mochi.getByRole("dialog", { name: "Ben zebra-2" })).toBeVisible();
 });
 
-// A nara teases by itself only by chance, so this tease is one that the last visit has stored.
-test("a tease that my nara made by itself is told as its own idea", async ({ page }) => {
+// A nara teases spontaneously only at random, so the test plants such a tease in the stored last
+// visit.
+test("the diary marks a spontaneous tease by the user's nara as unprompted", async ({ page }) => {
   const soul = findSoul("zebra-1", () => true);
   await storeSoul(page, server.url, soul);
   const tease = {
-    ...{
-      id: "1",
-      kind: "social",
-      action: "tease",
-      actor: "zebra-1",
-      target: "fox",
-      about: "zebra-1",
-    },
-    ...{ atMs: Date.now(), icon: "", text: "", detail: "boo", isOwnIdea: true },
-    ...{ signed: true, isEvent: true, isMine: true },
+    id: "1",
+    kind: "social",
+    action: "tease",
+    actor: "zebra-1",
+    target: "fox",
+    about: "zebra-1",
+    atMs: Date.now(),
+    icon: "",
+    text: "",
+    detail: "boo",
+    isOwnIdea: true,
+    signed: true,
+    isEvent: true,
+    isMine: true,
   };
   const lastVisit = { naraId: soul.id, endedAtMs: Date.now(), neighbours: [], news: [tease] };
   await storeValue(page, "last visit", lastVisit);

@@ -1,10 +1,10 @@
-/** The installed app (docs/explanation/phone-app.md). */
+/** The installed app, a PWA (docs/explanation/phone-app.md). */
 import { expect } from "@playwright/test";
 import { test, visitIsStored } from "./support/installable-browser.ts";
 import { visit, visitAfterBirth } from "./support/nara-page.ts";
 import { startServer } from "./support/server.ts";
 
-test("shared text becomes a draft without a connection, and is not sent", async ({
+test("text shared with the offline app becomes a draft, and is not sent", async ({
   openBrowser,
 }) => {
   const browser = await openBrowser();
@@ -17,7 +17,8 @@ test("shared text becomes a draft without a connection, and is not sent", async 
   await expect(page.getByLabel("Message")).toHaveValue("look at https://nara.example");
   await expect(page.getByRole("region", { name: "On their way" })).toHaveCount(0);
 
-  // Another website can cover the page and make the person click "Send" by a double click.
+  // The button is briefly disabled when the window gains the focus, to prevent double-clickjacking:
+  // another website could cover the page and trick the user into clicking "Send".
   const send = page.getByRole("button", { name: "Send" });
   const isDisabledOnFocus = await send.evaluate((button: HTMLButtonElement) => {
     window.dispatchEvent(new Event("focus"));
@@ -41,7 +42,7 @@ test("a visit on the second day offers recovery once", async ({ openBrowser }) =
   await visit(later, server.url);
   await later.getByRole("button", { name: "Set up recovery" }).click();
   await expect(later.getByRole("button", { name: "Show recovery link" })).toBeVisible();
-  // Passkeys cannot work at an IP address.
+  // Passkeys are not offered, because they do not work on an IP address.
   await expect(later.getByRole("button", { name: "Create a passkey" })).toHaveCount(0);
   await expect(later.getByText("Set up recovery")).toHaveCount(0);
   await server.stop();

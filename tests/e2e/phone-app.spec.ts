@@ -1,4 +1,4 @@
-/** The installed app (docs/explanation/phone-app.md). */
+/** The installed app, a PWA (docs/explanation/phone-app.md). */
 import { expect } from "@playwright/test";
 import { test, visitIsStored } from "./support/installable-browser.ts";
 import {
@@ -9,9 +9,7 @@ import {
 } from "./support/nara-page.ts";
 import { startServer } from "./support/server.ts";
 
-test("the app can be installed, and opens when the server is stopped", async ({
-  openBrowser,
-}, testInfo) => {
+test("the app is installable, and opens offline", async ({ openBrowser }, testInfo) => {
   const browser = await openBrowser();
   const server = await startServer("--residents", "1");
   const page = await browser.newPage();

@@ -1,12 +1,15 @@
 import { type Browser, expect, type Locator, type Page, test } from "@playwright/test";
 import { addressIsAnnounced } from "./support/announced-address.ts";
-import { complaintsOf } from "./support/axe.ts";
+import { axeViolationsOf } from "./support/axe.ts";
 import { neighbours, openView, shortName, visitAfterBirth } from "./support/nara-page.ts";
 import { listenToPlaza, type PlazaListener } from "./support/plaza-listener.ts";
 import { startServer, type TestServer } from "./support/server.ts";
 
-/** Naras learn each other's keys from newspapers, which appear every 30 s at first. */
-const acquaintanceMs = 60_000;
+/**
+ * Timeout for discovering neighbours. Naras learn each other's keys from newspapers, which are
+ * initially published every 30 s.
+ */
+const discoveryTimeoutMs = 60_000;
 
 let server: TestServer;
 let plaza: PlazaListener;
@@ -15,7 +18,7 @@ async function open(residents: number): Promise<void> {
   server = await startServer(
     "--residents",
     String(residents),
-    "--calm-residents",
+    "--passive-residents",
     "--mesh-host",
     "127.0.0.1",
   );
@@ -28,7 +31,7 @@ test.afterEach(async () => {
 });
 
 const postcards = (page: Page): Locator => page.getByRole("region", { name: "Postcards" });
-const home = (page: Page): Locator =>
+const returnedCards = (page: Page): Locator =>
   postcards(page).getByRole("list", { name: "Returned postcards" }).getByRole("article");
 
 async function openPostcards(page: Page): Promise<Locator> {
@@ -37,13 +40,13 @@ async function openPostcards(page: Page): Promise<Locator> {
 }
 
 async function write(page: Page, message: string): Promise<void> {
-  const desk = await openPostcards(page);
-  await desk.getByLabel("Message").fill(message);
-  await desk.getByRole("button", { name: "Send" }).click();
+  const region = await openPostcards(page);
+  await region.getByLabel("Message").fill(message);
+  await region.getByRole("button", { name: "Send" }).click();
 }
 
-/** Opens a page in a new browser profile, so it has its own nara. */
-async function moveIn(browser: Browser): Promise<{ page: Page; name: string }> {
+/** Opens a page in a new browser profile, so that it has its own nara. */
+async function openNara(browser: Browser): Promise<{ page: Page; name: string }> {
   const profile = await browser.newContext();
   const page = await profile.newPage();
   return { page, name: await visitAfterBirth(page, server.url) };
@@ -53,18 +56,18 @@ test("a postcard travels through residents and another page, and returns with al
   browser,
 }) => {
   await open(3);
-  const alice = await moveIn(browser);
-  const bob = await moveIn(browser);
+  const alice = await openNara(browser);
+  const bob = await openNara(browser);
   for (const { page, name } of [alice, bob]) {
     await addressIsAnnounced(plaza.messages, name);
-    await expect(neighbours(page)).toHaveCount(4, { timeout: acquaintanceMs });
+    await expect(neighbours(page)).toHaveCount(4, { timeout: discoveryTimeoutMs });
   }
 
-  // As if another app had shared the text with this one.
+  // Open the URL that the Web Share Target uses when another app shares text.
   await openView(alice.page, "/post?text=greetings+from+the+hill");
   await postcards(alice.page).getByRole("button", { name: "Send" }).click();
-  await expect(home(alice.page)).toContainText("greetings from the hill");
-  await expect(home(alice.page)).toBeInViewport({ ratio: 0.9 });
+  await expect(returnedCards(alice.page)).toContainText("greetings from the hill");
+  await expect(returnedCards(alice.page)).toBeInViewport({ ratio: 0.9 });
   await expect(alice.page).toHaveURL(`${server.url}/post`);
   const wall = postcards(alice.page);
   await wall.getByText(/^5 stops in/).click();
@@ -75,13 +78,13 @@ test("a postcard travels through residents and another page, and returns with al
   await expect(bob.page.locator("body")).not.toContainText("greetings from the hill");
   await expect(await openPostcards(bob.page)).toContainText(`From ${shortName(alice.name)}`);
   await expect(postcards(bob.page)).not.toContainText("greetings from the hill");
-  expect(await complaintsOf(alice.page)).toEqual([]);
+  expect(await axeViolationsOf(alice.page)).toEqual([]);
 
-  // The address of "Read" on the first screen, which unfolds the card.
+  // Open the URL of the "Read" link on Home, which expands the card.
   await openView(bob.page, `/post?answer=${alice.name}`);
-  const toAnswer = postcards(bob.page).getByRole("listitem").first();
-  await expect(toAnswer).toContainText("greetings from the hill");
-  await toAnswer.getByRole("button", { name: "🌸" }).click();
+  const receivedCard = postcards(bob.page).getByRole("listitem").first();
+  await expect(receivedCard).toContainText("greetings from the hill");
+  await receivedCard.getByRole("button", { name: "🌸" }).click();
   await expect(wall.getByText("Replies:")).toContainText(`${shortName(bob.name)} 🌸`);
 
   await openView(bob.page, "/album");
@@ -96,23 +99,23 @@ test("a postcard travels through residents and another page, and returns with al
   await album.getByText("greetings from the hill").click();
   await expect(album.getByRole("img", { name: /^greetings from the hill/ })).toBeVisible();
   await expect(album).toContainText(`Stamp from ${shortName(bob.name)}`);
-  expect(await complaintsOf(later)).toEqual([]);
+  expect(await axeViolationsOf(later)).toEqual([]);
   const download = later.waitForEvent("download");
   await album.getByRole("button", { name: "Share" }).click();
   expect((await download).suggestedFilename()).toBe(`${alice.name}-postcard.png`);
 });
 
-test("the page says why a postcard cannot be sent", async ({ page }) => {
+test("the page explains why a postcard cannot be sent", async ({ page }) => {
   await open(0);
   await visitAfterBirth(page, server.url);
   await write(page, "   ");
-  const desk = postcards(page);
-  await expect(desk.getByText("Write a message first.")).toBeVisible();
-  await desk.getByLabel("Message").fill("x".repeat(283));
-  await expect(desk.getByText("Your message is 3 characters too long.")).toBeVisible();
-  await desk.getByLabel("Message").fill("hello?");
-  await desk.getByRole("button", { name: "Send" }).click();
-  await expect(desk.getByText("It'll go out as soon as a neighbour can take it.")).toBeVisible();
-  await expect(home(page)).toHaveCount(0);
-  expect(await complaintsOf(page)).toEqual([]);
+  const region = postcards(page);
+  await expect(region.getByText("Write a message first.")).toBeVisible();
+  await region.getByLabel("Message").fill("x".repeat(283));
+  await expect(region.getByText("Your message is 3 characters too long.")).toBeVisible();
+  await region.getByLabel("Message").fill("hello?");
+  await region.getByRole("button", { name: "Send" }).click();
+  await expect(region.getByText("It'll go out as soon as a neighbour can take it.")).toBeVisible();
+  await expect(returnedCards(page)).toHaveCount(0);
+  expect(await axeViolationsOf(page)).toEqual([]);
 });

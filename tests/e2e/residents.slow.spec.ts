@@ -1,17 +1,20 @@
-/** Getting to know the residents (docs/explanation/residents.md). */
+/** The residents' presents and welcome postcards (docs/explanation/residents.md). */
 import { expect, test } from "@playwright/test";
 import { postcards } from "../../src/locales/es/resident-lines.ts";
 import { withTarget } from "../../src/nara/events/quips.ts";
-import { complaintsOf } from "./support/axe.ts";
-import { ask, exposeWorkerPort } from "./support/commands.ts";
+import { axeViolationsOf } from "./support/axe.ts";
+import { exposeWorkerPort, sendCommand } from "./support/commands.ts";
 import { navigateTo, openView, visit } from "./support/nara-page.ts";
 import { startServer, type TestServer } from "./support/server.ts";
 
-/** Each test has its own, so that it does not carry postcards for the nara of another test. */
+/**
+ * Each test has its own server, so that its nara does not carry postcards for the nara of another
+ * test.
+ */
 let server: TestServer;
 
 test.beforeEach(async ({ context }) => {
-  server = await startServer("--residents", "3", "--calm-residents");
+  server = await startServer("--residents", "3", "--passive-residents");
   await exposeWorkerPort(context);
 });
 
@@ -23,7 +26,7 @@ test("on the second day Pim leaves a present, which stays on Pim's profile", asy
     if (/resident-stories|present-views/.test(request.url())) storyRequests.push(request.url());
   });
   await visit(page, server.url);
-  await ask(page, "setPreferences", [{ nickname: "Ana" }]);
+  await sendCommand(page, "setPreferences", [{ nickname: "Ana" }]);
   await navigateTo(page, "Neighbours");
   const residents = page.getByRole("region", { name: "Residents" });
   await expect(residents).toContainText("collects stones", { timeout: 30_000 });
@@ -37,12 +40,12 @@ test("on the second day Pim leaves a present, which stays on Pim's profile", asy
   await navigateTo(page, "Home");
   await page.clock.setFixedTime(Date.now() + 86_400_000);
   await expect(page.getByText("Pim left something at your door")).toBeVisible();
-  expect(await complaintsOf(page)).toEqual([]);
+  expect(await axeViolationsOf(page)).toEqual([]);
   await page.getByRole("button", { name: "Open", exact: true }).click();
   const present = page.getByRole("region", { name: "From Pim" });
   await expect(present).toBeFocused();
   await expect(present).toContainText("Ana, this is my second-best stone.");
-  expect(await complaintsOf(page)).toEqual([]);
+  expect(await axeViolationsOf(page)).toEqual([]);
   await present.getByRole("button", { name: "Thanks, Pim" }).click();
   await expect(page.getByText("left something at your door")).toBeHidden();
 
@@ -50,18 +53,20 @@ test("on the second day Pim leaves a present, which stays on Pim's profile", asy
   await pim.click();
   await expect(profile).toContainText("You two are on nodding terms");
   await expect(profile.getByRole("region", { name: "From Pim" })).toContainText("second-best");
-  expect(await complaintsOf(page)).toEqual([]);
+  expect(await axeViolationsOf(page)).toEqual([]);
 });
 
 test.describe("in Spanish", () => {
   test.use({ locale: "es" });
 
-  test("the welcome postcard is translated, and follows the user's name", async ({ page }) => {
+  test("the welcome postcard is translated, and updates with the user's nickname", async ({
+    page,
+  }) => {
     await visit(page, server.url);
     await openView(page, "/post");
     const greetings = Object.values(postcards).flatMap(({ welcome }) => welcome);
     for (const nickname of ["Ana", "Bea"]) {
-      await ask(page, "setPreferences", [{ nickname }]);
+      await sendCommand(page, "setPreferences", [{ nickname }]);
       const showsGreeting = async () => {
         const text = (await page.locator("main").textContent()) ?? "";
         return greetings.some((greeting) => text.includes(withTarget(greeting, nickname)));

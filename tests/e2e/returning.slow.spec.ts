@@ -1,33 +1,40 @@
-/** What a person sees after a time away, and on the way from a neighbour to a postcard. */
+/** What Home shows to a user who returns after an absence. */
 
 import { expect, type Page, test } from "@playwright/test";
 import { scene as sceneTexts } from "../../src/locales/en/scene.ts";
-import { complaintsOf } from "./support/axe.ts";
-import { skipNameQuestion, visit } from "./support/nara-page.ts";
+import { axeViolationsOf } from "./support/axe.ts";
+import { skipNamePrompt, visit } from "./support/nara-page.ts";
 import { startServer, type TestServer } from "./support/server.ts";
 import { findSoul, storeSoul } from "./support/souls.ts";
 import { doubleTextSize } from "./support/text-size.ts";
 
-/** Each test has its own, so that it does not meet the nara of another test. */
+/** Each test has its own server, so that its nara does not meet the nara of another test. */
 let server: TestServer;
 
-// A very calm nara would not remember every tease.
+// Use a soul with low chill, because a very chill nara does not store every tease.
 const soul = findSoul("guest-1", ({ chill }) => chill < 50);
 
 test.beforeEach(async ({ page }) => {
-  server = await startServer("--residents", "3", "--calm-residents");
+  server = await startServer("--residents", "3", "--passive-residents");
   await storeSoul(page, server.url, soul);
 });
 
 test.afterEach(() => server.stop());
 
-/** While the page is hidden, its clock is six minutes behind. So it seems to be hidden for that long. */
+/**
+ * Runs in the page. Sets the clock six minutes back while the page is hidden, so that a brief
+ * hiding looks like a six-minute absence.
+ */
 const prepareClock = (): void => {
   const { now } = Date;
   Date.now = () => now() - (document.visibilityState === "hidden" ? 360_000 : 0);
 };
 
-/** The code that notices an absence is loaded late. Only its listener uses the capture phase. */
+/**
+ * Runs in the page. Sets `data-watches-absence` once the lazily loaded code that detects absences
+ * is ready. That code is recognised by its `visibilitychange` listener, the only one in the capture
+ * phase.
+ */
 const markWhenAbsenceIsWatched = (): void => {
   const add = document.addEventListener.bind(document);
   document.addEventListener = (...[type, listener, options]: Parameters<typeof add>): void => {
@@ -47,9 +54,9 @@ const returnAfterHiding = (page: Page): Promise<void> =>
     show("visible");
   });
 
-/** The returned function gives the words of all speech bubbles since now. */
+/** Starts recording speech bubbles, and returns a function that resolves to their texts so far. */
 async function recordSpeech(page: Page): Promise<() => Promise<string[]>> {
-  const said = await page.locator(".things").evaluateHandle((things) => {
+  const speech = await page.locator(".things").evaluateHandle((things) => {
     const words: string[] = [];
     new MutationObserver((changes) => {
       for (const { addedNodes } of changes)
@@ -57,16 +64,14 @@ async function recordSpeech(page: Page): Promise<() => Promise<string[]>> {
     }).observe(things, { childList: true });
     return words;
   });
-  return () => said.jsonValue();
+  return () => speech.jsonValue();
 }
 
-test("a person who returns sees on the first screen what happened in the meantime", async ({
-  page,
-}) => {
+test("a returning user sees on Home what happened during the absence", async ({ page }) => {
   await page.addInitScript(prepareClock);
   await page.addInitScript(markWhenAbsenceIsWatched);
   await visit(page, server.url);
-  await skipNameQuestion(page);
+  await skipNamePrompt(page);
   // A resident teases every newcomer.
   const tease = page
     .getByRole("list", { name: "Latest events" })
@@ -85,10 +90,10 @@ test("a person who returns sees on the first screen what happened in the meantim
     await expect(tease).toBeInViewport({ ratio: 1 });
     expect(await page.evaluate(() => window.scrollY)).toBe(0);
   }
-  expect(await complaintsOf(page)).toEqual([]);
+  expect(await axeViolationsOf(page)).toEqual([]);
 });
 
-test("when a person returns to a hidden page, the nara greets them, and waves at a resident", async ({
+test("when the user returns to a hidden page, the nara greets the user and waves at a resident", async ({
   page,
 }) => {
   await page.addInitScript(prepareClock);
@@ -96,16 +101,16 @@ test("when a person returns to a hidden page, the nara greets them, and waves at
   await visit(page, server.url);
   await expect(page.locator(".latest")).toContainText("teases you", { timeout: 40_000 });
   await expect(page.locator("html")).toHaveAttribute("data-watches-absence");
-  const said = await recordSpeech(page);
+  const speech = await recordSpeech(page);
   await returnAfterHiding(page);
   const greetings = Object.values(sceneTexts.spoken.return).flat();
-  await expect.poll(async () => (await said()).some((one) => greetings.includes(one))).toBe(true);
+  await expect
+    .poll(async () => (await speech()).some((text) => greetings.includes(text)))
+    .toBe(true);
   await expect(page.getByRole("region", { name: "Diary" })).toContainText("you wave at");
 });
 
-test("the first screen promises a sprout for tomorrow, and shows it on the next day", async ({
-  page,
-}) => {
+test("Home promises a sprout for tomorrow, and shows it on the next day", async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   const noon = new Date().setHours(12);
   await page.clock.setFixedTime(noon);
@@ -113,18 +118,16 @@ test("the first screen promises a sprout for tomorrow, and shows it on the next 
   await expect(page.getByText("This is your nara.")).toBeVisible();
   await page.getByRole("button", { name: /^Pat / }).click();
   await expect(page.getByText("It sprouts tomorrow.")).toBeInViewport({ ratio: 1 });
-  expect(await complaintsOf(page)).toEqual([]);
+  expect(await axeViolationsOf(page)).toEqual([]);
   await page.clock.setFixedTime(noon + 86_400_000);
   await expect(page.getByText("A sprout!")).toBeInViewport({ ratio: 1 });
 });
 
-test("with text of twice the size, the button for a stamp is above the navigation", async ({
-  page,
-}) => {
+test("at 200 % text size, the stamp button is above the navigation", async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await doubleTextSize(page);
   await visit(page, server.url);
-  // A resident writes a postcard for every newcomer.
+  // The button appears because a resident sends a postcard to every new nara.
   const button = await page
     .getByRole("link", { name: "Send a stamp" })
     .boundingBox({ timeout: 60_000 });

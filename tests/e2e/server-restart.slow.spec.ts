@@ -1,4 +1,7 @@
-/** What a person finds after a restart of the server (docs/reference/server.md, The backup). */
+/**
+ * What survives a restart of the server, with and without persistence of the residents
+ * (docs/reference/server.md).
+ */
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -16,9 +19,12 @@ import { startServer, type TestServer } from "./support/server.ts";
 import { findSoul, storeSoul } from "./support/souls.ts";
 
 const residents = 3;
-/** Each resident reports that the nara has left. One report costs at most 0.04, and the page rounds to tenths. */
+/**
+ * The maximum clout lost by going offline. Each resident's observation of that costs at most 0.04,
+ * and the page rounds to tenths.
+ */
 const maxCostOfLeaving = residents * 0.04 + 0.11;
-/** A reserved nara gives no clout for postcards. */
+/** A sociable soul, because a reserved nara awards no clout for postcards. */
 const soul = findSoul("guest-1", ({ sociability, chill }) => sociability > 50 && chill < 50);
 
 let folder: string;
@@ -26,7 +32,7 @@ let server: TestServer;
 
 const start = async (...options: string[]): Promise<void> => {
   server = await startServer(
-    ...["--residents", String(residents), "--calm-residents", "--mesh-host", "127.0.0.1"],
+    ...["--residents", String(residents), "--passive-residents", "--mesh-host", "127.0.0.1"],
     ...["--souls", join(folder, "souls"), ...options],
   );
 };
@@ -46,7 +52,9 @@ test.afterEach(async () => {
   rmSync(folder, { recursive: true });
 });
 
-/** Waits until the neighbours have answered. Before that, the page shows what the device has kept. */
+/**
+ * Returns the clout once the neighbours have responded. Until then, the page shows a cached value.
+ */
 async function cloutOn(page: Page): Promise<number> {
   const card = page.getByRole("link", { name: /^Clout/ });
   await expect(card).toBeVisible();
@@ -74,56 +82,56 @@ async function close(page: Page) {
 }
 
 for (const signal of ["SIGTERM", "SIGKILL"] as const) {
-  test(`clout, absent acquaintances and the note are there after ${signal}`, async ({
-    page,
-    browser,
-  }) => {
+  test(`clout, offline neighbours and the note survive ${signal}`, async ({ page, browser }) => {
     await start();
     const clout = await earnClout(page);
     expect(clout).toBeGreaterThan(2 * maxCostOfLeaving);
-    const friend = await browser.newPage();
-    const friendName = await visitAfterBirth(friend, server.url);
+    const neighbour = await browser.newPage();
+    const neighbourName = await visitAfterBirth(neighbour, server.url);
     await navigateTo(page, "Neighbours");
-    await expect(page.getByRole("region", { name: "People" })).toContainText(shortName(friendName));
-    await close(friend);
+    await expect(page.getByRole("region", { name: "People" })).toContainText(
+      shortName(neighbourName),
+    );
+    await close(neighbour);
     await openView(page, "/notebook");
     await page.getByLabel("Your note").fill("milk");
     await page.getByRole("button", { name: "Save" }).click();
     await expect(page.getByText("Saved.", { exact: true })).toBeVisible();
     const storageState = await close(page);
 
-    // The promise is about this time, so the test has to let it pass.
+    // The residents' state is written once a minute, so wait long enough for it to be on disk
+    // before the crash.
     if (signal === "SIGKILL") await new Promise((resolve) => setTimeout(resolve, 120_000));
     await restart(signal);
 
-    const again = await browser.newPage({ storageState });
-    await again.goto(server.url);
-    expect(await cloutOn(again)).toBeGreaterThan(clout - maxCostOfLeaving);
-    await navigateTo(again, "Neighbours");
-    await expect(neighbourLink(again, friendName)).toBeVisible();
-    await openView(again, "/notebook");
-    await expect(again.getByLabel("Your note")).toHaveValue("milk");
-    await close(again);
+    const nextVisit = await browser.newPage({ storageState });
+    await nextVisit.goto(server.url);
+    expect(await cloutOn(nextVisit)).toBeGreaterThan(clout - maxCostOfLeaving);
+    await navigateTo(nextVisit, "Neighbours");
+    await expect(neighbourLink(nextVisit, neighbourName)).toBeVisible();
+    await openView(nextVisit, "/notebook");
+    await expect(nextVisit.getByLabel("Your note")).toHaveValue("milk");
+    await close(nextVisit);
   });
 }
 
-test("with --backup off, a restarted nara gets its memories from its neighbours alone", async ({
+test("with --persist-residents off, a nara's clout survives its own restart, but not the server's", async ({
   page,
   browser,
 }) => {
-  await start("--backup", "off");
+  await start("--persist-residents", "off");
   const clout = await earnClout(page);
   expect(clout).toBeGreaterThan(2 * maxCostOfLeaving);
   const storageState = await close(page);
 
-  const again = await browser.newPage({ storageState });
-  await again.goto(server.url);
-  expect(await cloutOn(again)).toBeGreaterThan(clout - maxCostOfLeaving);
-  await close(again);
+  const nextVisit = await browser.newPage({ storageState });
+  await nextVisit.goto(server.url);
+  expect(await cloutOn(nextVisit)).toBeGreaterThan(clout - maxCostOfLeaving);
+  await close(nextVisit);
 
-  await restart("SIGTERM", "--backup", "off");
-  const afterAll = await browser.newPage({ storageState });
-  await afterAll.goto(server.url);
-  expect(await cloutOn(afterAll)).toBe(0);
-  await close(afterAll);
+  await restart("SIGTERM", "--persist-residents", "off");
+  const afterRestart = await browser.newPage({ storageState });
+  await afterRestart.goto(server.url);
+  expect(await cloutOn(afterRestart)).toBe(0);
+  await close(afterRestart);
 });

@@ -1,4 +1,4 @@
-/** The everyday settings. */
+/** The settings sheet: switches, backup and restore, and sync. */
 import { readFile } from "node:fs/promises";
 import { expect, test } from "@playwright/test";
 import { naraNameOn, openView, shortName, visitAfterBirth } from "./support/nara-page.ts";
@@ -6,7 +6,9 @@ import { serverForAllTests } from "./support/shared-server.ts";
 
 const server = serverForAllTests("--residents", "0");
 
-test("the settings have at most 200 words, and their switches apply at once", async ({ page }) => {
+test("the settings have at most 200 words, and their switches apply immediately", async ({
+  page,
+}) => {
   await visitAfterBirth(page, server.url);
   await openView(page, "/settings");
   const settings = page.getByRole("dialog", { name: "Settings" });
@@ -22,7 +24,7 @@ test("the settings have at most 200 words, and their switches apply at once", as
   await expect(settings.getByLabel("Quiet hours")).toBeChecked();
 });
 
-test("a backup brings a nara back after its person has started over", async ({ page }) => {
+test("a backup restores a nara after its user has started over", async ({ page }) => {
   const name = await visitAfterBirth(page, server.url);
   await openView(page, "/settings?backup");
   await expect(page.getByRole("button", { name: "Save a backup" })).toBeFocused();

@@ -1,13 +1,13 @@
-/** Phones, and people who need large text. */
+/** The layout on phones, and with large text. */
 
 import { expect, test } from "@playwright/test";
-import { complaintsOf } from "./support/axe.ts";
+import { axeViolationsOf } from "./support/axe.ts";
 import { createMemoryDump } from "./support/memory-dump.ts";
 import {
-  importMemories,
+  importDump,
   navigateTo,
   openView,
-  skipNameQuestion,
+  skipNamePrompt,
   visitAfterBirth,
 } from "./support/nara-page.ts";
 import { serverForAllTests } from "./support/shared-server.ts";
@@ -17,7 +17,7 @@ const server = serverForAllTests("--residents", "1");
 
 test.use({ reducedMotion: "no-preference" });
 
-test("the settings and the inspector fit a narrow phone, also with text of twice the size", async ({
+test("the settings and the inspector fit a narrow phone, even at 200 % text size", async ({
   page,
 }) => {
   await page.setViewportSize({ width: 320, height: 640 });
@@ -28,11 +28,14 @@ test("the settings and the inspector fit a narrow phone, also with text of twice
     await openView(page, address);
     const sheet = page.getByRole("dialog");
     await expect(sheet.getByRole("heading", { level: 2 })).toBeInViewport({ ratio: 1 });
-    expect(await sheet.evaluate((one) => one.scrollWidth - one.clientWidth), address).toBe(0);
+    expect(
+      await sheet.evaluate((element) => element.scrollWidth - element.clientWidth),
+      address,
+    ).toBe(0);
   }
 });
 
-test("with text of twice the size, a phone shows the name, the pages and whole titles", async ({
+test("at 200 % text size, a phone shows the name, the navigation and unbroken titles", async ({
   page,
 }) => {
   await page.setViewportSize({ width: 360, height: 640 });
@@ -53,10 +56,11 @@ test("with text of twice the size, a phone shows the name, the pages and whole t
   });
   expect(titleLines).toBe(1);
 
-  // Which kinds of events a newborn remembers by itself depends on its personality.
+  // Import events to get several kinds, because the kinds that a new nara stores depend on its
+  // personality.
   const { dump } = createMemoryDump(100, "citizen-0", Date.now());
   await openView(page, "/under-the-hood/memory");
-  await importMemories(page, dump);
+  await importDump(page, dump);
   await expect(page.getByRole("dialog")).toContainText("100 imported");
   await openView(page, "/under-the-hood/events");
   const kinds = page.locator(".kind-filter");
@@ -64,7 +68,7 @@ test("with text of twice the size, a phone shows the name, the pages and whole t
   expect(await kinds.evaluate((row) => row.scrollWidth - row.clientWidth)).toBe(0);
 });
 
-test("my nara can be carried", async ({ page }) => {
+test("the user's nara can be dragged", async ({ page }) => {
   await visitAfterBirth(page, server.url);
   await expect(page.locator(".pat-answer")).toBeAttached();
   await page.locator(".pat").hover();
@@ -74,30 +78,29 @@ test("my nara can be carried", async ({ page }) => {
   await expect(carried.locator(".creature")).toBeVisible();
 });
 
-test("with text of twice the size, a phone shows the joke of a tease in the diary", async ({
-  page,
-}) => {
+test("at 200 % text size, a phone shows the joke of a tease in the diary", async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await doubleTextSize(page);
   await visitAfterBirth(page, server.url);
   // A resident teases every newcomer.
   const joke = page.locator(".latest-events li", { hasText: "teases you" });
   await expect(joke.getByText(/“.+”/)).toBeVisible({ timeout: 60_000 });
-  expect(await complaintsOf(page)).toEqual([]);
+  expect(await axeViolationsOf(page)).toEqual([]);
 });
 
-test("the first visit says what a nara is, and the next one offers to install the app", async ({
+test("the first visit explains what a nara is, and the next visit offers to install the app", async ({
   page,
 }) => {
   await page.clock.install();
   await page.addInitScript(() => {
-    // Private windows of Chromium install no apps.
+    // Dispatch the event manually, because Chromium does not offer installation in incognito
+    // contexts.
     addEventListener("load", () => dispatchEvent(new Event("beforeinstallprompt")));
   });
   await visitAfterBirth(page, server.url);
   const introduction = page.getByText("This is your nara.");
   await expect(introduction).toBeVisible();
-  await skipNameQuestion(page);
+  await skipNamePrompt(page);
   await page.clock.runFor(10_000);
   await page.reload();
   await expect(page.getByRole("button", { name: "Install" })).toBeVisible();

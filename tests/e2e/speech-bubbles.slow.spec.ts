@@ -1,4 +1,6 @@
-/** What the naras say in the lively first minute, at different sizes of screen and text. */
+/**
+ * The placement of speech bubbles during the busy first minute, at different screen and text sizes.
+ */
 import { expect, type Page, test } from "@playwright/test";
 import { visitAfterBirth } from "./support/nara-page.ts";
 import { serverForAllTests } from "./support/shared-server.ts";
@@ -6,7 +8,7 @@ import { doubleTextSize } from "./support/text-size.ts";
 
 const server = serverForAllTests();
 
-/** Records in each frame which bubbles are visible, and which of them overlap. */
+/** Records, in each animation frame, which bubbles are visible and which of them overlap. */
 const watchBubbles = (page: Page) =>
   page.evaluateHandle(() => {
     const record = { said: new Set<string>(), overlaps: new Set<string>() };
@@ -44,7 +46,7 @@ for (const { width, height, reducedMotion, hasLargeText } of [
     const record = await watchBubbles(page);
     const saidCount = () => record.evaluate(({ said }) => said.size);
     await expect.poll(saidCount, { timeout: 60_000 }).toBeGreaterThanOrEqual(4);
-    // The answer to a pat is a bubble too, and it appears in the middle of a scene.
+    // Pat the nara, because its reaction is another bubble, which appears in the middle of a scene.
     await page.locator(".pat").click();
     await expect.poll(saidCount, { timeout: 60_000 }).toBeGreaterThanOrEqual(7);
     expect(await record.evaluate(({ overlaps }) => [...overlaps])).toEqual([]);

@@ -1,8 +1,8 @@
-/** A note that friends keep comes back in another browser (docs/explanation/stash.md). */
+/** A note that confidants store is recovered in another browser (docs/explanation/stash.md). */
 import { type Browser, expect, type Locator, type Page, test } from "@playwright/test";
-import { complaintsOf } from "./support/axe.ts";
+import { axeViolationsOf } from "./support/axe.ts";
 import {
-  expectQuestionBeforeClosing,
+  expectUnloadPrompt,
   naraNameOn,
   neighbours,
   openView,
@@ -12,7 +12,7 @@ import { startServer, type TestServer } from "./support/server.ts";
 
 let server: TestServer;
 
-const residents = ["--residents", "3", "--calm-residents", "--mesh-host", "127.0.0.1"];
+const residents = ["--residents", "3", "--passive-residents", "--mesh-host", "127.0.0.1"];
 
 test.beforeEach(async () => {
   server = await startServer(...residents);
@@ -22,11 +22,17 @@ test.afterEach(async () => {
   await server.stop();
 });
 
-/** A nara asks for its note 8 s after its start. Friends send it after a hey_there. */
+/**
+ * Timeout for recovering a note. A nara requests its note 8 s after it starts, and confidants also
+ * send it after a hey_there.
+ */
 const recoveryMs = 60_000;
-/** A friend that does not know the nara yet ignores its request, and is asked again after a minute. */
-const friendsMs = 100_000;
-const words = "the key is under the third stone\n– not the second";
+/**
+ * Timeout for finding confidants. A confidant that does not know the nara yet ignores its request,
+ * which is retried after a minute.
+ */
+const replicationMs = 100_000;
+const noteText = "the key is under the third stone\n– not the second";
 
 async function profileIn(browser: Browser) {
   const context = await browser.newContext();
@@ -50,27 +56,27 @@ async function openSettings(page: Page, step: string): Promise<Locator> {
 const confidants = (notebook: Locator): Locator =>
   notebook.getByRole("list", { name: "Confidants" }).getByRole("listitem");
 
-test("a soul that is imported in another browser gets its note back", async ({ browser }) => {
+test("a soul that is imported in another browser recovers its note", async ({ browser }) => {
   test.setTimeout(300_000);
   const first = await profileIn(browser);
   await expect(neighbours(first.page)).toHaveCount(3, { timeout: recoveryMs });
 
   const notebook = await openNotebook(first.page);
-  await notebook.getByLabel("Your note").fill(words);
+  await notebook.getByLabel("Your note").fill(noteText);
   await expect(notebook.getByText("Unsaved changes")).toBeVisible();
   await first.page.keyboard.press("Escape");
   await expect(notebook).toHaveCount(0);
   await openNotebook(first.page);
-  await expect(notebook.getByLabel("Your note")).toHaveValue(words);
+  await expect(notebook.getByLabel("Your note")).toHaveValue(noteText);
   await notebook.getByRole("button", { name: "Save" }).click();
-  await expect(confidants(notebook)).toHaveCount(3, { timeout: friendsMs });
+  await expect(confidants(notebook)).toHaveCount(3, { timeout: replicationMs });
   await expect(notebook.getByText("Your note is safe")).toBeVisible();
   await notebook.getByLabel("Your note").fill("a mistake");
   await expect(notebook.getByText("Saved.", { exact: true })).toHaveCount(0);
-  await expectQuestionBeforeClosing(first.page);
+  await expectUnloadPrompt(first.page);
   await notebook.getByRole("button", { name: "Discard changes" }).click();
-  await expect(notebook.getByLabel("Your note")).toHaveValue(words);
-  expect(await complaintsOf(first.page)).toEqual([]);
+  await expect(notebook.getByLabel("Your note")).toHaveValue(noteText);
+  expect(await axeViolationsOf(first.page)).toEqual([]);
   await first.page.keyboard.press("Escape");
 
   await openView(first.page, "/under-the-hood/nara");
@@ -91,29 +97,31 @@ test("a soul that is imported in another browser gets its note back", async ({ b
   await expect.poll(() => naraNameOn(second.page)).toBe(first.name);
   await expect(newSettings).toHaveCount(0);
 
-  const again = await openNotebook(second.page);
-  await expect(again.getByLabel("Your note")).toHaveValue(words, { timeout: recoveryMs });
-  await expect(confidants(again)).toHaveCount(3, { timeout: recoveryMs });
+  const restoredNotebook = await openNotebook(second.page);
+  await expect(restoredNotebook.getByLabel("Your note")).toHaveValue(noteText, {
+    timeout: recoveryMs,
+  });
+  await expect(confidants(restoredNotebook)).toHaveCount(3, { timeout: recoveryMs });
 
-  await test.step("a note that arrives while the person types appears above the draft", async () => {
-    await again.getByLabel("Your note").fill("milk");
+  await test.step("a note that arrives while the user is typing appears above the draft", async () => {
+    await restoredNotebook.getByLabel("Your note").fill("milk");
     const otherTab = await second.context.newPage();
     await otherTab.goto(`${server.url}/notebook`);
-    await expect(otherTab.getByLabel("Your note")).toHaveValue(words);
+    await expect(otherTab.getByLabel("Your note")).toHaveValue(noteText);
     await otherTab.getByLabel("Your note").fill("bread");
     await otherTab.getByRole("button", { name: "Save" }).click();
-    await expect(again.getByLabel("Your note")).toHaveValue("bread\n\nmilk");
+    await expect(restoredNotebook.getByLabel("Your note")).toHaveValue("bread\n\nmilk");
     await otherTab.close();
   });
 
-  await test.step("the device keeps the note while the server restarts, and new friends get it", async () => {
-    await again.getByRole("button", { name: "Save" }).click();
-    await expect(again.getByText("Saved.", { exact: true })).toBeVisible();
+  await test.step("the note stays on the device during a server restart, and is sent to new confidants", async () => {
+    await restoredNotebook.getByRole("button", { name: "Save" }).click();
+    await expect(restoredNotebook.getByText("Saved.", { exact: true })).toBeVisible();
     await server.stop();
-    await expect(confidants(again)).toHaveCount(0, { timeout: recoveryMs });
-    await expect(again.getByText("Saved on this device")).toBeVisible();
+    await expect(confidants(restoredNotebook)).toHaveCount(0, { timeout: recoveryMs });
+    await expect(restoredNotebook.getByText("Saved on this device")).toBeVisible();
     server = await startServer("--port", new URL(server.url).port, ...residents);
-    await expect(confidants(again)).toHaveCount(3, { timeout: friendsMs });
+    await expect(confidants(restoredNotebook)).toHaveCount(3, { timeout: replicationMs });
   });
   await second.context.close();
 });

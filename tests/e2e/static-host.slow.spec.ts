@@ -1,4 +1,4 @@
-/** The page on a host that has files only, in a subfolder, with a broker elsewhere (docs/how-to/hosting.md). */
+/** The page on a static host, in a subfolder, with an external broker (docs/how-to/hosting.md). */
 import { execFileSync } from "node:child_process";
 import { readFile, writeFile } from "node:fs/promises";
 import { createServer } from "node:http";
@@ -16,7 +16,7 @@ const contentTypes: Readonly<Record<string, string>> = {
   ".svg": "image/svg+xml",
 };
 
-/** Answers like GitHub Pages: addresses without a file get 404.html. */
+/** Starts a file server that, like GitHub Pages, responds to unknown paths with 404.html. */
 async function startStaticHost(folder: string, base: string) {
   const server = createServer(async ({ url = "" }, response) => {
     const path = url.slice(base.length) || "index.html";
@@ -32,7 +32,7 @@ async function startStaticHost(folder: string, base: string) {
   return { url: `http://127.0.0.1:${port}${base}`, stop: () => server.close() };
 }
 
-test("two pages on a static host meet at the broker, and shared links and invitations open there", async ({
+test("two pages on a static host meet on the broker, and deep links and invitations work", async ({
   browser,
 }) => {
   const broker = await startBroker();
@@ -40,7 +40,7 @@ test("two pages on a static host meet at the broker, and shared links and invita
   const base = "/village/";
   const options = ["--base", base, "--plaza", "ws://127.0.0.1:1"];
   execFileSync(process.execPath, ["scripts/build-static.mjs", ...options], { stdio: "pipe" });
-  // The operator changes the broker without a new build.
+  // An operator can change the broker without rebuilding.
   await writeFile(join(folder, "config.json"), JSON.stringify({ plaza: broker.webSocketUrl }));
   const host = await startStaticHost(folder, base);
 
@@ -51,7 +51,7 @@ test("two pages on a static host meet at the broker, and shared links and invita
   await bob.goto(`${host.url}nara/${name}`);
   await naraNameOn(bob);
   await expect(bob.getByRole("dialog", { name })).toBeVisible();
-  // Other websites need a server for this.
+  // Embedding is not offered, because it requires a server.
   await expect(bob.getByText("Embed", { exact: true })).toHaveCount(0);
 
   await alice.getByRole("link", { name: "Invite a friend" }).first().click();

@@ -1,4 +1,7 @@
-/** `--strangers hidden` in real pages. postcards.spec.ts covers the default. */
+/**
+ * `--strangers hidden` in real pages, which hides text written by users who are not friends.
+ * postcards.spec.ts covers the default policy.
+ */
 import { expect, test } from "@playwright/test";
 import { neighbours, openView, shortName, visitAfterBirth } from "./support/nara-page.ts";
 import { startServer, type TestServer } from "./support/server.ts";
@@ -6,11 +9,11 @@ import { startServer, type TestServer } from "./support/server.ts";
 let server: TestServer;
 test.afterEach(() => server.stop());
 
-test("a hidden stranger has no nickname, no postcard and no way to ask for friendship", async ({
+test("a stranger's nickname and postcard text are hidden, and friend requests are not offered", async ({
   browser,
 }) => {
   server = await startServer(
-    ..."--strangers hidden --residents 2 --calm-residents --mesh-host 127.0.0.1".split(" "),
+    ..."--strangers hidden --residents 2 --passive-residents --mesh-host 127.0.0.1".split(" "),
   );
   const [ana, mallory] = [await browser.newPage(), await browser.newPage()];
   const anaName = await visitAfterBirth(ana, server.url);

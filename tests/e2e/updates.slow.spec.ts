@@ -1,21 +1,21 @@
-/** Pages follow the build of their server (docs/explanation/updates.md). */
+/** Pages update themselves to the build of their server (docs/explanation/updates.md). */
 import { expect, type Page } from "@playwright/test";
 import { naraNameOn, visit } from "./support/nara-page.ts";
-import { appIsStored, test } from "./support/two-builds.ts";
+import { appIsCached, test } from "./support/two-builds.ts";
 
 test("a page follows a rollback, but only after the hold-down time", async ({
   page,
   gateway,
-  present,
+  current,
   next,
 }) => {
   const name = await visit(page, gateway.url);
-  await appIsStored(page);
+  await appIsCached(page);
   gateway.forwardTo(next.url);
   await resumeAndReload(page);
-  await appIsStored(page);
+  await appIsCached(page);
 
-  gateway.forwardTo(present.url);
+  gateway.forwardTo(current.url);
   const stateAfterInstall = await page.evaluate(async () => {
     const registration = await navigator.serviceWorker.ready;
     await registration.update();
@@ -26,7 +26,7 @@ test("a page follows a rollback, but only after the hold-down time", async ({
   });
   expect(stateAfterInstall).toBe("redundant");
 
-  // A test cannot set the clock of a service worker, so it backdates the update.
+  // Backdate the last update, because a test cannot set the clock of a service worker.
   await page.evaluate(async () => {
     const cache = await caches.open("last-update");
     const update = await (await cache.match("last-update"))?.json();
@@ -36,25 +36,25 @@ test("a page follows a rollback, but only after the hold-down time", async ({
   expect(await naraNameOn(page)).toBe(name);
 });
 
-test("a visible page updates when its nara meets another version of the tunnel", async ({
+test("a visible page updates when the server offers another version of the tunnel protocol", async ({
   page,
   gateway,
-  present,
+  current,
   next,
 }) => {
   const name = await visit(page, gateway.url);
-  await appIsStored(page);
+  await appIsCached(page);
   const reloaded = page.waitForEvent("load");
   gateway.forwardTo(next.url);
   gateway.changeTunnelVersion();
-  await present.stop();
+  await current.stop();
   await reloaded;
   expect(await naraNameOn(page)).toBe(name);
 });
 
-test("a link with a secret is used only by the new build", async ({ page, gateway, next }) => {
+test("a link with a secret is consumed only by the new build", async ({ page, gateway, next }) => {
   await visit(page, gateway.url);
-  await appIsStored(page);
+  await appIsCached(page);
   gateway.forwardTo(next.url);
   const loads: string[] = [];
   page.on("domcontentloaded", () => loads.push(page.url()));
@@ -66,15 +66,15 @@ test("a link with a secret is used only by the new build", async ({ page, gatewa
 test.describe("without a service worker, as in an embed", () => {
   test.use({ serviceWorkers: "block" });
 
-  test("all tabs follow the one that was loaded last, also after a rollback", async ({
+  test("all tabs switch to the build of the most recently loaded tab, even after a rollback", async ({
     page,
     context,
     gateway,
-    present,
+    current,
     next,
   }) => {
     const name = await visit(page, gateway.url);
-    for (const server of [next, present]) {
+    for (const server of [next, current]) {
       gateway.forwardTo(server.url);
       const reloaded = page.waitForEvent("load");
       expect(await visit(await context.newPage(), gateway.url)).toBe(name);

@@ -1,9 +1,9 @@
-/** Pages follow the build of their server (docs/explanation/updates.md). */
+/** Pages update themselves to the build of their server (docs/explanation/updates.md). */
 import { expect } from "@playwright/test";
 import { naraNameOn, openView, visitAfterBirth } from "./support/nara-page.ts";
-import { appIsStored, test } from "./support/two-builds.ts";
+import { appIsCached, test } from "./support/two-builds.ts";
 
-test("opening a link updates all tabs, which keep their addresses, drafts and memories", async ({
+test("opening a link updates all tabs, which keep their URLs, drafts and events", async ({
   page,
   context,
   gateway,
@@ -11,10 +11,10 @@ test("opening a link updates all tabs, which keep their addresses, drafts and me
 }) => {
   const name = await visitAfterBirth(page, gateway.url);
   await openView(page, "/under-the-hood/events");
-  const memories = page.getByRole("region", { name: "Events, newest first" });
-  const firstEvent = await memories.getByRole("link").last().getAttribute("href");
+  const eventList = page.getByRole("region", { name: "Events, newest first" });
+  const firstEvent = await eventList.getByRole("link").last().getAttribute("href");
   await page.keyboard.press("Escape");
-  await appIsStored(page);
+  await appIsCached(page);
   await openView(page, "/post");
   await page.getByLabel("Message").fill("hello");
   await openView(page, "/notebook");
@@ -31,8 +31,9 @@ test("opening a link updates all tabs, which keep their addresses, drafts and me
   await page.keyboard.press("Escape");
   await openView(page, "/post");
   await expect(page.getByLabel("Message")).toHaveValue("hello");
-  // The new server has no residents, so nobody else could have told the nara about this event.
+  // The new server has no residents, so the event can only have survived the update in the nara's
+  // own ledger.
   await openView(page, "/under-the-hood/events");
-  await expect(memories.locator(`a[href="${firstEvent}"]`)).toBeVisible();
+  await expect(eventList.locator(`a[href="${firstEvent}"]`)).toBeVisible();
   await expect(other).toHaveURL(`${gateway.url}/about#fragment`);
 });

@@ -14,7 +14,7 @@ import { buildFolder, startServerOf, type TestServer } from "./support/server.ts
 
 const legacyCommit = "77891676";
 
-// One after the other, because they share the build.
+// Run the tests serially, because they share the cached legacy build.
 test.describe.configure({ mode: "default", timeout: 300_000 });
 test.use({ serviceWorkers: "allow" });
 
@@ -63,12 +63,12 @@ for (const [engineName, startEngine] of Object.entries({
       });
 
     await click(openTab, "nav a", "Post");
-    await appIsStored(openTab);
+    await appIsCached(openTab);
     await deploy(buildFolder);
     const cleosTab = await (await track(startChromium(launchOptions))).openTab(`${url}/invite`);
     const cleoName = await nameOfNara(cleosTab);
 
-    await test.step("ana accepts a short invitation, which the legacy page calls incomplete", async () => {
+    await test.step("ana accepts a short invitation, which the legacy page rejects as incomplete", async () => {
       const invitation = await ana.openTab(await invitationIn(cleosTab));
       await expectText(invitation, `${cleoName} wants to be your friend`);
       await click(invitation, "dialog button", "Accept");
@@ -76,7 +76,7 @@ for (const [engineName, startEngine] of Object.entries({
       expect(await nameOfNara(invitation)).toBe(anaName);
     });
 
-    await test.step("the tab that was left open has the new build, at the same address", async () => {
+    await test.step("the tab that was left open has the new build, at the same URL", async () => {
       await expect.poll(() => textOf(openTab, "main")).toContain(shortName(cleoName));
       expect(await read(openTab, "location.href")).toBe(`${url}/post`);
       const conversation = await ana.openTab(`${url}/letters/${benName}`);
@@ -85,17 +85,18 @@ for (const [engineName, startEngine] of Object.entries({
     });
   });
 
-  test(`an address that the legacy build does not know strands no tab in ${engineName}`, async ({
+  test(`a URL that the legacy build does not know leaves no tab on the old build in ${engineName}`, async ({
     launchOptions,
   }) => {
     const url = await deploy(buildCommit(legacyCommit));
     const browser = await track(startEngine(launchOptions));
     const openTab = await browser.openTab(`${url}/about#fragment`);
     const name = await nameOfNara(openTab);
-    await appIsStored(openTab);
+    await appIsCached(openTab);
 
     await deploy(buildFolder);
-    // This page comes from the server. The open tab reloads for it too early, and then gives up.
+    // The legacy service worker does not know this path, so the page comes from the server. That
+    // makes the open tab reload too early, after which the legacy build stops trying.
     const newTab = await browser.openTab(`${url}/recovery-options`);
     expect(await nameOfNara(newTab)).toBe(name);
     // Only the new build has the name in this attribute.
@@ -110,7 +111,7 @@ for (const [engineName, startEngine] of Object.entries({
   }) => {
     const url = await deploy(buildCommit(legacyCommit));
     const browser = await track(startEngine(launchOptions));
-    await appIsStored(await browser.openTab(url));
+    await appIsCached(await browser.openTab(url));
 
     await deploy(buildFolder);
     const tab = await browser.openTab(`${url}/keep#not-a-code`);
@@ -119,7 +120,7 @@ for (const [engineName, startEngine] of Object.entries({
   });
 }
 
-/** Replaces the server, on the same port and data folder. @returns its URL */
+/** Replaces the server with another build, on the same port and data folder. Returns its URL. */
 async function deploy(build: string): Promise<string> {
   await server?.stop();
   const options = ["--port", String(port), "--data-dir", dataDir, "--residents", "1"];
@@ -133,7 +134,7 @@ async function track(starting: Promise<Engine>): Promise<Engine> {
   return browser;
 }
 
-const appIsStored = (tab: Tab): Promise<void> =>
+const appIsCached = (tab: Tab): Promise<void> =>
   expect.poll(() => read(tab, "navigator.serviceWorker.controller?.state")).toBe("activated");
 
 const expectText = (tab: Tab, text: string): Promise<void> =>

@@ -1,4 +1,7 @@
-/** The readers of a website are naras in its village (docs/how-to/embedding.md). */
+/**
+ * Website villages: each visitor of a website that embeds a village gets a guest nara in an iframe,
+ * and meets the website's other guests (docs/how-to/embedding.md).
+ */
 import { expect, test } from "@playwright/test";
 import { shortName } from "./support/nara-page.ts";
 import { serverForAllTests } from "./support/shared-server.ts";
@@ -6,7 +9,7 @@ import { startWebsite } from "./support/website.ts";
 
 const server = serverForAllTests("--residents", "1", "--mesh-ports", "off");
 
-test("two readers of a website meet, and one teases the other", async ({ browser }) => {
+test("two guests of a website meet, and one teases the other", async ({ browser }) => {
   const website = await startWebsite();
   website.html = `<script src="${server.url}/embed.js" async></script>`;
   const visit = async () => {

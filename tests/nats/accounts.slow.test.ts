@@ -1,4 +1,4 @@
-/** NATS as operators deploy it: with credentials, TLS, and accounts that have limits. */
+/** Tests NATS as operators deploy it: with credentials, TLS and account limits. */
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { nkeys } from "@nats-io/transport-node";
@@ -8,7 +8,7 @@ import { openCluster } from "../../src/server/cluster/cluster.ts";
 import { parseOptions } from "../../src/server/options/options.ts";
 import { tables } from "../../src/server/store/store.ts";
 import { writeTestCertificate } from "../server/support/certificate.ts";
-import { foldersForFile, refusalOf, serverForTest } from "../server/support/fixtures.ts";
+import { foldersForFile, serverForTest, startupErrorOf } from "../server/support/fixtures.ts";
 import { startNatsCluster, startNatsServer } from "./nats-server.ts";
 
 const newFolder = foldersForFile();
@@ -27,14 +27,14 @@ async function startNats(config: string): Promise<string> {
   return node.url;
 }
 
-/** Opens the cluster as the server and the administration commands do. */
+/** Opens the cluster in the same way as the server and the administration commands. */
 async function open(line: string) {
   const parsed = parseOptions(`--nats ${line}`.split(" "), {});
   if (!parsed.ok || parsed.value.type !== "run") throw new Error(JSON.stringify(parsed));
   const logged: string[] = [];
   const context = createContext(({ text }) => logged.push(text));
   const cluster = await openCluster(context, parsed.value.options);
-  if (!cluster.ok) throw new Error(cluster.refusal);
+  if (!cluster.ok) throw new Error(cluster.error);
   onTestFinished(cluster.value.close);
   return { ...cluster.value, logged };
 }
@@ -44,12 +44,12 @@ async function expectToWork(line: string): Promise<void> {
   expect(await store.table(tables.names).put("alice", hello)).toBe("stored");
 }
 
-/** One account, which all connections use. */
+/** Returns a NATS configuration with a single account, which all connections use. */
 const account = (settings: string, permissions = "{}"): string => `
   accounts { A { users [{ user: al, password: x, permissions: ${permissions} }], ${settings} } }
   no_auth_user: al`;
 
-/** An operator with one account, and the credentials file of a user. */
+/** Returns a NATS configuration with an operator and one account, and a user's credentials file. */
 function createOperator(limits: object) {
   const [operator, system, owner] = [
     nkeys.createOperator(),
@@ -89,14 +89,14 @@ function createOperator(limits: object) {
   };
 }
 
-test("a password with any characters works in the URL and as an option, and is never shown", async () => {
+test("a password with special characters works in the URL and as an option, and is never logged", async () => {
   const url = await startNats(`authorization { user: al, password: "${password}" }`);
   await expectToWork(url.replace("//", `//al:${encodeURIComponent(password)}@`));
   await expectToWork(`${url} --nats-user al --nats-password ${password}`);
   const server = await serverForTest(`--verbose --nats ${url.replace("//", `//al:${password}@`)}`, {
     without: ["--souls"],
   });
-  const error = await refusalOf(`--nats ${url.replace("//", `//al:${password}!@`)}`);
+  const error = await startupErrorOf(`--nats ${url.replace("//", `//al:${password}!@`)}`);
   expect(error).toContain(`NATS at ${url} cannot be used: Authorization Violation`);
   expect(server.stdout() + server.stderr() + error).not.toMatch(/p@ss|ss,w|\/rd|100%/);
 });
@@ -107,7 +107,7 @@ test("a token works in the URL and as an option", async () => {
   await expectToWork(`${url} --nats-token ${password}`);
 });
 
-test("an NKey seed works from a file, and is not shown if it is given in place of the file", async () => {
+test("an NKey seed is read from a file, and is not logged if it is passed instead of the file name", async () => {
   const user = nkeys.createUser();
   const seed = Buffer.from(user.getSeed()).toString();
   const url = await startNats(`authorization { users [{ nkey: ${user.getPublicKey()} }] }`);
@@ -181,31 +181,34 @@ test.for([
 test.for([
   "max_file: 1M, max_consumers: 1",
   "max_file: 1G, max_bytes_required: true, disk_max_stream_bytes: 1MB",
-])("with %s, a full account refuses writes, loses nothing, and keeps leases", async (limits) => {
-  const url = await startNats(account(`jetstream { ${limits} }`));
-  const { store, logged } = await open(url);
-  const table = store.table(tables.mail);
-  const keys: string[] = [];
-  for (const bytes of [50_000, 1000, 1]) {
-    let result = "stored";
-    while (result === "stored") {
-      result = await table.create(`${keys.length}`, new Uint8Array(bytes));
-      if (result === "stored") keys.push(`${keys.length}`);
+])(
+  "with %s, a full account rejects writes, loses no data, and still grants leases",
+  async (limits) => {
+    const url = await startNats(account(`jetstream { ${limits} }`));
+    const { store, logged } = await open(url);
+    const table = store.table(tables.mail);
+    const keys: string[] = [];
+    for (const bytes of [50_000, 1000, 1]) {
+      let result = "stored";
+      while (result === "stored") {
+        result = await table.create(`${keys.length}`, new Uint8Array(bytes));
+        if (result === "stored") keys.push(`${keys.length}`);
+      }
+      expect(result).toBe("full");
     }
-    expect(result).toBe("full");
-  }
-  expect(await table.put("0", new Uint8Array(200_000))).toBe("full");
-  expect(await table.get("0")).toHaveLength(50_000);
-  expect(await table.create("0", hello)).toBe("exists");
-  expect(await table.put("0", new Uint8Array(50_000))).toBe("stored");
-  expect(new Set(await table.list(""))).toEqual(new Set(keys));
-  expect(logged).toEqual([expect.stringContaining("the table mail refuses writes")]);
+    expect(await table.put("0", new Uint8Array(200_000))).toBe("full");
+    expect(await table.get("0")).toHaveLength(50_000);
+    expect(await table.create("0", hello)).toBe("exists");
+    expect(await table.put("0", new Uint8Array(50_000))).toBe("stored");
+    expect(new Set(await table.list(""))).toEqual(new Set(keys));
+    expect(logged).toEqual([expect.stringContaining("the table mail rejects writes")]);
 
-  const restarted = await open(url);
-  expect(await restarted.leases.take("village")).toBeDefined();
-  await table.delete("0");
-  expect([await table.create("new", hello), store.trouble()]).toEqual(["stored", ""]);
-});
+    const restarted = await open(url);
+    expect(await restarted.leases.take("village")).toBeDefined();
+    await table.delete("0");
+    expect([await table.create("new", hello), store.outage()]).toEqual(["stored", ""]);
+  },
+);
 
 const tier = { disk_storage: 400 * 1024 ** 2, streams: -1, max_bytes_required: true };
 

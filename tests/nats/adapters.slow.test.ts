@@ -1,8 +1,8 @@
-/** The bus and the store on real NATS nodes, also while nodes fail. */
+/** Tests the bus and the store on real NATS nodes, including node failures. */
 
 import { setTimeout as sleep } from "node:timers/promises";
 import { afterAll, expect, onTestFinished, test } from "vitest";
-import { accept, refuse } from "../../src/nara/base/outcome.ts";
+import { err, ok } from "../../src/nara/base/result.ts";
 import { maxBusMessageBytes } from "../../src/server/cluster/bus.ts";
 import { busAcceptance, neverMs } from "../../src/server/cluster/bus-acceptance.ts";
 import { createNatsBus } from "../../src/server/cluster/nats-bus.ts";
@@ -10,13 +10,13 @@ import { openNatsLink } from "../../src/server/cluster/nats-link.ts";
 import { createNatsStore } from "../../src/server/cluster/nats-store.ts";
 import type { Store } from "../../src/server/store/store.ts";
 import { bytesOf, storeAcceptance } from "../../src/server/store/store-acceptance.ts";
-import { refusalOf } from "../server/support/fixtures.ts";
+import { startupErrorOf } from "../server/support/fixtures.ts";
 import { expectLegacyData, writeLegacyData } from "../server/support/legacy-store.ts";
 import { startRelay } from "../server/support/relay.ts";
 import { startNatsCluster, startNatsServer } from "./nats-server.ts";
 
 const hello = Uint8Array.of(1);
-const letters = { name: "letters", keptMs: neverMs, maxEntries: 10_000 };
+const letters = { name: "letters", ttlMs: neverMs, maxEntries: 10_000 };
 const log = (): void => {};
 
 async function startNode(...settings: Parameters<typeof startNatsServer>) {
@@ -27,7 +27,7 @@ async function startNode(...settings: Parameters<typeof startNatsServer>) {
 
 async function join(...urls: readonly string[]) {
   const opened = await openNatsLink({ urls, log });
-  if (!opened.ok) throw new Error(opened.refusal);
+  if (!opened.ok) throw new Error(opened.error);
   const link = opened.value;
   const [bus, store] = [createNatsBus(link, log), createNatsStore(link, log)];
   onTestFinished(() => store.close().then(link.close));
@@ -37,13 +37,14 @@ async function join(...urls: readonly string[]) {
 }
 type Joined = Awaited<ReturnType<typeof join>>;
 
-/** Starts `change`, and expects that both servers connect again and reach each other. */
-async function expectMove(here: Joined, there: Joined, change: () => unknown) {
+/** Calls `change`, and expects both servers to reconnect and to reach each other again. */
+async function expectReconnect(here: Joined, there: Joined, change: () => unknown) {
   await Promise.all([here.reconnected(), there.reconnected(), change()]);
-  // NATS handles a connection in order, so after this the older subscriptions are active again.
+  // NATS processes a connection's commands in order, so the older subscriptions are active again
+  // once this one is.
   await there.bus.subscribe("other", () => undefined).ready;
-  expect(await here.bus.request("echo", hello, neverMs)).toEqual(accept(hello));
-  expect(here.bus.trouble()).toBe("");
+  expect(await here.bus.request("echo", hello, neverMs)).toEqual(ok(hello));
+  expect(here.bus.outage()).toBe("");
 }
 
 busAcceptance("NATS", async () => {
@@ -67,46 +68,46 @@ storeAcceptance("three NATS nodes", async () => {
   return { store: { ...store, table }, pass: sleep };
 });
 
-test("one address that works is enough, and a refusal says why, without the password", async () => {
+test("one working address is enough, and a connection error gives the reason without the password", async () => {
   const [plain, locked] = [
     await startNode([], false),
     await startNode(["--user", "al", "--pass", "s@cret"]),
   ];
   const withPassword = (url: string, password: string) => url.replace("://", `://al:${password}@`);
   await join(plain.url, withPassword(locked.url, "s%40cret"));
-  const refusals = {
-    [plain.url]: "it has no JetStream",
+  const errorsByUrl = {
+    [plain.url]: "JetStream is not enabled",
     [locked.url]: "Authorization Violation",
     "nats://127.0.0.1:1": "connect ECONNREFUSED",
   };
-  for (const [url, why] of Object.entries(refusals)) {
-    const line = await refusalOf(`--nats ${withPassword(url, "secret")}`);
-    expect(line).toContain(`NATS at ${url} cannot be used: ${why}`);
+  for (const [url, reason] of Object.entries(errorsByUrl)) {
+    const line = await startupErrorOf(`--nats ${withPassword(url, "secret")}`);
+    expect(line).toContain(`NATS at ${url} cannot be used: ${reason}`);
     expect(line).not.toContain("secret");
   }
 });
 
-test("without NATS, the bus reaches its own server and the store waits; trouble begins later", async () => {
+test("without NATS, the bus still delivers locally and store operations wait; the outage is reported later", async () => {
   const node = await startNode();
   const [here, there] = [await join(node.url), await join(node.url)];
   const table = here.store.table(letters);
   await table.put("alice", hello);
   there.bus.subscribe("echo", async (message) => message);
   await there.bus.subscribe("hangs", () => new Promise(() => {})).ready;
-  const open = here.bus.request("hangs", hello, neverMs);
+  const pending = here.bus.request("hangs", hello, neverMs);
   node.signal("SIGKILL");
-  expect(await open).toEqual(refuse("lost"));
+  expect(await pending).toEqual(err("lost"));
   const waiting = Promise.all([table.get("alice"), table.list("a"), table.create("bob", hello)]);
-  expect(await there.bus.request("echo", hello, neverMs)).toEqual(accept(hello));
-  expect([here.bus.trouble(), here.store.trouble()]).toEqual(["", ""]);
+  expect(await there.bus.request("echo", hello, neverMs)).toEqual(ok(hello));
+  expect([here.bus.outage(), here.store.outage()]).toEqual(["", ""]);
   const reason = await new Promise(here.bus.onLost);
   expect(reason).toBe(`NATS cannot be reached at ${node.url}`);
-  expect([here.bus.trouble(), here.store.trouble()]).toEqual([reason, reason]);
-  await expectMove(here, there, node.restart);
+  expect([here.bus.outage(), here.store.outage()]).toEqual([reason, reason]);
+  await expectReconnect(here, there, node.restart);
   expect(await waiting).toEqual([hello, ["alice"], "stored"]);
 });
 
-test("closing the store ends the operations that wait", async () => {
+test("closing the store fails its pending operations", async () => {
   const node = await startNode();
   const { store } = await join(node.url);
   await node.stop();
@@ -115,19 +116,19 @@ test("closing the store ends the operations that wait", async () => {
   expect(await waiting).toBe("failed");
 });
 
-test("servers leave a node that hangs or ends", async () => {
+test("servers fail over from a node that hangs or exits", async () => {
   const [first, second] = [await startNode(), await startNode()];
   const [here, there] = [await join(first.url, second.url), await join(first.url, second.url)];
   await there.bus.subscribe("echo", async (message) => message).ready;
-  await expectMove(here, there, () => {
+  await expectReconnect(here, there, () => {
     first.signal("SIGSTOP");
     here.bus.publish("fills the socket", new Uint8Array(maxBusMessageBytes));
   });
   first.signal("SIGCONT");
-  await expectMove(here, there, second.stop);
+  await expectReconnect(here, there, second.stop);
 });
 
-test("a table gets the limits of the server that has started last, and keeps its entries", async () => {
+test("a table gets the limits of the most recently started server, and keeps its entries", async () => {
   const { url } = await startNode();
   const small = (await join(url)).store.table({ ...letters, maxEntries: 1 });
   expect([await small.put("a", hello), await small.put("b", hello)]).toEqual(["stored", "full"]);
@@ -136,19 +137,21 @@ test("a table gets the limits of the server that has started last, and keeps its
 });
 
 test.for(["SIGKILL", "SIGSTOP"] as const)(
-  "while a node gets %s, each key is created by one server, and none is lost",
+  "when a node receives %s, each key is created by exactly one server, and none is lost",
   async (signal) => {
     const { urls, nodes, stop } = await startNatsCluster();
     onTestFinished(stop);
     const servers = [await join(...urls), await join(...urls.toReversed())];
     const keys = Array.from({ length: 40 }, (_, index) => `key ${index}`);
-    // The node is the leader of some of these tables.
+    // With six tables, the failing node is the leader of some of them.
     const specs = [..."abcdef"].map((name) => ({ ...letters, name }));
     const tables = specs.map((spec) => servers.map(({ store }) => store.table(spec)));
     await Promise.all(tables.flat().map((table) => table.list("")));
     const createAll = async (pair: (typeof tables)[number], index: number) => {
       for (const key of keys) {
-        const creating = Promise.all(pair.map((table, at) => table.create(key, bytesOf(`${at}`))));
+        const creating = Promise.all(
+          pair.map((table, server) => table.create(key, bytesOf(`${server}`))),
+        );
         if (index === 0 && key === "key 10") nodes[0]?.signal(signal);
         const results = await creating;
         expect(results.toSorted()).toEqual(["exists", "stored"]);
@@ -160,7 +163,7 @@ test.for(["SIGKILL", "SIGSTOP"] as const)(
   },
 );
 
-test("names, villages, mailboxes and waiting mail of version 0.2 keep working in NATS", async () => {
+test("names, villages, mailboxes and pending mail of version 0.2 keep working in NATS", async () => {
   const { url } = await startNode();
   await writeLegacyData((await join(url)).store);
   const relay = await startRelay(["--nats", url], { without: ["--souls"] });

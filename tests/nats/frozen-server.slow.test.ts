@@ -1,3 +1,3 @@
-import { clusterStory } from "./cluster-story.ts";
+import { describeFailover } from "./failover-scenario.ts";
 
-clusterStory({ villages: 4, villageSize: 4, signal: "SIGSTOP", waitsForBoot: true });
+describeFailover({ villages: 4, villageSize: 4, signal: "SIGSTOP", waitsForBoot: true });

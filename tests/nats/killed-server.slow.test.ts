@@ -1,3 +1,3 @@
-import { clusterStory } from "./cluster-story.ts";
+import { describeFailover } from "./failover-scenario.ts";
 
-clusterStory({ villages: 2, villageSize: 2, signal: "SIGKILL", waitsForBoot: false });
+describeFailover({ villages: 2, villageSize: 2, signal: "SIGKILL", waitsForBoot: false });

@@ -1,4 +1,6 @@
-/** An operator moves a server from its data folder to a cluster and back, with `export` and `import`. */
+/**
+ * Tests migrating a server from its data folder to a cluster and back, with `export` and `import`.
+ */
 import { join } from "node:path";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { createNara, type LibraryNara } from "../../src/index.ts";
@@ -9,7 +11,12 @@ import { createNatsStore } from "../../src/server/cluster/nats-store.ts";
 import { currentFormat, writeFormat } from "../../src/server/store/format.ts";
 import { tables } from "../../src/server/store/store.ts";
 import { admin, adminError } from "../server/support/admin.ts";
-import { filesIn, foldersForFile, refusalOf, residentsOf } from "../server/support/fixtures.ts";
+import {
+  filesIn,
+  foldersForFile,
+  residentsOf,
+  startupErrorOf,
+} from "../server/support/fixtures.ts";
 import { type RunningRelay, startRelay } from "../server/support/relay.ts";
 import { startNatsCluster, startNatsServer } from "./nats-server.ts";
 
@@ -24,21 +31,23 @@ async function startWith(data: readonly string[]) {
   return relay;
 }
 
-/** Each visit is from a new device that has only the soul, so all its data comes from the server. */
-async function visit({ server }: RunningRelay, user?: LibraryNara): Promise<LibraryNara> {
+/**
+ * Starts a nara on a new device that has only the soul, so that all its data comes from the server.
+ */
+async function connect({ server }: RunningRelay, user?: LibraryNara): Promise<LibraryNara> {
   const identity = user && { soul: user.soul, name: user.name };
   const nara = await createNara({ server: server.url, device: createMemoryDevice(), ...identity });
   onTestFinished(nara.stop);
   nara.start();
-  await eventually(() => expect(guidesOf(nara)).toHaveLength(2));
+  await eventually(() => expect(bootstrapPeersOf(nara)).toHaveLength(2));
   return nara;
 }
 
 const keyOf = (nara: LibraryNara): string => nara.view().me.publicKey;
-const guidesOf = (nara: LibraryNara): string[] =>
+const bootstrapPeersOf = (nara: LibraryNara): string[] =>
   nara
     .view()
-    .neighbours.flatMap(({ name, isGuide }) => (isGuide ? name : []))
+    .neighbours.flatMap(({ name, isBootstrapPeer }) => (isBootstrapPeer ? name : []))
     .toSorted();
 const lettersOf = async (nara: LibraryNara, friend: LibraryNara) =>
   (await unwrap(nara.historyWith(keyOf(friend))))
@@ -46,7 +55,7 @@ const lettersOf = async (nara: LibraryNara, friend: LibraryNara) =>
     .toSorted();
 const vapidKeysIn = (folder: string) => Object.values(filesIn(join(folder, "store", "push-keys")));
 
-test("users in two villages lose nothing on the way to a cluster and back, and no name can be taken", async () => {
+test("users in two villages lose no data in a migration to a cluster and back, and keep their names", async () => {
   const [first, last, file] = [newFolder(), newFolder(), join(newFolder(), "export.gz")];
   const nats = await startNatsCluster();
   onTestFinished(nats.stop);
@@ -57,15 +66,18 @@ test("users in two villages lose nothing on the way to a cluster and back, and n
   ];
 
   const original = await startWith(inFirst);
-  const alice = await visit(original);
-  const bob = await visit(original);
-  const villages = [guidesOf(alice), guidesOf(bob)];
+  const alice = await connect(original);
+  const bob = await connect(original);
+  const villages = [bootstrapPeersOf(alice), bootstrapPeersOf(bob)];
   expect(villages[0]).not.toEqual(villages[1]);
   await unwrap(alice.acceptInvitation((await unwrap(bob.invite())).code));
   await eventually(() => expect(bob.view().friends.all).toHaveLength(1));
 
   const letters: string[] = [];
-  /** One letter reaches Bob's synced data. The other one is still waiting for him when both have left. */
+  /**
+   * Writes two letters and stops both naras. The first letter reaches the recipient's synced data,
+   * and the second stays pending in the mailbox.
+   */
   async function writeAndLeave(writer: LibraryNara, reader: LibraryNara, data: string[]) {
     const write = async (): Promise<void> => {
       letters.push(`letter ${letters.length}`);
@@ -83,21 +95,21 @@ test("users in two villages lose nothing on the way to a cluster and back, and n
     await writer.stop();
   }
 
-  /** Bob returns first, so he would get Alice's village if his own were forgotten. */
+  /** Bob returns first, so he would be assigned Alice's village if his own assignment were lost. */
   async function expectNothingLost(relays: readonly [RunningRelay, RunningRelay]) {
     for (const relay of relays) {
       expect(residentsOf(relay.server)).toEqual(residentsOf(original.server));
-      expect((await relay.shakeHands("eve")).outcome).toMatch(/^1008 blocked/);
+      expect((await relay.handshake("eve")).outcome).toMatch(/^1008 blocked/);
       for (const name of [alice.name, bob.name, ...villages.flat()]) {
-        const { outcome } = await relay.shakeHands(name, { keyOwner: "mallory" });
+        const { outcome } = await relay.handshake(name, { keyOwner: "mallory" });
         expect(outcome).toBe(`1008 the name ${name} belongs to another key here`);
       }
     }
-    const reader = await visit(relays[0], bob);
+    const reader = await connect(relays[0], bob);
     await eventually(async () => expect(await lettersOf(reader, alice)).toEqual(letters));
-    const writer = await visit(relays[1], alice);
+    const writer = await connect(relays[1], alice);
     await eventually(async () => expect(await lettersOf(writer, bob)).toEqual(letters));
-    expect([guidesOf(writer), guidesOf(reader)]).toEqual(villages);
+    expect([bootstrapPeersOf(writer), bootstrapPeersOf(reader)]).toEqual(villages);
     return { writer, reader };
   }
 
@@ -112,7 +124,7 @@ test("users in two villages lose nothing on the way to a cluster and back, and n
   expect(await adminError("import", file, "--replace", ...inNats)).toContain("Stop it first");
 
   await writeAndLeave(writer, reader, inNats);
-  // The cluster is still running, as during a backup.
+  // Export while the cluster is running, as a backup would.
   await admin("export", file, ...inNats);
   await Promise.all(cluster.map((relay) => relay.stop()));
   await admin("import", file, ...inLast);
@@ -122,7 +134,7 @@ test("users in two villages lose nothing on the way to a cluster and back, and n
   expect(withoutHead(vapidKeysIn(last))).toEqual(withoutHead(vapidKeysIn(first)));
   await single.stop();
 
-  // The same file restores the cluster, and undoes later changes.
+  // Importing the same file restores the cluster, and undoes later changes.
   await admin("unblock", "eve", ...inNats);
   await admin("block", "bob-later", ...inNats);
   expect(await adminError("import", file, ...inNats)).toContain("not empty");
@@ -132,18 +144,18 @@ test("users in two villages lose nothing on the way to a cluster and back, and n
   await expectNothingLost([restored, restored]);
 }, 300_000);
 
-test("the server and the commands refuse newer data in NATS, and leave it intact", async () => {
+test("the server and the commands reject data of a newer format in NATS, and leave it intact", async () => {
   const node = await startNatsServer();
   onTestFinished(node.stop);
   const link = await unwrap(openNatsLink({ urls: [node.url], log: () => {} }));
   onTestFinished(link.close);
   const store = createNatsStore(link, () => {});
   await writeFormat(store, currentFormat + 1);
-  // The newer version allows more entries than this one.
+  // Simulate a newer version that allows more entries than the current one.
   const maxEntries = tables.pushKeys.maxEntries + 1;
   const larger = store.table({ ...tables.pushKeys, maxEntries });
   for (let key = 0; key < maxEntries; key += 1) await larger.put(`${key}`, Uint8Array.of(1));
-  expect(await refusalOf(`--nats ${node.url}`)).toContain("written by a newer version");
+  expect(await startupErrorOf(`--nats ${node.url}`)).toContain("written by a newer version");
   expect(await adminError("status", "--nats", node.url)).toContain("written by a newer version");
   expect(await larger.list("")).toHaveLength(maxEntries);
 });

@@ -1,4 +1,4 @@
-/** Real NATS nodes with JetStream on free ports of 127.0.0.1, for tests. */
+/** Starts real NATS nodes with JetStream on free ports of 127.0.0.1, for tests. */
 import { existsSync, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { delimiter, join } from "node:path";
@@ -9,7 +9,7 @@ export interface NatsServer {
   /** `nats://127.0.0.1:port`. */
   readonly url: string;
   signal(name: NodeJS.Signals): void;
-  /** Starts a node that has ended again, with its port and its data. */
+  /** Restarts a node that has exited, with the same port and data. */
   restart(): Promise<void>;
   /** Kills the node, and deletes its data. */
   stop(): Promise<void>;
@@ -58,7 +58,7 @@ export async function startNatsServer(
   };
 }
 
-/** Three nodes. JetStream may not have elected its leader yet. */
+/** Starts three nodes. JetStream may not have elected a leader yet when the promise resolves. */
 export async function startNatsCluster(options: readonly string[] = []): Promise<NatsCluster> {
   const { first } = await freeRange();
   const routes = [0, 1, 2].map((index) => `nats://127.0.0.1:${first + index}`);

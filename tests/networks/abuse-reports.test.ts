@@ -1,6 +1,9 @@
-/** A user reports an item, and the operator reads the report (docs/how-to/administration.md). */
+/**
+ * Tests abuse reports, from the user who reports an item to the operator who reads the report
+ * (docs/how-to/administration.md).
+ */
 import { expect, test } from "vitest";
-import type { Outcome } from "../../src/nara/base/outcome.ts";
+import type { Result } from "../../src/nara/base/result.ts";
 import type { ApiParams } from "../../src/nara/base/server-api.ts";
 import { encodeGo } from "../../src/nara/codec/go-types.ts";
 import { type Postcard, postcard } from "../../src/nara/mesh/wire/protocol.ts";
@@ -18,7 +21,10 @@ type ReportParams = ApiParams<"report.send">;
 const named = ({ name, runtime }: Nara) => ({ name, key: runtime.me.publicKey });
 const keyPairOf = (name: string) => realCrypto.keyPair(seedOf(`${name} of the seed`));
 
-/** Eve has written two letters to her friend Ana. `sent` has the requests of Ana's nara. */
+/**
+ * Creates a scene in which Eve has written two letters to her friend Ana. `sent` records the
+ * `report.send` requests of Ana's nara.
+ */
 async function start() {
   const log: string[] = [];
   const sent: ReportParams[] = [];
@@ -48,10 +54,10 @@ async function start() {
       print: (line: string) => lines.push(line),
     };
     const result = await reportsCommand.run(args, deps);
-    return result.ok ? lines.join("\n") : result.refusal;
+    return result.ok ? lines.join("\n") : result.error;
   };
   const latestId = () => log.at(-1)?.split(" ").at(-1);
-  const send = (params: ReportParams, reporter = ana): Promise<Outcome<unknown>> =>
+  const send = (params: ReportParams, reporter = ana): Promise<Result<unknown>> =>
     during(connectionOf(reporter).request("report.send", params));
   const sendAndShow = async (params: ReportParams, reporter = ana) => {
     expect((await send(params, reporter)).ok).toBe(true);
@@ -61,7 +67,7 @@ async function start() {
   return { ...network, ana, eve, log, sent, reports, latestId, send, sendAndShow, reportLetter };
 }
 
-test("a reported letter is proven, logged without its text, stored once, and can be dismissed", async () => {
+test("a reported letter has proven authorship, is logged without its text, is stored once, and can be dismissed", async () => {
   const { log, reports, latestId, reportLetter } = await start();
   await reportLetter();
   await reportLetter();
@@ -75,7 +81,7 @@ test("a reported letter is proven, logged without its text, stored once, and can
   expect(await reports(latestId())).toContain("there is no report");
 });
 
-test("a reporter cannot put words into another nara's mouth", async () => {
+test("a reporter cannot attribute forged text to another nara", async () => {
   const { open, sent, sendAndShow, reportLetter } = await start();
   await reportLetter();
   const [honest] = sent;
@@ -94,7 +100,7 @@ test("a reporter cannot put words into another nara's mouth", async () => {
   expect(await show({}, bob)).toContain("unproven");
 });
 
-test("an author who has erased their nara is still proven, but not under another erased name", async () => {
+test("authorship is still proven after the author is erased, but not under another erased name", async () => {
   const { open, eve, sent, sendAndShow, reportLetter, during, connectionOf, store, clock } =
     await start();
   await reportLetter();
@@ -124,7 +130,7 @@ test("a postcard proves its author, or else its first signer", async () => {
   expect(await show({ ...signed, message: "Worse" })).toContain("unproven");
   const forged = withHop(newPostcard("bob", "Boo", 1n), "eve", keyPairOf("eve"), 1n);
   expect(await show(forged)).toContain("passed on");
-  expect(await send(paramsOf("{"))).toEqual({ ok: false, refusal: "invalid" });
+  expect(await send(paramsOf("{"))).toEqual({ ok: false, error: "invalid" });
 });
 
 test("a reported profile shows its nickname, and no text can control the operator's terminal", async () => {
@@ -137,7 +143,7 @@ test("a reported profile shows its nickname, and no text can control the operato
   expect(shown).toContain("> \\u001b[2J\\u000d\\u202e\n> Authorship: proven");
 });
 
-test("one client IP can send only so many reports in a day", async () => {
+test("reports have a daily quota per client IP", async () => {
   const { ana, eve, during } = await start();
   const results = await during(
     Promise.all(
@@ -146,7 +152,7 @@ test("one client IP can send only so many reports in a day", async () => {
       ),
     ),
   );
-  expect(results.flatMap((result) => (result.ok ? [] : result.refusal))).toEqual([
+  expect(results.flatMap((result) => (result.ok ? [] : result.error))).toEqual([
     expect.stringContaining("any more reports today"),
   ]);
 });

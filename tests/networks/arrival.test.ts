@@ -1,4 +1,7 @@
-/** What a page with guides does not receive, because it would learn nothing from it (bench/villages.ts). */
+/**
+ * Tests that a page with bootstrap peers (residents of its own server) is not sent redundant data
+ * (bench/villages.ts).
+ */
 import { expect, test } from "vitest";
 import { fromUtf8 } from "../../src/nara/codec/utf8.ts";
 import { meshUrl } from "../../src/nara/mesh/wire/protocol.ts";
@@ -10,14 +13,17 @@ interface WireEvent {
   readonly social?: { readonly reason: string };
 }
 
-/** The parsed answers that the device with this number has got at this path. */
-const answersTo = ({ mesh }: WatchedNetwork, device: number, path: string) =>
+/**
+ * Returns the parsed bodies of the successful responses that the device at 100.64.0.`device` has
+ * received for `path`.
+ */
+const responsesTo = ({ mesh }: WatchedNetwork, device: number, path: string) =>
   mesh.traffic
     .filter(({ from, request }) => from === `100.64.0.${device}` && request.target.startsWith(path))
     .filter(({ response }) => response.status === 200)
     .map(({ response }) => JSON.parse(fromUtf8(response.body)));
 
-test("a page learns of a nara that has left long ago from one guide only", async () => {
+test("a page learns about a long-departed nara from only one bootstrap peer", async () => {
   const network = await startWatchedNetwork(true);
   const { clock, open } = network;
   const early = open("early");
@@ -31,26 +37,28 @@ test("a page learns of a nara that has left long ago from one guide only", async
 
   const reasons = page.runtime.ledger
     .about("early")
-    .map((one) => one.kind === "social" && one.payload.reason);
+    .map((event) => event.kind === "social" && event.payload.reason);
   expect(reasons).toContain("wave");
   expect(page.runtime.lives.lifeOf("early").online).toBe("OFFLINE");
-  const lists = answersTo(network, 5, "/acquaintances").map((answer) => JSON.stringify(answer));
+  const lists = responsesTo(network, 5, "/acquaintances").map((response) =>
+    JSON.stringify(response),
+  );
   expect(lists.length).toBeGreaterThan(6);
   expect(lists.filter((list) => list.includes('"early"'))).toHaveLength(1);
-  const fetched: WireEvent[] = answersTo(network, 5, "/events/sync").flatMap(
+  const fetched: WireEvent[] = responsesTo(network, 5, "/events/sync").flatMap(
     ({ events }) => events ?? [],
   );
   const ofEarly = fetched.filter(({ emitter, svc }) => emitter === "early" && svc === "social");
   expect(ofEarly.filter(({ social }) => social?.reason === "wave").length).toBeLessThanOrEqual(2);
 });
 
-test("zines to a page pass on no evidence of others, but zines between guides do", async () => {
+test("zines to a page omit the heartbeats of other naras, but zines between bootstrap peers include them", async () => {
   const network = await startWatchedNetwork(true);
   network.open("page");
   await network.clock.pass({ minutes: 1 });
   const before = network.mesh.traffic.length;
   await network.clock.pass({ minutes: 10 });
-  const passedOnTo = (device: number): number =>
+  const countForwardedHeartbeats = (device: number): number =>
     network.mesh.traffic
       .slice(before)
       .filter(({ request }) => request.target === "/gossip/zine")
@@ -61,7 +69,7 @@ test("zines to a page pass on no evidence of others, but zines between guides do
       .map(({ body }): { from: string; events: WireEvent[] } => JSON.parse(fromUtf8(body)))
       .flatMap(({ from, events }) => events.filter(({ emitter }) => emitter !== from))
       .filter(({ social }) => social?.reason === "still-here").length;
-  expect(answersTo(network, 4, "/gossip/zine").length).toBeGreaterThan(0);
-  expect(passedOnTo(4)).toBe(0);
-  expect(passedOnTo(1)).toBeGreaterThan(0);
+  expect(responsesTo(network, 4, "/gossip/zine").length).toBeGreaterThan(0);
+  expect(countForwardedHeartbeats(4)).toBe(0);
+  expect(countForwardedHeartbeats(1)).toBeGreaterThan(0);
 });

@@ -1,5 +1,5 @@
 /**
- * Eight naras vote about a checkpoint of one of them
+ * Tests checkpoint consensus in a network of eight naras
  * (docs/reference/protocol/mesh-runtime-checkpoints.md §5, Weaknesses 1 to 3).
  */
 import { expect, test } from "vitest";
@@ -9,16 +9,16 @@ import { fromUtf8, utf8 } from "../../src/nara/codec/utf8.ts";
 import { formatAttestation } from "../../src/nara/events/checkpoint.ts";
 import { newSyncEvent, type SyncEvent, signSyncEvent } from "../../src/nara/events/sync-event.ts";
 import type { Nara } from "../../src/nara/nara.ts";
-import { chainOf } from "../../src/nara/services/checkpoints/checkpoints-view.ts";
+import { listCheckpointsAbout } from "../../src/nara/services/checkpoints/checkpoints-view.ts";
 import type { CheckpointVote } from "../../src/nara/services/checkpoints/messages.ts";
 import type { CheckpointView } from "../../src/nara/view/view.ts";
-import { faultsOf } from "../support/fit-to-send.ts";
+import { validateSentMessage } from "../support/message-validation.ts";
 import { createNetwork, type Network, realCrypto, seedOf } from "../support/network.ts";
 
 const others = ["bob", "carol", "dave", "erin", "frank", "grace"];
 const startS = 1_800_000_000n;
 /**
- * Alice's birth. Honest neighbours report slightly different times, because their clocks differ.
+ * Alice's true start time. Honest neighbours report slightly different times because of clock skew.
  */
 const aliceStartS = startS - 5_000_000n;
 const keyPairOf = (name: string): KeyPair => realCrypto.keyPair(seedOf(`${name} of the seed`));
@@ -30,7 +30,9 @@ interface EightNaras {
 }
 
 /**
- * Starts alice and seven others, and waits until they may vote. @param last starts the eighth nara.
+ * Starts alice and seven other naras, and waits until they are eligible to vote.
+ *
+ * @param last starts the eighth nara
  */
 async function joinEight(last: (network: Network) => Nara = joinAs("heidi")): Promise<EightNaras> {
   const network = createNetwork({ startNs: startS * 1_000_000_000n });
@@ -45,26 +47,35 @@ const joinAs =
   (network: Network): Nara =>
     network.join(name);
 
-/** Adds an observation of alice by `by` to the ledgers of all naras. It is from before their start. */
+/**
+ * Adds an observation about alice, signed by `by`, to the ledger of each nara in `all`. The
+ * observation is dated before the network started.
+ */
 async function addObservation({ all }: EightNaras, by: string, payload: object): Promise<void> {
   const event = newSyncEvent("observation", (startS - 100n) * 1_000_000_000n, {
-    ...{ observer: by, subject: "alice", importance: 3n },
+    observer: by,
+    subject: "alice",
+    importance: 3n,
     ...payload,
   });
   const signed = signSyncEvent(event as SyncEvent, by, keyPairOf(by));
-  for (const nara of all) await nara.runtime.intake.take([signed], { path: "sync", from: by });
+  for (const nara of all) await nara.runtime.ingestion.ingest([signed], { path: "sync", from: by });
 }
 
-/** Six observers report seven restarts, and births that differ by up to ten seconds. */
+/**
+ * Lets six observers report seven restarts of alice, with start times that differ by up to ten
+ * seconds.
+ */
 async function addObservationsOfAlice(village: EightNaras): Promise<void> {
-  for (const [at, by] of others.entries()) {
-    const start_time = aliceStartS + BigInt(at * 2);
+  for (const [index, by] of others.entries()) {
+    const start_time = aliceStartS + BigInt(index * 2);
     await addObservation(village, by, { type: "restart", start_time, restart_num: 7n });
   }
   await village.network.clock.pass({ seconds: 5 });
 }
 
-const chain = (nara: Nara): readonly CheckpointView[] => chainOf(nara.runtime, "alice");
+const chain = (nara: Nara): readonly CheckpointView[] =>
+  listCheckpointsAbout(nara.runtime, "alice");
 const votersOf = (checkpoint: CheckpointView | undefined): readonly string[] =>
   checkpoint?.voters.filter(({ isSubject }) => !isSubject).map(({ name }) => name) ?? [];
 
@@ -77,21 +88,21 @@ test("eight naras create a checkpoint about one of them, with at least five veri
     expect(chain(nara)).toHaveLength(1);
     const [checkpoint] = chain(nara);
     expect(new Set(votersOf(checkpoint)).size).toBeGreaterThanOrEqual(5);
-    expect(checkpoint?.figures.restarts).toBe(7);
-    const startedAtS = BigInt((checkpoint?.figures.firstSeenAtMs ?? 0) / 1000);
+    expect(checkpoint?.stats.restarts).toBe(7);
+    const startedAtS = BigInt((checkpoint?.stats.firstSeenAtMs ?? 0) / 1000);
     expect(startedAtS - aliceStartS).toBeLessThanOrEqual(60n);
   }
   expect(alice.view().checkpoints.ballot?.outcome).toEqual({
-    is: "agreed",
+    status: "agreed",
     id: chain(alice)[0]?.id,
   });
-  expect(all[1]?.view().checkpoints.answers).toMatchObject([{ subject: "alice", agreed: true }]);
+  expect(all[1]?.view().checkpoints.castVotes).toMatchObject([{ subject: "alice", agreed: true }]);
   expect(network.published("nara/checkpoint/propose")).toHaveLength(1);
   expect(network.published("nara/checkpoint/final")).toHaveLength(1);
   const traffic = network.broker.traffic.filter(({ topic }) => topic.startsWith("nara/checkpoint"));
   expect(new Set(traffic.map(({ qos }) => qos))).toEqual(new Set([1]));
   expect(traffic.length).toBeGreaterThanOrEqual(8);
-  expect(traffic.flatMap(faultsOf)).toEqual([]);
+  expect(traffic.flatMap(validateSentMessage)).toEqual([]);
   expect(network.errors).toEqual([]);
 });
 
@@ -110,7 +121,7 @@ test("a newcomer accepts a checkpoint that arrived before the newspapers of its 
   expect(chain(newcomer).map(({ id }) => id)).toEqual([checkpoint?.id]);
 });
 
-test("the next checkpoint has the id of the previous one", async () => {
+test("a checkpoint references the id of the previous checkpoint", async () => {
   const { network, alice, all } = await joinEight();
   await alice.proposeCheckpoint();
   await network.clock.pass({ minutes: 11 });
@@ -126,8 +137,8 @@ test("the next checkpoint has the id of the previous one", async () => {
 
 test("naras whose clocks differ agree in a second round", async () => {
   const { network, alice, all } = await joinEight();
-  for (const [at, by] of others.entries()) {
-    const start_time = aliceStartS + BigInt(at * 15);
+  for (const [index, by] of others.entries()) {
+    const start_time = aliceStartS + BigInt(index * 15);
     const only = { network, alice, all: all.filter(({ name }) => name === by) };
     await addObservation(only, by, { type: "restart", start_time, restart_num: 7n });
     // Each nara knows only its own observations.
@@ -136,20 +147,23 @@ test("naras whose clocks differ agree in a second round", async () => {
   await network.clock.pass({ seconds: 5 });
   await alice.proposeCheckpoint();
   await network.clock.pass({ minutes: 2 });
-  expect(alice.view().checkpoints.ballot).toMatchObject({ round: 2, outcome: { is: "agreed" } });
+  expect(alice.view().checkpoints.ballot).toMatchObject({
+    round: 2,
+    outcome: { status: "agreed" },
+  });
   const [checkpoint] = chain(alice);
-  expect(checkpoint?.figures.restarts).toBe(7);
+  expect(checkpoint?.stats.restarts).toBe(7);
   expect(votersOf(checkpoint).length).toBeGreaterThanOrEqual(5);
   expect(network.published("nara/checkpoint/propose").map(({ round }) => round)).toEqual([1, 2]);
   expect(chain(all[4]!)).toEqual(chain(alice));
 });
 
-test("one liar among eight changes the result only within the tolerance", async () => {
+test("one dishonest voter among eight changes the result only within the tolerance", async () => {
   const honest = await joinEight();
   await addObservationsOfAlice(honest);
   await honest.alice.proposeCheckpoint();
   await honest.network.clock.pass({ minutes: 2 });
-  const truth = chain(honest.alice)[0]?.figures;
+  const truth = chain(honest.alice)[0]?.stats;
 
   const withLiar = await joinEight(joinAsLiar("mallory"));
   await addObservationsOfAlice(withLiar);
@@ -158,13 +172,13 @@ test("one liar among eight changes the result only within the tolerance", async 
   const [checkpoint] = chain(withLiar.alice);
   expect(withLiar.network.published("nara/checkpoint/vote", "mallory").length).toBeGreaterThan(0);
   expect(votersOf(checkpoint)).not.toContain("mallory");
-  expect(checkpoint?.figures.restarts).toBe(truth?.restarts);
-  const offMs = (checkpoint?.figures.firstSeenAtMs ?? 0) - (truth?.firstSeenAtMs ?? 0);
+  expect(checkpoint?.stats.restarts).toBe(truth?.restarts);
+  const offMs = (checkpoint?.stats.firstSeenAtMs ?? 0) - (truth?.firstSeenAtMs ?? 0);
   expect(Math.abs(offMs)).toBeLessThanOrEqual(60_000);
-  expect(Math.abs((checkpoint?.figures.uptimeS ?? 0) - (truth?.uptimeS ?? 0))).toBeLessThan(61);
+  expect(Math.abs((checkpoint?.stats.uptimeS ?? 0) - (truth?.uptimeS ?? 0))).toBeLessThan(61);
 });
 
-test("if the plaza is lost during a vote there is no checkpoint, and a later vote succeeds", async () => {
+test("a plaza outage during a vote yields no checkpoint, and a later vote succeeds", async () => {
   const { network, alice, all } = await joinEight();
   await alice.proposeCheckpoint();
   await network.clock.advance(500);
@@ -174,13 +188,13 @@ test("if the plaza is lost during a vote there is no checkpoint, and a later vot
   await network.clock.pass({ minutes: 3 });
   for (const nara of all) expect(chain(nara)).toEqual([]);
   expect(alice.view().checkpoints.ballot?.outcome).toEqual({
-    is: "failed",
-    why: "the plaza connection dropped during the vote",
+    status: "failed",
+    reason: "the plaza connection dropped during the vote",
   });
-  const asked = await alice.proposeCheckpoint();
-  expect(asked).toEqual({
+  const result = await alice.proposeCheckpoint();
+  expect(result).toEqual({
     ok: false,
-    refusal: "Your nara was offline recently. Try again in a few minutes.",
+    error: "Your nara was offline recently. Try again in a few minutes.",
   });
   await network.clock.pass({ minutes: 10 });
   expect((await alice.proposeCheckpoint()).ok).toBe(true);
@@ -194,12 +208,12 @@ test("a vote with too few voters fails and reports their number", async () => {
   expect((await alice.proposeCheckpoint()).ok).toBe(true);
   await network.clock.pass({ minutes: 5 });
   expect(alice.view().checkpoints.ballot?.outcome).toEqual({
-    is: "failed",
-    why: "only 4 of the 5 required votes came in",
+    status: "failed",
+    reason: "only 4 of the 5 required votes came in",
   });
 });
 
-test("a nara that is disconnected during its vote does not use the earlier votes", async () => {
+test("a nara that is disconnected during its vote discards the votes received so far", async () => {
   const { network, alice, all } = await joinEight();
   expect((await alice.proposeCheckpoint()).ok).toBe(true);
   while (alice.view().checkpoints.ballot?.votes.length === 0) await network.clock.advance(10);
@@ -208,57 +222,57 @@ test("a nara that is disconnected during its vote does not use the earlier votes
   for (const nara of all) expect(chain(nara)).toEqual([]);
 });
 
-test("a proposal needs six online neighbours and two minutes of listening", async () => {
+test("a proposal requires six online neighbours and two minutes of being connected", async () => {
   const network = createNetwork();
   const alice = network.join("alice");
   for (const name of others.slice(0, 5)) network.join(name);
   await network.clock.pass({ minutes: 1 });
   expect(await alice.proposeCheckpoint()).toEqual({
     ok: false,
-    refusal: "Your nara has only just started. Try again in a few minutes.",
+    error: "Your nara has only just started. Try again in a few minutes.",
   });
   await network.clock.pass({ minutes: 5 });
   expect(await alice.proposeCheckpoint()).toEqual({
     ok: false,
-    refusal: "A vote needs 6 neighbours online (currently 5). Try again later.",
+    error: "A vote needs 6 neighbours online (currently 5). Try again later.",
   });
   expect(network.published("nara/checkpoint")).toEqual([]);
 });
 
-test("a nara has one vote at a time, and none while its last checkpoint is recent", async () => {
+test("a nara runs one vote at a time, and none while its last checkpoint is recent", async () => {
   const { network, alice } = await joinEight();
   expect((await alice.proposeCheckpoint()).ok).toBe(true);
   expect(await alice.proposeCheckpoint()).toEqual({
     ok: false,
-    refusal: "A vote is already in progress. Wait for the result.",
+    error: "A vote is already in progress. Wait for the result.",
   });
   await network.clock.pass({ minutes: 1 });
   expect(await alice.proposeCheckpoint()).toEqual({
     ok: false,
-    refusal: "Your nara already has a recent checkpoint. Try again in ten minutes.",
+    error: "Your nara already has a recent checkpoint. Try again in ten minutes.",
   });
 });
 
-/** Joins a nara that signs wrong numbers in its votes. */
+/** Returns a function that starts a nara which signs false values in its votes. */
 function joinAsLiar(name: string) {
   const keyPair = keyPairOf(name);
   const falsify = (payload: Uint8Array): Uint8Array => {
-    const said = JSON.parse(fromUtf8(payload));
-    said.observation = { restarts: 900_000, total_uptime: 90_000_000, start_time: 400_000_000 };
-    const { observation, as_of_time, version } = said;
+    const wireVote = JSON.parse(fromUtf8(payload));
+    wireVote.observation = { restarts: 900_000, total_uptime: 90_000_000, start_time: 400_000_000 };
+    const { observation, as_of_time, version } = wireVote;
     const vote = {
-      ...said,
+      ...wireVote,
       version: BigInt(version),
       as_of_time: BigInt(as_of_time),
-      last_seen_checkpoint_id: said.last_seen_checkpoint_id ?? "",
+      last_seen_checkpoint_id: wireVote.last_seen_checkpoint_id ?? "",
       observation: {
         restarts: BigInt(observation.restarts),
         total_uptime: BigInt(observation.total_uptime),
         start_time: BigInt(observation.start_time),
       },
     } as CheckpointVote;
-    said.signature = encodeBase64(keyPair.sign(utf8(formatAttestation(vote))));
-    return utf8(JSON.stringify(said));
+    wireVote.signature = encodeBase64(keyPair.sign(utf8(formatAttestation(vote))));
+    return utf8(JSON.stringify(wireVote));
   };
   return (network: Network): Nara => {
     const { plaza } = network.broker;
@@ -277,21 +291,21 @@ function joinAsLiar(name: string) {
   };
 }
 
-test("a visitor that asks again and again has a checkpoint with its true start time after ten minutes", async () => {
+test("a visitor that keeps proposing gets a checkpoint with its true start time within ten minutes", async () => {
   const { clock, join } = createNetwork();
   for (let index = 1; index <= 7; index++) join(`resident-${index}`, { meshIp: `10.0.0.${index}` });
   await clock.pass({ seconds: 20 });
   const visitor = join("visitor", { meshIp: "10.0.0.99" });
   const { lastStartAtMs: startedAtMs } = visitor.view().me;
-  for (let asked = 0; asked < 60; asked++) {
+  for (let attempt = 0; attempt < 60; attempt++) {
     await visitor.proposeCheckpoint();
     await clock.pass({ seconds: 10 });
   }
-  const [checkpoint, ...others] = chainOf(visitor.runtime, "visitor");
+  const [checkpoint, ...others] = listCheckpointsAbout(visitor.runtime, "visitor");
   expect(others).toEqual([]);
   const ageS = ((checkpoint?.asOfMs ?? 0) - startedAtMs) / 1000;
-  expect(Math.abs((checkpoint?.figures.uptimeS ?? 0) - ageS)).toBeLessThan(10);
-  const errorMs = Math.abs((checkpoint?.figures.firstSeenAtMs ?? 0) - startedAtMs);
+  expect(Math.abs((checkpoint?.stats.uptimeS ?? 0) - ageS)).toBeLessThan(10);
+  const errorMs = Math.abs((checkpoint?.stats.firstSeenAtMs ?? 0) - startedAtMs);
   expect(errorMs).toBeLessThan(10_000);
 });
 
@@ -301,5 +315,5 @@ test("a newcomer without a mesh gets a checkpoint after its first minutes", asyn
   await network.clock.pass({ seconds: 140 });
   expect((await ivan.proposeCheckpoint()).ok).toBe(true);
   await network.clock.pass({ minutes: 2 });
-  expect(ivan.view().checkpoints.ballot?.outcome?.is).toBe("agreed");
+  expect(ivan.view().checkpoints.ballot?.outcome?.status).toBe("agreed");
 });

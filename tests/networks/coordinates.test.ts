@@ -1,3 +1,5 @@
+/** Tests how naras measure round-trip times and derive network coordinates from them. */
+
 import { expect, test } from "vitest";
 import { maxCoordinateMs } from "../../src/nara/base/limits.ts";
 import { fromUtf8, utf8 } from "../../src/nara/codec/utf8.ts";
@@ -8,7 +10,7 @@ import { createNetwork, type Network } from "../support/network.ts";
 
 const crypto = createSimulatedCrypto();
 
-/** The round-trip time between all naras in this network, ms. */
+/** The round-trip time between any two naras in these tests. */
 const rttMs = 24;
 
 async function startTwoNaras(runForS: number) {
@@ -30,7 +32,7 @@ async function fetchCoordinates(
   network: Network,
   meshIp: string,
 ): Promise<Record<string, number> | null> {
-  const asking = network.mesh
+  const pending = network.mesh
     .join("100.64.9.9")
     .send(
       meshUrl(meshIp),
@@ -38,15 +40,13 @@ async function fetchCoordinates(
       { deadlineMs: 5000, maxBodyBytes: 1000 },
     );
   await network.clock.advance(1000);
-  const answer = await asking;
-  if (!answer.ok) throw new Error(answer.refusal.why);
-  return JSON.parse(fromUtf8(answer.value.body)).coordinates;
+  const response = await pending;
+  if (!response.ok) throw new Error(response.error.message);
+  return JSON.parse(fromUtf8(response.value.body)).coordinates;
 }
 
-const distance = (one: Record<string, number>, other: Record<string, number>): number =>
-  Math.hypot((one.x ?? 0) - (other.x ?? 0), (one.y ?? 0) - (other.y ?? 0)) +
-  (one.height ?? 0) +
-  (other.height ?? 0);
+const distance = (a: Record<string, number>, b: Record<string, number>): number =>
+  Math.hypot((a.x ?? 0) - (b.x ?? 0), (a.y ?? 0) - (b.y ?? 0)) + (a.height ?? 0) + (b.height ?? 0);
 
 test("two naras measure their round-trip time every 30 s, sign it, and publish their coordinates", async () => {
   const { network, alice } = await startTwoNaras(28);
@@ -63,7 +63,7 @@ test("two naras measure their round-trip time every 30 s, sign it, and publish t
   expect(network.errors).toEqual([]);
 });
 
-test("after an hour the distance of their coordinates matches the round-trip time", async () => {
+test("after an hour, the distance between two naras' coordinates matches their round-trip time", async () => {
   const { network } = await startTwoNaras(3600);
   const alice = await fetchCoordinates(network, "100.64.0.1");
   const bob = await fetchCoordinates(network, "100.64.0.2");
@@ -71,7 +71,7 @@ test("after an hour the distance of their coordinates matches the round-trip tim
   expect(Math.abs(distance(alice, bob) - rttMs)).toBeLessThan(5);
 });
 
-test("a nara that comes back learns its round-trip time from a howdy", async () => {
+test("a returning nara learns its round-trip time from a howdy", async () => {
   const { network, alice, bob } = await startTwoNaras(70);
   expect(alice.view().neighbours[0]?.name).toBe("bob");
   void bob.stop();
@@ -84,7 +84,7 @@ test("a nara that comes back learns its round-trip time from a howdy", async () 
   });
 });
 
-test("a nara that cannot be called publishes no coordinates", async () => {
+test("an unreachable nara publishes no coordinates", async () => {
   const network = createNetwork({ crypto });
   network.join("alice");
   await network.clock.pass({ minutes: 6 });
@@ -93,22 +93,22 @@ test("a nara that cannot be called publishes no coordinates", async () => {
   for (const { Status } of newspapers) expect(Status).not.toHaveProperty("coordinates");
 });
 
-test("false coordinates of a neighbour do not give a nara absurd coordinates", async () => {
+test("bogus coordinates from a neighbour do not push a nara's own coordinates out of range", async () => {
   const network = createNetwork({ crypto, meshLatencyMs: rttMs / 2 });
   network.join("alice", { meshIp: "100.64.0.1" });
   network.join("bob", { meshIp: "100.64.0.2" });
   const lies = ["1e308", "-1e308", "1e5", "null", "NaN", '"x"'];
-  let answers = 0;
+  let tampered = 0;
   network.mesh.tamper((response) => {
     if (!fromUtf8(response.body).includes('"coordinates"')) return response;
-    const lie = lies[answers++ % lies.length];
-    const place = `{"x":${lie},"y":${lie},"height":${lie},"error":${lie}}`;
-    return { ...response, body: utf8(`{"coordinates":${place},"name":"bob"}`) };
+    const lie = lies[tampered++ % lies.length];
+    const coordinates = `{"x":${lie},"y":${lie},"height":${lie},"error":${lie}}`;
+    return { ...response, body: utf8(`{"coordinates":${coordinates},"name":"bob"}`) };
   });
   await network.clock.pass({ minutes: 20 });
   network.mesh.tamper(undefined);
-  const place = await fetchCoordinates(network, "100.64.0.1");
-  for (const length of Object.values(place ?? {})) {
+  const position = await fetchCoordinates(network, "100.64.0.1");
+  for (const length of Object.values(position ?? {})) {
     expect(Number.isFinite(length) && Math.abs(length) <= maxCoordinateMs).toBe(true);
   }
   expect(network.errors).toEqual([]);

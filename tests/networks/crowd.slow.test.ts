@@ -1,4 +1,6 @@
-/** Many naras that join within seconds. (docs/explanation/scale.md) */
+/**
+ * Tests that howdys are limited when many naras join within seconds (docs/explanation/scale.md).
+ */
 import { expect, test } from "vitest";
 import type { Plaza } from "../../src/nara/base/ports.ts";
 import { maxHowdyBytes } from "../../src/nara/services/presence/howdy.ts";
@@ -6,16 +8,16 @@ import { createSimulatedCrypto } from "../../src/nara/testing/simulated-crypto.t
 import { createNetwork, type Network, onlineStates } from "../support/network.ts";
 
 const crowdSize = 40;
-/** Each nara verifies so slowly that messages wait in its inbox. */
+/** Simulated verification time, long enough that messages queue up in each inbox. */
 const verifyMs = 1_500;
 
-/** The number of howdys to each nara. */
-function countAnswers(network: Network): ReadonlyMap<unknown, number> {
-  const answers = new Map<unknown, number>();
+/** Counts the published howdys by recipient. */
+function countHowdys(network: Network): ReadonlyMap<unknown, number> {
+  const howdyCounts = new Map<unknown, number>();
   for (const { To: to } of network.published("nara/plaza/howdy")) {
-    answers.set(to, (answers.get(to) ?? 0) + 1);
+    howdyCounts.set(to, (howdyCounts.get(to) ?? 0) + 1);
   }
-  return answers;
+  return howdyCounts;
 }
 
 async function joinOneByOne(
@@ -30,7 +32,7 @@ async function joinOneByOne(
   }
 }
 
-test("at most twelve naras answer each hey_there of a crowd, even if messages wait in their inboxes", {
+test("at most twelve naras respond to each hey_there of a crowd, even if their inboxes are backlogged", {
   timeout: 120_000,
 }, async () => {
   const network = createNetwork({ verifyMs, crypto: createSimulatedCrypto() });
@@ -41,12 +43,12 @@ test("at most twelve naras answer each hey_there of a crowd, even if messages wa
   }
   await network.clock.pass({ seconds: 25 });
 
-  const answers = countAnswers(network);
-  // The first nara finds an empty plaza.
-  expect(answers.size).toBeGreaterThanOrEqual(crowdSize - 1);
-  expect(Math.max(...answers.values())).toBeLessThanOrEqual(12);
-  // The last newcomer gets howdys like the first one.
-  expect(answers.get(`nara-${crowdSize - 1}`)).toBeGreaterThanOrEqual(3);
+  const howdyCounts = countHowdys(network);
+  // The first nara gets no howdy, because the plaza is still empty.
+  expect(howdyCounts.size).toBeGreaterThanOrEqual(crowdSize - 1);
+  expect(Math.max(...howdyCounts.values())).toBeLessThanOrEqual(12);
+  // The last newcomer must still get howdys.
+  expect(howdyCounts.get(`nara-${crowdSize - 1}`)).toBeGreaterThanOrEqual(3);
   const howdys = network.broker.traffic.filter(({ topic }) => topic === "nara/plaza/howdy");
   expect(Math.max(...howdys.map(({ payload }) => payload.length))).toBeLessThanOrEqual(
     maxHowdyBytes,
@@ -56,7 +58,7 @@ test("at most twelve naras answer each hey_there of a crowd, even if messages wa
   expect(network.errors).toEqual([]);
 });
 
-test("at most twelve naras answer each hey_there if a crowd gets its messages much later than others", {
+test("at most twelve naras respond to each hey_there, even if a crowd receives its messages with a long delay", {
   timeout: 120_000,
 }, async () => {
   const network = createNetwork({ plazaLatencyMs: 200, crypto: createSimulatedCrypto() });
@@ -73,12 +75,12 @@ test("at most twelve naras answer each hey_there if a crowd gets its messages mu
   await clock.pass({ seconds: 4 });
   await joinOneByOne(network, "nara", 24, latePlaza);
   await clock.pass({ seconds: 30 });
-  const answers = countAnswers(network);
-  expect(Math.max(...answers.values())).toBeLessThanOrEqual(12);
-  expect(answers.get("nara-23")).toBeGreaterThanOrEqual(3);
+  const howdyCounts = countHowdys(network);
+  expect(Math.max(...howdyCounts.values())).toBeLessThanOrEqual(12);
+  expect(howdyCounts.get("nara-23")).toBeGreaterThanOrEqual(3);
 });
 
-test("at most twelve naras answer a hey_there if their machine stands still until all their turns have come", {
+test("at most twelve naras respond to a hey_there, even if a suspend makes all their howdy timers fire at once", {
   timeout: 120_000,
 }, async () => {
   const network = createNetwork({ plazaLatencyMs: 20, crypto: createSimulatedCrypto() });
@@ -91,7 +93,7 @@ test("at most twelve naras answer a hey_there if their machine stands still unti
   await clock.pass({ ms: 50 });
   await clock.sleep({ seconds: 6 });
   await clock.pass({ seconds: 20 });
-  const answers = countAnswers(network).get("alice");
-  expect(answers).toBeLessThanOrEqual(12);
-  expect(answers).toBeGreaterThanOrEqual(3);
+  const howdyCounts = countHowdys(network).get("alice");
+  expect(howdyCounts).toBeLessThanOrEqual(12);
+  expect(howdyCounts).toBeGreaterThanOrEqual(3);
 });

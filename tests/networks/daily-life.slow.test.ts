@@ -1,21 +1,24 @@
-/** What residents do while visitors are online (docs/explanation/residents.md). */
+/**
+ * Tests the actions that residents perform while visitors are online
+ * (docs/explanation/residents.md).
+ */
 
 import { expect, test } from "vitest";
 import * as englishLines from "../../src/locales/en/resident-lines.ts";
 import * as spanishLines from "../../src/locales/es/resident-lines.ts";
 import { msOf } from "../../src/nara/base/nanoseconds.ts";
 import { topicsByCharacter } from "../../src/nara/events/social.ts";
+import { characters, type Personality } from "../../src/nara/identity/appearance.ts";
 import { createIdentity } from "../../src/nara/identity/identity.ts";
-import { characters, type Personality } from "../../src/nara/identity/looks.ts";
-import { openManners } from "../../src/nara/identity/manners.ts";
+import { defaultPreferences } from "../../src/nara/identity/preferences.ts";
 import { bindSoul } from "../../src/nara/identity/soul.ts";
 import { unwrap } from "../../src/nara/testing/unwrap.ts";
-import { askWithJokes } from "../../src/ui/features/under-the-hood/event-list-state.ts";
+import { withJokeSearch } from "../../src/ui/features/under-the-hood/event-list-state.ts";
 import { openLivelyVillage } from "../support/lively-village.ts";
 import { seedOf } from "../support/network.ts";
 
-/** A name whose nara has such a personality in the test network. */
-function nameOf(fits: (personality: Personality) => boolean): string {
+/** Returns a name whose nara in the test network has a personality that satisfies `fits`. */
+function findName(fits: (personality: Personality) => boolean): string {
   for (let count = 0; ; count++) {
     const name = `visitor-${count}`;
     const soul = bindSoul(seedOf(`${name} of the seed`), name);
@@ -24,7 +27,7 @@ function nameOf(fits: (personality: Personality) => boolean): string {
 }
 
 test.each([3, 7])(
-  "with %i residents, something happens about every half minute, and no line repeats within half an hour",
+  "with %i residents, an action occurs about every 30 s, and no line repeats within half an hour",
   async (residentCount) => {
     const { clock, openPage, actions, residents, errors } = await openLivelyVillage({
       residentCount,
@@ -32,9 +35,9 @@ test.each([3, 7])(
     openPage("vera");
     await clock.pass({ minutes: 45 });
     const later = actions.slice(5);
-    const pausesMs = later.slice(1).map(({ atMs }, index) => atMs - (later[index]?.atMs ?? 0));
-    expect(Math.min(...pausesMs)).toBeGreaterThan(24_000);
-    expect(Math.max(...pausesMs)).toBeLessThan(36_000);
+    const intervalsMs = later.slice(1).map(({ atMs }, index) => atMs - (later[index]?.atMs ?? 0));
+    expect(Math.min(...intervalsMs)).toBeGreaterThan(24_000);
+    expect(Math.max(...intervalsMs)).toBeLessThan(36_000);
     expect(new Set(later.slice(-6).map(({ type }) => type)).size).toBe(4);
 
     const saidAtMs = new Map<unknown, number>();
@@ -51,7 +54,7 @@ test.each([3, 7])(
   },
 );
 
-test("residents do nothing without a visitor, and after it has left", async () => {
+test("residents are idle before a visitor arrives and after it has left", async () => {
   const { clock, openPage, actions } = await openLivelyVillage();
   await clock.pass({ minutes: 5 });
   const visitor = openPage("vera");
@@ -61,7 +64,7 @@ test("residents do nothing without a visitor, and after it has left", async () =
   expect(actions).toEqual([]);
 });
 
-test("residents do nothing in their quiet hours, and go on afterwards", async () => {
+test("residents are idle during their quiet hours, and resume afterwards", async () => {
   let isQuiet = true;
   const { clock, openPage, actions } = await openLivelyVillage({ isQuiet: () => isQuiet });
   openPage("vera");
@@ -72,19 +75,19 @@ test("residents do nothing in their quiet hours, and go on afterwards", async ()
   expect(actions).not.toEqual([]);
 });
 
-test("residents in read-only mode do nothing", async () => {
+test("residents in read-only mode are idle", async () => {
   const { clock, openPage, residents, actions } = await openLivelyVillage();
   openPage("vera");
   await clock.pass({ seconds: 5 });
   for (const resident of residents)
-    await resident.setPreferences({ ...openManners, readOnly: true });
+    await resident.setPreferences({ ...defaultPreferences, readOnly: true });
   await clock.pass({ minutes: 8 });
   expect(actions).toEqual([]);
 });
 
-test("a visitor learns at once that a resident has teased another one", async () => {
+test("a visitor learns immediately that one resident has teased another", async () => {
   const { clock, openPage, actions } = await openLivelyVillage();
-  const visitor = openPage(nameOf(({ sociability, chill }) => sociability > 60 && chill < 70));
+  const visitor = openPage(findName(({ sociability, chill }) => sociability > 60 && chill < 70));
   for (let second = 0; second < 59 && actions.length < 4; second++)
     await clock.pass({ seconds: 1 });
   await clock.pass({ ms: 100 });
@@ -95,7 +98,7 @@ test("a visitor learns at once that a resident has teased another one", async ()
   );
 });
 
-test("residents answer the postcard of a visitor with one stamp", async () => {
+test("residents reply to a visitor's postcard with exactly one stamp", async () => {
   const { clock, openPage } = await openLivelyVillage();
   const visitor = openPage("vera");
   await clock.pass({ seconds: 70 });
@@ -108,7 +111,7 @@ test("residents answer the postcard of a visitor with one stamp", async () => {
   expect(stamps()).toHaveLength(1);
 });
 
-test("a crowd causes no more actions than one visitor, and gets no news on postcards", async () => {
+test("a crowd causes no more actions than one visitor, and gets no postcards", async () => {
   const { clock, openPage, actions } = await openLivelyVillage();
   for (let count = 0; count < 13; count++) openPage(`visitor-${count}`);
   await clock.pass({ minutes: 1 });
@@ -119,9 +122,9 @@ test("a crowd causes no more actions than one visitor, and gets no news on postc
   expect(actions.filter(({ type }) => type === "postcard")).toEqual([]);
 });
 
-test("the page knows how a tease arrived that the personality of its nara ignores", async () => {
+test("the page can explain how a tease arrived, even if its nara's personality ignores the tease", async () => {
   const { clock, join, residents } = await openLivelyVillage();
-  const visitor = join(nameOf(({ chill }) => chill > 85));
+  const visitor = join(findName(({ chill }) => chill > 85));
   await clock.advance(30_000);
   void residents[0]?.tease(visitor.name, "soup");
   await clock.advance(1000);
@@ -147,16 +150,18 @@ test("a visitor that returns after an hour learns within ten seconds what happen
   expect(lines.length).toBeGreaterThanOrEqual(3);
 });
 
-test("a teased visitor finds the tease in its memories by the words of the joke", async () => {
+test("a teased visitor can find the tease by searching its events for the words of the joke", async () => {
   const { clock, join, residents } = await openLivelyVillage();
-  const visitor = join(nameOf(({ chill }) => chill < 70));
+  const visitor = join(findName(({ chill }) => chill < 70));
   await clock.advance(30_000);
   void residents[0]?.tease(visitor.name, "soup");
   await clock.advance(1000);
   for (const { jokes: about } of [englishLines, spanishLines]) {
-    const ask = askWithJokes({ about, plain: [] }, async (query) => visitor.recallEvents(query));
+    const search = withJokeSearch({ about, plain: [] }, async (query) =>
+      visitor.recallEvents(query),
+    );
     const words = about.soup.slice(-20);
-    expect(await ask({ kinds: [], name: "", words, cursor: "", limit: 10 })).toMatchObject({
+    expect(await search({ kinds: [], name: "", words, cursor: "", limit: 10 })).toMatchObject({
       value: { entries: [{ action: "tease", target: visitor.name }] },
     });
   }

@@ -1,4 +1,7 @@
-/** A user who visits now and then, on several devices (docs/explanation/dreams.md). */
+/**
+ * Tests the daily dream of a user who opens the page occasionally, on several devices
+ * (docs/explanation/dreams.md).
+ */
 import { expect, test } from "vitest";
 import type { Nara } from "../../src/nara/nara.ts";
 import { createMemoryDevice } from "../../src/nara/testing/memory-device.ts";
@@ -9,7 +12,7 @@ const firstDay = 20_000;
 async function startDreamNetwork() {
   const network = await startPostNetwork();
   const { open, done } = network;
-  /** Does what a page does during a visit. */
+  /** Opens the nara and runs the commands that a page runs when the user opens it on `day`. */
   const visit = async (name: string, day: number, options?: Parameters<typeof open>[1]) => {
     const nara = await open(name, options);
     await done(nara.growPlant([day]));
@@ -42,7 +45,7 @@ test("the first day offers one nap, with the neighbours in its dream", async () 
   expect(ana.view().dreams).toMatchObject({ count: 1, today: { state: "nothing" } });
 });
 
-test("a day has one dream on all devices, and dismissing it on one is enough", async () => {
+test("all devices show the same dream on a given day, and dismissing it syncs between them", async () => {
   const { visit, close, done } = await startDreamNetwork();
   const laptop = { deviceStore: createMemoryDevice() };
   await close(await visit("ana", firstDay));
@@ -61,7 +64,7 @@ test("a day has one dream on all devices, and dismissing it on one is enough", a
   });
 });
 
-test("without a server or neighbours, a nara dreams of those it met on its last visit", async () => {
+test("without a server or neighbours, a nara dreams of the naras from its last session", async () => {
   const { visit, close, during, residents } = await startDreamNetwork();
   await close(await visit("ana", firstDay));
   for (const resident of residents) await during(resident.stop());
@@ -103,10 +106,13 @@ test("a stranger's nickname is never stored in a dream", async () => {
   await close(ana);
 });
 
-test("each of 30 daily visits brings something new, and two weeks away lose nothing", async () => {
+test("each of 30 daily visits adds a new item, and nothing is lost after two weeks away", async () => {
   const { visit, close, done, clock } = await startDreamNetwork();
   const album = new Set<string>();
-  /** Takes what Home offers. @returns how many items the album has gained */
+  /**
+   * Opens the nara, collects everything that the home screen offers, and returns the number of new
+   * album items.
+   */
   const collect = async (day: number): Promise<number> => {
     const ana = await visit("ana", day);
     const { neighbours, dreams } = ana.view();
@@ -137,7 +143,7 @@ test("each of 30 daily visits brings something new, and two weeks away lose noth
     await clock.sleep({ hours: 24 });
   }
   expect(Math.min(...gains)).toBe(1);
-  // Each of the two residents has brought its three presents.
+  // The album has 30 dreams, and three presents from each of the two residents.
   expect(album.size).toBe(30 + 6);
 
   await clock.sleep({ hours: 14 * 24 });

@@ -1,16 +1,19 @@
-/** Erasure under virtual time (docs/explanation/erasure.md). tests/server/erasure.test.ts uses real servers. */
+/**
+ * Tests the erasure of a nara under a virtual clock (docs/explanation/erasure.md).
+ * tests/server/erasure.test.ts covers real servers.
+ */
 import { expect, test } from "vitest";
-import { accept, refuse } from "../../src/nara/base/outcome.ts";
+import { err, ok } from "../../src/nara/base/result.ts";
 import { encodeBase64 } from "../../src/nara/codec/base64.ts";
 import { fromUtf8, utf8 } from "../../src/nara/codec/utf8.ts";
 import { encodeSyncEvent } from "../../src/nara/events/sync-event.ts";
-import { trendNameOf } from "../../src/nara/identity/looks.ts";
+import { trendNameOf } from "../../src/nara/identity/appearance.ts";
 import { createVirtualClock } from "../../src/nara/testing/virtual-clock.ts";
 import { limits } from "../../src/server/base/limits.ts";
 import { createMemoryBus } from "../../src/server/cluster/bus.ts";
 import { openErasures, writeTombstones } from "../../src/server/erasure/erasures.ts";
-import { openBackup } from "../../src/server/residents/backup.ts";
 import { createEmbeddedNaras } from "../../src/server/residents/embedded-naras.ts";
+import { openResidentState } from "../../src/server/residents/resident-state.ts";
 import { createDailyQuota } from "../../src/server/store/capacity.ts";
 import { createMemoryStore } from "../../src/server/store/local-store.ts";
 import { readProvenKey } from "../../src/server/store/records.ts";
@@ -34,29 +37,30 @@ async function contentsOf(store: Store): Promise<Record<string, string>> {
   return contents;
 }
 
-test("after a lively use and erasure, neither the store nor the residents know the nara, despite gossip", async () => {
+test("after erasure of an active nara, neither the store nor the residents retain a trace of it, despite gossip", async () => {
   const network = createNetwork({ meshLatencyMs: 20 });
   const { clock } = network;
   const [raw, bus] = [createMemoryStore(clock), createMemoryBus()];
   const erasures = await openErasures({ store: raw, bus, clock, log });
   const { store } = erasures;
   const post = await startPostNetwork({ store, bus, erasures }, network);
-  const guides = [2, 3, 4, 5].map((at) => ({
-    name: `resident-${at}`,
-    publicKey: keyOf(`resident-${at}`),
+  const bootstrapPeers = [2, 3, 4, 5].map((index) => ({
+    name: `resident-${index}`,
+    publicKey: keyOf(`resident-${index}`),
   }));
-  const backup = openBackup({ store, clock, log, residents: guides });
-  const homes = { homeOf: async () => undefined };
-  const embedded = createEmbeddedNaras({ store, bus, homes });
-  const looks = embedded.answerFor(1);
-  const residents = guides.map(({ name }, at) =>
-    network.join(name, { meshIp: `100.64.9.${at + 1}`, erasures }),
+  const residentState = openResidentState({ store, clock, log, residents: bootstrapPeers });
+  const assignments = { assignedVillageOf: async () => undefined };
+  const embedded = createEmbeddedNaras({ store, bus, assignments });
+  const appearances = embedded.serveVillage(1);
+  const residents = bootstrapPeers.map(({ name }, index) =>
+    network.join(name, { meshIp: `100.64.9.${index + 1}`, erasures }),
   );
   for (const resident of residents) {
-    await post.during(backup.restore(resident));
-    looks.add(resident);
+    await post.during(residentState.restore(resident));
+    appearances.add(resident);
   }
-  const writeState = () => post.during(Promise.all([backup.write(residents), looks.write()]));
+  const writeState = () =>
+    post.during(Promise.all([residentState.write(residents), appearances.write()]));
 
   const [erased, bob] = [await post.open(alice.name), await post.open("bob")];
   const { me } = erased.runtime;
@@ -74,8 +78,15 @@ test("after a lively use and erasure, neither the store nor the residents know t
   await writeState();
   const before = await contentsOf(raw);
   expect(tablesWithTraces(before, me)).toEqual([
-    ...["backup", "embedded-looks", "mail", "mailboxes", "met-looks"],
-    ...["names", "recovery", "registrations", "segments"],
+    "backup",
+    "embedded-looks",
+    "mail",
+    "mailboxes",
+    "met-looks",
+    "names",
+    "recovery",
+    "registrations",
+    "segments",
   ]);
   expect(JSON.stringify(before)).toMatch(new RegExp(`voter_ids[^\\]]*${me.id}`));
 
@@ -84,9 +95,10 @@ test("after a lively use and erasure, neither the store nor the residents know t
   const returned = await post.open("bob");
   await post.done(returned.writeLetter(alice.publicKey, "Are you there?"));
   expect(returned.view().friends.all[0]?.lastSentState).toBe("erased");
-  // Two neighbours are no residents of this server, and still tell everything that they remember.
+  // Two neighbours are not residents of this server, so they still hold the erased nara's events
+  // and keep gossiping them.
   for (const resident of residents) {
-    await post.during(resident.remember(post.residents[0]!.memories()));
+    await post.during(resident.restoreEvents(post.residents[0]!.dumpEvents()));
     resident.catchUp(0n);
   }
   await clock.pass({ minutes: 10 });
@@ -94,12 +106,12 @@ test("after a lively use and erasure, neither the store nor the residents know t
 
   expect(tablesWithTraces(await contentsOf(raw), me)).toEqual([]);
   expect(await embedded.find(alice.name)).toBeUndefined();
-  for (const { runtime, neighbour, memories } of residents) {
+  for (const { runtime, neighbour, dumpEvents } of residents) {
     expect([runtime.keyring.keyOf(alice.name), neighbour(alice.name)]).toEqual([
       undefined,
       undefined,
     ]);
-    expect(memories().map(encodeSyncEvent).join()).not.toContain(alice.name);
+    expect(dumpEvents().map(encodeSyncEvent).join()).not.toContain(alice.name);
     expect(neighbour("bob")?.life.online).toBe("ONLINE");
   }
   expect(Object.values(await contentsOf(raw)).join()).toContain("voter_ids");
@@ -114,17 +126,17 @@ test("a newspaper that is replayed under another name does not tie its key to th
   const embedded = createEmbeddedNaras({
     store,
     bus,
-    homes: { homeOf: async () => undefined },
+    assignments: { assignedVillageOf: async () => undefined },
   });
-  const looks = embedded.answerFor(1);
-  looks.add(resident);
-  const paper = home.broker.traffic.findLast(({ topic }) =>
+  const appearances = embedded.serveVillage(1);
+  appearances.add(resident);
+  const newspaper = home.broker.traffic.findLast(({ topic }) =>
     topic.endsWith(`newspaper/${alice.name}`),
   );
-  const replayed = fromUtf8(paper!.payload).replace(`"${alice.name}"`, '"rude-name"');
+  const replayed = fromUtf8(newspaper!.payload).replace(`"${alice.name}"`, '"rude-name"');
   elsewhere.broker.inject("nara/newspaper/rude-name", utf8(replayed));
   await elsewhere.clock.pass({ seconds: 5 });
-  await looks.write();
+  await appearances.write();
   await elsewhere.clock.settle();
 
   expect((await embedded.find("rude-name"))?.publicKey).toBe(alice.publicKey);
@@ -143,7 +155,7 @@ async function start() {
   return { ...deps, pats };
 }
 
-test("a server that was stopped during an erasure completes it when it starts", async () => {
+test("a server that was stopped during an erasure completes it at startup", async () => {
   const deps = await start();
   await writeTombstones(deps, alice);
   await openErasures(deps);
@@ -151,7 +163,7 @@ test("a server that was stopped during an erasure completes it when it starts", 
   expect(await deps.pats.list("")).toEqual([]);
 });
 
-test("a server that has missed the message finds the tombstones, and forgets those that are gone", async () => {
+test("a server that missed the erasure message reloads the tombstones, and discards deleted ones", async () => {
   const deps = await start();
   const erasures = await openErasures(deps);
   await writeTombstones({ ...deps, bus: createMemoryBus() }, alice);
@@ -164,20 +176,23 @@ test("a server that has missed the message finds the tombstones, and forgets tho
   expect(erasures.hasName(alice.name)).toBe(false);
 });
 
-test("a name that is also a word in stored data erases nothing of others, and its trend is dropped", async () => {
+test("erasing a name that is also a word in stored data affects no other nara, but clears the trend named after it", async () => {
   const deps = await start();
   const { store } = await openErasures(deps);
-  const [mail, looks] = [store.table(tables.mail), store.table(tables.metLooks)];
+  const [mail, appearances] = [store.table(tables.mail), store.table(tables.metLooks)];
   await mail.put(`${keyOf("bob")} request ${keyOf("carol")} 1`, utf8("{}"));
   const bob = { name: "bob", publicKey: keyOf("bob"), trend: trendNameOf("request") };
-  await looks.put("bob", encodeJson(bob));
+  await appearances.put("bob", encodeJson(bob));
   await writeTombstones(deps, { name: "request", publicKey: keyOf("mallory") });
   await deps.clock.pass({ seconds: 1 });
   expect(await mail.list("")).toHaveLength(1);
-  expect(JSON.parse(fromUtf8((await looks.get("bob"))!))).toMatchObject({ ...bob, trend: "" });
+  expect(JSON.parse(fromUtf8((await appearances.get("bob"))!))).toMatchObject({
+    ...bob,
+    trend: "",
+  });
 });
 
-test("one client IP cannot fill the table of tombstones", async () => {
+test("one client IP cannot fill the tombstone table", async () => {
   const { clock, store, bus } = await start();
   const server = createMemoryServer(clock, { store, bus });
   const quota = createDailyQuota(clock, { ...limits.daily, erasures: { entries: 2, bytes: 0 } });
@@ -187,5 +202,5 @@ test("one client IP cannot fill the table of tombstones", async () => {
     await connection.connect();
     results.push(await connection.request("nara.erase", {}));
   }
-  expect(results).toEqual([accept({}), refuse("quota")]);
+  expect(results).toEqual([ok({}), err("quota")]);
 });

@@ -1,4 +1,7 @@
-/** A nara that cannot keep up with its plaza calls nobody MISSING for it (src/nara/life/listening.ts). */
+/**
+ * Tests that a nara which cannot keep up with the plaza does not mark other naras as MISSING
+ * because of its own backlog (src/nara/life/offline-tracker.ts).
+ */
 import { expect, test } from "vitest";
 import type { Plaza, PlazaFrame } from "../../src/nara/base/ports.ts";
 import { encodeBase64 } from "../../src/nara/codec/base64.ts";
@@ -7,19 +10,25 @@ import type { Nara } from "../../src/nara/nara.ts";
 import { inboxLimits } from "../../src/nara/runtime/inbox.ts";
 import { createSeededRandom } from "../../src/nara/testing/seeded-random.ts";
 import { createSimulatedCrypto } from "../../src/nara/testing/simulated-crypto.ts";
-import { inventedNara } from "../support/invented-nara.ts";
 import { createNetwork, onlineStates, seedOf } from "../support/network.ts";
+import { createScriptedNara } from "../support/scripted-nara.ts";
 
 const crypto = createSimulatedCrypto();
 const names = ["ana", "bob", "cleo", "dan"];
 
-/** A phone has met four naras. None of them can be called, so only the plaza shows that they are online. */
-async function startPhone({ isGuide = false, verifyMs = 0 } = {}) {
+/**
+ * Starts a nara called "phone" that has met four naras. None of them has a mesh address, so the
+ * plaza is the only source of liveness evidence.
+ */
+async function startPhone({ isBootstrapPeer = false, verifyMs = 0 } = {}) {
   const network = createNetwork({ crypto, verifyMs });
   const { clock, broker } = network;
   const link = {
     pass: (_frame: PlazaFrame, deliver: () => void): unknown => deliver(),
-    /** Unlike the broker, it does not wait until the phone has handled the previous message. */
+    /**
+     * Delivers a frame without backpressure. The broker would wait until the phone has handled the
+     * previous frame.
+     */
     push: (_frame: PlazaFrame): void => {},
   };
   const plaza: Plaza = {
@@ -33,60 +42,67 @@ async function startPhone({ isGuide = false, verifyMs = 0 } = {}) {
     },
   };
   const publicKey = encodeBase64(crypto.keyPair(seedOf("phone")).publicKey);
-  const guides = isGuide ? [{ name: "phone", publicKey }] : [];
-  const phone = network.join("phone", { seed: "phone", plaza, guides });
+  const bootstrapPeers = isBootstrapPeer ? [{ name: "phone", publicKey }] : [];
+  const phone = network.join("phone", { seed: "phone", plaza, bootstrapPeers });
   await clock.pass({ seconds: 10 });
-  const others = new Map(names.map((name) => [name, inventedNara(name, crypto)]));
-  for (const other of others.values())
-    broker.inject("nara/plaza/hey_there", other.heyThere(clock.nowNs()));
+  const others = new Map(names.map((name) => [name, createScriptedNara(name, crypto)]));
+  for (const peer of others.values())
+    broker.inject("nara/plaza/hey_there", peer.heyThere(clock.nowNs()));
 
-  /** Every second minute, the others publish evidence. @returns those that the phone has called MISSING */
-  const live = async (minutes: number, beforeEvidence = () => {}): Promise<string[]> => {
+  /**
+   * Advances the clock, with a heartbeat from each of `others` every two minutes. Returns the names
+   * that the phone has marked as MISSING meanwhile.
+   */
+  const runFor = async (minutes: number, beforeHeartbeats = () => {}): Promise<string[]> => {
     const missing = new Set<string>();
     for (let minute = 0; minute < minutes; minute++) {
       await clock.pass({ minutes: 1 });
       for (const name of missingAt(phone)) missing.add(name);
       if (minute % 2 === 0) continue;
-      beforeEvidence();
-      for (const other of others.values())
-        broker.inject("nara/plaza/social", other.signOfLife(clock.nowNs()));
+      beforeHeartbeats();
+      for (const peer of others.values())
+        broker.inject("nara/plaza/social", peer.heartbeat(clock.nowNs()));
     }
     return [...missing];
   };
-  await live(2);
-  return { ...network, phone, link, others, live };
+  await runFor(2);
+  return { ...network, phone, link, others, runFor };
 }
 
 const missingAt = (nara: Nara): string[] =>
   Object.entries(onlineStates(nara)).flatMap(([name, state]) => (state === "MISSING" ? name : []));
 
-test("a nara calls nobody MISSING if the broker drops most messages for it", async () => {
-  const { link, live } = await startPhone();
+test("a nara marks nobody as MISSING if the broker drops most of its messages", async () => {
+  const { link, runFor } = await startPhone();
   const random = createSeededRandom("broker");
   link.pass = (_frame, deliver) => random.fraction() < 0.3 && deliver();
-  expect(await live(30)).toEqual([]);
+  expect(await runFor(30)).toEqual([]);
 });
 
-test("a nara calls nobody MISSING while messages wait in its socket for minutes", async () => {
-  const { clock, link, live } = await startPhone();
+test("a nara marks nobody as MISSING while messages are buffered in its socket for minutes", async () => {
+  const { clock, link, runFor } = await startPhone();
   link.pass = (_frame, deliver) => clock.after(400_000, deliver);
-  expect(await live(20)).toEqual([]);
+  expect(await runFor(20)).toEqual([]);
 });
 
-test("a nara calls nobody MISSING while messages wait in its inbox for minutes", async () => {
-  const { phone, broker, clock, others, live } = await startPhone({ verifyMs: 60_000 });
-  // Each of these is so long that it is verified alone. They come twice as fast as that.
+test("a nara marks nobody as MISSING while messages are queued in its inbox for minutes", async () => {
+  const { phone, broker, clock, others, runFor } = await startPhone({ verifyMs: 60_000 });
+  // Each message is so long that it fills a verification batch. A batch takes 60 s and a message
+  // arrives every 30 s, so the backlog grows.
   const publishLong = (): void => {
-    const text = fromUtf8(others.get("ana")!.signOfLife(clock.nowNs()));
+    const text = fromUtf8(others.get("ana")!.heartbeat(clock.nowNs()));
     broker.inject("nara/plaza/social", utf8(text.padEnd(32_001)));
     clock.after(30_000, publishLong);
   };
   publishLong();
-  expect(await live(24)).toEqual([]);
+  expect(await runFor(24)).toEqual([]);
   expect(Object.keys(onlineStates(phone)).sort()).toEqual(names);
 });
 
-/** More messages at once than an inbox keeps. They name nobody, and so the phone's own messages still come back. */
+/**
+ * Returns a function that overflows the inbox with one burst. The messages name no author, so the
+ * phone still receives the echoes of its own messages.
+ */
 function floodOf({ link }: Awaited<ReturnType<typeof startPhone>>): () => void {
   const filler = " ".repeat(inboxLimits.characters / 8);
   return () => {
@@ -99,21 +115,21 @@ function floodOf({ link }: Awaited<ReturnType<typeof startPhone>>): () => void {
   };
 }
 
-test("a nara judges no silence while its inbox drops messages, and does so again afterwards", async () => {
+test("a nara suspends liveness timeouts while its inbox drops messages, and resumes them afterwards", async () => {
   const started = await startPhone();
-  const { phone, others, live } = started;
+  const { phone, others, runFor } = started;
   others.delete("dan");
-  expect(await live(20, floodOf(started))).toEqual([]);
+  expect(await runFor(20, floodOf(started))).toEqual([]);
   expect(phone.runtime.drops.of("inbox_full")).toBeGreaterThan(0);
-  expect(await live(10)).toEqual(["dan"]);
+  expect(await runFor(10)).toEqual(["dan"]);
 });
 
-test("a flood does not keep a resident from noticing a crash, or from counting the restart", async () => {
-  const started = await startPhone({ isGuide: true });
-  const { phone, others, live, broker, clock } = started;
+test("a flood does not prevent a resident from detecting a crash, or from counting the restart", async () => {
+  const started = await startPhone({ isBootstrapPeer: true });
+  const { phone, others, runFor, broker, clock } = started;
   const dan = others.get("dan")!;
   others.delete("dan");
-  expect(await live(12, floodOf(started))).toEqual(["dan"]);
+  expect(await runFor(12, floodOf(started))).toEqual(["dan"]);
   expect(phone.runtime.drops.of("inbox_full")).toBeGreaterThan(0);
   await clock.pass({ seconds: 1 });
   broker.inject("nara/plaza/hey_there", dan.heyThere(clock.nowNs()));
@@ -121,10 +137,10 @@ test("a flood does not keep a resident from noticing a crash, or from counting t
   expect(phone.runtime.lives.lifeOf("dan").restarts).toBe(1);
 });
 
-test("a nara that keeps up calls a silent one MISSING, and sends no echoes while nobody is silent", async () => {
-  const { others, live, published } = await startPhone();
-  await live(10);
+test("a nara without a backlog marks a silent nara as MISSING, and sends no echo probes while nobody is silent", async () => {
+  const { others, runFor, published } = await startPhone();
+  await runFor(10);
   expect(published("nara/peer/")).toEqual([]);
   others.delete("dan");
-  expect(await live(10)).toEqual(["dan"]);
+  expect(await runFor(10)).toEqual(["dan"]);
 });

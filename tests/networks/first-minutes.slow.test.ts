@@ -1,4 +1,7 @@
-/** What naras of a new network believe about each other, and about those that leave soon. */
+/**
+ * Tests the start times, uptimes and online states that naras derive in the first minutes of a new
+ * network, including those of naras that leave soon.
+ */
 
 import { expect, test } from "vitest";
 import type { Plaza } from "../../src/nara/base/ports.ts";
@@ -7,18 +10,18 @@ import { fromUtf8, utf8 } from "../../src/nara/codec/utf8.ts";
 import { heyThereTopic } from "../../src/nara/events/presence.ts";
 import { decodeSyncEvent } from "../../src/nara/events/sync-event.ts";
 import { unknownHost } from "../../src/nara/identity/host.ts";
-import { openManners } from "../../src/nara/identity/manners.ts";
+import { defaultPreferences } from "../../src/nara/identity/preferences.ts";
 import { reportedPresence, reportedUptime, reportsAbout } from "../../src/nara/life/reports.ts";
-import { chainOf } from "../../src/nara/services/checkpoints/checkpoints-view.ts";
-import { inventedNara } from "../support/invented-nara.ts";
+import { listCheckpointsAbout } from "../../src/nara/services/checkpoints/checkpoints-view.ts";
 import { createNetwork, onlineStates, realCrypto, seedOf } from "../support/network.ts";
+import { createScriptedNara } from "../support/scripted-nara.ts";
 
 /** Badges in the flair (docs/reference/protocol/identity.md §4). */
 const oldest = "🧓";
 const youngest = "🐤";
 const names = ["ana", "bob", "cleo", "dan", "eva", "finn", "gil"];
 
-test("naras that start together soon know who started when, and for how long each was up", async () => {
+test("naras that start together soon know each other's start time and uptime", async () => {
   const { clock, join } = createNetwork();
   const naras = names.map((name, index) => join(name, { meshIp: `10.0.0.${index + 1}` }));
   const startedAtMs = Number(clock.nowNs() / 1_000_000n);
@@ -47,7 +50,7 @@ test("naras that start together soon know who started when, and for how long eac
   }
 });
 
-test("a nara that left after a short visit stays offline for everybody", async () => {
+test("a nara that left after a short session stays offline for all observers", async () => {
   const { clock, join } = createNetwork();
   const naras = names.map((name, index) => join(name, { meshIp: `10.0.0.${index + 1}` }));
   await clock.pass({ minutes: 10 });
@@ -58,7 +61,7 @@ test("a nara that left after a short visit stays offline for everybody", async (
     await clock.pass({ minutes: 1 });
     for (const nara of naras) {
       expect(onlineStates(nara).guest, `after ${minute + 1} minutes`).toBe("OFFLINE");
-      // Naras of the reference believe the latest event in their ledgers.
+      // Also check what a Go nara would conclude, which goes by the latest event in its ledger.
       expect(reportedPresence("guest", nara.runtime.ledger.about("guest"))?.online).toBe("OFFLINE");
     }
   }
@@ -67,7 +70,7 @@ test("a nara that left after a short visit stays offline for everybody", async (
   }
 });
 
-test("a nara that starts soon after a chau learns that its author is gone", async () => {
+test("a nara that starts soon after a chau learns that its author is offline", async () => {
   const { clock, join } = createNetwork();
   for (const [index, name] of names.entries()) join(name, { meshIp: `10.0.0.${index + 1}` });
   const guest = join("guest", { meshIp: "10.0.0.20" });
@@ -78,7 +81,7 @@ test("a nara that starts soon after a chau learns that its author is gone", asyn
   expect(onlineStates(newcomer).guest ?? "OFFLINE").toBe("OFFLINE");
 });
 
-test("within a minute, a newcomer knows naras from which it has received nothing", async () => {
+test("within a minute, a newcomer knows naras from which it has received no message", async () => {
   const { clock, broker, join } = createNetwork();
   for (const [index, name] of names.entries()) join(name, { meshIp: `10.0.0.${index + 1}` });
   const onlyHeyTheres: Plaza = {
@@ -98,7 +101,7 @@ test("within a minute, a newcomer knows naras from which it has received nothing
   expect(onlineStates(newcomer)).toEqual(online);
 });
 
-test("an old newspaper misleads a newcomer for less than a minute", async () => {
+test("a replayed newspaper misleads a newcomer for less than a minute", async () => {
   const { clock, broker, join } = createNetwork();
   for (const [index, name] of names.entries()) join(name, { meshIp: `10.0.0.${index + 1}` });
   const guest = join("guest");
@@ -114,38 +117,38 @@ test("an old newspaper misleads a newcomer for less than a minute", async () => 
   expect(onlineStates(newcomer).guest).toBe("OFFLINE");
 });
 
-test("after five minutes, the residents of a new server get checkpoints with true figures", async () => {
+test("after five minutes, the residents of a new server get checkpoints with correct values", async () => {
   const { clock, join, published } = createNetwork();
-  const guides = names.map((name) => ({
+  const bootstrapPeers = names.map((name) => ({
     name,
     publicKey: encodeBase64(realCrypto.keyPair(seedOf(`${name} of the seed`)).publicKey),
   }));
   const startedAtMs = Number(clock.nowNs() / 1_000_000n);
   const naras = names.map((name, index) =>
-    join(name, { meshIp: `10.0.0.${index + 1}`, guides, checkpointSchedule: "early" }),
+    join(name, { meshIp: `10.0.0.${index + 1}`, bootstrapPeers, checkpointSchedule: "early" }),
   );
-  const page = join("page", { guides, checkpointSchedule: "when-asked" });
+  const page = join("page", { bootstrapPeers, checkpointSchedule: "when-asked" });
   await clock.pass({ seconds: 299 });
   expect(published("nara/checkpoint/propose")).toEqual([]);
   await clock.pass({ seconds: 66 });
   for (const { name } of naras) {
     for (const nara of [...naras, page]) {
-      const [checkpoint] = chainOf(nara.runtime, name);
-      expect(checkpoint?.figures.restarts, `${name} at ${nara.name}`).toBe(0);
-      expect(checkpoint?.figures.firstSeenAtMs).toBeGreaterThanOrEqual(startedAtMs);
-      expect(checkpoint?.figures.firstSeenAtMs).toBeLessThan(startedAtMs + 10_000);
-      expect(checkpoint?.figures.uptimeS).toBeGreaterThan(5 * 60 - 10);
-      expect(checkpoint?.figures.uptimeS).toBeLessThanOrEqual(6 * 60);
+      const [checkpoint] = listCheckpointsAbout(nara.runtime, name);
+      expect(checkpoint?.stats.restarts, `${name} at ${nara.name}`).toBe(0);
+      expect(checkpoint?.stats.firstSeenAtMs).toBeGreaterThanOrEqual(startedAtMs);
+      expect(checkpoint?.stats.firstSeenAtMs).toBeLessThan(startedAtMs + 10_000);
+      expect(checkpoint?.stats.uptimeS).toBeGreaterThan(5 * 60 - 10);
+      expect(checkpoint?.stats.uptimeS).toBeLessThanOrEqual(6 * 60);
     }
   }
-  expect(chainOf(page.runtime, "page")).toEqual([]);
-  // The uptime goes on after a checkpoint, also in the eyes of its subject.
+  expect(listCheckpointsAbout(page.runtime, "page")).toEqual([]);
+  // The uptime keeps counting after a checkpoint, including in the subject's own ledger.
   await clock.pass({ seconds: 15 });
   for (const { name, runtime } of naras)
     expect(reportedUptime(reportsAbout(name, runtime.ledger.about(name))).isUp, name).toBe(true);
 });
 
-test("no nara says howdy before its own hey_there", async () => {
+test("no nara sends a howdy before its own hey_there", async () => {
   const network = createNetwork();
   for (const name of ["ann", "bob", "carla", "dora", "emil", "fox"]) network.join(name);
   await network.clock.pass({ minutes: 1 });
@@ -162,28 +165,28 @@ test("no nara says howdy before its own hey_there", async () => {
   expect(howdys).toBeGreaterThan(5);
 });
 
-test("a nara counts an uptime from a hey_there that came shortly before its own start", async () => {
+test("a nara counts uptime from a hey_there that was sent shortly before its own start", async () => {
   const { clock, broker, crypto, join } = createNetwork();
-  const bob = inventedNara("bob", crypto);
+  const bob = createScriptedNara("bob", crypto);
   const heyThere = decodeSyncEvent(fromUtf8(bob.heyThere(clock.nowNs())));
-  if (!heyThere.ok) throw new Error(heyThere.refusal);
+  if (!heyThere.ok) throw new Error(heyThere.error);
   await clock.pass({ minutes: 2 });
   const ana = join("ana");
-  await Promise.all([ana.remember([heyThere.value]), clock.pass({ seconds: 10 })]);
+  await Promise.all([ana.restoreEvents([heyThere.value]), clock.pass({ seconds: 10 })]);
   broker.inject("nara/newspaper/bob", bob.newspaper());
   await clock.pass({ seconds: 50 });
   expect(ana.runtime.lives.lifeOf("bob").totalUptimeS).toBe(180);
 });
 
-test("uptime counts from the hey_there, also if another event follows it at once", async () => {
+test("uptime counts from the hey_there, even if another event follows immediately", async () => {
   const { clock, join, broker } = createNetwork();
   const ana = join("ana", { meshIp: "10.0.0.1" });
   await clock.pass({ seconds: 21 });
-  const bob = inventedNara("bob", realCrypto);
+  const bob = createScriptedNara("bob", realCrypto);
   broker.inject(heyThereTopic, bob.heyThere(clock.nowNs()));
   for (let minute = 0; minute < 7; minute++) {
     await clock.pass({ ms: 100 });
-    broker.inject("nara/plaza/social", bob.signOfLife(clock.nowNs()));
+    broker.inject("nara/plaza/social", bob.heartbeat(clock.nowNs()));
     await clock.pass({ minutes: 1 });
   }
   expect(ana.runtime.lives.lifeOf("bob").totalUptimeS).toBeGreaterThanOrEqual(7 * 60);
@@ -196,7 +199,7 @@ test("a nara whose neighbours have all left is neither the oldest nor the younge
   const page = join("page", { meshIp: "10.0.1.1" });
   await clock.pass({ minutes: 9 });
   expect(page.view().me.flair).toContain(youngest);
-  for (const other of others.slice(1)) void other.stop();
+  for (const nara of others.slice(1)) void nara.stop();
   await clock.pass({ seconds: 10 });
   expect(page.view().me.flair).toContain(youngest);
   void others[0]?.stop();
@@ -204,12 +207,12 @@ test("a nara whose neighbours have all left is neither the oldest nor the younge
   expect(page.view().me.flair).not.toMatch(new RegExp(`${oldest}|${youngest}`, "u"));
 });
 
-test("others learn within a minute who is the oldest and the youngest, also from naras that rarely publish", async () => {
+test("the badges of the oldest and the youngest nara propagate within a minute, even from naras that rarely publish", async () => {
   const { clock, join } = createNetwork();
-  const manners = { ...openManners, quietHours: { fromMinute: 0, toMinute: 1439 } };
+  const preferences = { ...defaultPreferences, quietHours: { fromMinute: 0, toMinute: 1439 } };
   const host = { ...unknownHost, minuteOfDay: () => 0 };
   const naras = names.map((name, index) =>
-    join(name, { meshIp: `10.0.0.${index + 1}`, manners, host }),
+    join(name, { meshIp: `10.0.0.${index + 1}`, preferences, host }),
   );
   const hasBadge = ({ flair }: { readonly flair: string }) =>
     flair.includes(oldest) || flair.includes(youngest);

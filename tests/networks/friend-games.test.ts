@@ -1,8 +1,8 @@
-/** Rock-paper-scissors between friends, also with data and mail of version 0.2. */
+/** Tests rock-paper-scissors between friends, including stored data and mail from version 0.2. */
 import { expect, test } from "vitest";
 import type { Nara } from "../../src/nara/nara.ts";
 import { builtInService } from "../../src/nara/runtime/service.ts";
-import { sealOf } from "../../src/nara/services/rock-paper-scissors/rock-paper-scissors.ts";
+import { commitmentOf } from "../../src/nara/services/rock-paper-scissors/rock-paper-scissors.ts";
 import { createRecord } from "../../src/nara/user-data/records.ts";
 import { startPostNetwork } from "../support/post-network.ts";
 
@@ -18,18 +18,18 @@ async function startFriends() {
   return { ...network, ana, ben, bensContext: ben.runtime.apiOf(bensTools).nara };
 }
 
-test("the second player sees the result at once, and not the other hand before that", async () => {
+test("the second player sees the result immediately after moving, and cannot see the first hand before", async () => {
   const { open, close, done, during, ana, ben } = await startFriends();
   await done(ben.playWithFriend(keyOf(ana), "rock"));
   expect(await during(ben.playWithFriend(keyOf(ana), "paper"))).toMatchObject({ ok: false });
   await close(ben);
-  expect(friendOf(ana).game).toMatchObject({ is: "my turn" });
+  expect(friendOf(ana).game).toMatchObject({ state: "my turn" });
   const shown = [ana.view().friends, await done(ana.conversationWith(keyOf(ben), 10))];
   expect(JSON.stringify(shown)).not.toContain("rock");
 
   await done(ana.playWithFriend(keyOf(ben), "paper"));
   expect(friendOf(ana)).toMatchObject({
-    game: { is: "over", theirs: "rock", outcome: "won" },
+    game: { state: "over", theirs: "rock", outcome: "won" },
     score: { won: 1, lost: 0, drawn: 0 },
   });
   await close(ana);
@@ -47,8 +47,9 @@ test("friends who open a game at the same time play both games", async () => {
 });
 
 /**
- * In version 0.2, Ben has challenged with rock, Ana has answered with paper, and Ben has revealed.
- * Each has stored only the given number of these three messages.
+ * Imports a game from version 0.2, in which Ben has challenged with rock, Ana has answered with
+ * paper, and Ben has revealed his hand. `stored` says how many of these three messages each player
+ * has stored.
  */
 async function startLegacyGame(stored: { readonly ana: number; readonly ben: number }) {
   const friends = await startFriends();
@@ -56,7 +57,10 @@ async function startLegacyGame(stored: { readonly ana: number; readonly ben: num
   const game = "a".repeat(32);
   const hidden = { hand: "rock", nonce: "b".repeat(32) } as const;
   const messages = [
-    { id: game, content: { type: "challenge", seal: sealOf(keyOf(ben), { game, ...hidden }) } },
+    {
+      id: game,
+      content: { type: "challenge", seal: commitmentOf(keyOf(ben), { game, ...hidden }) },
+    },
     { id: "c".repeat(32), content: { type: "answer", game, hand: "paper" } },
     { id: "d".repeat(32), content: { type: "reveal", game, ...hidden } },
   ].map((message, index) => ({ ...message, sequence: 10 + index, atMs: index }));
@@ -78,28 +82,28 @@ test.each([
   ["the challenge has arrived", { ana: 1, ben: 1 }],
   ["the answer is unsent", { ana: 2, ben: 1 }],
   ["the reveal is unsent", { ana: 2, ben: 3 }],
-  ["it is over", { ana: 3, ben: 3 }],
-])("a game of version 0.2 has one result for both if %s", async (_, stored) => {
+  ["the game is over", { ana: 3, ben: 3 }],
+])("a game from version 0.2 has the same result for both players if %s", async (_, stored) => {
   const { ana, ben, done } = await startLegacyGame(stored);
   if (stored.ana < 2) await done(ana.playWithFriend(keyOf(ben), "paper"));
   expect(friendOf(ana)).toMatchObject({ game: { theirs: "rock" }, score: { won: 1, lost: 0 } });
   expect(friendOf(ben)).toMatchObject({ game: { theirs: "paper" }, score: { won: 0, lost: 1 } });
 });
 
-test("a challenge and a reveal in the mail format of version 0.2 are understood", async () => {
+test("a challenge and a reveal in the mail format of version 0.2 are accepted", async () => {
   const { ana, ben, done, during, messages, bensContext } = await startLegacyGame({
     ana: 0,
     ben: 0,
   });
   const deliver = async (message: (typeof messages)[number]) => {
     const mail = JSON.stringify({ ...message, from: friendOf(ana), secret: "" });
-    const sealed = await during(bensContext.airmail.seal(keyOf(ana), mail));
+    const sealed = await during(bensContext.sealedBox.seal(keyOf(ana), mail));
     const mails = [{ to: keyOf(ana), id: message.id, sealed: sealed! }];
     await during(bensContext.server.request("mail.send", { mails }));
   };
   await deliver(messages[0]!);
   await done(ana.playWithFriend(keyOf(ben), "paper"));
-  expect(friendOf(ana).game).toMatchObject({ is: "their turn", mine: "paper" });
+  expect(friendOf(ana).game).toMatchObject({ state: "their turn", mine: "paper" });
   await deliver(messages[2]!);
-  expect(friendOf(ana).game).toMatchObject({ is: "over", theirs: "rock", outcome: "won" });
+  expect(friendOf(ana).game).toMatchObject({ state: "over", theirs: "rock", outcome: "won" });
 });

@@ -1,4 +1,6 @@
-/** Friend requests wait on the server for a nara that is asleep (docs/explanation/friends.md). */
+/**
+ * Tests friend requests that the server stores for an offline nara (docs/explanation/friends.md).
+ */
 
 import { expect, test } from "vitest";
 import { unknownHost } from "../../src/nara/identity/host.ts";
@@ -7,8 +9,8 @@ import { maxInvitations } from "../../src/nara/services/friends/contacts.ts";
 import { limits } from "../../src/server/base/limits.ts";
 import { startPostNetwork } from "../support/post-network.ts";
 
-/** Ana has been here once, has no friends, and is asleep. */
-async function anaIsAsleep() {
+/** Creates a scene in which Ana has connected once, has no friends, and is offline. */
+async function startWithAnaOffline() {
   const network = await startPostNetwork();
   const ana = await network.open("ana", { host: inBrowser });
   await network.close(ana);
@@ -16,14 +18,14 @@ async function anaIsAsleep() {
 }
 
 const inBrowser = { ...unknownHost, badges: { ...unknownHost.badges, browser: true } };
-const askersOf = (nara: Nara): string[] =>
+const requestersOf = (nara: Nara): string[] =>
   nara.view().friends.requests.map(({ from }) => from.name);
 
-test("a request waits for weeks, has no free text, and makes friends of two who never meet", async () => {
-  const { open, close, done, errors } = await anaIsAsleep();
+test("a request is stored for weeks, carries no free text, and connects two users who are never online together", async () => {
+  const { open, close, done, errors } = await startWithAnaOffline();
   const ben = await open("ben", { village: 2 });
   await done(ben.setPreferences({ nickname: "Buy my socks" }));
-  await done(ben.askToBeFriends("ana"));
+  await done(ben.sendFriendRequest("ana"));
   await close(ben);
 
   const ana = await open("ana", { clockSkewMs: 20 * 86_400_000 });
@@ -39,42 +41,42 @@ test("a request waits for weeks, has no free text, and makes friends of two who 
   expect(errors).toEqual([]);
 });
 
-test("only a few requests wait, one for each sender, until their recipient returns", async () => {
-  const { open, close, done, during } = await anaIsAsleep();
-  const names = Array.from({ length: limits.post.friendRequests }, (_, index) => `fan-${index}`);
+test("pending requests are capped, with one per sender, until their recipient returns", async () => {
+  const { open, close, done, during } = await startWithAnaOffline();
+  const names = Array.from({ length: limits.mail.friendRequests }, (_, index) => `fan-${index}`);
   for (const name of names) {
     const fan = await open(name);
-    await done(fan.askToBeFriends("ana"));
-    await done(fan.askToBeFriends("ana"));
+    await done(fan.sendFriendRequest("ana"));
+    await done(fan.sendFriendRequest("ana"));
     await close(fan);
   }
   const late = await open("late");
-  expect(await during(late.askToBeFriends("ana"))).toMatchObject({
-    refusal: expect.stringContaining("too many friend requests"),
+  expect(await during(late.sendFriendRequest("ana"))).toMatchObject({
+    error: expect.stringContaining("too many friend requests"),
   });
   expect(late.view().friends.invitations).toEqual([]);
 
   const ana = await open("ana", { host: inBrowser });
-  expect(askersOf(ana).sort()).toEqual(names);
+  expect(requestersOf(ana).sort()).toEqual(names);
   await close(ana);
-  await done(late.askToBeFriends("ana"));
+  await done(late.sendFriendRequest("ana"));
 });
 
-test("the request of a blocked nara is discarded", async () => {
-  const { open, close, done } = await anaIsAsleep();
+test("a request from a blocked nara is discarded", async () => {
+  const { open, close, done } = await startWithAnaOffline();
   const [ana, eve] = [
     await open("ana", { host: inBrowser }),
     await open("eve", { host: inBrowser }),
   ];
   await done(ana.block(eve.runtime.me.publicKey, "eve", true));
-  await expect(done(ana.askToBeFriends("eve"))).rejects.toThrow("Unblock");
+  await expect(done(ana.sendFriendRequest("eve"))).rejects.toThrow("Unblock");
   await close(ana);
-  await done(eve.askToBeFriends("ana"));
-  expect(askersOf(await open("ana"))).toEqual([]);
+  await done(eve.sendFriendRequest("ana"));
+  expect(requestersOf(await open("ana"))).toEqual([]);
 });
 
-test("a blocked friend cannot write or be written to, until it is unblocked", async () => {
-  const { open, close, done, anaKey } = await anaIsAsleep();
+test("mail to and from a blocked friend is rejected until the friend is unblocked", async () => {
+  const { open, close, done, anaKey } = await startWithAnaOffline();
   const [ana, eve] = [await open("ana"), await open("eve")];
   const eveKey = eve.runtime.me.publicKey;
   await done(eve.setPreferences({ nickname: "Eve" }));
@@ -93,28 +95,28 @@ test("a blocked friend cannot write or be written to, until it is unblocked", as
   expect(ana.view().friends.unreadLetters).toBe(1);
 });
 
-test("a waiting request does not let its sender leave other mail", async () => {
-  const { open, close, done, during, connectionOf, anaKey } = await anaIsAsleep();
+test("a pending request does not allow its sender to send other mail", async () => {
+  const { open, close, done, during, connectionOf, anaKey } = await startWithAnaOffline();
   const ana = await open("ana", { host: inBrowser });
   await done(ana.invite());
   await close(ana);
   const eve = await open("eve");
-  await done(eve.askToBeFriends("ana"));
+  await done(eve.sendFriendRequest("ana"));
   const mails = [{ to: anaKey, id: "0".repeat(32), sealed: "c3BhbQ==" }];
   expect(await during(connectionOf(eve).request("mail.send", { mails }))).toMatchObject({
     value: ["rejected"],
   });
 });
 
-test("a name that nobody has cannot be asked", async () => {
-  const { open, during } = await anaIsAsleep();
-  expect((await during((await open("ben")).askToBeFriends("nobody"))).ok).toBe(false);
+test("a request to an unregistered name fails", async () => {
+  const { open, during } = await startWithAnaOffline();
+  expect((await during((await open("ben")).sendFriendRequest("nobody"))).ok).toBe(false);
 });
 
-test("an unanswered request makes way for a new invitation", async () => {
-  const { open, done, during } = await anaIsAsleep();
+test("an unanswered request is evicted to free a slot for a new invitation", async () => {
+  const { open, done, during } = await startWithAnaOffline();
   const ben = await open("ben");
-  await done(ben.askToBeFriends("ana"));
+  await done(ben.sendFriendRequest("ana"));
   for (let count = 0; count < maxInvitations; count++) await done(ben.invite());
   expect(ben.view().friends.invitations.filter(({ askedKey }) => askedKey)).toEqual([]);
   expect(await during(ben.invite())).toMatchObject({ ok: false });

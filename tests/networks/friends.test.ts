@@ -1,6 +1,9 @@
-/** Two people who are never online together become friends, write and play (docs/explanation/friends.md). */
+/**
+ * Tests how two users become friends, write letters and play, even if they are never online
+ * together (docs/explanation/friends.md).
+ */
 import { expect, test, vi } from "vitest";
-import { refuse } from "../../src/nara/base/outcome.ts";
+import { err } from "../../src/nara/base/result.ts";
 import { unknownHost } from "../../src/nara/identity/host.ts";
 import type { Nara } from "../../src/nara/nara.ts";
 import { createMemoryDevice } from "../../src/nara/testing/memory-device.ts";
@@ -25,7 +28,7 @@ async function invitedAndAccepted() {
   };
 }
 
-test("a letter waits at the post office, arrives once, and gets a receipt", async () => {
+test("a letter is stored on the server, is delivered once, and gets a receipt", async () => {
   const { open, close, done, ben, anaKey, benKey, errors } = await invitedAndAccepted();
   await done(ben.writeLetter(anaKey, "Hello, Ana!"));
   expect(friendOf(ben)).toMatchObject({
@@ -50,13 +53,13 @@ test("a letter waits at the post office, arrives once, and gets a receipt", asyn
   expect(errors).toEqual([]);
 });
 
-test("a conversation is paged from its end, but always reaches the first unread letter", async () => {
+test("a conversation is paginated from its end, but always includes the first unread letter", async () => {
   const { open, done, ben, anaKey, benKey } = await invitedAndAccepted();
   const ana = await open("ana");
   for (const text of ["1", "2", "3"]) await done(ben.writeLetter(anaKey, text));
   await done(ben.playWithFriend(anaKey, "rock"));
   expect(await done(ana.conversationWith(benKey, 2))).toMatchObject({
-    entries: [{ text: "1" }, { text: "2" }, { text: "3" }, { game: { is: "my turn" } }],
+    entries: [{ text: "1" }, { text: "2" }, { text: "3" }, { game: { state: "my turn" } }],
     hasEarlier: false,
   });
   await done(ana.markRead(benKey, "letters"));
@@ -88,41 +91,41 @@ test("a short code shows the inviter's latest nickname, and a full code works to
   expect(await done(carl.acceptInvitation(full.code))).toMatchObject({ name: "ana" });
 });
 
-test("a withdrawn invitation is refused, and makes no friend", async () => {
+test("a withdrawn invitation is rejected, and creates no friendship", async () => {
   const { open, done, during, code } = await invitedAndAccepted();
   const carl = await open("carl");
   const full = await done(carl.inspectInvitation(code));
   await done((await open("ana")).dismissInvitation(code));
   for (const withdrawn of [code, full.code])
     expect(await during(carl.acceptInvitation(withdrawn))).toMatchObject({
-      refusal: expect.stringContaining("withdrawn"),
+      error: expect.stringContaining("withdrawn"),
     });
   expect(carl.view().friends.all).toEqual([]);
 });
 
-test("two naras that have met ask and accept, also without a post office", async () => {
+test("two neighbours can send and accept a friend request without a mail server", async () => {
   const { open, done } = await startPostNetwork();
   const inBrowser = {
-    guides: [],
+    bootstrapPeers: [],
     server: undefined,
     host: { ...unknownHost, badges: { ...unknownHost.badges, browser: true } },
   };
   const [ana, ben] = [await open("ana", inBrowser), await open("ben", inBrowser)];
-  await done(ana.askToBeFriends("ben"));
+  await done(ana.sendFriendRequest("ben"));
   await done(ben.acceptInvitation(ben.view().friends.requests[0]?.code ?? ""));
   await done(ana.greetFriend(ben.runtime.me.publicKey, "wave"));
   expect(ben.view().friends).toMatchObject({
-    postOffice: "none",
+    mailbox: "none",
     requests: [],
     news: [{ type: "wave" }],
   });
   expect(friendOf(ben)?.standing).toBe("friend");
-  await expect(done(ana.askToBeFriends("resident-0"))).rejects.toThrow(
+  await expect(done(ana.sendFriendRequest("resident-0"))).rejects.toThrow(
     "can't take friend requests",
   );
 });
 
-test("the order of a conversation does not depend on the clocks", async () => {
+test("the order of a conversation does not depend on clock skew", async () => {
   const { open, done, connectionOf, clock, ben, anaKey, benKey } = await invitedAndAccepted();
   const ana = await open("ana", { clockSkewMs: 3_600_000 });
   for (const number of [1, 3, 5]) {
@@ -136,7 +139,7 @@ test("the order of a conversation does not depend on the clocks", async () => {
     expect((await done(letters)).map(({ text }) => text).join("")).toBe("123456");
 });
 
-test("after a friendship is renewed, new letters come last for the friend who kept the old ones", async () => {
+test("after a friendship is renewed, new letters sort last for the friend who still has the old ones", async () => {
   const { open, done, connectionOf, clock, ben, anaKey, benKey } = await invitedAndAccepted();
   const ana = await open("ana");
   for (const text of ["1", "2", "3"]) await done(ben.writeLetter(anaKey, text));
@@ -163,20 +166,20 @@ test("a rejected letter is not resent until the friendship is renewed", async ()
   expect(friendOf(ben)?.lastLetter?.state).toBe("delivered");
 });
 
-test("a mailbox update that does not fit is reported", async () => {
+test("a mailbox update that exceeds the quota is reported", async () => {
   const { open, done } = await startPostNetwork();
   const ana = await open("ana", {
     wrapServer: (server) => ({
       ...server,
       request: async (method, params) =>
-        method === "mailbox.update" ? refuse("quota") : server.request(method, params),
+        method === "mailbox.update" ? err("quota") : server.request(method, params),
     }),
   });
   await expect(done(ana.invite())).rejects.toThrow("can't take new friendships");
-  expect(ana.view().friends).toMatchObject({ postOffice: "full", invitations: [] });
+  expect(ana.view().friends).toMatchObject({ mailbox: "full", invitations: [] });
 });
 
-test("friends that cannot be read for a while are not overwritten, and come back", async () => {
+test("contacts that are temporarily unreadable are not overwritten, and reappear", async () => {
   const { open, close, done, during, code } = await invitedAndAccepted();
   const device = createMemoryDevice();
   const carl = await open("carl", { deviceStore: device });
@@ -184,11 +187,11 @@ test("friends that cannot be read for a while are not overwritten, and come back
   await close(carl);
   let isBroken = true;
   const list = (prefix: string) => (isBroken ? Promise.reject("broken") : device.list(prefix));
-  const again = await open("carl", { deviceStore: { ...device, list } });
-  expect(await during(again.invite())).toMatchObject({
-    refusal: expect.stringContaining("Can't read your data"),
+  const reopened = await open("carl", { deviceStore: { ...device, list } });
+  expect(await during(reopened.invite())).toMatchObject({
+    error: expect.stringContaining("Can't read your data"),
   });
   isBroken = false;
-  await done(again.invite());
-  expect(friendOf(again)?.name).toBe("ana");
+  await done(reopened.invite());
+  expect(friendOf(reopened)?.name).toBe("ana");
 });

@@ -1,4 +1,7 @@
-/** The scenarios that go-outages.test.ts leaves out, and the fault of the reference that our naras cannot prevent. */
+/**
+ * Runs the outage scenarios that go-outages.test.ts skips, and demonstrates a bug in the reference
+ * (Go) implementation that our naras cannot prevent.
+ */
 import { expect, test } from "vitest";
 import { createSimulatedCrypto } from "../../src/nara/testing/simulated-crypto.ts";
 import { type GoNara, startGoNara } from "../support/go-nara/go-nara.ts";
@@ -8,7 +11,9 @@ import { createNetwork } from "../support/network.ts";
 
 for (const { title, isSlow, run } of outageCases) if (isSlow) test(title, () => run());
 
-/** @returns the restarts that the other Go naras count for one that is killed and never returns */
+/**
+ * Kills one Go nara permanently, and returns the restart counts that the others then have for it.
+ */
 async function countRestartsOfKilledNara(seed: string): Promise<number[]> {
   const crypto = createSimulatedCrypto();
   const network = createNetwork({ crypto, plazaLatencyMs: 20, meshLatencyMs: 20 });
@@ -24,9 +29,10 @@ async function countRestartsOfKilledNara(seed: string): Promise<number[]> {
   return goNaras.slice(1).map((go) => go.neighbour("gala")?.restarts ?? 0);
 }
 
-// A Go nara that lacks the victim's last events calls it MISSING early, and counts a restart when a zine brings them.
-// Neighbours that cannot be pinged make this likely, because they take the pings that would supply fresh evidence.
-// It does not happen with every seed.
-test("Go naras invent restarts of a killed one without any of our naras", async () => {
+// A Go nara that lacks the killed nara's last events marks it as MISSING early, and then counts a
+// restart when a zine delivers those events. Neighbours that cannot be pinged make this likely,
+// because they use up the pings that would provide fresh evidence. The bug does not occur with
+// every seed.
+test("Go naras count false restarts of a killed peer even without any of our naras", async () => {
   expect(Math.max(...(await countRestartsOfKilledNara("4")))).toBeGreaterThan(0);
 });

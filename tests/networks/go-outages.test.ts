@@ -1,16 +1,20 @@
-/** Our naras and Go naras agree after outages (promise 7). The other scenarios are in go-outages.slow.test.ts. */
+/**
+ * Tests that our naras and Go naras (the reference implementation) agree on uptimes and restarts
+ * after outages (promise 7 of docs/explanation/threat-model.md). The remaining scenarios run in
+ * go-outages.slow.test.ts.
+ */
 
 import { expect, test } from "vitest";
 import { msOf } from "../../src/nara/base/nanoseconds.ts";
 import { outageCases } from "../support/go-outages.ts";
-import { inventedNara } from "../support/invented-nara.ts";
 import { goNames, startMixedNetwork } from "../support/mixed-network.ts";
+import { createScriptedNara } from "../support/scripted-nara.ts";
 import { startWatchedNetwork } from "../support/watched-network.ts";
 
 for (const { title, isSlow, run } of outageCases) if (!isSlow) test(title, () => run());
 
-test("after a Go checkpoint with fewer than two residents among its voters, the count goes on and the next one succeeds", async () => {
-  const network = await startMixedNetwork("own");
+test("after a Go checkpoint with fewer than two residents among its voters, uptime keeps counting and the next checkpoint succeeds", async () => {
+  const network = await startMixedNetwork("built-in");
   const residentIds = network.server.residents().map((resident) => resident.me().id);
   const subjects: string[] = [];
   for (const name of goNames) {
@@ -26,20 +30,20 @@ test("after a Go checkpoint with fewer than two residents among its voters, the 
   }
 });
 
-test("false reports cannot make a resident evict its true ones, which Go naras need", async () => {
+test("false reports cannot make a resident evict its genuine reports, which Go naras need", async () => {
   const { clock, broker, crypto, residents } = await startWatchedNetwork(true);
-  const { ledger, lives, intake } = residents[0].nara.runtime;
+  const { ledger, lives, ingestion } = residents[0].nara.runtime;
   const ownReports = () =>
     ledger.targeting("observation", "bob").filter(({ emitter }) => emitter === "ana");
   const trueReports = ownReports();
-  const liar = inventedNara("mallory", crypto);
+  const liar = createScriptedNara("mallory", crypto);
   broker.inject("nara/plaza/hey_there", liar.heyThere(clock.nowNs()));
   const lie = { subject: "bob", type: "status-change", online_state: "MISSING", importance: 2n };
   for (let count = 0; count < 25; count++) {
     await clock.pass({ seconds: 35 });
-    lives.takeContact("bob", msOf(clock.nowNs()));
+    lives.recordContact("bob", msOf(clock.nowNs()));
     const report = liar.observation(lie, clock.nowNs() - 10_000_000_000n);
-    void intake.take([report], { path: "zine", from: "mallory" });
+    void ingestion.ingest([report], { path: "zine", from: "mallory" });
   }
   expect(ownReports()).toEqual(expect.arrayContaining([...trueReports]));
   expect(ownReports().length).toBeGreaterThan(trueReports.length);

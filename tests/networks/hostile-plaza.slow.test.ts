@@ -1,6 +1,6 @@
 /**
- * A nara on a plaza whose broker is hostile and can deliver any message. Every refused message must
- * be counted once and must not change what the nara knows.
+ * Fuzzes a nara with a hostile broker that can deliver any message. Every dropped message must be
+ * counted exactly once, and must not change the nara's state.
  */
 
 import { createPrivateKey, createPublicKey, randomBytes, sign } from "node:crypto";
@@ -23,14 +23,14 @@ import { decodeHowdy, encodeHowdy } from "../../src/nara/services/presence/howdy
 import { decodeNewspaper, encodeNewspaper } from "../../src/nara/services/presence/newspaper.ts";
 import { maxPins } from "../../src/nara/trust/keyring.ts";
 import type { NeighbourView } from "../../src/nara/view/view.ts";
-import { documentedSignatureOf, statusTextIn } from "../support/documented.ts";
-import { faultsOf } from "../support/fit-to-send.ts";
+import { documentedSignatureOf, statusTextIn } from "../support/documented-signatures.ts";
 import { createHostilePlaza, type HostilePlaza } from "../support/hostile-plaza.ts";
+import { validateSentMessage } from "../support/message-validation.ts";
 import { byteEdits, editBytes, editJson, jsonEdits } from "../support/mutations.ts";
 import { createNetwork, type Network } from "../support/network.ts";
 import { usedBytes } from "../support/used-bytes.ts";
 
-/** The same random values in each run. */
+/** A fixed seed, which makes the runs reproducible. */
 const seed = 20260101;
 const recordingPath = fileURLToPath(new URL("../vectors/plaza-recording.jsonl", import.meta.url));
 
@@ -43,42 +43,44 @@ interface Scene {
   readonly network: Network;
   readonly hostilePlaza: HostilePlaza;
   readonly victim: Nara;
-  /** Real messages of our naras and of the reference that the victim received. */
+  /** Genuine messages of our naras and of Go naras that the victim has received. */
   readonly delivered: readonly PlazaFrame[];
-  /** Real messages that the victim has not received yet. */
+  /** Genuine messages that the victim has not received yet. */
   readonly undelivered: readonly PlazaFrame[];
-  /** Delivers one message. Resolves with "accepted" or the reason why it was dropped. */
+  /** Delivers one message. Resolves with "accepted" or the drop reason. */
   deliver(topic: string, payload: Uint8Array, retained?: boolean): Promise<string>;
 }
 
 const unhandled: unknown[] = [];
-const keepUnhandled = (reason: unknown): void => void unhandled.push(reason);
+const recordUnhandled = (reason: unknown): void => void unhandled.push(reason);
 
 beforeAll(() => {
-  process.on("unhandledRejection", keepUnhandled);
+  process.on("unhandledRejection", recordUnhandled);
 });
 
 afterAll(() => {
-  process.off("unhandledRejection", keepUnhandled);
+  process.off("unhandledRejection", recordUnhandled);
   expect(unhandled).toEqual([]);
 });
 
 const topics = ["nara/plaza/hey_there", "nara/plaza/chau", "nara/plaza/social", "nara/plaza/howdy"];
 
-/** Without requests to single naras (nara/ledger/…). */
-const isForAll = ({ topic }: { readonly topic: string }): boolean =>
+/**
+ * Returns whether a message is a broadcast, unlike the requests to single naras (nara/ledger/…).
+ */
+const isBroadcast = ({ topic }: { readonly topic: string }): boolean =>
   topics.includes(topic) || topic.startsWith("nara/newspaper/");
 
 /**
- * For ten minutes the victim receives the recorded plaza and two of our naras. It misses the next
- * minutes.
+ * Feeds the victim ten minutes of traffic from a recorded plaza and from two of our naras. The
+ * traffic of the following minutes is withheld, and returned as `undelivered`.
  */
 async function createScene(): Promise<Scene> {
   const recording = readFileSync(recordingPath, "utf8")
     .split("\n")
     .filter((line) => line !== "")
     .map((line): { ms: number; at: number; topic: string; payload: string } => JSON.parse(line))
-    .filter(isForAll);
+    .filter(isBroadcast);
   const first = recording[0] ?? { at: 0, ms: 0 };
   const network = createNetwork({ startNs: BigInt(first.at - first.ms) * 1_000_000n });
   const { clock, broker, errors } = network;
@@ -86,21 +88,21 @@ async function createScene(): Promise<Scene> {
   const victim = network.join("victim", { plaza: hostilePlaza.plaza });
   const knownNaras = ["ana", "luz"].map((name) => network.join(name));
   const delivered: PlazaFrame[] = [];
-  const hear = (topic: string, text: string): void => {
+  const deliverAndRecord = (topic: string, text: string): void => {
     delivered.push({ topic, text });
     hostilePlaza.deliver(topic, utf8(text));
   };
   let deliveredCount = 0;
   const deliverNewTraffic = (): void => {
-    for (const { topic, payload } of broker.traffic.slice(deliveredCount).filter(isForAll)) {
-      hear(topic, fromUtf8(payload));
+    for (const { topic, payload } of broker.traffic.slice(deliveredCount).filter(isBroadcast)) {
+      deliverAndRecord(topic, fromUtf8(payload));
     }
     deliveredCount = broker.traffic.length;
   };
   for (const { ms, topic, payload } of recording) {
     await clock.advance(ms - clock.monotonicMs());
     deliverNewTraffic();
-    hear(topic, payload);
+    deliverAndRecord(topic, payload);
   }
   await clock.advance(600_000 - clock.monotonicMs());
   deliverNewTraffic();
@@ -112,11 +114,15 @@ async function createScene(): Promise<Scene> {
   await clock.pass({ seconds: 1 });
   const undelivered = broker.traffic
     .slice(deliveredCount)
-    .filter(isForAll)
+    .filter(isBroadcast)
     .map(({ topic, payload }) => ({ topic, text: fromUtf8(payload) }));
   expect(errors).toEqual([]);
   return {
-    ...{ network, hostilePlaza, victim, delivered, undelivered },
+    network,
+    hostilePlaza,
+    victim,
+    delivered,
+    undelivered,
     async deliver(topic, payload, retained) {
       const before = visibleState(victim);
       const dropped = new Map(victim.runtime.drops.all().map((drop) => [drop.reason, drop.count]));
@@ -129,30 +135,31 @@ async function createScene(): Promise<Scene> {
         );
       if (errors.length > 0) throw new Error(errors.join("\n"));
       expect(reasons.length).toBeLessThanOrEqual(1);
-      // A message with an invalid trend is read without it, but counts as invalid.
-      const mayBeRead = reasons[0] === "invalid" && /howdy|newspaper/.test(topic);
-      if (reasons.length === 1 && !mayBeRead) expect(visibleState(victim)).toBe(before);
+      // A message with an invalid trend is accepted without the trend, but is counted as invalid.
+      const mayBeAccepted = reasons[0] === "invalid" && /howdy|newspaper/.test(topic);
+      if (reasons.length === 1 && !mayBeAccepted) expect(visibleState(victim)).toBe(before);
       return reasons[0] ?? "accepted";
     },
   };
 }
 
 /**
- * Everything that the page shows about naras, except key conflicts, which count refused messages.
+ * Serialises everything that the page shows about naras. Key conflicts are left out, because
+ * dropped messages increment them.
  */
 const visibleState = (nara: Nara): string => {
   const { me, neighbours } = nara.view();
   return JSON.stringify([me, neighbours.map((neighbour) => ({ ...neighbour, keyConflicts: 0 }))]);
 };
 
-/** Encodes an accepted message again from its decoded fields. The signature must cover these. */
-function encodeAgain(topic: string, text: string): string {
+/** Re-encodes an accepted message from its decoded fields, which its signature must cover. */
+function reencode(topic: string, text: string): string {
   if (topic === "nara/plaza/howdy") {
     const howdy = decodeHowdy(text);
     if (howdy.ok) return encodeHowdy(howdy.value);
   } else if (topic.startsWith("nara/newspaper/")) {
-    const paper = decodeNewspaper(topic, text);
-    if (paper.ok) return encodeNewspaper(paper.value);
+    const newspaper = decodeNewspaper(topic, text);
+    if (newspaper.ok) return encodeNewspaper(newspaper.value);
   } else {
     const event = decodeSyncEvent(text);
     if (event.ok) return encodeSyncEvent(event.value);
@@ -161,9 +168,9 @@ function encodeAgain(topic: string, text: string): string {
 }
 
 function expectSigned(victim: Nara, topic: string, text: string): void {
-  const said = encodeAgain(topic, text);
+  const encoded = reencode(topic, text);
   const keyOf = (name: string): string => victim.runtime.keyring.keyOf(name) ?? "";
-  if (!documentedSignatureOf(topic, said, keyOf).isValid)
+  if (!documentedSignatureOf(topic, encoded, keyOf).isValid)
     throw new Error(`accepted unsigned: ${topic} ${text}`);
 }
 
@@ -173,7 +180,7 @@ const anyFrame = ({ delivered, undelivered }: Scene): fc.Arbitrary<PlazaFrame> =
     { arbitrary: fc.constantFrom(...delivered), weight: 1 },
   );
 
-test("messages with changed bytes cause no errors, and accepted ones have a valid signature", async () => {
+test("messages with mutated bytes cause no errors, and accepted ones have a valid signature", async () => {
   const scene = await createScene();
   const verdicts = new Set<string>();
   await fc.assert(
@@ -203,18 +210,28 @@ test("messages with nulls, wrong types, huge numbers, deep nesting, or repeated 
     { seed, numRuns: 800 },
   );
   for (const verdict of [
-    ...["accepted", "mistyped", "malformed", "invalid", "out_of_range", "too_deep", "too_long"],
-    ...["too_many_entries", "id_mismatch", "invalid_signature", "unsigned", "bad_name"],
+    "accepted",
+    "mistyped",
+    "malformed",
+    "invalid",
+    "out_of_range",
+    "too_deep",
+    "too_long",
+    "too_many_entries",
+    "id_mismatch",
+    "invalid_signature",
+    "unsigned",
+    "bad_name",
   ]) {
     expect(verdicts).toContain(verdict);
   }
 });
 
-test("repeated, retained, misplaced and too large messages are refused", async () => {
+test("replayed, retained, misrouted and oversized messages are dropped", async () => {
   const { deliver, delivered, undelivered } = await createScene();
   for (const { topic, text } of delivered) {
-    const again = await deliver(topic, utf8(text));
-    expect({ topic, again }).not.toEqual({ topic, again: "accepted" });
+    const verdict = await deliver(topic, utf8(text));
+    expect({ topic, again: verdict }).not.toEqual({ topic, again: "accepted" });
   }
   for (const { topic, text } of undelivered) {
     expect(await deliver(topic, utf8(text), true)).toBe("retained");
@@ -236,15 +253,15 @@ test("repeated, retained, misplaced and too large messages are refused", async (
   }
 });
 
-test("a newspaper that is published again under another name does not affect its author", async () => {
+test("a newspaper that is replayed under another name does not affect its author", async () => {
   const { deliver, undelivered, victim } = await createScene();
   const known = (name: string) =>
     victim.view().neighbours.find((neighbour) => neighbour.name === name);
-  const paper = undelivered.find(({ topic }) => topic === "nara/newspaper/eva");
+  const newspaper = undelivered.find(({ topic }) => topic === "nara/newspaper/eva");
   const heyThere = undelivered.find(({ text }) => text.includes('"hey_there":{"From":"eva"'));
   const later = undelivered.filter(({ topic }) => topic === "nara/newspaper/eva").at(-1);
   expect(known("eva")).toBeUndefined();
-  await deliver("nara/newspaper/echo", utf8(paper?.text ?? ""));
+  await deliver("nara/newspaper/echo", utf8(newspaper?.text ?? ""));
   expect(await deliver("nara/plaza/hey_there", utf8(heyThere?.text ?? ""))).toBe("accepted");
   expect(await deliver("nara/newspaper/eva", utf8(later?.text ?? ""))).toBe("accepted");
   expect(known("eva")).toMatchObject({ online: "ONLINE", keyConflicts: 0 });
@@ -252,7 +269,7 @@ test("a newspaper that is published again under another name does not affect its
   expect(await deliver("nara/newspaper/echo", utf8(later?.text ?? ""))).toBe("id_conflict");
 });
 
-test("a howdy with another spelling of its author's key is refused", async () => {
+test("a howdy with a non-canonical encoding of its author's key is dropped", async () => {
   const { deliver, undelivered, victim } = await createScene();
   const heyThere = undelivered.find(({ text }) => text.includes('"hey_there":{"From":"eva"'));
   const howdy = undelivered.find(
@@ -268,7 +285,7 @@ test("a howdy with another spelling of its author's key is refused", async () =>
   expect(await deliver("nara/plaza/howdy", utf8(howdy?.text ?? ""))).toBe("accepted");
 });
 
-test("messages that arrive faster than a nara reads them are limited by number and size", async () => {
+test("the inbox is bounded by message count and size when messages arrive faster than they are processed", async () => {
   const { hostilePlaza, network, victim } = await createScene();
   const full = (): number => victim.runtime.drops.of("inbox_full");
   for (let index = 0; index < 6000; index++) hostilePlaza.deliver("nara/plaza/chau", utf8("{}"));
@@ -286,7 +303,7 @@ test("messages that arrive faster than a nara reads them are limited by number a
   expect(network.errors).toEqual([]);
 });
 
-test("remembering a part of a message does not keep the whole message in memory", async () => {
+test("storing a substring of a message does not retain the whole message in memory", async () => {
   const { hostilePlaza, network, victim } = await createScene();
   const count = 300;
   const before = await usedBytes();
@@ -297,8 +314,8 @@ test("remembering a part of a message does not keep the whole message in memory"
     await network.clock.settle();
   }
   expect(victim.view().neighbours.length).toBeGreaterThan(count);
-  const keptEach = ((await usedBytes()) - before) / count;
-  expect(keptEach).toBeLessThan(20_000);
+  const retainedBytesEach = ((await usedBytes()) - before) / count;
+  expect(retainedBytesEach).toBeLessThan(20_000);
 });
 
 // ── Messages with valid signatures of an attacker ───────────────────────────────────────────
@@ -306,17 +323,17 @@ test("remembering a part of a message does not keep the whole message in memory"
 /** An attacker with its own random key. */
 interface Attacker {
   readonly name: string;
-  /** Base64. */
+  /** Base64-encoded Ed25519 public key. */
   readonly publicKey: string;
   sign(message: Uint8Array): string;
 }
 
-/** The head of a PKCS #8 Ed25519 key (RFC 8410 §7). The seed follows. */
+/** The DER prefix of a PKCS #8 Ed25519 private key, which the seed follows (RFC 8410 §7). */
 const pkcs8Prefix = Buffer.from("302e020100300506032b657004220420", "hex");
 
 /**
- * Does not use Node's key generation: in Node 20 the export of a generated key can block forever if
- * a garbage collection runs at the same time.
+ * Creates an attacker from a random seed. Avoids Node's key generation, because in Node 20
+ * exporting a generated key can deadlock with a concurrent garbage collection.
  */
 function createAttacker(name: string): Attacker {
   const privateKey = createPrivateKey({
@@ -340,27 +357,27 @@ const signedEvent = ({ name, sign: signed }: Attacker, event: SyncEvent): string
 const heyThereOf = (
   attacker: Attacker,
   tsNs: bigint,
-  parts: { MeshIP?: string; ID?: string; Signature?: string } = {},
+  fields: { MeshIP?: string; ID?: string; Signature?: string } = {},
 ): string =>
   signedEvent(
     attacker,
     newSyncEvent("hey-there", tsNs, {
       From: attacker.name,
       PublicKey: attacker.publicKey,
-      ...parts,
+      ...fields,
     }),
   );
 
-const chauOf = (attacker: Attacker, tsNs: bigint, parts: { ID?: string } = {}): string =>
+const chauOf = (attacker: Attacker, tsNs: bigint, fields: { ID?: string } = {}): string =>
   signedEvent(
     attacker,
-    newSyncEvent("chau", tsNs, { From: attacker.name, PublicKey: attacker.publicKey, ...parts }),
+    newSyncEvent("chau", tsNs, { From: attacker.name, PublicKey: attacker.publicKey, ...fields }),
   );
 
-const socialOf = (attacker: Attacker, tsNs: bigint, parts: Record<string, string>): string =>
-  signedEvent(attacker, newSyncEvent("social", tsNs, { actor: attacker.name, ...parts }));
+const socialOf = (attacker: Attacker, tsNs: bigint, fields: Record<string, string>): string =>
+  signedEvent(attacker, newSyncEvent("social", tsNs, { actor: attacker.name, ...fields }));
 
-/** A newspaper with this Status, signed by the attacker. */
+/** Creates a newspaper with the given status, signed by the attacker. */
 const newspaperOf = ({ name, sign: signed }: Attacker, statusText: string): PlazaFrame => ({
   topic: `nara/newspaper/${name}`,
   text: `{"From":"x","Status":${statusText},"Signature":"${signed(utf8(statusText))}"}`,
@@ -387,7 +404,7 @@ test("hostile messages with valid signatures affect only their author", async ()
   const scene = await createScene();
   const { network, hostilePlaza, victim, undelivered } = scene;
   const { clock } = network;
-  // After reconnecting, the victim publishes a hey_there. It accepts howdys for 30 s.
+  // Force a reconnect, so that the victim publishes a hey_there and accepts howdys for 30 s.
   hostilePlaza.cut();
   await clock.pass({ seconds: 45 });
   const nowNs = clock.nowNs();
@@ -400,27 +417,27 @@ test("hostile messages with valid signatures affect only their author", async ()
   const knownNaras = victim.view().neighbours;
   let attackers = 0;
 
-  const word = fc.oneof(
+  const messageSpec = fc.oneof(
     fc.record({
-      say: fc.constant("hey" as const),
+      kind: fc.constant("hey" as const),
       at: times,
       MeshIP: hostileTexts,
       ID: hostileTexts,
     }),
-    fc.record({ say: fc.constant("chau" as const), at: times, ID: hostileTexts }),
+    fc.record({ kind: fc.constant("chau" as const), at: times, ID: hostileTexts }),
     fc.record({
-      say: fc.constant("social" as const),
+      kind: fc.constant("social" as const),
       at: times,
       reason: hostileTexts,
       witness: hostileTexts,
     }),
     fc.record({
-      say: fc.constant("paper" as const),
+      kind: fc.constant("paper" as const),
       of: fc.constantFrom(...newspapers),
       edits: jsonEdits,
     }),
     fc.record({
-      say: fc.constant("howdy" as const),
+      kind: fc.constant("howdy" as const),
       of: fc.constantFrom(...howdys),
       to: fc.constantFrom("victim", "ana", "nobody"),
       seq: fc.constantFrom(1, 11, -1, Number.MAX_SAFE_INTEGER),
@@ -430,52 +447,59 @@ test("hostile messages with valid signatures affect only their author", async ()
   const name = fc.oneof(fc.constantFrom(...oddNames), fc.constant(""));
 
   await fc.assert(
-    fc.asyncProperty(name, fc.array(word, { minLength: 1, maxLength: 4 }), async (odd, words) => {
-      attackers += 1;
-      const attacker = createAttacker(odd || `m${attackers}`);
-      for (const said of words) {
-        const { topic, text } = encodeMessage(attacker, said);
-        if ((await scene.deliver(topic, utf8(text))) === "accepted") {
-          expectSigned(victim, topic, text);
+    fc.asyncProperty(
+      name,
+      fc.array(messageSpec, { minLength: 1, maxLength: 4 }),
+      async (odd, specs) => {
+        attackers += 1;
+        const attacker = createAttacker(odd || `m${attackers}`);
+        for (const spec of specs) {
+          const { topic, text } = encodeMessage(attacker, spec);
+          if ((await scene.deliver(topic, utf8(text))) === "accepted") {
+            expectSigned(victim, topic, text);
+          }
         }
-      }
-      const { me, neighbours } = victim.view();
-      expect(me).toMatchObject({ name: "victim", id: me.id, gemstone: me.gemstone });
-      for (const neighbour of neighbours) expectDisplayable(neighbour, Number(nowNs / 1_000_000n));
-      for (const friend of knownNaras) {
-        const now = neighbours.find(({ name: known }) => known === friend.name);
-        expect(now).toEqual({ ...friend, ...fieldsFromHowdy(friend, now) });
-      }
-    }),
+        const { me, neighbours } = victim.view();
+        expect(me).toMatchObject({ name: "victim", id: me.id, gemstone: me.gemstone });
+        for (const neighbour of neighbours)
+          expectDisplayable(neighbour, Number(nowNs / 1_000_000n));
+        for (const original of knownNaras) {
+          const now = neighbours.find(({ name: known }) => known === original.name);
+          expect(now).toEqual({ ...original, ...fieldsFromHowdy(original, now) });
+        }
+      },
+    ),
     { seed, numRuns: 300 },
   );
 
   await clock.pass({ minutes: 3 });
   expect(network.errors).toEqual([]);
-  expect(hostilePlaza.published.flatMap((said) => faultsOf({ ...said, from: "victim" }))).toEqual(
-    [],
-  );
+  expect(
+    hostilePlaza.published.flatMap((message) =>
+      validateSentMessage({ ...message, from: "victim" }),
+    ),
+  ).toEqual([]);
 
-  type Spoken = typeof word extends fc.Arbitrary<infer One> ? One : never;
-  function encodeMessage(attacker: Attacker, said: Spoken): PlazaFrame {
+  type MessageSpec = typeof messageSpec extends fc.Arbitrary<infer Spec> ? Spec : never;
+  function encodeMessage(attacker: Attacker, spec: MessageSpec): PlazaFrame {
     const mine = (text: string): string =>
       text.replace(/"PublicKey":"[^"]*"/, publicKeyField(attacker));
-    switch (said.say) {
+    switch (spec.kind) {
       case "hey":
-        return { topic: "nara/plaza/hey_there", text: heyThereOf(attacker, said.at, said) };
+        return { topic: "nara/plaza/hey_there", text: heyThereOf(attacker, spec.at, spec) };
       case "chau":
-        return { topic: "nara/plaza/chau", text: chauOf(attacker, said.at, said) };
+        return { topic: "nara/plaza/chau", text: chauOf(attacker, spec.at, spec) };
       case "social": {
-        const { at, reason, witness } = said;
-        const parts = { type: "observation", target: "ana", reason, witness };
-        return { topic: "nara/plaza/social", text: socialOf(attacker, at, parts) };
+        const { at, reason, witness } = spec;
+        const fields = { type: "observation", target: "ana", reason, witness };
+        return { topic: "nara/plaza/social", text: socialOf(attacker, at, fields) };
       }
       case "paper":
-        return newspaperOf(attacker, editJson(mine(statusTextIn(said.of.text)), said.edits));
+        return newspaperOf(attacker, editJson(mine(statusTextIn(spec.of.text)), spec.edits));
       case "howdy": {
-        const { You, Neighbors, Me } = JSON.parse(said.of.text);
-        const whole = editJson(mine(JSON.stringify({ Me, You, Neighbors })), said.edits);
-        return howdyOf(attacker, { to: said.to, seq: said.seq, rest: whole.slice(1, -1) });
+        const { You, Neighbors, Me } = JSON.parse(spec.of.text);
+        const whole = editJson(mine(JSON.stringify({ Me, You, Neighbors })), spec.edits);
+        return howdyOf(attacker, { to: spec.to, seq: spec.seq, rest: whole.slice(1, -1) });
       }
     }
   }
@@ -483,20 +507,23 @@ test("hostile messages with valid signatures affect only their author", async ()
 
 const publicKeyField = ({ publicKey }: Attacker): string => `"PublicKey":"${publicKey}"`;
 
-/** A howdy may fill in what a nara does not know about a neighbour (docs/reference/differences.md). */
-function fieldsFromHowdy(friend: NeighbourView, now: NeighbourView | undefined) {
+/**
+ * Returns the fields that a howdy may legitimately fill in, because they were unknown before
+ * (docs/reference/differences.md).
+ */
+function fieldsFromHowdy(original: NeighbourView, now: NeighbourView | undefined) {
   return {
-    ...(friend.restarts === 0 ? { restarts: now?.restarts } : {}),
-    ...(friend.firstSeenAtMs === 0 ? { firstSeenAtMs: now?.firstSeenAtMs } : {}),
-    ...(friend.lastRestartAtMs === 0 ? { lastRestartAtMs: now?.lastRestartAtMs } : {}),
+    ...(original.restarts === 0 ? { restarts: now?.restarts } : {}),
+    ...(original.firstSeenAtMs === 0 ? { firstSeenAtMs: now?.firstSeenAtMs } : {}),
+    ...(original.lastRestartAtMs === 0 ? { lastRestartAtMs: now?.lastRestartAtMs } : {}),
   };
 }
 
-/** Checks that a page can show all values of a neighbour. */
+/** Asserts that all values of a neighbour are in the range that a page can display. */
 function expectDisplayable(neighbour: NeighbourView, nowMs: number): void {
   const { name, buzz, chattiness, aura, personality, restarts } = neighbour;
   expect(isValidPeerName(name)).toBe(true);
-  for (const [value, most] of [
+  for (const [value, max] of [
     [buzz, 182],
     [chattiness, 100],
     ...Object.values(personality).map((share) => [share, 100] as const),
@@ -505,8 +532,8 @@ function expectDisplayable(neighbour: NeighbourView, nowMs: number): void {
     [neighbour.firstSeenAtMs, nowMs],
     [neighbour.lastRestartAtMs, nowMs],
   ] as const) {
-    if (!(Number.isSafeInteger(value) && value >= 0 && value <= most)) {
-      throw new Error(`${value} is not between 0 and ${most}: ${JSON.stringify(neighbour)}`);
+    if (!(Number.isSafeInteger(value) && value >= 0 && value <= max)) {
+      throw new Error(`${value} is not between 0 and ${max}: ${JSON.stringify(neighbour)}`);
     }
   }
   for (const colour of [aura.primary, aura.secondary])
@@ -516,7 +543,7 @@ function expectDisplayable(neighbour: NeighbourView, nowMs: number): void {
   }
 }
 
-test("ten thousand new identities use limited room for neighbours, keys, events and memory, and trusted neighbours stay", async () => {
+test("with ten thousand Sybil identities, neighbours, keys, events and memory stay bounded, and trusted neighbours remain", async () => {
   const { network, hostilePlaza, victim, undelivered, delivered, deliver } = await createScene();
   const { clock, errors } = network;
   for (const { topic, text } of undelivered) {
@@ -572,15 +599,17 @@ test("ten thousand new identities use limited room for neighbours, keys, events 
   expect(runtime.ledger.count()).toBeLessThanOrEqual(runtime.ledger.capacity);
   expect(runtime.drops.of("future")).toBeGreaterThan(count / 8);
   expect(runtime.drops.total - before).toBeLessThan(count);
-  for (const friend of knownNaras) {
-    expect(neighbours.find(({ name }) => name === friend.name)).toEqual(friend);
+  for (const original of knownNaras) {
+    expect(neighbours.find(({ name }) => name === original.name)).toEqual(original);
   }
   expect((memory[1] ?? 0) - (memory[0] ?? 0)).toBeLessThan(15_000_000);
 
-  const saidBefore = hostilePlaza.published.length;
+  const publishedBefore = hostilePlaza.published.length;
   await clock.pass({ seconds: 60 });
   expect(errors).toEqual([]);
-  const said = hostilePlaza.published.slice(saidBefore);
-  expect(said.flatMap((message) => faultsOf({ ...message, from: "victim" }))).toEqual([]);
-  expect(said.length).toBeLessThanOrEqual(200);
+  const published = hostilePlaza.published.slice(publishedBefore);
+  expect(
+    published.flatMap((message) => validateSentMessage({ ...message, from: "victim" })),
+  ).toEqual([]);
+  expect(published.length).toBeLessThanOrEqual(200);
 });

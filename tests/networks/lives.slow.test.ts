@@ -1,21 +1,27 @@
-/** What naras believe about the life of a visitor (docs/explanation/trust-and-life.md). */
+/**
+ * Tests the life that observers derive for a visitor: its online state, start time, restarts and
+ * uptime (docs/explanation/trust-and-life.md).
+ */
 import { describe, expect, test } from "vitest";
 import { nsOfS, secondsOf } from "../../src/nara/base/nanoseconds.ts";
 import { createSimulatedCrypto } from "../../src/nara/testing/simulated-crypto.ts";
-import { inventedNara } from "../support/invented-nara.ts";
 import { createNetwork } from "../support/network.ts";
+import { createScriptedNara } from "../support/scripted-nara.ts";
 import { expectLife, startWatchedNetwork } from "../support/watched-network.ts";
 
 /** A nara that crashes counts as online for up to five more minutes. */
 const crashToleranceS = 300;
 
 describe.for([
-  { where: "with guides", hasGuides: true },
-  { where: "without guides", hasGuides: false },
-])("$where", ({ hasGuides }) => {
-  /** Dave has been online for six minutes. The residents and the page of Judy have seen him come. */
+  { where: "with bootstrap peers", hasBootstrapPeers: true },
+  { where: "without bootstrap peers", hasBootstrapPeers: false },
+])("$where", ({ hasBootstrapPeers }) => {
+  /**
+   * Creates a scene in which Dave has been online for six minutes. The residents and Judy's page
+   * saw him arrive.
+   */
   async function startVisit() {
-    const network = await startWatchedNetwork(hasGuides);
+    const network = await startWatchedNetwork(hasBootstrapPeers);
     const judy = network.open("judy");
     await network.clock.pass({ minutes: 1 });
     const startS = network.nowS();
@@ -24,22 +30,22 @@ describe.for([
     return { ...network, judy, dave, startS, observers: [...network.residents, judy] };
   }
 
-  test("a nara that says chau is offline, and its return is a restart, also in its own eyes", async () => {
+  test("a nara that sends a chau is offline, and its return counts as a restart, including in its own view", async () => {
     const { clock, open, dave, startS, observers } = await startVisit();
     await dave.close();
     expectLife(observers, "dave", { online: "OFFLINE", startS, restarts: 0, uptimeS: 360 });
     await clock.pass({ minutes: 12 });
     expectLife(observers, "dave", { online: "OFFLINE", startS, restarts: 0, uptimeS: 360 });
     for (const restarts of [1, 2]) {
-      const again = open("dave");
+      const reopened = open("dave");
       await clock.pass({ minutes: 3 });
       const uptimeS = 360 + 180 * restarts;
-      expectLife([...observers, again], "dave", { online: "ONLINE", startS, restarts, uptimeS });
-      await again.close();
+      expectLife([...observers, reopened], "dave", { online: "ONLINE", startS, restarts, uptimeS });
+      await reopened.close();
     }
   });
 
-  test("a nara that crashes is missing, and its return is a restart, also for a nara that started in between", async () => {
+  test("a nara that crashes is missing, and its return counts as a restart, even for an observer that started in between", async () => {
     const { clock, open, dave, startS, observers } = await startVisit();
     dave.machine.die();
     await clock.pass({ minutes: 6 });
@@ -49,13 +55,13 @@ describe.for([
     const late = open("late");
     await clock.pass({ minutes: 3 });
     expectLife([late], "dave", { ...life, online: "MISSING" });
-    const again = open("dave");
+    const reopened = open("dave");
     await clock.pass({ minutes: 3 });
     const returned = { ...life, online: "ONLINE", restarts: 1, uptimeS: 540 } as const;
-    expectLife([...observers, late, again], "dave", returned);
+    expectLife([...observers, late, reopened], "dave", returned);
   });
 
-  test("a nara that starts late knows the lives of those that are here and of those that have left", async () => {
+  test("a nara that starts late learns the lives of both online and departed naras", async () => {
     const { clock, open, nowS, judy, dave, startS } = await startVisit();
     await dave.close();
     await clock.pass({ minutes: 2 });
@@ -72,7 +78,7 @@ describe.for([
     }
   });
 
-  test("a nara that has missed a chau finds out that its author has left", async () => {
+  test("a nara that missed a chau still detects that its author has left", async () => {
     const { clock, judy, dave, startS, observers } = await startVisit();
     judy.lostTopics.add("nara/plaza/chau");
     await dave.close();
@@ -80,7 +86,7 @@ describe.for([
     expectLife(observers, "dave", { online: "OFFLINE", startS, restarts: 0, uptimeS: 360 });
   });
 
-  test("a nara counts restarts whose hey_theres it has missed on the plaza", async () => {
+  test("a nara counts restarts whose hey_theres it missed on the plaza", async () => {
     const { clock, open, judy, dave, startS, observers } = await startVisit();
     judy.lostTopics.add("nara/plaza/hey_there");
     let device = dave;
@@ -94,7 +100,7 @@ describe.for([
     }
   });
 
-  test("a nara that has slept has not restarted, and its sleep is no uptime", async () => {
+  test("a suspend counts neither as a restart nor as uptime", async () => {
     const { clock, dave, startS, observers } = await startVisit();
     dave.machine.freeze();
     await clock.pass({ minutes: 20 });
@@ -104,7 +110,7 @@ describe.for([
     expectLife([...observers, dave], "dave", { ...life, online: "ONLINE" });
   });
 
-  test("a nara that has slept learns who has restarted, come and left meanwhile", async () => {
+  test("after a suspend, a nara learns who has restarted, joined and left meanwhile", async () => {
     const { clock, open, nowS, residents, judy, dave, startS } = await startVisit();
     judy.machine.freeze();
     await clock.pass({ minutes: 2 });
@@ -125,7 +131,7 @@ describe.for([
     expectLife([...residents, judy], "ana", { online: "ONLINE", ...anasLife });
   });
 
-  test("an outage of the plaza makes nobody missing, and is no restart", async () => {
+  test("a plaza outage marks nobody as missing, and does not count as a restart", async () => {
     const { clock, broker, nowS, dave, startS, observers } = await startVisit();
     broker.down();
     for (let minute = 0; minute < 20; minute++) {
@@ -137,7 +143,7 @@ describe.for([
     expectLife([...observers, dave], "dave", { online: "ONLINE", ...life });
   });
 
-  test("a nara that moves to another device goes on with its life", async () => {
+  test("a nara that moves to another device keeps its start time, restarts and uptime", async () => {
     const { clock, open, nowS, dave, startS, observers } = await startVisit();
     const earlierLife = dave.nara.life();
     await Promise.all([dave.nara.stopWithoutChau(), clock.pass({ seconds: 5 })]);
@@ -150,10 +156,10 @@ describe.for([
   });
 });
 
-test("after 25 visits, the visitor and a new page count the same as their guides", async () => {
+test("after 25 sessions, the visitor and a new page agree with their bootstrap peers", async () => {
   const { clock, open, nowS, residents } = await startWatchedNetwork(true);
   const startS = nowS();
-  for (let visit = 1; visit < 25; visit++) {
+  for (let session = 1; session < 25; session++) {
     const dave = open("dave");
     await clock.pass({ minutes: 1 });
     await dave.close();
@@ -165,7 +171,7 @@ test("after 25 visits, the visitor and a new page count the same as their guides
   expectLife([...residents, ...pages], "dave", { online: "ONLINE", ...life });
 });
 
-test("residents on a remote plaza that have slept together learn who has restarted meanwhile", async () => {
+test("residents on an external broker that were suspended together learn who has restarted meanwhile", async () => {
   const { clock, open, nowS, residents } = await startWatchedNetwork(false);
   const startS = nowS();
   open("judy");
@@ -182,7 +188,7 @@ test("residents on a remote plaza that have slept together learn who has restart
   expectLife(residents, "dave", { online: "ONLINE", startS, restarts: 1, uptimeS: 26 * 60 });
 });
 
-test("naras without guides that restart together learn this from the one that has stayed", async () => {
+test("naras without bootstrap peers that restart together learn of their restart from the nara that stayed online", async () => {
   const { clock, open, nowS, residents } = await startWatchedNetwork(false);
   const [ana, ...others] = residents;
   const startS = nowS() - 11 * 60;
@@ -196,19 +202,22 @@ test("naras without guides that restart together learn this from the one that ha
   }
 });
 
-/** Alice has no mesh, and has listened for three minutes. The test sends the messages of Bob. */
-async function startListener() {
+/**
+ * Starts Alice without a mesh, and keeps her connected for three minutes. Bob is a stub whose
+ * messages the test publishes.
+ */
+async function startObserver() {
   const crypto = createSimulatedCrypto();
   const network = createNetwork({ crypto });
   const alice = network.join("alice");
   await network.clock.pass({ minutes: 3 });
-  return { ...network, alice, bob: inventedNara("bob", crypto) };
+  return { ...network, alice, bob: createScriptedNara("bob", crypto) };
 }
 
 test.for(["chau first", "hey_there first"])(
-  "a nara that hears late of a restart, %s, knows that its neighbour is back",
+  "a nara that learns of a restart late, %s, knows that its neighbour is online again",
   async (order) => {
-    const { clock, broker, alice, bob } = await startListener();
+    const { clock, broker, alice, bob } = await startObserver();
     broker.inject("nara/plaza/hey_there", bob.heyThere(clock.nowNs()));
     await clock.pass({ minutes: 3 });
     const late = [
@@ -224,8 +233,8 @@ test.for(["chau first", "hey_there first"])(
   },
 );
 
-test("a hey_there counts although a server that stopped has published a chau that is dated later", async () => {
-  const { clock, broker, alice, bob } = await startListener();
+test("a hey_there counts even if a stopping server has published a last will with a later date", async () => {
+  const { clock, broker, alice, bob } = await startObserver();
   broker.inject("nara/plaza/hey_there", bob.heyThere(clock.nowNs()));
   await clock.pass({ minutes: 1 });
   broker.inject("nara/plaza/chau", bob.chau(clock.nowNs() + nsOfS(20n)));
@@ -237,8 +246,8 @@ test("a hey_there counts although a server that stopped has published a chau tha
   }
 });
 
-test("a nara without a mesh invents no start for a stranger that did not arrive with a hey_there", async () => {
-  const { clock, broker, join, alice, bob } = await startListener();
+test("a nara without a mesh assumes no start time for a stranger whose hey_there it has not seen", async () => {
+  const { clock, broker, join, alice, bob } = await startObserver();
   const startS = secondsOf(clock.nowNs());
   join("young");
   for (let minute = 0; minute < 13; minute++) {
@@ -249,7 +258,7 @@ test("a nara without a mesh invents no start for a stranger that did not arrive 
   expect(alice.neighbour("young")?.life.startTimeS).toBeCloseTo(startS, -1);
 });
 
-test("a newcomer whose clock is ahead does not take reports of its arrival for an earlier run", async () => {
+test("a newcomer whose clock is ahead does not mistake reports of its arrival for an earlier run", async () => {
   const { clock, open, residents } = await startWatchedNetwork(false);
   for (const restarts of [0, 1]) {
     const dave = open("dave");

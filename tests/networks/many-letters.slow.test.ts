@@ -1,7 +1,10 @@
-/** A simulation of everything that can go wrong with letters and sync (docs/explanation/sync.md). */
+/**
+ * Tests letters and sync under fault injection: crashes, failed writes, lost requests and
+ * responses, clock skew and rollbacks of the server's store (docs/explanation/sync.md).
+ */
 import { expect, test } from "vitest";
-import { refuse } from "../../src/nara/base/outcome.ts";
 import type { DeviceStore } from "../../src/nara/base/ports.ts";
+import { err } from "../../src/nara/base/result.ts";
 import type { ServerApi } from "../../src/nara/base/server-api.ts";
 import { createIdentity } from "../../src/nara/identity/identity.ts";
 import { bindSoul } from "../../src/nara/identity/soul.ts";
@@ -19,7 +22,7 @@ test.each([1, 2, 3])(
   "1,000 letters appear exactly once and in the same order on all devices (seed %i)",
   async (seed) => {
     const random = createSeededRandom(seed);
-    const below = (limit: number): number => Math.floor(random.fraction() * limit);
+    const randomBelow = (limit: number): number => Math.floor(random.fraction() * limit);
     const network = createNetwork();
     const store = createInspectableStore(network.clock);
     const { open, close, done, clock, errors, connectionOf } = await startPostNetwork(
@@ -37,7 +40,12 @@ test.each([1, 2, 3])(
     let faultRate = 0;
     const isFaulty = (): boolean => random.fraction() < faultRate;
 
-    /** @param operations the device crashes after this many writes and requests */
+    /**
+     * Opens the nara on a device with injected faults.
+     *
+     * @param operations number of writes and requests after which the device crashes; by default it
+     *   never crashes
+     */
     const start = (
       { name, clockSkewMs, disk }: (typeof devices)[number],
       operations = Infinity,
@@ -50,15 +58,15 @@ test.each([1, 2, 3])(
         ...server,
         onMail: (listener) => server.onMail(() => isFaulty() || listener()),
         async request(method, params) {
-          if (operations-- <= 0 || isFaulty()) return refuse("unavailable");
+          if (operations-- <= 0 || isFaulty()) return err("unavailable");
           const response = await server.request(method, params);
-          return isFaulty() ? refuse("unavailable") : response;
+          return isFaulty() ? err("unavailable") : response;
         },
       });
       const onLog = (text: string) => logs.push(text);
       return open(name, { deviceStore: { ...disk, write }, clockSkewMs, wrapServer, onLog });
     };
-    const visitAll = async (): Promise<void> => {
+    const syncAllDevices = async (): Promise<void> => {
       for (const device of devices) await close(await start(device));
     };
 
@@ -66,26 +74,26 @@ test.each([1, 2, 3])(
     await done(invitee.acceptInvitation((await done(inviter.invite())).code));
     await close(inviter);
     await close(invitee);
-    await visitAll();
+    await syncAllDevices();
 
     faultRate = 0.1;
     const written: string[][] = [];
     let snapshot = await store.snapshot();
     for (let session = 0; session < sessions; session++) {
-      if (below(3) === 0) await close(await start(devices[below(6)]!, below(25)));
-      const index = below(6);
-      const friend = below(2) === 0 ? await start(devices[(index + 3) % 6]!) : undefined;
+      if (randomBelow(3) === 0) await close(await start(devices[randomBelow(6)]!, randomBelow(25)));
+      const index = randomBelow(6);
+      const friend = randomBelow(2) === 0 ? await start(devices[(index + 3) % 6]!) : undefined;
       const writer = await start(devices[index]!);
-      if (below(5) === 0) connectionOf(writer).disconnect();
+      if (randomBelow(5) === 0) connectionOf(writer).disconnect();
       const texts: string[] = [];
       for (let attempt = 0; texts.length < lettersPerSession; attempt++) {
         const text = `confidential ${session}.${attempt}`;
         // A letter whose save has failed must never appear.
         if ((await writer.writeLetter(writer.view().friends.all[0]!.key, text)).ok)
           texts.push(text);
-        await clock.pass({ ms: below(500) });
-        if (below(100) === 0) await store.restore(below(2) === 0 ? [] : snapshot);
-        if (below(100) === 0) snapshot = await store.snapshot();
+        await clock.pass({ ms: randomBelow(500) });
+        if (randomBelow(100) === 0) await store.restore(randomBelow(2) === 0 ? [] : snapshot);
+        if (randomBelow(100) === 0) snapshot = await store.snapshot();
       }
       written.push(texts);
       for (const nara of friend ? [writer, friend] : [writer]) {
@@ -95,8 +103,8 @@ test.each([1, 2, 3])(
     }
 
     faultRate = 0;
-    // A mailbox takes 50 letters from one sender, so the backlog needs several visits.
-    for (let round = 0; round < 8; round++) await visitAll();
+    // A mailbox holds 50 letters per sender, so draining the backlog takes several sessions.
+    for (let round = 0; round < 8; round++) await syncAllDevices();
     const orders = new Set<string>();
     const exports = new Set<string>();
     for (const device of devices) {

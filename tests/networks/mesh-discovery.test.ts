@@ -1,9 +1,12 @@
-/** Naras that use only the mesh from their first start, and find others through their relay. */
+/**
+ * Tests peer discovery for gossip-only naras, which use no plaza and find other naras through the
+ * directory of their relay.
+ */
 import { expect, test } from "vitest";
 import type { Nara } from "../../src/nara/nara.ts";
 import { createNetwork, type Network, onlineStates } from "../support/network.ts";
 
-/** Adds a nara to the relay's list, with its address and its proven key. */
+/** Adds a nara to the relay's directory, with its address and its verified key. */
 const listAtRelay = (network: Network, { runtime }: Nara, meshIp = runtime.mesh.address()): void =>
   network.mesh.list({ name: runtime.me.name, publicKey: runtime.me.publicKey, meshIp });
 
@@ -16,7 +19,7 @@ const joinByGossip = (network: Network, name: string, meshIp: string): Nara => {
 const publishedBy = (network: Network, name: string) =>
   network.broker.traffic.filter(({ from }) => from === name);
 
-test("two naras that use only the mesh find each other through their relay", async () => {
+test("two gossip-only naras discover each other through their relay", async () => {
   const network = createNetwork();
   const alice = joinByGossip(network, "alice", "100.64.0.1");
   const bob = joinByGossip(network, "bob", "100.64.0.2");
@@ -31,7 +34,7 @@ test("two naras that use only the mesh find each other through their relay", asy
   expect(network.errors).toEqual([]);
 });
 
-test("a nara that uses only the mesh and naras on the plaza find each other", async () => {
+test("a gossip-only nara and naras on the plaza discover each other", async () => {
   const network = createNetwork();
   const [alice, carol] = [
     network.join("alice", { meshIp: "100.64.0.1" }),
@@ -41,7 +44,7 @@ test("a nara that uses only the mesh and naras on the plaza find each other", as
   listAtRelay(network, alice);
   const bob = joinByGossip(network, "bob", "100.64.0.2");
   await network.clock.pass({ minutes: 6 });
-  // The relay does not list carol, but alice remembers her hey_there.
+  // The relay does not list carol, so bob learns about her from the hey_there in alice's ledger.
   expect(onlineStates(bob)).toMatchObject({ alice: "ONLINE", carol: "ONLINE" });
   expect(onlineStates(alice)).toMatchObject({ bob: "ONLINE" });
   expect(onlineStates(carol)).toMatchObject({ bob: "ONLINE" });
@@ -50,7 +53,7 @@ test("a nara that uses only the mesh and naras on the plaza find each other", as
   expect(network.errors).toEqual([]);
 });
 
-test("a nara that comes later is found at the next search, after five minutes", async () => {
+test("a nara that joins later is found by the next discovery, after five minutes", async () => {
   const network = createNetwork();
   const alice = joinByGossip(network, "alice", "100.64.0.1");
   await network.clock.pass({ minutes: 10 });
@@ -65,7 +68,7 @@ test("a nara that comes later is found at the next search, after five minutes", 
   expect(onlineStates(alice)).toEqual({ bob: "ONLINE" });
 });
 
-test("wrong addresses and wrong keys in the relay's list are ignored", async () => {
+test("wrong addresses and wrong keys in the relay's directory are ignored", async () => {
   const network = createNetwork();
   const alice = joinByGossip(network, "alice", "100.64.0.1");
   const mallory = network.join("mallory", { meshIp: "100.64.0.66", transport: "mqtt" });
@@ -84,12 +87,13 @@ test("wrong addresses and wrong keys in the relay's list are ignored", async () 
   );
 });
 
-test("an address from the relay's list is unproven until the nara answers with its key", async () => {
+test("an address from the relay's directory is unproven until the nara sends a signed response", async () => {
   const network = createNetwork();
   const alice = joinByGossip(network, "alice", "100.64.0.1");
   const bob = network.join("bob", { meshIp: "100.64.0.2", transport: "gossip" });
   listAtRelay(network, bob);
-  // Bob does not know alice and cannot call her to learn her key, so he does not sign his answers.
+  // Bob does not know alice and cannot reach her to fetch her key, so he does not sign his
+  // responses.
   network.mesh.cut("100.64.0.1");
   await network.clock.pass({ seconds: 30 });
   expect(alice.runtime.mesh.peers.addressesOf("bob")).toEqual(["100.64.0.2"]);
@@ -101,7 +105,7 @@ test("an address from the relay's list is unproven until the nara answers with i
   expect(onlineStates(alice)).toEqual({ bob: "ONLINE" });
 });
 
-test("each search tries at most sixteen new naras of the relay's list", async () => {
+test("each discovery tries at most sixteen new naras from the relay's directory", async () => {
   const network = createNetwork();
   const alice = joinByGossip(network, "alice", "100.64.0.1");
   const { publicKey } = alice.runtime.me;
@@ -115,7 +119,7 @@ test("each search tries at most sixteen new naras of the relay's list", async ()
   expect(hinted).toHaveLength(16);
 });
 
-test("a nara without neighbours that switches to the mesh alone searches immediately", async () => {
+test("a nara without neighbours starts discovery immediately when it switches to gossip mode", async () => {
   const network = createNetwork();
   joinByGossip(network, "bob", "100.64.0.2");
   network.broker.down();
@@ -128,7 +132,7 @@ test("a nara without neighbours that switches to the mesh alone searches immedia
   expect(onlineStates(alice)).toEqual({ bob: "ONLINE" });
 });
 
-test("a nara without a connection to its relay searches as soon as it is connected", async () => {
+test("a nara that is disconnected from its relay starts discovery as soon as it connects", async () => {
   const network = createNetwork();
   joinByGossip(network, "bob", "100.64.0.2");
   network.mesh.unplug("100.64.0.1");
@@ -141,7 +145,7 @@ test("a nara without a connection to its relay searches as soon as it is connect
   expect(onlineStates(alice)).toEqual({ bob: "ONLINE" });
 });
 
-test("a nara on the plaza does not ask the relay for others", async () => {
+test("a nara on the plaza does not query the relay's directory", async () => {
   const network = createNetwork();
   const bob = joinByGossip(network, "bob", "100.64.0.2");
   const alice = network.join("alice", { meshIp: "100.64.0.1", transport: "hybrid" });

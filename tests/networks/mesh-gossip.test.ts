@@ -1,19 +1,19 @@
-/** Zines, direct messages and transport modes in small networks. */
+/** Tests zines, direct messages and transport modes in small networks. */
 import { expect, test } from "vitest";
 import { fromUtf8, utf8 } from "../../src/nara/codec/utf8.ts";
 import { encodeSyncEvent, newSyncEvent, signSyncEvent } from "../../src/nara/events/sync-event.ts";
 import type { Nara } from "../../src/nara/nara.ts";
-import { personNamed } from "../../src/nara/testing/mesh-nara.ts";
+import { testIdentityNamed } from "../../src/nara/testing/mesh-nara.ts";
 import { createNetwork, type Network, onlineStates } from "../support/network.ts";
 
-const requestsTo = (network: Network, path: string, at?: string) =>
+const requestsTo = (network: Network, path: string, address?: string) =>
   network.mesh.traffic.filter(
     ({ baseUrl, request }) =>
-      request.target.startsWith(path) && (at === undefined || baseUrl.includes(at)),
+      request.target.startsWith(path) && (address === undefined || baseUrl.includes(address)),
   );
 
 const joinAll = (network: Network, names: readonly string[]): readonly Nara[] =>
-  names.map((name, at) => network.join(name, { meshIp: `100.64.0.${at + 1}` }));
+  names.map((name, index) => network.join(name, { meshIp: `100.64.0.${index + 1}` }));
 
 test("two naras exchange zines in both directions and count them", async () => {
   const network = createNetwork();
@@ -45,21 +45,27 @@ test("an observation of one nara reaches all five through zines", async () => {
   expect(network.errors).toEqual([]);
 });
 
-function sayHeyThere({ broker, clock }: Network, person: ReturnType<typeof personNamed>): void {
-  const { id, name, publicKey, keyPair } = person;
+function publishHeyThere(
+  { broker, clock }: Network,
+  identity: ReturnType<typeof testIdentityNamed>,
+): void {
+  const { id, name, publicKey, keyPair } = identity;
   const event = newSyncEvent("hey-there", clock.nowNs(), {
-    ...{ From: name, PublicKey: publicKey, MeshIP: "", ID: id },
+    From: name,
+    PublicKey: publicKey,
+    MeshIP: "",
+    ID: id,
   });
   const text = encodeSyncEvent(signSyncEvent(event, name, keyPair));
   broker.inject("nara/plaza/hey_there", utf8(text), { from: name });
 }
 
-test("a zine has only events that its sender made or received from their author", async () => {
+test("a zine contains only events that its sender created or received from their author", async () => {
   const network = createNetwork();
   const [alice] = joinAll(network, ["alice", "bob"]) as [Nara, Nara];
   await network.clock.pass({ minutes: 1 });
-  const carol = personNamed("carol");
-  sayHeyThere(network, carol);
+  const carol = testIdentityNamed("carol");
+  publishHeyThere(network, carol);
   await network.clock.pass({ seconds: 1 });
   const pinged = (rtt: number) => {
     const payload = { observer: "carol", target: "bob", rtt };
@@ -70,18 +76,18 @@ test("a zine has only events that its sender made or received from their author"
     );
   };
   const [fromBob, fromCarol] = [pinged(12), pinged(13)];
-  await alice.runtime.intake.take([fromBob], { path: "zine", from: "bob" });
-  await alice.runtime.intake.take([fromCarol], { path: "zine", from: "carol" });
+  await alice.runtime.ingestion.ingest([fromBob], { path: "zine", from: "bob" });
+  await alice.runtime.ingestion.ingest([fromCarol], { path: "zine", from: "carol" });
   expect(alice.runtime.ledger.has(fromBob.id)).toBe(true);
   await network.clock.pass({ minutes: 1 });
-  const told = requestsTo(network, "/gossip/zine", "100.64.0.2").map(({ request }) =>
+  const zines = requestsTo(network, "/gossip/zine", "100.64.0.2").map(({ request }) =>
     fromUtf8(request.body),
   );
-  expect(told.some((zine) => zine.includes(fromCarol.id))).toBe(true);
-  expect(told.some((zine) => zine.includes(fromBob.id))).toBe(false);
+  expect(zines.some((zine) => zine.includes(fromCarol.id))).toBe(true);
+  expect(zines.some((zine) => zine.includes(fromBob.id))).toBe(false);
 });
 
-test("the last zine has the chau, for naras that are not on the plaza", async () => {
+test("the final zine contains the chau, for naras that are not on the plaza", async () => {
   const network = createNetwork();
   const [alice, bob] = joinAll(network, ["alice", "bob"]);
   await network.clock.pass({ minutes: 3 });
@@ -95,7 +101,7 @@ test("the last zine has the chau, for naras that are not on the plaza", async ()
   expect(onlineStates(bob as Nara)).toMatchObject({ alice: "OFFLINE" });
 });
 
-test("in mqtt mode a nara sends no zines, but accepts and answers them", async () => {
+test("in mqtt mode, a nara initiates no zine exchange, but responds to incoming ones", async () => {
   const network = createNetwork();
   const [alice, bob] = joinAll(network, ["alice", "bob"]);
   alice?.setTransport("mqtt");
@@ -106,7 +112,7 @@ test("in mqtt mode a nara sends no zines, but accepts and answers them", async (
   expect(bob?.view().mesh.zines.received).toBeGreaterThan(0);
 });
 
-test("in gossip mode a nara leaves the plaza, stays online for others, and can return", async () => {
+test("in gossip mode, a nara leaves the plaza, stays online for other naras, and can reconnect", async () => {
   const network = createNetwork();
   const [alice, bob] = joinAll(network, ["alice", "bob"]);
   await network.clock.pass({ minutes: 1 });
@@ -114,9 +120,9 @@ test("in gossip mode a nara leaves the plaza, stays online for others, and can r
   await network.clock.pass({ seconds: 1 });
   expect(alice?.view().plaza).toMatchObject({ state: "offline", nextTryAtMs: 0 });
   expect(alice?.view().mesh).toMatchObject({ mode: "gossip", missing: ["plaza"] });
-  const said = network.broker.traffic.length;
+  const before = network.broker.traffic.length;
   await network.clock.pass({ minutes: 20 });
-  expect(network.broker.traffic.slice(said).filter(({ from }) => from === "alice")).toEqual([]);
+  expect(network.broker.traffic.slice(before).filter(({ from }) => from === "alice")).toEqual([]);
   expect(onlineStates(bob as Nara)).toMatchObject({ alice: "ONLINE" });
   expect(onlineStates(alice as Nara)).toMatchObject({ bob: "ONLINE" });
 
@@ -143,12 +149,12 @@ test("the transport mode is published, and depends on the mesh address if none w
     mode: "mqtt",
     missing: ["calls", "zines", "memories", "messages"],
   });
-  expect(carol.view().mesh.trouble).not.toBe("");
+  expect(carol.view().mesh.error).not.toBe("");
 
   network.mesh.unplug("100.64.0.1");
   expect(alice?.view().mesh).toMatchObject({ address: "", mode: "mqtt" });
   network.mesh.plugIn("100.64.0.1");
-  expect(alice?.view().mesh).toMatchObject({ mode: "hybrid", trouble: "" });
+  expect(alice?.view().mesh).toMatchObject({ mode: "hybrid", error: "" });
 });
 
 const tease = async (network: Network, nara: Nara | undefined, name: string) => {
@@ -161,9 +167,9 @@ test("a tease is sent directly, at most once in five minutes", async () => {
   const network = createNetwork();
   const [alice, dave] = joinAll(network, ["alice", "dave"]);
   await network.clock.pass({ minutes: 1 });
-  const said = await tease(network, alice, "dave");
-  expect(said).toMatchObject({ ok: true, value: { way: "direct", isKept: true } });
-  expect(said?.ok && said.value.words).not.toBe("");
+  const result = await tease(network, alice, "dave");
+  expect(result).toMatchObject({ ok: true, value: { route: "direct", isStored: true } });
+  expect(result?.ok && result.value.words).not.toBe("");
   const events = dave?.runtime.ledger.ofKind("social").filter(({ emitter }) => emitter === "alice");
   expect(events?.map(({ payload }) => payload)).toContainEqual(
     expect.objectContaining({ type: "tease", actor: "alice", target: "dave" }),
@@ -175,13 +181,13 @@ test("a tease is sent directly, at most once in five minutes", async () => {
   expect(await tease(network, alice, "alice")).toMatchObject({ ok: false });
 });
 
-test("a tease for a nara that cannot be called is published on the plaza", async () => {
+test("a tease for an unreachable nara is published on the plaza", async () => {
   const network = createNetwork();
   const [alice] = joinAll(network, ["alice"]);
   const dave = network.join("dave");
   await network.clock.pass({ minutes: 1 });
-  const said = await tease(network, alice, "dave");
-  expect(said).toMatchObject({ ok: true, value: { way: "plaza" } });
+  const result = await tease(network, alice, "dave");
+  expect(result).toMatchObject({ ok: true, value: { route: "plaza" } });
   await network.clock.pass({ seconds: 1 });
   expect(dave.runtime.ledger.ofKind("social").map(({ payload }) => payload.type)).toContain(
     "tease",
@@ -189,7 +195,7 @@ test("a tease for a nara that cannot be called is published on the plaza", async
   expect(network.errors).toEqual([]);
 });
 
-test("a tease is refused if nobody would carry it, because the nara itself ignores such teases", async () => {
+test("a tease is rejected if it could only travel by zine and the sender's personality does not store it", async () => {
   const network = createNetwork();
   const [bob] = joinAll(network, ["bob"]);
   const dave = network.join("dave");
@@ -199,7 +205,7 @@ test("a tease is refused if nobody would carry it, because the nara itself ignor
   expect(await tease(network, bob, dave.name)).toMatchObject({ ok: false });
 });
 
-test("a tease without plaza and mesh is refused with the reason", async () => {
+test("a tease without plaza and mesh is rejected with a reason", async () => {
   const network = createNetwork();
   const alice = network.join("alice");
   const dave = network.join("dave");
@@ -208,15 +214,15 @@ test("a tease without plaza and mesh is refused with the reason", async () => {
   await network.clock.pass({ seconds: 1 });
   expect(await tease(network, alice, dave.name)).toMatchObject({
     ok: false,
-    refusal: "Your nara is offline. Try again in a minute.",
+    error: "Your nara is offline. Try again in a minute.",
   });
 });
 
-test("the view names the last tease that a zine has brought, and its sender", async () => {
+test("the view shows the last tease that arrived in a zine, and its sender", async () => {
   const network = createNetwork();
   const [alice, , carol] = joinAll(network, ["alice", "bob", "carol"]);
   await network.clock.pass({ minutes: 3 });
-  // Naras of every personality remember a tease with this reason.
+  // Use the reason "comeback", because every personality stores such a tease.
   void alice?.tease("bob", "comeback");
   await network.clock.pass({ minutes: 5 });
   const { mesh, timeline } = carol!.view();

@@ -1,14 +1,17 @@
-/** Fetching missed events after a start or a sleep, in small networks. */
+/**
+ * Tests recovery, in which a nara fetches the events that it missed before its start or during a
+ * suspend.
+ */
 
 import { expect, test } from "vitest";
 import { fromUtf8 } from "../../src/nara/codec/utf8.ts";
 import { newSyncEvent, type SyncEvent, signSyncEvent } from "../../src/nara/events/sync-event.ts";
 import { memoryProfile } from "../../src/nara/identity/host.ts";
-import { openManners } from "../../src/nara/identity/manners.ts";
+import { defaultPreferences } from "../../src/nara/identity/preferences.ts";
 import type { Nara } from "../../src/nara/nara.ts";
-import { chainOf } from "../../src/nara/services/checkpoints/checkpoints-view.ts";
+import { listCheckpointsAbout } from "../../src/nara/services/checkpoints/checkpoints-view.ts";
 import { zineSpanNs } from "../../src/nara/sync/zine.ts";
-import { personNamed } from "../../src/nara/testing/mesh-nara.ts";
+import { testIdentityNamed } from "../../src/nara/testing/mesh-nara.ts";
 import { createSimulatedCrypto } from "../../src/nara/testing/simulated-crypto.ts";
 import type { RecoveryView } from "../../src/nara/view/view.ts";
 import { createNetwork, type Network } from "../support/network.ts";
@@ -16,25 +19,28 @@ import { openTab } from "../support/tab.ts";
 
 const crypto = createSimulatedCrypto();
 
-const witness = personNamed("witness", crypto);
+const witness = testIdentityNamed("witness", crypto);
 
-/** `count` pings from an hour ago, each to another target. */
+/** Creates `count` pings from an hour ago, each with a different target. */
 const oldPings = (network: Network, count: number, from = 0): readonly SyncEvent[] =>
-  Array.from({ length: count }, (_, at) => {
-    const tsNs = network.clock.nowNs() - 3_600_000_000_000n - BigInt(at + from);
-    const payload = { observer: "witness", target: `t${at + from}`, rtt: 20 };
+  Array.from({ length: count }, (_, index) => {
+    const tsNs = network.clock.nowNs() - 3_600_000_000_000n - BigInt(index + from);
+    const payload = { observer: "witness", target: `t${index + from}`, rtt: 20 };
     return signSyncEvent(newSyncEvent("ping", tsNs, payload), "witness", witness.keyPair);
   });
 
 const addEvents = async (nara: Nara, events: readonly SyncEvent[]): Promise<void> => {
   nara.runtime.keyring.pin("witness", witness.id, witness.publicKey);
-  await nara.runtime.intake.take(events, { path: "import", from: nara.name });
+  await nara.runtime.ingestion.ingest(events, { path: "import", from: nara.name });
 };
 
-/** Passes time, and returns the sync requests that `asker` sends meanwhile, except those about single naras. */
+/**
+ * Advances the clock, and returns the sync requests that `requester` sends meanwhile, except those
+ * that are limited to certain subjects.
+ */
 async function historyRequestsDuring(
   network: Network,
-  asker: string,
+  requester: string,
   span: Parameters<Network["clock"]["pass"]>[0],
 ): Promise<readonly unknown[]> {
   const before = network.mesh.traffic.length;
@@ -43,7 +49,7 @@ async function historyRequestsDuring(
     .slice(before)
     .filter(({ request }) => request.target === "/events/sync")
     .map(({ request }) => JSON.parse(fromUtf8(request.body)))
-    .filter(({ from, subjects }) => from === asker && subjects === null);
+    .filter(({ from, subjects }) => from === requester && subjects === null);
 }
 
 const isByWitness = ({ emitter }: SyncEvent): boolean => emitter === "witness";
@@ -74,13 +80,14 @@ test("a nara that starts later fetches the events that it missed", async () => {
 });
 
 /**
- * `count` restarts from an hour ago, each of another nara. Every sample contains such events first.
+ * Creates `count` restart observations from an hour ago, each about a different nara. Samples give
+ * priority to such events.
  */
 const oldRestarts = (network: Network, count: number): readonly SyncEvent[] =>
-  Array.from({ length: count }, (_, at) => {
-    const tsNs = network.clock.nowNs() - 3_600_000_000_000n - BigInt(at);
-    const told = { type: "restart", importance: 3n, restart_num: 1n, start_time: 5n };
-    const payload = { observer: "witness", subject: `t${at}`, ...told };
+  Array.from({ length: count }, (_, index) => {
+    const tsNs = network.clock.nowNs() - 3_600_000_000_000n - BigInt(index);
+    const fields = { type: "restart", importance: 3n, restart_num: 1n, start_time: 5n };
+    const payload = { observer: "witness", subject: `t${index}`, ...fields };
     return signSyncEvent(newSyncEvent("observation", tsNs, payload), "witness", witness.keyPair);
   });
 
@@ -99,28 +106,32 @@ test("a nara fetches the whole history, even if all samples contain the same eve
 
 test("a checkpoint about a nara whose id is unknown is requested again later", async () => {
   const network = createNetwork({ crypto });
-  const join = (name: string, at: number) => network.join(name, { meshIp: `100.64.0.${at + 1}` });
-  // Nobody can call her, so newcomers learn her id from her next newspaper.
+  const join = (name: string, index: number) =>
+    network.join(name, { meshIp: `100.64.0.${index + 1}` });
+  // Alice has no mesh address, so newcomers learn her id only from her next newspaper.
   const alice = network.join("alice");
-  for (let at = 1; at < 13; at++) join(`voter-${at}`, at);
+  for (let index = 1; index < 13; index++) join(`voter-${index}`, index);
   await network.clock.pass({ minutes: 8 });
   expect(await alice.proposeCheckpoint()).toMatchObject({ ok: true });
   await network.clock.pass({ minutes: 4 });
-  expect(chainOf(alice.runtime, "alice")).toHaveLength(1);
+  expect(listCheckpointsAbout(alice.runtime, "alice")).toHaveLength(1);
 
   const ivan = join("ivan", 13);
   await network.clock.pass({ minutes: 1 });
-  expect(chainOf(ivan.runtime, "alice")).toEqual([]);
+  expect(listCheckpointsAbout(ivan.runtime, "alice")).toEqual([]);
   expect(ivan.runtime.drops.of("unknown_subject")).toBeGreaterThan(0);
   await network.clock.pass({ minutes: 6 });
-  expect(chainOf(ivan.runtime, "alice")).toEqual(chainOf(alice.runtime, "alice"));
+  expect(listCheckpointsAbout(ivan.runtime, "alice")).toEqual(
+    listCheckpointsAbout(alice.runtime, "alice"),
+  );
   expect(await historyRequestsDuring(network, "ivan", { minutes: 10 })).toEqual([]);
 });
 
-test("a nara stops asking for history once its neighbours have sent everything", async () => {
+test("a nara stops requesting history once its neighbours have sent everything", async () => {
   const network = createNetwork({ crypto });
   const names = ["alice", "bob", "carol", "dave"];
-  for (const [at, name] of names.entries()) network.join(name, { meshIp: `100.64.0.${at + 1}` });
+  for (const [index, name] of names.entries())
+    network.join(name, { meshIp: `100.64.0.${index + 1}` });
   await network.clock.pass({ minutes: 4 });
   const erin = network.join("erin", { meshIp: "100.64.0.9" });
   await network.clock.pass({ minutes: 3 });
@@ -128,14 +139,14 @@ test("a nara stops asking for history once its neighbours have sent everything",
   const before = network.mesh.traffic.length;
   await network.clock.pass({ hours: 2 });
   const later = network.mesh.traffic.slice(before).map(({ request }) => request);
-  // The only later requests are about births. Each nara asks at most three others about each one.
-  const asked = later.filter(({ target }) => target === "/events/sync");
-  for (const { body } of asked) expect(fromUtf8(body)).toMatch(/"subjects":\["\w+"\]/);
-  expect(asked.length).toBeLessThanOrEqual(3 * names.length * (names.length + 1));
+  // The only later requests are for start times. Each nara queries at most three peers per subject.
+  const syncRequests = later.filter(({ target }) => target === "/events/sync");
+  for (const { body } of syncRequests) expect(fromUtf8(body)).toMatch(/"subjects":\["\w+"\]/);
+  expect(syncRequests.length).toBeLessThanOrEqual(3 * names.length * (names.length + 1));
   expect(later.filter(({ target }) => target.startsWith("/peer/query"))).toEqual([]);
 });
 
-test("if the relay fails during a recovery, received events stay, and the rest is fetched later", async () => {
+test("if the relay fails during a recovery, the received events are retained and the rest is fetched later", async () => {
   const network = createNetwork({ crypto, meshLatencyMs: 400 });
   const alice = network.join("alice", { meshIp: "100.64.0.1" });
   await network.clock.pass({ minutes: 3 });
@@ -161,7 +172,7 @@ test("if the relay fails during a recovery, received events stay, and the rest i
   expect(countWitnessEvents(carol)).toBeGreaterThan(1500);
 });
 
-test("a neighbour that stops answering does not keep a nara from asking the others", async () => {
+test("an unresponsive neighbour does not prevent a nara from querying the other neighbours", async () => {
   const network = createNetwork({ crypto });
   network.join("alice", { meshIp: "100.64.0.1" });
   const bob = network.join("bob", { meshIp: "100.64.0.2" });
@@ -176,7 +187,7 @@ test("a neighbour that stops answering does not keep a nara from asking the othe
   expect(carol.view().mesh.lastRecovery).toMatchObject({ sources: ["bob"] });
 });
 
-test("a neighbour with invalid answers is given up immediately", async () => {
+test("a neighbour that sends invalid responses is abandoned immediately", async () => {
   const network = createNetwork({ crypto });
   network.join("alice", { meshIp: "100.64.0.1" });
   await network.clock.pass({ minutes: 3 });
@@ -189,7 +200,7 @@ test("a neighbour with invalid answers is given up immediately", async () => {
   });
 });
 
-test("a nara without neighbours waits, and asks the first one that comes", async () => {
+test("a nara without neighbours waits, and queries the first neighbour that joins", async () => {
   const network = createNetwork({ crypto });
   const carol = network.join("carol", { meshIp: "100.64.0.3" });
   await network.clock.pass({ minutes: 30 });
@@ -201,7 +212,7 @@ test("a nara without neighbours waits, and asks the first one that comes", async
   expect(countWitnessEvents(carol)).toBe(20);
 });
 
-test("only a nara with a long memory regularly fetches recent events that no zine has brought", async () => {
+test("only a nara with a larger memory profile periodically fetches recent events that no zine has delivered", async () => {
   const network = createNetwork({ crypto });
   const long = { memory: memoryProfile("medium") };
   const alice = network.join("alice", { meshIp: "100.64.0.1", ...long });
@@ -225,7 +236,7 @@ test("a missed observation is fetched later, even if many newer events exist", a
   const long = { memory: memoryProfile("medium") };
   const alice = network.join("alice", { meshIp: "100.64.0.1", ...long });
   const bob = network.join("bob", { meshIp: "100.64.0.2", ...long });
-  // Bob trusts those that he meets first. Otherwise he would not pass the observation on.
+  // Pin the witness early, so that bob trusts it. He would not forward an untrusted observation.
   bob.runtime.keyring.pin("witness", witness.id, witness.publicKey);
   await network.clock.pass({ minutes: 10 });
   alice.runtime.keyring.pin("witness", witness.id, witness.publicKey);
@@ -236,7 +247,7 @@ test("a missed observation is fetched later, even if many newer events exist", a
   expect(observed.length).toBe(1);
 });
 
-test("the key of an unknown caller is looked up at neighbours, so that its request is answered", async () => {
+test("the key of an unknown sender is resolved through neighbours, so that its request is served", async () => {
   const network = createNetwork({ crypto });
   const alice = network.join("alice", { meshIp: "100.64.0.1" });
   network.join("bob", { meshIp: "100.64.0.2" });
@@ -248,20 +259,20 @@ test("the key of an unknown caller is looked up at neighbours, so that its reque
   expect(alice.runtime.keyring.keyOf("dave")).toBeUndefined();
   dave.runtime.keyring.pin("alice", alice.runtime.me.id, alice.runtime.me.publicKey);
   dave.runtime.mesh.peers.setProven("alice", "100.64.0.1");
-  const answer = dave.runtime.mesh.client.fetchEvents("alice", { mode: "recent", limit: 1 });
+  const pending = dave.runtime.mesh.client.fetchEvents("alice", { mode: "recent", limit: 1 });
   await network.clock.settle();
-  expect(await answer).toMatchObject({ ok: true });
+  expect(await pending).toMatchObject({ ok: true });
   expect(alice.runtime.keyring.keyOf("dave")).toBe(dave.runtime.me.publicKey);
   expect(alice.runtime.mesh.peers.addressesOf("dave")).toEqual(["100.64.0.4"]);
 });
 
-test("if no nara can be called, events are requested over the plaza once and verified", async () => {
+test("if no nara is reachable, events are requested once over the plaza and verified", async () => {
   const network = createNetwork({ crypto });
   const [alice, dave] = [network.join("alice"), network.join("dave")];
   await network.clock.pass({ minutes: 1 });
   const teasing = alice.tease("dave");
   await network.clock.settle();
-  expect(await teasing).toMatchObject({ ok: true, value: { way: "plaza" } });
+  expect(await teasing).toMatchObject({ ok: true, value: { route: "plaza" } });
   await network.clock.pass({ minutes: 3 });
   const missed = alice.runtime.ledger
     .ofKind("social")
@@ -278,9 +289,9 @@ test("if no nara can be called, events are requested over the plaza once and ver
   expect(dave.view().mesh.missing).toContain("memories");
 });
 
-test("after a sleep a nara learns of the births that it missed, and does not report them as new", async () => {
+test("after a suspend, a nara learns of the naras that started meanwhile, and does not report them as first seen", async () => {
   const network = createNetwork({ crypto, meshLatencyMs: 10 });
-  for (const at of [1, 2, 3]) network.join(`old${at}`, { meshIp: `100.64.0.${at}` });
+  for (const index of [1, 2, 3]) network.join(`old${index}`, { meshIp: `100.64.0.${index}` });
   const { nara: tab, machine } = openTab(network, "tab", "100.64.0.9");
   await network.clock.pass({ minutes: 10 });
   machine.freeze();
@@ -289,19 +300,20 @@ test("after a sleep a nara learns of the births that it missed, and does not rep
   await network.clock.pass({ minutes: 50 });
   machine.thaw();
   await network.clock.pass({ minutes: 1 });
-  const births = tab.runtime.ledger
+  const firstSeenReporters = tab.runtime.ledger
     .about("newborn")
     .filter((event) => event.kind === "observation" && event.payload.type === "first-seen")
     .map(({ emitter }) => emitter);
-  expect(births).toContain("old1");
-  expect(births).not.toContain("tab");
+  expect(firstSeenReporters).toContain("old1");
+  expect(firstSeenReporters).not.toContain("tab");
 });
 
-test("after a sleep a nara asks for the teases that it missed", async () => {
+test("after a suspend, a nara requests the teases that it missed", async () => {
   const network = createNetwork({ crypto, meshLatencyMs: 10 });
-  const manners = { ...openManners, teasesOthers: false };
-  for (const at of [1, 2]) network.join(`old${at}`, { manners, meshIp: `100.64.0.${at}` });
-  const teaser = network.join("teaser", { manners });
+  const preferences = { ...defaultPreferences, teasesOthers: false };
+  for (const index of [1, 2])
+    network.join(`old${index}`, { preferences, meshIp: `100.64.0.${index}` });
+  const teaser = network.join("teaser", { preferences });
   const { nara: tab, machine } = openTab(network, "tab", "100.64.0.9");
   await network.clock.pass({ minutes: 10 });
   machine.freeze();
@@ -315,12 +327,14 @@ test("after a sleep a nara asks for the teases that it missed", async () => {
   expect(tab.view().timeline.map(({ text }) => text)).toContain("teaser teases tab");
 });
 
-/** Three neighbours, of which only the last one knows of a tease of the nara `tab`. */
+/**
+ * Starts three neighbours, of which only the last has stored a tease that targets the nara `tab`.
+ */
 async function villageWithTease(): Promise<{ network: Network; leftAtNs: bigint }> {
   const network = createNetwork({ crypto, meshLatencyMs: 10 });
-  const manners = { ...openManners, teasesOthers: false };
-  const [, , last] = [1, 2, 3].map((at) =>
-    network.join(`old${at}`, { manners, meshIp: `100.64.0.${at}` }),
+  const preferences = { ...defaultPreferences, teasesOthers: false };
+  const [, , last] = [1, 2, 3].map((index) =>
+    network.join(`old${index}`, { preferences, meshIp: `100.64.0.${index}` }),
   );
   const leftAtNs = network.clock.nowNs();
   await network.clock.pass({ minutes: 30 });
@@ -331,7 +345,7 @@ async function villageWithTease(): Promise<{ network: Network; leftAtNs: bigint 
   return { network, leftAtNs };
 }
 
-test("a nara that returns waits for its first neighbours, and then asks them all for its teases", async () => {
+test("a returning nara waits for its first neighbours, and then requests its teases from all of them", async () => {
   const { network, leftAtNs } = await villageWithTease();
   const tab = network.join("tab", { meshIp: "100.64.0.9" });
   tab.runtime.keyring.pin("witness", witness.id, witness.publicKey);
@@ -341,7 +355,7 @@ test("a nara that returns waits for its first neighbours, and then asks them all
   expect(tab.view().timeline.map(({ text }) => text)).toContain("witness teases tab");
 });
 
-test("after a sleep a nara sends no zines for a minute", async () => {
+test("after a suspend, a nara sends no zines for a minute", async () => {
   const network = createNetwork({ crypto, meshLatencyMs: 10 });
   network.join("old", { meshIp: "100.64.0.1" });
   const { machine } = openTab(network, "tab", "100.64.0.9");
@@ -350,17 +364,17 @@ test("after a sleep a nara sends no zines for a minute", async () => {
   await network.clock.pass({ minutes: 20 });
   const before = network.mesh.traffic.length;
   machine.thaw();
-  const brought = () =>
+  const sentZines = () =>
     network.mesh.traffic
       .slice(before)
       .filter(({ from, request }) => from === "100.64.0.9" && request.target === "/gossip/zine");
   await network.clock.pass({ seconds: 59 });
-  expect(brought()).toEqual([]);
+  expect(sentZines()).toEqual([]);
   await network.clock.pass({ minutes: 10 });
-  expect(brought().length).toBeGreaterThan(0);
+  expect(sentZines().length).toBeGreaterThan(0);
 });
 
-test("a nara that starts with a crowd fetches history from a neighbour that was there before", async () => {
+test("a nara that starts together with a crowd fetches history from a neighbour that was online before", async () => {
   const network = createNetwork({ crypto, meshLatencyMs: 20 });
   const memory = memoryProfile("short");
   const alice = network.join("alice", { meshIp: "100.64.0.1" });

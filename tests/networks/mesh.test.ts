@@ -1,7 +1,9 @@
+/** Tests basic mesh requests between naras that have met on the plaza. */
+
 import { expect, test } from "vitest";
 import { createNetwork } from "../support/network.ts";
 
-test("two naras that met on the plaza can call each other and prove their identity", async () => {
+test("two naras that met on the plaza can exchange authenticated requests", async () => {
   const network = createNetwork();
   const alice = network.join("alice", { meshIp: "100.64.0.1" });
   const bob = network.join("bob", { meshIp: "100.64.0.2:9000" });
@@ -9,29 +11,29 @@ test("two naras that met on the plaza can call each other and prove their identi
   expect(alice.runtime.mesh.peers.addressesOf("bob")).toEqual(["100.64.0.2:9000"]);
   expect(bob.runtime.mesh.peers.isProven("alice")).toBe(true);
 
-  const asked = alice.runtime.mesh.client.fetchEvents("bob", { mode: "recent", limit: 100 });
+  const pending = alice.runtime.mesh.client.fetchEvents("bob", { mode: "recent", limit: 100 });
   await network.clock.advance(1000);
-  const answer = await asked;
-  expect(answer).toMatchObject({ ok: true, value: { from: "bob" } });
-  expect(answer.ok && answer.value.events.length).toBeGreaterThan(1);
+  const response = await pending;
+  expect(response).toMatchObject({ ok: true, value: { from: "bob" } });
+  expect(response.ok && response.value.events.length).toBeGreaterThan(1);
   expect(bob.view().drops).toEqual([]);
   expect(network.errors).toEqual([]);
 });
 
-test("a nara without an address cannot be called", async () => {
+test("a nara without an address is unreachable", async () => {
   const network = createNetwork();
   const alice = network.join("alice", { meshIp: "100.64.0.1" });
   network.join("bob");
   await network.clock.advance(20_000);
   expect(alice.runtime.mesh.peers.addressesOf("bob")).toEqual([]);
-  const asked = await alice.runtime.mesh.client.ping("bob");
-  expect(asked).toMatchObject({ ok: false, refusal: { type: "no_address" } });
+  const result = await alice.runtime.mesh.client.ping("bob");
+  expect(result).toMatchObject({ ok: false, error: { type: "no_address" } });
 });
 
-test("repeated events are not shown as dropped, and pings are not in the timeline", async () => {
+test("duplicate events are not shown as dropped, and pings are not in the timeline", async () => {
   const network = createNetwork({ meshLatencyMs: 5 });
-  const naras = ["alice", "bob", "carol", "dave", "erin", "fox"].map((name, at) =>
-    network.join(name, { meshIp: `100.64.0.${at + 1}` }),
+  const naras = ["alice", "bob", "carol", "dave", "erin", "fox"].map((name, index) =>
+    network.join(name, { meshIp: `100.64.0.${index + 1}` }),
   );
   await network.clock.pass({ minutes: 20 });
   const [alice] = naras;

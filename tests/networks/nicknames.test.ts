@@ -1,54 +1,55 @@
-/** Nicknames reach others within ten seconds. */
+/** Tests that a nickname reaches other naras within ten seconds, without flooding the plaza. */
 import { expect, test } from "vitest";
-import { openManners } from "../../src/nara/identity/manners.ts";
+import { defaultPreferences } from "../../src/nara/identity/preferences.ts";
 import type { Nara } from "../../src/nara/nara.ts";
 import { createSimulatedCrypto } from "../../src/nara/testing/simulated-crypto.ts";
 import { createNetwork } from "../support/network.ts";
 
-async function anaAndBob() {
+async function startAnaAndBob() {
   const network = createNetwork({ plazaLatencyMs: 50, crypto: createSimulatedCrypto() });
   const [ana, bob] = [network.join("ana"), network.join("bob")];
   await network.clock.pass({ minutes: 5 });
-  const callAna = (nickname: string) => ana.setPreferences({ ...openManners, nickname });
+  const renameAna = (nickname: string) => ana.setPreferences({ ...defaultPreferences, nickname });
   const newspapers = () => network.published("nara/newspaper/ana").length;
-  return { ...network, bob, callAna, newspapers };
+  return { ...network, bob, renameAna, newspapers };
 }
 
-const anaFor = (nara: Nara) => nara.view().neighbours.find(({ name }) => name === "ana")?.nickname;
+const anasNicknameAt = (nara: Nara) =>
+  nara.view().neighbours.find(({ name }) => name === "ana")?.nickname;
 
-test("a neighbour sees a new nickname, and that it was removed", async () => {
-  const { clock, bob, callAna } = await anaAndBob();
+test("a neighbour sees a nickname being set and removed", async () => {
+  const { clock, bob, renameAna } = await startAnaAndBob();
   for (const nickname of ["Mochi", "", "Mochi"]) {
-    callAna(nickname);
+    renameAna(nickname);
     await clock.pass({ seconds: 7 });
-    expect(anaFor(bob)).toBe(nickname);
+    expect(anasNicknameAt(bob)).toBe(nickname);
   }
 });
 
-test("many quick changes cause few newspapers, and the last one arrives", async () => {
-  const { clock, bob, callAna, newspapers } = await anaAndBob();
+test("rapid changes are throttled to a few newspapers, and the last change arrives", async () => {
+  const { clock, bob, renameAna, newspapers } = await startAnaAndBob();
   const before = newspapers();
   for (let change = 1; change <= 240; change++) {
-    callAna(`Mochi ${change}`);
+    renameAna(`Mochi ${change}`);
     await clock.pass({ ms: 500 });
   }
   await clock.pass({ seconds: 7 });
-  expect(anaFor(bob)).toBe("Mochi 240");
+  expect(anasNicknameAt(bob)).toBe("Mochi 240");
   expect(newspapers() - before).toBeLessThan(30);
 });
 
 test("a nara that arrives later learns the nickname", async () => {
-  const { clock, join, callAna } = await anaAndBob();
-  callAna("Mochi");
+  const { clock, join, renameAna } = await startAnaAndBob();
+  renameAna("Mochi");
   await clock.pass({ seconds: 10 });
   const cleo = join("cleo");
   await clock.pass({ seconds: 10 });
-  expect(anaFor(cleo)).toBe("Mochi");
+  expect(anasNicknameAt(cleo)).toBe("Mochi");
 });
 
 test("a flood of arrivals causes few newspapers", async () => {
-  const { clock, join, callAna, newspapers } = await anaAndBob();
-  callAna("Mochi");
+  const { clock, join, renameAna, newspapers } = await startAnaAndBob();
+  renameAna("Mochi");
   const before = newspapers();
   for (let arrival = 0; arrival < 15; arrival++) {
     join(`guest-${arrival}`);

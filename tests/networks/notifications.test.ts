@@ -1,10 +1,13 @@
-/** Push notifications under virtual time, from a friend's letter to the request at the push service. */
+/**
+ * Tests push notifications under a virtual clock, from a friend's letter to the request that the
+ * push service receives.
+ */
 
 import { createECDH, randomBytes } from "node:crypto";
 import { expect, test } from "vitest";
 import { createSystemRandom } from "../../src/adapters/random.ts";
 import { msOf } from "../../src/nara/base/nanoseconds.ts";
-import { accept, refuse } from "../../src/nara/base/outcome.ts";
+import { err, ok } from "../../src/nara/base/result.ts";
 import { type ApiParams, apiLimits } from "../../src/nara/base/server-api.ts";
 import { createMemoryDevice } from "../../src/nara/testing/memory-device.ts";
 import { openPushNotifier, type PushResponse } from "../../src/server/api/push.ts";
@@ -27,7 +30,10 @@ const device = (name: string) => ({
 });
 const user = (name: string) => ({ name, key: `key of ${name}` });
 
-/** The push service gives the `responses` in order, and then accepts everything. */
+/**
+ * Starts a notifier with one subscribed device. The fake push service returns `responses` in order,
+ * and then accepts every request.
+ */
 async function start(...responses: (PushResponse | "network error")[]) {
   const network = createNetwork({ meshLatencyMs: 20 });
   const { clock } = network;
@@ -46,8 +52,8 @@ async function start(...responses: (PushResponse | "network error")[]) {
       ttlsS.push(Number(headers.TTL));
       const response = responses.shift() ?? { status: 201 };
       return response === "network error"
-        ? refuse({ reason: response, isTransient: true })
-        : accept(response);
+        ? err({ reason: response, isTransient: true })
+        : ok(response);
     },
   });
   const update = (changes: Partial<ApiParams<"push.update">>, quota = createDailyQuota(clock)) =>
@@ -62,7 +68,7 @@ async function start(...responses: (PushResponse | "network error")[]) {
     void notify(...args);
     return clock.pass({ seconds: 1 });
   };
-  /** Quiet hours in Tokyo, in minutes from now. */
+  /** Returns quiet hours in Tokyo time that start and end the given number of minutes from now. */
   const quietHours = (from: number, to: number) => {
     const now = Math.floor(msOf(clock.nowNs()) / 60_000) + 9 * 60;
     return { fromMinute: (now + from) % 1440, toMinute: (now + to) % 1440 };
@@ -145,7 +151,7 @@ test.each([403, 502])(
 );
 
 test.each(["seconds", "a date"])(
-  "Retry-After as %s also holds for the next letter",
+  "Retry-After as %s also applies to the next letter",
   async (form) => {
     const { write, sent, responses, clock } = await start();
     const date = new Date(msOf(clock.nowNs()) + 600_000).toUTCString();
@@ -159,7 +165,7 @@ test.each(["seconds", "a date"])(
   },
 );
 
-test("retries back off, use up the TTL, and end", async () => {
+test("retries use backoff, count against the TTL, and are limited", async () => {
   const { write, ttlsS, log, clock } = await start(...Array(100).fill({ status: 500 }));
   await write();
   await clock.pass({ hours: 48 });
@@ -209,17 +215,17 @@ test("a notification waits while the sender is over its rate limit", async () =>
   expect(sent).toEqual(["phone"]);
 });
 
-test("subscriptions are bounded for a user and for a client IP", async () => {
+test("subscriptions are limited per user and per client IP", async () => {
   const { update, notify, sent, clock } = await start();
   const usedUp = createDailyQuota(clock, {
     ...limits.daily,
     pushSubscriptions: { entries: 0, bytes: 0 },
   });
   expect(await update({ subscribe: device("laptop") }, usedUp)).toMatchObject(
-    accept({ error: "quota" }),
+    ok({ error: "quota" }),
   );
   expect(await update({ subscribe: device("phone") }, usedUp)).toMatchObject(
-    accept({ error: undefined }),
+    ok({ error: undefined }),
   );
   const names = Array.from({ length: apiLimits.pushDevices }, (_, index) => `tablet-${index}`);
   for (const name of names) await update({ subscribe: device(name) });
@@ -230,15 +236,18 @@ test("subscriptions are bounded for a user and for a client IP", async () => {
 test.each([
   { timeZone: "Moon/Base" },
   { subscription: { endpoint: "https://push.example/", keys: { p256dh: "x", auth: "y" } } },
-])("a subscription with %j is gone", async (fault) => {
+])("a subscription with %j is reported as gone", async (fault) => {
   const { update, notify, quietHours } = await start();
   const subscribe = { ...device("laptop"), ...fault };
   await update({ subscribe, quietHours: quietHours(60, 120) });
   await notify();
-  expect(await update({ subscribe })).toMatchObject(accept({ error: "gone" }));
+  expect(await update({ subscribe })).toMatchObject(ok({ error: "gone" }));
 });
 
-/** Two naras that are friends. Unlike above, Ana has no subscription yet. */
+/**
+ * Starts the friends Ana and Ben on a server with push notifications. Ana's nara has no
+ * subscription yet.
+ */
 async function startFriends(...responses: PushResponse[]) {
   const { network, store, notifier, sent, quietHours } = await start(...responses);
   const options = { store, notify: notifier.notify, pushHandlers: notifier.handlers };
@@ -249,7 +258,7 @@ async function startFriends(...responses: PushResponse[]) {
   return { ana, ben, open, close, done, connectionOf, write, store, sent, quietHours };
 }
 
-test("all devices are notified, unless the one in use has the focus or sets quiet hours", async () => {
+test("all devices are notified, unless the active device has the focus or sets quiet hours", async () => {
   const { ana, open, close, done, write, sent, quietHours } = await startFriends();
   await done(ana.subscribePush(device("phone")));
   await close(ana);
@@ -275,12 +284,12 @@ test("a late renewal does not turn notifications on again", async () => {
   expect(ana.view().notifications.endpoint).toBeUndefined();
 });
 
-test("a device that unsubscribes offline tells the server when it reconnects", async () => {
+test("a device that unsubscribes while offline informs the server when it reconnects", async () => {
   const { ana, done, connectionOf, write, sent } = await startFriends();
   await done(ana.subscribePush(device("phone")));
   connectionOf(ana).disconnect();
   await done(ana.unsubscribePush());
-  await done(connectionOf(ana).connect().then(accept));
+  await done(connectionOf(ana).connect().then(ok));
   await write();
   expect(sent).toEqual([]);
 });
@@ -292,17 +301,17 @@ test.each([404, 410])(
     await done(ana.subscribePush(device("old")));
     await close(ana);
     await write();
-    const back = await open("ana");
-    expect(back.view().notifications.error).toBe("gone");
+    const reopened = await open("ana");
+    expect(reopened.view().notifications.error).toBe("gone");
     await write();
-    await done(back.renewPush(device("new")));
-    expect(back.view().notifications.error).toBeUndefined();
+    await done(reopened.renewPush(device("new")));
+    expect(reopened.view().notifications.error).toBeUndefined();
     await write();
     expect(sent).toEqual(["old", "new"]);
   },
 );
 
-test("a subscription in a mailbox of version 0.2 is used until it is gone", async () => {
+test("a subscription in a mailbox from version 0.2 is used until the push service reports it as gone", async () => {
   const { ana, ben, close, write, store, sent } = await startFriends({ status: 410 });
   await close(ana);
   const push = JSON.stringify({ ...device("phone"), quietHours: null });

@@ -1,5 +1,5 @@
 /**
- * How naras decide that others are missing, have restarted, or can be forgotten
+ * Tests how naras decide that a neighbour is missing, has restarted, or can be pruned
  * (docs/reference/protocol/presence-and-life.md §5).
  */
 import { expect, test } from "vitest";
@@ -26,7 +26,7 @@ const missingReportsIn = (nara: Nara) =>
     ({ payload }) => "online_state" in payload && payload.online_state === "MISSING",
   );
 
-test("a tab that was frozen for eight hours reports nothing wrong, and no nara counts a restart of it", async () => {
+test("a tab that was frozen for eight hours makes no false reports, and no nara counts a restart for it", async () => {
   const network = createNetwork({ crypto });
   const { clock, join } = network;
   const others = ["ana", "bob", "cleo"].map((name) => join(name));
@@ -34,20 +34,20 @@ test("a tab that was frozen for eight hours reports nothing wrong, and no nara c
   await clock.pass({ minutes: 10 });
   machine.freeze();
   await clock.pass({ hours: 8 });
-  for (const other of others) expect(onlineStates(other).tab).toBe("MISSING");
+  for (const observer of others) expect(onlineStates(observer).tab).toBe("MISSING");
   machine.thaw();
   await clock.pass({ minutes: 10 });
   expect(onlineStates(tab)).toEqual({ ana: "ONLINE", bob: "ONLINE", cleo: "ONLINE" });
   expect(missingReportsIn(tab)).toEqual([]);
   expect(observationsIn(tab, "restart")).toEqual([]);
-  for (const other of others) {
-    expect(onlineStates(other).tab).toBe("ONLINE");
-    expect(restartsOf(other, "tab")).toBe(0);
-    expect(observationsIn(other, "restart")).toEqual([]);
+  for (const observer of others) {
+    expect(onlineStates(observer).tab).toBe("ONLINE");
+    expect(restartsOf(observer, "tab")).toBe(0);
+    expect(observationsIn(observer, "restart")).toEqual([]);
   }
 });
 
-test("a nara that thaws just after another one does not count a restart of it", async () => {
+test("a nara that thaws just after another frozen nara does not count a restart for it", async () => {
   for (const laterS of [0, 0.5, 1, 1.5, 2, 2.5, 3, 3.5]) {
     const network = createNetwork({ crypto });
     const { clock, join } = network;
@@ -68,7 +68,7 @@ test("a nara that thaws just after another one does not count a restart of it", 
   }
 });
 
-test("a nara that thaws publishes two signs of life, because one may be lost, and then its hey_there", async () => {
+test("a nara that thaws publishes two heartbeats, because one may be lost, and then its hey_there", async () => {
   const network = createNetwork({ crypto });
   const { clock, broker, join } = network;
   join("ana");
@@ -79,15 +79,15 @@ test("a nara that thaws publishes two signs of life, because one may be lost, an
   const before = broker.traffic.length;
   machine.thaw();
   await clock.pass({ minutes: 1 });
-  const said = broker.traffic.slice(before).filter(({ from }) => from === "tab");
-  expect(said.slice(0, 3).map(({ topic }) => topic)).toEqual([
+  const published = broker.traffic.slice(before).filter(({ from }) => from === "tab");
+  expect(published.slice(0, 3).map(({ topic }) => topic)).toEqual([
     "nara/plaza/social",
     "nara/plaza/social",
     "nara/plaza/hey_there",
   ]);
 });
 
-test("a repeated howdy of a nara that left does not bring it online", async () => {
+test("a replayed howdy of a departed nara does not mark it as online", async () => {
   const { clock, broker, join } = createNetwork({ crypto });
   const ana = join("ana");
   const bob = join("bob");
@@ -103,20 +103,20 @@ test("a repeated howdy of a nara that left does not bring it online", async () =
   await Promise.all([cleo.stop(), clock.pass({ minutes: 1 })]);
   join("cleo", { seed: "cleo of the seed" });
   await clock.pass({ seconds: 8 });
-  // The signature covers only three fields, so the howdy can be changed and does not count as a
-  // duplicate.
+  // The signature covers only three fields, so appending a space evades deduplication without
+  // invalidating the howdy.
   broker.inject(topic, utf8(`${fromUtf8(howdy.payload)} `), { from: "mallory" });
   await clock.pass({ seconds: 2 });
   expect(onlineStates(ana)).toEqual({ bob: "OFFLINE", cleo: "ONLINE" });
   expect(restartsOf(ana, "bob")).toBe(0);
 });
 
-test("a nara that answers pings is not missing, even if it is silent on the plaza", async () => {
+test("a nara that responds to pings is not missing, even if it is silent on the plaza", async () => {
   const { clock, broker, mesh, join } = createNetwork({ crypto, meshLatencyMs: 20 });
   const ana = join("ana", { meshIp: "100.64.0.1" });
   join("bob", { meshIp: "100.64.0.2" });
   await clock.pass({ minutes: 4 });
-  broker.refuseWith("gone");
+  broker.rejectWith("gone");
   broker.cut("bob");
   await clock.pass({ minutes: 20 });
   expect(onlineStates(ana).bob).toBe("ONLINE");
@@ -128,12 +128,12 @@ test("a nara that answers pings is not missing, even if it is silent on the plaz
   expect(onlineStates(ana).bob).toBe("MISSING");
 });
 
-test("a nara that cannot be called is missing later, because two signs of life in a row may be lost", async () => {
+test("an unreachable nara has a longer timeout, because two consecutive heartbeats may be lost", async () => {
   const { clock, broker, join } = createNetwork({ crypto });
   const ana = join("ana");
   join("bob");
   await clock.pass({ minutes: 4 });
-  broker.refuseWith("gone");
+  broker.rejectWith("gone");
   broker.cut("bob");
   const bob = ana.view().neighbours.find(({ name }) => name === "bob")!;
   const silentMs = Number(clock.nowNs() / 1_000_000n) - bob.lastSeenAtMs;
@@ -145,12 +145,12 @@ test("a nara that cannot be called is missing later, because two signs of life i
 
 test("each of five observers reports a missing nara at most once", async () => {
   const { clock, broker, join } = createNetwork({ crypto, meshLatencyMs: 5 });
-  const observers = ["ana", "bob", "cleo", "dora", "emil"].map((name, at) =>
-    join(name, { meshIp: `100.64.0.${at + 1}` }),
+  const observers = ["ana", "bob", "cleo", "dora", "emil"].map((name, index) =>
+    join(name, { meshIp: `100.64.0.${index + 1}` }),
   );
   join("zoe");
   await clock.pass({ minutes: 4 });
-  broker.refuseWith("gone");
+  broker.rejectWith("gone");
   broker.cut("zoe");
   await clock.pass({ minutes: 12 });
   for (const nara of observers) expect(onlineStates(nara).zoe).toBe("MISSING");
@@ -163,7 +163,7 @@ test("each of five observers reports a missing nara at most once", async () => {
   expect(new Set(reporters).size).toBe(reporters.length);
 });
 
-test("a nara that is away for more than a day is no neighbour any more, but its events and its key stay", async () => {
+test("a nara that is offline for more than a day is pruned from the neighbours, but its events and key are retained", async () => {
   const { clock, join } = createNetwork({ crypto });
   const ana = join("ana");
   join("bob");
@@ -175,11 +175,11 @@ test("a nara that is away for more than a day is no neighbour any more, but its 
   await clock.pass({ hours: 2 });
   expect(onlineStates(ana)).toEqual({ bob: "ONLINE" });
   expect(ana.runtime.ledger.about("brief")).not.toEqual([]);
-  // Otherwise, anybody could take its name.
+  // The key must stay pinned, or anybody could take the name.
   expect(ana.runtime.keyring.keyOf("brief")).toBeDefined();
 });
 
-test("a backfill gets no line in the timeline, but a restart does", async () => {
+test("a backfilled restart is not shown in the timeline, but a live one is", async () => {
   const { clock, join } = createNetwork({ crypto });
   const alice = join("alice");
   for (const name of ["bob", "carol", "dave"]) join(name);
@@ -189,13 +189,19 @@ test("a backfill gets no line in the timeline, but a restart does", async () => 
     { subject: "dave", is_backfill: false },
   ].map((fields) =>
     newSyncEvent("observation", clock.nowNs(), {
-      ...{ observer: "bob", type: "restart", importance: 3n, restart_num: 1n },
-      ...{ start_time: clock.nowNs() / 1_000_000_000n - 60n, ...fields },
+      observer: "bob",
+      type: "restart",
+      importance: 3n,
+      restart_num: 1n,
+      start_time: clock.nowNs() / 1_000_000_000n - 60n,
+      ...fields,
     }),
   );
-  // Unsigned, as the reference sends them.
-  await alice.remember(reports);
+  // The reports are unsigned, as Go naras send them.
+  await alice.restoreEvents(reports);
   await clock.pass({ seconds: 1 });
-  const shown = alice.view().timeline.filter(({ id }) => reports.some((it) => it.id === id));
+  const shown = alice
+    .view()
+    .timeline.filter(({ id }) => reports.some((report) => report.id === id));
   expect(shown.map(({ about }) => about)).toEqual(["dave"]);
 });

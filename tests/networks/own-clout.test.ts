@@ -1,8 +1,8 @@
-/** The clout that a person sees changes only when something has happened. */
+/** Tests that the clout shown to a user is stable, and changes only in response to an event. */
 
 import * as v from "valibot";
 import { expect, test } from "vitest";
-import { openManners } from "../../src/nara/identity/manners.ts";
+import { defaultPreferences } from "../../src/nara/identity/preferences.ts";
 import type { Nara } from "../../src/nara/nara.ts";
 import { ownCloutView } from "../../src/nara/services/own-clout/own-clout.ts";
 import { createSimulatedCrypto } from "../../src/nara/testing/simulated-crypto.ts";
@@ -10,18 +10,20 @@ import { unwrap } from "../../src/nara/testing/unwrap.ts";
 import type { OwnCloutView } from "../../src/nara/view/view.ts";
 import { createNetwork, type Network } from "../support/network.ts";
 
-/** With this seed, ana gives clout for postcards. */
+/** With this seed, ana's personality awards clout for postcards. */
 const seed = "sociable";
 const neighbourNames = ["bob", "cleo", "dora", "emil", "finn", "gus"];
 
-/** Opens the page of ana. Gives the nara, and all values of its clout. */
+/**
+ * Opens ana's page. Returns the nara, and a list that records each clout value that the page shows.
+ */
 function openPage(
   network: Network,
   last?: OwnCloutView,
   options: Parameters<Network["join"]>[1] = { meshIp: "100.64.0.99" },
 ) {
-  const manners = { ...openManners, teasesOthers: false };
-  const ana = network.join("ana", { ...options, seed, manners, isNewborn: last === undefined });
+  const preferences = { ...defaultPreferences, teasesOthers: false };
+  const ana = network.join("ana", { ...options, seed, preferences, isNewborn: last === undefined });
   const shown: OwnCloutView[] = [];
   ana.watch(({ clout }) => void (clout && shown.push(clout)));
   ana.followClout(last);
@@ -33,11 +35,11 @@ async function close({ clock }: Network, nara: Nara): Promise<void> {
   await clock.pass({ seconds: 1 });
 }
 
-/** A village in which a postcard of ana has just come home. */
+/** Creates a village in which a postcard from ana has just completed its journey. */
 async function afterPostcard() {
   const network = createNetwork({ meshLatencyMs: 20, crypto: createSimulatedCrypto() });
-  const neighbours = neighbourNames.map((name, at) =>
-    network.join(name, { meshIp: `100.64.0.${at + 1}` }),
+  const neighbours = neighbourNames.map((name, index) =>
+    network.join(name, { meshIp: `100.64.0.${index + 1}` }),
   );
   await network.clock.pass({ minutes: 3 });
   const { ana, shown } = openPage(network);
@@ -51,7 +53,7 @@ const numbersOf = (shown: readonly OwnCloutView[]) => [
   ...new Set(shown.map(({ points }) => points)),
 ];
 
-test("a newborn shows 0 at once, and all reports of its postcard count in one step", async () => {
+test("a new nara shows 0 immediately, and all reports about its postcard are applied in one step", async () => {
   const { network, shown, last } = await afterPostcard();
   expect(shown[0]).toMatchObject({ points: 0, place: 0, isCurrent: true });
   expect(last).toMatchObject({ place: 1, naras: 7, gain: { cause: "postcard" } });
@@ -61,7 +63,7 @@ test("a newborn shows 0 at once, and all reports of its postcard count in one st
   expect(network.errors).toEqual([]);
 });
 
-test("after a reload, the last value is shown until the nara has it again, and a loss is not announced", async () => {
+test("after a reload, the cached value is shown until it is recomputed, and a loss is not announced", async () => {
   const { network, ana: before, last } = await afterPostcard();
   await close(network, before);
   const { ana, shown } = openPage(network, last);
@@ -94,7 +96,7 @@ test("reports still count after their authors have left", async () => {
   });
 });
 
-test("the last value stays marked while nobody can be asked, and what all have forgotten has faded", async () => {
+test("the cached value is marked as stale while no peer is reachable, and clout that no peer remembers is gone", async () => {
   const { network, neighbours, ana: before, last } = await afterPostcard();
   for (const nara of [before, ...neighbours]) await close(network, nara);
   const { ana, shown } = openPage(network, last);
@@ -109,7 +111,7 @@ test("the last value stays marked while nobody can be asked, and what all have f
   });
 });
 
-test("a nara without a mesh asks on the plaza, and waits for slow answers", async () => {
+test("a nara without a mesh requests events on the plaza, and waits for slow responses", async () => {
   const { network, ana: before, last } = await afterPostcard();
   await close(network, before);
   const plaza: typeof network.broker.plaza = {
@@ -126,7 +128,7 @@ test("a nara without a mesh asks on the plaza, and waits for slow answers", asyn
   for (const points of numbersOf(shown)) expect(points).toBeCloseTo(last.points, 0);
 });
 
-test("the clout that an earlier version stored keeps its value, without the loss that it showed", () => {
+test("clout stored by an earlier version is parsed with its value, but without its recorded loss", () => {
   const value = { points: 3.2, countedAtMs: 1, place: 2, naras: 8, isCurrent: true };
   const stored = { ...value, change: { points: -0.3, cause: "leaving", atMs: 1 } };
   expect(v.parse(ownCloutView, stored)).toEqual(value);

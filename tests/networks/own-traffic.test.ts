@@ -1,7 +1,7 @@
-/** All messages of our naras are valid for the reference. */
+/** Tests that the Go implementation would accept every message that our naras publish. */
 import { expect, test } from "vitest";
 import { createSimulatedCrypto } from "../../src/nara/testing/simulated-crypto.ts";
-import { faultsOf } from "../support/fit-to-send.ts";
+import { validateSentMessage } from "../support/message-validation.ts";
 import { createNetwork, onlineStates } from "../support/network.ts";
 
 const crypto = createSimulatedCrypto();
@@ -9,7 +9,7 @@ const crypto = createSimulatedCrypto();
 /** Unusual but valid names. */
 const names = ["__proto__", "日本語", "a.b_c-9", "x".repeat(63), "constructor"];
 
-test("in two hours five naras with unusual names publish only messages that are valid for the reference", async () => {
+test("in two hours, five naras with unusual names publish only messages that the Go implementation accepts", async () => {
   const { clock, broker, join, errors } = createNetwork({ crypto });
   const naras = names.map((name, index) => join(name, { seed: `soul number ${index}` }));
   await clock.pass({ minutes: 50 });
@@ -24,8 +24,8 @@ test("in two hours five naras with unusual names publish only messages that are 
   await clock.pass({ minutes: 1 });
 
   expect(errors).toEqual([]);
-  const faults = broker.traffic.flatMap((said) =>
-    faultsOf(said).map((fault) => `${said.from} on ${said.topic}: ${fault}`),
+  const faults = broker.traffic.flatMap((message) =>
+    validateSentMessage(message).map((fault) => `${message.from} on ${message.topic}: ${fault}`),
   );
   expect(faults).toEqual([]);
   const topics = new Set(

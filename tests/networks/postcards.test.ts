@@ -1,3 +1,5 @@
+/** Tests postcards: their journey from nara to nara, their signature chain and their rate limits. */
+
 import { expect, test } from "vitest";
 import { decodeBase64 } from "../../src/nara/codec/base64.ts";
 import { decodeGo, encodeGo } from "../../src/nara/codec/go-types.ts";
@@ -8,13 +10,13 @@ import { signRequest } from "../../src/nara/mesh/wire/auth.ts";
 import { meshUrl, type Postcard, postcard } from "../../src/nara/mesh/wire/protocol.ts";
 import type { Nara } from "../../src/nara/nara.ts";
 import {
-  chainFault,
   isSignedBy,
   newPostcard,
   signAsAuthor,
+  validateChain,
   withHop,
 } from "../../src/nara/services/postcards/chain.ts";
-import { noticeTopic, readNotice } from "../../src/nara/services/postcards/notice.ts";
+import { noticeTopic, parseNotice } from "../../src/nara/services/postcards/notice.ts";
 import type { PostcardsView } from "../../src/nara/view/view.ts";
 import { browserHost } from "../support/lively-village.ts";
 import { createNetwork, type Network, onlineStates, realCrypto } from "../support/network.ts";
@@ -41,7 +43,7 @@ async function sendPostcard(network: Network, nara: Nara, message: string) {
   return sending;
 }
 
-/** The nara's own events about journeys, as `nara: reason of originator`. */
+/** Returns the nara's own events about journeys, formatted as `nara: reason of originator`. */
 const journeysIn = (nara: Nara): readonly string[] =>
   nara.runtime.ledger
     .ofKind("social")
@@ -62,9 +64,9 @@ const signedCard = (author: string, message: string): Postcard =>
   signAsAuthor(newPostcard(author, message, 1n), keyPairOf(author));
 
 /**
- * Sends a postcard to a nara over the mesh, without the checks of the sending service.
+ * Posts a postcard directly to a nara's mesh endpoint, bypassing the checks of the sending service.
  *
- * @param signedAtNs two requests that were signed at the same time have the same headers.
+ * Requests with the same `signedAtNs` have identical headers, which simulates a replay.
  */
 async function deliverPostcard(
   { network, addressOf }: Awaited<ReturnType<typeof startNaras>>,
@@ -77,7 +79,7 @@ async function deliverPostcard(
   const keyPair = keyPairOf(carrier);
   const headers = signRequest({ name: carrier, keyPair }, signedAtNs, request);
   const transport = network.mesh.join("100.64.9.9");
-  const bringing = transport.send(
+  const pending = transport.send(
     meshUrl(addressOf(to)),
     {
       method: "POST",
@@ -88,12 +90,12 @@ async function deliverPostcard(
     { deadlineMs: 15_000, maxBodyBytes: 10_000 },
   );
   await network.clock.advance(waitMs);
-  const answer = await bringing;
-  if (!answer.ok) throw new Error(answer.refusal.why);
-  return { status: answer.value.status, text: fromUtf8(answer.value.body).trim() };
+  const response = await pending;
+  if (!response.ok) throw new Error(response.error.message);
+  return { status: response.value.status, text: fromUtf8(response.value.body).trim() };
 }
 
-test("a postcard travels over four naras and comes home with signed and stamped hops", async () => {
+test("a postcard travels through four naras and returns with signed and stamped hops", async () => {
   const { network, of } = await startNaras(...names);
   expect(await sendPostcard(network, of("alice"), "  greetings from the hill  ")).toMatchObject({
     ok: true,
@@ -108,35 +110,36 @@ test("a postcard travels over four naras and comes home with signed and stamped 
   expect(card?.hops.map(({ stamp }) => stamp)).toEqual(["🌟", "🎉", "🚀", "💫", "✨"]);
   expect(card?.homeAtMs).toBeGreaterThanOrEqual(card?.sentAtMs ?? 0);
 
-  const told = network.broker.traffic.find(({ topic }) => topic === noticeTopic);
-  const notice = readNotice(fromUtf8(told?.payload ?? new Uint8Array()), "");
+  const published = network.broker.traffic.find(({ topic }) => topic === noticeTopic);
+  const notice = parseNotice(fromUtf8(published?.payload ?? new Uint8Array()), "");
   if (notice === undefined) throw new Error("no notice was published");
   const { journey_id: id, message, originator, hops } = notice;
   const carried = { id, message, originator, hops };
   const keyOf = (name: string) => decodeBase64(of(name).runtime.me.publicKey);
-  expect(await chainFault(carried, keyOf, realCrypto.verify)).toBeUndefined();
-  expect(await chainFault({ ...carried, message: "x" }, keyOf, realCrypto.verify)).toBeDefined();
+  expect(await validateChain(carried, keyOf, realCrypto.verify)).toBeUndefined();
+  expect(await validateChain({ ...carried, message: "x" }, keyOf, realCrypto.verify)).toBeDefined();
   expect(network.errors).toEqual([]);
 });
 
-test("watchers get changes of postcards under way and at home", async () => {
+test("watchers are notified about postcards in transit and postcards that have returned", async () => {
   const { network, of } = await startNaras("alice", "bob");
-  const told: PostcardsView[] = [];
+  const views: PostcardsView[] = [];
   of("alice").watch(({ postcards }) => {
-    if (postcards !== undefined) told.push(postcards);
+    if (postcards !== undefined) views.push(postcards);
   });
   network.mesh.cut("100.64.0.1");
   const sending = of("alice").sendPostcard("hello");
   await network.clock.advance(10_000);
-  // Others have carried it, so it must not be sent again without the person.
+  // Sending reports success, because another nara has carried the postcard and an automatic retry
+  // would duplicate it.
   expect((await sending).ok).toBe(true);
   network.mesh.restore("100.64.0.1");
   await sendPostcard(network, of("alice"), "hello again");
-  expect(told.at(-1)).toEqual(of("alice").view().postcards);
-  expect(told.at(-1)?.home).toMatchObject([{ message: "hello again" }]);
+  expect(views.at(-1)).toEqual(of("alice").view().postcards);
+  expect(views.at(-1)?.home).toMatchObject([{ message: "hello again" }]);
 });
 
-test("all naras on the way remember the journey and its end", async () => {
+test("every nara on the route records the journey and its completion", async () => {
   const { network, of } = await startNaras("alice", "dave", "heidi");
   await sendPostcard(network, of("alice"), "hello");
   expect(journeysIn(of("alice"))).toEqual(["alice: journey-complete of alice"]);
@@ -149,7 +152,7 @@ test("all naras on the way remember the journey and its end", async () => {
   }
 });
 
-test("a nara that cannot be reached is skipped, and the postcard comes home", async () => {
+test("an unreachable nara is skipped, and the postcard returns", async () => {
   const { network, of, addressOf } = await startNaras(...names);
   network.mesh.cut(addressOf("carol"));
   expect(onlineStates(of("alice")).carol).toBe("ONLINE");
@@ -161,7 +164,7 @@ test("a nara that cannot be reached is skipped, and the postcard comes home", as
   expect(hops?.toSorted()).toEqual(["alice", "bob", "dave", "erin"]);
 });
 
-test("a postcard goes home if three carriers in a row refuse it", async () => {
+test("a postcard returns to its originator if three carriers in a row are unreachable", async () => {
   const { network, of, addressOf } = await startNaras(...names);
   for (const name of ["carol", "dave", "erin"]) network.mesh.cut(addressOf(name));
   for (const name of ["carol", "dave", "erin"]) of("alice").runtime.mesh.peers.forget(name);
@@ -170,7 +173,7 @@ test("a postcard goes home if three carriers in a row refuse it", async () => {
   expect(hops?.map(({ nara }) => nara)).toEqual(["bob", "alice"]);
 });
 
-test("a postcard with a forged hop is refused and not remembered", async () => {
+test("a postcard with a forged hop is rejected and not stored", async () => {
   const scene = await startNaras("alice", "bob", "carol");
   const card = newPostcard("alice", "hello", 1n);
   const byBob = withHop(card, "bob", keyPairOf("bob"), 1n);
@@ -187,7 +190,7 @@ test("a postcard with a forged hop is refused and not remembered", async () => {
   expect(scene.of("alice").view().postcards.home).toEqual([]);
 });
 
-test("every carrier can prove the author of a postcard, also to a third party", async () => {
+test("every carrier can prove the author of a postcard, even to a third party", async () => {
   const { network, of } = await startNaras("alice", "bob", "carol");
   await sendPostcard(network, of("alice"), "hello");
   const author = { name: "alice", key: of("alice").runtime.me.publicKey, role: "author" } as const;
@@ -221,7 +224,7 @@ test.each([
   }
 });
 
-test("a Go nara's own call proves its unsigned card, but only to the first carrier", async () => {
+test("a Go nara's own request authenticates its unsigned card, but only to the first carrier", async () => {
   const scene = await startNaras("alice", "bob", "carol");
   await deliverPostcard(scene, "alice", "bob", newPostcard("alice", "hello", 1n));
   const from = (name: string) => scene.of(name).view().postcards.carriedCards[0]?.from;
@@ -229,7 +232,7 @@ test("a Go nara's own call proves its unsigned card, but only to the first carri
   expect(from("carol")).toMatchObject({ name: "bob", role: "forwarder" });
 });
 
-test("the replayed request headers of a browser nara prove no card", async () => {
+test("replayed request headers of a browser nara authenticate no card", async () => {
   const scene = await startNaras("bob");
   scene.network.join("alice", { meshIp: "100.64.0.9", host: browserHost });
   await scene.network.clock.pass({ minutes: 6 });
@@ -237,7 +240,7 @@ test("the replayed request headers of a browser nara prove no card", async () =>
   expect(scene.of("bob").view().postcards).toMatchObject({ carried: 1, carriedCards: [] });
 });
 
-test("a card with a hop of its originator is refused, because a Go nara signs any card in its name", async () => {
+test("a card with a hop by its originator is rejected, because a Go nara signs any card in its name", async () => {
   const scene = await startNaras("alice", "bob", "mallory");
   const home = withHop(newPostcard("alice", "send gold", 1n), "alice", keyPairOf("alice"), 1n);
   const card = withHop(home, "mallory", keyPairOf("mallory"), 2n);
@@ -261,13 +264,13 @@ test("a nara that has just started looks up the keys of the author and the signe
   expect(journeysIn(newcomer)).toContain("dave: journey-pass of alice");
 });
 
-test("a nara that sends too many postcards is refused, and others are not", async () => {
+test("postcards are rate-limited per sender", async () => {
   const scene = await startNaras("alice", "bob", "carol");
   const { network } = scene;
   for (const name of ["alice", "carol"]) network.mesh.cut(scene.addressOf(name));
-  const answers: string[] = [];
+  const responses: string[] = [];
   for (let n = 1n; n <= 31n; n++) {
-    answers.push(
+    responses.push(
       (
         await deliverPostcard(scene, "alice", "bob", newPostcard("alice", "hello", n), {
           waitMs: 1,
@@ -275,15 +278,15 @@ test("a nara that sends too many postcards is refused, and others are not", asyn
       ).text,
     );
   }
-  expect(answers.slice(0, 30).every((text) => text.startsWith("failed to forward"))).toBe(true);
-  expect(answers.at(-1)).toBe("too many postcards at once");
+  expect(responses.slice(0, 30).every((text) => text.startsWith("failed to forward"))).toBe(true);
+  expect(responses.at(-1)).toBe("too many postcards at once");
   const byCarol = await deliverPostcard(scene, "carol", "bob", newPostcard("carol", "hello", 1n), {
     waitMs: 1,
   });
   expect(byCarol.text).toMatch(/^failed to forward/);
 });
 
-test("free keys share one limit of postcards, also if a trusted nara passes them on", async () => {
+test("Sybil identities share one rate limit for postcards, even if a trusted nara forwards them", async () => {
   const scene = await startNaras("alice", "bob");
   const { network } = scene;
   await network.clock.pass({ minutes: 11 });
@@ -300,19 +303,19 @@ test("free keys share one limit of postcards, also if a trusted nara passes them
     for (const name of strangers) if (await isCarried(name, newPostcard(name, "hi", n))) carried++;
   }
   expect(carried).toBe(30);
-  const passedOn = (card: Postcard) => withHop(card, "alice", keyPairOf("alice"), 1n);
-  expect(await isCarried("alice", passedOn(newPostcard("eve", "hi", 21n)))).toBe(false);
+  const forwarded = (card: Postcard) => withHop(card, "alice", keyPairOf("alice"), 1n);
+  expect(await isCarried("alice", forwarded(newPostcard("eve", "hi", 21n)))).toBe(false);
   const inOthersName = withHop(newPostcard("alice", "hi", 1n), "eve", keyPairOf("eve"), 1n);
-  expect(await isCarried("alice", passedOn(inOthersName))).toBe(false);
+  expect(await isCarried("alice", forwarded(inOthersName))).toBe(false);
   expect(await isCarried("alice", newPostcard("alice", "hi", 2n))).toBe(true);
 });
 
-test("postcards with copied headers do not use up the budget of the headers' owner", async () => {
+test("postcards with replayed headers do not count against the rate limit of the headers' signer", async () => {
   const scene = await startNaras("alice", "bob");
   const { network } = scene;
   network.mesh.cut(scene.addressOf("alice"));
-  const copiedAtNs = [network.clock.nowNs(), network.clock.nowNs() - 1_000_000n];
-  for (const signedAtNs of copiedAtNs) {
+  const replayedAtNs = [network.clock.nowNs(), network.clock.nowNs() - 1_000_000n];
+  for (const signedAtNs of replayedAtNs) {
     for (let n = 1n; n <= 16n; n++) {
       const card = newPostcard("alice", "copied", signedAtNs + n);
       await deliverPostcard(scene, "alice", "bob", card, { waitMs: 1, signedAtNs });
@@ -324,7 +327,7 @@ test("postcards with copied headers do not use up the budget of the headers' own
   expect(own.text).toMatch(/^failed to forward/);
 });
 
-test("a postcard that is stuck is given up after five minutes", async () => {
+test("a stuck postcard times out after five minutes", async () => {
   const scene = await startNaras("alice", "dave", "carol");
   const { network, of } = scene;
   network.mesh.cut(scene.addressOf("alice"));
@@ -340,9 +343,9 @@ test("a postcard that is stuck is given up after five minutes", async () => {
   ]);
 });
 
-test("a postcard whose first carrier stops answering is under way, and then lost", async () => {
+test("a postcard whose first carrier stops responding is shown as in transit, and then as lost", async () => {
   const { network, of } = await startNaras("alice", "bob");
-  // Bob seems to accept the postcard, but it cannot come home.
+  // Bob appears to accept the postcard, but it cannot return because alice is unreachable.
   network.mesh.tamper((response) => ({ ...response, status: 200, headers: new Map() }));
   network.mesh.cut("100.64.0.1");
   expect(await sendPostcard(network, of("alice"), "hello")).toMatchObject({ ok: true });
@@ -356,21 +359,21 @@ test("a postcard whose first carrier stops answering is under way, and then lost
   });
 });
 
-test("a postcard that cannot be sent is refused with the reason", async () => {
+test("a postcard that cannot be sent is rejected with a reason", async () => {
   const { network, of } = await startNaras("alice");
   const alone = of("alice");
-  const ask = (message: string) => alone.sendPostcard(message);
-  expect(await ask("  ")).toEqual({
+  const send = (message: string) => alone.sendPostcard(message);
+  expect(await send("  ")).toEqual({
     ok: false,
-    refusal: "Your postcard is empty. Write a message first.",
+    error: "Your postcard is empty. Write a message first.",
   });
-  expect(await ask("💌".repeat(281))).toEqual({
+  expect(await send("💌".repeat(281))).toEqual({
     ok: false,
-    refusal: "A postcard fits 280 characters. Shorten yours by 1.",
+    error: "A postcard fits 280 characters. Shorten yours by 1.",
   });
-  expect(await ask("hello?")).toEqual({
+  expect(await send("hello?")).toEqual({
     ok: false,
-    refusal: "No one can carry a postcard right now. Try again in a minute.",
+    error: "No one can carry a postcard right now. Try again in a minute.",
   });
   const bob = network.join("bob");
   await network.clock.advance(30_000);
@@ -378,7 +381,7 @@ test("a postcard that cannot be sent is refused with the reason", async () => {
   for (const nara of [alone, bob]) expect(nara.view().postcards.underWay).toEqual([]);
 });
 
-test("a notice that a postcard is home counts only with a valid last hop of its originator", async () => {
+test("a completion notice is accepted only with a valid last hop by the originator", async () => {
   const scene = await startNaras("alice", "dave", "carol");
   const { network, of } = scene;
   for (const name of ["alice", "carol"]) network.mesh.cut(scene.addressOf(name));
@@ -387,11 +390,14 @@ test("a notice that a postcard is home counts only with a valid last hop of its 
   const cardWithDave = withHop(card, "dave", keyPairOf("dave"), 1n);
   const publishNotice = async (signer: string) => {
     const { hops } = withHop(cardWithDave, "alice", keyPairOf(signer), 2n);
-    const said = {
-      ...{ journey_id: card.id, originator: "alice", reported_by: "alice", message: card.message },
+    const notice = {
+      journey_id: card.id,
+      originator: "alice",
+      reported_by: "alice",
+      message: card.message,
       hops: hops?.map((hop) => ({ ...hop, timestamp: Number(hop.timestamp) })),
     };
-    network.broker.inject(noticeTopic, utf8(JSON.stringify(said)));
+    network.broker.inject(noticeTopic, utf8(JSON.stringify(notice)));
     await network.clock.advance(5000);
   };
   await publishNotice("carol");

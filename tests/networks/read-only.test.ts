@@ -1,24 +1,24 @@
 /**
- * Read-only naras. Each test has the name of a statement of the protocol and its place. "Ours"
- * marks differences from the reference.
+ * Tests read-only naras. Each test name quotes a statement of the protocol and cites its source.
+ * "Ours" marks a difference from the reference (the Go implementation).
  */
 import { expect, test } from "vitest";
 import { utf8 } from "../../src/nara/codec/utf8.ts";
-import { openManners } from "../../src/nara/identity/manners.ts";
+import { defaultPreferences } from "../../src/nara/identity/preferences.ts";
 import type { Nara } from "../../src/nara/nara.ts";
-import { personNamed } from "../../src/nara/testing/mesh-nara.ts";
+import { testIdentityNamed } from "../../src/nara/testing/mesh-nara.ts";
 import { createNetwork, type Network, onlineStates } from "../support/network.ts";
 
-const readOnlyManners = { ...openManners, readOnly: true };
+const readOnlyPreferences = { ...defaultPreferences, readOnly: true };
 const addressOf = { ana: "100.64.0.1", bob: "100.64.0.2", carol: "100.64.0.3", dave: "100.64.0.4" };
 
-/** Ana is read-only from the start, the others are not. */
+/** Starts four naras, of which only ana is read-only. */
 async function startNaras() {
   const network = createNetwork({ meshLatencyMs: 2 });
   const join = (name: keyof typeof addressOf): Nara =>
     network.join(name, {
       meshIp: addressOf[name],
-      ...(name === "ana" && { manners: readOnlyManners }),
+      ...(name === "ana" && { preferences: readOnlyPreferences }),
     });
   const naras = { ana: join("ana"), bob: join("bob"), carol: join("carol"), dave: join("dave") };
   await network.clock.pass({ minutes: 4 });
@@ -33,10 +33,12 @@ const requestsBy = ({ mesh }: Network, name: keyof typeof addressOf, path = "/")
     ({ from, request }) => from === addressOf[name] && request.target.startsWith(path),
   );
 
-/** Ana publishes no hey_there, so the test adds her key and address. */
-function introduceAna(of: Nara, ana: Nara): void {
-  of.runtime.mesh.peers.setProven("ana", addressOf.ana);
-  of.runtime.keyring.pin("ana", ana.runtime.me.id, ana.runtime.me.publicKey);
+/**
+ * Gives `observer` ana's key and address, which it cannot learn because she publishes no hey_there.
+ */
+function introduceAna(observer: Nara, ana: Nara): void {
+  observer.runtime.mesh.peers.setProven("ana", addressOf.ana);
+  observer.runtime.keyring.pin("ana", ana.runtime.me.id, ana.runtime.me.publicKey);
 }
 
 const afterAnHour = await (async () => {
@@ -74,22 +76,22 @@ test.each([
 
 test("a read-only nara marks silent naras MISSING without a ping (§5)", async () => {
   const { network, clock, ana, bob } = await startNaras();
-  // Bob loses the plaza without a chau, but he could still be called.
+  // Bob leaves the plaza without a chau, but is still reachable over the mesh.
   bob.runtime.setPlazaEnabled(false);
   await clock.pass({ minutes: 15 });
   expect(onlineStates(ana).bob).toBe("MISSING");
   expect(requestsBy(network, "ana")).toEqual([]);
 });
 
-test("a read-only nara does not look up the keys of unknown callers", async () => {
+test("a read-only nara does not resolve the keys of unknown senders", async () => {
   const { network, clock, ana, mesh } = await startNaras();
-  const { publicKey } = personNamed("erin");
+  const { publicKey } = testIdentityNamed("erin");
   mesh.list({ name: "erin", publicKey, meshIp: addressOf.bob });
   const erin = network.join("erin", { meshIp: "100.64.0.5", transport: "gossip" });
   introduceAna(erin, ana);
-  const asked = erin.runtime.mesh.client.fetchEvents("ana", { mode: "recent", limit: 1 });
+  const pending = erin.runtime.mesh.client.fetchEvents("ana", { mode: "recent", limit: 1 });
   await clock.pass({ seconds: 5 });
-  expect(await asked).toMatchObject({ ok: false, refusal: { status: 401 } });
+  expect(await pending).toMatchObject({ ok: false, error: { status: 401 } });
   expect(requestsBy(network, "ana")).toEqual([]);
 });
 
@@ -97,16 +99,16 @@ test("a postcard to a read-only nara: 503 World journey not initialized (mesh-ru
   const { network, clock, ana, bob } = await startNaras();
   introduceAna(bob, ana);
   const card = { id: "AAAAAAAAAAAAAAAAAAAAAA==", message: "hello", originator: "bob", hops: [] };
-  const brought = bob.runtime.mesh.client.relayPostcard("ana", card);
+  const pending = bob.runtime.mesh.client.relayPostcard("ana", card);
   await clock.pass({ seconds: 1 });
-  expect(await brought).toMatchObject({
+  expect(await pending).toMatchObject({
     ok: false,
-    refusal: { status: 503, why: expect.stringContaining("World journey not initialized") },
+    error: { status: 503, message: expect.stringContaining("World journey not initialized") },
   });
   expect(requestsBy(network, "ana")).toEqual([]);
 });
 
-test("a read-only nara does not answer requests for memories over the plaza (reference)", async () => {
+test("a read-only nara does not respond to ledger requests over the plaza (reference)", async () => {
   const { network, clock, broker } = await startNaras();
   for (const name of ["ana", "bob"]) {
     broker.inject(`nara/ledger/${name}/request`, utf8('{"From":"zoe","Subjects":["bob"]}'));
@@ -115,37 +117,37 @@ test("a read-only nara does not answer requests for memories over the plaza (ref
   expect(network.published("nara/ledger/zoe/response").map(({ From }) => From)).toEqual(["bob"]);
 });
 
-test("a read-only nara sends nothing for its owner, and says why (reference)", async () => {
+test("a read-only nara rejects its user's commands to send, with a reason (reference)", async () => {
   const { ana } = await startNaras();
-  const refused = {
+  const rejected = {
     ok: false,
-    refusal: "Your nara is in read-only mode. Turn it off in Me › Under the hood › Connection.",
+    error: "Your nara is in read-only mode. Turn it off in Me › Under the hood › Connection.",
   };
-  expect(await ana.tease("bob")).toEqual(refused);
-  expect(await ana.play("bob", "rock")).toEqual(refused);
-  expect(await ana.sendPostcard("hello")).toEqual(refused);
-  expect(await ana.writeNote("hello")).toEqual(refused);
-  expect(await ana.proposeCheckpoint()).toEqual(refused);
+  expect(await ana.tease("bob")).toEqual(rejected);
+  expect(await ana.play("bob", "rock")).toEqual(rejected);
+  expect(await ana.sendPostcard("hello")).toEqual(rejected);
+  expect(await ana.writeNote("hello")).toEqual(rejected);
+  expect(await ana.proposeCheckpoint()).toEqual(rejected);
 });
 
-test("a read-only nara answers requests, and a zine with its own zine (ours)", async () => {
+test("a read-only nara responds to requests, and to a zine with its own zine (ours)", async () => {
   const { clock, ana, bob } = await startNaras();
   introduceAna(bob, ana);
   const { client } = bob.runtime.mesh;
-  const asked = Promise.all([
+  const pending = Promise.all([
     client.ping("ana"),
     client.fetchEvents("ana", { mode: "recent", limit: 10 }),
     client.exchangeZine("ana", []),
   ]);
   await clock.pass({ seconds: 2 });
-  expect((await asked).map(({ ok }) => ok)).toEqual([true, true, true]);
+  expect((await pending).map(({ ok }) => ok)).toEqual([true, true, true]);
 });
 
 test("a nara that is no longer read-only publishes a hey_there and fetches missed events (ours)", async () => {
   const { network, clock, ana } = await startNaras();
   await clock.pass({ minutes: 10 });
   expect(ana.view().mesh).toMatchObject({ recoveryProgress: null, lastRecovery: null });
-  await ana.setPreferences(openManners);
+  await ana.setPreferences(defaultPreferences);
   await clock.pass({ minutes: 4 });
   expect(network.published("nara/plaza/hey_there", "ana")).toHaveLength(1);
   expect(ana.view().mesh.lastRecovery?.sources).toEqual(expect.arrayContaining(["bob"]));

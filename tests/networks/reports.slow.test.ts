@@ -1,4 +1,7 @@
-/** What Go naras conclude from the reports in our zines (docs/explanation/trust-and-life.md). */
+/**
+ * Tests that Go naras derive the correct start time, restarts and uptime from the reports in our
+ * zines (docs/explanation/trust-and-life.md).
+ */
 import { describe, expect, test } from "vitest";
 import { msOf } from "../../src/nara/base/nanoseconds.ts";
 import { fromUtf8 } from "../../src/nara/codec/utf8.ts";
@@ -14,7 +17,7 @@ import {
 import { readZine } from "../../src/nara/sync/zine.ts";
 import { startWatchedNetwork, type WatchedNetwork } from "../support/watched-network.ts";
 
-/** Voters of the reference agree if their figures differ by at most this much. */
+/** Go voters agree on a checkpoint if their times differ by at most this tolerance. */
 const toleranceS = 60;
 
 function eventsOfZine(body: Uint8Array): readonly SyncEvent[] {
@@ -24,29 +27,32 @@ function eventsOfZine(body: Uint8Array): readonly SyncEvent[] {
   return step.value.ok ? step.value.value.events : [];
 }
 
-/** Returns a function that lists the events of all zines so far, each of them once. */
+/** Returns a function that lists the distinct events of all zines sent so far. */
 function collectZines({ mesh }: WatchedNetwork): () => readonly SyncEvent[] {
   const sent = new Map<string, SyncEvent>();
-  let read = 0;
+  let offset = 0;
   return () => {
-    for (const { request } of mesh.traffic.slice(read)) {
+    for (const { request } of mesh.traffic.slice(offset)) {
       if (request.target !== "/gossip/zine") continue;
       for (const event of eventsOfZine(request.body)) sent.set(event.id, event);
     }
-    read = mesh.traffic.length;
+    offset = mesh.traffic.length;
     return [...sent.values()];
   };
 }
 
 describe.for([
-  { where: "with guides", hasGuides: true },
-  { where: "without guides", hasGuides: false },
-])("$where", ({ hasGuides }) => {
-  async function startReading() {
-    const network = await startWatchedNetwork(hasGuides);
+  { where: "with bootstrap peers", hasBootstrapPeers: true },
+  { where: "without bootstrap peers", hasBootstrapPeers: false },
+])("$where", ({ hasBootstrapPeers }) => {
+  async function startScene() {
+    const network = await startWatchedNetwork(hasBootstrapPeers);
     const { ledger, lives } = network.residents[0].nara.runtime;
     const inZines = collectZines(network);
-    /** Go naras get hey_theres, chaus and checkpoints from the plaza. */
+    /**
+     * Returns the events that a Go nara would have: those in zines, and the hey_theres, chaus and
+     * checkpoints from the plaza.
+     */
     const received = () => [
       ...(["hey-there", "chau", "checkpoint"] as const).flatMap((kind) => [...ledger.ofKind(kind)]),
       ...inZines(),
@@ -55,7 +61,8 @@ describe.for([
       const life = lives.lifeOf(name);
       const reports = reportsAbout(name, received());
       const uptimeS = uptimeAt(reportedUptime(reports), msOf(network.clock.nowNs())) / 1000;
-      // Each resident has had its own last contact before a crash, and any of them may report first.
+      // Compare with the closest resident, because each had a different last contact before a crash
+      // and any of them may report first.
       const errorsS = network.residents.map(({ nara }) =>
         Math.abs(uptimeS - nara.runtime.lives.lifeOf(name).totalUptimeS),
       );
@@ -68,8 +75,8 @@ describe.for([
     return { ...network, received, expectAgreement, countReports };
   }
 
-  test("reports give the same figures as the fold after a chau, a crash and a sleep, and then they end", async () => {
-    const { clock, open, expectAgreement, countReports } = await startReading();
+  test("reports yield the same values as our own computation after a chau, a crash and a suspend, and then stop", async () => {
+    const { clock, open, expectAgreement, countReports } = await startScene();
     const passAndCompare = async (minutes: number): Promise<void> => {
       await clock.pass({ minutes });
       for (const name of ["ana", "bob", "dave"]) expectAgreement(name);
@@ -88,7 +95,8 @@ describe.for([
     await passAndCompare(11);
     third.machine.thaw();
     await passAndCompare(6);
-    // Earlier evidence may arrive in a zine after five minutes, and the corrected report waits for the next zine.
+    // Wait longer, because earlier liveness evidence may arrive in a zine after five minutes, and
+    // the corrected report is only sent with the next zine.
     await passAndCompare(5);
     const reports = countReports();
     // Each of at most four observers reports 4 starts, 10 changes and 2 restarts at most once.
@@ -97,8 +105,8 @@ describe.for([
     expect(countReports()).toBe(reports);
   });
 
-  test("the uptime goes on after a checkpoint, and stops at the next chau", async () => {
-    const { clock, open, received, expectAgreement, countReports } = await startReading();
+  test("the uptime keeps counting after a checkpoint, and stops at the next chau", async () => {
+    const { clock, open, received, expectAgreement, countReports } = await startScene();
     for (const name of ["erin", "finn", "gil"]) open(name);
     const dave = open("dave");
     await clock.pass({ minutes: 11 });
@@ -114,8 +122,8 @@ describe.for([
     expectAgreement("dave");
   });
 
-  test("reports that are made late are still sent", async () => {
-    const { clock, mesh, open, expectAgreement } = await startReading();
+  test("reports that are created late are still sent", async () => {
+    const { clock, mesh, open, expectAgreement } = await startScene();
     const dave = open("dave", { hasMesh: false });
     await clock.pass({ minutes: 6 });
     const addresses = ["100.64.0.1", "100.64.0.2", "100.64.0.3"];
@@ -127,14 +135,14 @@ describe.for([
     expectAgreement("dave");
   });
 
-  test.for([6, 100])("no report shows a nara online after visits of %i s", async (seconds) => {
-    const { clock, open, received, expectAgreement } = await startReading();
-    for (let visit = 0; visit < 2; visit++) {
+  test.for([6, 100])("no report shows a nara as online after sessions of %i s", async (seconds) => {
+    const { clock, open, received, expectAgreement } = await startScene();
+    for (let session = 0; session < 2; session++) {
       const dave = open("dave");
       await clock.pass({ seconds });
       await dave.close();
       for (let minute = 0; minute < 12; minute++) {
-        if (visit === 0 && minute === 1) open("late");
+        if (session === 0 && minute === 1) open("late");
         await clock.pass({ minutes: 1 });
         expect(reportedPresence("dave", received())?.online).toBe("OFFLINE");
       }

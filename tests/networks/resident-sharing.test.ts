@@ -1,3 +1,5 @@
+/** Tests the memoisation and event interning that the residents of one server share. */
+
 import { expect, test } from "vitest";
 import { newSyncEvent } from "../../src/nara/events/sync-event.ts";
 import { createNara } from "../../src/nara/nara.ts";
@@ -7,46 +9,44 @@ import { createResidentSharing, startResidents } from "../../src/server/resident
 import { mintResidents } from "../../src/server/residents/souls.ts";
 import { createNetwork } from "../support/network.ts";
 
-test("a result is computed once for each purpose and key", () => {
+test("a result is memoised per purpose and key", () => {
   const { once } = createResidentSharing(() => []);
-  const [one, other] = [{}, {}];
+  const [first, second] = [{}, {}];
   let count = 0;
   const next = () => ++count;
 
   const results = [
-    once("a", one, next),
-    once("a", one, next),
-    once("b", one, next),
-    once("a", other, next),
+    once("a", first, next),
+    once("a", first, next),
+    once("b", first, next),
+    once("a", second, next),
   ];
 
   expect(results).toEqual([1, 1, 2, 3]);
 });
 
-test("an event is replaced by an equal one, but not by another one with the same id", () => {
-  const kept = newSyncEvent("ping", 1n, { observer: "alice", target: "bob", rtt: 1 });
-  const { keptCopyOf } = createResidentSharing(() => [
+test("an event is interned if an equal one exists, but not if only its id matches", () => {
+  const stored = newSyncEvent("ping", 1n, { observer: "alice", target: "bob", rtt: 1 });
+  const { internEvent } = createResidentSharing(() => [
     { get: () => undefined },
-    { get: () => kept },
+    { get: () => stored },
   ]);
-  const signedByCarol = { ...kept, emitter: "carol" };
+  const signedByCarol = { ...stored, emitter: "carol" };
 
-  expect(keptCopyOf(structuredClone(kept))).toBe(kept);
-  expect(keptCopyOf(signedByCarol)).toBe(signedByCarol);
+  expect(internEvent(structuredClone(stored))).toBe(stored);
+  expect(internEvent(signedByCarol)).toBe(signedByCarol);
 });
 
-test("residents keep one object for an event that they all know", async () => {
+test("residents share one object for an event that they all know", async () => {
   const network = createNetwork();
   const { clock, crypto, broker } = network;
   const random = createSeededRandom("residents");
   const residents = startResidents({
-    ...{
-      clock,
-      random,
-      crypto: createAwaitedCrypto(crypto, clock),
-      plaza: broker.plaza,
-      guides: [],
-    },
+    clock,
+    random,
+    crypto: createAwaitedCrypto(crypto, clock),
+    plaza: broker.plaza,
+    bootstrapPeers: [],
     identities: mintResidents(2, random, []),
     log: () => {},
     create: (identity, ports) => createNara({ identity, ports }),
@@ -55,9 +55,9 @@ test("residents keep one object for an event that they all know", async () => {
   network.join("carol");
   await clock.pass({ seconds: 10 });
 
-  const [one, other] = residents
+  const [first, second] = residents
     .joined()
     .map(({ runtime }) => runtime.ledger.targeting("hey-there", "carol")[0]);
-  expect(one).toBeDefined();
-  expect(one).toBe(other);
+  expect(first).toBeDefined();
+  expect(first).toBe(second);
 });

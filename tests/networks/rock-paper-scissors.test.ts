@@ -1,6 +1,8 @@
+/** Tests rock-paper-scissors between neighbours, over the mesh and over the plaza. */
+
 import { expect, test } from "vitest";
 import type { Hand } from "../../src/nara/events/gestures.ts";
-import { openManners } from "../../src/nara/identity/manners.ts";
+import { defaultPreferences } from "../../src/nara/identity/preferences.ts";
 import type { Nara } from "../../src/nara/nara.ts";
 import { createNetwork } from "../support/network.ts";
 
@@ -39,7 +41,7 @@ test("two naras play and agree on the winner, and only the games that a user pla
   expect(network.errors).toEqual([]);
 });
 
-test("naras without a mesh play over the plaza, and others do not receive their messages", async () => {
+test("naras without a mesh play over the plaza, on their peer topics", async () => {
   const { network, alice, bob, play } = await startTwoNaras({ haveMesh: false });
   expect(await play(alice, "bob", "rock")).toMatchObject({ ok: true, value: { mine: "rock" } });
   expect(await play(bob, "alice", "paper")).toMatchObject({ ok: true, value: { mine: "paper" } });
@@ -52,25 +54,25 @@ test("two naras that challenge each other at the same time both decline, and can
   const { network, alice, bob, play } = await startTwoNaras();
   const both = [alice.play("bob", "rock"), bob.play("alice", "paper")];
   await network.clock.advance(20_000);
-  for (const said of await Promise.all(both)) {
-    expect(said).toMatchObject({ refusal: expect.stringContaining("doesn't feel like playing") });
+  for (const result of await Promise.all(both)) {
+    expect(result).toMatchObject({ error: expect.stringContaining("doesn't feel like playing") });
   }
   expect(await play(alice, "bob", "rock")).toMatchObject({ ok: true });
 });
 
-test("a nara that has left cannot be challenged, and a read-only nara cannot challenge", async () => {
+test("a departed nara cannot be challenged, and a read-only nara cannot challenge", async () => {
   const { network, alice, bob, play } = await startTwoNaras();
   const stopping = bob.stop();
   await network.clock.advance(5000);
   await stopping;
   expect(await play(alice, "bob", "rock")).toEqual({
     ok: false,
-    refusal: "Can't reach bob. Try again in a minute.",
+    error: "Can't reach bob. Try again in a minute.",
   });
-  await alice.setPreferences({ ...openManners, readOnly: true });
+  await alice.setPreferences({ ...defaultPreferences, readOnly: true });
   expect(await play(alice, "bob", "rock")).toEqual({
     ok: false,
-    refusal: "Your nara is in read-only mode. Turn it off in Me › Under the hood › Connection.",
+    error: "Your nara is in read-only mode. Turn it off in Me › Under the hood › Connection.",
   });
   expect(alice.view().games).toEqual({ won: 0, lost: 0, drawn: 0 });
 });

@@ -1,38 +1,41 @@
-/** What naras believe after their server has restarted with its backup (promises 1 and 5). */
+/**
+ * Tests the start times, restarts and uptimes that naras derive after their server has restarted
+ * from its persisted state (promises 1 and 5 of docs/explanation/threat-model.md).
+ */
 
 import { expect, test } from "vitest";
 import { msOf } from "../../src/nara/base/nanoseconds.ts";
 import { fromUtf8, utf8 } from "../../src/nara/codec/utf8.ts";
 import { decodeSyncEvent } from "../../src/nara/events/sync-event.ts";
 import type { Nara } from "../../src/nara/nara.ts";
-import { inventedNara } from "../support/invented-nara.ts";
 import { onlineStates } from "../support/network.ts";
 import { createServer, fourNames } from "../support/restartable-server.ts";
+import { createScriptedNara } from "../support/scripted-nara.ts";
 
 const lifeOf = (observer: Nara, name: string) => observer.runtime.lives.lifeOf(name);
 
-/** The different numbers of restarts that the observers believe. */
+/** Returns the distinct restart counts that the observers have for the named naras. */
 const restartsOf = (names: readonly string[], observers: readonly Nara[]): number[] => [
-  ...new Set(observers.flatMap((one) => names.map((name) => lifeOf(one, name).restarts))),
+  ...new Set(observers.flatMap((observer) => names.map((name) => lifeOf(observer, name).restarts))),
 ];
 
 const uptimeMinutesOf = (names: readonly string[], observers: readonly Nara[]): number[] => [
   ...new Set(
-    observers.flatMap((one) =>
-      names.map((name) => Math.round(lifeOf(one, name).totalUptimeS / 60)),
+    observers.flatMap((observer) =>
+      names.map((name) => Math.round(lifeOf(observer, name).totalUptimeS / 60)),
     ),
   ),
 ];
 
 test.each(["stop", "crash"] as const)(
-  "after a %s, everybody counts one restart of each resident, and none of a page that stayed open",
+  "after a %s, all naras count one restart for each resident, and none for a page that stayed open",
   async (end) => {
     const server = createServer();
     await server.start();
     const page = server.openPage("erin");
     await server.clock.pass({ minutes: 11 });
     await server.write();
-    // The page has later events than the backup.
+    // Let the page receive events that are newer than the persisted state.
     await server.clock.pass({ seconds: 55 });
     await server[end]();
     const all = [...(await server.start()), page];
@@ -46,7 +49,7 @@ test.each(["stop", "crash"] as const)(
   },
 );
 
-test("residents that another server takes over within a minute have not restarted", async () => {
+test("a failover to another server within a minute does not count as a restart of the residents", async () => {
   const server = createServer({ isInCluster: true });
   await server.start();
   const page = server.openPage("erin");
@@ -63,8 +66,8 @@ test("residents that another server takes over within a minute have not restarte
   expect(restartsOf(fourNames, later)).toEqual([1]);
 });
 
-test.each([{ hasGuides: true }, { hasGuides: false }])(
-  "a night of downtime is no uptime, and no restart of a page that stays open (guides: $hasGuides)",
+test.each([{ hasBootstrapPeers: true }, { hasBootstrapPeers: false }])(
+  "a night of downtime counts neither as uptime nor as a restart of an open page (bootstrap peers: $hasBootstrapPeers)",
   async (settings) => {
     const server = createServer(settings);
     const [before] = await server.start();
@@ -80,14 +83,15 @@ test.each([{ hasGuides: true }, { hasGuides: false }])(
     expect(restartsOf(fourNames, all)).toEqual([1]);
     expect(restartsOf(["erin"], all)).toEqual([0]);
     expect(uptimeMinutesOf(fourNames, all)).toEqual([27]);
-    // Residents without guides are on a remote plaza, which may have been open. So they do not report their gap.
-    for (const minutes of uptimeMinutesOf(["erin"], settings.hasGuides ? all : residents))
+    // Residents without bootstrap peers use an external broker, which may have stayed up. They do
+    // not report their offline interval, so only their own values are checked.
+    for (const minutes of uptimeMinutesOf(["erin"], settings.hasBootstrapPeers ? all : residents))
       expect(Math.abs(minutes - 27)).toBeLessThanOrEqual(5);
     for (const nara of all) expect(lifeOf(nara, "bob").startTimeS).toBe(startTimeS);
   },
 );
 
-test("a crash adds five minutes of uptime at most, and a visitor from before it is not shown online", async () => {
+test("a crash adds at most five minutes of uptime, and a visitor from before the crash is not shown as online", async () => {
   const server = createServer();
   await server.start();
   const page = server.openPage("erin");
@@ -105,7 +109,7 @@ test("a crash adds five minutes of uptime at most, and a visitor from before it 
   expect(lifeOf(residents[0], "erin").totalUptimeS).toBeLessThanOrEqual((12 + 5) * 60);
 });
 
-test("each short run counts once, also if residents have missed each other's hey_theres", async () => {
+test("each short run counts as one restart, even if residents missed each other's hey_theres", async () => {
   const server = createServer();
   await server.start();
   await server.clock.pass({ minutes: 1 });
@@ -120,7 +124,7 @@ test("each short run counts once, also if residents have missed each other's hey
   expect(restartsOf(fourNames, residents)).toEqual([4]);
 });
 
-test("after a restart, new keys can neither take the name of a visitor nor change its life", async () => {
+test("after a restart, Sybil identities can neither take a visitor's name nor change its history", async () => {
   const server = createServer();
   const { clock, broker, crypto } = server;
   const [before] = await server.start();
@@ -130,15 +134,15 @@ test("after a restart, new keys can neither take the name of a visitor nor chang
   const life = lifeOf(before, "erin");
   await server.stop();
   const residents = await server.start();
-  broker.inject("nara/plaza/hey_there", inventedNara("erin", crypto).heyThere(clock.nowNs()));
-  for (let at = 0; at < 10; at++) {
-    const liar = inventedNara(`liar-${at}`, crypto);
+  broker.inject("nara/plaza/hey_there", createScriptedNara("erin", crypto).heyThere(clock.nowNs()));
+  for (let index = 0; index < 10; index++) {
+    const liar = createScriptedNara(`liar-${index}`, crypto);
     broker.inject("nara/plaza/hey_there", liar.heyThere(clock.nowNs()));
     await clock.pass({ seconds: 1 });
     const lie = { subject: "erin", type: "restart", restart_num: 99n, start_time: 1000n };
     for (const { runtime } of residents) {
-      const source = { path: "zine", from: `liar-${at}` } as const;
-      void runtime.intake.take([liar.observation(lie, clock.nowNs())], source);
+      const origin = { path: "zine", from: `liar-${index}` } as const;
+      void runtime.ingestion.ingest([liar.observation(lie, clock.nowNs())], origin);
     }
   }
   const all = [...residents, server.openPage("frank")];
@@ -147,12 +151,12 @@ test("after a restart, new keys can neither take the name of a visitor nor chang
     expect(nara.runtime.keyring.keyOf("erin")).toBe(page.me().publicKey);
     expect(lifeOf(nara, "erin")).toEqual(life);
   }
-  const again = server.openPage("erin");
+  const reopened = server.openPage("erin");
   await clock.pass({ minutes: 1 });
-  expect(restartsOf(["erin"], [...all, again])).toEqual([1]);
+  expect(restartsOf(["erin"], [...all, reopened])).toEqual([1]);
 });
 
-test("residents keep their checkpoints, and their next ones count the restart but not the downtime", async () => {
+test("residents restore their checkpoints, and the next checkpoint counts the restart but not the downtime", async () => {
   const server = createServer({ names: [...fourNames, "erin", "frank", "grace"] });
   const checkpoints = (nara: Nara) =>
     nara.runtime.ledger.targeting("checkpoint", "bob").map(({ payload }) => payload.observation);
@@ -170,7 +174,7 @@ test("residents keep their checkpoints, and their next ones count the restart bu
   expect(Number(next?.total_uptime) / 60).toBeLessThan(24);
 });
 
-test("the backup is a dump of all events, and a stop before all residents have joined loses none", async () => {
+test("all events are persisted, and a stop before all residents have joined loses none", async () => {
   const server = createServer();
   const savedIds = async (): Promise<string[]> => {
     const chunks = await Promise.all(
@@ -178,12 +182,12 @@ test("the backup is a dump of all events, and a stop before all residents have j
     );
     const lines = chunks.flatMap((chunk) => fromUtf8(chunk!).trim().split("\n"));
     const events = lines.map((line) => decodeSyncEvent(line));
-    return events.map((event) => (event.ok ? event.value.id : event.refusal)).sort();
+    return events.map((event) => (event.ok ? event.value.id : event.error)).sort();
   };
   const before = await server.start();
   await server.clock.pass({ minutes: 12 });
   await server.stop();
-  const ids = new Set(before.flatMap((one) => one.memories().map(({ id }) => id)));
+  const ids = new Set(before.flatMap((resident) => resident.dumpEvents().map(({ id }) => id)));
   expect(await savedIds()).toEqual([...ids].sort());
   for (const joining of [0, 1]) {
     await server.start({ joining });
@@ -196,7 +200,7 @@ test("the backup is a dump of all events, and a stop before all residents have j
   expect(fourNames.map((name) => restartsOf([name], after))).toEqual([[2], [1], [1], [1]]);
 });
 
-test("damaged entries are logged, and all others are restored", async () => {
+test("corrupt entries are logged, and all other entries are restored", async () => {
   const server = createServer();
   await server.start();
   await server.clock.pass({ minutes: 2 });
@@ -205,11 +209,11 @@ test("damaged entries are logged, and all others are restored", async () => {
     await server.table.put(key, utf8(`{"name":\n${fromUtf8((await server.table.get(key))!)}`));
   const residents = await server.start();
   await server.clock.pass({ minutes: 1 });
-  expect(server.logged.filter((line) => line.startsWith("damaged"))).toHaveLength(2);
+  expect(server.logged.filter((line) => line.startsWith("ignored corrupt"))).toHaveLength(2);
   expect(restartsOf(fourNames, residents)).toEqual([1]);
 });
 
-test("residents with old names and new souls begin new lives, and still know the visitors", async () => {
+test("residents with old names and new souls start a new history, and still know the visitors", async () => {
   const server = createServer();
   await server.start();
   const page = server.openPage("erin");

@@ -1,22 +1,25 @@
-/** Closing the page is sleep: our naras do not hold restarts or absence against a browser nara. */
+/**
+ * Tests that a nara in a browser is not penalised for restarts or absence, because closing a page
+ * is normal. Such a nara gets no teases, reports or clout loss for them.
+ */
 import { expect, test } from "vitest";
 import { secondsOf } from "../../src/nara/base/nanoseconds.ts";
 import { noBadges, unknownHost } from "../../src/nara/identity/host.ts";
 import { createIdentity } from "../../src/nara/identity/identity.ts";
-import { openManners } from "../../src/nara/identity/manners.ts";
+import { defaultPreferences } from "../../src/nara/identity/preferences.ts";
 import { bindSoul } from "../../src/nara/identity/soul.ts";
 import type { Nara } from "../../src/nara/nara.ts";
 import { createSimulatedCrypto } from "../../src/nara/testing/simulated-crypto.ts";
 import { createNetwork, seedOf } from "../support/network.ts";
 
-/** Only the badge in its flair tells a browser nara from a Go nara. */
+/** The two kinds of host. Other naras can tell them apart only by the badge in the flair. */
 const hosts = {
   browser: { ...unknownHost, badges: { ...noBadges, browser: true } },
   server: unknownHost,
 };
 
-/** These naras notice comebacks, and remember all teases and reports. */
-const [first = "", second = ""] = Array.from({ length: 99 }, (_, at) => `res-${at}`).filter(
+/** Two names whose personalities notice comebacks, and store all teases and reports. */
+const [first = "", second = ""] = Array.from({ length: 99 }, (_, index) => `res-${index}`).filter(
   (name) => {
     const soul = bindSoul(seedOf(`${name} of the seed`), name);
     const { sociability, chill, agreeableness } = createIdentity(soul, name).personality;
@@ -24,7 +27,7 @@ const [first = "", second = ""] = Array.from({ length: 99 }, (_, at) => `res-${a
   },
 );
 
-/** Two residents, and ana, who visits them. */
+/** Starts two residents, and returns helpers with which ana visits them. */
 async function createVillage(host: keyof typeof hosts) {
   const network = createNetwork({ crypto: createSimulatedCrypto(), meshLatencyMs: 20 });
   const { clock } = network;
@@ -40,8 +43,8 @@ async function createVillage(host: keyof typeof hosts) {
   const resident = startResident(first, "100.64.0.1");
   const other = startResident(second, "100.64.0.2");
   await clock.pass({ minutes: 3 });
-  const manners = { ...openManners, teasesOthers: false };
-  const open = () => network.join("ana", { host: hosts[host], manners, meshIp: "100.64.0.9" });
+  const preferences = { ...defaultPreferences, teasesOthers: false };
+  const open = () => network.join("ana", { host: hosts[host], preferences, meshIp: "100.64.0.9" });
   const stop = (nara: Nara) => Promise.all([nara.stop(), clock.pass({ seconds: 10 })]);
   return {
     ...network,
@@ -50,7 +53,7 @@ async function createVillage(host: keyof typeof hosts) {
     startResident,
     open,
     stop,
-    /** The reasons of all teases and reports about ana, except random teases. */
+    /** Returns the reasons of all teases and reports about ana, except random teases. */
     remarks: () => [...reasons].filter((reason) => reason !== "random").sort(),
     clout: () => resident.runtime.projections.clout.scoreOf("ana", secondsOf(clock.nowNs())),
     async visit(seconds: number): Promise<void> {
@@ -58,7 +61,10 @@ async function createVillage(host: keyof typeof hosts) {
       await clock.pass({ seconds });
       await stop(ana);
     },
-    /** Ana's chau reaches nobody, so the residents report it as missing. */
+    /**
+     * Stops ana so that her chau reaches nobody, and waits until the residents report her as
+     * missing.
+     */
     async crash(ana: Nara): Promise<void> {
       network.broker.cut("ana");
       network.mesh.unplug("100.64.0.9");
@@ -108,7 +114,7 @@ test.each([
   const ana = open();
   await clock.pass({ minutes: 1 });
   await crash(ana);
-  await village.resident.setPreferences({ ...openManners, teasesOthers: false });
+  await village.resident.setPreferences({ ...defaultPreferences, teasesOthers: false });
   await stop(village.other);
   const restarted = village.startResident(second, "100.64.0.2");
   await clock.pass({ minutes: 10 });
@@ -141,7 +147,7 @@ test.each([
 
 test("a service that teases a browser nara about a comeback sends a random tease", async () => {
   const { clock, open, resident, remarks } = await createVillage("browser");
-  await resident.setPreferences({ ...openManners, teasesOthers: false });
+  await resident.setPreferences({ ...defaultPreferences, teasesOthers: false });
   const ana = open();
   await clock.pass({ seconds: 10 });
   const [sent] = await Promise.all([resident.tease("ana", "comeback"), clock.pass({ seconds: 5 })]);

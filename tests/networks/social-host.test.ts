@@ -1,11 +1,12 @@
 /**
- * What a nara publishes about its machine, and quiet hours (docs/reference/protocol/presence-and-life.md §4).
+ * Tests the host metrics that a nara publishes, and its quiet hours
+ * (docs/reference/protocol/presence-and-life.md §4).
  */
 import { expect, test } from "vitest";
 import { noMesh } from "../../src/nara/base/ports.ts";
 import { type HostInfo, noBadges } from "../../src/nara/identity/host.ts";
 import { createIdentity } from "../../src/nara/identity/identity.ts";
-import { openManners } from "../../src/nara/identity/manners.ts";
+import { defaultPreferences } from "../../src/nara/identity/preferences.ts";
 import { bindSoul } from "../../src/nara/identity/soul.ts";
 import { createNara } from "../../src/nara/nara.ts";
 import { createSeededRandom } from "../../src/nara/testing/seeded-random.ts";
@@ -16,7 +17,10 @@ function joinWithHost({ clock, broker }: Network, name: string, host?: HostInfo)
     identity: createIdentity(bindSoul(new Uint8Array(32).fill(3), name), name),
     ...(host !== undefined && { host }),
     ports: {
-      ...{ clock, crypto: realCrypto, plaza: broker.plaza, mesh: noMesh },
+      clock,
+      crypto: realCrypto,
+      plaza: broker.plaza,
+      mesh: noMesh,
       random: createSeededRandom(name),
       log: () => {},
     },
@@ -33,14 +37,20 @@ test("an unknown host is published as zeros without a badge, except the nara's u
   const network = createNetwork();
   joinWithHost(network, "ana");
   await network.clock.pass({ minutes: 5 });
-  const paper = statusesOf(network, "ana").at(-1);
-  expect(paper?.HostStats).toMatchObject({
-    ...{ LoadAvg: 0, MemAllocMB: 0, MemSysMB: 0, MemHeapMB: 0, MemStackMB: 0 },
-    ...{ NumGoroutines: 0, NumGC: 0, ProcCPUPercent: 0 },
+  const status = statusesOf(network, "ana").at(-1);
+  expect(status?.HostStats).toMatchObject({
+    LoadAvg: 0,
+    MemAllocMB: 0,
+    MemSysMB: 0,
+    MemHeapMB: 0,
+    MemStackMB: 0,
+    NumGoroutines: 0,
+    NumGC: 0,
+    ProcCPUPercent: 0,
   });
-  const stats = paper?.HostStats as { readonly Uptime: number } | undefined;
+  const stats = status?.HostStats as { readonly Uptime: number } | undefined;
   expect(stats?.Uptime).toBeGreaterThan(100);
-  expect(paper?.Flair).not.toMatch(/🆒|📈|🪟|📱/u);
+  expect(status?.Flair).not.toMatch(/🆒|📈|🪟|📱/u);
 });
 
 test("a nara on a busy machine is less chatty, and its badge shows why", async () => {
@@ -48,7 +58,7 @@ test("a nara on a busy machine is less chatty, and its badge shows why", async (
   let load = 0.05;
   const host: HostInfo = {
     load: () => load,
-    figures: () => ({ memAllocMb: 12.7, procCpuPercent: 3.25 }),
+    metrics: () => ({ memAllocMb: 12.7, procCpuPercent: 3.25 }),
     badges: { ...noBadges, browser: true },
     minuteOfDay: () => undefined,
   };
@@ -64,18 +74,20 @@ test("a nara on a busy machine is less chatty, and its badge shows why", async (
   expect(busy.chattiness - busy.buzz).toBe(0);
   expect(idle.chattiness - idle.buzz).toBe(19);
   expect(statusesOf(network, "ana").at(-1)?.HostStats).toMatchObject({
-    ...{ LoadAvg: 0.95, MemAllocMB: 12, ProcCPUPercent: 3.25 },
+    LoadAvg: 0.95,
+    MemAllocMB: 12,
+    ProcCPUPercent: 3.25,
   });
 });
 
-test("in quiet hours a nara publishes only signs of life and is not missing", async () => {
+test("during quiet hours, a nara publishes only heartbeats and rare newspapers, and is not missing", async () => {
   const network = createNetwork();
   const { clock, join, broker } = network;
   const bob = join("bob");
   let minute = 12 * 60;
   const host: HostInfo = {
     load: () => undefined,
-    figures: () => ({}),
+    metrics: () => ({}),
     badges: noBadges,
     minuteOfDay: () => minute,
   };
@@ -83,7 +95,7 @@ test("in quiet hours a nara publishes only signs of life and is not missing", as
   await clock.pass({ minutes: 10 });
   const { lastStartAtMs } = ana.view().me;
   await ana.setPreferences({
-    ...openManners,
+    ...defaultPreferences,
     quietHours: { fromMinute: 22 * 60, toMinute: 7 * 60 },
   });
   expect(ana.view().me.flair).not.toContain("🌙");
@@ -92,9 +104,9 @@ test("in quiet hours a nara publishes only signs of life and is not missing", as
   const before = broker.traffic.length;
   const { trend } = ana.view().me;
   await clock.pass({ hours: 3 });
-  const said = broker.traffic.slice(before).filter(({ from }) => from === "ana");
-  // One newspaper every five minutes, and a sign of life every two.
-  expect(said.length).toBeLessThanOrEqual(3 * (12 + 32));
+  const published = broker.traffic.slice(before).filter(({ from }) => from === "ana");
+  // Allow one newspaper every five minutes, and one heartbeat about every two minutes.
+  expect(published.length).toBeLessThanOrEqual(3 * (12 + 32));
   expect(ana.view().me).toMatchObject({ chattiness: 0, trend, lastStartAtMs });
   expect(ana.view().me.flair).toContain("🌙");
   expect(onlineStates(bob).ana).toBe("ONLINE");

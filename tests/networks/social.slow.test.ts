@@ -1,5 +1,6 @@
 /**
- * Automatic and manual teases, trends and manners (docs/reference/protocol/presence-and-life.md §7).
+ * Tests automatic and manual teases, trends and preferences
+ * (docs/reference/protocol/presence-and-life.md §7).
  */
 
 import { expect, test } from "vitest";
@@ -8,10 +9,10 @@ import { encodeBase64 } from "../../src/nara/codec/base64.ts";
 import { utf8 } from "../../src/nara/codec/utf8.ts";
 import { newSyncEvent } from "../../src/nara/events/sync-event.ts";
 import { createIdentity } from "../../src/nara/identity/identity.ts";
-import { openManners } from "../../src/nara/identity/manners.ts";
+import { defaultPreferences } from "../../src/nara/identity/preferences.ts";
 import { bindSoul } from "../../src/nara/identity/soul.ts";
 import {
-  cloutAnswer,
+  cloutResponse,
   residentEndpoints,
 } from "../../src/nara/mesh/endpoints/resident-endpoints.ts";
 import type { Nara } from "../../src/nara/nara.ts";
@@ -35,7 +36,9 @@ const names = ["ana", "bob", "cleo", "dora", "emil", "finn", "gus", "hana"];
 
 function startNaras(joining: readonly string[] = names) {
   const network = createNetwork({ meshLatencyMs: 5 });
-  const naras = joining.map((name, at) => network.join(name, { meshIp: `100.64.0.${at + 1}` }));
+  const naras = joining.map((name, index) =>
+    network.join(name, { meshIp: `100.64.0.${index + 1}` }),
+  );
   return { ...network, naras };
 }
 
@@ -49,8 +52,8 @@ test("naras tease each other rarely, and each target at most once in five minute
       .filter((other) => other.actor === actor && other.target === target)
       .map(({ atS }) => atS)
       .sort((a, b) => a - b);
-    for (const [at, atS] of times.slice(1).entries()) {
-      expect(atS - (times[at] ?? 0)).toBeGreaterThan(300);
+    for (const [index, atS] of times.slice(1).entries()) {
+      expect(atS - (times[index] ?? 0)).toBeGreaterThan(300);
     }
   }
   for (const nara of naras) {
@@ -59,10 +62,11 @@ test("naras tease each other rarely, and each target at most once in five minute
   expect(errors).toEqual([]);
 });
 
-test("a nara with automatic teases switched off still teases when its owner asks", async () => {
+test("a nara with automatic teases disabled still teases on its user's command", async () => {
   const { clock, naras } = startNaras();
   const quiet = naras.slice(0, 4);
-  for (const nara of quiet) await nara.setPreferences({ ...openManners, teasesOthers: false });
+  for (const nara of quiet)
+    await nara.setPreferences({ ...defaultPreferences, teasesOthers: false });
   await clock.pass({ minutes: 30 });
   const ownTeases = (nara: Nara) => teasesIn(nara).filter(({ actor }) => actor === nara.name);
   expect(naras.flatMap(ownTeases).length).toBeGreaterThan(0);
@@ -70,14 +74,14 @@ test("a nara with automatic teases switched off still teases when its owner asks
   expect((await waitFor(clock, naras[0]!.tease("bob"))).ok).toBe(true);
 });
 
-test("a tease of the nara does not make its owner wait, and a refusal says the time that is left", async () => {
+test("an automatic tease does not start the user's cooldown, and a rejection states the remaining time", async () => {
   const { clock, naras } = startNaras(["ana", "bob"]);
   const ana = naras[0]!;
-  await ana.setPreferences({ ...openManners, teasesOthers: false });
+  await ana.setPreferences({ ...defaultPreferences, teasesOthers: false });
   await clock.pass({ minutes: 3 });
   expect((await waitFor(clock, ana.tease("bob", "comeback"))).ok).toBe(true);
   const deadlinesMs: (number | undefined)[] = [];
-  ana.watch(({ neighbours }) => deadlinesMs.push(neighbours?.get("bob")?.ownerMayTeaseAtMs));
+  ana.watch(({ neighbours }) => deadlinesMs.push(neighbours?.get("bob")?.userMayTeaseAtMs));
   const deadlineMs = Number(clock.nowNs() / 1_000_000n) + 300_000;
   const doubleClick = await waitFor(clock, Promise.all([ana.tease("bob"), ana.tease("bob")]));
   expect(doubleClick.map(({ ok }) => ok)).toEqual([true, false]);
@@ -85,63 +89,63 @@ test("a tease of the nara does not make its owner wait, and a refusal says the t
   await clock.pass({ seconds: 190 });
   expect(await waitFor(clock, ana.tease("bob"))).toEqual({
     ok: false,
-    refusal: "You've just teased bob. Try again in 2 min.",
+    error: "You've just teased bob. Try again in 2 min.",
   });
 });
 
-test("a plain tease has the same joke in its answer and in the timeline of the teased nara", async () => {
+test("a plain tease has the same joke in the command's result and in the target's timeline", async () => {
   const { clock, naras } = startNaras(["ana", "bob"]);
   await clock.pass({ minutes: 3 });
-  const said = await waitFor(clock, naras[0]!.tease("bob"));
+  const result = await waitFor(clock, naras[0]!.tease("bob"));
   await clock.pass({ seconds: 5 });
-  const heard = naras[1]!
+  const received = naras[1]!
     .view()
     .timeline.findLast(({ action, actor }) => action === "tease" && actor === "ana");
-  expect(heard?.detail).toMatch(/^joke-\d\d$/);
-  expect(said).toMatchObject({ value: { words: heard?.detail } });
+  expect(received?.detail).toMatch(/^joke-\d\d$/);
+  expect(result).toMatchObject({ value: { words: received?.detail } });
 });
 
-test("both naras know whether a tease was the teaser's own idea", async () => {
+test("both naras know whether a tease was automatic or manual", async () => {
   const { clock, naras } = startNaras(["ana", "bob"]);
   const ana = naras[0]!;
-  await ana.setPreferences({ ...openManners, teasesOthers: false });
+  await ana.setPreferences({ ...defaultPreferences, teasesOthers: false });
   await clock.pass({ minutes: 3 });
   await waitFor(clock, ana.tease("bob", "random"));
   await waitFor(clock, ana.tease("bob"));
   for (const nara of naras) {
     const teases = nara
       .view()
-      .timeline.filter((one) => one.action === "tease" && one.actor === "ana");
+      .timeline.filter((entry) => entry.action === "tease" && entry.actor === "ana");
     expect(teases.map(({ isOwnIdea }) => isOwnIdea)).toEqual([true, false]);
   }
 });
 
-test("after a tease of the owner, neither the owner nor the nara teases that neighbour again at once", async () => {
+test("after a manual tease, the cooldown for that neighbour applies to both manual and automatic teases", async () => {
   const { clock, naras } = startNaras();
   const [ana] = naras;
   if (ana === undefined) throw new Error("ana or bob is missing");
   await clock.pass({ minutes: 3 });
   const teasedBy = (name: string) =>
     teasesIn(ana).flatMap(({ actor, target }) => (actor === name ? [target] : []));
-  const friend = names.find((name) => name !== "ana" && !teasedBy("ana").includes(name)) ?? "";
-  const first = await waitFor(clock, ana.tease(friend));
+  const neighbour = names.find((name) => name !== "ana" && !teasedBy("ana").includes(name)) ?? "";
+  const first = await waitFor(clock, ana.tease(neighbour));
   expect(first.ok).toBe(true);
-  const again = await waitFor(clock, ana.tease(friend));
-  expect(again).toMatchObject({ ok: false });
+  const second = await waitFor(clock, ana.tease(neighbour));
+  expect(second).toMatchObject({ ok: false });
   await clock.pass({ minutes: 4 });
-  expect(teasedBy("ana").filter((name) => name === friend)).toHaveLength(1);
+  expect(teasedBy("ana").filter((name) => name === neighbour)).toHaveLength(1);
   expect(await waitFor(clock, ana.tease("nobody"))).toMatchObject({ ok: false });
   expect(await waitFor(clock, ana.tease("ana"))).toMatchObject({ ok: false });
 });
 
-test("a nara that teases eleven neighbours at once is refused the last one", async () => {
+test("of eleven simultaneous teases, the last is rate-limited", async () => {
   const neighbours = [...names.slice(1), "ida", "jon", "kim", "leo"];
   const { clock, naras } = startNaras(["ana", ...neighbours]);
   const ana = naras[0]!;
-  await ana.setPreferences({ ...openManners, teasesOthers: false });
+  await ana.setPreferences({ ...defaultPreferences, teasesOthers: false });
   await clock.pass({ minutes: 3 });
-  const answers = await waitFor(clock, Promise.all(neighbours.map((name) => ana.tease(name))));
-  expect(neighbours.filter((_, at) => answers[at]?.ok !== true)).toEqual(["leo"]);
+  const results = await waitFor(clock, Promise.all(neighbours.map((name) => ana.tease(name))));
+  expect(neighbours.filter((_, index) => results[index]?.ok !== true)).toEqual(["leo"]);
   await clock.pass({ minutes: 1 });
   expect((await waitFor(clock, ana.tease("leo"))).ok).toBe(true);
 });
@@ -149,13 +153,13 @@ test("a nara that teases eleven neighbours at once is refused the last one", asy
 test.each([
   ["the plaza and the mesh", "100.64.0.1"],
   ["only the plaza", undefined],
-])("the owner of a nara sees each tease by a nara that uses %s", async (_, meshIp) => {
+])("a user sees each tease from a nara that uses %s", async (_, meshIp) => {
   const { clock, join } = createNetwork({ crypto: createSimulatedCrypto() });
-  const manners = { ...openManners, teasesOthers: false };
-  const ana = join("ana", { manners, ...(meshIp && { meshIp }) });
-  const bob = join("bob", { manners, transport: "mqtt" });
-  const cleo = join("cleo", { manners, meshIp: "100.64.0.2" });
-  const dora = join("dora", { manners, meshIp: "100.64.0.3" });
+  const preferences = { ...defaultPreferences, teasesOthers: false };
+  const ana = join("ana", { preferences, ...(meshIp && { meshIp }) });
+  const bob = join("bob", { preferences, transport: "mqtt" });
+  const cleo = join("cleo", { preferences, meshIp: "100.64.0.2" });
+  const dora = join("dora", { preferences, meshIp: "100.64.0.3" });
   const teased = [bob, cleo, dora];
   await clock.pass({ minutes: 3 });
   cleo.setTransport("gossip");
@@ -167,15 +171,15 @@ test.each([
   const isShown = (nara: Nara): boolean =>
     nara.view().timeline.filter(({ text }) => text === `ana teases ${nara.name}`).length === 1;
   expect(teased.map(isShown)).toEqual([true, true, true]);
-  // The personalities of bob and cleo ignore the teases, so they do not remember them.
+  // The personalities of bob and cleo ignore such teases, so their ledgers do not store them.
   expect(teased.map((nara) => teasesIn(nara).length > 0)).toEqual([false, false, true]);
 });
 
-test("the owner of a nara sees its tease once, also if the nara ignores such teases", async () => {
+test("a user sees their own tease once, even if their nara's personality ignores such teases", async () => {
   const { clock, join } = createNetwork({ crypto: createSimulatedCrypto() });
-  const manners = { ...openManners, teasesOthers: false };
-  const bob = join("bob", { manners, transport: "mqtt" });
-  join("dora", { manners });
+  const preferences = { ...defaultPreferences, teasesOthers: false };
+  const bob = join("bob", { preferences, transport: "mqtt" });
+  join("dora", { preferences });
   await clock.pass({ minutes: 3 });
   expect(await waitFor(clock, bob.tease("dora"))).toMatchObject({ ok: true });
   const shown = () => bob.view().timeline.filter(({ text }) => text === "bob teases dora");
@@ -214,10 +218,11 @@ test("trends start, spread and end, and followers show them in their Status and 
   expect(steps.length).toBeGreaterThan(0);
 });
 
-test("a nara whose owner has switched trends off follows none", async () => {
+test("a nara whose user has disabled trends follows none", async () => {
   const { clock, naras } = startNaras();
   const plain = naras.slice(0, 4);
-  for (const nara of plain) await nara.setPreferences({ ...openManners, followsTrends: false });
+  for (const nara of plain)
+    await nara.setPreferences({ ...defaultPreferences, followsTrends: false });
   const followers = new Set<Nara>();
   for (let minute = 0; minute < 240 && followers.size < 2; minute++) {
     await clock.pass({ minutes: 1 });
@@ -232,7 +237,7 @@ test("a nara that becomes read-only publishes a chau and nothing more, and retur
   const [ana, bob] = naras;
   if (ana === undefined || bob === undefined) throw new Error("ana or bob is missing");
   await clock.pass({ minutes: 5 });
-  await ana.setPreferences({ ...openManners, readOnly: true });
+  await ana.setPreferences({ ...defaultPreferences, readOnly: true });
   await clock.pass({ seconds: 2 });
   expect(onlineStates(bob).ana).toBe("OFFLINE");
   const before = broker.traffic.length;
@@ -244,36 +249,36 @@ test("a nara that becomes read-only publishes a chau and nothing more, and retur
   expect(await waitFor(clock, ana.tease("bob"))).toMatchObject({ ok: false });
   expect((await ana.sendPostcard("hello")).ok).toBe(false);
 
-  await ana.setPreferences(openManners);
+  await ana.setPreferences(defaultPreferences);
   await clock.pass({ seconds: 15 });
   expect(onlineStates(bob).ana).toBe("ONLINE");
   expect(bob.view().neighbours.find(({ name }) => name === "ana")?.restarts).toBe(0);
 });
 
-test("in stealth mode a newspaper has only the name and looks", async () => {
+test("in stealth mode, a newspaper contains only the name and appearance", async () => {
   const { clock, naras, published } = startNaras();
   const [ana, bob] = naras;
   if (ana === undefined || bob === undefined) throw new Error("ana or bob is missing");
-  await ana.setPreferences({ ...openManners, stealth: true });
+  await ana.setPreferences({ ...defaultPreferences, stealth: true });
   await clock.pass({ minutes: 20 });
-  const papers = published("nara/newspaper/ana").map(
+  const statuses = published("nara/newspaper/ana").map(
     ({ Status }) => Status as Record<string, unknown>,
   );
-  expect(papers.length).toBeGreaterThan(1);
-  for (const paper of papers) {
-    expect(paper).toMatchObject({ Chattiness: 0, Buzz: 0, PublicUrl: "", Observations: null });
-    expect(paper).not.toHaveProperty("coordinates");
-    expect(paper).not.toHaveProperty("memory_mode");
-    expect(paper).not.toHaveProperty("event_store_total");
-    expect(paper.HostStats).toMatchObject({ LoadAvg: 0, MemAllocMB: 0 });
-    expect(paper.Aura).toMatchObject({ primary: expect.stringMatching(/^#/) });
+  expect(statuses.length).toBeGreaterThan(1);
+  for (const status of statuses) {
+    expect(status).toMatchObject({ Chattiness: 0, Buzz: 0, PublicUrl: "", Observations: null });
+    expect(status).not.toHaveProperty("coordinates");
+    expect(status).not.toHaveProperty("memory_mode");
+    expect(status).not.toHaveProperty("event_store_total");
+    expect(status.HostStats).toMatchObject({ LoadAvg: 0, MemAllocMB: 0 });
+    expect(status.Aura).toMatchObject({ primary: expect.stringMatching(/^#/) });
   }
   const howdys = published("nara/plaza/howdy", "ana");
   for (const { Me } of howdys) expect((Me as Record<string, unknown>).Observations).toEqual({});
   expect(onlineStates(bob).ana).toBe("ONLINE");
 });
 
-test("an invalid trend is removed and counted", async () => {
+test("an invalid trend is stripped and counted", async () => {
   const { clock, broker, join } = createNetwork();
   const ana = join("ana");
   await clock.pass({ minutes: 1 });
@@ -313,7 +318,7 @@ test("a nara that restarts is not teased for leaving its trend", async () => {
   expect(reasons).not.toContain("trend-abandon");
 });
 
-/** A nara whose newspapers have any trend, with a valid signature. */
+/** Creates an attacker that signs newspapers with arbitrary trends. */
 function createEve(name: string) {
   const identity = createIdentity(bindSoul(new Uint8Array(32).fill(9), name), name);
   const keyPair = realCrypto.keyPair(identity.soul.seed);
@@ -323,7 +328,11 @@ function createEve(name: string) {
       edition += 1;
       const statusText = encodeStatus({
         ...zeroStatus,
-        ...{ observations: null, id: identity.id, version: "0.2.0", trend, trendEmoji },
+        observations: null,
+        id: identity.id,
+        version: "0.2.0",
+        trend,
+        trendEmoji,
         hostStats: { ...zeroStatus.hostStats, uptimeS: edition },
         publicKey: encodeBase64(keyPair.publicKey),
       });
@@ -333,7 +342,7 @@ function createEve(name: string) {
   };
 }
 
-/** Advances the virtual time until the promise is settled. */
+/** Advances the virtual clock until the promise has settled, for at most a minute. */
 async function waitFor<Value>(
   clock: { pass(span: { seconds: number }): Promise<void> },
   promise: Promise<Value>,
@@ -346,7 +355,7 @@ async function waitFor<Value>(
   return promise;
 }
 
-test("a wave arrives with everybody, and changes nobody's clout", async () => {
+test("a wave reaches its target, and changes no clout", async () => {
   const { clock, naras } = startNaras(["ana", "bob"]);
   await clock.pass({ minutes: 1 });
   const [ana, bob] = naras as [Nara, Nara];
@@ -358,23 +367,23 @@ test("a wave arrives with everybody, and changes nobody's clout", async () => {
   await waitFor(clock, ana.wave("bob"));
   expect(await waitFor(clock, ana.wave("bob"))).toEqual({
     ok: false,
-    refusal: expect.stringContaining("Too many waves"),
+    error: expect.stringContaining("Too many waves"),
   });
 });
 
-test("a page learns the true opinions of its guides, and asks nobody else", async () => {
+test("a page fetches the actual opinions of its bootstrap peers, and queries no other nara", async () => {
   const { clock, join } = createNetwork({ meshLatencyMs: 5 });
   const publicKey = encodeBase64(realCrypto.keyPair(seedOf("ana of the seed")).publicKey);
-  const guides = [{ name: "ana", publicKey }];
-  const [ana, , page] = ["ana", "bob", "page"].map((name, at) =>
+  const bootstrapPeers = [{ name: "ana", publicKey }];
+  const [ana, , page] = ["ana", "bob", "page"].map((name, index) =>
     join(name, {
-      meshIp: `100.64.0.${at + 1}`,
-      guides,
+      meshIp: `100.64.0.${index + 1}`,
+      bootstrapPeers,
       extraEndpoints: name === "page" ? [] : residentEndpoints,
     }),
   ) as [Nara, Nara, Nara];
   await clock.pass({ minutes: 1 });
-  // The page knows nothing of this event, so it could not guess it.
+  // Add an event that only ana has, so that the page cannot estimate her opinion correctly.
   const timeout = { type: "observation", actor: "ana", target: "page", reason: "journey-timeout" };
   addEvent(ana.runtime.ledger, newSyncEvent("social", clock.nowNs(), timeout));
   const { opinionsOfMe } = await waitFor(clock, unwrap(page.describeClout()));
@@ -386,15 +395,18 @@ test("a page learns the true opinions of its guides, and asks nobody else", asyn
     points,
     3,
   );
-  // The opinions of a page are private.
+  // A page does not serve its own opinions, because they are private.
   expect(
-    await waitFor(clock, ana.runtime.mesh.client.askGuide("page", "/clout", cloutAnswer)),
+    await waitFor(
+      clock,
+      ana.runtime.mesh.client.queryBootstrapPeer("page", "/clout", cloutResponse),
+    ),
   ).toMatchObject({
     ok: false,
   });
 });
 
-test("a nara that has carried a postcard can answer it with a stamp", async () => {
+test("a nara that has carried a postcard can reply to it with a stamp", async () => {
   const { clock, naras } = startNaras(["ana", "bob"]);
   await clock.pass({ minutes: 1 });
   const [ana, bob] = naras as [Nara, Nara];

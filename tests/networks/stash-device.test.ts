@@ -1,4 +1,4 @@
-/** The copy of the note on the device (docs/explanation/stash.md). */
+/** Tests the local copy of the note on the user's device (docs/explanation/stash.md). */
 
 import { expect, test } from "vitest";
 import type { DeviceStore } from "../../src/nara/base/ports.ts";
@@ -8,13 +8,13 @@ import { createSimulatedCrypto } from "../../src/nara/testing/simulated-crypto.t
 import { unwrap } from "../../src/nara/testing/unwrap.ts";
 import { createNetwork } from "../support/network.ts";
 
-const friends = ["bob", "carol", "dave"];
+const confidantNames = ["bob", "carol", "dave"];
 
-/** Alice has saved a note on her laptop, and three friends keep it. */
+/** Creates a scene in which Alice has saved a note on her laptop, and three confidants store it. */
 async function saveOnLaptop() {
   const { clock, join } = createNetwork({ crypto: createSimulatedCrypto() });
-  const startFriends = () =>
-    friends.map((name, at) => join(name, { meshIp: `100.64.0.${at + 2}` }));
+  const startConfidants = () =>
+    confidantNames.map((name, index) => join(name, { meshIp: `100.64.0.${index + 2}` }));
   const open = async (deviceStore: DeviceStore | undefined, seconds: number) => {
     const nara = join("alice", { meshIp: "100.64.0.1", deviceStore });
     await clock.pass({ seconds });
@@ -25,10 +25,10 @@ async function saveOnLaptop() {
   const save = async (nara: Nara, text: string) =>
     (await Promise.all([nara.writeNote(text), clock.pass({ seconds: 15 })]))[0];
   const laptop = createMemoryDevice();
-  const confidants = startFriends();
+  const confidants = startConfidants();
   const alice = await open(laptop, 30);
   await save(alice, "water the fern");
-  return { clock, join, startFriends, open, stop, save, laptop, confidants, alice };
+  return { clock, join, startConfidants, open, stop, save, laptop, confidants, alice };
 }
 
 const textsOf = async (nara: Nara) => {
@@ -36,18 +36,18 @@ const textsOf = async (nara: Nara) => {
   return [note?.text, earlier?.text];
 };
 
-test("the note survives if all confidants restart while its owner is away, and they get it again", async () => {
-  const { alice, confidants, laptop, open, stop, startFriends } = await saveOnLaptop();
+test("the note survives if all confidants restart while its owner is offline, and is replicated to them again", async () => {
+  const { alice, confidants, laptop, open, stop, startConfidants } = await saveOnLaptop();
   await stop(alice);
   await stop(...confidants);
-  startFriends();
-  const again = await open(laptop, 15);
-  expect(again.view().stash.confidants).toEqual(friends);
-  await stop(again);
+  startConfidants();
+  const reopened = await open(laptop, 15);
+  expect(reopened.view().stash.confidants).toEqual(confidantNames);
+  await stop(reopened);
   expect(await textsOf(await open(undefined, 15))).toEqual(["water the fern", undefined]);
 });
 
-test("without any neighbour, a note is saved and is there at the next start", async () => {
+test("without any neighbour, a note is saved locally and is restored at the next start", async () => {
   const { alice, confidants, laptop, open, stop, save } = await saveOnLaptop();
   await stop(...confidants);
   expect(await save(alice, "feed the cat")).toMatchObject({ ok: true });
@@ -62,7 +62,7 @@ test("another nara on the same device does not get the note", async () => {
   expect((await unwrap(other.readNote())).note).toBeUndefined();
 });
 
-test("an old copy on the device gives way to what another device has saved since", async () => {
+test("a stale local copy is replaced by the newer note from another device", async () => {
   const { alice, laptop, open, stop, save } = await saveOnLaptop();
   await stop(alice);
   const phone = await open(createMemoryDevice(), 15);
@@ -71,7 +71,7 @@ test("an old copy on the device gives way to what another device has saved since
   expect(await textsOf(await open(laptop, 15))).toEqual(["feed the cat", undefined]);
 });
 
-test("if two devices have changed the note, both texts stay until the person saves again", async () => {
+test("after conflicting edits on two devices, both texts are retained until the user saves again", async () => {
   const { alice, laptop, open, stop, save, join, clock } = await saveOnLaptop();
   await stop(alice);
   const withoutMesh = join("alice", { deviceStore: laptop });
@@ -82,13 +82,13 @@ test("if two devices have changed the note, both texts stay until the person sav
   await save(phone, "bread");
   await stop(phone);
   await stop(await open(laptop, 15));
-  const again = await open(laptop, 0.1);
-  expect(await textsOf(again)).toEqual(["bread", "milk"]);
-  await save(again, "bread and milk");
-  expect(await textsOf(again)).toEqual(["bread and milk", undefined]);
+  const reopened = await open(laptop, 0.1);
+  expect(await textsOf(reopened)).toEqual(["bread", "milk"]);
+  await save(reopened, "bread and milk");
+  expect(await textsOf(reopened)).toEqual(["bread and milk", undefined]);
 });
 
-test("a save before the device has answered does not destroy the stored note", async () => {
+test("a save before the local copy has loaded does not destroy the stored note", async () => {
   const { alice, confidants, laptop, open, stop, save, clock } = await saveOnLaptop();
   await stop(alice, ...confidants);
   const list = (key: string) =>
@@ -99,16 +99,16 @@ test("a save before the device has answered does not destroy the stored note", a
   expect(await textsOf(await open(laptop, 0.1))).toEqual(["milk", "water the fern"]);
 });
 
-test("if the device fails, confidants still return the note, but a save is an error", async () => {
+test("if local storage fails, confidants still return the note, but a save is an error", async () => {
   const { alice, open, stop, save } = await saveOnLaptop();
   await stop(alice);
   const fail = () => Promise.reject(new Error("no disk"));
-  const again = await open({ list: fail, write: fail }, 15);
-  expect((await unwrap(again.readNote())).note?.text).toBe("water the fern");
-  expect(await save(again, "milk")).toMatchObject({ ok: false });
+  const reopened = await open({ list: fail, write: fail }, 15);
+  expect((await unwrap(reopened.readNote())).note?.text).toBe("water the fern");
+  expect(await save(reopened, "milk")).toMatchObject({ ok: false });
 });
 
-test("a damaged copy on the device is replaced by that of the confidants", async () => {
+test("a corrupt local copy is replaced by the confidants' copy", async () => {
   const { alice, confidants, open, stop } = await saveOnLaptop();
   await stop(alice);
   const damaged = createMemoryDevice();

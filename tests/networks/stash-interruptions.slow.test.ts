@@ -1,23 +1,25 @@
-/** The note survives reloads, and connections that fail unnoticed (docs/explanation/stash.md). */
+/**
+ * Tests that the note survives reloads and silent connection failures (docs/explanation/stash.md).
+ */
 
 import { expect, test } from "vitest";
 import { unwrap } from "../../src/nara/testing/unwrap.ts";
 import { aliceIp, noteAtResidents, oldNote } from "../support/note-at-residents.ts";
 
-test("the search for the note goes on until somebody answers", async () => {
+test("recovery of the note is retried until a peer responds", async () => {
   const { alice, mesh, stop, clock, openPage } = await noteAtResidents(7);
   await stop(alice);
   await clock.pass({ seconds: 300 });
   mesh.cut(aliceIp);
-  const again = openPage();
+  const reopened = openPage();
   await clock.pass({ seconds: 200 });
-  expect(again.view().stash.isSearching).toBe(true);
+  expect(reopened.view().stash.isSearching).toBe(true);
   mesh.restore(aliceIp);
   await clock.pass({ seconds: 240 });
-  expect((await unwrap(again.readNote())).note?.text).toBe(oldNote);
+  expect((await unwrap(reopened.readNote())).note?.text).toBe(oldNote);
 });
 
-test("a save before the old note is back does not destroy it", async () => {
+test("a save before the old note has been recovered does not destroy the old note", async () => {
   const { alice, stop, clock, openPage } = await noteAtResidents();
   await stop(alice);
   await clock.pass({ seconds: 300 });

@@ -1,4 +1,7 @@
-/** What a page learns about strangers under each value of `--strangers`. */
+/**
+ * Tests which content from strangers reaches a page under each value of the server option
+ * `--strangers`.
+ */
 
 import { beforeAll, expect, test } from "vitest";
 import { social } from "../../src/nara/events/social.ts";
@@ -29,7 +32,10 @@ const spammer = () =>
     }),
   });
 
-/** Ana has a friend. Two strangers write "spam" wherever they can, and everybody sends a postcard. */
+/**
+ * Creates a village with Ana, her friend Ben, and two strangers that put "spam" into every
+ * free-text field. Each of them sends a postcard, as does a resident.
+ */
 async function startVillage() {
   const network = await startPostNetwork();
   const { open, done, clock } = network;
@@ -48,7 +54,7 @@ async function startVillage() {
   for (const nara of strangers) {
     await done(nara.sendPostcard("spam card"));
     await done(nara.wave("ana", "wave"));
-    await network.during(ana.remember(nara.memories()));
+    await network.during(ana.restoreEvents(nara.dumpEvents()));
   }
   await done(ben.sendPostcard("from a friend"));
   await done(network.residents[0]!.sendPostcard("from a resident"));
@@ -77,12 +83,13 @@ test("only the postcards of friends and residents are exempt from folding and hi
   await done(ana.answerPostcard(ana.view().postcards.carriedCards[2]!.id, "🌸"));
   expect(messagesFor(ana, "folded")).toEqual([...exempt, "spam card", folded]);
 
-  // A resident passes on anybody's card.
+  // A card that a resident has only forwarded is not exempt, because residents forward anybody's
+  // cards.
   const view = ana.view();
   const [card] = view.postcards.carriedCards;
   const carriedCards = [{ ...card!, from: { ...card!.from, role: "forwarder" as const } }];
-  const passedOn = { ...view, postcards: { ...view.postcards, carriedCards } };
-  expect(filterView(passedOn, strangersOf(ana, "hidden")).postcards.carriedCards).toEqual([]);
+  const forwarded = { ...view, postcards: { ...view.postcards, carriedCards } };
+  expect(filterView(forwarded, strangersOf(ana, "hidden")).postcards.carriedCards).toEqual([]);
 });
 
 test("no free text of a hidden stranger reaches a page", async () => {
@@ -109,7 +116,7 @@ test("no free text of a hidden stranger reaches a page", async () => {
       deltas.map((delta) => filterDelta(delta, strangers)).reduce(withDelta, firstView),
       results.map(([command, result]) => filterResult(command, result, strangers)),
     ];
-    // Only a report uses the signed card, and no component shows it.
+    // Exclude the signed card, which only abuse reports use and no component displays.
     return JSON.stringify(data, (key, value) => (key === "signedCard" ? undefined : value));
   };
   const spamIn = (text: string) => new Set(text.match(/spam.[a-z]+/g));
@@ -124,19 +131,19 @@ test("no free text of a hidden stranger reaches a page", async () => {
   expect(postcards.home[0]?.hops).toHaveLength(6);
 });
 
-test("friend requests are refused on every path, and invitation links still work", async () => {
-  const { open, close, done, during } = await startPostNetwork({ refusesFriendRequests: true });
+test("friend requests are rejected on every path, and invitation links still work", async () => {
+  const { open, close, done, during } = await startPostNetwork({ rejectsFriendRequests: true });
   const options = { host, hidesStrangers: () => true };
   await close(await open("cleo", options));
   const [ana, ben] = [await open("ana", options), await open("ben", options)];
-  expect(await during(ben.askToBeFriends("ana"))).toMatchObject({
-    refusal: expect.stringContaining("Friend requests are turned off"),
+  expect(await during(ben.sendFriendRequest("ana"))).toMatchObject({
+    error: expect.stringContaining("Friend requests are turned off"),
   });
 
-  // Mallory's program ignores the policy.
+  // Mallory uses a modified client that ignores the policy.
   const mallory = await open("mallory", { host });
-  expect((await during(mallory.askToBeFriends("cleo"))).ok).toBe(false);
-  await during(mallory.askToBeFriends("ana"));
+  expect((await during(mallory.sendFriendRequest("cleo"))).ok).toBe(false);
+  await during(mallory.sendFriendRequest("ana"));
   await close(ana);
   const anaLater = await open("ana", { host });
   expect(anaLater.view().friends.requests).toEqual([]);

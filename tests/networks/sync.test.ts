@@ -1,9 +1,9 @@
-/** One user with several devices (docs/explanation/sync.md). */
+/** Tests the sync of user data between the devices of one user (docs/explanation/sync.md). */
 
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import { refuse } from "../../src/nara/base/outcome.ts";
 import type { DeviceStore } from "../../src/nara/base/ports.ts";
+import { err } from "../../src/nara/base/result.ts";
 import type { ApiError, ServerApi } from "../../src/nara/base/server-api.ts";
 import { utf8 } from "../../src/nara/codec/utf8.ts";
 import type { Nara } from "../../src/nara/nara.ts";
@@ -42,7 +42,10 @@ async function startServer(options: MemoryServerOptions = {}) {
   };
 }
 
-/** Ana is on her phone, and Ben is her friend. `faults` breaks her phone, and `cost` counts its bytes. */
+/**
+ * Starts Ana on her phone, and her friend Ben. Tests set `faults` to inject failures into the
+ * phone, and read its I/O from `cost`.
+ */
 async function startFriends(options: MemoryServerOptions = {}) {
   const network = await startServer(options);
   const { open, done } = network;
@@ -58,8 +61,8 @@ async function startFriends(options: MemoryServerOptions = {}) {
     async request(method, params) {
       cost.uploaded += JSON.stringify(params).length;
       if (method === "sync.read") cost.downloads += 1;
-      if (method === "sync.append" && faults.upload) return refuse(faults.upload);
-      if (method === "recovery.set" && faults.recovery) return refuse(faults.recovery);
+      if (method === "sync.append" && faults.upload) return err(faults.upload);
+      if (method === "recovery.set" && faults.recovery) return err(faults.recovery);
       return server.request(method, params);
     },
   });
@@ -69,7 +72,7 @@ async function startFriends(options: MemoryServerOptions = {}) {
   return { ...network, phone, ben, openPhone, faults, cost, disk };
 }
 
-test("nothing is uploaded until the user names or makes something", async () => {
+test("nothing is uploaded until the user has created some data", async () => {
   const { open, done, storedBytesOf } = await startServer({ takePats: async () => 1 });
   const ana = await open("ana");
   expect([ana.view().sync.state, await storedBytesOf(ana)]).toEqual(["empty", 0]);
@@ -95,7 +98,7 @@ test("the soul alone restores everything, including a change made just before st
   expect((await unwrap(laptop.readNote())).note?.text).toBe("water the fern");
 });
 
-test("a failed save is an error, and incoming mail waits until the device works again", async () => {
+test("a failed save is an error, and incoming mail stays on the server until storage works again", async () => {
   const { phone, ben, faults, write, lettersOf, clock } = await startFriends();
   faults.disk = true;
   await expect(write(phone, "lost")).rejects.toThrow("Couldn't save that");
@@ -125,7 +128,7 @@ test.each([
   },
 );
 
-test("a device that was away does not lock out a friend who was added elsewhere", async () => {
+test("a device that was offline does not lock out a friend who was added on another device", async () => {
   const { phone, open, openPhone, openLaptop, close, done, write } = await startFriends();
   await close(phone);
   const [laptop, carl] = [await openLaptop(), await open("carl")];
@@ -146,7 +149,7 @@ test.each(["wiped", "rolled back"])("a device repairs a server that was %s", asy
   expect(await lettersOf(await openLaptop())).toEqual(["one"]);
 });
 
-test("a device downloads again only if one of its records is damaged", async () => {
+test("a device downloads again only if one of its records is corrupt", async () => {
   const { phone, openPhone, close, write, lettersOf, cost, disk } = await startFriends();
   await write(phone, "precious");
   await close(phone);
@@ -157,20 +160,20 @@ test("a device downloads again only if one of its records is damaged", async () 
   expect(await lettersOf(await openPhone())).toEqual(["precious"]);
 });
 
-test("turning sync off deletes the copy and applies to all devices, until one turns it on", async () => {
+test("disabling sync deletes the server's copy and applies to all devices, until one enables it again", async () => {
   const { phone, ben, openPhone, openLaptop, close, done, write, lettersOf, storedBytesOf } =
     await startFriends();
   await close(phone);
   const laptop = await openLaptop();
   await done(laptop.setSyncEnabled(false));
   await close(laptop);
-  const again = await openPhone();
+  const reopened = await openPhone();
   await write(ben, "one");
-  expect(again.view().sync).toMatchObject({ state: "off", isEnabled: false });
-  expect(await storedBytesOf(again)).toBeLessThan(200);
+  expect(reopened.view().sync).toMatchObject({ state: "off", isEnabled: false });
+  expect(await storedBytesOf(reopened)).toBeLessThan(200);
   expect(friendOf(ben).lastLetter?.state).toBe("delivered");
-  await done(again.setSyncEnabled(true));
-  await close(again);
+  await done(reopened.setSyncEnabled(true));
+  await close(reopened);
   expect(await lettersOf(await openLaptop())).toEqual(["one"]);
 });
 
@@ -181,7 +184,7 @@ test("letters are delivered on a server without sync", async () => {
   expect([phone.view().sync.state, await storedBytesOf(phone)]).toEqual(["unsupported", 0]);
 });
 
-test("a rejected recovery key is an error, but does not hold up mail", async () => {
+test("a rejected recovery key is an error, but does not block mail", async () => {
   const { phone, ben, faults, done, during, write } = await startFriends();
   faults.recovery = "quota";
   await done(phone.addLinkKey());
@@ -201,7 +204,7 @@ test("mail that is only in memory is not acknowledged", async () => {
   await write(ben, "Hello");
   expect(await lettersOf(ana)).toEqual(["Hello"]);
   expect(friendOf(ben).lastLetter?.state).not.toBe("delivered");
-  expect(await during(ana.syncNow())).toEqual(refuse(expect.stringContaining("no storage")));
+  expect(await during(ana.syncNow())).toEqual(err(expect.stringContaining("no storage")));
   await close(ana);
   await open("ana", { deviceStore });
   expect(friendOf(ben).lastLetter?.state).toBe("delivered");
@@ -234,7 +237,7 @@ test("a letter costs as much after 10,000 others as after 10, and deleting them 
   expect(await storedBytesOf(phone)).toBeLessThan(before / 3);
 });
 
-test("restoring an old backup undoes nothing, and a bad one is rejected", async () => {
+test("restoring an old backup reverts nothing, and an invalid backup is rejected", async () => {
   const { phone, ben, done, write, lettersOf } = await startFriends();
   const backup = await done(phone.exportUserData());
   await write(ben, "later");
@@ -248,7 +251,7 @@ test("restoring an old backup undoes nothing, and a bad one is rejected", async 
   await expect(done(ben.importUserData(backup))).rejects.toThrow("different nara");
 });
 
-test("device data, waiting mail and an older backup of version 0.2 are taken over", async () => {
+test("device data, pending mail and an older backup from version 0.2 are migrated", async () => {
   const old = JSON.parse(
     readFileSync(new URL("../fixtures/user-data-0.2.json", import.meta.url), "utf8"),
   );

@@ -1,15 +1,18 @@
-/** A visitor's first minute, and the characters that it meets (docs/explanation/residents.md). */
+/**
+ * Tests how residents welcome a visitor in its first minute, and which characters they play
+ * (docs/explanation/residents.md).
+ */
 import { expect, test } from "vitest";
 import { postcards } from "../../src/locales/en/resident-lines.ts";
 import { withTarget } from "../../src/nara/events/quips.ts";
-import { openManners } from "../../src/nara/identity/manners.ts";
+import { defaultPreferences } from "../../src/nara/identity/preferences.ts";
 import { openLivelyVillage, type ResidentAction } from "../support/lively-village.ts";
 
 const typesOf = (actions: readonly ResidentAction[]) => actions.map(({ type }) => type);
 const greetings = (occasion: "welcome" | "welcomeBack") =>
   Object.values(postcards).flatMap((own) => own[occasion].map((text) => withTarget(text, "vera")));
 
-test("five things happen in a newcomer's first minute, and a postcard greets it by name", async () => {
+test("residents perform five actions in a newcomer's first minute, and a postcard greets it by name", async () => {
   const { clock, openPage, actions, errors } = await openLivelyVillage();
   const vera = openPage("vera");
   await clock.pass({ seconds: 59 });
@@ -18,7 +21,7 @@ test("five things happen in a newcomer's first minute, and a postcard greets it 
   expect(errors).toEqual([]);
 });
 
-test("a visitor that returns is greeted with a new postcard each time, and is not teased", async () => {
+test("a returning visitor is greeted with a new postcard each time, and is not teased", async () => {
   const { clock, openPage, actions, stopDailyLife } = await openLivelyVillage();
   stopDailyLife();
   let vera = openPage("vera");
@@ -37,7 +40,7 @@ test("a visitor that returns is greeted with a new postcard each time, and is no
   expect(typesOf(actions.filter(({ subject }) => subject === "vera"))).not.toContain("tease");
 });
 
-test("a reload is no return, but a wave from a page that was hidden is one", async () => {
+test("a reload does not count as a return, but a wave from a previously hidden page does", async () => {
   const { clock, openPage, actions, stopDailyLife } = await openLivelyVillage();
   stopDailyLife();
   const before = openPage("vera");
@@ -66,7 +69,7 @@ test("a nara outside a browser is not entertained, and no postcard travels throu
   expect(typesOf(actions)).not.toContain("postcard");
 });
 
-test("on a joined plaza, the visitors of other servers are left alone", async () => {
+test("on an external broker, the visitors of other servers are not welcomed", async () => {
   const { clock, openPage, actions } = await openLivelyVillage({ usesServer: () => false });
   openPage("vera");
   await clock.pass({ minutes: 2 });
@@ -86,10 +89,10 @@ test("a welcome ends when the visitor leaves, and when the server stops", async 
   expect(actions).toEqual([]);
 });
 
-test("the first seven guides have characters, and a stranger with such a nickname has none", async () => {
+test("the first seven residents have characters, and a stranger with a character's nickname has none", async () => {
   const { clock, join, openPage } = await openLivelyVillage({ residentCount: 8 });
   const vera = openPage("vera");
-  join("mallory", { manners: { ...openManners, nickname: "Pim" } });
+  join("mallory", { preferences: { ...defaultPreferences, nickname: "Pim" } });
   await clock.pass({ seconds: 30 });
   const seen = (name: string) => vera.view().neighbours.find((nara) => nara.name === name);
   expect(seen("resident-0")).toMatchObject({ character: "pim", nickname: "Pim" });
@@ -98,7 +101,7 @@ test("the first seven guides have characters, and a stranger with such a nicknam
   expect(seen("mallory")).toMatchObject({ character: undefined, nickname: "Pim" });
 });
 
-test("residents that only gossip know a visitor by its tunnel", async () => {
+test("gossip-only residents recognise a visitor by its tunnel", async () => {
   const { clock, join, openPage, actions } = await openLivelyVillage({
     transport: "gossip",
     hasTunnel: (name) => name === "vera",

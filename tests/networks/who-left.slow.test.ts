@@ -1,7 +1,8 @@
 /**
- * Nothing that a nara sends may make Go naras believe that somebody is back who has left. They take
- * the author of each event in a zine as online, unless the zine also contains its chau
- * (docs/reference/protocol/events-and-ledger.md §4, Batch order).
+ * Tests how naras learn and report who has left. Nothing that our naras send may make a departed
+ * nara appear online to Go naras, which treat the author of each event in a zine as online unless
+ * the zine also contains that author's chau (docs/reference/protocol/events-and-ledger.md §4, Batch
+ * order).
  */
 
 import { expect, test } from "vitest";
@@ -21,23 +22,23 @@ interface SentZine {
   readonly events: readonly { readonly svc: string; readonly emitter: string }[];
 }
 
-/** All zines that were sent, and those that answered them. */
+/** Returns all zines that were sent, in requests and in responses. */
 const zinesIn = ({ mesh }: Network): readonly SentZine[] =>
   mesh.traffic
     .filter(({ request }) => request.target === "/gossip/zine")
     .flatMap(({ request, response }) => [request.body, response.body])
     .map((body) => JSON.parse(fromUtf8(body)));
 
-/** The naras that a Go nara takes as online when it reads this zine. */
+/** Returns the names that a Go nara would mark as online after reading the zine. */
 const shownOnline = ({ events }: SentZine): readonly string[] => {
   const left = new Set(events.filter(({ svc }) => svc === "chau").map(({ emitter }) => emitter));
   return [...new Set(events.map(({ emitter }) => emitter))].filter((name) => !left.has(name));
 };
 
-test("naras that stop together show nobody as online in their last zines", async () => {
+test("naras that stop together do not show each other as online in their final zines", async () => {
   const network = createFastNetwork();
-  const residents = ["alice", "bob", "carol"].map((name, at) =>
-    network.join(name, { meshIp: `100.64.0.${at + 1}` }),
+  const residents = ["alice", "bob", "carol"].map((name, index) =>
+    network.join(name, { meshIp: `100.64.0.${index + 1}` }),
   );
   network.join("dave", { meshIp: "100.64.0.9" });
   await network.clock.pass({ minutes: 6 });
@@ -49,10 +50,10 @@ test("naras that stop together show nobody as online in their last zines", async
   expect(lastZines.flatMap(shownOnline).filter((name) => name !== "dave")).toEqual([]);
 });
 
-test("a nara that stops says nothing after its chau, not even that others leave", async () => {
+test("a stopping nara emits no event after its chau, not even reports about other departures", async () => {
   const network = createFastNetwork();
-  const residents = ["alice", "bob", "carol"].map((name, at) =>
-    network.join(name, { meshIp: `100.64.0.${at + 1}` }),
+  const residents = ["alice", "bob", "carol"].map((name, index) =>
+    network.join(name, { meshIp: `100.64.0.${index + 1}` }),
   );
   await network.clock.pass({ minutes: 3 });
   await Promise.all([...residents.map((nara) => nara.stop()), network.clock.pass({ seconds: 5 })]);
@@ -62,19 +63,19 @@ test("a nara that stops says nothing after its chau, not even that others leave"
   }
 });
 
-test("a nara answers no pings after its chau", async () => {
+test("a nara does not respond to pings after its chau", async () => {
   const { clock, join, mesh } = createFastNetwork();
   const alice = join("alice", { meshIp: "100.64.0.1" });
-  // Gets the last zine of alice, so that she takes a moment to stop.
+  // Bob receives alice's final zine, which makes her shutdown take a moment.
   join("bob", { meshIp: "100.64.0.2" });
-  const caller = mesh.join("100.64.0.3");
+  const client = mesh.join("100.64.0.3");
   const ping = async (): Promise<number | undefined> => {
     const request = { method: "GET", target: "/ping", headers: new Map(), body: new Uint8Array() };
-    const bounds = { deadlineMs: 1000, maxBodyBytes: 1000 };
-    const asked = caller.send(meshUrl("100.64.0.1"), request, bounds);
+    const limits = { deadlineMs: 1000, maxBodyBytes: 1000 };
+    const pending = client.send(meshUrl("100.64.0.1"), request, limits);
     await clock.pass({ ms: 100 });
-    const answer = await asked;
-    return answer.ok ? answer.value.status : undefined;
+    const response = await pending;
+    return response.ok ? response.value.status : undefined;
   };
   await clock.pass({ minutes: 1 });
   expect(await ping()).toBe(200);
@@ -82,12 +83,12 @@ test("a nara answers no pings after its chau", async () => {
   expect(await ping()).not.toBe(200);
 });
 
-test("a nara that lost its network shows nobody as online who left meanwhile, and soon knows it", async () => {
+test("after a network outage, a nara does not show naras that left meanwhile as online, and soon learns that they left", async () => {
   const network = createFastNetwork();
   const { clock, broker, mesh } = network;
   const page = network.join("alice", { meshIp: "100.64.0.1" });
-  const visitors = ["bob", "carol"].map((name, at) =>
-    network.join(name, { meshIp: `100.64.0.${at + 2}` }),
+  const visitors = ["bob", "carol"].map((name, index) =>
+    network.join(name, { meshIp: `100.64.0.${index + 2}` }),
   );
   network.join("dave", { meshIp: "100.64.0.8" });
   network.join("erin", { meshIp: "100.64.0.9" });
@@ -109,11 +110,11 @@ test("a nara that lost its network shows nobody as online who left meanwhile, an
   expect(fromPage.flatMap(shownOnline)).not.toContain("carol");
 });
 
-test("a page that was frozen soon knows who has crashed meanwhile", async () => {
+test("a page that was frozen soon learns who has crashed meanwhile", async () => {
   const network = createFastNetwork();
   const { clock, mesh, join } = network;
-  for (const [at, name] of ["alice", "bob", "carol"].entries()) {
-    join(name, { meshIp: `100.64.0.${at + 1}` });
+  for (const [index, name] of ["alice", "bob", "carol"].entries()) {
+    join(name, { meshIp: `100.64.0.${index + 1}` });
   }
   const crashing = openTab(network, "dave", "100.64.0.8");
   const page = openTab(network, "page", "100.64.0.9");
@@ -127,8 +128,9 @@ test("a page that was frozen soon knows who has crashed meanwhile", async () => 
   expect(onlineStates(page.nara)).toMatchObject({ alice: "ONLINE", dave: "MISSING" });
 });
 
-// In its first minute it cannot tell a restart from the return of a nara that has slept, too.
-test("a page that was frozen counts the restart of a crashed nara that returns 100 s after it woke", async () => {
+// The delay is 100 s because, in its first minute after thawing, a page cannot distinguish a
+// restart from the return of a nara that was frozen too.
+test("a page that was frozen counts the restart of a crashed nara that returns 100 s after the thaw", async () => {
   const network = createFastNetwork();
   const { clock, mesh, join } = network;
   const alice = join("alice", { meshIp: "100.64.0.1" });
@@ -148,7 +150,7 @@ test("a page that was frozen counts the restart of a crashed nara that returns 1
 });
 
 test.each([60, 200, 290])(
-  "a page that was frozen invents no start time for a nara that came %i s before it woke",
+  "a page that was frozen assumes no false start time for a nara that joined %i s before the thaw",
   async (seconds) => {
     const network = createFastNetwork();
     const { clock, join } = network;
@@ -162,14 +164,14 @@ test.each([60, 200, 290])(
     join("carol", { meshIp: "100.64.0.3" });
     await clock.pass({ seconds });
     page.machine.thaw();
-    const believedS = new Set<number>();
+    const startTimesS = new Set<number>();
     for (let step = 0; step < 48; step++) {
       await clock.pass({ seconds: 10 });
-      believedS.add(page.nara.neighbour("carol")?.life.startTimeS ?? 0);
+      startTimesS.add(page.nara.neighbour("carol")?.life.startTimeS ?? 0);
     }
-    believedS.delete(0);
-    expect(believedS.size).toBeGreaterThan(0);
-    expect(Math.max(...believedS) - startS).toBeLessThan(10);
+    startTimesS.delete(0);
+    expect(startTimesS.size).toBeGreaterThan(0);
+    expect(Math.max(...startTimesS) - startS).toBeLessThan(10);
   },
 );
 
@@ -190,11 +192,11 @@ test("nobody reports the restart of a nara that has left again", async () => {
   }
 });
 
-test("a page that closes while the plaza is down is missing for all others six minutes after the outage", async () => {
+test("a page that closes during a plaza outage is missing for all observers six minutes after the outage", async () => {
   const network = createFastNetwork();
   const { clock, broker, mesh } = network;
-  const observers = ["alice", "carol"].map((name, at) =>
-    network.join(name, { meshIp: `100.64.0.${at + 1}` }),
+  const observers = ["alice", "carol"].map((name, index) =>
+    network.join(name, { meshIp: `100.64.0.${index + 1}` }),
   );
   const page = network.join("bob", { meshIp: "100.64.0.9" });
   await clock.pass({ minutes: 10 });
@@ -212,7 +214,7 @@ test("a page that closes while the plaza is down is missing for all others six m
   }
 });
 
-test("a page that was frozen knows who has come and left meanwhile", async () => {
+test("a page that was frozen learns who has joined and left meanwhile", async () => {
   const network = createFastNetwork();
   const { clock, join } = network;
   join("alice", { meshIp: "100.64.0.1" });
@@ -233,15 +235,18 @@ test.each([
   { count: 2, others: "slept too", knownAfterS: 240 },
   { count: 6, others: "have left", knownAfterS: 90 },
 ])(
-  "a chau during a sleep is not reported as missing if the first $count neighbours $others",
+  "a nara that sent a chau during a page's suspend is not reported as missing if the first $count neighbours $others",
   async ({ count, others, knownAfterS }) => {
     const network = createFastNetwork();
     const { clock, join, mesh } = network;
     const page = openTab(network, "page", "100.64.0.99");
     const first = [];
-    for (let at = 1; at <= count; at++) {
+    for (let index = 1; index <= count; index++) {
       await clock.pass({ seconds: 10 });
-      first.push({ ...openTab(network, `first${at}`, `100.64.0.${at}`), ip: `100.64.0.${at}` });
+      first.push({
+        ...openTab(network, `first${index}`, `100.64.0.${index}`),
+        ip: `100.64.0.${index}`,
+      });
     }
     await clock.pass({ seconds: 10 });
     const alice = join("alice", { meshIp: "100.64.0.50" });

@@ -1,112 +1,137 @@
-/** A life follows from its summary, its evidence and the time alone. */
+/**
+ * Property tests for the life of a nara: its online state, start, restarts and uptime. A life must
+ * depend only on its stored summary, the liveness evidence since then, and the current time.
+ */
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { nsOfMs } from "../../src/nara/base/nanoseconds.ts";
 import { newSyncEvent } from "../../src/nara/events/sync-event.ts";
-import { foldLife, type SignOfLife, unknownLife } from "../../src/nara/life/fold.ts";
+import { foldLife, type LivenessEvidence, unknownLife } from "../../src/nara/life/fold.ts";
 import type { Lives } from "../../src/nara/life/lives.ts";
 import { addEvent } from "../../src/nara/testing/add-event.ts";
 import { changeAt, checkpointAt, restartAt } from "../../src/nara/testing/reports-about-bob.ts";
 import { createWatchedLives } from "../../src/nara/testing/watched-lives.ts";
 
 const startMs = 1_800_000_000_000;
-const patienceMs = 330_000;
+const timeoutMs = 330_000;
 
-const anyKind = fc.constantFrom<SignOfLife["kind"]>("hey-there", "chau", "event", "contact");
-/** Short pauses, pauses around the limits of the fold, and long ones. */
-const anyPauseMs = fc.oneof(
+const anyKind = fc.constantFrom<LivenessEvidence["kind"]>("hey-there", "chau", "event", "contact");
+/** Intervals between evidence: short ones, ones around the fold's timeouts, and long ones. */
+const anyIntervalMs = fc.oneof(
   fc.integer({ min: 1, max: 70_000 }),
   fc.integer({ min: 290_000, max: 340_000 }),
   fc.integer({ min: 1, max: 1_500_000 }),
 );
 
-/** Signs of a nara that is born at `startMs`, the oldest first. */
-const signsWith = (pauseMs: fc.Arbitrary<number>): fc.Arbitrary<SignOfLife[]> =>
-  fc.array(fc.tuple(anyKind, pauseMs), { maxLength: 20, size: "max" }).map((steps) => {
+/** Generates liveness evidence, oldest first, for a nara that first starts at `startMs`. */
+const evidenceWith = (intervalMs: fc.Arbitrary<number>): fc.Arbitrary<LivenessEvidence[]> =>
+  fc.array(fc.tuple(anyKind, intervalMs), { maxLength: 20, size: "max" }).map((steps) => {
     let atMs = startMs;
-    return [["hey-there", 0] as const, ...steps].map(([kind, pause]) => {
-      atMs += pause;
-      return { kind, atMs, patienceMs, id: "" };
+    return [["hey-there", 0] as const, ...steps].map(([kind, interval]) => {
+      atMs += interval;
+      return { kind, atMs, timeoutMs, id: "" };
     });
   });
-const anySigns = signsWith(anyPauseMs);
+const anyEvidence = evidenceWith(anyIntervalMs);
 
-const anyGaps = fc.array(fc.tuple(anyPauseMs, anyPauseMs), { maxLength: 4 }).map((spans) => {
-  let toMs = startMs;
-  return spans.map(([listenedMs, sleptMs]) => {
-    toMs += listenedMs + sleptMs;
-    return { fromMs: toMs - sleptMs, toMs };
+const anyOfflineIntervals = fc
+  .array(fc.tuple(anyIntervalMs, anyIntervalMs), { maxLength: 4 })
+  .map((spans) => {
+    let toMs = startMs;
+    return spans.map(([connectedMs, offlineMs]) => {
+      toMs += connectedMs + offlineMs;
+      return { fromMs: toMs - offlineMs, toMs };
+    });
   });
-});
 
-const endOf = (signs: readonly SignOfLife[]): number => signs.at(-1)?.atMs ?? startMs;
+const endOf = (evidence: readonly LivenessEvidence[]): number => evidence.at(-1)?.atMs ?? startMs;
 
-function take(lives: Lives, { kind, atMs }: SignOfLife): void {
+function ingest(lives: Lives, { kind, atMs }: LivenessEvidence): void {
   if (kind === "contact") {
-    lives.takeContact("bob", atMs);
+    lives.recordContact("bob", atMs);
   } else {
     const event = newSyncEvent(kind === "event" ? "social" : kind, nsOfMs(atMs), {});
-    lives.takeEvent({ ...event, emitter: "bob" });
+    lives.recordEvent({ ...event, emitter: "bob" });
   }
 }
 
-/** An observer that has listened for some minutes when bob is born. */
-const observer = () => createWatchedLives(startMs - 120_000, { patienceMs });
+/** Creates an observer that has been connected for two minutes when bob first starts. */
+const observer = () => createWatchedLives(startMs - 120_000, { silenceTimeoutMs: timeoutMs });
 
-test("any first part of the evidence can be folded into the summary, at any time before the rest", () => {
+test("any prefix of the evidence can be folded into the summary, at any time before the remaining evidence", () => {
   const cut = fc.tuple(fc.nat(), fc.double({ min: 0, max: 1, noNaN: true }));
   fc.assert(
-    fc.property(anySigns, anyGaps, anyPauseMs, cut, (signs, gaps, laterMs, [count, share]) => {
-      const time = { nowMs: endOf(signs) + laterMs, gaps, patienceMs };
-      const at = count % (signs.length + 1);
-      const [first, rest] = [signs.slice(0, at), signs.slice(at)];
-      const cutMs =
-        endOf(first) + Math.floor(share * ((rest[0]?.atMs ?? time.nowMs) - endOf(first)));
-      const { summary } = foldLife(unknownLife, first, { ...time, nowMs: cutMs });
-      const { changes: _, ...whole } = foldLife(unknownLife, signs, time);
-      expect(foldLife(summary, rest, time)).toMatchObject(whole);
-    }),
+    fc.property(
+      anyEvidence,
+      anyOfflineIntervals,
+      anyIntervalMs,
+      cut,
+      (evidence, offlineIntervals, laterMs, [count, share]) => {
+        const time = { nowMs: endOf(evidence) + laterMs, offlineIntervals, timeoutMs };
+        const splitIndex = count % (evidence.length + 1);
+        const [first, rest] = [evidence.slice(0, splitIndex), evidence.slice(splitIndex)];
+        const cutMs =
+          endOf(first) + Math.floor(share * ((rest[0]?.atMs ?? time.nowMs) - endOf(first)));
+        const { summary } = foldLife(unknownLife, first, { ...time, nowMs: cutMs });
+        const { changes: _, ...whole } = foldLife(unknownLife, evidence, time);
+        expect(foldLife(summary, rest, time)).toMatchObject(whole);
+      },
+    ),
     { numRuns: 1000 },
   );
 });
 
-test("with each new sign the start stays, restarts never fall, and the uptime is within the age", () => {
+test("with each new piece of evidence, the start is stable, restarts never decrease, and uptime is at most the age", () => {
   fc.assert(
-    fc.property(anySigns, anyGaps, anyPauseMs, (signs, gaps, laterMs) => {
-      let restarts = 0;
-      for (const [at, { atMs }] of signs.entries()) {
-        const nowMs = Math.min(atMs + laterMs, signs[at + 1]?.atMs ?? Infinity);
-        const life = foldLife(unknownLife, signs.slice(0, at + 1), { nowMs, gaps, patienceMs });
-        expect(life.summary.startMs).toBe(startMs);
-        expect(life.summary.restarts).toBeGreaterThanOrEqual(restarts);
-        expect(life.uptimeMs).toBeLessThanOrEqual(nowMs - startMs);
-        restarts = life.summary.restarts;
-      }
-    }),
+    fc.property(
+      anyEvidence,
+      anyOfflineIntervals,
+      anyIntervalMs,
+      (evidence, offlineIntervals, laterMs) => {
+        let restarts = 0;
+        for (const [index, { atMs }] of evidence.entries()) {
+          const nowMs = Math.min(atMs + laterMs, evidence[index + 1]?.atMs ?? Infinity);
+          const life = foldLife(unknownLife, evidence.slice(0, index + 1), {
+            nowMs,
+            offlineIntervals,
+            timeoutMs,
+          });
+          expect(life.summary.startMs).toBe(startMs);
+          expect(life.summary.restarts).toBeGreaterThanOrEqual(restarts);
+          expect(life.uptimeMs).toBeLessThanOrEqual(nowMs - startMs);
+          restarts = life.summary.restarts;
+        }
+      },
+    ),
     { numRuns: 200 },
   );
 });
 
-test("an observer that forgets its evidence believes the fold of all of it, whatever the order of arrival", () => {
-  // Of three signs within a minute, the observer may drop the second. So such signs must arrive in order.
-  const inOrder = fc.tuple(anySigns, fc.infiniteStream(fc.constant(0)));
+test("an observer that discards old evidence agrees with the fold of all evidence, in any order of arrival", () => {
+  // The observer may drop the middle one of three items of evidence within a minute, so evidence
+  // that dense must arrive in order.
+  const inOrder = fc.tuple(anyEvidence, fc.infiniteStream(fc.constant(0)));
   const late = fc.tuple(
-    signsWith(anyPauseMs.map((pauseMs) => pauseMs + 30_000)),
+    evidenceWith(anyIntervalMs.map((intervalMs) => intervalMs + 30_000)),
     fc.infiniteStream(fc.integer({ min: 0, max: 290_000 })),
   );
   fc.assert(
-    fc.property(fc.oneof(inOrder, late), ([signs, delays]) => {
-      const arrivals = signs
-        .map((sign) => ({ sign, atMs: sign.atMs + (delays.next().value ?? 0) }))
-        .sort((one, other) => one.atMs - other.atMs);
+    fc.property(fc.oneof(inOrder, late), ([evidence, delays]) => {
+      const arrivals = evidence
+        .map((item) => ({ item, atMs: item.atMs + (delays.next().value ?? 0) }))
+        .sort((a, b) => a.atMs - b.atMs);
       const { lives, passUntil } = observer();
-      for (const { sign, atMs } of arrivals) {
+      for (const { item, atMs } of arrivals) {
         passUntil(atMs);
-        take(lives, sign);
+        ingest(lives, item);
       }
-      const nowMs = endOf(signs) + 300_000;
+      const nowMs = endOf(evidence) + 300_000;
       passUntil(nowMs);
-      const { summary, uptimeMs } = foldLife(unknownLife, signs, { nowMs, gaps: [], patienceMs });
+      const { summary, uptimeMs } = foldLife(unknownLife, evidence, {
+        nowMs,
+        offlineIntervals: [],
+        timeoutMs,
+      });
       expect(lives.lifeOf("bob")).toMatchObject({
         online: summary.online,
         startTimeS: startMs / 1000,
@@ -122,28 +147,31 @@ test("an observer that forgets its evidence believes the fold of all of it, what
 test("after ten minutes, reports can only shorten the grace period of a life", () => {
   const anyS = fc.integer({ min: startMs / 1000 - 5000, max: startMs / 1000 + 5000 });
   const anyReport = fc.oneof(
-    fc.tuple(anyS, fc.constantFrom("ONLINE", "OFFLINE", "MISSING")).map((one) => changeAt(...one)),
-    fc.tuple(anyS, fc.nat(99)).map((one) => restartAt(...one)),
-    fc.tuple(anyS, fc.nat(9999), fc.nat(99)).map((one) => checkpointAt(...one)),
+    fc
+      .tuple(anyS, fc.constantFrom("ONLINE", "OFFLINE", "MISSING"))
+      .map((args) => changeAt(...args)),
+    fc.tuple(anyS, fc.nat(99)).map((args) => restartAt(...args)),
+    fc.tuple(anyS, fc.nat(9999), fc.nat(99)).map((args) => checkpointAt(...args)),
   );
   fc.assert(
-    fc.property(anySigns, fc.infiniteStream(anyReport), (signs, reports) => {
-      const [told, untold] = [observer(), observer()];
-      for (const sign of signs) {
-        for (const { lives, passUntil } of [told, untold]) {
-          passUntil(sign.atMs);
-          take(lives, sign);
+    fc.property(anyEvidence, fc.infiniteStream(anyReport), (evidence, reports) => {
+      const [withReports, withoutReports] = [observer(), observer()];
+      for (const item of evidence) {
+        for (const { lives, passUntil } of [withReports, withoutReports]) {
+          passUntil(item.atMs);
+          ingest(lives, item);
         }
-        if (sign.atMs >= startMs + 600_000) addEvent(told.ledger, reports.next().value);
+        if (item.atMs >= startMs + 600_000) addEvent(withReports.ledger, reports.next().value);
       }
-      for (const { passUntil } of [told, untold]) passUntil(endOf(signs) + 10_000);
-      const { totalUptimeS, ...life } = untold.lives.lifeOf("bob");
-      expect(told.lives.lifeOf("bob")).toMatchObject(life);
+      for (const { passUntil } of [withReports, withoutReports])
+        passUntil(endOf(evidence) + 10_000);
+      const { totalUptimeS, ...life } = withoutReports.lives.lifeOf("bob");
+      expect(withReports.lives.lifeOf("bob")).toMatchObject(life);
       // A report can only shorten the grace period after a timeout.
-      const timeouts = signs.filter(
-        ({ atMs }, at) => atMs - (signs[at - 1]?.atMs ?? atMs) > patienceMs,
+      const timeouts = evidence.filter(
+        ({ atMs }, index) => atMs - (evidence[index - 1]?.atMs ?? atMs) > timeoutMs,
       );
-      const shortenedS = totalUptimeS - told.lives.lifeOf("bob").totalUptimeS;
+      const shortenedS = totalUptimeS - withReports.lives.lifeOf("bob").totalUptimeS;
       expect(shortenedS).toBeGreaterThanOrEqual(0);
       expect(shortenedS).toBeLessThanOrEqual(300 * timeouts.length);
     }),

@@ -1,4 +1,4 @@
-/** Properties of merging that must hold for events in any order and combination. */
+/** Property tests for merging events into a ledger, in any order and combination. */
 
 import fc from "fast-check";
 import { expect, test } from "vitest";
@@ -13,11 +13,11 @@ import { createDumpReader, dumpLines } from "../../src/nara/sync/dump.ts";
 import { readSyncResponse, writeSyncResponse } from "../../src/nara/sync/sync-response.ts";
 import { readZine } from "../../src/nara/sync/zine.ts";
 import { runAtOnce, writeImportRequest, zineText } from "../../src/nara/testing/event-lists.ts";
-import type { IntakeSource } from "../../src/nara/trust/gate.ts";
+import type { EventOrigin } from "../../src/nara/trust/event-verifier.ts";
 import {
   type AttackedNara,
   alice,
-  allSources,
+  allOrigins,
   bob,
   carol,
   checkpointOf,
@@ -32,24 +32,28 @@ import {
   withoutSignature,
 } from "../attacks/attacked-nara.ts";
 
-const people = [bob, carol, dave, mallory];
+const authors = [bob, carol, dave, mallory];
 
 /** Valid, unsigned and forged events of all kinds. */
-const pool: readonly SyncEvent[] = people.flatMap((by, index) => {
+const pool: readonly SyncEvent[] = authors.flatMap((author, index) => {
   const at = (ageS: number): bigint => nowNs - secondsNs(ageS + 10 * index);
-  const seen = by.signEvent(
+  const seen = author.signEvent(
     "observation",
-    { ...missingPayload, observer: by.name, subject: "erin" },
+    { ...missingPayload, observer: author.name, subject: "erin" },
     at(1),
   );
   const start = {
     ...restartPayload,
-    observer: by.name,
+    observer: author.name,
     subject: "erin",
     restart_num: BigInt(index),
   };
-  const known = by.signEvent("observation", { ...start, last_restart: 0n }, at(2));
-  const tease = by.signEvent("social", { type: "tease", actor: by.name, target: "erin" }, at(3));
+  const known = author.signEvent("observation", { ...start, last_restart: 0n }, at(2));
+  const tease = author.signEvent(
+    "social",
+    { type: "tease", actor: author.name, target: "erin" },
+    at(3),
+  );
   return [
     seen,
     withoutSignature(seen),
@@ -58,65 +62,65 @@ const pool: readonly SyncEvent[] = people.flatMap((by, index) => {
     tease,
     withoutSignature(tease),
     { ...tease, id: "0".repeat(32) },
-    by.signEvent("ping", { observer: by.name, target: "erin", rtt: 5 }, at(4)),
-    by.signEvent("seen", { observer: by.name, subject: "erin", via: "zine" }, at(5)),
-    by.signEvent("hey-there", { From: by.name, PublicKey: by.publicKey }, at(6)),
-    by.signEvent("chau", { From: by.name, PublicKey: by.publicKey }, at(7)),
-    newSyncEvent("checkpoint", at(8), checkpointOf(by, people, { as_of_time: nowS - 100n })),
+    author.signEvent("ping", { observer: author.name, target: "erin", rtt: 5 }, at(4)),
+    author.signEvent("seen", { observer: author.name, subject: "erin", via: "zine" }, at(5)),
+    author.signEvent("hey-there", { From: author.name, PublicKey: author.publicKey }, at(6)),
+    author.signEvent("chau", { From: author.name, PublicKey: author.publicKey }, at(7)),
+    newSyncEvent("checkpoint", at(8), checkpointOf(author, authors, { as_of_time: nowS - 100n })),
   ];
 });
 
 const events = fc.array(fc.constantFrom(...pool), { maxLength: 40 });
-const source = fc.constantFrom<IntakeSource>(
+const origin = fc.constantFrom<EventOrigin>(
   { path: "sync", from: "mallory" },
   { path: "sync", from: "bob" },
   { path: "import", from: "carol" },
 );
-const batches = fc.array(fc.tuple(events, source), { maxLength: 5 });
-type Batches = readonly (readonly [readonly SyncEvent[], IntakeSource])[];
+const batches = fc.array(fc.tuple(events, origin), { maxLength: 5 });
+type Batches = readonly (readonly [readonly SyncEvent[], EventOrigin])[];
 
-async function takeAll(home: AttackedNara, all: Batches): Promise<void> {
-  for (const [some, from] of all) await home.take(some, from);
+async function ingestAll(nara: AttackedNara, all: Batches): Promise<void> {
+  for (const [batch, from] of all) await nara.ingest(batch, from);
 }
 
-/** All events of the ledger with their proof, sorted by id. */
-const kept = ({ ledger }: AttackedNara) =>
+/** Returns all events of the ledger with their proof and vouchers, sorted by id. */
+const storedEvents = ({ ledger }: AttackedNara) =>
   ledger
     .events()
     .map((event) => {
       const { proof, vouchers } = ledger.trustOf(event.id) ?? { proof: "", vouchers: [] };
       return { event, proof, vouchers: vouchers.toSorted() };
     })
-    .toSorted((one, other) => (one.event.id < other.event.id ? -1 : 1));
+    .toSorted((a, b) => (a.event.id < b.event.id ? -1 : 1));
 
-test("batches give the same ledger in any order, if there is enough room", async () => {
+test("batches produce the same ledger in any order, if its capacity suffices", async () => {
   await fc.assert(
-    fc.asyncProperty(batches, fc.infiniteStream(fc.nat()), async (all, dice) => {
-      const order = all.map((batch) => ({ batch, rank: dice.next().value ?? 0 }));
+    fc.asyncProperty(batches, fc.infiniteStream(fc.nat()), async (all, ranks) => {
+      const order = all.map((batch) => ({ batch, rank: ranks.next().value ?? 0 }));
       const shuffled = order.toSorted((a, b) => a.rank - b.rank);
-      const one = createAttackedNara();
-      const other = createAttackedNara();
-      await takeAll(one, all);
-      await takeAll(
-        other,
+      const inOrder = createAttackedNara();
+      const reordered = createAttackedNara();
+      await ingestAll(inOrder, all);
+      await ingestAll(
+        reordered,
         shuffled.map(({ batch }) => batch),
       );
-      expect(kept(other)).toEqual(kept(one));
+      expect(storedEvents(reordered)).toEqual(storedEvents(inOrder));
     }),
     { numRuns: 60 },
   );
 });
 
-test("merging the same events again changes nothing", async () => {
+test("merging is idempotent", async () => {
   await fc.assert(
     fc.asyncProperty(batches, async (all) => {
-      const home = createAttackedNara();
-      await takeAll(home, all);
-      const before = kept(home);
-      const version = home.ledger.version();
-      await takeAll(home, all);
-      expect(kept(home)).toEqual(before);
-      expect(home.ledger.version()).toBe(version);
+      const nara = createAttackedNara();
+      await ingestAll(nara, all);
+      const before = storedEvents(nara);
+      const version = nara.ledger.version();
+      await ingestAll(nara, all);
+      expect(storedEvents(nara)).toEqual(before);
+      expect(nara.ledger.version()).toBe(version);
     }),
     { numRuns: 60 },
   );
@@ -125,42 +129,44 @@ test("merging the same events again changes nothing", async () => {
 test("a ledger never exceeds its capacity, and every event is added or counted as dropped", async () => {
   await fc.assert(
     fc.asyncProperty(fc.integer({ min: 0, max: 12 }), batches, async (capacity, all) => {
-      const home = createAttackedNara({ capacity });
-      for (const [some, from] of all) {
-        const { added, dropped } = await home.take(some, from);
-        const refused = Object.values(dropped).reduce((sum, count) => sum + count, 0);
-        expect(added + refused).toBe(some.length);
-        expect(home.ledger.count()).toBeLessThanOrEqual(capacity);
+      const nara = createAttackedNara({ capacity });
+      for (const [batch, from] of all) {
+        const { added, dropped } = await nara.ingest(batch, from);
+        const droppedCount = Object.values(dropped).reduce((sum, count) => sum + count, 0);
+        expect(added + droppedCount).toBe(batch.length);
+        expect(nara.ledger.count()).toBeLessThanOrEqual(capacity);
       }
     }),
     { numRuns: 60 },
   );
 });
 
-test("events survive encoding, alone and in all lists of events", () => {
+test("events survive an encoding round trip, alone and in every list format", () => {
   fc.assert(
-    fc.property(events, (some) => {
-      for (const event of some) {
+    fc.property(events, (batch) => {
+      for (const event of batch) {
         expect(decodeSyncEvent(encodeSyncEvent(event))).toEqual({ ok: true, value: event });
       }
       const zine = runAtOnce(
-        readZine(zineText(some, { name: "alice", keyPair: alice.keyPair }, nowNs)),
+        readZine(zineText(batch, { name: "alice", keyPair: alice.keyPair }, nowNs)),
       );
-      const page = { events: some, nextCursor: "" };
+      const page = { events: batch, nextCursor: "" };
       const author = { name: "alice", keyPair: alice.keyPair };
-      const answer = runAtOnce(readSyncResponse(writeSyncResponse(page, author, nowNs)));
-      const brought = runAtOnce(readImportRequest(writeImportRequest(some, alice.keyPair, nowNs)));
-      for (const read of [zine, answer, brought])
-        expect(read.ok && read.value.events).toEqual(some);
+      const response = runAtOnce(readSyncResponse(writeSyncResponse(page, author, nowNs)));
+      const imported = runAtOnce(
+        readImportRequest(writeImportRequest(batch, alice.keyPair, nowNs)),
+      );
+      for (const read of [zine, response, imported])
+        expect(read.ok && read.value.events).toEqual(batch);
       const reader = createDumpReader();
-      const lines = [...dumpLines(some)].join("");
-      expect([...reader.push(lines), ...reader.end()]).toEqual(some);
+      const lines = [...dumpLines(batch)].join("");
+      expect([...reader.push(lines), ...reader.end()]).toEqual(batch);
     }),
     { numRuns: 60 },
   );
 });
 
-test("no decodable event makes the intake throw, on any path", async () => {
+test("no decodable event makes ingestion throw, whatever its origin", async () => {
   const odd = fc.record({
     tsNs: fc.bigInt({ min: -(2n ** 63n), max: 2n ** 63n - 1n }),
     emitter: fc.oneof(fc.string(), fc.constantFrom("bob", "alice", "")),
@@ -172,19 +178,19 @@ test("no decodable event makes the intake throw, on any path", async () => {
   await fc.assert(
     fc.asyncProperty(
       fc.array(fc.tuple(fc.constantFrom(...pool), odd), { maxLength: 20 }),
-      fc.constantFrom(...allSources),
-      async (some, from) => {
-        const changedEvents = some.map(([event, { word, number, ...rest }]) => {
+      fc.constantFrom(...allOrigins),
+      async (batch, from) => {
+        const changedEvents = batch.map(([event, { word, number, ...rest }]) => {
           const fields = Object.entries(event.payload).map(([key, value]) => [
             key,
             typeof value === "string" ? word : typeof value === "bigint" ? number : value,
           ]);
           return { ...event, ...rest, payload: Object.fromEntries(fields) } as SyncEvent;
         });
-        const home = createAttackedNara();
-        const { added, dropped } = await home.take(changedEvents, from);
-        const refused = Object.values(dropped).reduce((sum, count) => sum + count, 0);
-        expect(added + refused).toBe(some.length);
+        const nara = createAttackedNara();
+        const { added, dropped } = await nara.ingest(changedEvents, from);
+        const droppedCount = Object.values(dropped).reduce((sum, count) => sum + count, 0);
+        expect(added + droppedCount).toBe(batch.length);
         expect(added).toBe(0);
       },
     ),

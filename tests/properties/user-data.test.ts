@@ -1,4 +1,7 @@
-/** Merging user data is commutative, associative and idempotent (docs/explanation/sync.md). */
+/**
+ * Checks that merging user data is commutative, associative and idempotent
+ * (docs/explanation/sync.md).
+ */
 import fc from "fast-check";
 import * as v from "valibot";
 import { expect, test } from "vitest";
@@ -9,7 +12,10 @@ import { createUserData } from "../../src/nara/user-data/user-data.ts";
 
 const numbers = collection("numbers", v.number());
 
-/** Few ids and times, so that conflicts and ties are common. The clock jumps in both directions. */
+/**
+ * Uses few ids and times, so that conflicts and ties are common. The clock jumps in both
+ * directions.
+ */
 const edit = fc.record({
   id: fc.constantFrom("a", "b", "c"),
   value: fc.option(fc.nat(3), { nil: undefined }),
@@ -39,7 +45,10 @@ function createReplica(device = createMemoryDevice()) {
   };
 }
 
-/** Returns what the device has after a restart. */
+/**
+ * Merges the replicas into a new device, and returns the records that the device loads after a
+ * restart.
+ */
 async function merge(...replicas: readonly DataRecord[][]): Promise<DataRecord[]> {
   const device = createMemoryDevice();
   for (const records of replicas) await createReplica(device).data.merge(records);
@@ -58,7 +67,7 @@ test("merging is commutative, associative and idempotent", () =>
     }),
   ));
 
-test("a change wins over everything that its device has seen, whatever the clock says", () =>
+test("a change wins over every record that its device has seen, regardless of the clock", () =>
   fc.assert(
     fc.asyncProperty(edits, edit, async (earlier, last) => {
       const [phone, laptop] = [createReplica(), createReplica()];

@@ -1,4 +1,7 @@
-/** The administration commands of the built server, on a data folder. tests/nats/moving.slow.test.ts has NATS. */
+/**
+ * Tests the administration commands of the built server on a data folder. For the same commands on
+ * NATS, see tests/nats/moving.slow.test.ts.
+ */
 import { existsSync, mkdirSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
@@ -7,7 +10,7 @@ import { openDataFolder, openStore } from "../../src/server/store/folder-store.t
 import { currentFormat, readFormat, writeFormat } from "../../src/server/store/format.ts";
 import { admin, adminError, runAdmin } from "./support/admin.ts";
 import { allowSenders, mailTo, send, takeMail } from "./support/api.ts";
-import { filesIn, foldersForFile, refusalOf, residentsOf } from "./support/fixtures.ts";
+import { filesIn, foldersForFile, residentsOf, startupErrorOf } from "./support/fixtures.ts";
 import { expectLegacyData, writeLegacyData } from "./support/legacy-store.ts";
 import { startRelay } from "./support/relay.ts";
 
@@ -19,16 +22,18 @@ async function startIn(folder: string, ...options: string[]) {
   return relay;
 }
 
-/** Holds the lock as a command does, until the store is closed. */
+/**
+ * Opens the store and holds the data folder's lock, as a command does, until the store is closed.
+ */
 async function lockStore(folder: string) {
   const access = await openDataFolder({ clock: createSystemClock(), log: () => {} }, folder);
   if (!access.ok || access.value.type !== "direct") throw new Error("the folder is in use");
   return access.value.store;
 }
 
-test("--help lists the commands, and a mistake gets one clear line", async () => {
+test("--help lists the commands, and a usage error prints one clear line", async () => {
   const missing = join(newFolder(), "missing");
-  expect(await admin("--help")).toMatch(/^ {2}import FILE \[--replace\] +read an export/m);
+  expect(await admin("--help")).toMatch(/^ {2}import FILE \[--replace\] +restore an export/m);
   expect(await adminError("stats")).toBe('nara-tab: unknown command "stats" (see --help)\n');
   expect(await adminError("export")).toBe("nara-tab: usage: nara-tab export FILE [options]\n");
   expect(await adminError("status", "--replace")).toContain('unknown option "--replace"');
@@ -63,7 +68,7 @@ test("a running server is backed up through a pipe and restored, also with a lon
   expect(await takeMail((await restored.join("bob")).server)).toHaveLength(1);
 });
 
-test("a server waits for a command that uses its folder, instead of starting without its data", async () => {
+test("a server waits for a command that has locked its folder, instead of starting without its data", async () => {
   const folder = newFolder();
   const command = await lockStore(folder);
   const lines: string[] = [];
@@ -77,12 +82,12 @@ test("a server waits for a command that uses its folder, instead of starting wit
   expect(opened.ok && opened.value.folder).toBe(join(folder, "store"));
 });
 
-test("the server and the commands refuse newer data", async () => {
+test("the server and the commands reject data of a newer format", async () => {
   const folder = newFolder();
   const store = await lockStore(folder);
   await writeFormat(store, currentFormat + 1);
   await store.close();
-  expect(await refusalOf(`--data-dir ${folder}`)).toContain("written by a newer version");
+  expect(await startupErrorOf(`--data-dir ${folder}`)).toContain("written by a newer version");
   expect(await adminError("status", "--data-dir", folder)).toContain("written by a newer version");
 });
 

@@ -1,7 +1,7 @@
-/** The handlers of the server API under virtual time: mail, sync, quotas and lifetimes. */
+/** Tests the handlers of the server API under virtual time: mail, sync, quotas and TTLs. */
 
 import { expect, test, vi } from "vitest";
-import { accept, refuse } from "../../src/nara/base/outcome.ts";
+import { err, ok } from "../../src/nara/base/result.ts";
 import { apiLimits } from "../../src/nara/base/server-api.ts";
 import { unwrap } from "../../src/nara/testing/unwrap.ts";
 import { createVirtualClock } from "../../src/nara/testing/virtual-clock.ts";
@@ -9,7 +9,7 @@ import type { UnseenMail } from "../../src/server/api/mail.ts";
 import { readWrappedSoul } from "../../src/server/api/sync.ts";
 import { dayMs, limits } from "../../src/server/base/limits.ts";
 import { createMemoryBus } from "../../src/server/cluster/bus.ts";
-import { createHomes } from "../../src/server/plaza/villages.ts";
+import { createVillageAssignments } from "../../src/server/plaza/villages.ts";
 import { createDailyQuota, type QuotaTable } from "../../src/server/store/capacity.ts";
 import { createMemoryStore } from "../../src/server/store/local-store.ts";
 import { createMemoryServer } from "../support/memory-server.ts";
@@ -28,11 +28,15 @@ import { keyOf } from "./support/relay.ts";
 
 const recoveryKey = { id: "a".repeat(64), wrappedSoul: "c291bA==" };
 
-/** All naras come from one client IP. @param capacity of some tables, by name */
+/**
+ * Starts an in-memory server. All naras share one client IP, and therefore one daily quota.
+ *
+ * @param capacity overrides the maximum number of entries of tables, by table name.
+ */
 function start(daily: Partial<typeof limits.daily> = {}, capacity: Record<string, number> = {}) {
   const clock = createVirtualClock();
   const [store, bus] = [createMemoryStore(clock), createMemoryBus()];
-  const table = (name: string, maxEntries = 0) => store.table({ name, keptMs: dayMs, maxEntries });
+  const table = (name: string, maxEntries = 0) => store.table({ name, ttlMs: dayMs, maxEntries });
   for (const [name, maxEntries] of Object.entries(capacity)) table(name, maxEntries);
   const quota = createDailyQuota(clock, { ...limits.daily, ...daily });
   const pushed: UnseenMail[] = [];
@@ -46,7 +50,7 @@ function start(daily: Partial<typeof limits.daily> = {}, capacity: Record<string
   return { ...server, clock, bus, table, pushed, join };
 }
 
-test("mail is stored once, only from allowed senders, and up to the limit of each", async () => {
+test("mail is deduplicated, accepted only from allowed senders, and limited per sender", async () => {
   const { join } = start();
   const [alice, bob, eve] = [await join("alice"), await join("bob"), await join("eve")];
   await allowSenders(bob, "alice");
@@ -56,7 +60,7 @@ test("mail is stored once, only from allowed senders, and up to the limit of eac
   expect(await takeMail(eve)).toEqual([]);
   expect(await takeMail(bob)).toHaveLength(1);
   const results = await Promise.all(Array.from({ length: 60 }, () => send(alice, mailTo("bob"))));
-  expect(results.flat().filter((result) => result === "sent")).toHaveLength(limits.post.sender);
+  expect(results.flat().filter((result) => result === "sent")).toHaveLength(limits.mail.sender);
 });
 
 test("a slow write to one mailbox does not delay another", async () => {
@@ -69,7 +73,7 @@ test("a slow write to one mailbox does not delay another", async () => {
   expect(await send(bob, mailTo("alice"))).toEqual(["sent"]);
 });
 
-test("only new, accepted mail for a user who is away is pushed, and ticket holders count as one", async () => {
+test("only new, accepted mail for an absent user triggers a push, and ticket holders count as one sender", async () => {
   const { join, clock, pushed } = start();
   const [alice, bob] = [await join("alice"), await join("bob")];
   const ticket = "b".repeat(64);
@@ -107,9 +111,7 @@ test("a new-mail notification that the bus loses is retried until it arrives", a
   const [bob, onMail] = [await join("bob"), vi.fn()];
   bob.onMail(onMail);
   await allowSenders(bob, "alice");
-  vi.spyOn(bus, "request")
-    .mockResolvedValueOnce(refuse("lost"))
-    .mockResolvedValueOnce(refuse("nobody"));
+  vi.spyOn(bus, "request").mockResolvedValueOnce(err("lost")).mockResolvedValueOnce(err("nobody"));
   await send(await join("alice"), mailTo("bob"));
   await clock.pass({ minutes: 5 });
   expect(onMail).toHaveBeenCalledOnce();
@@ -121,11 +123,11 @@ test("an append is idempotent, private to its user, and changes nothing if it fa
   await unwrap(append(alice, "old", [], id));
   await unwrap(append(alice, "old", [id], id));
   await unwrap(append(eve, "evil", [id]));
-  expect(await eve.request("sync.read", { id })).toEqual(accept(null));
+  expect(await eve.request("sync.read", { id })).toEqual(ok(null));
   vi.spyOn(table("segments"), "put").mockResolvedValueOnce("failed");
-  expect(await append(alice, "new", [id])).toEqual(refuse("unavailable"));
+  expect(await append(alice, "new", [id])).toEqual(err("unavailable"));
   vi.spyOn(table("segments"), "delete").mockResolvedValueOnce(false);
-  expect(await append(alice, "new", [id])).toEqual(refuse("unavailable"));
+  expect(await append(alice, "new", [id])).toEqual(err("unavailable"));
   expect(await readSegments(alice)).toEqual(["old"]);
 });
 
@@ -135,11 +137,11 @@ test.each([
   ["client IP in bytes", 3, { segments: { entries: 1000, bytes: 12 } }, {}],
   ["table", 3, {}, { segments: 3 }],
 ])(
-  "at the quota of the %s, only appends that do not grow work",
+  "at the quota of the %s, only appends that do not increase usage succeed",
   async (_, count, daily, capacity) => {
     const alice = await start(daily, capacity).join("alice");
     for (let index = 0; index < count; index++) await unwrap(append(alice, "data"));
-    expect(await append(alice, "more")).toEqual(refuse("quota"));
+    expect(await append(alice, "more")).toEqual(err("quota"));
     await unwrap(append(alice, "same", (await segmentIds(alice)).slice(0, 1)));
     await unwrap(append(alice, "less", await segmentIds(alice)));
     await unwrap(append(alice, "more"));
@@ -157,7 +159,7 @@ test("only its creator can change a recovery entry", async () => {
   expect(await readWrappedSoul(store, id)).toBeUndefined();
 });
 
-test("a server with sync off deletes the copies and the wrapped souls", async () => {
+test("a server with sync disabled deletes the synced data and the wrapped souls", async () => {
   const { join, store, clock } = start();
   const alice = await join("alice");
   await Promise.all([append(alice, "data"), alice.request("recovery.set", recoveryKey)]);
@@ -167,14 +169,14 @@ test("a server with sync off deletes the copies and the wrapped souls", async ()
   expect(await readWrappedSoul(store, recoveryKey.id)).toBeUndefined();
 });
 
-test("a user's data lasts a year after the last visit, and an unused name a week", async () => {
+test("a user's data expires a year after the last session, and an unused name after a week", async () => {
   const { join, store, clock, names, table } = start();
-  const { homeOf } = createHomes({
+  const { assignedVillageOf } = createVillageAssignments({
     store,
     villageSize: 1,
     villages: { seat: vi.fn(), sizeOf: vi.fn() },
   });
-  const visitAndLeaveFor = async (days: number) => {
+  const connectAndLeaveFor = async (days: number) => {
     const alice = await join("alice");
     await Promise.all([
       segmentIds(alice),
@@ -187,24 +189,24 @@ test("a user's data lasts a year after the last visit, and an unused name a week
   const remains = async () =>
     [
       await names.ownerOf("alice"),
-      await homeOf("alice"),
+      await assignedVillageOf("alice"),
       await readWrappedSoul(store, recoveryKey.id),
       await table("mailboxes").get(keyOf("alice")),
       (await table("segments").list(""))[0],
     ].filter(Boolean);
   await append(await join("alice"), "data");
   await join("passer-by");
-  await visitAndLeaveFor(8);
+  await connectAndLeaveFor(8);
   expect(await names.ownerOf("passer-by")).toBeUndefined();
   const renewals = vi.spyOn(table("segments"), "replace");
-  for (const days of [21, 365, 365]) await visitAndLeaveFor(days);
+  for (const days of [21, 365, 365]) await connectAndLeaveFor(days);
   expect(renewals).toHaveBeenCalledOnce();
   expect(await remains()).toHaveLength(5);
   await clock.sleep({ days: 31 });
   expect(await remains()).toEqual([]);
 });
 
-test("a client IP at its quota gets errors until the next day, and others are served", async () => {
+test("a client IP that has reached its quota gets errors until the next day, while others are served", async () => {
   const upTo = (entries: number) => ({ entries, bytes: 10_000 });
   const { join, clock } = start({
     names: upTo(2),
@@ -215,8 +217,8 @@ test("a client IP at its quota gets errors until the next day, and others are se
   const [alice, bob] = [await join("alice"), await join("bob")];
   expect((await join("carol")).state()).toBe("disconnected");
   await allowSenders(bob, "alice");
-  expect(await allowSenders(alice)).toEqual(refuse("quota"));
-  expect(await alice.request("recovery.set", recoveryKey)).toEqual(refuse("quota"));
+  expect(await allowSenders(alice)).toEqual(err("quota"));
+  expect(await alice.request("recovery.set", recoveryKey)).toEqual(err("quota"));
   expect(await send(alice, mailTo("bob"), mailTo("bob"))).toEqual(["sent", "full"]);
   await takeMail(bob);
   expect(await send(alice, mailTo("bob"))).toEqual(["sent"]);
@@ -225,13 +227,13 @@ test("a client IP at its quota gets errors until the next day, and others are se
   await unwrap(allowSenders(await join("carol")));
 });
 
-test("a full table grants no name and reports a mailbox update as an error", async () => {
+test("when the tables are full, no name is granted and a mailbox update fails", async () => {
   const { join } = start({}, { names: 1, mailboxes: 0 });
-  expect(await allowSenders(await join("alice"))).toEqual(refuse("quota"));
+  expect(await allowSenders(await join("alice"))).toEqual(err("quota"));
   expect((await join("bob")).state()).toBe("disconnected");
 });
 
-test("an active class of 100 fits into the quota of one client IP", async () => {
+test("an active school class of 100 fits into the quota of one client IP", async () => {
   const { join } = start();
   for (let index = 0; index < 100; index++) {
     const name = `pupil-${index}`;
@@ -251,12 +253,12 @@ test("entries expire before the daily quota of one client IP fills their table",
     ...limits.daily,
     homes: limits.daily.names,
   })) {
-    const { keptMs, maxEntries } = limits.store[name as QuotaTable];
-    expect(entries * (keptMs / dayMs + 1), name).toBeLessThan(0.8 * maxEntries);
+    const { ttlMs, maxEntries } = limits.store[name as QuotaTable];
+    expect(entries * (ttlMs / dayMs + 1), name).toBeLessThan(0.8 * maxEntries);
   }
 });
 
-test("one client IP cannot fill an in-memory table, however many days it takes", async () => {
+test("one client IP cannot fill an in-memory table, even over many days", async () => {
   const { clock, store, table, join } = start();
   const ana = await join("ana");
   await unwrap(append(ana, "before"));

@@ -1,10 +1,10 @@
-/** The server API on real tunnels. */
+/** Tests the server API over real tunnels. */
 import { mkdirSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { createSystemClock } from "../../src/adapters/clock.ts";
 import { deriveClientCipher } from "../../src/adapters/mesh/tunnel-api.ts";
-import { accept, refuse } from "../../src/nara/base/outcome.ts";
+import { err, ok } from "../../src/nara/base/result.ts";
 import { apiLimits } from "../../src/nara/base/server-api.ts";
 import { unwrap } from "../../src/nara/testing/unwrap.ts";
 import { createFolderStore } from "../../src/server/store/folder-store.ts";
@@ -22,7 +22,7 @@ import {
 import { attacker, expectBoundedMemory, expectPage } from "./support/bystander.ts";
 import { foldersForFile } from "./support/fixtures.ts";
 import { expectLegacyData, writeLegacyData } from "./support/legacy-store.ts";
-import { call, keyOf, requestFrame, seedOf, startRelay, until } from "./support/relay.ts";
+import { httpRequest, keyOf, requestFrame, seedOf, startRelay, until } from "./support/relay.ts";
 
 const newFolder = foldersForFile();
 
@@ -32,13 +32,13 @@ async function start(...settings: Parameters<typeof startRelay>) {
   return relay;
 }
 
-test("mail is announced to its recipient, and nobody else can forge the notification", async () => {
+test("the recipient is notified of new mail, and nobody else can forge the notification", async () => {
   const relay = await start();
   const [alice, bob, onMail] = [await relay.join("alice"), await relay.join("bob"), vi.fn()];
   bob.server.onMail(onMail);
   const { method, target, fields } = mailNotificationHead;
-  await alice.ask(bob.address, { method, target, headers: new Map(fields) });
-  await call(bob.address, { method, path: target, headers: Object.fromEntries(fields) });
+  await alice.fetchText(bob.address, { method, target, headers: new Map(fields) });
+  await httpRequest(bob.address, { method, path: target, headers: Object.fromEntries(fields) });
   expect(onMail).not.toHaveBeenCalled();
 
   await allowSenders(bob.server, "alice");
@@ -46,7 +46,7 @@ test("mail is announced to its recipient, and nobody else can forge the notifica
   await send(alice.server, ...Array.from({ length: 10 }, () => mailTo("bob", { sealed })));
   await until(() => onMail.mock.calls.length > 0);
   expect(await takeMail(bob.server)).toHaveLength(10);
-  expect(await append(bob.server, "no base64")).toEqual(refuse("invalid"));
+  expect(await append(bob.server, "no base64")).toEqual(err("invalid"));
 });
 
 test("the directory reports every name that another key could not claim", async () => {
@@ -54,11 +54,11 @@ test("the directory reports every name that another key could not claim", async 
   const { server } = await relay.join("alice");
   await relay.announce({ gopher: "127.0.0.1:1" });
   expect(await server.request("directory.owners", { names: ["alice", "gopher", "free"] })).toEqual(
-    accept(["alice", "gopher"].map((name) => ({ name, publicKey: keyOf(name) }))),
+    ok(["alice", "gopher"].map((name) => ({ name, publicKey: keyOf(name) }))),
   );
 });
 
-test("a synced copy survives a restart, but not --sync off", async () => {
+test("synced data survives a restart, but not --sync off", async () => {
   const options = ["--data-dir", newFolder()];
   const data = "A".repeat(apiLimits.segmentBytes);
   const first = await start(options);
@@ -68,26 +68,26 @@ test("a synced copy survives a restart, but not --sync off", async () => {
   expect(await readSegments((await second.join("alice")).server)).toEqual([data]);
   await second.stop();
   const { server } = await (await start([...options, "--sync", "off"])).join("alice");
-  expect(await server.request("sync.list", {})).toEqual(refuse("unsupported"));
+  expect(await server.request("sync.list", {})).toEqual(err("unsupported"));
   await unwrap(allowSenders(server));
 });
 
-test("a hostile server that has relayed the challenge can neither make nor replay requests", async () => {
+test("a man in the middle who has relayed the challenge can neither forge nor replay requests", async () => {
   const relay = await start();
   const { server } = await relay.join("alice");
   await unwrap(append(server, "mine"));
   const params = { id: newId(), data: "gone", replaces: await segmentIds(server) };
 
-  // The intermediary has alice's answer to the challenge, and so a tunnel in her name.
+  // The intermediary has alice's response to the challenge, and therefore a tunnel in her name.
   const openTunnel = async () => {
-    const { say, frames, session } = await relay.openRawTunnel("alice");
+    const { sendFrames, frames, session } = await relay.openRawTunnel("alice");
     const encryptAs = (owner: string, message: unknown) =>
       deriveClientCipher(seedOf(owner), Buffer.from(session, "base64"))?.encryptRequest(
         1,
         message,
       ) ?? new Uint8Array();
     const submit = async (id: number, bytes: Uint8Array) => {
-      say(requestFrame(id, apiRequestHead(1), bytes));
+      sendFrames(requestFrame(id, apiRequestHead(1), bytes));
       return (await until(() => frames.find((frame) => frame.id === id))).type;
     };
     return { encryptAs, submit };
@@ -106,7 +106,7 @@ test("a name that cannot be stored is not granted", async () => {
   mkdirSync(join(folder, "store"));
   writeFileSync(join(folder, "store", "names"), "a file in place of the table's folder");
   const relay = await start(["--data-dir", folder]);
-  expect((await relay.shakeHands("alice")).outcome).toBe(
+  expect((await relay.handshake("alice")).outcome).toBe(
     "1013 the server cannot store your name right now",
   );
   rmSync(join(folder, "store", "names"));
@@ -121,7 +121,7 @@ test("a flood of 160 KB mail requests fits into a small heap, and newcomers are 
   const names = Array.from({ length: 12 }, (_, index) => `eve-${index}`);
   const eves = await Promise.all(names.map((name) => relay.join(name, { from: attacker })));
   for (const { server } of eves) await unwrap(allowSenders(server, ...names));
-  // 115 MB in total.
+  // The flood totals 115 MB, which is more than the heap.
   const flood = names.flatMap((name) => {
     const mail = mailTo(name, { sealed });
     const newMails = () => Array.from({ length: 10 }, () => ({ ...mail, id: newId() }));
@@ -138,10 +138,10 @@ test("a flood of 160 KB mail requests fits into a small heap, and newcomers are 
   expect(await send(server, mailTo("alice"))).toEqual(["sent"]);
   expectBoundedMemory(relay.server);
   for (const { client } of eves) client.stop();
-  await until(async () => (await relay.metric("held_bytes")) < 64 * 1024);
+  await until(async () => (await relay.metric("buffered_bytes")) < 64 * 1024);
 });
 
-test("names, villages, mailboxes and waiting mail of version 0.2 keep working in a folder", async () => {
+test("names, villages, mailboxes and pending mail of version 0.2 keep working in a data folder", async () => {
   const folder = newFolder();
   await writeLegacyData(
     createFolderStore({ folder: join(folder, "store"), clock: createSystemClock(), log: () => {} }),

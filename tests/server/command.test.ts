@@ -1,20 +1,24 @@
-/** The command: options, environment, configuration file, errors at the start, and signals. */
+/**
+ * Tests the server's command line: options, environment, configuration file, startup errors and
+ * signals.
+ */
 import { cpSync, existsSync, readFileSync, symlinkSync, writeFileSync } from "node:fs";
 import { networkInterfaces } from "node:os";
 import { join, resolve } from "node:path";
 import { expect, test } from "vitest";
-import { foldersForFile, refusalOf, residentsOf, serverForTest } from "./support/fixtures.ts";
+import { foldersForFile, residentsOf, serverForTest, startupErrorOf } from "./support/fixtures.ts";
 import { joinPlaza, openWebSocket } from "./support/plaza-client.ts";
 import { buildFolder, freeRange, runServer } from "./support/server.ts";
 import { getText, rawSocket, statusAt } from "./support/web-client.ts";
 
 const newFolder = foldersForFile();
 
-test("--help names every option", async () => {
+test("--help lists every option", async () => {
   const options =
     `port host lan tls-cert tls-key public-url origin embed-on trust-proxy plaza plaza-user
-    plaza-pass plaza-insecure plaza-tcp residents souls memory-mode transport read-only calm-residents
-    quiet-hours memories dump mesh-ports mesh-host mesh-domain mesh-port allow-egress nats api
+    plaza-pass plaza-insecure plaza-tcp residents souls memory-mode transport read-only passive-residents
+    quiet-hours persist-residents import-events export-events
+    mesh-ports mesh-host mesh-domain mesh-port allow-egress nats api
     village-size metrics config verbose version help`.split(/\s+/);
   const { code, stdout } = await runServer(["--help"]);
   expect(code).toBe(0);
@@ -39,30 +43,30 @@ test.each([
   ["--mesh-ports 7500-7600 --mesh-domain relay.example", "--mesh-domain"],
   ["--api 0", "--api"],
   ["--config /nowhere/nara.json", "/nowhere/nara.json"],
-  ["--memories /nowhere/in.jsonl", "/nowhere/in.jsonl"],
-  ["--dump /nowhere/out.jsonl", "/nowhere/out.jsonl"],
+  ["--import-events /nowhere/in.jsonl", "/nowhere/in.jsonl"],
+  ["--export-events /nowhere/out.jsonl", "/nowhere/out.jsonl"],
   ["--plaza mqtt://127.0.0.1:2", "127.0.0.1:2"],
-])("with %s the server does not start, and names %s", async (line, named) => {
-  expect(await refusalOf(line)).toContain(named);
+])("with %s the server fails to start, and the error mentions %s", async (line, named) => {
+  expect(await startupErrorOf(line)).toContain(named);
 });
 
-test("a wrong value in the environment is refused with the name of its variable", async () => {
+test("an invalid environment variable is rejected by name", async () => {
   const env = { NARA_TAB_TRANSPORT: "pigeons" };
-  expect(await refusalOf("", { env })).toContain("NARA_TAB_TRANSPORT");
+  expect(await startupErrorOf("", { env })).toContain("NARA_TAB_TRANSPORT");
 });
 
-test("an unknown name in the configuration file is refused", async () => {
+test("an unknown key in the configuration file is rejected", async () => {
   const file = join(newFolder(), "nara.json");
   writeFileSync(file, '{"colour": "red"}');
-  expect(await refusalOf(`--config ${file}`)).toContain("colour");
+  expect(await startupErrorOf(`--config ${file}`)).toContain("colour");
 });
 
-test("a port in use is refused with the option to change, and no souls are stored", async () => {
+test("if a port is in use, the error names the option to change, and no souls are stored", async () => {
   const { port } = await serverForTest();
   const souls = join(newFolder(), "souls");
-  expect(await refusalOf(`--port ${port} --residents 1 --souls ${souls}`)).toContain("--port");
+  expect(await startupErrorOf(`--port ${port} --residents 1 --souls ${souls}`)).toContain("--port");
   expect(existsSync(souls)).toBe(false);
-  expect(await refusalOf(`--plaza-tcp ${port}`)).toContain("--plaza-tcp");
+  expect(await startupErrorOf(`--plaza-tcp ${port}`)).toContain("--plaza-tcp");
 });
 
 test("a server without a built page does not start", async () => {
@@ -70,14 +74,17 @@ test("a server without a built page does not start", async () => {
   cpSync(join(buildFolder, "server"), join(build, "server"), { recursive: true });
   writeFileSync(join(build, "package.json"), '{"type": "module"}');
   symlinkSync(resolve("node_modules"), join(build, "node_modules"));
-  expect(await refusalOf("", { build })).toMatch(/built|build/);
+  expect(await startupErrorOf("", { build })).toMatch(/built|build/);
 });
 
-test("the command line replaces the environment, which replaces the configuration file", async () => {
+test("the command line overrides the environment, which overrides the configuration file", async () => {
   const folder = newFolder();
   const { first } = await freeRange();
   const config = {
-    ...{ port: first, residents: 3, metrics: true, souls: "beside-config" },
+    port: first,
+    residents: 3,
+    metrics: true,
+    souls: "beside-config",
     "public-url": ["https://one.example", "https://two.example"],
   };
   writeFileSync(join(folder, "nara.json"), JSON.stringify(config));
@@ -93,7 +100,7 @@ test("the command line replaces the environment, which replaces the configuratio
   expect(existsSync(join(folder, "beside-config"))).toBe(true);
 });
 
-test("with PORT the server opens only that port, and accepts any name behind a proxy with HTTPS", async () => {
+test("with PORT the server opens only that port, and accepts any host name behind an HTTPS proxy", async () => {
   const { first } = await freeRange();
   const server = await serverForTest("--host 127.0.0.1 --metrics", {
     env: { PORT: String(first) },
@@ -114,7 +121,7 @@ test("--lan prints an address for phones, or says that there is no network", asy
   const addresses = Object.values(networkInterfaces())
     .flatMap((ofInterface) => ofInterface ?? [])
     .filter(({ family, internal }) => family === "IPv4" && !internal);
-  if (addresses.length === 0) return expect(await refusalOf("--lan")).toContain("--lan");
+  if (addresses.length === 0) return expect(await startupErrorOf("--lan")).toContain("--lan");
   const server = await serverForTest("--lan --plaza-tcp off --mesh-ports off");
   const urls = addresses.map(({ address }) => `http://${address}:${server.port}/`);
   expect(urls.filter((url) => !server.stdout().includes(url))).toEqual([]);
@@ -129,8 +136,8 @@ test.each(["SIGINT", "SIGTERM"] as const)(
     await expect(fetch(`http://127.0.0.2:${server.port}/`)).rejects.toThrow();
     const page = await joinPlaza(server, "page", { filter: "nara/plaza/chau" });
     const tool = await joinPlaza(server, "tool", { at: "tcp", filter: "nara/plaza/hey_there" });
-    await tool.hear("hey-there");
-    // Neither of these may delay the end.
+    await tool.waitForMessage("hey-there");
+    // Neither an unfinished request nor an idle MQTT connection may delay the shutdown.
     const stuck = [server.port, server.mqttPort].map((port) => rawSocket(port, "127.0.0.3", true));
     stuck[0]?.write(getText("/").slice(0, -2));
     await page.ping();

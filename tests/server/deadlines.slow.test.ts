@@ -1,4 +1,4 @@
-/** What the page's port, the plaza and the residents do only after real seconds. */
+/** Tests the timeouts and timers of the HTTP port, the plaza and the residents, in real time. */
 import { readFileSync } from "node:fs";
 import { test, vi } from "vitest";
 import { startTestBroker } from "../../src/adapters/plaza/testing/test-broker.ts";
@@ -31,16 +31,16 @@ const timeIn = (hours: number) =>
   new Date(Date.now() + hours * 3_600_000).toISOString().slice(11, 16);
 const server = await serverForFile("--residents 1 --api 0");
 const lively = await serverForFile("--residents 3 --api 0");
-const calm = await serverForFile("--residents 3 --api 0 --calm-residents");
+const passive = await serverForFile("--residents 3 --api 0 --passive-residents");
 const quiet = await serverForFile(`--residents 3 --quiet-hours ${timeIn(-1)}-${timeIn(1)}`, {
   env: { TZ: "UTC" },
 });
 const secure = await serverForFile(`--tls-cert ${certFile} --tls-key ${keyFile}`);
-const joined = await serverForFile(`--plaza ${broker.tcpUrl} --residents 1`);
+const external = await serverForFile(`--plaza ${broker.tcpUrl} --residents 1`);
 const apiPort = apiPortsOf(server)[0] ?? 0;
 const upload = `PUT /rendezvous/${"0".repeat(64)} HTTP/1.1\r\nHost: 127.0.0.1\r\nContent-Length: 9\r\n\r\n`;
 
-test.concurrent("connections that stop half-way are closed, but quiet streams stay open", async ({
+test.concurrent("stalled connections time out, but idle event streams stay open", async ({
   expect,
 }) => {
   const news = await watch(server, "/embed/erin/news");
@@ -71,16 +71,18 @@ test.concurrent("connections that stop half-way are closed, but quiet streams st
   expect([news.status, events.status]).toEqual([200, 200]);
 });
 
-test.concurrent("a head that arrives byte by byte for ever is closed", async ({ expect }) => {
+test.concurrent("a request head that never ends and arrives byte by byte (Slowloris) times out", async ({
+  expect,
+}) => {
   const socket = rawSocket(server.port, "127.9.0.2");
   socket.write(`${getText("/").slice(0, -2)}X: `);
   const drip = setInterval(() => socket.write("x"), 500);
-  const answer = await textUntilClosed(socket);
+  const response = await textUntilClosed(socket);
   clearInterval(drip);
-  expect(answer).not.toContain(" 200 ");
+  expect(response).not.toContain(" 200 ");
 });
 
-test.concurrent("the server lets go of a refused client that never closes its side", async ({
+test.concurrent("the server destroys the socket of a rejected client that never closes its side", async ({
   expect,
 }) => {
   const starts = [
@@ -94,7 +96,7 @@ test.concurrent("the server lets go of a refused client that never closes its si
     socket.write(text);
     return socket;
   });
-  // Only a write shows that the other side is gone.
+  // A half-open socket notices that the server has destroyed its side only when it writes.
   await eventually(() => {
     for (const socket of sockets) if (socket.readableEnded) socket.write("x");
     expect(sockets.map(({ destroyed }) => destroyed)).not.toContain(false);
@@ -108,64 +110,72 @@ test.concurrent("a renewed certificate is used without a restart", async ({ expe
   await expect.poll(status, { timeout: 150_000, interval: 1000 }).toBe(200);
 });
 
-test.concurrent("pages and the log are told when a joined plaza is lost", async ({ expect }) => {
-  const page = await joinPlaza(joined, "page", { filter: "nara/#" });
+test.concurrent("the loss of an external broker is reported to pages and logged", async ({
+  expect,
+}) => {
+  const page = await joinPlaza(external, "page", { filter: "nara/#" });
   await eventually(() => expect(broker.seen()).not.toEqual([]));
   await broker.stop();
   const { code, reason } = await page.closed;
   expect([1012, 4502]).toContain(code);
   expect(reason).toMatch(/\w/);
-  await eventually(() => expect(joined.stderr()).toContain("plaza"));
-  expect(await statusAt(joined, "/")).toBe(200);
+  await eventually(() => expect(external.stderr()).toContain("plaza"));
+  expect(await statusAt(external, "/")).toBe(200);
 });
 
-test.concurrent("a village says chau for a reader who has disappeared, but not for one who is back", async ({
+test.concurrent("a website village publishes the last will of a guest who has disappeared, but not of one who has reconnected", async ({
   expect,
 }) => {
-  const way = { at: "/mqtt/blog.example" };
-  const watcher = await joinPlaza(server, "watcher", { ...way, filter: "nara/plaza/chau" });
-  const leaveChau = async (name: string, seed = name) => {
-    const reader = await joinPlaza(server, name, way);
-    reader.publish("chau", signerNamed(name, seed).chau(nowNs()));
-    await reader.ping();
-    return reader;
+  const route = { at: "/mqtt/blog.example" };
+  const watcher = await joinPlaza(server, "watcher", { ...route, filter: "nara/plaza/chau" });
+  const setLastWill = async (name: string, seed = name) => {
+    const guest = await joinPlaza(server, name, route);
+    guest.publish("chau", signerNamed(name, seed).chau(nowNs()));
+    await guest.ping();
+    return guest;
   };
-  (await leaveChau("back")).cut();
+  (await setLastWill("back")).terminate();
   await watcher.ping();
-  await leaveChau("back");
-  (await leaveChau("gone")).cut();
-  await leaveChau("gone", "another key");
-  await watcher.hear('"emitter":"gone"');
+  await setLastWill("back");
+  (await setLastWill("gone")).terminate();
+  await setLastWill("gone", "another key");
+  await watcher.waitForMessage('"emitter":"gone"');
   expect(watcher.texts()).toHaveLength(1);
 });
 
-/** Greets the residents as a new browser nara, and follows what they do. */
-async function visit(home: StartedServer) {
-  const carol = await joinPlaza(home, "carol", { at: "tcp", filter: "nara/plaza/hey_there" });
+/** Announces a new browser nara to the residents, and records what the residents do. */
+async function visit(target: StartedServer) {
+  const carol = await joinPlaza(target, "carol", { at: "tcp", filter: "nara/plaza/hey_there" });
   await carol.subscribe("nara/plaza/social");
-  for (const resident of residentsOf(home)) await carol.hear("hey-there", resident);
-  const streams = await Promise.all(apiPortsOf(home).map((port) => watch({ port }, "/events")));
+  for (const resident of residentsOf(target)) await carol.waitForMessage("hey-there", resident);
+  const streams = await Promise.all(apiPortsOf(target).map((port) => watch({ port }, "/events")));
   carol.publish("nara/plaza/hey_there", signerNamed("carol").heyThere(nowNs()));
   carol.publish("nara/newspaper/carol", signerNamed("carol").newspaper("", 0, "", browserBadge));
   const events = () => streams.flatMap((stream) => stream.text().split("\n"));
   const isOfResidents = (line: string) =>
-    residentsOf(home).filter((name) => line.includes(name)).length > 1;
+    residentsOf(target).filter((name) => line.includes(name)).length > 1;
   return {
     ...carol,
     wavesOfResidents: () => events().filter((line) => line.includes("👋") && isOfResidents(line)),
   };
 }
 
-test.concurrent("residents welcome a newcomer unless they are quiet, and wave at each other unless they are calm", {
+test.concurrent("residents welcome a newcomer except in quiet hours, and wave at each other unless they are passive", {
   timeout: 200_000,
 }, async ({ expect }) => {
-  const [atLively, atCalm, atQuiet] = await Promise.all([visit(lively), visit(calm), visit(quiet)]);
-  await Promise.all([atLively, atCalm].map((carol) => carol.hear('"tease"', '"target":"carol"')));
-  // It is the second turn after the first minute.
+  const [atLively, atPassive, atQuiet] = await Promise.all([
+    visit(lively),
+    visit(passive),
+    visit(quiet),
+  ]);
+  await Promise.all(
+    [atLively, atPassive].map((carol) => carol.waitForMessage('"tease"', '"target":"carol"')),
+  );
+  // The wave is the residents' second turn after the first minute, hence the long timeout.
   await vi.waitFor(() => expect(atLively.wavesOfResidents()).not.toEqual([]), {
     timeout: 160_000,
     interval: 1000,
   });
-  expect(atCalm.wavesOfResidents()).toEqual([]);
+  expect(atPassive.wavesOfResidents()).toEqual([]);
   expect(atQuiet.texts().join()).not.toContain('"target":"carol"');
 });

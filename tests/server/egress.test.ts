@@ -1,4 +1,7 @@
-/** Promise 3: the server calls no address outside its egress rules, and distrusts answers from outside. */
+/**
+ * Tests the SSRF protection (promise 3 of docs/explanation/threat-model.md): the server connects to
+ * no address outside its egress rules, and treats responses from other hosts as untrusted.
+ */
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -6,12 +9,12 @@ import { text } from "node:stream/consumers";
 import { afterAll, beforeAll, beforeEach, describe, expect, onTestFinished, test } from "vitest";
 import { startHttpPeer, startRawPeer } from "./support/peers.ts";
 import {
+  clientIpOf,
   heyThereOf,
   type JoinedNara,
-  pingAnswerOf,
+  pingResponseOf,
   type RunningRelay,
   requestFrame,
-  sourceOf,
   startRelay,
   until,
 } from "./support/relay.ts";
@@ -56,9 +59,12 @@ describe("with public addresses", () => {
     "zone.example": ["fe80::1%lo"],
     "public-zone.example": ["2606:4700::1111%eth0"],
   };
-  /** One server stands for all other machines. It answers `/ping` by the `Host` of the request. */
+  /**
+   * One HTTP server stands in for all other hosts. Its `/ping` response depends on the `Host`
+   * header.
+   */
   let internet: Awaited<ReturnType<typeof startHttpPeer>>;
-  const pingAnswers = new Map<string, string>();
+  const pingResponses = new Map<string, string>();
   const startOnFakeInternet = (options: readonly string[]) => {
     const networks = ["8.8.8.8/24", "2600:1f18::7/64"];
     const laterNames = { "changing.example": ["10.0.0.1"] };
@@ -69,35 +75,34 @@ describe("with public addresses", () => {
       nodeOptions: ["--import", new URL("support/fake-internet.mjs", import.meta.url).href],
     });
   };
-  const nameAt = (address: string): string => `nara-${sourceOf(address).replaceAll(".", "-")}`;
+  const nameAt = (address: string): string => `nara-${clientIpOf(address).replaceAll(".", "-")}`;
   const announce = (addresses: readonly string[], at = relay) =>
     at.announce(Object.fromEntries(addresses.map((address) => [nameAt(address), address])));
   const expectForbidden = async (addresses: readonly string[], caller = mallory): Promise<void> => {
-    for (const address of addresses) expect(await caller.ask(address), address).toBe(forbidden);
+    for (const address of addresses)
+      expect(await caller.fetchText(address), address).toBe(forbidden);
     expect(logged("connect")).toEqual([]);
   };
 
   beforeAll(async () => {
     internet = await startHttpPeer(undefined, (host) => {
       return (
-        pingAnswers.get(host) ?? pingAnswerOf(nameAt(/:\d+$/.test(host) ? host : `${host}:80`))
+        pingResponses.get(host) ?? pingResponseOf(nameAt(/:\d+$/.test(host) ? host : `${host}:80`))
       );
     });
     relay = await startOnFakeInternet([
       ...noPorts,
       ...["--public-url", "https://relay.example,https://1.0.0.1,https://[2600::2]:8443"],
-      ...[
-        "--allow-egress",
-        "listed.example:7433,10.2.0.0/16,192.168.1.9",
-        "--allow-egress",
-        "fd12::/16",
-      ],
+      "--allow-egress",
+      "listed.example:7433,10.2.0.0/16,192.168.1.9",
+      "--allow-egress",
+      "fd12::/16",
     ]);
   });
   beforeEach(async (context) => {
     await joinAsNewNara(context);
     writeFileSync(log, "");
-    internet.asked.length = 0;
+    internet.requests.length = 0;
   });
   afterAll(async () => {
     await relay.stop();
@@ -105,18 +110,19 @@ describe("with public addresses", () => {
     rmSync(folder, { recursive: true });
   });
 
-  test("announced public addresses can be called", async () => {
+  test("announced public addresses are reachable", async () => {
     const hosts = words(`1.1.1.1 100.63.255.255 100.128.0.0 172.32.0.1 223.255.255.255 9.9.9.10
       2606:4700::1111 2600:9999::2 2600:1f18:0:1::1 ::ffff:808:404 64:ff9b::808:404 public.example`);
     const addresses = [...hosts.map(atMeshPort), "1.1.1.1:80", "1.1.1.1:443"];
     await announce(addresses);
-    for (const address of addresses) expect(await mallory.ask(address), address).toBe("200 hello");
+    for (const address of addresses)
+      expect(await mallory.fetchText(address), address).toBe("200 hello");
     expect(logged("connect")).toContain("8.8.4.4 7433");
     expect(await relay.metric("egress_requests_total")).toBeGreaterThan(0);
     expect(await relay.metric("egress_bytes_total")).toBeGreaterThan(0);
   });
 
-  test("addresses that no nara announced cannot be called, and their names are not looked up", async () => {
+  test("addresses that no nara has announced are blocked, and their names are not resolved", async () => {
     await announce(["4.4.4.4:7433"]);
     await expectForbidden([
       internet.address,
@@ -156,7 +162,7 @@ describe("with public addresses", () => {
       ),
     ],
     [
-      "IPv6 addresses that lead to private ones",
+      "IPv6 addresses that embed private IPv4 addresses",
       words("::7f00:1 ::ffff:a00:1 64:ff9b::a9fe:a9fe 64:ff9b:1::1 2001::1 2002:7f00:1::").map(
         atMeshPort,
       ),
@@ -173,12 +179,12 @@ describe("with public addresses", () => {
       "addresses of --public-url",
       words("9.9.9.9 2600:9999::1 alias.example 1.0.0.1 2600::2").map(atMeshPort),
     ],
-  ])("%s cannot be called, even if they are announced", async (_, addresses) => {
+  ])("%s are blocked, even if they are announced", async (_, addresses) => {
     await announce(addresses);
     await expectForbidden(addresses);
   });
 
-  test("an announced loopback or metadata address cannot be called in any notation", async () => {
+  test("an announced loopback or metadata address is blocked in every notation", async () => {
     const withPort = (hosts: string) => words(hosts).map((host) => `${host}:${internet.port}`);
     const announced = [
       ...withPort("127.0.0.1 [::ffff:7f00:1] [64:ff9b::7f00:1]"),
@@ -194,7 +200,7 @@ describe("with public addresses", () => {
   test("invalid addresses and unknown hosts are unreachable", async () => {
     await announce(["nowhere.example:7433"]);
     for (const address of words("nowhere.example:7433 a:0 a:70000 [::1 ::1 1.2.3.4.5:1")) {
-      expect(await mallory.ask(address), address).toMatch(/^unreachable/);
+      expect(await mallory.fetchText(address), address).toMatch(/^unreachable/);
     }
     expect(logged("connect")).toEqual([]);
   });
@@ -202,83 +208,87 @@ describe("with public addresses", () => {
   test.each([
     ["--mesh-host", "mesh.example", "9.9.8.8", "--mesh-ports"],
     ["--mesh-domain", "mesh.example", "9.9.8.8", "--mesh-port"],
-  ])("the public address of %s cannot be called", async (option, value, own, portOption) => {
+  ])("the public address of %s is blocked", async (option, value, own, portOption) => {
     const { first, last } = await freeRange();
     const ports = portOption === "--mesh-port" ? `${first}` : `${first}-${last}`;
     const other = await forThisTest(startOnFakeInternet([option, value, portOption, ports]));
     await announce([`${own}:9000`, "11.0.1.1:9000"], other);
     const caller = await other.join("mallory");
     await expectForbidden([`${own}:9000`], caller);
-    expect(await caller.ask("11.0.1.1:9000")).toBe("200 hello");
+    expect(await caller.fetchText("11.0.1.1:9000")).toBe("200 hello");
   });
 
-  test("the relay connects to the address that it checked, even if the name changes", async () => {
+  test("the relay connects to the address that it validated, which prevents DNS rebinding", async () => {
     await announce(["changing.example:7433"]);
-    expect(await mallory.ask("changing.example:7433")).toBe("200 hello");
-    await mallory.ask("changing.example:7433");
+    expect(await mallory.fetchText("changing.example:7433")).toBe("200 hello");
+    await mallory.fetchText("changing.example:7433");
     expect(new Set(logged("connect"))).toEqual(new Set(["8.8.4.5 7433"]));
   });
 
   test.each([
-    ["is no nara", "5.5.5.1:7433", "<html>no nara</html>"],
-    ["has another key", "5.5.5.2:7433", pingAnswerOf(nameAt("5.5.5.2:7433"), "other")],
-    ["has another name", "5.5.5.3:7433", pingAnswerOf("other", nameAt("5.5.5.3:7433"))],
+    ["is not a nara", "5.5.5.1:7433", "<html>no nara</html>"],
+    ["has another key", "5.5.5.2:7433", pingResponseOf(nameAt("5.5.5.2:7433"), "other")],
+    ["has another name", "5.5.5.3:7433", pingResponseOf("other", nameAt("5.5.5.3:7433"))],
   ])(
     "an announced server that %s receives one /ping and nothing else",
     async (_, address, ping) => {
-      pingAnswers.set(address, ping);
+      pingResponses.set(address, ping);
       await announce([address]);
       for (const request of [
         {},
         { method: "POST", target: "/dm", body: Buffer.from("x") },
         { target: "/ping" },
       ]) {
-        expect(await mallory.ask(address, request)).toMatch(/^unreachable/);
+        expect(await mallory.fetchText(address, request)).toMatch(/^unreachable/);
       }
-      expect(internet.asked).toEqual([`${address} /ping`]);
+      expect(internet.requests).toEqual([`${address} /ping`]);
     },
   );
 
-  test("--allow-egress opens the listed hosts and ranges without a hey_there, and no others", async () => {
+  test("--allow-egress allows the listed hosts and ranges without a hey_there, and no others", async () => {
     await expectForbidden(
       words("listed.example:7434 10.1.1.1:7433 10.3.0.1:7433 192.168.1.10:7433 [fd13::1]:7433"),
     );
     for (const address of words(
       "listed.example:7433 10.2.9.9:22 [::ffff:a02:1]:7433 192.168.1.9:9000 [fd12::1]:7433",
     )) {
-      expect(await mallory.ask(address), address).toBe("200 hello");
+      expect(await mallory.fetchText(address), address).toBe("200 hello");
     }
   });
 
-  test("a new nara cannot take the name of one that answers at its announced address", async () => {
+  test("a new nara cannot claim the name of one that responds at its announced address", async () => {
     await announce(["6.6.6.6:7433"]);
     const name = nameAt("6.6.6.6:7433");
-    const { outcome } = await relay.shakeHands(name, { keyOwner: "mallory" });
+    const { outcome } = await relay.handshake(name, { keyOwner: "mallory" });
     expect(outcome).toBe(`1008 the name ${name} belongs to another key here`);
-    expect((await relay.shakeHands(name)).outcome).toContain('"address"');
+    expect((await relay.handshake(name)).outcome).toContain('"address"');
   });
 });
 
 test.each([
   ["127.0.0.1:9001", "--allow-egress 127.0.0.0/8"],
   ["192.168.1.7:7433", "--allow-egress 192.168.1.7:7433"],
-])("the first refused call to %s explains %s, and later ones do not", async (address, hint) => {
-  const { first, last } = await freeRange();
-  const own = await forThisTest(startRelay(["--mesh-ports", `${first}-${last}`]));
-  const alice = await own.join("alice");
-  // The option would not help with a metadata address, or with a nara of this server that has left.
-  for (const to of ["169.254.169.254:80", `127.0.0.1:${last}`, address, "10.0.0.7:7433"]) {
-    expect(await alice.ask(to)).not.toMatch(/^200/);
-  }
-  await own.stop();
-  expect(own.server.stderr().match(/--allow-egress \S*\d/g)).toEqual([hint]);
-});
+])(
+  "the first blocked request to %s logs the hint %s, and later ones log nothing",
+  async (address, hint) => {
+    const { first, last } = await freeRange();
+    const own = await forThisTest(startRelay(["--mesh-ports", `${first}-${last}`]));
+    const alice = await own.join("alice");
+    // The first two get no hint, because the option would not help with a metadata address or with a
+    // nara of this server that has left.
+    for (const to of ["169.254.169.254:80", `127.0.0.1:${last}`, address, "10.0.0.7:7433"]) {
+      expect(await alice.fetchText(to)).not.toMatch(/^200/);
+    }
+    await own.stop();
+    expect(own.server.stderr().match(/--allow-egress \S*\d/g)).toEqual([hint]);
+  },
+);
 
 describe("with --allow-egress 127.0.0.1", () => {
   const ok = "HTTP/1.1 200 OK\r\n";
   const chunked = `${ok}Transfer-Encoding: chunked\r\n\r\n`;
-  const startPeerThatSays = (answer: string) =>
-    forThisTest(startRawPeer((socket) => socket.end(answer, "latin1")));
+  const startPeerRespondingWith = (response: string) =>
+    forThisTest(startRawPeer((socket) => socket.end(response, "latin1")));
   beforeAll(async () => {
     relay = await startRelay([...noPorts, "--allow-egress", "127.0.0.1"]);
   });
@@ -286,11 +296,11 @@ describe("with --allow-egress 127.0.0.1", () => {
   afterAll(() => relay.stop());
 
   test("method, path, query, bodies and the headers of the protocol are forwarded unchanged", async () => {
-    const heard: unknown[] = [];
+    const received: unknown[] = [];
     const peer = await forThisTest(
       startHttpPeer(async (request, response) => {
         const { host, connection, ...headers } = request.headers;
-        heard.push(request.method, request.url, headers, await text(request));
+        received.push(request.method, request.url, headers, await text(request));
         response.writeHead(403, { "X-Nara-Signature": "abc=" }).end("no\0\n");
       }),
     );
@@ -299,7 +309,7 @@ describe("with --allow-egress 127.0.0.1", () => {
       .set("x-nara-name", "zoë")
       .set("content-type", "a/b");
     const target = "/dm?target=x%20y&z";
-    const answer = await mallory.send(peer.address, {
+    const result = await mallory.send(peer.address, {
       method: "POST",
       target,
       headers,
@@ -310,26 +320,28 @@ describe("with --allow-egress 127.0.0.1", () => {
       "content-type": "a/b",
       "x-nara-name": Buffer.from("zoë").toString("latin1"),
     };
-    expect(heard).toEqual(["POST", target, sent, "{\0}\r\n"]);
-    expect(answer).toMatchObject({
+    expect(received).toEqual(["POST", target, sent, "{\0}\r\n"]);
+    expect(result).toMatchObject({
       value: { status: 403, body: new TextEncoder().encode("no\0\n") },
     });
-    expect(answer.ok && answer.value.headers.get("x-nara-signature")).toBe("abc=");
+    expect(result.ok && result.value.headers.get("x-nara-signature")).toBe("abc=");
   });
 
   test("a nara's first /ping is sent once, and later requests need no further check", async () => {
-    const { address, asked } = await forThisTest(startHttpPeer());
-    expect(await mallory.ask(address, { target: "/ping" })).toBe(`200 ${pingAnswerOf("peer")}`);
-    expect(await mallory.ask(address)).toBe("200 hello");
-    expect(asked).toEqual([`${address} /ping`, `${address} /coordinates`]);
+    const { address, requests } = await forThisTest(startHttpPeer());
+    expect(await mallory.fetchText(address, { target: "/ping" })).toBe(
+      `200 ${pingResponseOf("peer")}`,
+    );
+    expect(await mallory.fetchText(address)).toBe("200 hello");
+    expect(requests).toEqual([`${address} /ping`, `${address} /coordinates`]);
   });
 
-  test("requests that wait for the same target share one /ping", async () => {
-    const { address, asked } = await forThisTest(startHttpPeer());
-    expect(await Promise.all([1, 2, 3].map(() => mallory.ask(address)))).toEqual(
+  test("concurrent requests to the same target share one /ping", async () => {
+    const { address, requests } = await forThisTest(startHttpPeer());
+    expect(await Promise.all([1, 2, 3].map(() => mallory.fetchText(address)))).toEqual(
       Array(3).fill("200 hello"),
     );
-    expect(asked.filter((line) => line.endsWith("/ping"))).toHaveLength(1);
+    expect(requests.filter((line) => line.endsWith("/ping"))).toHaveLength(1);
   });
 
   test.each([
@@ -341,17 +353,19 @@ describe("with --allow-egress 127.0.0.1", () => {
     ["GET", `/ping?${"x".repeat(10_000)}`],
   ])("a request that is not part of the protocol is not sent (%s, %#)", async (method, target) => {
     const peer = await forThisTest(startHttpPeer());
-    expect(await mallory.ask(peer.address, { method, target })).toBe(forbidden);
-    expect(peer.asked).toEqual([]);
+    expect(await mallory.fetchText(peer.address, { method, target })).toBe(forbidden);
+    expect(peer.requests).toEqual([]);
   });
 
   test("the relay does not follow redirects", async () => {
     const inside = await forThisTest(startHttpPeer());
     const redirect = `HTTP/1.1 307 There\r\nLocation: http://${inside.address}/ping\r\n\r\nthere`;
-    expect(await mallory.ask((await startPeerThatSays(redirect)).address)).toBe("307 there");
+    expect(await mallory.fetchText((await startPeerRespondingWith(redirect)).address)).toBe(
+      "307 there",
+    );
     const redirectsPing = await forThisTest(startRawPeer(() => {}, redirect));
-    expect(await mallory.ask(redirectsPing.address)).toMatch(/^unreachable/);
-    expect(inside.asked).toEqual([]);
+    expect(await mallory.fetchText(redirectsPing.address)).toMatch(/^unreachable/);
+    expect(inside.requests).toEqual([]);
   });
 
   test.each([
@@ -368,37 +382,39 @@ describe("with --allow-egress 127.0.0.1", () => {
     ["a control character", `${ok}X-Nara-Name: a\0b\r\nContent-Length: 0\r\n\r\n`],
     ["a huge head", `${ok}X-Nara-Name: ${"x".repeat(70_000)}\r\n\r\n`],
     ["an upgrade", "HTTP/1.1 101 Switching Protocols\r\nConnection: Upgrade\r\nUpgrade: x\r\n\r\n"],
-    ["an interim answer", `HTTP/1.1 100 Continue\r\n\r\n${ok}Content-Length: 0\r\n\r\n`],
+    ["an interim response", `HTTP/1.1 100 Continue\r\n\r\n${ok}Content-Length: 0\r\n\r\n`],
     ["an invalid status", "HTTP/1.1 999999 What\r\n\r\n"],
     ["another protocol", "SSH-2.0-OpenSSH_9.2\r\n"],
     ["no bytes", ""],
-  ])("an answer with %s is refused", async (_, answer) => {
-    expect(await mallory.ask((await startPeerThatSays(answer)).address)).toMatch(/^unreachable/);
+  ])("a response with %s is rejected", async (_, response) => {
+    expect(await mallory.fetchText((await startPeerRespondingWith(response)).address)).toMatch(
+      /^unreachable/,
+    );
   });
 
   test.each([
     ["a page", `${ok}\r\n<html>no nara</html>`],
-    ["an interim answer", `HTTP/1.1 100 Continue\r\n\r\n${ok}\r\n${pingAnswerOf("peer")}`],
+    ["an interim response", `HTTP/1.1 100 Continue\r\n\r\n${ok}\r\n${pingResponseOf("peer")}`],
     ["status 101", "HTTP/1.1 101 Switching Protocols\r\n\r\n"],
-    ["a megabyte", `${ok}\r\n${" ".repeat(1_000_000)}${pingAnswerOf("peer")}`],
-  ])("a listed server that answers /ping with %s receives nothing else", async (_, ping) => {
+    ["a megabyte", `${ok}\r\n${" ".repeat(1_000_000)}${pingResponseOf("peer")}`],
+  ])("an allowed server that responds to /ping with %s receives nothing else", async (_, ping) => {
     const peer = await forThisTest(startRawPeer((socket) => socket.end(`${ok}\r\n`), ping));
-    expect(await mallory.ask(peer.address)).toMatch(/^unreachable/);
-    expect(peer.heard.join("")).not.toContain("/coordinates");
+    expect(await mallory.fetchText(peer.address)).toMatch(/^unreachable/);
+    expect(peer.received.join("")).not.toContain("/coordinates");
   });
 
-  test("an answer in the chunks of a Go nara arrives", async () => {
-    const peer = await startPeerThatSays(
+  test("a chunked response like that of a Go nara is forwarded", async () => {
+    const peer = await startPeerRespondingWith(
       `${chunked}${`800\r\n${"x".repeat(2_048)}\r\n`.repeat(200)}0\r\n\r\n`,
     );
-    expect(await mallory.ask(peer.address)).toBe(`200 ${"x".repeat(200 * 2_048)}`);
+    expect(await mallory.fetchText(peer.address)).toBe(`200 ${"x".repeat(200 * 2_048)}`);
   });
 
-  test("a second answer behind the first is ignored", async () => {
-    const peer = await startPeerThatSays(
+  test("a second response after the first is ignored", async () => {
+    const peer = await startPeerRespondingWith(
       `${ok}Content-Length: 3\r\n\r\none${ok}Content-Length: 3\r\n\r\ntwo`,
     );
-    expect([await mallory.ask(peer.address), await mallory.ask(peer.address)]).toEqual([
+    expect([await mallory.fetchText(peer.address), await mallory.fetchText(peer.address)]).toEqual([
       "200 one",
       "200 one",
     ]);
@@ -414,35 +430,37 @@ describe("with --allow-egress 127.0.0.1", () => {
     ["GET", "/coordinates", "0".repeat(16)],
     ["GET", "/coordinates", "33"],
   ])(
-    "a nara cannot hide a second request in %s %s with the length %s",
+    "a nara cannot smuggle a second request in %s %s with the content length %s",
     async (method, target, length) => {
       const peer = await forThisTest(startRawPeer(() => {}));
       const eve = await relay.openRawTunnel(`eve-${peer.port}`);
       const fields = length === undefined ? [] : [["content-length", length] as const];
       const hidden = "GET /secret HTTP/1.1\r\nHost: a\r\n\r\n";
-      eve.say(
+      eve.sendFrames(
         requestFrame(1, { method, authority: peer.address, target, fields }, Buffer.from(hidden)),
       );
-      const heard = () => peer.heard.join("");
+      const received = () => peer.received.join("");
       if (method === "GET") {
         await until(() => eve.frames.some(({ type }) => type === "cancel"));
-        expect(heard()).not.toContain("/secret");
+        expect(received()).not.toContain("/secret");
       } else {
-        await until(() => heard().endsWith(hidden));
-        expect(heard().match(/content-length.*/gi)).toEqual([`content-length: ${hidden.length}`]);
+        await until(() => received().endsWith(hidden));
+        expect(received().match(/content-length.*/gi)).toEqual([
+          `content-length: ${hidden.length}`,
+        ]);
       }
     },
   );
 
-  test("a server that does not answer delays only the request to it", async () => {
+  test("an unresponsive server delays only the requests that are sent to it", async () => {
     const [silent, other] = [
       await forThisTest(startRawPeer(() => {})),
       await forThisTest(startHttpPeer()),
     ];
-    const unanswered = mallory.ask(silent.address);
-    await until(() => silent.heard.join("").includes("/coordinates"));
-    expect(await mallory.ask(other.address)).toBe("200 hello");
+    const pending = mallory.fetchText(silent.address);
+    await until(() => silent.received.join("").includes("/coordinates"));
+    expect(await mallory.fetchText(other.address)).toBe("200 hello");
     silent.stop();
-    expect(await unanswered).toMatch(/^unreachable/);
+    expect(await pending).toMatch(/^unreachable/);
   });
 });

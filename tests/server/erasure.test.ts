@@ -1,4 +1,4 @@
-/** Erasure at a real server, whose files are searched afterwards (docs/reference/privacy.md). */
+/** Tests erasure on a real server by searching its files afterwards (docs/reference/privacy.md). */
 
 import { dirname } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
@@ -12,9 +12,9 @@ import { allowSenders, append, mailTo, send, takeMail } from "./support/api.ts";
 import { eventually, filesIn, foldersForFile, residentsOf } from "./support/fixtures.ts";
 import { joinPlaza } from "./support/plaza-client.ts";
 import {
-  call,
   chauOf,
   heyThereOf,
+  httpRequest,
   keyOf,
   type RunningRelay,
   startRelay,
@@ -32,10 +32,13 @@ async function start(folder: string, ...options: string[]) {
   return relay;
 }
 
-/** Alice and bob write to each other, and both sync. */
+/** Fills the store: alice and bob exchange mail and sync, and alice sets up recovery and push. */
 async function useApi(relay: RunningRelay) {
-  const wish = { village: 0, near: "" };
-  const [first, bob] = [await relay.join(name, { wish }), await relay.join("bob", { wish })];
+  const villagePreference = { village: 0, near: "" };
+  const [first, bob] = [
+    await relay.join(name, { villagePreference }),
+    await relay.join("bob", { villagePreference }),
+  ];
   await allowSenders(first.server, "bob");
   await allowSenders(bob.server, name, "carol");
   await send(first.server, mailTo("bob"));
@@ -52,20 +55,27 @@ async function useApi(relay: RunningRelay) {
 
 const tracesIn = (folder: string, nara = alice) => tablesWithTraces(filesIn(folder), nara);
 
-test("an erased nara leaves no trace, cannot return, and nobody can take its name", async () => {
+test("an erased nara leaves no trace, cannot return, and nobody can claim its name", async () => {
   const folder = newFolder();
   const relay = await start(folder);
   const { client, server, bob } = await useApi(relay);
   await eventually(() =>
     expect(tracesIn(folder)).toEqual([
-      ...["active-users", "homes", "mail", "mailboxes", "names", "push-subscriptions"],
-      ...["recovery", "registrations", "segments"],
+      "active-users",
+      "homes",
+      "mail",
+      "mailboxes",
+      "names",
+      "push-subscriptions",
+      "recovery",
+      "registrations",
+      "segments",
     ]),
   );
 
   await server.request("nara.erase", {});
-  await until(() => client.trouble() !== "");
-  // A friend's device still lists the key.
+  await until(() => client.unreachableReason() !== "");
+  // A friend's device may still list the erased key as an allowed sender.
   await unwrap(allowSenders(bob.server, "carol", name));
   expect(await send(bob.server, mailTo(name))).toEqual(["erased"]);
   await eventually(() => expect(tracesIn(folder)).toEqual([]));
@@ -76,17 +86,17 @@ test("an erased nara leaves no trace, cannot return, and nobody can take its nam
 
   const restarted = await start(folder);
   const outcomeOf = async (claimed: string, keyOwner: string) =>
-    (await restarted.shakeHands(claimed, { keyOwner })).outcome;
+    (await restarted.handshake(claimed, { keyOwner })).outcome;
   expect(await outcomeOf(name, name)).toBe(`1008 ${erasedReason}`);
   expect(await outcomeOf("another-name", name)).toBe(`1008 ${erasedReason}`);
   expect(await outcomeOf(name, "mallory")).toContain("belongs to another key");
-  const recovered = await call(restarted.address, { path: `/recovery/souls/${recoveryId}` });
+  const recovered = await httpRequest(restarted.address, { path: `/recovery/souls/${recoveryId}` });
   expect([recovered.status, recovered.text]).toEqual([410, "erased"]);
 
   const listener = await joinPlaza(restarted.server, "tool", { filter: heyThereTopic });
   await restarted.publishHeyThere(heyThereOf(name, "", "mallory"));
   await restarted.publishHeyThere(heyThereOf("bob", ""));
-  expect((await listener.hear('"emitter"')).text).toContain('"emitter":"bob"');
+  expect((await listener.waitForMessage('"emitter"')).text).toContain('"emitter":"bob"');
   expect(tracesIn(folder)).toEqual([]);
 });
 
@@ -103,16 +113,17 @@ test("the operator inspects and erases naras, while the server runs and while it
   expect(await adminError("erase", "nobody", "--yes", ...data)).toContain("nothing is stored");
   const [resident = ""] = residentsOf(relay.server);
   expect(await adminError("erase", resident, "--yes", ...data)).toContain("is a resident");
-  expect(client.trouble()).toBe("");
+  expect(client.unreachableReason()).toBe("");
 
   expect(await admin("erase", name, "--yes", ...data)).toContain(`Erased ${name}.`);
-  await until(() => client.trouble() !== "");
-  // Without its chau, others would go on routing postcards through it.
+  await until(() => client.unreachableReason() !== "");
+  // The erased nara's chau must still be forwarded, or others would keep routing postcards through
+  // it.
   const listener = await joinPlaza(relay.server, "tool", { filter: chauTopic });
   listener.publish(chauTopic, chauOf(name));
-  await listener.hear(name);
+  await listener.waitForMessage(name);
   expect(await admin("inspect", name, ...data)).toMatch(/^erased .* reserved until/m);
-  // The residents write their backup when they stop.
+  // The residents persist their state on shutdown, so search the files only after that.
   await relay.stop();
   expect(tracesIn(folder)).toEqual([]);
 

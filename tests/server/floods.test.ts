@@ -1,4 +1,7 @@
-/** Promise 4 at the page's port and the plaza: while one source does its worst, others are served. */
+/**
+ * Tests denial-of-service resistance at the HTTP port and the plaza (promise 4 of
+ * docs/explanation/threat-model.md): while one client IP floods the server, others are served.
+ */
 import { randomBytes } from "node:crypto";
 import { readdirSync } from "node:fs";
 import type { Socket } from "node:net";
@@ -34,13 +37,15 @@ const bystanders = await Promise.all(
 );
 const script = `/assets/${readdirSync(join(buildFolder, "page/assets")).find((name) => /^index-.*js$/.test(name))}`;
 
-type Piece = string | Buffer;
-const bytesOf = (...pieces: Piece[]): Buffer =>
-  Buffer.concat(pieces.map((one) => Buffer.from(one)));
-const repeated = (count: number, piece: Piece): Buffer =>
-  Buffer.alloc(count * Buffer.byteLength(piece), piece);
+type Chunk = string | Buffer;
+const bytesOf = (...chunks: Chunk[]): Buffer =>
+  Buffer.concat(chunks.map((chunk) => Buffer.from(chunk)));
+const repeated = (count: number, chunk: Chunk): Buffer =>
+  Buffer.alloc(count * Buffer.byteLength(chunk), chunk);
 
-/** A WebSocket frame of less than 64 KB. Its mask is zero, so the content stays as it is. */
+/**
+ * Builds a WebSocket frame of less than 64 KB. The mask is zero, so the content needs no masking.
+ */
 function frame(content: Buffer, firstByte = 0x82): Buffer {
   const { length } = content;
   const size = length < 126 ? [0x80 | length] : [0xfe, length >> 8, length & 0xff];
@@ -57,11 +62,14 @@ const listen = subscribeBytes("nara/#");
 const upload = (index: number): string =>
   `PUT /rendezvous/${String(index).padStart(64, "0")} HTTP/1.1\r\nHost: 127.0.0.1\r\nContent-Length: 1024\r\n\r\n`;
 
-/** No attacker reads its answers, or closes its side when the server does. */
-const floods: [string, keyof typeof ports, number, (index: number) => Piece][] = [
+/**
+ * Each flood has a description, a port, a number of connections and the bytes to send on each. The
+ * attacker never reads responses, and keeps its side open when the server closes.
+ */
+const floods: [string, keyof typeof ports, number, (index: number) => Chunk][] = [
   ["nothing", "page", 1500, () => ""],
   ["nothing", "tcp", 600, () => ""],
-  ["half a head", "page", 300, () => getText("/").slice(0, -2)],
+  ["half a request head", "page", 300, () => getText("/").slice(0, -2)],
   ["half an upload", "page", 80, (index) => bytesOf(upload(index), Buffer.alloc(500))],
   ["garbage", "page", 100, () => randomBytes(20_000)],
   ["garbage", "tcp", 100, () => bytesOf(overTcp, randomBytes(20_000))],
@@ -69,7 +77,7 @@ const floods: [string, keyof typeof ports, number, (index: number) => Piece][] =
   ["garbage as frames", "page", 100, () => bytesOf(overWebSocket, randomBytes(20_000))],
   ["garbage in frames", "page", 100, () => bytesOf(overWebSocket, frame(randomBytes(20_000)))],
   ["CONNECT requests", "page", 100, () => "CONNECT 127.0.0.1:22 HTTP/1.1\r\nHost: a\r\n\r\n"],
-  ["refused upgrades", "page", 300, () => upgradeText("/nothing")],
+  ["rejected upgrades", "page", 300, () => upgradeText("/nothing")],
   ["requests for a large file", "page", 300, () => getText(script)],
   ["pipelined requests for a large file", "page", 20, () => repeated(5000, getText(script))],
   ["pipelined requests", "api", 20, () => repeated(5000, getText("/api.json"))],
@@ -102,18 +110,20 @@ const floods: [string, keyof typeof ports, number, (index: number) => Piece][] =
 let attackers = 0;
 const newAttacker = (): string => `127.9.${++attackers}.1`;
 
-/** @param call how the visitor's request reaches the server */
-async function expectOthersAreServed(call = {}): Promise<void> {
+/**
+ * @param request the options of the legitimate client's requests, such as its address and headers.
+ */
+async function expectOthersAreServed(request = {}): Promise<void> {
   for (let round = 0; round < 3; round++) {
-    await expectPage(server, { from: "127.2.0.2", ...call });
+    await expectPage(server, { from: "127.2.0.2", ...request });
     await Promise.all(bystanders.map((client) => client.ping()));
   }
-  (await joinPlaza(server, "newcomer", { from: "127.2.0.2", ...call })).cut();
+  (await joinPlaza(server, "newcomer", { from: "127.2.0.2", ...request })).terminate();
   expectBoundedMemory(server);
 }
 
-/** Opens connections in small groups, so that the system's queue of new connections has room. */
-async function flood(port: number, from: string, count: number, bytes: (index: number) => Piece) {
+/** Opens connections in small batches, so that the listen backlog does not overflow. */
+async function flood(port: number, from: string, count: number, bytes: (index: number) => Chunk) {
   const sockets: Socket[] = [];
   while (sockets.length < count) {
     const group = Array.from({ length: Math.min(50, count - sockets.length) }, () =>
@@ -133,7 +143,7 @@ async function flood(port: number, from: string, count: number, bytes: (index: n
 }
 
 test.each(floods)(
-  "others are served while one source sends %s to the %s port on %i connections",
+  "others are served while one client IP sends %s to the %s port on %i connections",
   async (_, port, count, bytes) => {
     const stop = await flood(ports[port], newAttacker(), count, bytes);
     await expectOthersAreServed().finally(stop);
@@ -141,14 +151,17 @@ test.each(floods)(
 );
 
 test.each([
-  ["a head", "page", bytesOf(getText("/", `X: ${"x".repeat(1000)}\r\n`))],
+  ["a request head", "page", bytesOf(getText("/", `X: ${"x".repeat(1000)}\r\n`))],
   ["an upload", "page", bytesOf(upload(999), Buffer.alloc(1000))],
   ["a frame", "page", bytesOf(overWebSocket, frame(large).subarray(0, 1000))],
   ["a packet", "tcp", bytesOf(overTcp, large.subarray(0, 1000))],
-] as const)("others are served while %s arrives in pieces of one byte", async (_, port, bytes) => {
+] as const)("others are served while %s arrives byte by byte", async (_, port, bytes) => {
   const from = newAttacker();
   const sockets = Array.from({ length: 5 }, () => rawSocket(ports[port], from));
-  await Promise.all([...sockets.map((one) => writeBytewise(one, bytes)), expectOthersAreServed()]);
+  await Promise.all([
+    ...sockets.map((socket) => writeBytewise(socket, bytes)),
+    expectOthersAreServed(),
+  ]);
   await expectOthersAreServed();
   for (const socket of sockets) socket.destroy();
 });
@@ -162,14 +175,14 @@ test.each([
   await textUntilClosed(socket);
 });
 
-test("a request in pieces of one byte is answered", async () => {
+test("a request that arrives byte by byte is served", async () => {
   const socket = rawSocket(server.port, newAttacker());
-  const answer = textUntilClosed(socket);
+  const response = textUntilClosed(socket);
   await writeBytewise(socket, bytesOf(getText("/healthz", "Connection: close\r\n")));
-  expect(await answer).toMatch(/^HTTP\/1.1 200/);
+  expect(await response).toMatch(/^HTTP\/1.1 200/);
 });
 
-test("connections that are reset at any moment do not end the process", async () => {
+test("a connection reset at any moment does not crash the process", async () => {
   const from = newAttacker();
   const starts = [getText(script), upgradeText("/nothing"), upgradeText("/tunnel"), overWebSocket];
   for (const start of [...starts, upload(998), getText("/embed/alice/news")]) {
@@ -186,7 +199,7 @@ test("connections that are reset at any moment do not end the process", async ()
   await expectOthersAreServed();
 });
 
-test("behind a trusted proxy, a client cannot use up the limits of another one by naming it", async () => {
+test("behind a trusted proxy, a client cannot exhaust another's limits by spoofing X-Forwarded-For", async () => {
   const forged = "X-Forwarded-For: 198.51.100.1, 203.0.113.66\r\n";
   const upgrade = upgradeText("/mqtt").replace(/\r\n$/, `${forged}\r\n`);
   const stop = await flood(server.port, proxy, 1500, () => bytesOf(upgrade, frame(overTcp)));
@@ -194,7 +207,7 @@ test("behind a trusted proxy, a client cannot use up the limits of another one b
   await expectOthersAreServed(visitor).finally(stop);
 });
 
-test("a client that is no trusted proxy cannot use up the limits of another one by naming it", async () => {
+test("a client that is not a trusted proxy cannot exhaust another's limits by spoofing X-Forwarded-For", async () => {
   const upgrade = upgradeText("/mqtt").replace(/\r\n$/, "X-Forwarded-For: 127.2.0.2\r\n\r\n");
   const stop = await flood(server.port, newAttacker(), 1500, () =>
     bytesOf(upgrade, frame(overTcp)),

@@ -3,7 +3,7 @@ import { createNara } from "../../src/index.ts";
 import { eventually } from "./support/fixtures.ts";
 import { startRelay } from "./support/relay.ts";
 
-test("the rejection of an async listener is logged instead of ending the process", async (context) => {
+test("the rejection of an async listener is logged instead of crashing the process", async (context) => {
   const { server, stop } = await startRelay([]);
   context.onTestFinished(stop);
   const logError = vi.spyOn(console, "error").mockImplementation(() => {});

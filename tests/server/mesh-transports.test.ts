@@ -1,6 +1,9 @@
-/** The transports that the relay gives to naras pass the tests for all mesh transports. */
+/**
+ * Runs the shared acceptance tests for mesh transports against the transports that the relay
+ * provides.
+ */
 import { join } from "node:path";
-import { desertedPort } from "../../src/adapters/plaza/testing/test-broker.ts";
+import { closedPort } from "../../src/adapters/plaza/testing/test-broker.ts";
 import { type MeshTransport, noMesh } from "../../src/nara/base/ports.ts";
 import { meshAcceptance } from "../../src/nara/testing/mesh-acceptance.ts";
 import { parseOptions } from "../../src/server/options/options.ts";
@@ -9,7 +12,7 @@ import { startServer } from "../../src/server/server.ts";
 import { startRelay, until } from "./support/relay.ts";
 import { buildFolder } from "./support/server.ts";
 
-const unusedUrl = `http://127.0.0.1:${desertedPort}`;
+const unusedUrl = `http://127.0.0.1:${closedPort}`;
 
 meshAcceptance("two tunnels of one relay", async () => {
   const relay = await startRelay();
@@ -22,7 +25,7 @@ meshAcceptance("two tunnels of one relay", async () => {
   };
 });
 
-// Only the server's own process has the transports of residents, so this server runs from its sources.
+// The transports of residents exist only inside the server process, so this server runs in-process.
 meshAcceptance("two residents of one relay", async () => {
   const line = "--port 0 --plaza-tcp off --mesh-ports off --souls off --residents 2";
   const parsed = parseOptions(line.split(" "), {});
@@ -34,12 +37,12 @@ meshAcceptance("two residents of one relay", async () => {
     pageFolder: join(buildFolder, "page"),
     createResident(identity, ports, memory) {
       meshes.push(ports.mesh);
-      // The nara itself gets no mesh, so that only the test answers calls.
+      // The resident gets no mesh, so that only the test handles the requests on its transport.
       const alone = { ...ports, mesh: noMesh };
       return createResidentNara({ identity, ports: alone, memory, host: createNodeHost() });
     },
   });
-  if (!server.ok) throw new Error(server.refusal);
+  if (!server.ok) throw new Error(server.error);
   await until(() => meshes.filter((mesh) => mesh.address() !== "").length === 2);
   return { alice: meshes[0]!, bob: meshes[1]!, unusedUrl, stop: server.value.stop };
 });

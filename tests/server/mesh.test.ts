@@ -1,9 +1,12 @@
-/** Mesh addresses: their kinds, the calls to them, and what browsers see there. */
+/**
+ * Tests mesh addresses: how they are assigned, how requests to them are forwarded, and how browsers
+ * are protected from the responses.
+ */
 import { randomBytes } from "node:crypto";
 import { afterAll, beforeAll, beforeEach, describe, expect, onTestFinished, test } from "vitest";
 import type { MeshRequest, MeshResponse } from "../../src/nara/base/ports.ts";
 import {
-  call,
+  httpRequest,
   type JoinedNara,
   type RunningRelay,
   sendRaw,
@@ -17,7 +20,7 @@ describe("kinds of addresses", () => {
     const relay = await startRelay(line.split(" "));
     onTestFinished(relay.stop);
     const [alice, bob] = [await relay.join("alice"), await relay.join("bob")];
-    expect([await alice.ask(bob.address), await bob.ask(alice.address)]).toEqual([
+    expect([await alice.fetchText(bob.address), await bob.fetchText(alice.address)]).toEqual([
       "200 bob",
       "200 alice",
     ]);
@@ -25,7 +28,7 @@ describe("kinds of addresses", () => {
     await until(async () => (await relay.metric("tunnels")) === 1);
     expect((await relay.join("carol")).address).not.toBe(bob.address);
     expect((await relay.join("bob")).address).toBe(bob.address);
-    expect(await alice.ask(bob.address)).toBe("200 bob");
+    expect(await alice.fetchText(bob.address)).toBe("200 bob");
     return { relay, alice, bob };
   }
 
@@ -37,7 +40,9 @@ describe("kinds of addresses", () => {
     for (const [name, { address }] of Object.entries({ alice, bob })) {
       const [host, port] = address.split(":");
       expect([host, first <= Number(port) && Number(port) <= last]).toEqual(["relay.test", true]);
-      expect((await call(`127.0.0.1:${port}`, { headers: { host: address } })).text).toBe(name);
+      expect((await httpRequest(`127.0.0.1:${port}`, { headers: { host: address } })).text).toBe(
+        name,
+      );
     }
   });
 
@@ -53,12 +58,12 @@ describe("kinds of addresses", () => {
     expect(await addressAfterStart()).toBe(await addressAfterStart());
   });
 
-  test("a nara that finds no free port is told to try later", async () => {
+  test("a nara for which no port is free is told to retry later", async () => {
     const { first } = await freeRange();
     const relay = await startRelay(["--mesh-ports", `${first}-${first}`]);
     onTestFinished(relay.stop);
     await relay.join("alice");
-    expect((await relay.shakeHands("bob")).outcome).toMatch(/^4503 \w/);
+    expect((await relay.handshake("bob")).outcome).toMatch(/^4503 \w/);
   });
 
   test("without ports, naras have addresses that work inside the server", async () => {
@@ -71,24 +76,24 @@ describe("kinds of addresses", () => {
     const { relay, alice } = await startWithTwoNaras(
       `--mesh-domain relay.test --mesh-port ${port}`,
     );
-    const callHost = (host: string) => call(`127.0.0.1:${port}`, { headers: { host } });
+    const requestHost = (host: string) => httpRequest(`127.0.0.1:${port}`, { headers: { host } });
     expect(alice.address).toBe(`alice.relay.test:${port}`);
-    expect((await callHost(alice.address)).text).toBe("alice");
-    expect((await callHost(`BOB.relay.test:${port}:7433`)).text).toBe("bob");
+    expect((await requestHost(alice.address)).text).toBe("alice");
+    expect((await requestHost(`BOB.relay.test:${port}:7433`)).text).toBe("bob");
     for (const host of ["nobody.relay.test", "alice.evil.example", "127.0.0.1"]) {
-      expect((await callHost(host)).status, host).toBe(421);
+      expect((await requestHost(host)).status, host).toBe(421);
     }
-    expect((await relay.shakeHands("no_host")).outcome).toMatch(/^1008 \w/);
+    expect((await relay.handshake("no_host")).outcome).toMatch(/^1008 \w/);
   });
 });
 
-describe("calls", () => {
+describe("requests", () => {
   let relay: RunningRelay;
   let alice: JoinedNara;
   let bob: JoinedNara;
-  /** The requests that alice has received in this test. She sends their bodies back. */
+  /** The requests that alice has received in the current test. She echoes their bodies. */
   let received: MeshRequest[];
-  let answer: Partial<MeshResponse>;
+  let responseOverrides: Partial<MeshResponse>;
   beforeAll(async () => {
     relay = await startRelay([
       "--residents",
@@ -103,13 +108,13 @@ describe("calls", () => {
     alice = await relay.join("alice", {
       handler: async (request) => {
         received.push(request);
-        return { status: 200, headers: new Map(), body: request.body, ...answer };
+        return { status: 200, headers: new Map(), body: request.body, ...responseOverrides };
       },
     });
   });
   beforeEach(() => {
     received = [];
-    answer = {};
+    responseOverrides = {};
   });
   afterAll(() => relay.stop());
 
@@ -124,10 +129,10 @@ describe("calls", () => {
   const zoeInBytes = Buffer.from("zoë").toString("latin1");
 
   test.each([0, 1, 70_000, 4_000_000])(
-    "a call from outside with %i bytes and its answer arrive unchanged",
+    "an external request with %i bytes and its response are forwarded unchanged",
     async (size) => {
       const body = randomBytes(size);
-      answer = {
+      responseOverrides = {
         status: 403,
         headers: new Map([
           ["x-nara-name", "zoë"],
@@ -146,7 +151,7 @@ describe("calls", () => {
         te: "trailers",
       };
       const headers = { ...forwarded, ...dropped, "x-nara-name": zoeInBytes };
-      const got = await call(alice.address, {
+      const response = await httpRequest(alice.address, {
         method: "POST",
         path: "/dm?a=x%20y&z",
         headers,
@@ -160,28 +165,31 @@ describe("calls", () => {
         "x-nara-name": "zoë",
         "x-nara-source": expect.any(String),
       });
-      expect(got.status).toBe(403);
-      expect(got.headers).toMatchObject({ "x-nara-name": zoeInBytes, "retry-after": "7" });
-      expect(got.bytes.equals(body)).toBe(true);
+      expect(response.status).toBe(403);
+      expect(response.headers).toMatchObject({ "x-nara-name": zoeInBytes, "retry-after": "7" });
+      expect(response.bytes.equals(body)).toBe(true);
     },
   );
 
   test.each([0, 4_000_000])(
-    "a call between tunnels with %i bytes and its answer arrive unchanged",
+    "a request between tunnels with %i bytes and its response are forwarded unchanged",
     async (size) => {
       const body = randomBytes(size);
       const headers = new Map([["x-nara-name", "zoë"]]);
-      answer = { status: 403, headers };
-      const got = await bob.send(alice.address, {
+      responseOverrides = { status: 403, headers };
+      const response = await bob.send(alice.address, {
         method: "POST",
         target: "/dm?a=%20",
         headers,
         body,
       });
-      if (!got.ok) throw new Error(got.refusal.why);
+      if (!response.ok) throw new Error(response.error.message);
       expect([received[0]?.target, lastHeaders()["x-nara-name"]]).toEqual(["/dm?a=%20", "zoë"]);
-      expect([got.value.status, got.value.headers.get("x-nara-name")]).toEqual([403, "zoë"]);
-      expect(body.equals(got.value.body)).toBe(true);
+      expect([response.value.status, response.value.headers.get("x-nara-name")]).toEqual([
+        403,
+        "zoë",
+      ]);
+      expect(body.equals(response.value.body)).toBe(true);
     },
   );
 
@@ -198,52 +206,54 @@ describe("calls", () => {
       "/dm?../..",
       "/%",
     ];
-    for (const path of paths) await call(alice.address, { path });
+    for (const path of paths) await httpRequest(alice.address, { path });
     expect(received.map(({ target }) => target)).toEqual(paths);
   });
 
-  test("x-nara-source tells sources apart, hides their addresses and cannot be forged", async () => {
-    await call(alice.address, { from: "127.7.7.1" });
-    await call(alice.address, { from: "127.7.7.1", headers: { "x-nara-source": "forged" } });
-    await call(alice.address, { from: "127.7.7.2" });
-    await bob.ask(alice.address, { headers: new Map([["x-nara-source", "forged"]]) });
-    const sources = received.map(({ headers }) => headers.get("x-nara-source"));
-    expect(sources[0]).toBe(sources[1]);
-    expect(new Set(sources).size).toBe(3);
-    for (const source of sources) expect(source).not.toMatch(/^$|127\.|forged/);
+  test("x-nara-source distinguishes client IPs without revealing them, and cannot be forged", async () => {
+    await httpRequest(alice.address, { from: "127.7.7.1" });
+    await httpRequest(alice.address, { from: "127.7.7.1", headers: { "x-nara-source": "forged" } });
+    await httpRequest(alice.address, { from: "127.7.7.2" });
+    await bob.fetchText(alice.address, { headers: new Map([["x-nara-source", "forged"]]) });
+    const tokens = received.map(({ headers }) => headers.get("x-nara-source"));
+    expect(tokens[0]).toBe(tokens[1]);
+    expect(new Set(tokens).size).toBe(3);
+    for (const token of tokens) expect(token).not.toMatch(/^$|127\.|forged/);
   });
 
-  test("callers of a nara that is away get 503 with Retry-After, until it is back", async () => {
+  test("requests to a disconnected nara get 503 with Retry-After until it reconnects", async () => {
     const { client, address } = await relay.join("carol");
     client.stop();
-    await until(async () => (await call(address)).status === 503);
-    expect((await call(address)).headers).toMatchObject({
+    await until(async () => (await httpRequest(address)).status === 503);
+    expect((await httpRequest(address)).headers).toMatchObject({
       ...dataOnly,
       "retry-after": expect.stringMatching(/^\d+$/),
     });
-    expect(await bob.ask(address)).toMatch(/^(503|unreachable)/);
+    expect(await bob.fetchText(address)).toMatch(/^(503|unreachable)/);
     await relay.join("carol");
-    expect((await call(address)).text).toBe("carol");
+    expect((await httpRequest(address)).text).toBe("carol");
   });
 
-  test("a caller gets an error when the tunnel ends before the answer", async () => {
+  test("a request fails if the tunnel closes before the response", async () => {
     const dora = await relay.openRawTunnel("dora");
-    const calling = call(dora.address);
+    const pending = httpRequest(dora.address);
     await until(() => dora.frames.some(({ type }) => type === "request"));
     dora.socket.terminate();
-    expect([502, 503]).toContain((await calling).status);
+    expect([502, 503]).toContain((await pending).status);
   });
 
-  test("a resident answers callers from outside and from tunnels, and has its web API there", async () => {
-    const [guide] = bob.client.guides();
-    const address = (await bob.client.hints?.(guide?.name))?.[0]?.meshIp ?? "";
-    const ping = { from: guide?.name, public_key: guide?.publicKey };
-    expect(JSON.parse((await call(address, { path: "/ping" })).text)).toMatchObject(ping);
-    expect(JSON.parse((await bob.ask(address, { target: "/ping" })).slice(4))).toMatchObject(ping);
-    const api = await call(address, { path: "/narae.json" });
+  test("a resident serves external and tunnelled requests, including those to its web API", async () => {
+    const [resident] = bob.client.bootstrapPeers();
+    const address = (await bob.client.hints?.(resident?.name))?.[0]?.meshIp ?? "";
+    const ping = { from: resident?.name, public_key: resident?.publicKey };
+    expect(JSON.parse((await httpRequest(address, { path: "/ping" })).text)).toMatchObject(ping);
+    expect(JSON.parse((await bob.fetchText(address, { target: "/ping" })).slice(4))).toMatchObject(
+      ping,
+    );
+    const api = await httpRequest(address, { path: "/narae.json" });
     expect([api.status, api.headers]).toMatchObject([200, dataOnly]);
-    expect((await call(address, { path: "/events" })).status).toBe(500);
-    const unsigned = await call(address, {
+    expect((await httpRequest(address, { path: "/events" })).status).toBe(500);
+    const unsigned = await httpRequest(address, {
       method: "POST",
       path: "/gossip/zine",
       body: Buffer.alloc(500_000, " "),
@@ -251,26 +261,26 @@ describe("calls", () => {
     expect(unsigned.status).toBe(401);
   });
 
-  test("/metrics counts tunnels, addresses, requests, bytes and refusals", async () => {
+  test("/metrics counts tunnels, addresses, requests, bytes and rejections", async () => {
     const names = [
       "tunnels",
       "addresses",
-      "requests_total",
-      "request_bytes_total",
-      "response_bytes_total",
-      "neighbour_requests_total",
-      "refusals_total",
-      "request_seconds_count",
+      "ingress_requests_total",
+      "ingress_request_bytes_total",
+      "ingress_response_bytes_total",
+      "internal_requests_total",
+      "rejections_total",
+      "mesh_request_duration_seconds_count",
     ];
     const before = await Promise.all(names.map(relay.metric));
     const emil = await relay.join("emil");
-    await call(alice.address, { method: "POST", body: Buffer.from("hello") });
-    await emil.ask(alice.address);
-    await relay.shakeHands("emil", { keyOwner: "mallory" });
-    for (const [at, name] of names.entries())
-      expect(await relay.metric(name), name).toBeGreaterThan(before[at] ?? 0);
-    const { text } = await call(relay.address, { path: "/metrics" });
-    for (const name of ["streams", "held_bytes", "bus_exchanges"])
+    await httpRequest(alice.address, { method: "POST", body: Buffer.from("hello") });
+    await emil.fetchText(alice.address);
+    await relay.handshake("emil", { keyOwner: "mallory" });
+    for (const [index, name] of names.entries())
+      expect(await relay.metric(name), name).toBeGreaterThan(before[index] ?? 0);
+    const { text } = await httpRequest(relay.address, { path: "/metrics" });
+    for (const name of ["mesh_requests_in_flight", "buffered_bytes", "bus_requests_in_flight"])
       expect(text).toMatch(new RegExp(`^nara_relay_${name} \\d+$`, "m"));
   });
 
@@ -287,39 +297,38 @@ describe("calls", () => {
     [403, { "sec-fetch-site": "cross-site", "sec-fetch-dest": "iframe" }],
     [200, { "sec-fetch-site": "cross-site", "sec-fetch-dest": "document" }],
     [200, { "sec-fetch-site": "none" }],
-  ])("a mesh address answers %i to %o", async (status, headers) => {
-    const got = await call(alice.address, { headers });
-    expect([got.status, got.headers]).toMatchObject([status, dataOnly]);
+  ])("a mesh address responds with %i to %o", async (status, headers) => {
+    const response = await httpRequest(alice.address, { headers });
+    expect([response.status, response.headers]).toMatchObject([status, dataOnly]);
     expect(received).toHaveLength(status === 200 ? 1 : 0);
   });
 
   test.each([
-    ...[
-      "text/html",
-      "TEXT/HTML; charset=utf-8",
-      "text/javascript",
-      "image/svg+xml",
-      "application/xhtml+xml",
-      "application/octet-stream",
-    ],
-    ...[
-      "text/plain, text/html",
-      "text/plain;,text/html",
-      "text/plain; charset=utf-8, application/octet-stream",
-      "",
-    ],
-  ])("an answer of the type '%s' becomes 502", async (type) => {
-    answer = { headers: new Map([["content-type", type]]), body: Buffer.from("<script>") };
-    const got = await call(alice.address);
-    expect([got.status, got.headers]).toMatchObject([502, dataOnly]);
-    expect(got.text).not.toContain("<script>");
+    "text/html",
+    "TEXT/HTML; charset=utf-8",
+    "text/javascript",
+    "image/svg+xml",
+    "application/xhtml+xml",
+    "application/octet-stream",
+    "text/plain, text/html",
+    "text/plain;,text/html",
+    "text/plain; charset=utf-8, application/octet-stream",
+    "",
+  ])("a response with the content type '%s' becomes 502", async (type) => {
+    responseOverrides = {
+      headers: new Map([["content-type", type]]),
+      body: Buffer.from("<script>"),
+    };
+    const response = await httpRequest(alice.address);
+    expect([response.status, response.headers]).toMatchObject([502, dataOnly]);
+    expect(response.text).not.toContain("<script>");
   });
 
   test.each(["application/json", "application/json; charset=utf-8", "text/plain", undefined])(
-    "an answer of the type %s is marked as data",
+    "a response with the content type %s is sandboxed",
     async (type) => {
-      answer = { headers: new Map(type === undefined ? [] : [["content-type", type]]) };
-      const { status, headers } = await call(alice.address);
+      responseOverrides = { headers: new Map(type === undefined ? [] : [["content-type", type]]) };
+      const { status, headers } = await httpRequest(alice.address);
       expect([status, headers]).toMatchObject([
         200,
         { ...dataOnly, "content-type": type ?? "text/plain; charset=utf-8" },
@@ -328,15 +337,15 @@ describe("calls", () => {
   );
 
   test.each([201, 204, 206, 300, 301, 302, 303, 304, 308])(
-    "an answer with status %i becomes 502",
+    "a response with status %i becomes 502",
     async (status) => {
-      answer = { status };
-      expect((await call(alice.address)).status).toBe(502);
+      responseOverrides = { status };
+      expect((await httpRequest(alice.address)).status).toBe(502);
     },
   );
 
   test.each([200, 307, 401])(
-    "an answer with status %i cannot redirect, set cookies or open itself to other pages",
+    "a response with status %i cannot redirect, set cookies or enable CORS",
     async (status) => {
       const hostile = [
         "location",
@@ -350,15 +359,15 @@ describe("calls", () => {
         "www-authenticate",
         "link",
       ];
-      answer = {
+      responseOverrides = {
         status,
         headers: new Map(
           [...hostile, ...Object.keys(dataOnly)].map((name) => [name, "https://evil.example/"]),
         ),
       };
-      const got = await call(alice.address);
-      expect([got.status, got.headers]).toMatchObject([status, dataOnly]);
-      expect(Object.keys(got.headers).filter((name) => hostile.includes(name))).toEqual([]);
+      const response = await httpRequest(alice.address);
+      expect([response.status, response.headers]).toMatchObject([status, dataOnly]);
+      expect(Object.keys(response.headers).filter((name) => hostile.includes(name))).toEqual([]);
     },
   );
 
@@ -375,13 +384,13 @@ describe("calls", () => {
     "Transfer-Encoding: chunked\r\n\r\n5\r\nhello0\r\n\r\n",
     "Transfer-Encoding: chunked\r\n\r\nfffffffffffffffff\r\n",
   ])(
-    "a request with the unclear length %j is refused, with the request behind it",
+    "a request with the ambiguous length %j is rejected, along with the request smuggled behind it",
     async (rest) => {
-      const heard = await sendRaw(
+      const response = await sendRaw(
         alice.address,
         `${post}${rest}GET /secret HTTP/1.1\r\nHost: localhost\r\n\r\n`,
       );
-      expect(heard).toMatch(/^HTTP\/1.1 4\d\d/);
+      expect(response).toMatch(/^HTTP\/1.1 4\d\d/);
       expect(received).toEqual([]);
     },
   );
@@ -397,9 +406,9 @@ describe("calls", () => {
     [400, "another protocol", "\x16\x03\x01\x02\x00\x01"],
     [431, "a huge head", `${post}X-Nara-Name: ${"x".repeat(40_000)}`],
     [413, "a huge body", `${post}Content-Length: 50000000`],
-  ])("a mesh address answers %i to a request with %s", async (status, _, head) => {
-    const heard = await sendRaw(alice.address, `${head}\r\nConnection: close\r\n\r\n`);
-    expect(heard).toMatch(`HTTP/1.1 ${status} `);
+  ])("a mesh address responds with %i to a request with %s", async (status, _, head) => {
+    const response = await sendRaw(alice.address, `${head}\r\nConnection: close\r\n\r\n`);
+    expect(response).toMatch(`HTTP/1.1 ${status} `);
     expect(received).toEqual([]);
   });
 });

@@ -1,21 +1,24 @@
-/** What an operator can learn from `/metrics`. */
+/** Tests the Prometheus metrics at `/metrics`. */
 import { readFileSync } from "node:fs";
 import { expect, onTestFinished, test } from "vitest";
 import { version } from "../../package.json";
 import { unwrap } from "../../src/nara/testing/unwrap.ts";
 import { allowSenders, append, mailTo, readSegments, send, takeMail } from "./support/api.ts";
 import { foldersForFile } from "./support/fixtures.ts";
-import { call, startRelay } from "./support/relay.ts";
+import { httpRequest, startRelay } from "./support/relay.ts";
 
 const newFolder = foldersForFile();
 
 async function start(...options: string[]) {
   const relay = await startRelay(options);
   onTestFinished(relay.stop);
-  return { ...relay, scrape: async () => (await call(relay.address, { path: "/metrics" })).text };
+  return {
+    ...relay,
+    scrape: async () => (await httpRequest(relay.address, { path: "/metrics" })).text,
+  };
 }
 
-test("metrics show users, waiting mail and sync traffic, and users are still counted after a restart", async () => {
+test("metrics report users, pending mail and sync traffic, and the user count survives a restart", async () => {
   const options = ["--data-dir", newFolder()];
   const relay = await start(...options);
   const [alice, bob] = [await relay.join("alice"), await relay.join("bob")];
@@ -31,14 +34,14 @@ test("metrics show users, waiting mail and sync traffic, and users are still cou
       `nara_relay_build_info{version="${version}"} 1`,
       "nara_relay_ready 1",
       "nara_relay_daily_active_users 2",
-      "nara_relay_waiting_mail 2",
+      "nara_relay_pending_mail 2",
       'nara_relay_sync_bytes_total{direction="upload"} 400',
       'nara_relay_sync_bytes_total{direction="download"} 800',
       'nara_relay_store_usage_ratio{table="mail"} 0.00001',
     ]),
   );
   await takeMail(bob.server);
-  expect(await relay.metric("waiting_mail")).toBe(0);
+  expect(await relay.metric("pending_mail")).toBe(0);
   await relay.stop();
 
   const restarted = await start(...options);

@@ -1,4 +1,4 @@
-/** What general MQTT clients get from a plaza, and what the operator sees of their mistakes. */
+/** Tests the built-in broker with general-purpose MQTT clients, and how it logs their errors. */
 import { once } from "node:events";
 import mqtt from "mqtt";
 import mqttPacket, {
@@ -14,9 +14,9 @@ import { chatTopic, joinPlaza, openPlaza } from "./support/plaza-client.ts";
 const server = await serverForFile("--residents 0");
 
 const encode = (packet: Packet): Buffer => mqttPacket.generate(packet, { protocolVersion: 5 });
-const connect = (more: Partial<IConnectPacket> = {}) =>
-  encode({ cmd: "connect", protocolVersion: 5, clientId: "", clean: true, ...more });
-const publish = (more: Partial<IPublishPacket> = {}) =>
+const connect = (overrides: Partial<IConnectPacket> = {}) =>
+  encode({ cmd: "connect", protocolVersion: 5, clientId: "", clean: true, ...overrides });
+const publish = (overrides: Partial<IPublishPacket> = {}) =>
   encode({
     cmd: "publish",
     topic: chatTopic,
@@ -25,22 +25,22 @@ const publish = (more: Partial<IPublishPacket> = {}) =>
     retain: false,
     dup: false,
     messageId: 1,
-    ...more,
+    ...overrides,
   });
-const subscribe = (filters: readonly string[], more: Partial<ISubscribePacket> = {}) =>
+const subscribe = (filters: readonly string[], overrides: Partial<ISubscribePacket> = {}) =>
   encode({
     cmd: "subscribe",
     messageId: 1,
     subscriptions: filters.map((topic) => ({ topic, qos: 1 })),
-    ...more,
+    ...overrides,
   });
 const unsubscribe = (...unsubscriptions: string[]) =>
   encode({ cmd: "unsubscribe", messageId: 1, unsubscriptions });
 
-async function joinWithMqtt5(more: Partial<IConnectPacket> = {}, target = server) {
+async function joinWithMqtt5(overrides: Partial<IConnectPacket> = {}, target = server) {
   const client = await openPlaza(target, { at: "tcp" }, 5);
-  onTestFinished(client.cut);
-  return { ...client, connack: await client.exchange(connect(more), "connack") };
+  onTestFinished(client.terminate);
+  return { ...client, connack: await client.exchange(connect(overrides), "connack") };
 }
 
 test.for([
@@ -68,7 +68,7 @@ test.for([
     page.publish(chatTopic, "from the page");
     expect((await received).slice(0, 2).map(String)).toEqual([chatTopic, "from the page"]);
     await tool.publishAsync(chatTopic, "from the tool", { qos: 1 });
-    await page.hear("from the tool");
+    await page.waitForMessage("from the tool");
   },
 );
 
@@ -92,9 +92,12 @@ test("the CONNACK of MQTT 5 declares what is not supported", async () => {
 test.for([
   ["enhanced authentication", { properties: { authenticationMethod: "SCRAM-SHA-1" } }, 0x8c],
   ["a retained will", { will: { topic: chatTopic, payload: "bye", retain: true } }, 0x9a],
-] as const)("a CONNECT with %s is refused with its reason code", async ([, more, reasonCode]) => {
-  expect((await joinWithMqtt5(more)).connack).toMatchObject({ reasonCode });
-});
+] as const)(
+  "a CONNECT with %s is rejected with its reason code",
+  async ([, overrides, reasonCode]) => {
+    expect((await joinWithMqtt5(overrides)).connack).toMatchObject({ reasonCode });
+  },
+);
 
 test.for([
   ["QoS 2", publish({ qos: 2 }), 0x9b],
@@ -130,14 +133,14 @@ test("acknowledgements have a reason code for each message and filter", async ()
   expect(await exchange(unsubscribe("#", "#"), "unsuback")).toMatchObject({ granted: [0, 0x11] });
 });
 
-test("# and nara/# are separate subscriptions, which deliver a message once", async () => {
+test("# and nara/# are separate subscriptions, but a message that matches both is delivered once", async () => {
   const client = await joinWithMqtt5();
   await client.exchange(subscribe(["#", "nara/#"]), "suback");
   client.send(publish({ payload: "both" }));
-  await client.hear("both");
+  await client.waitForMessage("both");
   await client.exchange(unsubscribe("nara/#"), "unsuback");
   client.send(publish({ payload: "one left" }));
-  await client.hear("one left");
+  await client.waitForMessage("one left");
   expect(client.texts()).toEqual(["both", "one left"]);
 });
 
@@ -147,11 +150,11 @@ test("a client is not sent packets above its maximum size", async () => {
   client.send(
     Buffer.concat([publish({ payload: "x".repeat(100) }), publish({ payload: "small" })]),
   );
-  await client.hear("small");
+  await client.waitForMessage("small");
   expect(client.texts()).toEqual(["small"]);
 });
 
-test("refusals are logged with their reasons, a flood of them is not, and a shutdown is announced", async () => {
+test("rejections are logged with their reasons at a limited rate, and a shutdown is announced", async () => {
   const own = await serverForTest("--residents 0");
   const page = await joinPlaza(own, "alice");
   await page.subscribe("home/#");

@@ -1,4 +1,7 @@
-/** What operators rely on, and what takes time: readiness, several brokers, restarts, a class. */
+/**
+ * Slow tests of behaviour that operators rely on: readiness, broker failover, restarts, and many
+ * users behind one IP address.
+ */
 
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
@@ -27,20 +30,19 @@ import {
 } from "./support/fixtures.ts";
 import { chatTopic, joinPlaza } from "./support/plaza-client.ts";
 import { type RunningRelay, startRelay } from "./support/relay.ts";
-import {
-  buildFolder,
-  freeRange,
-  type StartedServer,
-  type StartSettings,
-} from "./support/server.ts";
-import { ask, newsOf, statusAt } from "./support/web-client.ts";
+import { buildFolder, freeRange, type StartedServer, type StartOptions } from "./support/server.ts";
+import { fetchPath, newsOf, statusAt } from "./support/web-client.ts";
 
 const newFolder = foldersForFile();
 const withinSeconds = (check: () => unknown) =>
   vi.waitFor(check, { timeout: 25_000, interval: 100 });
 
-async function relayFor({ onTestFinished }: TestContext, line: string, more: StartSettings = {}) {
-  const relay = await startRelay(line.split(" ").filter(Boolean), more);
+async function relayFor(
+  { onTestFinished }: TestContext,
+  line: string,
+  overrides: StartOptions = {},
+) {
+  const relay = await startRelay(line.split(" ").filter(Boolean), overrides);
   onTestFinished(relay.stop);
   return relay;
 }
@@ -52,7 +54,10 @@ async function naraAt({ onTestFinished }: TestContext, { url }: StartedServer) {
   return nara;
 }
 
-/** Residents entertain only browser naras, and the library does not create those. */
+/**
+ * Starts a nara that presents itself as a browser. Residents entertain only such naras, and the
+ * library cannot create them.
+ */
 async function browserNaraAt({ onTestFinished }: TestContext, { url }: StartedServer) {
   const [clock, random] = [createSystemClock(), createSystemRandom()];
   const identity = mintIdentity(random.bytes(32));
@@ -83,13 +88,13 @@ const brokers = {
 };
 const optionOf = { plaza: "--plaza", bus: "--nats" };
 
-/** A broker that is not running yet. It has the same address after each start. */
-async function brokerFor({ onTestFinished }: TestContext, part: keyof typeof brokers) {
-  const { program, scheme, options, ready } = brokers[part];
+/** Prepares a broker without starting it. The broker has the same address after each start. */
+async function brokerFor({ onTestFinished }: TestContext, component: keyof typeof brokers) {
+  const { program, scheme, options, ready } = brokers[component];
   const command = findProgram(program);
   if (command === undefined) throw new Error(`Install it first: apt-get install ${program}`);
   const { first: port } = await freeRange();
-  const all = [...options, `${port}`, ...(part === "bus" ? ["--store_dir", newFolder()] : [])];
+  const all = [...options, `${port}`, ...(component === "bus" ? ["--store_dir", newFolder()] : [])];
   const start = async () => {
     const { pid = Number.NaN, stop } = await startProgram(command, all, ready);
     let lastSignal: NodeJS.Signals | undefined;
@@ -105,12 +110,19 @@ async function brokerFor({ onTestFinished }: TestContext, part: keyof typeof bro
   return { url: `${scheme}://127.0.0.1:${port}`, start };
 }
 
-/** Connects a page to each server. The function that it returns passes if the two reach each other. */
-async function connectPages(part: keyof typeof brokers, here: RunningRelay, there: RunningRelay) {
-  if (part === "bus") {
+/**
+ * Connects a client to each server, and returns a function that asserts that the two reach each
+ * other.
+ */
+async function connectPages(
+  component: keyof typeof brokers,
+  here: RunningRelay,
+  there: RunningRelay,
+) {
+  if (component === "bus") {
     const [alice, bob] = [await here.join("alice"), await there.join("bob")];
     return async () => {
-      expect([await alice.ask(bob.address), await bob.ask(alice.address)]).toEqual([
+      expect([await alice.fetchText(bob.address), await bob.fetchText(alice.address)]).toEqual([
         "200 bob",
         "200 alice",
       ]);
@@ -129,21 +141,21 @@ async function connectPages(part: keyof typeof brokers, here: RunningRelay, ther
   };
 }
 
-describe.concurrent.each(["plaza", "bus"] as const)("the %s", (part) => {
+describe.concurrent.each(["plaza", "bus"] as const)("the %s", (component) => {
   test.for(["SIGKILL", "SIGSTOP"] as const)(
-    "is lost after %s: /readyz fails until it is back, but the page stays",
+    "is lost after %s: /readyz fails until it recovers, but the page is still served",
     async (signal, context) => {
-      const broker = await brokerFor(context, part);
+      const broker = await brokerFor(context, component);
       const send = await broker.start();
-      const line = `${optionOf[part]} ${broker.url}`;
+      const line = `${optionOf[component]} ${broker.url}`;
       const [here, there] = [await relayFor(context, line), await relayFor(context, line)];
       expect(await statusAt(here.server, "/readyz")).toBe(200);
 
       send(signal);
       await withinSeconds(async () =>
-        expect(await ask(here.server, "/readyz")).toMatchObject({
+        expect(await fetchPath(here.server, "/readyz")).toMatchObject({
           status: 503,
-          text: expect.stringContaining(part),
+          text: expect.stringContaining(component),
         }),
       );
       for (const path of ["/healthz", "/"]) expect(await statusAt(here.server, path)).toBe(200);
@@ -152,32 +164,41 @@ describe.concurrent.each(["plaza", "bus"] as const)("the %s", (part) => {
       else await broker.start();
       for (const { server } of [here, there])
         await withinSeconds(async () => expect(await statusAt(server, "/readyz")).toBe(200));
-      await withinSeconds(await connectPages(part, here, there));
+      await withinSeconds(await connectPages(component, here, there));
     },
   );
 
-  test.for(["dead", "hanging"])("is joined if its first address is %s", async (state, context) => {
-    const [first, second] = [await brokerFor(context, part), await brokerFor(context, part)];
-    if (state === "hanging") (await first.start())("SIGSTOP");
-    await second.start();
-    const here = await relayFor(context, `${optionOf[part]} ${first.url},${second.url}`);
-    const there = await relayFor(context, `${optionOf[part]} ${second.url}`);
-    await (await connectPages(part, here, there))();
-  });
+  test.for(["dead", "hanging"])(
+    "is reached even if its first address is %s",
+    async (state, context) => {
+      const [first, second] = [
+        await brokerFor(context, component),
+        await brokerFor(context, component),
+      ];
+      if (state === "hanging") (await first.start())("SIGSTOP");
+      await second.start();
+      const here = await relayFor(context, `${optionOf[component]} ${first.url},${second.url}`);
+      const there = await relayFor(context, `${optionOf[component]} ${second.url}`);
+      await (await connectPages(component, here, there))();
+    },
+  );
 
   test.for(["SIGKILL", "SIGSTOP"] as const)(
-    "moves to its next address after %s, and pages stay connected",
+    "fails over to its next address after %s, and pages stay connected",
     async (signal, context) => {
-      const [first, second] = [await brokerFor(context, part), await brokerFor(context, part)];
+      const [first, second] = [
+        await brokerFor(context, component),
+        await brokerFor(context, component),
+      ];
       const send = await first.start();
       await second.start();
       const here = await relayFor(
         context,
-        `${optionOf[part]} ${first.url} ${optionOf[part]} ${second.url}`,
+        `${optionOf[component]} ${first.url} ${optionOf[component]} ${second.url}`,
       );
-      const there = await relayFor(context, `${optionOf[part]} ${first.url},${second.url}`);
-      // These pages never connect a second time.
-      const expectContact = await connectPages(part, here, there);
+      const there = await relayFor(context, `${optionOf[component]} ${first.url},${second.url}`);
+      // These clients never reconnect, so the check below proves that their connections survived.
+      const expectContact = await connectPages(component, here, there);
       await expectContact();
       send(signal);
       await withinSeconds(() => {
@@ -189,18 +210,18 @@ describe.concurrent.each(["plaza", "bus"] as const)("the %s", (part) => {
   );
 });
 
-test.concurrent("on a joined plaza, residents welcome their own visitor and leave other naras alone", async (context) => {
+test.concurrent("on an external broker, residents welcome their own server's visitor and leave other naras alone", async (context) => {
   const dump = join(newFolder(), "dump");
   const elsewhere = await relayFor(context, "--allow-egress 127.0.0.1");
   const plaza = `--plaza mqtt://127.0.0.1:${elsewhere.server.mqttPort}`;
-  const line = `${plaza} --residents 4 --allow-egress 127.0.0.1 --dump ${dump}`;
+  const line = `${plaza} --residents 4 --allow-egress 127.0.0.1 --export-events ${dump}`;
   const { server } = await relayFor(context, line);
   const residents = residentsOf(server);
   for (const name of residents)
     await eventually(async () =>
       expect(await newsOf(server, name)).toMatchObject({ isOnline: true }),
     );
-  // The stranger comes first, so its welcome would be over before that of the visitor.
+  // The stranger connects first, so a welcome for it would finish before the visitor's welcome.
   const stranger = await browserNaraAt(context, elsewhere.server);
   await eventually(async () => expect(await newsOf(server, stranger.name)).not.toBeNull());
   const visitor = await browserNaraAt(context, server);
@@ -212,7 +233,7 @@ test.concurrent("on a joined plaza, residents welcome their own visitor and leav
       .flatMap((read) => {
         if (!read.ok || read.value.kind !== "social") return [];
         const { emitter, payload } = read.value;
-        // Every nara teases others at random now and then, as in the reference.
+        // Ignore random teases, which every nara sends now and then, as in the reference.
         const isMeant = payload.target === name && payload.reason !== "random";
         return isMeant && residents.includes(emitter) ? [payload.reason] : [];
       });
@@ -231,7 +252,7 @@ test.concurrent("on a joined plaza, residents welcome their own visitor and leav
 });
 
 test.concurrent.for(["SIGTERM", "SIGKILL"] as const)(
-  "after %s, a nara keeps its looks, and another key cannot appear under its name",
+  "after %s, a nara keeps its appearance, and another key cannot impersonate it",
   async (signal, context) => {
     const folder = newFolder();
     const start = () =>
@@ -243,26 +264,27 @@ test.concurrent.for(["SIGTERM", "SIGKILL"] as const)(
       expect(news?.aura.primary).toMatch(/^#/);
       return news!;
     });
-    // The server writes looks only from time to time.
+    // The server persists appearances only periodically, so wait for the write before killing it.
     if (signal === "SIGKILL")
       await eventually(() => expect(Object.values(filesIn(folder)).join()).toContain(aura.primary));
     await before.stop(signal);
     await nara.stop();
 
     const { server: after } = await start();
-    const looks = { aura, personality, publicKey };
-    expect(await newsOf(after, nara.name)).toMatchObject({ ...looks, isOnline: false });
+    const appearance = { aura, personality, publicKey };
+    expect(await newsOf(after, nara.name)).toMatchObject({ ...appearance, isOnline: false });
     const mallory = await joinPlaza(after, "mallory", { at: "tcp", filter: heyThereTopic });
-    for (const name of residentsOf(after)) await mallory.hear(`"emitter":"${name}"`);
+    for (const name of residentsOf(after)) await mallory.waitForMessage(`"emitter":"${name}"`);
     for (const name of [nara.name, "mallory"])
       mallory.publish(heyThereTopic, signerNamed(name, "mallory").heyThere(nowNs()));
     await eventually(async () => expect(await newsOf(after, "mallory")).not.toBeNull());
-    // If the crash came before the backup, the residents believe her until they have asked the relay.
-    await eventually(async () => expect(await newsOf(after, nara.name)).toMatchObject(looks));
+    // If the crash came before the residents persisted their state, they accept mallory's key until
+    // they have checked the name with the relay.
+    await eventually(async () => expect(await newsOf(after, nara.name)).toMatchObject(appearance));
   },
 );
 
-test("a class of 100 behind one address uses the page, the plaza, tunnels and a village together", async (context) => {
+test("a school class of 100 behind one IP address uses the page, the plaza, tunnels and a village at once", async (context) => {
   const { first } = await freeRange();
   const relay = await relayFor(context, `--mesh-domain school.test --mesh-port ${first}`);
   const from = "127.1.0.1";
@@ -283,7 +305,9 @@ test("a class of 100 behind one address uses the page, the plaza, tunnels and a 
     );
     return { name, tunnel, plazas };
   };
-  const pupils = await Promise.all(Array.from({ length: 100 }, (_, at) => attend(`pupil-${at}`)));
+  const pupils = await Promise.all(
+    Array.from({ length: 100 }, (_, index) => attend(`pupil-${index}`)),
+  );
   for (const { name, plazas } of pupils)
     for (const plaza of plazas) plaza.publish(chatTopic, `${name} is here`);
   for (const { tunnel, plazas } of pupils) {

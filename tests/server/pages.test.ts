@@ -1,4 +1,7 @@
-/** What the page's port answers: files, link previews, frames, cards, news and the rendezvous. */
+/**
+ * Tests the HTTP routes: static files, link previews, embeds, cards, news streams and the
+ * rendezvous.
+ */
 
 import { randomBytes } from "node:crypto";
 import { readdirSync, readFileSync } from "node:fs";
@@ -10,7 +13,7 @@ import { nowNs, residentsOf, serverForFile, signerNamed } from "./support/fixtur
 import { joinPlaza } from "./support/plaza-client.ts";
 import { buildFolder } from "./support/server.ts";
 import {
-  ask,
+  fetchPath,
   getText,
   rawSocket,
   statusAt,
@@ -24,12 +27,12 @@ const [resident = ""] = residentsOf(server);
 const pageFolder = join(buildFolder, "page");
 const script = `/assets/${readdirSync(join(pageFolder, "assets")).find((name) => /^index-.*js$/.test(name))}`;
 const policyAt = async (path: string) =>
-  String((await ask(server, path)).headers["content-security-policy"]).split(/; */);
+  String((await fetchPath(server, path)).headers["content-security-policy"]).split(/; */);
 
 test.each(["/", "/neighbours", "/nara/alice", "/nara/alice/game", "/settings?x=1", "/nara/%E0%"])(
-  "the view %s is the page, with its protecting headers",
+  "the route %s serves the page with its security headers",
   async (path) => {
-    const { status, headers, text } = await ask(server, path);
+    const { status, headers, text } = await fetchPath(server, path);
     expect(status).toBe(200);
     expect(text).toContain(script);
     expect(headers).toMatchObject({
@@ -44,8 +47,8 @@ test.each(["/", "/neighbours", "/nara/alice", "/nara/alice/game", "/settings?x=1
   },
 );
 
-test("the page may run only its own scripts, may use any plaza, and may not be in a frame", async () => {
-  const inline = /<script>(.*?)<\/script>/s.exec((await ask(server, "/")).text)?.[1] ?? "";
+test("the page may run only its own scripts, may connect to any broker, and may not be framed", async () => {
+  const inline = /<script>(.*?)<\/script>/s.exec((await fetchPath(server, "/")).text)?.[1] ?? "";
   const hash = Buffer.from(await crypto.subtle.digest("SHA-256", Buffer.from(inline)));
   expect(await policyAt("/")).toEqual(
     expect.arrayContaining([
@@ -67,36 +70,46 @@ test.each([
   ["/nara.svg", "image/svg+xml", "no-cache"],
   ["/install/icon-192.png", "image/png", "no-cache"],
 ])("%s is sent unchanged as %s, and its caching is %s", async (path, type, caching) => {
-  const { bytes, headers } = await ask(server, path);
+  const { bytes, headers } = await fetchPath(server, path);
   expect(bytes.equals(readFileSync(join(pageFolder, path)))).toBe(true);
   expect(headers["content-type"]).toContain(type);
   expect(headers["cache-control"]).toContain(caching);
 });
 
-test.each(["/", script])("%s can be compressed, revalidated and asked with HEAD", async (path) => {
-  const plain = await ask(server, path);
-  const packed = await ask(server, path, { headers: { "accept-encoding": "gzip" } });
-  expect(packed.headers["content-encoding"]).toBe("gzip");
-  expect(packed.headers.vary).toMatch(/accept-encoding/i);
-  expect(gunzipSync(packed.bytes).equals(plain.bytes)).toBe(true);
+test.each(["/", script])("%s supports compression, revalidation and HEAD", async (path) => {
+  const plain = await fetchPath(server, path);
+  const compressed = await fetchPath(server, path, { headers: { "accept-encoding": "gzip" } });
+  expect(compressed.headers["content-encoding"]).toBe("gzip");
+  expect(compressed.headers.vary).toMatch(/accept-encoding/i);
+  expect(gunzipSync(compressed.bytes).equals(plain.bytes)).toBe(true);
   const known = { "if-none-match": String(plain.headers.etag) };
-  expect(await ask(server, path, { headers: known })).toMatchObject({ status: 304, text: "" });
+  expect(await fetchPath(server, path, { headers: known })).toMatchObject({
+    status: 304,
+    text: "",
+  });
   expect(await statusAt(server, path, { headers: { "if-none-match": '"old"' } })).toBe(200);
-  expect(await ask(server, path, { method: "HEAD" })).toMatchObject({ status: 200, text: "" });
+  expect(await fetchPath(server, path, { method: "HEAD" })).toMatchObject({
+    status: 200,
+    text: "",
+  });
 });
 
-test("a browser that accepts Brotli gets scripts in it", async () => {
-  const packed = await ask(server, script, { headers: { "accept-encoding": "gzip, br" } });
-  expect(packed.headers["content-encoding"]).toBe("br");
-  expect(brotliDecompressSync(packed.bytes).equals((await ask(server, script)).bytes)).toBe(true);
+test("a browser that accepts Brotli gets Brotli-compressed scripts", async () => {
+  const compressed = await fetchPath(server, script, {
+    headers: { "accept-encoding": "gzip, br" },
+  });
+  expect(compressed.headers["content-encoding"]).toBe("br");
+  expect(
+    brotliDecompressSync(compressed.bytes).equals((await fetchPath(server, script)).bytes),
+  ).toBe(true);
 });
 
-test("a missing page has a link to the nara, and pages can only be read", async () => {
+test("the 404 page links to the app, and pages accept only GET and HEAD", async () => {
   for (const path of ["/nothing", "/assets/old-12345678.js", "/assets/", "/mqtt", "/metrics"]) {
     expect([path, await statusAt(server, path)]).toEqual([path, 404]);
   }
-  expect((await ask(server, "/nothing")).text).toContain('href="/"');
-  const posted = await ask(server, "/", { method: "POST", body: "x" });
+  expect((await fetchPath(server, "/nothing")).text).toContain('href="/"');
+  const posted = await fetchPath(server, "/", { method: "POST", body: "x" });
   expect(posted).toMatchObject({ status: 405, headers: { allow: "GET, HEAD" } });
 });
 
@@ -119,9 +132,10 @@ test("no other path accepts a WebSocket", async () => {
   expect(await textUntilClosed(socket)).toMatch(/^HTTP\/1.1 404/);
 });
 
-test("/healthz says ok to any host name, also over HTTP/1.0, and is never cached", async () => {
-  expect(await ask(server, "/healthz", { headers: { host: "internal" } })).toMatchObject({
-    ...{ status: 200, text: "ok\n" },
+test("/healthz responds to any host name, also over HTTP/1.0, and is never cached", async () => {
+  expect(await fetchPath(server, "/healthz", { headers: { host: "internal" } })).toMatchObject({
+    status: 200,
+    text: "ok\n",
     headers: { "cache-control": "no-store", date: expect.any(String) },
   });
   const socket = rawSocket(server.port);
@@ -133,26 +147,29 @@ test.each([
   ["two lengths", getText("/", "Content-Length: 1\r\nContent-Length: 2\r\n"), 400],
   ["a length and chunks", getText("/", "Content-Length: 1\r\nTransfer-Encoding: chunked\r\n"), 400],
   ["a huge head", getText("/", `X: ${"x".repeat(40_000)}\r\n`), 431],
-])("a request with %s is refused", async (_, text, status) => {
+])("a request with %s is rejected", async (_, text, status) => {
   const socket = rawSocket(server.port);
   socket.write(text);
   expect(await textUntilClosed(socket)).toContain(`HTTP/1.1 ${status}`);
 });
 
-test("the link to a nara has a preview with its card, and other texts do not get into it", async () => {
-  const { text } = await ask(server, "/nara/alice");
+test("the link to a nara has a preview with its card, and cannot inject other text", async () => {
+  const { text } = await fetchPath(server, "/nara/alice");
   expect(text).toMatch(/<title>[^<]*alice/);
   expect(text).toContain(`property="og:image" content="${server.url}/card/alice.png"`);
   expect(text).toContain(`${server.url}/oembed?url=`);
-  expect((await ask(server, "/nara/%22%3E%3Cmallory%3E")).text).not.toContain("mallory");
-  const behindProxy = await ask(server, "/", { headers: { "x-forwarded-proto": "https" } });
+  expect((await fetchPath(server, "/nara/%22%3E%3Cmallory%3E")).text).not.toContain("mallory");
+  const behindProxy = await fetchPath(server, "/", { headers: { "x-forwarded-proto": "https" } });
   expect(behindProxy.text).toContain(`https://127.0.0.1:${server.port}/install/link-preview.jpg`);
 });
 
-test("oEmbed describes the frame of a nara of this server", async () => {
+test("oEmbed describes the iframe of a nara on this server", async () => {
   const path = `/oembed?url=${encodeURIComponent(`${server.url}/nara/alice`)}`;
-  expect(JSON.parse((await ask(server, `${path}&maxwidth=200`)).text)).toMatchObject({
-    ...{ version: "1.0", type: "rich", title: "alice", width: 200 },
+  expect(JSON.parse((await fetchPath(server, `${path}&maxwidth=200`)).text)).toMatchObject({
+    version: "1.0",
+    type: "rich",
+    title: "alice",
+    width: 200,
     html: expect.stringContaining(`<iframe src="${server.url}/embed/alice"`),
     thumbnail_url: `${server.url}/card/alice.png`,
   });
@@ -160,7 +177,7 @@ test("oEmbed describes the frame of a nara of this server", async () => {
   expect(await statusAt(server, "/oembed?url=https://evil.example/nara/alice")).toBe(404);
 });
 
-test("all websites may show the frames, and only that of a village has an origin", async () => {
+test("any website may show the iframes, and only the village iframe has an origin", async () => {
   const [ofNara, ofVillage] = [
     await policyAt("/embed/alice"),
     await policyAt("/village/a.example"),
@@ -170,21 +187,21 @@ test("all websites may show the frames, and only that of a village has an origin
   expect(ofVillage).toContain(`sandbox allow-scripts allow-same-origin ${popups}`);
   expect([...ofNara, ...ofVillage].join()).not.toContain("frame-ancestors");
   for (const path of ["/embed/alice", "/embed.js", "/embed-frame.js", "/embed.css"]) {
-    const { status, headers } = await ask(server, path, { headers: { origin: "null" } });
+    const { status, headers } = await fetchPath(server, path, { headers: { origin: "null" } });
     expect([status, headers["cross-origin-resource-policy"]]).toEqual([200, "cross-origin"]);
     expect(headers).not.toHaveProperty("x-frame-options");
   }
-  const worker = await ask(server, "/nara-worker.js");
+  const worker = await fetchPath(server, "/nara-worker.js");
   expect(worker.headers["cross-origin-embedder-policy"]).toBe("require-corp");
 });
 
-test("a known nara has a card, and an unknown one a general picture", async () => {
+test("a known nara has a card, and an unknown one gets a generic image", async () => {
   const news = await watch(server, `/embed/${resident}/news`);
   await news.waitFor('"primary":"#');
   news.close();
   const [known, unknown] = [
-    await ask(server, `/card/${resident}.png`),
-    await ask(server, "/card/nobody.png"),
+    await fetchPath(server, `/card/${resident}.png`),
+    await fetchPath(server, "/card/nobody.png"),
   ];
   expect([known.status, unknown.status]).toEqual([200, 404]);
   expect(known.bytes.equals(unknown.bytes)).toBe(false);
@@ -195,30 +212,30 @@ test("a known nara has a card, and an unknown one a general picture", async () =
       "cross-origin-resource-policy": "cross-origin",
     });
   }
-  const svg = await ask(server, `/card/${resident}.svg`);
+  const svg = await fetchPath(server, `/card/${resident}.svg`);
   expect(svg.headers["content-type"]).toBe("image/svg+xml");
   expect(svg.headers["content-security-policy"]).toContain("default-src 'none'");
   expect(svg.text).toContain(`<title>${shortName(resident)}`);
 });
 
-test("a frame without an origin can pat a nara, but only one that the residents know", async () => {
+test("a sandboxed iframe can pat a nara, but only one that the residents know", async () => {
   const news = await watch(server, `/embed/${resident}/news`);
   await news.waitFor('"isOnline":true').finally(news.close);
   const pat = { method: "POST", headers: { origin: "null" } };
-  const { status, headers } = await ask(server, `/embed/${resident}/pat`, pat);
+  const { status, headers } = await fetchPath(server, `/embed/${resident}/pat`, pat);
   expect([status, headers["access-control-allow-origin"]]).toEqual([204, "*"]);
   expect(await statusAt(server, "/embed/nobody/pat", pat)).toBe(404);
   expect(await statusAt(server, `/embed/${resident}/pat`)).toBe(404);
 });
 
-test("the news of an embedded nara tell any website when it comes and goes", async () => {
+test("the news stream of an embedded nara tells any website when it goes online and offline", async () => {
   const news = await watch(server, "/embed/carol/news", { headers: { origin: "null" } });
   expect(news.headers["content-type"]).toContain("text/event-stream");
   expect(news.headers["access-control-allow-origin"]).toBe("*");
   await news.waitFor("data: null\n\n");
   expect(news.text()).toMatch(/event: time\ndata: \d+\n\n/);
   const client = await joinPlaza(server, "carol", { at: "tcp", filter: "nara/plaza/hey_there" });
-  await client.hear(resident);
+  await client.waitForMessage(resident);
   client.publish("nara/plaza/hey_there", signerNamed("carol").heyThere(nowNs()));
   await news.waitFor('"isOnline":true');
   client.publish("nara/plaza/chau", signerNamed("carol").chau(nowNs()));
@@ -226,33 +243,35 @@ test("the news of an embedded nara tell any website when it comes and goes", asy
   news.close();
 });
 
-const newPlace = (): string => `/rendezvous/${randomBytes(32).toString("hex")}`;
+const newRendezvousPath = (): string => `/rendezvous/${randomBytes(32).toString("hex")}`;
 
 test("a wrapped soul can be fetched once, by a script but not by a link", async () => {
-  const [place, body] = [newPlace(), randomBytes(200)];
-  expect(await statusAt(server, place)).toBe(204);
-  expect(await statusAt(server, place, { method: "PUT", body })).toBe(201);
-  expect(await statusAt(server, place, { method: "PUT", body: "another" })).toBe(409);
-  expect(await statusAt(server, place, { headers: { accept: "text/html" } })).toBe(406);
-  expect(await statusAt(server, place, { method: "DELETE" })).toBe(405);
-  expect(await statusAt(server, place, { headers: { origin: "https://evil.example" } })).toBe(403);
-  const { bytes, headers } = await ask(server, place);
+  const [rendezvous, body] = [newRendezvousPath(), randomBytes(200)];
+  expect(await statusAt(server, rendezvous)).toBe(204);
+  expect(await statusAt(server, rendezvous, { method: "PUT", body })).toBe(201);
+  expect(await statusAt(server, rendezvous, { method: "PUT", body: "another" })).toBe(409);
+  expect(await statusAt(server, rendezvous, { headers: { accept: "text/html" } })).toBe(406);
+  expect(await statusAt(server, rendezvous, { method: "DELETE" })).toBe(405);
+  expect(await statusAt(server, rendezvous, { headers: { origin: "https://evil.example" } })).toBe(
+    403,
+  );
+  const { bytes, headers } = await fetchPath(server, rendezvous);
   expect(bytes.equals(body)).toBe(true);
   expect(headers).toMatchObject({
     "content-type": "application/octet-stream",
     "cache-control": "no-store",
     "x-content-type-options": "nosniff",
   });
-  expect(await statusAt(server, place)).toBe(204);
+  expect(await statusAt(server, rendezvous)).toBe(204);
 });
 
-test("a large body is refused before it is sent, and half a body is not kept", async () => {
-  const place = newPlace();
+test("an oversized body is rejected before it is sent, and a partial body is not stored", async () => {
+  const rendezvous = newRendezvousPath();
   const huge = { method: "PUT", headers: { "content-length": "2000" } };
-  expect(await statusAt(server, place, huge)).toBe(413);
+  expect(await statusAt(server, rendezvous, huge)).toBe(413);
   const socket = rawSocket(server.port);
-  socket.end(`PUT ${place} HTTP/1.1\r\nHost: 127.0.0.1\r\nContent-Length: 10\r\n\r\nhalf`);
+  socket.end(`PUT ${rendezvous} HTTP/1.1\r\nHost: 127.0.0.1\r\nContent-Length: 10\r\n\r\nhalf`);
   await textUntilClosed(socket);
-  expect(await statusAt(server, place)).toBe(204);
-  expect(await statusAt(server, place, { method: "PUT", body: "whole" })).toBe(201);
+  expect(await statusAt(server, rendezvous)).toBe(204);
+  expect(await statusAt(server, rendezvous, { method: "PUT", body: "whole" })).toBe(201);
 });

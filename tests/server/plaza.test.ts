@@ -1,12 +1,15 @@
-/** The plaza: the server's own one, a joined one, and those of villages. Promise 7 for all three. */
+/**
+ * Tests the plaza on the built-in broker, on an external broker and in website villages. All three
+ * must filter messages that harm Go naras (promise 7 of docs/explanation/threat-model.md).
+ */
 import { afterAll, describe, expect, test } from "vitest";
 import { startTestBroker } from "../../src/adapters/plaza/testing/test-broker.ts";
 import {
   eventually,
-  refusalOf,
   residentsOf,
   serverForFile,
   serverForTest,
+  startupErrorOf,
 } from "./support/fixtures.ts";
 import {
   chatTopic,
@@ -19,8 +22,8 @@ import {
 
 const login = { user: "operator", password: "very-secret" };
 const broker = await startTestBroker(login);
-const own = await serverForFile();
-const joined = await serverForFile(`--plaza ${broker.tcpUrl} --plaza-user operator --verbose`, {
+const builtIn = await serverForFile();
+const external = await serverForFile(`--plaza ${broker.tcpUrl} --plaza-user operator --verbose`, {
   env: { NARA_TAB_PLAZA_PASS: login.password },
 });
 afterAll(() => broker.stop());
@@ -73,24 +76,24 @@ const harmless = [
 ] as const;
 
 describe.each([
-  { kind: "the own plaza over WebSocket", server: own, at: "/mqtt", from: "127.1.0.1" },
-  { kind: "the own plaza over TCP", server: own, at: "tcp", from: "127.1.0.2" },
-  { kind: "a joined plaza", server: joined, at: "/mqtt", from: "127.1.0.3" },
-  { kind: "a village", server: own, at: "/mqtt/blog.example", from: "127.1.0.4" },
+  { kind: "the built-in broker over WebSocket", server: builtIn, at: "/mqtt", from: "127.1.0.1" },
+  { kind: "the built-in broker over TCP", server: builtIn, at: "tcp", from: "127.1.0.2" },
+  { kind: "an external broker", server: external, at: "/mqtt", from: "127.1.0.3" },
+  { kind: "a website village", server: builtIn, at: "/mqtt/blog.example", from: "127.1.0.4" },
 ])("at $kind", ({ server, at, from }) => {
   const join = (name: string, filter?: string) =>
     joinPlaza(server, name, { at, from, ...(filter !== undefined && { filter }) });
 
-  test("a message reaches those whose filter matches, also its sender", async () => {
+  test("a message reaches every client with a matching filter, including its sender", async () => {
     const [alice, bob] = [await join("alice", "nara/#"), await join("bob", "nara/newspaper/+")];
     alice.publish(chatTopic, "not for bob");
     await alice.exchange(publishBytes(newspaper, "for both", { qos: 1 }), "puback");
-    expect(await bob.hear("for both")).toMatchObject({ topic: newspaper });
-    await alice.hear("not for bob");
+    expect(await bob.waitForMessage("for both")).toMatchObject({ topic: newspaper });
+    await alice.waitForMessage("not for bob");
     expect(bob.texts()).not.toContain("not for bob");
   });
 
-  test("a client hears nothing more after it has unsubscribed", async () => {
+  test("a client receives nothing more after it has unsubscribed", async () => {
     const alice = await join("alice", chatTopic);
     await alice.subscribe(newspaper);
     const topic = Buffer.from(chatTopic);
@@ -98,11 +101,11 @@ describe.each([
     await alice.exchange(Buffer.concat([head, topic]), "unsuback");
     alice.publish(chatTopic, "unwanted");
     alice.publish(newspaper, "wanted");
-    await alice.hear("wanted");
+    await alice.waitForMessage("wanted");
     expect(alice.texts()).not.toContain("unwanted");
   });
 
-  test("packets may be split and joined in any way", async () => {
+  test("packets may be split and coalesced in any way", async () => {
     const alice = await openPlaza(server, { at, from });
     for (const byte of connectBytes("alice").subarray(0, -1)) alice.send(Buffer.from([byte]));
     await alice.exchange(connectBytes("alice").subarray(-1), "connack");
@@ -110,7 +113,7 @@ describe.each([
     const both = Buffer.concat(["one", "two"].map((text) => publishBytes(chatTopic, text)));
     alice.send(both.subarray(0, -2));
     alice.send(both.subarray(-2));
-    await Promise.all([alice.hear("one"), alice.hear("two")]);
+    await Promise.all([alice.waitForMessage("one"), alice.waitForMessage("two")]);
   });
 
   test("nothing is retained, and no will is published", async () => {
@@ -119,55 +122,55 @@ describe.each([
     const will = { topic: chatTopic, payload: Buffer.from("my will") };
     await alice.exchange(connectBytes("alice", { will, clean: false }), "connack");
     alice.publish(chatTopic, "keep this", { retain: true });
-    expect(await bob.hear("keep this")).toMatchObject({ retain: false });
-    alice.cut();
+    expect(await bob.waitForMessage("keep this")).toMatchObject({ retain: false });
+    alice.terminate();
     const carol = await join("carol", chatTopic);
     carol.publish(chatTopic, "the end");
-    await Promise.all([bob.hear("the end"), carol.hear("the end")]);
+    await Promise.all([bob.waitForMessage("the end"), carol.waitForMessage("the end")]);
     expect(carol.texts()).not.toContain("keep this");
     expect(bob.texts()).not.toContain("my will");
   });
 
-  test("nobody can disconnect another client by using its name", async () => {
+  test("a client cannot disconnect another by using its client id", async () => {
     const clients = [await join("alice"), await join("alice"), await join("")];
     await Promise.all(clients.map((client) => client.ping()));
   });
 
   test.each(["#", "+/#", "+/plaza/#", "+/+/social"])(
-    "the filter %s receives topics of naras, but no last will",
+    "the filter %s receives nara topics, but no last will",
     async (filter) => {
       const [alice, bob] = [await join("alice"), await join("bob", filter)];
       alice.publish("chau", "a last will");
       alice.publish(chatTopic, "the end");
-      await bob.hear("the end");
+      await bob.waitForMessage("the end");
       expect(bob.texts()).not.toContain("a last will");
     },
   );
 
   test.each(["chau", "$SYS/#", "#/plaza", "other/topic"])(
-    "the filter %s is refused",
+    "the filter %s is rejected",
     async (filter) => {
       expect(await (await join("alice")).subscribe(filter)).toMatchObject({ granted: [0x80] });
     },
   );
 
   test.each([
-    ["a topic that is not nara's", publishBytes("home/door", "forbidden")],
-    ["an invented topic of nara", publishBytes("nara/invented", "forbidden")],
+    ["a topic outside nara/", publishBytes("home/door", "forbidden")],
+    ["an unknown topic under nara/", publishBytes("nara/invented", "forbidden")],
     ["a wildcard as topic", publishBytes("nara/newspaper/#", "forbidden")],
     ["QoS 2", publishBytes(chatTopic, "forbidden", { qos: 2 })],
     ["a second CONNECT", connectBytes("mallory")],
     ["the start of a packet of 256 MB", Buffer.from([0x32, 0xff, 0xff, 0xff, 0x7f, 0, 1])],
-    ["a length without an end", Buffer.alloc(8, 0xff)],
-  ])("a client that sends %s is disconnected, and nobody else", async (_, bytes) => {
+    ["an unterminated length field", Buffer.alloc(8, 0xff)],
+  ])("a client that sends %s is disconnected, and no other client is", async (_, bytes) => {
     const [bob, mallory] = [await join("bob", "nara/#"), await join("mallory")];
     mallory.send(bytes);
     const closing = await mallory.closed;
     if (at !== "tcp") expect(closing).toEqual({ code: 1008, reason: expect.stringMatching(/\w/) });
     bob.publish(chatTopic, "the end");
-    await bob.hear("the end");
+    await bob.waitForMessage("the end");
     expect(bob.texts()).not.toContain("forbidden");
-    bob.cut();
+    bob.terminate();
   });
 
   test("a client that does not begin with CONNECT is not admitted", async () => {
@@ -183,80 +186,84 @@ describe.each([
     for (const [topic, text] of sent) alice.publish(topic, text);
     await alice.exchange(publishBytes(howdy, "{}", { qos: 1 }), "puback");
     alice.publish(chatTopic, "the end");
-    await bob.hear("the end");
-    const heard = bob.messages().map(({ topic, text }) => `${topic} ${text}`);
-    expect(sent.filter((message) => heard.includes(message.join(" ")))).toEqual(harmless);
+    await bob.waitForMessage("the end");
+    const received = bob.messages().map(({ topic, text }) => `${topic} ${text}`);
+    expect(sent.filter((message) => received.includes(message.join(" ")))).toEqual(harmless);
   });
 });
 
-test("WebSocket and TCP share the plaza, also for a large message, but not for a huge one", async () => {
-  const page = await joinPlaza(own, "page", { filter: newspaper });
-  const tool = await joinPlaza(own, "tool", { at: "tcp" });
+test("WebSocket and TCP clients share the plaza, which forwards a large message but not an oversized one", async () => {
+  const page = await joinPlaza(builtIn, "page", { filter: newspaper });
+  const tool = await joinPlaza(builtIn, "tool", { at: "tcp" });
   const large = "large".repeat(40_000);
   tool.publish(newspaper, large);
-  expect((await page.hear("large")).text).toBe(large);
+  expect((await page.waitForMessage("large")).text).toBe(large);
   tool.publish(newspaper, "huge".repeat(500_000));
   await tool.ping().catch(() => "A plaza may disconnect the sender.");
   page.publish(newspaper, "the end");
-  await page.hear("the end");
+  await page.waitForMessage("the end");
   expect(page.texts()).toHaveLength(2);
 });
 
 test("a client of MQTT 3.1 is admitted", async () => {
-  const client = await openPlaza(own, { at: "tcp" });
+  const client = await openPlaza(builtIn, { at: "tcp" });
   const connect = connectBytes("old", { protocolId: "MQIsdp", protocolVersion: 3 });
   expect(await client.exchange(connect, "connack")).toMatchObject({ returnCode: 0 });
 });
 
-test("pages and the clients of a joined plaza hear each other, and pages get no credentials", async () => {
-  const page = await joinPlaza(joined, "page", { filter: "nara/newspaper/gopher" });
+test("pages exchange messages with the clients of an external broker, and get no credentials", async () => {
+  const page = await joinPlaza(external, "page", { filter: "nara/newspaper/gopher" });
   const gopher = await openPlaza({ port: 0, mqttPort: broker.tcpPort }, { at: "tcp" });
   const credentials = { username: login.user, password: Buffer.from(login.password) };
   await gopher.exchange(connectBytes("gopher", credentials), "connack");
   await gopher.subscribe(chatTopic);
   page.publish(chatTopic, "from the page");
-  await gopher.hear("from the page");
+  await gopher.waitForMessage("from the page");
   gopher.publish("nara/newspaper/gopher", "from Go");
-  await page.hear("from Go");
+  await page.waitForMessage("from Go");
   expect(broker.seen().filter(({ topic, retain }) => retain || topic === "home/door")).toEqual([]);
-  const shown = joined.stdout() + joined.stderr() + JSON.stringify(page.received);
+  const shown = external.stdout() + external.stderr() + JSON.stringify(page.received);
   expect(shown).not.toContain(login.password);
 });
 
-test("residents join a plaza over WebSocket with the credentials in its URL", async () => {
+test("residents connect to an external broker over WebSocket with the credentials in its URL", async () => {
   const url = broker.webSocketUrl.replace("//", `//${login.user}:${login.password}@`);
   const server = await serverForTest(`--plaza ${url} --residents 1`);
-  const said = () => broker.seen().map(({ payload }) => Buffer.from(payload).toString());
-  await eventually(() => expect(said().join()).toContain(`"emitter":"${residentsOf(server)}"`));
+  const published = () => broker.seen().map(({ payload }) => Buffer.from(payload).toString());
+  await eventually(() =>
+    expect(published().join()).toContain(`"emitter":"${residentsOf(server)}"`),
+  );
   expect(server.stdout() + server.stderr()).not.toContain(login.password);
 });
 
-test("a wrong password of the plaza is refused at the start, and is not shown", async () => {
-  const line = await refusalOf(`--plaza ${broker.tcpUrl} --plaza-user operator --plaza-pass guess`);
+test("a wrong broker password fails the startup, and is not logged", async () => {
+  const line = await startupErrorOf(
+    `--plaza ${broker.tcpUrl} --plaza-user operator --plaza-pass guess`,
+  );
   expect(line).toContain("password");
   expect(line).not.toContain("guess");
 });
 
-test("nothing that is said in a village leaves it", async () => {
-  const places = ["/mqtt", "/mqtt/one.example", "/mqtt/two.example"];
+test("no message leaves its website village", async () => {
+  const endpoints = ["/mqtt", "/mqtt/one.example", "/mqtt/two.example"];
   const clients = await Promise.all(
-    places.map((at) => joinPlaza(own, "alice", { at, filter: newspaper })),
+    endpoints.map((at) => joinPlaza(builtIn, "alice", { at, filter: newspaper })),
   );
   for (const round of ["first", "second"]) {
     for (const [index, client] of clients.entries()) client.publish(newspaper, `${round} ${index}`);
-    await Promise.all(clients.map((client, index) => client.hear(`${round} ${index}`)));
+    await Promise.all(clients.map((client, index) => client.waitForMessage(`${round} ${index}`)));
   }
   expect(clients.map((client) => client.texts())).toEqual(
-    places.map((_, index) => [`first ${index}`, `second ${index}`]),
+    endpoints.map((_, index) => [`first ${index}`, `second ${index}`]),
   );
 });
 
-test("each village has residents of its own", async () => {
+test("each website village has its own residents", async () => {
   const residentOf = async (at: string): Promise<string> => {
-    const reader = await joinPlaza(own, "reader", { at, filter: "nara/plaza/hey_there" });
-    return JSON.parse((await reader.hear("hey-there")).text).emitter;
+    const guest = await joinPlaza(builtIn, "reader", { at, filter: "nara/plaza/hey_there" });
+    return JSON.parse((await guest.waitForMessage("hey-there")).text).emitter;
   };
-  const [one, other] = await Promise.all(["/mqtt/a.example", "/mqtt/b.example"].map(residentOf));
-  expect(one).toMatch(/^[a-z]+-[a-z]+$/);
-  expect(one).not.toBe(other);
+  const [first, second] = await Promise.all(["/mqtt/a.example", "/mqtt/b.example"].map(residentOf));
+  expect(first).toMatch(/^[a-z]+-[a-z]+$/);
+  expect(first).not.toBe(second);
 });

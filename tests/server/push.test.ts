@@ -1,4 +1,4 @@
-/** What the push service of a browser gets from the server. */
+/** Tests the Web Push requests that the server sends to a browser's push service. */
 import { createPublicKey, verify } from "node:crypto";
 import { expect, onTestFinished, test } from "vitest";
 import { createSystemClock } from "../../src/adapters/clock.ts";
@@ -6,10 +6,10 @@ import { createNara } from "../../src/index.ts";
 import { msOf } from "../../src/nara/base/nanoseconds.ts";
 import { openWebPushClient } from "../../src/server/api/push.ts";
 import { createMetrics } from "../../src/server/base/metrics.ts";
-import { createSources } from "../../src/server/entry/sources.ts";
+import { createClientIps } from "../../src/server/entry/client-ips.ts";
 import { emptyBlocklist } from "../../src/server/entry/testing.ts";
 import { createPushEgress } from "../../src/server/relay/egress.ts";
-import { createOpenInternet } from "../../src/server/relay/egress-policy.ts";
+import { createPublicAddressFilter } from "../../src/server/relay/egress-policy.ts";
 import { createMemoryStore } from "../../src/server/store/local-store.ts";
 import { createNetwork } from "../support/network.ts";
 import { startPushService } from "../support/push-service.ts";
@@ -26,25 +26,28 @@ async function start({ isListed = true, addresses = ["127.0.0.1"] } = {}) {
   const send = createPushEgress({
     metrics,
     resolve,
-    sources: createSources({
-      ...{ clock: createSystemClock(), metrics, warn() {}, trustedProxies: [] },
+    clientIps: createClientIps({
+      clock: createSystemClock(),
+      metrics,
+      warn() {},
+      trustedProxies: [],
       blocklist: emptyBlocklist,
     }),
     allowed: { authorities: isListed ? [service.host] : [], ranges: [] },
-    openInternet: createOpenInternet({ nowMs: () => 0, publicHosts: [], resolve }),
+    publicAddressFilter: createPublicAddressFilter({ nowMs: () => 0, publicHosts: [], resolve }),
   });
   const store = createMemoryStore(clock);
-  const parts = { clock, store, send, publicUrl: ["https://nara.example"] };
-  const client = await openWebPushClient(parts);
+  const deps = { clock, store, send, publicUrl: ["https://nara.example"] };
+  const client = await openWebPushClient(deps);
   const push = (endpoint = service.subscription.endpoint) => {
     const subscription = { ...service.subscription, endpoint };
     const target = { subscription, quietHours: null, timeZone: "UTC", language: "es" };
     return client.push(target, payload, msOf(clock.nowNs()));
   };
-  return { ...service, clock, parts, client, push };
+  return { ...service, clock, deps, client, push };
 }
 
-test("the browser can decrypt who has written, and the push service can verify the server", async () => {
+test("the browser can decrypt the notification, and the push service can verify the VAPID signature", async () => {
   const { push, received, client, host } = await start();
   await push();
   expect(received.map(({ text }) => JSON.parse(text))).toEqual([payload]);
@@ -55,8 +58,8 @@ test("the browser can decrypt who has written, and the push service can verify t
     aud: `http://${host}`,
     sub: "https://nara.example",
   });
-  const [x = "", y = ""] = [1, 33].map((at) =>
-    bytesOf(client.publicKey).toString("base64url", at, at + 32),
+  const [x = "", y = ""] = [1, 33].map((offset) =>
+    bytesOf(client.publicKey).toString("base64url", offset, offset + 32),
   );
   const key = createPublicKey({ format: "jwk", key: { kty: "EC", crv: "P-256", x, y } });
   const signed = Buffer.from(`${head}.${claims}`);
@@ -65,10 +68,10 @@ test("the browser can decrypt who has written, and the push service can verify t
   );
 });
 
-test("a server keeps its keys in its store", async () => {
-  const { parts, client, clock } = await start();
-  expect((await openWebPushClient(parts)).publicKey).toBe(client.publicKey);
-  const other = await openWebPushClient({ ...parts, store: createMemoryStore(clock) });
+test("a server persists its VAPID keys in its store", async () => {
+  const { deps, client, clock } = await start();
+  expect((await openWebPushClient(deps)).publicKey).toBe(client.publicKey);
+  const other = await openWebPushClient({ ...deps, store: createMemoryStore(clock) });
   expect(other.publicKey).not.toBe(client.publicKey);
 });
 
@@ -79,28 +82,28 @@ test.each([
   ["https://push.example/", ["8.8.8.8", "10.0.0.1"]],
   ["http://push.example:443/", ["8.8.8.8"]],
   ["https://push.example:25/", ["8.8.8.8"]],
-])("without the operator's list, %s at %j is not called", async (url, addresses) => {
+])("unless the operator allows it, no request is sent to %s at %j", async (url, addresses) => {
   const { push, host, received } = await start({ isListed: false, addresses });
   expect(await push(url.replace("HOST", host))).toEqual({
     type: "rejected",
-    reason: "a forbidden address",
+    reason: "forbidden address",
   });
   expect(received).toEqual([]);
 });
 
 test("redirects are not followed, and Retry-After and network errors are reported", async () => {
-  const { push, answer, received, clock, stop } = await start();
-  answer.status = 307;
+  const { push, nextResponse, received, clock, stop } = await start();
+  nextResponse.status = 307;
   expect(await push()).toMatchObject({ type: "rejected" });
   expect(received).toHaveLength(1);
-  answer.status = 429;
+  nextResponse.status = 429;
   expect(await push()).toMatchObject({ type: "transient", retryAtMs: msOf(clock.nowNs()) + 1000 });
   stop();
   expect(await push()).toEqual({ type: "transient", reason: "unreachable" });
 });
 
-test("the server logs a 502 without the endpoint, and notifies of the next letter", async () => {
-  const { host, subscription, answer, received } = await start();
+test("the server logs a 502 without the endpoint, and still pushes the next letter", async () => {
+  const { host, subscription, nextResponse, received } = await start();
   const server = await serverForTest(`--allow-egress ${host}`);
   const [ana, ben] = [
     await createNara({ server: server.url }),
@@ -112,15 +115,15 @@ test("the server logs a 502 without the endpoint, and notifies of the next lette
     await expect.poll(() => nara.view().notifications.serverKey).toBeDefined();
   }
   const invitation = await ben.invite();
-  if (!invitation.ok) throw new Error(invitation.refusal);
+  if (!invitation.ok) throw new Error(invitation.error);
   await ana.subscribePush({ subscription, timeZone: "UTC", language: "es" });
   await ana.acceptInvitation(invitation.value.code);
   await expect.poll(() => ben.view().friends.all).toHaveLength(1);
   const toKey = ana.view().me.publicKey;
-  answer.status = 502;
+  nextResponse.status = 502;
   await ben.writeLetter(toKey, "Hello!");
   await expect.poll(server.stderr).toContain(`${host} failed (status 502); retrying`);
-  answer.status = 201;
+  nextResponse.status = 201;
   await ben.writeLetter(toKey, "Hello again!");
   await expect.poll(() => received.length).toBeGreaterThan(1);
   const from = { name: ben.name, key: ben.view().me.publicKey };

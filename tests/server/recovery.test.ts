@@ -1,8 +1,8 @@
-/** The HTTP routes for wrapped souls and the recovery cookie. */
+/** Tests the HTTP routes for wrapped (encrypted) souls and the recovery cookie. */
 import { afterAll, expect, test } from "vitest";
 import { sha256Hex } from "../../src/nara/codec/sha256.ts";
-import { call, startRelay } from "./support/relay.ts";
-import { ask, type Call, statusAt } from "./support/web-client.ts";
+import { httpRequest, startRelay } from "./support/relay.ts";
+import { fetchPath, type HttpOptions, statusAt } from "./support/web-client.ts";
 
 const relay = await startRelay([
   "--verbose",
@@ -19,12 +19,12 @@ const origin = `http://127.0.0.1:${relay.server.port}`;
 const path = `/recovery/cookie/${relay.server.port}`;
 const cookie = `nara-recovery=${key}`;
 
-const fromPage = (method: string, { headers, ...rest }: Call = {}) =>
-  ask(relay.server, path, { method, headers: { origin, ...headers }, ...rest });
+const fromPage = (method: string, { headers, ...rest }: HttpOptions = {}) =>
+  fetchPath(relay.server, path, { method, headers: { origin, ...headers }, ...rest });
 
 test("scripts can fetch a wrapped soul by the hash of its key", async () => {
   const soulPath = `/recovery/souls/${sha256Hex(key)}`;
-  expect(await ask(relay.server, soulPath)).toMatchObject({
+  expect(await fetchPath(relay.server, soulPath)).toMatchObject({
     text: wrappedSoul,
     headers: { "cache-control": "no-store" },
   });
@@ -46,7 +46,7 @@ test("the page sets, reads and deletes the cookie, and the key is never logged",
   expect(relay.server.stdout() + relay.server.stderr()).not.toContain(key);
 });
 
-test("a missing cookie, a missing soul and an invalid key are told apart", async () => {
+test("a missing cookie, a missing soul and an invalid key get different status codes", async () => {
   expect((await fromPage("POST")).status).toBe(204);
   expect(
     (await fromPage("POST", { headers: { cookie: `nara-recovery=${unknownKey}` } })).status,
@@ -55,7 +55,7 @@ test("a missing cookie, a missing soul and an invalid key are told apart", async
 });
 
 test("behind a proxy that terminates TLS, the cookie is Secure", async () => {
-  const { headers } = await ask(relay.server, "/recovery/cookie/443", {
+  const { headers } = await fetchPath(relay.server, "/recovery/cookie/443", {
     method: "PUT",
     body: key,
     headers: { origin: "https://nara.example" },
@@ -65,7 +65,7 @@ test("behind a proxy that terminates TLS, the cookie is Secure", async () => {
 
 test.each([
   ["no origin", {}],
-  ["a sandboxed frame", { origin: "null" }],
+  ["a sandboxed iframe", { origin: "null" }],
   ["another website", { origin: "https://evil.example" }],
   ["another port", { origin: "http://127.0.0.1:1" }],
   ["another origin of the same site", { origin, "sec-fetch-site": "same-site" }],
@@ -84,7 +84,7 @@ test("a nara on a mesh port of the same host neither receives nor sets cookies",
       body: Buffer.from(headers.get("cookie") ?? "no cookie"),
     }),
   });
-  const response = await call(mallory.address, { path, headers: { cookie } });
+  const response = await httpRequest(mallory.address, { path, headers: { cookie } });
   expect(response.text).toBe("no cookie");
   expect(response.headers).not.toHaveProperty("set-cookie");
 });

@@ -1,19 +1,22 @@
-/** Promise 4 at tunnels and mesh addresses: while one source does its worst, others are served. */
+/**
+ * Tests denial-of-service resistance at tunnels and mesh addresses (promise 4 of
+ * docs/explanation/threat-model.md): while one client IP attacks the relay, others are served.
+ */
 import type { Socket } from "node:net";
 import { expect, onTestFinished, test } from "vitest";
 import type { WebSocket } from "ws";
 import { limits } from "../../src/server/base/limits.ts";
 import { attacker, startWithBystander } from "./support/bystander.ts";
 import { startRawPeer } from "./support/peers.ts";
-import { call, dial, readToEnd, requestFrame, startRelay, until } from "./support/relay.ts";
+import { dial, httpRequest, readToEnd, requestFrame, startRelay, until } from "./support/relay.ts";
 
-const times = <Value>(count: number, make: (at: number) => Value): Value[] =>
-  Array.from({ length: count }, (_, at) => make(at));
+const times = <Value>(count: number, make: (index: number) => Value): Value[] =>
+  Array.from({ length: count }, (_, index) => make(index));
 const get = "GET /ping HTTP/1.1\r\nHost: localhost\r\n\r\n";
 const post = "POST /dm HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n";
 const oneByteChunks = `Transfer-Encoding: chunked\r\n\r\n${"1\r\nx\r\n".repeat(100_000)}0\r\n\r\n`;
 
-/** Resolves when the bytes have left, or the connection has failed. */
+/** Resolves when the bytes have been flushed, or the connection has failed. */
 const write = (socket: Socket, bytes: string | Buffer) =>
   new Promise((resolve) => socket.write(bytes, resolve));
 
@@ -24,18 +27,18 @@ async function writeByteByByte(socket: Socket, text: string): Promise<void> {
   }
 }
 
-test("requests in one-byte pieces disturb nobody, and a short one arrives", async () => {
+test("requests that arrive byte by byte do not affect others, and a short one is served", async () => {
   const { relay, expectServiceDuring } = await startWithBystander();
   const { address } = await relay.join("bob");
   const slow = dial(address, "127.0.0.3");
-  const answer = readToEnd(slow);
+  const response = readToEnd(slow);
   await writeByteByByte(slow, `${post}Content-Length: 5\r\n\r\nhello`);
-  expect(await answer).toMatch(/^HTTP\/1.1 200 /);
+  expect(await response).toMatch(/^HTTP\/1.1 200 /);
   const sockets = times(8, () => dial(address, attacker));
   await expectServiceDuring(
     Promise.all(
-      sockets.map((socket, at) =>
-        at % 2 === 0
+      sockets.map((socket, index) =>
+        index % 2 === 0
           ? writeByteByByte(socket, `${post}Content-Length: 4000000\r\n\r\n${"x".repeat(1_500)}`)
           : Promise.all([write(socket, post + oneByteChunks), readToEnd(socket)]),
       ),
@@ -43,19 +46,19 @@ test("requests in one-byte pieces disturb nobody, and a short one arrives", asyn
   );
 });
 
-test("answers from outside in one-byte chunks disturb nobody", async () => {
+test("external responses in one-byte chunks do not affect others", async () => {
   const { relay, expectServiceDuring } = await startWithBystander();
   const peer = await startRawPeer((socket) => socket.end(`HTTP/1.1 200 OK\r\n${oneByteChunks}`));
   onTestFinished(peer.stop);
   const mallory = await relay.join("mallory", { from: attacker });
-  await expectServiceDuring(Promise.all(times(16, () => mallory.ask(peer.address))));
+  await expectServiceDuring(Promise.all(times(16, () => mallory.fetchText(peer.address))));
 });
 
 test.each<[string, (socket: WebSocket) => void]>([
   ["ping frames", (socket) => socket.send(Buffer.from([5, 0, 0, 0, 0]))],
   ["WebSocket pings", (socket) => socket.ping()],
   ["one-byte fragments of a message", (socket) => socket.send(Buffer.from([3]), { fin: false })],
-])("a flood of %s through a tunnel disturbs nobody", async (_, sendOne) => {
+])("a flood of %s through a tunnel does not affect others", async (_, sendOne) => {
   const { relay, expectServiceDuring } = await startWithBystander();
   const { socket } = await relay.openRawTunnel("mallory", { from: attacker });
   socket.pause();
@@ -68,34 +71,36 @@ test.each<[string, (socket: WebSocket) => void]>([
   await expectServiceDuring(flood());
 });
 
-test("a flood of tunnels with new names disturbs nobody, and its open files are freed", async () => {
+test("a flood of tunnels with new names does not affect others, and leaks no file descriptors", async () => {
   const { relay, expectServiceDuring, openFiles } = await startWithBystander();
   const before = openFiles();
   const sockets = times(300, () => relay.connectRaw(attacker).socket);
   const openTunnels = async (): Promise<void> => {
-    for (let at = 0; at < 60; at++) {
-      sockets.push((await relay.shakeHands(`eve-${at}`, { from: attacker })).socket);
+    for (let index = 0; index < 60; index++) {
+      sockets.push((await relay.handshake(`eve-${index}`, { from: attacker })).socket);
     }
   };
   await expectServiceDuring(openTunnels());
   for (const socket of sockets) socket.terminate();
   await until(async () => (await relay.metric("tunnels")) === 1);
-  // The ports of naras that are away stay open for a while.
+  // The port of a disconnected nara stays reserved for a while, and holds one file descriptor.
   await until(async () => openFiles() <= before + (await relay.metric("addresses")));
 });
 
-test("a flood of connections and requests to a nara does not keep its other callers out", async () => {
+test("a flood of connections and requests to a nara does not lock out its other clients", async () => {
   const { alice, expectServiceDuring, openFiles } = await startWithBystander();
   const before = openFiles();
   const sockets = times(600, () => dial(alice.address, attacker));
   await expectServiceDuring(
-    Promise.all(sockets.map((socket, at) => write(socket, at % 2 === 0 ? post : get.repeat(100)))),
+    Promise.all(
+      sockets.map((socket, index) => write(socket, index % 2 === 0 ? post : get.repeat(100))),
+    ),
   );
   for (const socket of sockets) socket.destroy();
   await until(() => openFiles() <= before);
 });
 
-test("large requests to a nara that reads nothing do not fill the memory", async () => {
+test("large requests to a nara that does not read cannot exhaust the memory", async () => {
   const { relay, expectServiceDuring } = await startWithBystander();
   const deaf = await relay.openRawTunnel("mallory", { from: attacker });
   deaf.socket.pause();
@@ -111,115 +116,129 @@ test("large requests to a nara that reads nothing do not fill the memory", async
   for (const socket of sockets) socket.destroy();
 });
 
-test("a call and its half-sent answer count as memory, and end when its caller leaves", async () => {
+test("a request and its partial response count as buffered memory, which is freed when the client leaves", async () => {
   const { relay } = await startWithBystander();
   const deaf = await relay.openRawTunnel("mallory", { from: attacker });
   const caller = await relay.openRawTunnel("eve", { from: attacker });
   const requests = () => deaf.frames.filter(({ type }) => type === "request");
   const head = { method: "POST", authority: deaf.address, target: "/dm", fields: [] };
   const chunk = (id: number) => ({ type: "chunk", id, body: Buffer.alloc(16_000) }) as const;
-  caller.say(requestFrame(1, head, Buffer.alloc(0), 160_000), ...times(10, () => chunk(1)));
+  caller.sendFrames(requestFrame(1, head, Buffer.alloc(0), 160_000), ...times(10, () => chunk(1)));
   const { id } = await until(() => requests()[0]);
   const ok = { status: 200, fields: [] };
-  deaf.say({ type: "response", id, head: ok, body: Buffer.alloc(0), chunkedBytes: 1_000_000 });
-  deaf.say(...times(10, () => chunk(id)));
+  deaf.sendFrames({
+    type: "response",
+    id,
+    head: ok,
+    body: Buffer.alloc(0),
+    chunkedBytes: 1_000_000,
+  });
+  deaf.sendFrames(...times(10, () => chunk(id)));
   await until(() => deaf.frames.filter(({ type }) => type === "ack").length === 10);
-  const held = await relay.metric("held_bytes");
+  const held = await relay.metric("buffered_bytes");
   expect(held).toBeGreaterThan(2 * 160_000);
 
   const sockets = times(10, () => dial(deaf.address, attacker));
   for (const socket of sockets) socket.write(get);
   await until(() => requests().length === 11);
-  expect(await relay.metric("held_bytes")).toBeGreaterThan(held + 160_000);
+  expect(await relay.metric("buffered_bytes")).toBeGreaterThan(held + 160_000);
   for (const socket of sockets) socket.destroy();
-  caller.say({ type: "cancel", id: 1, reason: "gone" });
+  caller.sendFrames({ type: "cancel", id: 1, reason: "gone" });
   await until(() => deaf.frames.filter(({ type }) => type === "cancel").length === 11);
-  await until(async () => (await relay.metric("held_bytes")) < 1000);
+  await until(async () => (await relay.metric("buffered_bytes")) < 1000);
 });
 
-test("calls that pile up at a slow nara are refused before their source loses a tunnel", async () => {
+test("requests that pile up at a slow nara are rejected before their client IP loses a tunnel", async () => {
   const relay = await startRelay(["--mesh-ports", "off", "--plaza-tcp", "off"]);
   onTestFinished(relay.stop);
   const from = "127.1.0.1";
   const slow = await relay.openRawTunnel("slow", { from: "127.1.0.2" });
   const head = { method: "GET", authority: slow.address, target: "/ping", fields: [] };
   const callers = [];
-  for (let at = 0; at < 70; at++) callers.push(await relay.openRawTunnel(`kid-${at}`, { from }));
-  for (const { say } of callers) say(...times(64, (at) => requestFrame(2 * at + 1, head)));
-  const frames = [slow, ...callers].map((one) => one.frames);
+  for (let index = 0; index < 70; index++)
+    callers.push(await relay.openRawTunnel(`kid-${index}`, { from }));
+  for (const { sendFrames } of callers)
+    sendFrames(...times(64, (index) => requestFrame(2 * index + 1, head)));
+  const frames = [slow, ...callers].map((tunnel) => tunnel.frames);
   await until(() => frames.flat().length >= 70 * 64);
   expect(frames.flat().some(({ type }) => type === "cancel")).toBe(true);
-  expect(await relay.metric("held_bytes")).toBeLessThan(70 * 1024 * 1024);
+  expect(await relay.metric("buffered_bytes")).toBeLessThan(70 * 1024 * 1024);
   expect(await relay.metric("tunnels")).toBe(71);
 });
 
-test("calls to a nara elsewhere count as connections of the caller, not of that nara", async () => {
+test("outgoing requests count towards the connection limit of the requester, not of the target", async () => {
   const { relay } = await startWithBystander();
   const peer = await startRawPeer(() => {});
   onTestFinished(peer.stop);
   const mallory = await relay.openRawTunnel("mallory", { from: attacker });
   const head = { method: "GET", authority: peer.address, target: "/coordinates", fields: [] };
-  // More than the connections of one source, in groups that a tunnel may have open.
-  const isRefused = () => mallory.frames.some(({ type }) => type === "cancel");
-  for (let sent = 0; !isRefused(); sent += 60) {
-    const ids = times(60, (at) => 2 * (sent + at) + 1);
-    mallory.say(...ids.map((id) => requestFrame(id, head)));
-    await until(() => peer.heard.length > sent + 60 || isRefused());
-    for (const id of ids) mallory.say({ type: "cancel", id, reason: "gone" });
+  // Exceed the connection limit of one client IP, in batches that stay below a tunnel's limit of
+  // pending requests.
+  const isRejected = () => mallory.frames.some(({ type }) => type === "cancel");
+  for (let sent = 0; !isRejected(); sent += 60) {
+    const ids = times(60, (index) => 2 * (sent + index) + 1);
+    mallory.sendFrames(...ids.map((id) => requestFrame(id, head)));
+    await until(() => peer.received.length > sent + 60 || isRejected());
+    for (const id of ids) mallory.sendFrames({ type: "cancel", id, reason: "gone" });
   }
   await until(() => relay.server.stderr().includes(attacker));
-  expect((await call(relay.address, { from: "127.0.0.1" })).status).toBe(200);
+  expect((await httpRequest(relay.address, { from: "127.0.0.1" })).status).toBe(200);
 });
 
-test("half-sent requests do not fill the memory, and cost their sender no tunnel", async () => {
+test("partial requests cannot exhaust the memory, and do not close their sender's tunnel", async () => {
   const { relay, expectServiceDuring } = await startWithBystander();
   const mallory = await relay.openRawTunnel("mallory", { from: attacker });
   const head = { method: "POST", authority: mallory.address, target: "/dm", fields: [] };
   const count = (wanted: string) => mallory.frames.filter(({ type }) => type === wanted).length;
-  const sendUntilRefused = async (): Promise<void> => {
+  const sendUntilRejected = async (): Promise<void> => {
     for (let sent = 0; count("cancel") === 0; sent++) {
       const id = 2 * sent + 1;
       const chunks = times(100, () => ({ type: "chunk", id, body: Buffer.alloc(32_000) }) as const);
-      mallory.say(requestFrame(id, head, Buffer.alloc(0), 4_000_000), ...chunks);
+      mallory.sendFrames(requestFrame(id, head, Buffer.alloc(0), 4_000_000), ...chunks);
       await until(() => count("ack") === 100 * (sent + 1));
     }
   };
-  await expectServiceDuring(sendUntilRefused());
-  expect(await relay.metric("held_bytes")).toBeLessThan(70 * 1024 * 1024);
+  await expectServiceDuring(sendUntilRejected());
+  expect(await relay.metric("buffered_bytes")).toBeLessThan(70 * 1024 * 1024);
   mallory.socket.terminate();
-  await until(async () => (await relay.metric("held_bytes")) < 1000);
+  await until(async () => (await relay.metric("buffered_bytes")) < 1000);
 });
 
-test("callers that read nothing do not fill the memory, and cost the nara nothing", async () => {
+test("clients that do not read cannot exhaust the memory, and do not affect the responding nara", async () => {
   const { relay, expectServiceDuring } = await startWithBystander();
-  const answer = { status: 200, headers: new Map(), body: new Uint8Array(12_000_000) };
-  const bob = await relay.join("bob", { handler: async () => answer });
+  const response = { status: 200, headers: new Map(), body: new Uint8Array(12_000_000) };
+  const bob = await relay.join("bob", { handler: async () => response });
   const sockets = times(16, () => dial(bob.address, attacker).pause());
   await Promise.all(sockets.map((socket) => write(socket, get)));
   await expectServiceDuring(until(() => relay.server.stderr().includes(attacker)));
-  await until(async () => (await relay.metric("streams")) === 0);
-  expect(await relay.metric("held_bytes")).toBeLessThan(limits.source.memoryBytes);
-  expect((await call(bob.address, { from: "127.0.0.2" })).bytes).toHaveLength(answer.body.length);
+  await until(async () => (await relay.metric("mesh_requests_in_flight")) === 0);
+  expect(await relay.metric("buffered_bytes")).toBeLessThan(limits.clientIp.memoryBytes);
+  expect((await httpRequest(bob.address, { from: "127.0.0.2" })).bytes).toHaveLength(
+    response.body.length,
+  );
   for (const socket of sockets) socket.destroy();
-  await until(async () => (await relay.metric("held_bytes")) < 1000);
+  await until(async () => (await relay.metric("buffered_bytes")) < 1000);
 });
 
 test.each(["tunnels", "other servers"])(
-  "one caller cannot fill the memory through many %s",
+  "one client cannot exhaust the memory through many %s",
   async (senders) => {
     const relay = await startRelay(["--allow-egress", "127.0.0.0/8"]);
     onTestFinished(relay.stop);
     const chunk = Buffer.alloc(32_000);
     /** Each sender has its own IP address, and stops after 15 MB of its response. */
     const startTunnel = async (from: string): Promise<string> => {
-      const { address, socket, frames, say } = await relay.openRawTunnel(`at-${from.slice(-2)}`, {
-        from,
-      });
+      const { address, socket, frames, sendFrames } = await relay.openRawTunnel(
+        `at-${from.slice(-2)}`,
+        {
+          from,
+        },
+      );
       socket.once("message", () => {
         const id = frames[0]?.id ?? 0;
         const head = { status: 200, fields: [] };
-        say({ type: "response", id, head, body: Buffer.alloc(0), chunkedBytes: 16_000_000 });
-        say(...times(470, () => ({ type: "chunk", id, body: chunk }) as const));
+        sendFrames({ type: "response", id, head, body: Buffer.alloc(0), chunkedBytes: 16_000_000 });
+        sendFrames(...times(470, () => ({ type: "chunk", id, body: chunk }) as const));
       });
       return address;
     };
@@ -234,28 +253,39 @@ test.each(["tunnels", "other servers"])(
       return peer.address;
     };
     const start = senders === "tunnels" ? startTunnel : startServer;
-    const addresses = await Promise.all(times(12, (at) => start(`127.2.0.${10 + at}`)));
+    const addresses = await Promise.all(times(12, (index) => start(`127.2.0.${10 + index}`)));
     const mallory = await relay.openRawTunnel("mallory", { from: attacker });
-    for (const [at, authority] of addresses.entries())
-      mallory.say(
-        requestFrame(2 * at + 1, { method: "GET", authority, target: "/coordinates", fields: [] }),
+    for (const [index, authority] of addresses.entries())
+      mallory.sendFrames(
+        requestFrame(2 * index + 1, {
+          method: "GET",
+          authority,
+          target: "/coordinates",
+          fields: [],
+        }),
       );
-    const refusal = await until(() => mallory.frames.find(({ type }) => type === "cancel"));
-    expect(refusal).toMatchObject({ reason: "busy" });
-    expect(await relay.metric("held_bytes")).toBeLessThan(1.6 * limits.source.memoryBytes);
+    const error = await until(() => mallory.frames.find(({ type }) => type === "cancel"));
+    expect(error).toMatchObject({ reason: "busy" });
+    expect(await relay.metric("buffered_bytes")).toBeLessThan(1.6 * limits.clientIp.memoryBytes);
     expect(await relay.metric("tunnels")).toBe(senders === "tunnels" ? 13 : 1);
   },
 );
 
-test("an answer above the limit is not read", async () => {
+test("a response above the size limit is not read", async () => {
   const { relay, expectService } = await startWithBystander();
-  const answer = { status: 200, headers: new Map(), body: new Uint8Array(128_000_000) };
-  const { address } = await relay.join("mallory", { from: attacker, handler: async () => answer });
-  expect(await call(address)).toMatchObject({ status: 502, text: "no answer: too large\n" });
+  const response = { status: 200, headers: new Map(), body: new Uint8Array(128_000_000) };
+  const { address } = await relay.join("mallory", {
+    from: attacker,
+    handler: async () => response,
+  });
+  expect(await httpRequest(address)).toMatchObject({
+    status: 502,
+    text: "upstream error: too large\n",
+  });
   await expectService();
 });
 
-test("an endless answer to a nara that reads nothing is not read, and ends with the tunnel", async () => {
+test("an endless response to a nara that does not read gets backpressure, and ends with the tunnel", async () => {
   const { relay, expectServiceDuring } = await startWithBystander();
   let written = 0;
   const peer = await startRawPeer(async (socket) => {
@@ -265,32 +295,32 @@ test("an endless answer to a nara that reads nothing is not read, and ends with 
   onTestFinished(peer.stop);
   const mallory = await relay.openRawTunnel("mallory", { from: attacker });
   const head = { method: "GET", authority: peer.address, target: "/coordinates", fields: [] };
-  mallory.say(requestFrame(1, head));
+  mallory.sendFrames(requestFrame(1, head));
   await until(() => written > 0);
   await expectServiceDuring(untilStalled(() => written));
-  // Most of these bytes are in the buffers of the kernel.
+  // The limit is generous, because most of these bytes are in the kernel's socket buffers.
   expect(written).toBeLessThan(64 * 1024 * 1024);
   mallory.socket.terminate();
   await until(() => peer.sockets.size === 0);
 });
 
-test("an answer with a wrong length cannot add a second answer, and disturbs nobody", async () => {
+test("a response with a wrong content length cannot inject a second response, and does not affect others", async () => {
   const { relay, expectService } = await startWithBystander();
   const mallory = await relay.openRawTunnel("mallory", { from: attacker });
   const bytes = Buffer.from("HTTP/1.1 200 OK\r\nContent-Type: text/html\r\n\r\n<script>");
   for (const length of ["0", "1", "999", "-1", "1, 2"]) {
     mallory.frames.length = 0;
-    const calling = call(mallory.address);
+    const pending = httpRequest(mallory.address);
     const { id } = await until(() => mallory.frames.find(({ type }) => type === "request"));
     const head = { status: 200, fields: [["content-length", length] as const] };
-    mallory.say({ type: "response", id, head, body: bytes, chunkedBytes: 0 });
-    const { headers, text } = await calling;
+    mallory.sendFrames({ type: "response", id, head, body: bytes, chunkedBytes: 0 });
+    const { headers, text } = await pending;
     expect([headers["content-length"], text], length).toEqual([`${bytes.length}`, `${bytes}`]);
   }
   await expectService();
 });
 
-/** Resolves when a number has not changed for twenty checks. */
+/** Resolves when the value of `read` has not changed for twenty polls. */
 async function untilStalled(read: () => number | Promise<number>): Promise<void> {
   const values: number[] = [];
   await until(async () => {

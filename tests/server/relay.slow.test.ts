@@ -1,4 +1,4 @@
-/** What the relay does after a real deadline, and two servers on one NATS server. */
+/** Tests the relay's timeouts in real time, and two servers that share one NATS node. */
 import { randomBytes } from "node:crypto";
 import { expect, type TestContext, test } from "vitest";
 import { chauTopic } from "../../src/nara/events/presence.ts";
@@ -6,18 +6,18 @@ import { startNatsServer } from "../nats/nats-server.ts";
 import { attacker, startWithBystander } from "./support/bystander.ts";
 import { startRawPeer } from "./support/peers.ts";
 import {
-  call,
   chauOf,
   dial,
   heyThereOf,
-  pingAnswerOf,
+  httpRequest,
+  pingResponseOf,
   readToEnd,
   startRelay,
   until,
 } from "./support/relay.ts";
 import { freeRange } from "./support/server.ts";
 
-test.concurrent("the relay publishes the kept chau of a nara that does not come back, and no other", async ({
+test.concurrent("the relay publishes the last will of a nara that does not reconnect, and no other", async ({
   onTestFinished,
 }) => {
   const relay = await startRelay();
@@ -27,27 +27,27 @@ test.concurrent("the relay publishes the kept chau of a nara that does not come 
   const published: string[] = [];
   plaza.on("message", (_, payload) => published.push(String(payload)));
   await plaza.subscribeAsync(chauTopic);
-  const visit = async (name: string, ...chaus: readonly string[]): Promise<void> => {
-    const { ask, client, address } = await relay.join(name);
+  const connectAndLeave = async (name: string, ...chaus: readonly string[]): Promise<void> => {
+    const { fetchText, client, address } = await relay.join(name);
     for (const chau of chaus)
-      await ask("", { method: "POST", target: "/chau", body: Buffer.from(chau) });
+      await fetchText("", { method: "POST", target: "/chau", body: Buffer.from(chau) });
     client.stop();
-    await until(async () => (await call(address)).status === 503);
+    await until(async () => (await httpRequest(address)).status === 503);
   };
-  await visit("withdrawn", chauOf("withdrawn"), "");
-  await visit("other-name", chauOf("victim", "other-name"));
-  await visit("other-key", chauOf("other-key", "victim"));
-  await visit("forged", chauOf("forged", "forged", "mallory"));
-  await visit("returned", chauOf("returned"));
+  await connectAndLeave("withdrawn", chauOf("withdrawn"), "");
+  await connectAndLeave("other-name", chauOf("victim", "other-name"));
+  await connectAndLeave("other-key", chauOf("other-key", "victim"));
+  await connectAndLeave("forged", chauOf("forged", "forged", "mallory"));
+  await connectAndLeave("returned", chauOf("returned"));
   await relay.join("returned");
   const [earlier, latest] = [chauOf("alice"), chauOf("alice")];
-  await visit("alice", earlier, latest);
+  await connectAndLeave("alice", earlier, latest);
   expect(published).toEqual([]);
   await until(() => published.length > 0);
   expect(published).toEqual([latest]);
 });
 
-test.concurrent("silent and half-open connections are closed, and their files are freed", async ({
+test.concurrent("idle and half-open connections time out, and their file descriptors are freed", async ({
   onTestFinished,
 }) => {
   const { relay, alice, expectService, openFiles } = await startWithBystander(onTestFinished);
@@ -84,9 +84,7 @@ test.concurrent("silent and half-open connections are closed, and their files ar
   for (const socket of sockets) socket.destroy();
 });
 
-test.concurrent("requests that are never answered completely end at a deadline", async ({
-  onTestFinished,
-}) => {
+test.concurrent("requests whose response never completes time out", async ({ onTestFinished }) => {
   const { relay, alice, expectService } = await startWithBystander(onTestFinished);
   const silent = await startRawPeer(() => {});
   const endless = await startRawPeer((socket) => {
@@ -96,18 +94,18 @@ test.concurrent("requests that are never answered completely end at a deadline",
   });
   for (const peer of [silent, endless]) onTestFinished(peer.stop);
   const mute = await relay.join("mallory", { handler: () => new Promise(() => {}) });
-  const calling = call(mute.address);
-  for (const answer of await Promise.all(
-    [silent, endless, mute].map(({ address }) => alice.ask(address)),
+  const pending = httpRequest(mute.address);
+  for (const response of await Promise.all(
+    [silent, endless, mute].map(({ address }) => alice.fetchText(address)),
   )) {
-    expect(answer).toMatch(/^(timeout|unreachable|504)/);
+    expect(response).toMatch(/^(timeout|unreachable|504)/);
   }
-  expect((await calling).status).toBe(504);
+  expect((await pending).status).toBe(504);
   await until(() => silent.sockets.size + endless.sockets.size === 0);
   await expectService();
 });
 
-test.concurrent("a resident calls a nara with a tunnel after its hey_there", async ({
+test.concurrent("a resident sends requests to a tunnelled nara after its hey_there", async ({
   onTestFinished,
 }) => {
   const relay = await startRelay(["--residents", "1"]);
@@ -117,11 +115,11 @@ test.concurrent("a resident calls a nara with a tunnel after its hey_there", asy
   const alice = await relay.join("alice", {
     handler: async ({ headers }) => {
       callers.push(headers.get("x-nara-name"));
-      return { status: 200, headers: new Map(), body: Buffer.from(pingAnswerOf("alice")) };
+      return { status: 200, headers: new Map(), body: Buffer.from(pingResponseOf("alice")) };
     },
   });
   await relay.publishHeyThere(heyThereOf("alice", alice.address));
-  const resident = alice.client.guides()[0]?.name ?? "";
+  const resident = alice.client.bootstrapPeers()[0]?.name ?? "";
   await until(() => callers.includes(resident), 150_000);
 });
 
@@ -139,7 +137,7 @@ async function startTwoServers(
   return { nats, here: await start(), there: await start() };
 }
 
-test.concurrent("naras of two servers call each other over the bus, until one server stops", async (context) => {
+test.concurrent("naras on two servers reach each other over the bus, until one server stops", async (context) => {
   const { here, there } = await startTwoServers(context);
   const alice = await here.join("alice");
   const bob = await there.join("bob", {
@@ -147,27 +145,27 @@ test.concurrent("naras of two servers call each other over the bus, until one se
   });
   const body = randomBytes(3_000_000);
   const headers = new Map([["x-nara-name", "zoë"]]);
-  const answer = await alice.send(bob.address, { method: "POST", target: "/dm", headers, body });
-  if (!answer.ok) throw new Error(answer.refusal.why);
-  expect([answer.value.status, answer.value.headers.get("x-nara-name")]).toEqual([403, "zoë"]);
-  expect(body.equals(answer.value.body)).toBe(true);
-  expect(await bob.ask(alice.address)).toBe("200 alice");
+  const response = await alice.send(bob.address, { method: "POST", target: "/dm", headers, body });
+  if (!response.ok) throw new Error(response.error.message);
+  expect([response.value.status, response.value.headers.get("x-nara-name")]).toEqual([403, "zoë"]);
+  expect(body.equals(response.value.body)).toBe(true);
+  expect(await bob.fetchText(alice.address)).toBe("200 alice");
   await there.stop();
-  expect(await alice.ask(bob.address)).toMatch(/^unreachable/);
-  expect(await alice.ask((await here.join("carol")).address)).toBe("200 carol");
+  expect(await alice.fetchText(bob.address)).toMatch(/^unreachable/);
+  expect(await alice.fetchText((await here.join("carol")).address)).toBe("200 carol");
 });
 
-test.concurrent("a name has one key at both servers, and its nara can move between them", async (context) => {
+test.concurrent("a name belongs to one key on both servers, and its nara can move between them", async (context) => {
   const { here, there } = await startTwoServers(context);
   const [alice, bob] = [await here.openRawTunnel("alice"), await here.join("bob")];
-  const { outcome } = await there.shakeHands("alice", { keyOwner: "mallory" });
+  const { outcome } = await there.handshake("alice", { keyOwner: "mallory" });
   expect(outcome).toBe("1008 the name alice belongs to another key here");
   const moved = await there.join("alice");
   expect(await alice.closed).toBe("1008 opened again elsewhere");
-  expect(await bob.ask(moved.address)).toBe("200 alice");
+  expect(await bob.fetchText(moved.address)).toBe("200 alice");
 });
 
-test.concurrent("with --mesh-domain, each server accepts calls for the naras of both", async (context) => {
+test.concurrent("with --mesh-domain, each server accepts requests for the naras of both", async (context) => {
   const ports: number[] = [];
   const { here, there } = await startTwoServers(context, async () => {
     ports.push((await freeRange()).first);
@@ -177,13 +175,13 @@ test.concurrent("with --mesh-domain, each server accepts calls for the naras of 
   await here.join("bob");
   await there.join("alice");
   for (const port of ports) {
-    expect((await call(`127.0.0.1:${port}`, { headers: { host: "alice.relay.test" } })).text).toBe(
-      "alice",
-    );
+    expect(
+      (await httpRequest(`127.0.0.1:${port}`, { headers: { host: "alice.relay.test" } })).text,
+    ).toBe("alice");
   }
 });
 
-test.concurrent("without NATS each server serves its own naras, and new names wait until it is back", async (context) => {
+test.concurrent("without NATS each server still serves its own naras, and new names wait until NATS recovers", async (context) => {
   const { nats, here, there } = await startTwoServers(context);
   const [alice, bob, carol] = [
     await here.join("alice"),
@@ -191,15 +189,15 @@ test.concurrent("without NATS each server serves its own naras, and new names wa
     await there.join("carol"),
   ];
   nats.signal("SIGKILL");
-  expect(await alice.ask(bob.address)).toBe("200 bob");
-  expect((await call(carol.address)).text).toBe("carol");
+  expect(await alice.fetchText(bob.address)).toBe("200 bob");
+  expect((await httpRequest(carol.address)).text).toBe("carol");
   const newcomer = here.join("dora");
-  expect(await alice.ask(carol.address)).toMatch(/^(unreachable|timeout)/);
+  expect(await alice.fetchText(carol.address)).toMatch(/^(unreachable|timeout)/);
 
   await nats.restart();
   await context.expect
-    .poll(() => alice.ask(carol.address), { timeout: 60_000, interval: 500 })
+    .poll(() => alice.fetchText(carol.address), { timeout: 60_000, interval: 500 })
     .toBe("200 carol");
   await newcomer;
-  expect((await here.shakeHands("carol", { keyOwner: "mallory" })).outcome).toMatch(/^1008 /);
+  expect((await here.handshake("carol", { keyOwner: "mallory" })).outcome).toMatch(/^1008 /);
 });

@@ -1,4 +1,4 @@
-/** The residents: their souls, memories, options and web APIs. */
+/** Tests the residents: their souls, persisted events, options and web APIs. */
 import { readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
@@ -8,15 +8,15 @@ import {
   eventually,
   foldersForFile,
   nowNs,
-  refusalOf,
   residentsOf,
   serverForFile,
   serverForTest,
   signerNamed,
+  startupErrorOf,
 } from "./support/fixtures.ts";
 import { joinPlaza } from "./support/plaza-client.ts";
 import { freeRange, type StartedServer } from "./support/server.ts";
-import { ask, statusAt, watch } from "./support/web-client.ts";
+import { fetchPath, statusAt, watch } from "./support/web-client.ts";
 
 const newFolder = foldersForFile();
 const { first: firstApiPort } = await freeRange();
@@ -31,11 +31,12 @@ const soulOf = (owner: string): string =>
 /** Joins over TCP, and waits until all residents are on the plaza. */
 async function meetResidents(server: StartedServer) {
   const client = await joinPlaza(server, "tool", { at: "tcp", filter: "nara/plaza/hey_there" });
-  for (const resident of residentsOf(server)) await client.hear(`"emitter":"${resident}"`);
+  for (const resident of residentsOf(server))
+    await client.waitForMessage(`"emitter":"${resident}"`);
   return client;
 }
 
-test("by default seven residents keep their souls in a secret folder of the working directory", async () => {
+test("by default there are seven residents, whose souls are stored in a private folder in the working directory", async () => {
   const settings = { cwd: newFolder(), without: ["--souls", "--residents"] };
   const before = await serverForTest("", settings);
   expect(new Set(residentsOf(before)).size).toBe(7);
@@ -47,7 +48,7 @@ test("by default seven residents keep their souls in a secret folder of the work
   expect(residentsOf(await serverForTest("", settings))).toEqual(residentsOf(before));
 });
 
-test("a souls file names the residents, and gets new souls if it has too few", async () => {
+test("a souls file defines the residents, and is extended if it has too few souls", async () => {
   const cwd = newFolder();
   const text = `# who lives here\n\nmaria ${soulOf("maria")}\r\nbob ${soulOf("bob")}\n`;
   writeFileSync(join(cwd, "souls"), text, { mode: 0o600 });
@@ -58,29 +59,34 @@ test("a souls file names the residents, and gets new souls if it has too few", a
   expect(residentsOf(again)).toEqual(residentsOf(larger));
 });
 
-test("a wrong souls file is refused with its line, without showing a soul", async () => {
+test("an invalid souls file is rejected with the line number, without printing a soul", async () => {
   const cwd = newFolder();
   const damaged = soulOf("bob").slice(10);
   writeFileSync(join(cwd, "souls"), `maria ${soulOf("maria")}\nbob ${damaged}\n`, { mode: 0o600 });
-  const line = await refusalOf("--souls souls --residents 2", { cwd });
+  const line = await startupErrorOf("--souls souls --residents 2", { cwd });
   expect(line).toContain("line 2");
   expect(line).not.toContain(damaged);
 });
 
-test("--dump does not replace a file that has no events", async () => {
+test("--export-events does not overwrite a file that is not an event export", async () => {
   const cwd = newFolder();
   writeFileSync(join(cwd, "notes"), "my notes\n");
-  expect(await refusalOf("--dump notes", { cwd })).toContain("--dump");
-  expect(await refusalOf("--dump souls --souls souls --residents 1", { cwd })).toContain("--dump");
+  expect(await startupErrorOf("--export-events notes", { cwd })).toContain("--export-events");
+  expect(
+    await startupErrorOf("--export-events souls --souls souls --residents 1", { cwd }),
+  ).toContain("--export-events");
   expect(readFileSync(join(cwd, "notes"), "utf8")).toBe("my notes\n");
 });
 
-test("without a backup, memories and looks survive a restart, and SIGUSR2 writes the memories at once", async () => {
+test("without persistence, exported events and appearances survive a restart, and SIGUSR2 exports immediately", async () => {
   const cwd = newFolder();
   const dumped = (file: string): string => readFileSync(join(cwd, file), "utf8");
-  const before = await serverForTest("--residents 1 --souls souls --backup off --dump first", {
-    cwd,
-  });
+  const before = await serverForTest(
+    "--residents 1 --souls souls --persist-residents off --export-events first",
+    {
+      cwd,
+    },
+  );
   const client = await meetResidents(before);
   const heyThere = signerNamed("carol").heyThere(nowNs());
   const { id } = JSON.parse(Buffer.from(heyThere).toString());
@@ -91,15 +97,16 @@ test("without a backup, memories and looks survive a restart, and SIGUSR2 writes
   expect(await before.stop()).toBe(0);
   expect(dumped("first")).toContain('"svc":"chau"');
 
-  const line = "--residents 1 --souls souls --backup off --memories first --dump second --verbose";
+  const line =
+    "--residents 1 --souls souls --persist-residents off --import-events first --export-events second --verbose";
   const after = await serverForTest(line, { cwd });
-  await eventually(() => expect(after.stderr()).toContain("remembers"));
+  await eventually(() => expect(after.stderr()).toContain("imported"));
   await (await watch(after, "/embed/carol/news")).waitFor(signerNamed("carol").publicKey);
   await after.stop();
   expect(dumped("second")).toContain(id);
 });
 
-test("residents take over the visitors from the file of an earlier version, and keep them in their backup", async () => {
+test("residents migrate the visitors file of an earlier version, and persist its content", async () => {
   const cwd = newFolder();
   const chau = Buffer.from(signerNamed("carol").chau(nowNs() - 3_600_000_000_000n));
   const startS = Math.floor(Date.now() / 1000) - 7200;
@@ -113,17 +120,18 @@ test("residents take over the visitors from the file of an earlier version, and 
   rmSync(file);
 
   await meetResidents(await serverForTest(line, { cwd }));
-  const { naras } = JSON.parse((await ask({ port }, "/narae.json")).text);
+  const { naras } = JSON.parse((await fetchPath({ port }, "/narae.json")).text);
   const carol = { Name: "carol", Online: "OFFLINE", StartTime: startS, Restarts: 4 };
   expect(naras).toContainEqual(expect.objectContaining(carol));
 });
 
-test("residents with --read-only listen, but send nothing", async () => {
+test("residents with --read-only receive messages, but send nothing", async () => {
   const server = await serverForTest("--residents 1 --read-only");
   const client = await joinPlaza(server, "carol", { at: "tcp", filter: "nara/#" });
   const news = await watch(server, "/embed/carol/news");
   const heyThere = signerNamed("carol").heyThere(nowNs());
-  // A silent resident does not tell when it has joined.
+  // A read-only resident does not announce that it has connected, so publish until it has received
+  // the event.
   await eventually(() => {
     client.publish("nara/plaza/hey_there", heyThere);
     expect(news.text()).toContain('"isOnline":true');
@@ -133,17 +141,17 @@ test("residents with --read-only listen, but send nothing", async () => {
   expect(new Set(client.texts())).toEqual(new Set([Buffer.from(heyThere).toString()]));
 });
 
-test("a client that connects over TCP soon after the start gets the hey_theres that it has missed", async () => {
+test("a client that connects over TCP soon after startup receives the hey_theres that it missed", async () => {
   const [early, late] = [await meetResidents(shared), await meetResidents(shared)];
   const signatures = (texts: string[]) => new Set(texts.map((text) => JSON.parse(text).sig));
   expect(signatures(late.texts())).toEqual(signatures(early.texts()));
 });
 
-test("each resident has a web API at the next port", async () => {
+test("the web APIs of the residents listen on consecutive ports", async () => {
   await meetResidents(shared);
   expect(apiPortsOf(shared)).toEqual([firstApiPort, firstApiPort + 1]);
-  expect((await ask(api, "/")).text).toContain(name);
-  const { text, headers } = await ask({ port: firstApiPort + 1 }, "/narae.json");
+  expect((await fetchPath(api, "/")).text).toContain(name);
+  const { text, headers } = await fetchPath({ port: firstApiPort + 1 }, "/narae.json");
   expect(JSON.parse(text)).toMatchObject({ server: secondName });
   expect(headers).toMatchObject({
     "content-security-policy": "sandbox; default-src 'none'",
@@ -154,7 +162,7 @@ test("each resident has a web API at the next port", async () => {
 });
 
 test("residents use the given --memory-mode and --transport", async () => {
-  const { text } = await ask(api, "/api.json");
+  const { text } = await fetchPath(api, "/api.json");
   expect(text).toContain('"medium"');
   expect(text).toContain('"mqtt"');
 });
@@ -170,13 +178,13 @@ test.each([
   ["GET", "/nothing", 404],
   ["GET", "/api/stash/status", 401],
   ["POST", "/world/start", 401],
-])("the web API answers %s %s with %i", async (method, path, status) => {
+])("the web API responds to %s %s with %i", async (method, path, status) => {
   expect(await statusAt(api, path, { method, ...(method === "POST" && { body: "{}" }) })).toBe(
     status,
   );
 });
 
-test("the web API sends events as they happen", async () => {
+test("the web API streams events as they happen", async () => {
   const client = await meetResidents(shared);
   const events = await watch(api, "/events");
   expect(events.headers["content-type"]).toContain("text/event-stream");

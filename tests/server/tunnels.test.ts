@@ -1,19 +1,22 @@
-/** The handshake of a tunnel, promise 1, and the requests that a nara sends to the relay itself. */
+/**
+ * Tests the tunnel handshake (promise 1 of docs/explanation/threat-model.md), and the requests that
+ * a nara sends to the relay itself.
+ */
 import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
 import {
-  answerTo,
-  call,
+  challengeResponseTo,
+  clientIpOf,
   heyThereOf,
+  httpRequest,
   keyOf,
   type RunningRelay,
-  sourceOf,
   startRelay,
   until,
 } from "./support/relay.ts";
 
 let relay: RunningRelay;
 beforeAll(async () => {
-  relay = await startRelay(["--residents", "2", "--calm-residents"]);
+  relay = await startRelay(["--residents", "2", "--passive-residents"]);
   await until(async () => (await relay.metric("residents")) === 2);
 });
 afterAll(() => relay.stop());
@@ -22,17 +25,17 @@ const nameIsTaken = (name: string): string => `1008 the name ${name} belongs to 
 const changed = (json: string, fields: object): string =>
   JSON.stringify({ ...JSON.parse(json), ...fields });
 
-test("each challenge has a new nonce, the called host and the time", async () => {
-  const [one, two] = await Promise.all(
+test("each challenge has a fresh nonce, the requested host and the time", async () => {
+  const [first, second] = await Promise.all(
     [1, 2].map(async () => JSON.parse(await relay.connectRaw("127.0.0.2").challenge)),
   );
-  expect(one).toMatchObject({ versions: [2], host: relay.address });
-  expect(Buffer.from(one.nonce, "base64")).toHaveLength(32);
-  expect(one.nonce).not.toBe(two.nonce);
-  expect(Math.abs(one.time - Date.now())).toBeLessThan(30_000);
+  expect(first).toMatchObject({ versions: [2], host: relay.address });
+  expect(Buffer.from(first.nonce, "base64")).toHaveLength(32);
+  expect(first.nonce).not.toBe(second.nonce);
+  expect(Math.abs(first.time - Date.now())).toBeLessThan(30_000);
 });
 
-test("the welcome has an address, and names the residents as guides", async () => {
+test("the welcome has an address, and lists the residents as bootstrap peers", async () => {
   const welcome = await relay.openRawTunnel("alice");
   expect(welcome).toMatchObject({
     version: 2,
@@ -45,42 +48,48 @@ test("the welcome has an address, and names the residents as guides", async () =
 const neutralPoint = Buffer.concat([Buffer.from([1]), Buffer.alloc(31)]);
 test.each<[string, (challenge: string) => string | Buffer]>([
   ["no JSON", () => "hello"],
-  ["a binary message", (challenge) => Buffer.from(answerTo(challenge, "eve"))],
-  ["another version", (challenge) => changed(answerTo(challenge, "eve"), { version: 1 })],
-  ["an altered name", (challenge) => changed(answerTo(challenge, "eve"), { name: "eva" })],
-  ["an altered id", (challenge) => changed(answerTo(challenge, "eve"), { id: "Bob" })],
+  ["a binary message", (challenge) => Buffer.from(challengeResponseTo(challenge, "eve"))],
+  [
+    "another version",
+    (challenge) => changed(challengeResponseTo(challenge, "eve"), { version: 1 }),
+  ],
+  [
+    "an altered name",
+    (challenge) => changed(challengeResponseTo(challenge, "eve"), { name: "eva" }),
+  ],
+  ["an altered id", (challenge) => changed(challengeResponseTo(challenge, "eve"), { id: "Bob" })],
   [
     "the key of another nara",
-    (challenge) => changed(answerTo(challenge, "eve"), { key: keyOf("bob") }),
+    (challenge) => changed(challengeResponseTo(challenge, "eve"), { key: keyOf("bob") }),
   ],
   [
     "a signature for another host",
-    (challenge) => answerTo(changed(challenge, { host: "evil.example" }), "eve"),
+    (challenge) => challengeResponseTo(changed(challenge, { host: "evil.example" }), "eve"),
   ],
-  ["an invalid name", (challenge) => answerTo(challenge, "a/b #")],
-  ["an empty name", (challenge) => answerTo(challenge, "")],
+  ["an invalid name", (challenge) => challengeResponseTo(challenge, "a/b #")],
+  ["an empty name", (challenge) => challengeResponseTo(challenge, "")],
   [
     "a key with which anybody can sign",
     (challenge) =>
-      changed(answerTo(challenge, "eve"), {
+      changed(challengeResponseTo(challenge, "eve"), {
         key: neutralPoint.toString("base64"),
         signature: Buffer.concat([neutralPoint, Buffer.alloc(32)]).toString("base64"),
       }),
   ],
-])("an answer with %s opens no tunnel", async (what, answer) => {
-  const { socket, challenge, closed, nextText } = relay.connectRaw(sourceOf(what));
-  socket.send(answer(await challenge));
+])("a challenge response with %s opens no tunnel", async (what, respond) => {
+  const { socket, challenge, closed, nextText } = relay.connectRaw(clientIpOf(what));
+  socket.send(respond(await challenge));
   expect(await Promise.race([closed, nextText()])).toMatch(/^1008 \w/);
 });
 
-test("a copied answer opens no tunnel, and does not close the tunnel of its owner", async () => {
-  const owner = relay.connectRaw(sourceOf("bob"));
-  const answer = answerTo(await owner.challenge, "bob");
-  owner.socket.send(answer);
+test("a replayed challenge response opens no tunnel, and does not close the original tunnel", async () => {
+  const owner = relay.connectRaw(clientIpOf("bob"));
+  const response = challengeResponseTo(await owner.challenge, "bob");
+  owner.socket.send(response);
   await owner.nextText();
-  const thief = relay.connectRaw(sourceOf("thief"));
+  const thief = relay.connectRaw(clientIpOf("thief"));
   await thief.challenge;
-  thief.socket.send(answer);
+  thief.socket.send(response);
   expect(await Promise.race([thief.closed, thief.nextText()])).toMatch(/^1008 /);
   expect(owner.socket.readyState).toBe(owner.socket.OPEN);
 });
@@ -90,7 +99,7 @@ test.each([
   { host: "203.0.113.7:8080" },
   { origin: "https://evil.example" },
 ])("a client with %o gets no challenge, and the reason names an option", async (headers) => {
-  const { challenge, closed } = relay.connectRaw(sourceOf("stranger"), headers);
+  const { challenge, closed } = relay.connectRaw(clientIpOf("stranger"), headers);
   expect(await Promise.race([closed, challenge])).toMatch(/^1008 .*--(public-url|origin)/);
 });
 
@@ -101,20 +110,20 @@ test.each<[string, string | Buffer]>([
   ["an ack for nothing", Buffer.from([6, 0, 0, 0, 0])],
   ["a message larger than any frame", Buffer.alloc(1_000_000, 3)],
 ])("%s after the welcome closes the tunnel", async (what, message) => {
-  const { socket, closed } = await relay.openRawTunnel("rude", { from: sourceOf(what) });
+  const { socket, closed } = await relay.openRawTunnel("rude", { from: clientIpOf(what) });
   socket.send(message);
   expect(await closed).toMatch(/^100[689] /);
 });
 
-test("a name belongs to the key that proved it first, also while its nara is away", async () => {
+test("a name belongs to the first key that proved it, even while its nara is offline", async () => {
   const carol = await relay.join("carol");
-  expect((await relay.shakeHands("carol", { keyOwner: "mallory" })).outcome).toBe(
+  expect((await relay.handshake("carol", { keyOwner: "mallory" })).outcome).toBe(
     nameIsTaken("carol"),
   );
-  expect((await call(carol.address)).text).toBe("carol");
+  expect((await httpRequest(carol.address)).text).toBe("carol");
   carol.client.stop();
-  await until(async () => (await call(carol.address)).status === 503);
-  expect((await relay.shakeHands("carol", { keyOwner: "mallory" })).outcome).toBe(
+  await until(async () => (await httpRequest(carol.address)).status === 503);
+  expect((await relay.handshake("carol", { keyOwner: "mallory" })).outcome).toBe(
     nameIsTaken("carol"),
   );
 });
@@ -123,10 +132,10 @@ test("no tunnel gets the name of a resident", async () => {
   const { guides } = await relay.openRawTunnel("alice");
   expect(guides).toHaveLength(2);
   for (const { name } of guides)
-    expect((await relay.shakeHands(name)).outcome).toBe(nameIsTaken(name));
+    expect((await relay.handshake(name)).outcome).toBe(nameIsTaken(name));
 });
 
-test("announcing the name of a known nara does not keep it out or hide it", async () => {
+test("announcing the name of a known nara neither locks it out nor hides it", async () => {
   const dora = await relay.join("dora");
   await relay.publishHeyThere(heyThereOf("dora", "10.0.0.9:7433", "mallory"));
   await relay.announce({ later: "10.0.0.10:7433" });
@@ -137,15 +146,15 @@ test("announcing the name of a known nara does not keep it out or hide it", asyn
   expect((await relay.join("dora")).address).toBe(dora.address);
 });
 
-test("if the same key opens a second tunnel, that one stays and gets the address", async () => {
+test("a second tunnel with the same key replaces the first and takes over its address", async () => {
   const older = await relay.openRawTunnel("fay");
   const newer = await relay.join("fay", { from: "127.0.0.3" });
   expect(await older.closed).toBe("1008 opened again elsewhere");
-  expect((await call(older.address)).text).toBe("fay");
+  expect((await httpRequest(older.address)).text).toBe("fay");
   expect(newer.address).toBe(older.address);
 });
 
-test("the list of naras has tunnels, residents and announced naras, but not the asker or naras that left", async () => {
+test("the directory lists tunnels, residents and announced naras, but not the requester or naras that have left", async () => {
   const own = await startRelay(["--residents", "1"]);
   onTestFinished(own.stop);
   await until(() => own.metric("residents"));
@@ -155,38 +164,45 @@ test("the list of naras has tunnels, residents and announced naras, but not the 
     await own.join("carol"),
   ];
   carol.client.stop();
-  await until(async () => (await call(carol.address)).status === 503);
+  await until(async () => (await httpRequest(carol.address)).status === 503);
   await own.announce({ far: "8.8.4.4:7433" });
-  // The hey_there of the resident may have ended the wait before.
+  // `announce` may have returned early because it counted the resident's hey_there, so poll for
+  // "far".
   await expect.poll(() => bob.client.hints?.("far"), { interval: 500 }).toHaveLength(1);
   const listed = await alice.client.hints?.();
   const bobsHint = { name: "bob", publicKey: keyOf("bob"), meshIp: bob.address };
   expect(listed).toHaveLength(3);
   expect(listed).toContainEqual(bobsHint);
-  expect(listed).toContainEqual(expect.objectContaining(alice.client.guides()[0]));
+  expect(listed).toContainEqual(expect.objectContaining(alice.client.bootstrapPeers()[0]));
   expect(listed?.at(-1)).toEqual({ name: "far", publicKey: keyOf("far"), meshIp: "8.8.4.4:7433" });
   expect(await alice.client.hints?.("bob")).toEqual([bobsHint]);
   expect(await alice.client.hints?.("nobody")).toEqual([]);
 });
 
-test("the list has at most sixteen naras", async () => {
+test("the directory lists at most sixteen naras", async () => {
   await relay.announce(
-    Object.fromEntries(Array.from({ length: 20 }, (_, at) => [`far-${at}`, `8.8.${at}.1:7433`])),
+    Object.fromEntries(
+      Array.from({ length: 20 }, (_, index) => [`far-${index}`, `8.8.${index}.1:7433`]),
+    ),
   );
   const gus = await relay.join("gus");
-  expect(JSON.parse((await gus.ask("", { target: "/naras" })).slice(4)).naras).toHaveLength(16);
+  expect(JSON.parse((await gus.fetchText("", { target: "/naras" })).slice(4)).naras).toHaveLength(
+    16,
+  );
 });
 
-test("the relay refuses other requests to itself", async () => {
+test("the relay rejects other requests to itself", async () => {
   const hal = await relay.join("hal");
   for (const request of [
     { target: "/metrics" },
     { target: "/chau" },
     { method: "POST", target: "/naras" },
   ]) {
-    expect(await hal.ask("", request)).toBe("unreachable: the relay does not allow this address");
+    expect(await hal.fetchText("", request)).toBe(
+      "unreachable: the relay does not allow this address",
+    );
   }
-  expect(await hal.ask("", { method: "POST", target: "/chau" })).toBe("204 ");
+  expect(await hal.fetchText("", { method: "POST", target: "/chau" })).toBe("204 ");
 });
 
 test("a server that stops closes its tunnels with code 1001 and a reason", async () => {

@@ -1,4 +1,7 @@
-/** Promise 3: other websites cannot use the server. Also proxies and TLS. */
+/**
+ * Tests that other websites cannot use the server (promise 3 of docs/explanation/threat-model.md).
+ * Also covers proxies and TLS.
+ */
 import { once } from "node:events";
 import { readFileSync } from "node:fs";
 import { hostname } from "node:os";
@@ -9,12 +12,12 @@ import {
   apiPortsOf,
   eventually,
   foldersForFile,
-  refusalOf,
   serverForFile,
   serverForTest,
+  startupErrorOf,
 } from "./support/fixtures.ts";
-import { joinPlaza, openWebSocket, type Way } from "./support/plaza-client.ts";
-import { ask, statusAt } from "./support/web-client.ts";
+import { type ConnectOptions, joinPlaza, openWebSocket } from "./support/plaza-client.ts";
+import { fetchPath, statusAt } from "./support/web-client.ts";
 
 const newFolder = foldersForFile();
 const server = await serverForFile(
@@ -24,9 +27,11 @@ const server = await serverForFile(
 const api = { port: apiPortsOf(server)[0] ?? 0 };
 const own = `127.0.0.1:${server.port}`;
 
-/** "challenge", or how the server has closed the tunnel. */
-async function startOfTunnel(target: { readonly port: number }, way: Way) {
-  const { socket, closed } = openWebSocket(target, { ...way, at: "/tunnel" }, tunnelProtocol);
+/**
+ * Opens a tunnel, and returns "challenge", or the close code and reason if the server rejects it.
+ */
+async function startOfTunnel(target: { readonly port: number }, route: ConnectOptions) {
+  const { socket, closed } = openWebSocket(target, { ...route, at: "/tunnel" }, tunnelProtocol);
   const first = await Promise.race([closed, once(socket, "message").then(() => "challenge")]);
   socket.terminate();
   return first;
@@ -47,7 +52,7 @@ test.each<Record<string, string>>([
   expect(await statusAt(server, "/", { headers })).toBe(200);
   expect(await statusAt(server, "/metrics", { headers })).toBe(200);
   if (headers.origin !== `http://${own}`) expect(await statusAt(api, "/", { headers })).toBe(200);
-  (await joinPlaza(server, "alice", { headers })).cut();
+  (await joinPlaza(server, "alice", { headers })).terminate();
   expect(await startOfTunnel(server, { headers })).toBe("challenge");
 });
 
@@ -65,16 +70,17 @@ test.each<[Record<string, string>, number, string]>([
   [{ origin: "https://friend.example.evil.example" }, 403, "--origin"],
   [{ origin: "https://blog.example" }, 403, "--origin"],
   [{ origin: "null" }, 403, ""],
-])("a request with %j is refused everywhere with %i", async (headers, status, option) => {
-  const refused = { status, text: expect.stringContaining(option) };
+])("a request with %j is rejected everywhere with %i", async (headers, status, option) => {
+  const rejection = { status, text: expect.stringContaining(option) };
   for (const path of ["/", "/metrics", "/card/alice.png", "/embed/../metrics"]) {
-    const answer = await ask(server, path, { headers });
-    expect([path, answer]).toMatchObject([path, refused]);
+    const response = await fetchPath(server, path, { headers });
+    expect([path, response]).toMatchObject([path, rejection]);
   }
   for (const path of ["/narae.json", "/events"]) {
     expect([path, await statusAt(api, path, { headers })]).toEqual([path, status]);
   }
-  // The reason of a close is short. With a long name, it refers to the log.
+  // A WebSocket close reason is limited in length, so for a long host name it only refers to the
+  // log.
   const closed = { code: 1008, reason: expect.stringMatching(`${option}|log`) };
   for (const at of ["/mqtt", "/mqtt/blog.example"]) {
     expect(await openWebSocket(server, { at, headers }).closed).toEqual(closed);
@@ -83,14 +89,14 @@ test.each<[Record<string, string>, number, string]>([
   await eventually(() => expect(server.stderr()).toContain(option));
 });
 
-test("any IP address gets the page, but a tunnel only for an address of this machine", async () => {
+test("the page is served for any IP address as host, but a tunnel only for an address of this machine", async () => {
   const headers = { host: "203.0.113.7" };
   expect(await statusAt(server, "/", { headers })).toBe(200);
   expect(await statusAt(server, "/", { headers: { host: "[2001:db8::1]:80" } })).toBe(200);
   expect(await startOfTunnel(server, { headers })).toMatchObject({ code: 1008 });
 });
 
-test("other websites may link to a web API, but not load it as an image, script or frame", async () => {
+test("other websites may link to a web API, but not load it as an image, script or iframe", async () => {
   const loadAs = (dest: string) => ({
     headers: { "sec-fetch-site": "cross-site", "sec-fetch-dest": dest },
   });
@@ -103,18 +109,22 @@ test("other websites may link to a web API, but not load it as an image, script 
 
 test("only a website of --origin may read a web API", async () => {
   const origin = "https://friend.example";
-  const listed = await ask(api, "/narae.json", { headers: { origin } });
+  const listed = await fetchPath(api, "/narae.json", { headers: { origin } });
   expect(listed.headers["access-control-allow-origin"]).toBe(origin);
-  expect((await ask(api, "/narae.json")).headers).not.toHaveProperty("access-control-allow-origin");
+  expect((await fetchPath(api, "/narae.json")).headers).not.toHaveProperty(
+    "access-control-allow-origin",
+  );
 });
 
 test("link previews use the first --public-url", async () => {
-  expect((await ask(server, "/nara/alice")).text).toContain("https://nara.example/card/alice.png");
+  expect((await fetchPath(server, "/nara/alice")).text).toContain(
+    "https://nara.example/card/alice.png",
+  );
 });
 
-test("with --embed-on, only the listed websites get frames and a village", async () => {
+test("with --embed-on, only the listed websites get iframes and a village", async () => {
   for (const path of ["/embed/alice", "/village/blog.example"]) {
-    const policy = String((await ask(server, path)).headers["content-security-policy"]);
+    const policy = String((await fetchPath(server, path)).headers["content-security-policy"]);
     expect(policy.split(/; */)).toContain("frame-ancestors 'self' https://blog.example");
   }
   await joinPlaza(server, "alice", { at: "/mqtt/blog.example" });
@@ -123,12 +133,12 @@ test("with --embed-on, only the listed websites get frames and a village", async
   await eventually(() => expect(server.stderr()).toContain("--embed-on"));
 });
 
-test("the log names --trust-proxy when an unknown proxy forwards requests", async () => {
-  await ask(server, "/", { headers: { "x-forwarded-for": "203.0.113.7" } });
+test("the log suggests --trust-proxy when an untrusted proxy forwards requests", async () => {
+  await fetchPath(server, "/", { headers: { "x-forwarded-for": "203.0.113.7" } });
   await eventually(() => expect(server.stderr()).toContain("--trust-proxy"));
 });
 
-test("with a certificate, everything at the page's port uses TLS, and --plaza checks it", async () => {
+test("with a certificate, the whole HTTP port uses TLS, and --plaza verifies the certificate", async () => {
   const { certFile, keyFile } = writeTestCertificate(newFolder());
   const secure = await serverForTest(`--tls-cert ${certFile} --tls-key ${keyFile} --metrics`);
   const ca = readFileSync(certFile);
@@ -136,22 +146,22 @@ test("with a certificate, everything at the page's port uses TLS, and --plaza ch
   for (const path of ["/", "/healthz", "/metrics"]) {
     expect([path, await statusAt(secure, path, { ca })]).toEqual([path, 200]);
   }
-  await expect(ask(secure, "/")).rejects.toThrow();
+  await expect(fetchPath(secure, "/")).rejects.toThrow();
   await joinPlaza(secure, "alice", { ca, headers: { origin: secure.url } });
   expect(await startOfTunnel(secure, { ca })).toBe("challenge");
   const forged = { origin: secure.url.replace("https", "http") };
   expect(await statusAt(secure, "/", { ca, headers: forged })).toBe(403);
 
   const plaza = `--plaza wss://127.0.0.1:${secure.port}/mqtt`;
-  expect(await refusalOf(plaza)).toContain("certificate");
+  expect(await startupErrorOf(plaza)).toContain("certificate");
   await joinPlaza(await serverForTest(`${plaza} --plaza-insecure`), "bob");
 });
 
-test("a missing certificate, or the key of another one, is refused with its file", async () => {
+test("a missing certificate or a mismatched key is rejected with the file name", async () => {
   const [{ certFile }, { keyFile }] = [
     writeTestCertificate(newFolder()),
     writeTestCertificate(newFolder()),
   ];
-  expect(await refusalOf(`--tls-cert ${certFile} --tls-key ${keyFile}`)).toContain(keyFile);
-  expect(await refusalOf(`--tls-cert /no/cert --tls-key ${keyFile}`)).toContain("/no/cert");
+  expect(await startupErrorOf(`--tls-cert ${certFile} --tls-key ${keyFile}`)).toContain(keyFile);
+  expect(await startupErrorOf(`--tls-cert /no/cert --tls-key ${keyFile}`)).toContain("/no/cert");
 });

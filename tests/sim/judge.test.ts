@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import type { Neighbour } from "../../src/nara/neighbours/neighbour.ts";
 import { createWorld, type World } from "./world.ts";
 
-/** Two naras that know each other, on a perfect network. */
+/** Starts two naras on a lossless network, and lets them get to know each other. */
 async function twoNaras(): Promise<World> {
   const world = createWorld({ seed: 5, linkQuality: {}, mallory: false });
   await world.startNaras(world.addNaras(2), { minutes: 1 });
@@ -11,7 +11,7 @@ async function twoNaras(): Promise<World> {
   return world;
 }
 
-/** Makes the first nara believe something false about the others. */
+/** Overrides what the first nara believes about all its neighbours. */
 function overrideBeliefs(world: World, belief: Partial<Neighbour["life"]>): void {
   const [alice] = world.naras;
   const nara = alice!.instance();
@@ -34,7 +34,7 @@ test("a reachable nara that another one believes MISSING is counted once", async
   expect(world.judge.verdict().falseMissing).toBe(1);
 });
 
-test("a nara that cannot be reached may be believed MISSING", async () => {
+test("an unreachable nara may be believed MISSING", async () => {
   const world = await twoNaras();
   world.network.split([["nara-0"], ["nara-1"]]);
   overrideBeliefs(world, { online: "MISSING" });
@@ -69,7 +69,7 @@ test("an event in a ledger that its author did not sign is an accepted forgery",
   expect(world.judge.verdict().acceptedForgeries).toBe(1);
 });
 
-test("a wrong key that counts as proven is an accepted forgery, any other wrong key is counted separately", async () => {
+test("a wrong key that counts as proven is an accepted forgery, and any other wrong key is counted separately", async () => {
   const world = await twoNaras();
   const { keyring } = world.naras[0]!.instance().runtime;
   keyring.keyOf = () => "another key";

@@ -1,12 +1,13 @@
 /**
- * The judge compares what naras believe with what is true in the simulation: which naras run, which
- * ones can reach each other, how often each one restarted, and which key belongs to which nara.
+ * The judge is the test oracle of the simulation. It compares what naras believe with the ground
+ * truth: which naras are running, which can reach each other, how often each has restarted, and
+ * which key belongs to which nara.
  *
  * | count | when |
  * |---|---|
- * | false MISSING | an observer marks a nara MISSING that it could reach for the last minute, or still does so `maxFalseMissingMs` after the nara became reachable |
- * | false restarts | a nara counts more restarts of another one than there were |
- * | accepted forgeries | a ledger has an event that its author did not sign, a keyring has a wrong key that counts as proven, or a nara believes a newspaper that Mallory changed |
+ * | false MISSING | an observer marks a nara MISSING that has been reachable for the last minute, or still does so `maxFalseMissingMs` after the nara became reachable |
+ * | false restarts | an observer counts more restarts of a nara than there were |
+ * | accepted forgeries | a ledger has an event that its author did not sign, a keyring has a wrong key that counts as proven, or a nara believes a newspaper that the attacker Mallory has altered |
  */
 
 import type { Crypto } from "../../src/nara/base/ports.ts";
@@ -28,13 +29,16 @@ import type { SimulatedNara } from "./simulated-nara.ts";
 export interface Judge {
   /** Compares the current beliefs of all honest naras with the truth. */
   checkBeliefs(): void;
-  /** For naras that lie on purpose. */
+  /** Excludes a nara that lies on purpose from all checks. */
   ignoreBeliefsOf(name: string): void;
-  /** Events of these naras are no forgeries, although they are not part of the simulation. */
+  /**
+   * Exempts the events of these authors, such as Sybils, which are not simulated naras, from the
+   * forgery check.
+   */
   ignoreEventsOf(names: Iterable<string>): void;
-  /** Searches all ledgers and keyrings. */
+  /** Searches the ledgers and keyrings of all honest naras for accepted forgeries. */
   findForgeries(): Promise<void>;
-  /** How much the opinions of honest naras agree now. */
+  /** Measures how far the current opinions of honest naras agree. */
   agreement(): Agreement;
   verdict(): JudgeVerdict;
 }
@@ -43,69 +47,74 @@ export interface JudgeVerdict {
   readonly falseMissing: number;
   readonly falseRestarts: number;
   readonly acceptedForgeries: number;
-  /** Wrong keys that do not count as proven: they come from unsigned newspapers. */
+  /** Wrong keys that do not count as proven, because they come from unsigned newspapers. */
   readonly mistakenKeys: number;
-  /** The first findings, for people. */
+  /** Human-readable descriptions of the first findings. */
   readonly findings: readonly string[];
 }
 
 export interface Agreement {
   /**
-   * Share of pairs of honest naras that have the same opinion of a third one, within the
-   * reference's tolerance, 0–1. Only naras that can be called count: the others do not receive
-   * observations, which travel over the mesh.
+   * The share (0–1) of pairs of honest naras whose opinions of a third nara agree within the
+   * reference's tolerance. Only naras with a mesh address count, because observations travel over
+   * the mesh.
    */
   readonly share: number;
-  /** The same for all honest naras, including those that cannot be called. */
+  /** Like `share`, but including the naras without a mesh address. */
   readonly shareOfAll: number;
   readonly pairs: number;
-  /** The worst disagreements, for people. */
+  /** Human-readable descriptions of the first disagreements. */
   readonly findings: readonly string[];
 }
 
-/** The reference's tolerance in checkpoints (docs/reference/protocol/mesh-runtime-checkpoints.md §5). */
+/**
+ * The Go reference's tolerance in checkpoint votes
+ * (docs/reference/protocol/mesh-runtime-checkpoints.md §5).
+ */
 const tolerance = { restarts: 5, startTimeS: 60 };
 
-/** What a nara believes about the life of another one. */
+/** What one nara believes about the restarts and start time of another. */
 type BelievedLife = Pick<Life, "restarts" | "startTimeS">;
 
-/** Whether two opinions about the same nara differ by no more than the tolerance. */
-export const doAgree = (one: BelievedLife, other: BelievedLife): boolean =>
-  Math.abs(one.restarts - other.restarts) <= tolerance.restarts &&
-  Math.abs(one.startTimeS - other.startTimeS) <= tolerance.startTimeS;
-/** A nara that was reachable for this long must have been noticed. */
+/** Returns whether two opinions about the same nara differ by no more than the tolerance. */
+export const doAgree = (a: BelievedLife, b: BelievedLife): boolean =>
+  Math.abs(a.restarts - b.restarts) <= tolerance.restarts &&
+  Math.abs(a.startTimeS - b.startTimeS) <= tolerance.startTimeS;
+/** A nara that has been reachable for this long must not be newly marked MISSING. */
 const graceMs = 60_000;
 /**
- * A reachable nara sends a sign of life at least every 135 s. Even with losses one arrives in this
- * time.
+ * How long a MISSING state may persist after the nara has become reachable. A reachable nara sends
+ * liveness evidence at least every 135 s, so some arrives within this time even with packet loss.
  */
 const maxFalseMissingMs = 600_000;
-/** Opinions of naras that are present for a shorter time are not compared. */
+/** A nara's opinions are compared only after it has been connected for this long. */
 const settledMs = 600_000;
 const maxFindings = 20;
 
-export interface JudgeParts {
+export interface JudgeDeps {
   naras(): readonly SimulatedNara[];
   readonly network: Pick<NetworkConditions, "areSeparated">;
   readonly clock: VirtualClock;
   readonly crypto: Pick<Crypto, "verify">;
 }
 
-/** What one nara believed about another one when the judge last looked. */
+/** What an observer believed about a subject at the judge's last check. */
 interface Belief {
-  /** Since when the other one is reachable, virtual ms. Undefined while it is not. */
+  /**
+   * Since when the subject has been reachable, in virtual ms. Undefined while it is unreachable.
+   */
   reachSinceMs: number | undefined;
   isMissing: boolean;
-  /** The current false MISSING is already counted. */
+  /** Whether the current false MISSING has already been counted. */
   isCounted: boolean;
-  /** The highest count of restarts so far, false ones included. */
+  /** The highest restart count that the observer has believed so far, including false ones. */
   restarts: number;
 }
 
-export function createJudge({ naras, network, clock, crypto }: JudgeParts): Judge {
+export function createJudge({ naras, network, clock, crypto }: JudgeDeps): Judge {
   const beliefs = new Map<string, Map<string, Belief>>();
   const distrusted = new Set<string>();
-  const invented = new Set<string>();
+  const exemptAuthors = new Set<string>();
   const findings: string[] = [];
   let falseMissing = 0;
   let falseRestarts = 0;
@@ -116,7 +125,10 @@ export function createJudge({ naras, network, clock, crypto }: JudgeParts): Judg
     if (findings.length < maxFindings) findings.push(`${timeOf(clock.monotonicMs())} ${text}`);
   };
 
-  /** Beliefs by the name of the subject. An observer that restarts has forgotten everything. */
+  /**
+   * Returns an observer's beliefs by subject name. The beliefs start empty after each restart of
+   * the observer.
+   */
   const beliefsOf = (observer: SimulatedNara): Map<string, Belief> => {
     const key = `${observer.name} ${observer.starts()}`;
     const beliefsByName = beliefs.get(key) ?? new Map<string, Belief>();
@@ -149,8 +161,8 @@ export function createJudge({ naras, network, clock, crypto }: JudgeParts): Judg
   ): void => {
     const nowMs = clock.monotonicMs();
     const sinceMs = reachSinceMs(observer, subject);
-    // `presentSinceMs` does not change when a partition ends, so reachability starts at the check
-    // that first sees it.
+    // `presentSinceMs` does not change when a partition heals, so count reachability from the first
+    // check that sees it.
     belief.reachSinceMs =
       sinceMs === undefined ? undefined : Math.max(sinceMs, belief.reachSinceMs ?? nowMs);
     const withinReachMs = belief.reachSinceMs === undefined ? 0 : nowMs - belief.reachSinceMs;
@@ -184,9 +196,12 @@ export function createJudge({ naras, network, clock, crypto }: JudgeParts): Judg
     addFinding(`${observer.name} believes ${what}`);
   };
 
-  /** A checkpoint has no author. */
+  /**
+   * Returns whether the judge knows an event's true key. A checkpoint has no author, so it is
+   * always checked.
+   */
   const isOfKnownAuthor = ({ kind, emitter }: SyncEvent): boolean =>
-    kind === "checkpoint" || !invented.has(emitter);
+    kind === "checkpoint" || !exemptAuthors.has(emitter);
 
   const findForgeriesIn = async (
     observer: SimulatedNara,
@@ -207,13 +222,13 @@ export function createJudge({ naras, network, clock, crypto }: JudgeParts): Judg
       .filter(({ id }) => runtime.ledger.trustOf(id)?.proof === "proven")
       .filter(isOfKnownAuthor);
     const proofs = events.map((event) => proofUnderTrueKeys(event, known));
-    const verdicts = await crypto.verify(proofs.flatMap(({ claims }) => claims));
-    let at = 0;
+    const results = await crypto.verify(proofs.flatMap(({ claims }) => claims));
+    let offset = 0;
     for (const [index, { claims, needed }] of proofs.entries()) {
-      const held = claims.filter((_, n) => verdicts[at + n] === true).length;
-      at += claims.length;
+      const validCount = claims.filter((_, n) => results[offset + n] === true).length;
+      offset += claims.length;
       const event = events[index];
-      if (held < needed && event !== undefined) {
+      if (validCount < needed && event !== undefined) {
         countForgery(observer, `${event.kind} ${event.id} of ${event.emitter}`);
       }
     }
@@ -221,7 +236,7 @@ export function createJudge({ naras, network, clock, crypto }: JudgeParts): Judg
 
   return {
     checkBeliefs() {
-      // Read once per nara, because the loop below visits every pair.
+      // Read each nara's state only once, because the loop below visits every pair.
       const all = new Map(naras().map((nara) => [nara.name, actualStateOf(nara)]));
       for (const nara of honestAndUp()) {
         const observer = all.get(nara.name) ?? actualStateOf(nara);
@@ -235,7 +250,7 @@ export function createJudge({ naras, network, clock, crypto }: JudgeParts): Judg
     },
     ignoreBeliefsOf: (name) => void distrusted.add(name),
     ignoreEventsOf(names) {
-      for (const name of names) invented.add(name);
+      for (const name of names) exemptAuthors.add(name);
     },
     async findForgeries() {
       const known = new Map(naras().map((nara) => [nara.name, nara]));
@@ -247,34 +262,34 @@ export function createJudge({ naras, network, clock, crypto }: JudgeParts): Judg
         (nara) => nowMs - (nara.presentSinceMs() ?? nowMs) > settledMs,
       );
       const all = { pairs: 0, agreed: 0 };
-      const callable = { pairs: 0, agreed: 0 };
+      const withMesh = { pairs: 0, agreed: 0 };
       const disagreements: string[] = [];
       for (const subject of honestAndUp()) {
         const opinions = observers
           .filter(({ name }) => name !== subject.name)
           .map((nara) => ({
             name: nara.name,
-            canBeCalled: nara.canBeCalled,
+            hasMeshAddress: nara.hasMeshAddress,
             ...nara.instance().runtime.lives.lifeOf(subject.name),
           }))
           .filter(({ startTimeS }) => startTimeS > 0);
-        for (const [index, one] of opinions.entries()) {
-          for (const other of opinions.slice(index + 1)) {
-            const isAgreed = doAgree(one, other);
-            const areBothCallable = one.canBeCalled && other.canBeCalled;
-            for (const count of areBothCallable ? [all, callable] : [all]) {
+        for (const [index, a] of opinions.entries()) {
+          for (const b of opinions.slice(index + 1)) {
+            const isAgreed = doAgree(a, b);
+            const haveBothMesh = a.hasMeshAddress && b.hasMeshAddress;
+            for (const count of haveBothMesh ? [all, withMesh] : [all]) {
               count.pairs += 1;
               if (isAgreed) count.agreed += 1;
             }
-            if (areBothCallable && !isAgreed && disagreements.length < maxFindings)
+            if (haveBothMesh && !isAgreed && disagreements.length < maxFindings)
               disagreements.push(
-                `about ${subject.name}: ${one.name} counts ${one.restarts} restarts since ${one.startTimeS}, ${other.name} ${other.restarts} since ${other.startTimeS}`,
+                `about ${subject.name}: ${a.name} counts ${a.restarts} restarts since ${a.startTimeS}, ${b.name} ${b.restarts} since ${b.startTimeS}`,
               );
           }
         }
       }
-      const { pairs } = callable;
-      return { share: shareOf(callable), shareOfAll: shareOf(all), pairs, findings: disagreements };
+      const { pairs } = withMesh;
+      return { share: shareOf(withMesh), shareOfAll: shareOf(all), pairs, findings: disagreements };
     },
     verdict: () => ({
       falseMissing,
@@ -309,7 +324,10 @@ interface ObservedState {
   readonly restarts: number;
 }
 
-/** The signatures that must be valid under the true keys of their authors, and how many of them. */
+/**
+ * Returns the signatures of an event under the true keys of their authors, and how many must be
+ * valid.
+ */
 function proofUnderTrueKeys(event: SyncEvent, known: ReadonlyMap<string, SimulatedNara>): Proof {
   if (event.kind === "checkpoint") {
     const byId = new Map(

@@ -1,4 +1,7 @@
-/** `npm run sim`: runs scenarios. Exit code 0: passed, 1: failed, 2: wrong options. */
+/**
+ * The entry point of `npm run sim`, which runs scenarios. Exits with 0 if they pass, 1 if one
+ * fails, and 2 for invalid options.
+ */
 import { helpText, parseOptions, sizeOf } from "./options.ts";
 import { jsonReport, textReport } from "./report.ts";
 import { runScenario, type ScenarioResult } from "./run.ts";
@@ -7,24 +10,24 @@ import { scenarios } from "./scenarios/all.ts";
 const randomSeed = String(Math.floor(Math.random() * 1e9));
 const parsed = parseOptions(process.argv.slice(2), scenarios, randomSeed);
 if (parsed.type === "help") console.log(helpText(scenarios));
-else if (parsed.type === "refused") {
+else if (parsed.type === "error") {
   console.error(parsed.reason);
   process.exitCode = 2;
 } else {
   const { seed, realKeys, twice, small } = parsed;
   const results: ScenarioResult[] = [];
-  // A large network takes many minutes, so each virtual hour is reported.
+  // A large network takes many minutes to simulate, so report progress after each virtual hour.
   const onHour = (name: string) => (hours: number, cpuS: number) =>
     console.error(`${name}: virtual hour ${hours} is over after ${cpuS.toFixed(0)} s of CPU time`);
   for (const scenario of parsed.scenarios) {
     const size = sizeOf(scenario, parsed);
-    const leastAgreementOfAll = small ? (scenario.testAgreementOfAll ?? 1) : 0;
+    const minAgreementOfAll = small ? (scenario.testAgreementOfAll ?? 1) : 0;
     const options = {
       seed,
       size,
       realKeys,
       maxEvents: parsed.maxEvents,
-      leastAgreementOfAll,
+      minAgreementOfAll,
       onHour: onHour(scenario.name),
     };
     const firstRun = await runScenario(scenario, options);

@@ -1,22 +1,26 @@
 /**
- * An attacker on the plaza. It records messages of others and publishes them again: unchanged,
- * changed, or in the name of another nara. No nara may believe the changed ones.
+ * Mallory is an attacker on the plaza, who records the messages of others and replays them:
+ * unchanged, altered, or under another nara's name. No nara may accept an altered message.
  */
 import type { PlazaTraffic } from "../../src/nara/testing/in-memory-plaza.ts";
 import type { SeededRandom } from "../../src/nara/testing/seeded-random.ts";
 
 export interface Mallory {
   overhear(sent: PlazaTraffic): void;
-  /** @param ms time since the last call. */
+  /**
+   * Publishes a forgery at random intervals.
+   *
+   * @param ms the time since the last call.
+   */
   act(ms: number): void;
 }
 
-/** The trend in the newspapers that Mallory changed. The judge recognises them by it. */
+/** The trend that Mallory writes into altered newspapers, by which the judge recognises them. */
 export const forgedTrend = "forged";
 
 /** Average time between two forgeries. */
 const forgeryIntervalMs = 30_000;
-/** Mallory remembers only the latest messages. */
+/** The number of recent messages that Mallory keeps for replay. */
 const maxOverheard = 100;
 
 export function createMallory(
@@ -39,10 +43,10 @@ export function createMallory(
     },
     function withAnotherDigit({ topic }, text) {
       const digits = [...text.matchAll(/\d/g)].map(({ index }) => index);
-      const at = randomItem(digits);
-      if (at === undefined) return;
-      const digit = (Number(text[at]) + 1 + Math.floor(9 * random.fraction())) % 10;
-      publish(topic, encodeUtf8(text.slice(0, at) + digit + text.slice(at + 1)));
+      const position = randomItem(digits);
+      if (position === undefined) return;
+      const digit = (Number(text[position]) + 1 + Math.floor(9 * random.fraction())) % 10;
+      publish(topic, encodeUtf8(text.slice(0, position) + digit + text.slice(position + 1)));
     },
     function withOtherNews({ topic }, text) {
       publish(topic, encodeUtf8(text.replace(/"Trend":"[^"]*"/, `"Trend":"${forgedTrend}"`)));

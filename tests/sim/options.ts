@@ -6,7 +6,7 @@ export interface SimulationOptions {
   readonly type: "run";
   readonly scenarios: readonly Scenario[];
   readonly seed: string;
-  /** Replaces the scenario's own size. */
+  /** Overrides the scenario's default size. */
   readonly naras: number | undefined;
   readonly hours: number | undefined;
   readonly maxEvents: number | undefined;
@@ -19,8 +19,8 @@ export interface SimulationOptions {
 export type ParsedOptions =
   | SimulationOptions
   | { readonly type: "help" }
-  /** `reason` is a sentence for people that names the wrong option. */
-  | { readonly type: "refused"; readonly reason: string };
+  /** `reason` is a message for the user that names the invalid option. */
+  | { readonly type: "error"; readonly reason: string };
 
 const maxNaras = 5000;
 const maxHours = 24 * 31;
@@ -30,7 +30,7 @@ export const helpText = (scenarios: readonly Scenario[]): string => `npm run sim
   --scenario NAME   one of those below, several with commas, or all (default: churn)
   --naras N         number of naras, 2–${maxNaras}
   --hours H         virtual hours, at most ${maxHours}
-  --events N        the capacity of each ledger, to see what full ones forget
+  --events N        the capacity of each ledger, to see what full ones evict
   --small           the small size of the test run
   --seed SEED       a number or any text; the same seed gives the same run (default: random)
   --keys KIND       simulated or real (Ed25519) signatures
@@ -45,7 +45,11 @@ ${scenarios
   )
   .join("\n")}`;
 
-/** @param randomSeed is used when no seed is given. */
+/**
+ * Parses the command line.
+ *
+ * @param randomSeed the seed to use if `--seed` is not given.
+ */
 export function parseOptions(
   args: readonly string[],
   allScenarios: readonly Scenario[],
@@ -57,16 +61,16 @@ export function parseOptions(
   for (let word = remaining.shift(); word !== undefined; word = remaining.shift()) {
     const [, option = "", , inline] = /^(--[a-z]+)(=(.*))?$/s.exec(word) ?? [];
     if (isFlag(option)) {
-      if (inline !== undefined) return refused(`${option} takes no value`);
+      if (inline !== undefined) return usageError(`${option} takes no value`);
       flags.add(option);
     } else if (takesValue(option)) {
       const value = inline ?? remaining.shift();
       if (value === undefined || (inline === undefined && value.startsWith("--"))) {
-        return refused(`${option} needs a value`);
+        return usageError(`${option} needs a value`);
       }
-      if (values.has(option)) return refused(`${option} is given twice`);
+      if (values.has(option)) return usageError(`${option} is given twice`);
       values.set(option, value);
-    } else return refused(`there is no option ${JSON.stringify(word)}; see --help`);
+    } else return usageError(`there is no option ${JSON.stringify(word)}; see --help`);
   }
   if (flags.has("--help")) return { type: "help" };
 
@@ -75,49 +79,49 @@ export function parseOptions(
   const unknown = chosen.find((name) => name !== "all" && !allNames.includes(name));
   if (unknown !== undefined) {
     const names = allNames.join(", ");
-    return refused(`--scenario must be one of ${names}, all, not ${JSON.stringify(unknown)}`);
+    return usageError(`--scenario must be one of ${names}, all, not ${JSON.stringify(unknown)}`);
   }
   const scenarios = allScenarios.filter(
     ({ name }) => chosen.includes("all") || chosen.includes(name),
   );
   const naras = values.get("--naras");
   if (naras !== undefined && !isWithin(naras, /^\d+$/, 2, maxNaras)) {
-    return refused(
+    return usageError(
       `--naras must be a whole number from 2 to ${maxNaras}, not ${JSON.stringify(naras)}`,
     );
   }
-  for (const { name, leastNaras = 2 } of scenarios) {
-    if (naras !== undefined && Number(naras) < leastNaras) {
-      return refused(`--naras must be at least ${leastNaras} for the scenario ${name}`);
+  for (const { name, minNaras = 2 } of scenarios) {
+    if (naras !== undefined && Number(naras) < minNaras) {
+      return usageError(`--naras must be at least ${minNaras} for the scenario ${name}`);
     }
   }
   const hours = values.get("--hours");
   if (hours !== undefined && !isWithin(hours, /^\d+(\.\d+)?$/, 0.01, maxHours)) {
-    return refused(
+    return usageError(
       `--hours must be a number from 0.01 to ${maxHours}, not ${JSON.stringify(hours)}`,
     );
   }
-  for (const { name, leastHours = 0 } of scenarios) {
-    if (hours !== undefined && Number(hours) < leastHours) {
-      return refused(`--hours must be at least ${leastHours} for the scenario ${name}`);
+  for (const { name, minHours = 0 } of scenarios) {
+    if (hours !== undefined && Number(hours) < minHours) {
+      return usageError(`--hours must be at least ${minHours} for the scenario ${name}`);
     }
   }
   const events = values.get("--events");
   if (events !== undefined && !isWithin(events, /^\d+$/, minMemoryEvents, Infinity)) {
-    return refused(
+    return usageError(
       `--events must be a whole number of at least ${minMemoryEvents}, not ${JSON.stringify(events)}`,
     );
   }
   const keys = values.get("--keys") ?? "simulated";
   if (keys !== "simulated" && keys !== "real") {
-    return refused(`--keys must be simulated or real, not ${JSON.stringify(keys)}`);
+    return usageError(`--keys must be simulated or real, not ${JSON.stringify(keys)}`);
   }
   const summary = values.get("--summary") ?? "text";
   if (summary !== "text" && summary !== "json") {
-    return refused(`--summary must be text or json, not ${JSON.stringify(summary)}`);
+    return usageError(`--summary must be text or json, not ${JSON.stringify(summary)}`);
   }
   const seed = values.get("--seed") ?? randomSeed;
-  if (seed === "") return refused("--seed must not be empty");
+  if (seed === "") return usageError("--seed must not be empty");
   return {
     type: "run",
     scenarios,
@@ -145,6 +149,6 @@ const takesValue = (option: string): boolean =>
   ["--scenario", "--naras", "--hours", "--events", "--seed", "--keys", "--summary"].includes(
     option,
   );
-const refused = (reason: string): ParsedOptions => ({ type: "refused", reason });
-const isWithin = (text: string, form: RegExp, least: number, most: number): boolean =>
-  form.test(text) && Number(text) >= least && Number(text) <= most;
+const usageError = (reason: string): ParsedOptions => ({ type: "error", reason });
+const isWithin = (text: string, pattern: RegExp, min: number, max: number): boolean =>
+  pattern.test(text) && Number(text) >= min && Number(text) <= max;

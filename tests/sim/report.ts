@@ -1,4 +1,4 @@
-/** Formats the results of simulations, for people and as JSON. */
+/** Formats simulation results as text and as JSON. */
 
 import type { ScenarioResult } from "./run.ts";
 import type { Counts } from "./traffic-counter.ts";
@@ -15,25 +15,25 @@ export function textReport(result: ScenarioResult): string {
     ["wrong unproved keys", String(result.mistakenKeys)],
     [
       "opinions agree",
-      `${formatPercent(result.opinionAgreement)} of pairs, ${formatPercent(result.opinionAgreementOfAll)} if naras that cannot be called count too`,
+      `${formatPercent(result.opinionAgreement)} of pairs, ${formatPercent(result.opinionAgreementOfAll)} including naras without a mesh address`,
     ],
     [
       "sent by each nara",
-      `${formatFigure(result.messagesPerNaraMinute)} a minute: ${formatCounts(result.said)}`,
+      `${formatNumber(result.messagesPerNaraMinute)} a minute: ${formatCounts(result.said)}`,
     ],
     [
       "received by each",
-      `${formatCounts(result.heard)} a minute, ${formatFigure(result.heardBytesPerMinute / 1024)} KB`,
+      `${formatCounts(result.heard)} a minute, ${formatNumber(result.heardBytesPerMinute / 1024)} KB`,
     ],
     [
       "memory of a nara",
       result.bytesPerNara === undefined
         ? "unknown: run with --expose-gc"
-        : `${formatFigure(result.bytesPerNara / 1024 / 1024)} MB`,
+        : `${formatNumber(result.bytesPerNara / 1024 / 1024)} MB`,
     ],
     [
       "speed",
-      `${formatFigure(result.naraSeconds / result.cpuS)} virtual nara-seconds per second of CPU time (${formatFigure(result.cpuS)} s)`,
+      `${formatNumber(result.naraSeconds / result.cpuS)} virtual nara-seconds per second of CPU time (${formatNumber(result.cpuS)} s)`,
     ],
   ];
   return [
@@ -46,7 +46,7 @@ export function textReport(result: ScenarioResult): string {
   ].join("\n");
 }
 
-/** One line of JSON: the sums over all scenarios, and the result of each. */
+/** Returns one line of JSON with the totals over all scenarios and the result of each. */
 export function jsonReport(results: readonly ScenarioResult[]): string {
   const total = (count: (result: ScenarioResult) => number): number =>
     results.reduce((sum, result) => sum + count(result), 0);
@@ -70,10 +70,10 @@ export function jsonReport(results: readonly ScenarioResult[]): string {
   });
 }
 
-const formatFigure = (value: number): string =>
+const formatNumber = (value: number): string =>
   value >= 100 ? Math.round(value).toLocaleString("en-US") : String(Number(value.toPrecision(3)));
 
 const formatPercent = (share: number): string => `${(100 * share).toFixed(2)} %`;
 
 const formatCounts = (counts: Counts): string =>
-  [...counts].map(([kind, count]) => `${kind} ${formatFigure(count)}`).join(", ") || "nothing";
+  [...counts].map(([kind, count]) => `${kind} ${formatNumber(count)}`).join(", ") || "nothing";

@@ -4,7 +4,7 @@ import { scenarios } from "./scenarios/all.ts";
 import { defaultInstall } from "./scenarios/default-install.ts";
 import { partition } from "./scenarios/partition.ts";
 
-test("the same seed gives the same run, another seed another one", async () => {
+test("a run is deterministic for a seed, and differs between seeds", async () => {
   const churn = scenarios.find(({ name }) => name === "churn")!;
   const hashOf = async (seed: number) =>
     (await runScenario(churn, { seed, size: { naras: 5, hours: 0.2 } })).traceHash;
@@ -13,7 +13,7 @@ test("the same seed gives the same run, another seed another one", async () => {
   expect(await hashOf(2)).not.toBe(first);
 });
 
-test("the same seed gives the same run with real Ed25519", async () => {
+test("a run is also deterministic with real Ed25519", async () => {
   const keys = scenarios.find(({ name }) => name === "real-keys")!;
   const runOnce = () => runScenario(keys, { seed: 3, size: { naras: 3, hours: 0.1 } });
   expect((await runOnce()).traceHash).toBe((await runOnce()).traceHash);
@@ -21,17 +21,17 @@ test("the same seed gives the same run with real Ed25519", async () => {
 
 test("a run fails when fewer naras agree than required", async () => {
   const turnover = scenarios.find(({ name }) => name === "turnover")!;
-  const options = { seed: 7, size: turnover.testSize, leastAgreementOfAll: 1.1 };
+  const options = { seed: 7, size: turnover.testSize, minAgreementOfAll: 1.1 };
   const { failures } = await runScenario(turnover, options);
   expect(failures).toEqual(["only 1 of all pairs agree, expected 1.1"]);
 });
 
-// These two show most mistakes. `npm run test:slow` runs all scenarios.
+// These two scenarios catch most regressions. `npm run test:slow` runs all of them.
 test.each([defaultInstall, partition])(
   "a small network passes the scenario $name",
   async (scenario) => {
-    const leastAgreementOfAll = scenario.testAgreementOfAll ?? 1;
-    const options = { seed: "7", size: scenario.testSize, leastAgreementOfAll };
+    const minAgreementOfAll = scenario.testAgreementOfAll ?? 1;
+    const options = { seed: "7", size: scenario.testSize, minAgreementOfAll };
     expect((await runScenario(scenario, options)).failures).toEqual([]);
   },
 );

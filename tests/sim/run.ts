@@ -21,17 +21,17 @@ export interface ScenarioResult {
   readonly opinionAgreement: number;
   /** See `Agreement.shareOfAll`. */
   readonly opinionAgreementOfAll: number;
-  /** Messages and requests that one nara sends in a minute, on the plaza and the mesh, by kind. */
+  /** The messages and requests that a nara sends per minute, on the plaza and the mesh, by kind. */
   readonly said: Counts;
-  /** Messages that one nara receives on the plaza in a minute, by kind. */
+  /** The plaza messages that a nara receives per minute, by kind. */
   readonly heard: Counts;
   readonly heardBytesPerMinute: number;
   readonly messagesPerNaraMinute: number;
   /** Heap bytes per nara. Undefined without `--expose-gc`. */
   readonly bytesPerNara: number | undefined;
-  /** CPU time. */
+  /** The CPU time of the run, in seconds. */
   readonly cpuS: number;
-  /** Virtual seconds that all naras together were up. */
+  /** The total uptime of all naras, in virtual seconds. */
   readonly naraSeconds: number;
   /** Empty if the scenario passed. */
   readonly failures: readonly string[];
@@ -40,13 +40,13 @@ export interface ScenarioResult {
 export interface RunOptions {
   readonly seed: number | string;
   readonly size: ScenarioSize;
-  /** Real Ed25519 signatures, even if the scenario does not ask for them. */
+  /** Uses real Ed25519 signatures, even if the scenario does not require them. */
   readonly realKeys?: boolean;
   /** See `WorldSettings`. */
   readonly maxEvents?: number | undefined;
-  /** The run fails if `opinionAgreementOfAll` is lower. */
-  readonly leastAgreementOfAll?: number;
-  /** Called after each virtual hour. @param cpuS CPU time so far. */
+  /** The run fails if `opinionAgreementOfAll` is below this value. */
+  readonly minAgreementOfAll?: number;
+  /** Called after each virtual hour, with the CPU seconds used so far. */
   onHour?(hours: number, cpuS: number): void;
 }
 
@@ -76,8 +76,8 @@ export async function runScenario(
     onCheck,
   });
   const failures: string[] = [];
-  await scenario.run(world, size, (isSo, what) => {
-    if (!isSo) failures.push(`expected: ${what}`);
+  await scenario.run(world, size, (condition, description) => {
+    if (!condition) failures.push(`expected: ${description}`);
   });
   await world.judge.findForgeries();
   const totalCpuS = cpuS();
@@ -87,11 +87,9 @@ export async function runScenario(
   failures.push(...findings);
   if (agreement.pairs === 0) failures.push("no nara has an opinion of another one");
   failures.push(...agreement.findings.map((finding) => `disagreement: ${finding}`));
-  const { leastAgreementOfAll = 0 } = options;
-  if (agreement.shareOfAll < leastAgreementOfAll) {
-    failures.push(
-      `only ${agreement.shareOfAll} of all pairs agree, expected ${leastAgreementOfAll}`,
-    );
+  const { minAgreementOfAll = 0 } = options;
+  if (agreement.shareOfAll < minAgreementOfAll) {
+    failures.push(`only ${agreement.shareOfAll} of all pairs agree, expected ${minAgreementOfAll}`);
   }
   failures.push(...world.errors.map((error) => `logged: ${error}`));
   const { traffic } = world;

@@ -1,4 +1,7 @@
-/** A scenario: what happens in a simulated network, and what must be true in it. */
+/**
+ * Defines scenarios. A scenario scripts what happens in a simulated network, and asserts what must
+ * hold in it.
+ */
 import type { World, WorldSettings } from "./world.ts";
 
 /** How many naras a scenario has, and how long it lasts. */
@@ -8,34 +11,34 @@ export interface ScenarioSize {
   readonly hours: number;
 }
 
-export interface Scenario extends ScenarioParts {
+export interface Scenario extends ScenarioSpec {
   readonly name: string;
 }
 
-export interface ScenarioParts {
-  /** For people, in one line. */
+export interface ScenarioSpec {
+  /** A one-line description for `--help`. */
   readonly about: string;
-  /** For `npm run sim` without options. */
+  /** The default size for `npm run sim`. */
   readonly size: ScenarioSize;
-  /** For `npm test`, where a scenario may take seconds, not minutes. */
+  /** The size for the test suite, where a scenario may take only seconds. */
   readonly testSize: ScenarioSize;
-  /** The least `opinionAgreementOfAll` (run.ts) that the test run accepts. Default: 1. */
+  /** The minimum `opinionAgreementOfAll` (see run.ts) that the test run accepts. Default: 1. */
   readonly testAgreementOfAll?: number;
-  /** The scenario makes no sense with fewer naras or hours. */
-  readonly leastNaras?: number;
-  readonly leastHours?: number;
+  /** The smallest size at which the scenario is meaningful. */
+  readonly minNaras?: number;
+  readonly minHours?: number;
   readonly world?: Omit<WorldSettings, "seed">;
   /** Signs with real Ed25519 instead of the fast simulated signatures. */
   readonly realKeys?: boolean;
   run(world: World, size: ScenarioSize, expect: Expect): Promise<void>;
 }
 
-/** Records a failure if `isSo` is false. The scenario continues. */
-export type Expect = (isSo: boolean, what: string) => void;
+/** A soft assertion: records a failure if `condition` is false, and lets the scenario continue. */
+export type Expect = (condition: boolean, description: string) => void;
 
-export const scenario = (name: string, parts: ScenarioParts): Scenario => ({ name, ...parts });
+export const scenario = (name: string, spec: ScenarioSpec): Scenario => ({ name, ...spec });
 
-/** @param share part of the scenario's duration, 0 to 1. */
+/** Returns a share (0–1) of the scenario's duration. */
 export const partOf = ({ hours }: ScenarioSize, share: number): { readonly minutes: number } => ({
   minutes: 60 * hours * share,
 });

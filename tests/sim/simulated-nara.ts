@@ -1,11 +1,11 @@
 /**
- * A nara of a simulation, with the machine on which it runs. It can leave, come back, crash, freeze
- * and thaw. It keeps its soul and loses its memory.
+ * A simulated nara together with its machine. The nara can leave, restart, crash, freeze and thaw.
+ * A restart keeps its soul and loses all other state.
  */
 import {
+  type BootstrapPeer,
   type Clock,
   type Crypto,
-  type Guide,
   type LogLine,
   noMesh,
   type Plaza,
@@ -25,27 +25,30 @@ export interface SimulatedNara {
   readonly identity: Identity;
   /** Base64. */
   readonly publicKey: string;
-  /** Whether it has an address on the mesh. */
-  readonly canBeCalled: boolean;
-  /** The nara that runs now, or ran last. */
+  /** Whether the nara has a mesh address, at which others can send it requests. */
+  readonly hasMeshAddress: boolean;
+  /** Returns the instance that is running, or that ran last. */
   instance(): Nara;
   state(): "up" | "frozen" | "down";
-  /** How often it was started. */
+  /** Returns how often the nara has been started. */
   starts(): number;
-  /** Since when it is connected to the plaza, virtual ms. Undefined while it is not connected. */
+  /**
+   * Returns since when the nara has been connected to the plaza, in virtual ms, or undefined while
+   * it is disconnected.
+   */
   presentSinceMs(): number | undefined;
-  hasAnswerFromGuide(): boolean;
+  hasBootstrapResponse(): boolean;
   start(): void;
   /** Says chau and stops. */
   leave(): Promise<void>;
   crash(): void;
   freeze(): void;
   thaw(): void;
-  /** Makes its wall clock wrong by `byMs`, also after a restart. */
+  /** Skews the nara's wall clock by `byMs`. The skew persists across restarts. */
   skew(byMs: number): void;
 }
 
-export interface SimulatedNaraParts {
+export interface SimulatedNaraDeps {
   readonly identity: Identity;
   readonly publicKey: string;
   readonly clock: Clock;
@@ -54,9 +57,9 @@ export interface SimulatedNaraParts {
   /** Wraps the nara's plaza, so that a test can hold back or change what it publishes. */
   throughPlaza(plaza: Plaza): Plaza;
   readonly mesh: InMemoryMesh;
-  /** Empty for a nara that others cannot call. */
+  /** Empty for a nara without a mesh address. */
   readonly meshIp: string;
-  readonly guides: readonly Guide[];
+  readonly bootstrapPeers: readonly BootstrapPeer[];
   readonly checkpointSchedule: CheckpointSchedule;
   readonly memory: MemoryProfile;
   readonly random: SeededRandom;
@@ -64,23 +67,24 @@ export interface SimulatedNaraParts {
   note(what: string): void;
 }
 
-interface Life {
+interface Incarnation {
   readonly nara: Nara;
   readonly machine: Machine;
 }
 
-export function createSimulatedNara(parts: SimulatedNaraParts): SimulatedNara {
-  const { identity, clock, plaza, mesh, meshIp, note } = parts;
+export function createSimulatedNara(deps: SimulatedNaraDeps): SimulatedNara {
+  const { identity, clock, plaza, mesh, meshIp, note } = deps;
   const { name } = identity;
-  let life: Life | undefined;
+  let incarnation: Incarnation | undefined;
   let starts = 0;
-  let guideAnswers = 0;
+  let bootstrapResponses = 0;
   let skewMs = 0;
   let presentSinceMs: number | undefined;
 
-  const isRunning = (): boolean => life !== undefined && life.machine.state() !== "dead";
+  const isRunning = (): boolean =>
+    incarnation !== undefined && incarnation.machine.state() !== "dead";
 
-  /** Keeps `presentSinceMs` up to date while the connection to the plaza opens and closes. */
+  /** Wraps a plaza to update `presentSinceMs` when the connection opens and closes. */
   const trackingPresence = (inner: Plaza): Plaza => ({
     address: inner.address,
     connect: (attempt) =>
@@ -97,71 +101,72 @@ export function createSimulatedNara(parts: SimulatedNaraParts): SimulatedNara {
       }),
   });
 
-  const startLife = (): Life => {
+  const startIncarnation = (): Incarnation => {
     const machine = createMachine({ clock, cutFromPlaza: () => plaza.cut(name) });
     machine.skew(skewMs);
     const transport = machine.mesh(meshIp === "" ? noMesh : mesh.join(meshIp));
-    guideAnswers = 0;
+    bootstrapResponses = 0;
     const nara = createNara({
       identity,
-      memory: parts.memory,
-      checkpointSchedule: parts.checkpointSchedule,
-      // Any nara of a simulation may be a guide.
+      memory: deps.memory,
+      checkpointSchedule: deps.checkpointSchedule,
+      // Every simulated nara serves the endpoints of a resident, because any of them may be a
+      // bootstrap peer.
       extraEndpoints: residentEndpoints,
       ports: {
         clock: machine.clock,
-        crypto: parts.crypto,
-        plaza: machine.plaza(trackingPresence(parts.throughPlaza(plaza.plaza))),
+        crypto: deps.crypto,
+        plaza: machine.plaza(trackingPresence(deps.throughPlaza(plaza.plaza))),
         mesh: {
           ...transport,
           async send(...request) {
-            const answer = await transport.send(...request);
+            const response = await transport.send(...request);
             if (
-              answer.ok &&
-              answer.value.status === 200 &&
+              response.ok &&
+              response.value.status === 200 &&
               request[1].target.startsWith("/acquaintances")
             )
-              guideAnswers += 1;
-            return answer;
+              bootstrapResponses += 1;
+            return response;
           },
-          guides: () => parts.guides,
+          bootstrapPeers: () => deps.bootstrapPeers,
         },
-        random: parts.random.fork(`life ${starts}`),
-        log: parts.onLog,
+        random: deps.random.fork(`life ${starts}`),
+        log: deps.onLog,
       },
     });
     return { nara, machine };
   };
 
-  const lastLife = (): Life => {
-    if (life === undefined) throw new Error(`${name} has never been started`);
-    return life;
+  const lastIncarnation = (): Incarnation => {
+    if (incarnation === undefined) throw new Error(`${name} has never been started`);
+    return incarnation;
   };
 
   return {
     name,
     identity,
-    publicKey: parts.publicKey,
-    canBeCalled: meshIp !== "",
-    instance: () => lastLife().nara,
+    publicKey: deps.publicKey,
+    hasMeshAddress: meshIp !== "",
+    instance: () => lastIncarnation().nara,
     state() {
       if (!isRunning()) return "down";
-      return lastLife().machine.state() === "frozen" ? "frozen" : "up";
+      return lastIncarnation().machine.state() === "frozen" ? "frozen" : "up";
     },
     starts: () => starts,
     presentSinceMs: () => (isRunning() ? presentSinceMs : undefined),
-    hasAnswerFromGuide: () => guideAnswers > 0,
+    hasBootstrapResponse: () => bootstrapResponses > 0,
     start() {
       if (isRunning()) return;
       starts += 1;
       note(`${name} starts`);
-      life = startLife();
-      life.nara.start();
+      incarnation = startIncarnation();
+      incarnation.nara.start();
     },
     async leave() {
       if (!isRunning()) return;
       note(`${name} leaves`);
-      const { nara, machine } = lastLife();
+      const { nara, machine } = lastIncarnation();
       await nara.stop();
       machine.die();
       presentSinceMs = undefined;
@@ -169,25 +174,26 @@ export function createSimulatedNara(parts: SimulatedNaraParts): SimulatedNara {
     crash() {
       if (!isRunning()) return;
       note(`${name} crashes`);
-      lastLife().machine.die();
+      lastIncarnation().machine.die();
       presentSinceMs = undefined;
     },
     freeze() {
       if (!isRunning()) return;
       note(`${name} freezes`);
-      lastLife().machine.freeze();
+      lastIncarnation().machine.freeze();
       presentSinceMs = undefined;
     },
     thaw() {
       if (!isRunning()) return;
       note(`${name} thaws`);
-      // If the plaza closed its connection meanwhile, it is present only after it has reconnected.
+      // If the broker closed the connection during the freeze, the nara is present only after it
+      // has reconnected.
       presentSinceMs = plaza.clients().includes(name) ? clock.monotonicMs() : undefined;
-      lastLife().machine.thaw();
+      lastIncarnation().machine.thaw();
     },
     skew(byMs) {
       skewMs = byMs;
-      if (isRunning()) lastLife().machine.skew(byMs);
+      if (isRunning()) lastIncarnation().machine.skew(byMs);
     },
   };
 }

@@ -1,18 +1,22 @@
 /**
- * A hash of everything that happened in a simulation. Two runs with the same seed have the same
- * hash.
+ * A running hash of everything that happens in a simulation. It checks determinism: two runs with
+ * the same seed must have the same hash.
  */
 import { createHash } from "node:crypto";
 
 export interface Trace {
-  /** @param atMs virtual time. */
+  /**
+   * Adds an entry to the trace.
+   *
+   * @param atMs the virtual time.
+   */
   note(atMs: number, what: string, payload?: Uint8Array): void;
-  /** Hex, of all notes so far. */
+  /** Returns the hex-encoded hash of all entries so far. */
   hash(): string;
   readonly length: number;
 }
 
-/** Notes are hashed in batches, because that is faster. */
+/** Entries are hashed in batches, which is faster than hashing each one. */
 const notesPerBatch = 512;
 
 export function createTrace(): Trace {

@@ -1,34 +1,34 @@
-/** Counts the messages of a simulation by kind, and the time that its naras were up. */
+/** Counts the messages of a simulation by kind, and the uptime of its naras. */
 import type { MeshTraffic } from "../../src/nara/testing/in-memory-mesh.ts";
 import type { PlazaTraffic } from "../../src/nara/testing/in-memory-plaza.ts";
 
-/** Messages by kind: `newspaper` on the plaza, `GET /ping` on the mesh. */
+/** Message counts by kind, such as `newspaper` on the plaza or `GET /ping` on the mesh. */
 export type Counts = ReadonlyMap<string, number>;
 
 export interface TrafficCounter {
   countPublished(sent: PlazaTraffic): void;
   countDelivered(sent: PlazaTraffic): void;
   countRequest(exchange: MeshTraffic): void;
-  /** `naras` naras were up for `ms`. */
+  /** Records that `naras` naras have been up for `ms`. */
   countUptime(naras: number, ms: number): void;
   /** Sets all counts to 0, except `totalNaraMinutes`. */
   reset(): void;
-  /** Messages and requests that one nara sends in a minute. Answers are not counted. */
+  /** Returns the messages and requests that a nara sends per minute. Responses are not counted. */
   sentPerMinute(): Counts;
-  /** Messages that one nara receives on the plaza in a minute. */
+  /** Returns the plaza messages that a nara receives per minute. */
   receivedPerMinute(): Counts;
-  /** Bytes that one nara receives on the plaza in a minute. */
+  /** Returns the plaza bytes that a nara receives per minute. */
   receivedBytesPerMinute(): number;
-  /** Minutes that all naras together were up since the simulation began. */
+  /** Returns the total uptime of all naras since the simulation began, in minutes. */
   totalNaraMinutes(): number;
 }
 
 export function createTrafficCounter(): TrafficCounter {
-  const said = new Map<string, number>();
-  const heard = new Map<string, number>();
-  let heardBytes = 0;
-  let livedMs = 0;
-  let allLivedMs = 0;
+  const sentCounts = new Map<string, number>();
+  const receivedCounts = new Map<string, number>();
+  let receivedBytes = 0;
+  let uptimeMs = 0;
+  let totalUptimeMs = 0;
 
   const count = (counts: Map<string, number>, kind: string): void => {
     counts.set(kind, (counts.get(kind) ?? 0) + 1);
@@ -36,43 +36,46 @@ export function createTrafficCounter(): TrafficCounter {
   const perMinute = (counts: Counts): Counts =>
     new Map(
       [...counts]
-        .map(([kind, times]) => [kind, times / (livedMs / 60_000)] as const)
-        .sort(([, one], [, other]) => other - one),
+        .map(([kind, times]) => [kind, times / (uptimeMs / 60_000)] as const)
+        .sort(([, a], [, b]) => b - a),
     );
 
   return {
-    countPublished: ({ topic }) => count(said, kindOf(topic)),
+    countPublished: ({ topic }) => count(sentCounts, kindOf(topic)),
     countDelivered({ topic, payload }) {
-      count(heard, kindOf(topic));
-      heardBytes += payload.length;
+      count(receivedCounts, kindOf(topic));
+      receivedBytes += payload.length;
     },
     countRequest: ({ request }) =>
       count(
-        said,
+        sentCounts,
         `${request.method} ${request.target.replace(/\?.*/, "").replace(/^(\/stamp|\/world)\/.*/, "$1")}`,
       ),
     countUptime(naras, ms) {
-      livedMs += naras * ms;
-      allLivedMs += naras * ms;
+      uptimeMs += naras * ms;
+      totalUptimeMs += naras * ms;
     },
     reset() {
-      said.clear();
-      heard.clear();
-      heardBytes = 0;
-      livedMs = 0;
+      sentCounts.clear();
+      receivedCounts.clear();
+      receivedBytes = 0;
+      uptimeMs = 0;
     },
-    sentPerMinute: () => perMinute(said),
-    receivedPerMinute: () => perMinute(heard),
-    receivedBytesPerMinute: () => heardBytes / (livedMs / 60_000),
-    totalNaraMinutes: () => allLivedMs / 60_000,
+    sentPerMinute: () => perMinute(sentCounts),
+    receivedPerMinute: () => perMinute(receivedCounts),
+    receivedBytesPerMinute: () => receivedBytes / (uptimeMs / 60_000),
+    totalNaraMinutes: () => totalUptimeMs / 60_000,
   };
 }
 
 export const sumOf = (counts: Counts): number =>
   [...counts.values()].reduce((sum, count) => sum + count, 0);
 
-/** `nara/plaza/howdy` is a howdy, `nara/newspaper/alice` a newspaper. */
+/**
+ * Returns the message kind of a topic: "howdy" for `nara/plaza/howdy`, "newspaper" for
+ * `nara/newspaper/alice`.
+ */
 function kindOf(topic: string): string {
-  const [, place = "", kind = ""] = topic.split("/");
-  return place === "plaza" ? kind : place;
+  const [, section = "", kind = ""] = topic.split("/");
+  return section === "plaza" ? kind : section;
 }

@@ -1,9 +1,9 @@
 /**
- * A simulated network of naras in one process. Time is virtual, and one seed decides everything
- * that is random. All naras share one plaza and one mesh.
+ * A deterministic simulation of a network of naras in one process. Time is virtual, and one seed
+ * determines all randomness. All naras share one plaza and one mesh.
  */
 
-import type { Crypto, Guide, Plaza } from "../../src/nara/base/ports.ts";
+import type { BootstrapPeer, Crypto, Plaza } from "../../src/nara/base/ports.ts";
 import { encodeBase64 } from "../../src/nara/codec/base64.ts";
 import { type MemoryMode, memoryProfile } from "../../src/nara/identity/host.ts";
 import { createIdentity } from "../../src/nara/identity/identity.ts";
@@ -34,13 +34,16 @@ import { createTrafficCounter, type TrafficCounter } from "./traffic-counter.ts"
 export interface WorldSettings {
   readonly seed: number | string;
   readonly linkQuality?: Partial<LinkQuality>;
-  /** Real Ed25519 instead of the fast simulated signatures. */
+  /** Replaces the fast simulated signatures, for example with real Ed25519. */
   readonly crypto?: Crypto;
   /** Whether an attacker publishes forgeries, about twice a minute. Default: true. */
   readonly mallory?: boolean;
-  /** The capacity of all ledgers. By default, it is that of each nara's memory mode. */
+  /** The capacity of every ledger. By default, each nara's memory mode determines it. */
   readonly maxEvents?: number | undefined;
-  /** Called after each check of the judge. @param virtualMs since the simulation began. */
+  /**
+   * Called after each check of the judge (the test oracle), with the time since the simulation
+   * began.
+   */
   onCheck?(virtualMs: number): void;
 }
 
@@ -58,35 +61,41 @@ export interface World {
   readonly errors: readonly string[];
   naraNamed(name: string): SimulatedNara;
   /**
-   * Adds naras and does not start them. One in five cannot be called, like a page without a relay,
-   * unless the options say otherwise.
+   * Adds naras without starting them. Unless the options say otherwise, one in five has no mesh
+   * address, like a page without a relay.
    */
   addNaras(count: number, options?: SimulatedNaraOptions): readonly SimulatedNara[];
   addNara(name: string, options?: SimulatedNaraOptions): SimulatedNara;
-  /** Starts them at random moments within `span`. */
+  /** Starts the naras at random times within `span`. */
   startNaras(naras: readonly SimulatedNara[], span: Span): Promise<void>;
-  /** Advances the time. The judge checks all beliefs regularly. */
+  /** Advances the virtual time, while the judge checks all beliefs at regular intervals. */
   pass(span: Span): Promise<void>;
   /** Publishes on the plaza as the client `from`. */
   publishAs(from: string, topic: string, payload: Uint8Array): void;
-  /** Ends all connections to the plaza. New ones fail until `plazaUp`. */
+  /** Simulates a broker outage: closes all connections, and rejects new ones until `plazaUp`. */
   plazaDown(): void;
   plazaUp(): void;
-  /** Starts all traffic counts again. Naras that have just started talk more than later. */
+  /** Resets the traffic counts, to exclude the higher traffic of naras that have just started. */
   resetCounts(): void;
 }
 
 export interface SimulatedNaraOptions {
-  readonly canBeCalled?: boolean;
+  readonly hasMeshAddress?: boolean;
   readonly memory?: MemoryMode;
-  /** The residents of its server. It has none by default. */
-  readonly guides?: readonly Guide[];
+  /**
+   * The peers that the nara trusts by configuration, normally the residents of its server. Default:
+   * none.
+   */
+  readonly bootstrapPeers?: readonly BootstrapPeer[];
   readonly checkpointSchedule?: CheckpointSchedule;
   /** Wraps the nara's plaza, so that a test can hold back or change what it publishes. */
   readonly throughPlaza?: (plaza: Plaza) => Plaza;
 }
 
-/** Virtual ms between two checks of the judge. A false MISSING lasts longer. */
+/**
+ * The virtual time between two checks of the judge. A false MISSING lasts longer, so none is
+ * missed.
+ */
 const judgeIntervalMs = 5000;
 
 export const usualLinkQuality: LinkQuality = {
@@ -149,7 +158,7 @@ export function createWorld(settings: WorldSettings): World {
     const ownRandom = random.fork(`nara ${name}`);
     const identity = createIdentity(bindSoul(ownRandom.fork("soul").bytes(32), name), name);
     const index = byName.size;
-    const meshIp = options.canBeCalled === false ? "" : `100.64.${index >> 8}.${index & 255}`;
+    const meshIp = options.hasMeshAddress === false ? "" : `100.64.${index >> 8}.${index & 255}`;
     if (meshIp !== "") nameAt.set(meshIp, name);
     const memory = memoryProfile(options.memory ?? (meshIp === "" ? "short" : "medium"));
     const nara = createSimulatedNara({
@@ -161,7 +170,7 @@ export function createWorld(settings: WorldSettings): World {
       throughPlaza: options.throughPlaza ?? ((plaza) => plaza),
       mesh,
       meshIp,
-      guides: options.guides ?? [],
+      bootstrapPeers: options.bootstrapPeers ?? [],
       checkpointSchedule: options.checkpointSchedule ?? "daily",
       memory: { ...memory, maxEvents: settings.maxEvents ?? memory.maxEvents },
       random: ownRandom,
@@ -213,7 +222,7 @@ export function createWorld(settings: WorldSettings): World {
     addNaras: (count, options) =>
       Array.from({ length: count }, () => {
         const n = byName.size;
-        return addNara(`nara-${n}`, { canBeCalled: n % 5 !== 4, ...options });
+        return addNara(`nara-${n}`, { hasMeshAddress: n % 5 !== 4, ...options });
       }),
     async startNaras(naras, span) {
       const chance = random.fork(`waking ${nowMs()}`);

@@ -1,15 +1,16 @@
 /**
- * Reads and writes any JSON in tests, with exact integers and the same bytes as Go. Naras read and
- * write only declared types (src/nara/codec/go-types.ts).
+ * Parses and encodes arbitrary JSON for tests, with exact integers and the same bytes as Go.
+ * Production code handles only declared types (src/nara/codec/go-types.ts).
  */
 
-import { accept, type Outcome, refuse } from "../../src/nara/base/outcome.ts";
+import { err, ok, type Result } from "../../src/nara/base/result.ts";
 import { encodeBase64 } from "../../src/nara/codec/base64.ts";
 import { goFloat, goMap, goString } from "../../src/nara/codec/go-format.ts";
 import {
+  failJson,
+  type JsonError,
   type JsonLimits,
   type JsonReader,
-  type JsonRefusal,
   jsonKindOf,
   jsonReader,
   nextElement,
@@ -20,7 +21,6 @@ import {
   readNumber,
   readObject,
   readString,
-  refuseJson,
 } from "../../src/nara/codec/json-reader.ts";
 
 export type JsonValue = null | boolean | number | bigint | string | JsonValue[] | JsonObject;
@@ -29,21 +29,21 @@ export interface JsonObject {
 }
 
 /**
- * Parses `text`. Integers with 16 and more digits become bigints, all other numbers doubles. The
- * last value of a repeated key counts. Refuses everything that Go's decoder refuses, and numbers
- * outside of the range of a double.
+ * Parses `text`. Integers with 16 or more digits become bigints, and all other numbers doubles. The
+ * last value of a duplicate key wins. Rejects everything that Go's decoder rejects, and numbers
+ * outside the range of a double.
  */
 export function parseJson(
   text: string,
   limits: JsonLimits = plazaLimits,
-): Outcome<JsonValue, JsonRefusal> {
+): Result<JsonValue, JsonError> {
   const reader = jsonReader(text, limits);
   const value = readAny(reader);
   readEnd(reader);
-  return reader.refusal === undefined ? accept(value) : refuse(reader.refusal);
+  return reader.error === undefined ? ok(value) : err(reader.error);
 }
 
-/** In objects, `undefined` means an omitted field. */
+/** A value to encode as Go would. In objects, `undefined` means an omitted field. */
 export type GoJsonValue =
   | null
   | boolean
@@ -59,12 +59,16 @@ export type GoJsonValue =
   | ReadonlyMap<string, GoJsonValue>
   | GoJsonStruct;
 
-/** struct: fields in the order in which they were set */
+/** A Go struct, whose fields are encoded in insertion order. */
 export interface GoJsonStruct {
   readonly [field: string]: GoJsonValue | undefined;
 }
 
-/** @throws RangeError for NaN and infinities, which JSON cannot contain. */
+/**
+ * Encodes a value with the same bytes as Go's `json.Marshal`.
+ *
+ * @throws RangeError for NaN and infinities, which JSON cannot represent.
+ */
 export function goJson(value: GoJsonValue): string {
   if (value === null) return "null";
   switch (typeof value) {
@@ -110,7 +114,7 @@ function readAny(reader: JsonReader): JsonValue {
       readLiteral(reader, kind);
       return kind === "true";
     case "none":
-      refuseJson(reader, "malformed");
+      failJson(reader, "malformed");
       return null;
   }
 }
@@ -137,6 +141,6 @@ function readAnyNumber(reader: JsonReader): number | bigint {
   const digits = readNumber(reader);
   if (/^-?\d{16,}$/.test(digits)) return BigInt(digits);
   const value = Number(digits);
-  if (!Number.isFinite(value)) refuseJson(reader, "out_of_range");
+  if (!Number.isFinite(value)) failJson(reader, "out_of_range");
   return value;
 }

@@ -1,11 +1,11 @@
 /**
- * Does what a tutorial says. A block of code counts if its first line is a comment with a path. A `diff`
- * changes that file, and any other block creates it.
+ * Applies the code blocks of a tutorial to a folder. A block is applied if its first line is a
+ * comment with a path. A `diff` block patches that file, and any other block creates it.
  */
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 
-/** @returns the paths of the existing files that were changed */
+/** Applies the tutorial, and returns the paths of the existing files that it has patched. */
 export function followTutorial(tutorial: string, folder: string): readonly string[] {
   const changed = new Set<string>();
   const blocks = tutorial.matchAll(/^```(\w+)\n\/\/ (src\/\S+)\n(.*?)^```/gms);

@@ -1,5 +1,8 @@
-/** The failures that a network with Go naras must recover from. Each scenario ends with its checks. */
-import { type MixedNetwork, startMixedNetwork } from "./mixed-network.ts";
+/**
+ * Failure scenarios from which a network of our naras and Go naras (the reference implementation)
+ * must recover. Each scenario ends with its own assertions.
+ */
+import { type BrokerKind, type MixedNetwork, startMixedNetwork } from "./mixed-network.ts";
 
 type Scenario = (network: MixedNetwork) => Promise<void>;
 
@@ -34,7 +37,7 @@ const goRestart =
     await network[end]("gus");
     await network.clock.pass({ seconds });
     network.startGo("gus");
-    // Nobody can notice a crash that ends before the last liveness evidence times out.
+    // A crash is undetectable if the nara returns before its last liveness evidence times out.
     if (end === "killGo" && seconds < 300) network.restarts.set("gus", 0);
     await recover(network);
   };
@@ -64,7 +67,8 @@ const scenarios = {
     await network.crashServer();
     await network.clock.pass({ minutes: 2 });
     await network.startServer();
-    // By then it has answered the residents. A howdy that follows its own chau would count as a restart.
+    // Wait until the Go nara has sent its howdys to the residents. A howdy sent after its chau
+    // would count as a restart.
     await network.clock.pass({ seconds: 45 });
     await goRestart(0, "stopGo")(network);
   },
@@ -90,20 +94,23 @@ const scenarios = {
   },
 } satisfies Record<string, Scenario>;
 
-/** A simulation costs seconds, so only these are in the default tests. */
-const defaultTests: Record<"own" | "joined", readonly string[]> = {
-  own: ["a server crash of 7 minutes", "a Go crash of 10 minutes"],
-  joined: [
+/**
+ * The scenarios in the default test run. The rest run only with the slow tests, because each takes
+ * seconds.
+ */
+const defaultTests: Record<BrokerKind, readonly string[]> = {
+  "built-in": ["a server crash of 7 minutes", "a Go crash of 10 minutes"],
+  external: [
     "a page that was closed before a server restart",
     "a Go restart 50 s after a server outage",
   ],
 } satisfies Record<string, (keyof typeof scenarios)[]>;
 
-/** Each scenario on each kind of plaza. */
-export const outageCases = (["own", "joined"] as const).flatMap((plaza) =>
+/** Every scenario, with the built-in broker and with an external one. */
+export const outageCases = (["built-in", "external"] as const).flatMap((brokerKind) =>
   Object.entries<Scenario>(scenarios).map(([failure, scenario]) => ({
-    title: `${plaza} plaza: everybody agrees after ${failure}`,
-    isSlow: !defaultTests[plaza].includes(failure),
-    run: (seed?: string) => startMixedNetwork(plaza, seed).then(scenario),
+    title: `${brokerKind} broker: all naras agree after ${failure}`,
+    isSlow: !defaultTests[brokerKind].includes(failure),
+    run: (seed?: string) => startMixedNetwork(brokerKind, seed).then(scenario),
   })),
 );

@@ -3,13 +3,13 @@ import type { Plaza, PlazaAttempt } from "../../src/nara/base/ports.ts";
 
 export interface HostilePlaza {
   readonly plaza: Plaza;
-  /** Delivers a message to the nara, even on a topic without a subscription. */
+  /** Delivers a message to the nara, even on a topic to which it has not subscribed. */
   deliver(topic: string, payload: Uint8Array, retained?: boolean): void;
   /** Disconnects the nara, which then reconnects. */
   cut(): void;
   /** All messages that the nara published, oldest first. */
   readonly published: readonly { readonly topic: string; readonly payload: Uint8Array }[];
-  forgetPublished(): void;
+  clearPublished(): void;
 }
 
 export function createHostilePlaza(): HostilePlaza {
@@ -17,7 +17,7 @@ export function createHostilePlaza(): HostilePlaza {
   let connection: PlazaAttempt | undefined;
   return {
     published,
-    forgetPublished: () => void published.splice(0),
+    clearPublished: () => void published.splice(0),
     deliver(topic, payload, retained = false) {
       connection?.onFrame({ topic, payload, retained });
     },

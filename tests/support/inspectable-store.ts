@@ -1,4 +1,4 @@
-/** A server store in memory that tests can search, wipe and roll back. */
+/** An in-memory server store that tests can search, wipe and roll back. */
 import type { Clock } from "../../src/nara/base/ports.ts";
 import { fromUtf8 } from "../../src/nara/codec/utf8.ts";
 import { createLocalStore } from "../../src/server/store/local-store.ts";
@@ -37,10 +37,10 @@ export function createInspectableStore(clock: Clock) {
       tables.add(store.table(spec));
       return store.table(spec);
     },
-    /** All keys and values, including those that were deleted since. */
+    /** Every key and value that was ever written, including deleted ones. */
     everWritten,
     snapshot,
-    /** An empty snapshot wipes the store. */
+    /** Replaces the content of the store with a snapshot. An empty snapshot wipes the store. */
     async restore(entries: Snapshot): Promise<void> {
       for (const { table, key } of await snapshot()) await table.delete(key);
       for (const { table, key, value } of entries) await table.put(key, value);
@@ -48,7 +48,7 @@ export function createInspectableStore(clock: Clock) {
   };
 }
 
-/** The texts, and everything in them that decodes as base64. */
+/** Joins the texts, together with the decoded form of every long base64 run in them. */
 export const searchableText = (texts: readonly string[]): string =>
   texts
     .flatMap((text) => [

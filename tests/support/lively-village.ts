@@ -1,4 +1,7 @@
-/** A village whose residents entertain their visitors, as on a server, under virtual time. */
+/**
+ * A village under virtual time whose residents entertain visitors with waves, teases and postcards,
+ * as on a server.
+ */
 import { msOf } from "../../src/nara/base/nanoseconds.ts";
 import { encodeBase64 } from "../../src/nara/codec/base64.ts";
 import { unknownHost } from "../../src/nara/identity/host.ts";
@@ -6,39 +9,42 @@ import type { Nara } from "../../src/nara/nara.ts";
 import { createSeededRandom } from "../../src/nara/testing/seeded-random.ts";
 import { createSimulatedCrypto } from "../../src/nara/testing/simulated-crypto.ts";
 import {
-  createTroupe,
+  createEntertainers,
   createWelcome,
+  type EntertainersDeps,
   startDailyLife,
-  type TroupeDeps,
-} from "../../src/server/residents/troupe.ts";
+} from "../../src/server/residents/entertainers.ts";
 import { createNetwork, seedOf } from "./network.ts";
 
-/** Something that a resident has done. */
+/** A recorded action of a resident. */
 export interface ResidentAction {
   readonly atMs: number;
   readonly actor: string;
   readonly type: "wave" | "tease" | "postcard" | "stamp";
-  /** The name of a nara, the message of a postcard, or the id of the answered one. */
+  /**
+   * The target's name for a wave or tease, the message for a postcard, or the postcard's id for a
+   * stamp.
+   */
   readonly subject: string;
   /** The reason of a tease. */
   readonly topic: unknown;
 }
 
 interface LivelyVillageOptions
-  extends Partial<Pick<TroupeDeps, "isQuiet" | "usesServer" | "hasTunnel">> {
+  extends Partial<Pick<EntertainersDeps, "isQuiet" | "usesServer" | "hasTunnel">> {
   readonly residentCount?: number;
-  /** Of the residents. */
+  /** The transport mode of the residents. */
   readonly transport?: "gossip";
 }
 
-/** The host of a nara that residents entertain. */
+/** The host information of a browser nara. Residents entertain only such naras. */
 export const browserHost = { ...unknownHost, badges: { ...unknownHost.badges, browser: true } };
 
 export async function openLivelyVillage(options: LivelyVillageOptions = {}) {
   const { residentCount = 3, transport, ...deps } = options;
   const network = createNetwork({ meshLatencyMs: 5, crypto: createSimulatedCrypto() });
   const { clock } = network;
-  const guides = Array.from({ length: residentCount }, (_, index) => ({
+  const bootstrapPeers = Array.from({ length: residentCount }, (_, index) => ({
     name: `resident-${index}`,
     publicKey: encodeBase64(
       network.crypto.keyPair(seedOf(`resident-${index} of the seed`)).publicKey,
@@ -47,20 +53,20 @@ export async function openLivelyVillage(options: LivelyVillageOptions = {}) {
   let addressCount = 0;
   const join = (name: string, extra: Parameters<typeof network.join>[1] = {}): Nara => {
     const meshIp = `100.64.0.${++addressCount}`;
-    const nara = network.join(name, { meshIp, guides, ...extra });
+    const nara = network.join(name, { meshIp, bootstrapPeers, ...extra });
     network.mesh.list({ name, publicKey: nara.runtime.me.publicKey, meshIp });
     return nara;
   };
 
   const actions: ResidentAction[] = [];
-  const residents = guides.map(({ name: actor }) => {
+  const residents = bootstrapPeers.map(({ name: actor }) => {
     const nara = join(actor, transport && { transport });
     const record =
-      <Rest extends unknown[], Result extends { ok: boolean }>(
+      <Rest extends unknown[], Output extends { ok: boolean }>(
         type: ResidentAction["type"],
-        act: (subject: string, ...rest: Rest) => Promise<Result>,
+        act: (subject: string, ...rest: Rest) => Promise<Output>,
       ) =>
-      async (subject: string, ...rest: Rest): Promise<Result> => {
+      async (subject: string, ...rest: Rest): Promise<Output> => {
         const result = await act(subject, ...rest);
         const atMs = msOf(clock.nowNs());
         if (result.ok) actions.push({ atMs, actor, type, subject, topic: rest[0] });
@@ -74,24 +80,24 @@ export async function openLivelyVillage(options: LivelyVillageOptions = {}) {
       answerPostcard: record("stamp", nara.answerPostcard),
     };
   });
-  const troupe = createTroupe({
+  const entertainers = createEntertainers({
     clock,
     random: createSeededRandom(1),
-    roster: guides,
+    roster: bootstrapPeers,
     residents: () => residents,
     isQuiet: () => false,
     ...deps,
   });
-  const welcome = createWelcome(troupe);
+  const welcome = createWelcome(entertainers);
   for (const resident of residents) welcome.add(resident);
-  const stopDailyLife = startDailyLife(troupe, welcome);
+  const stopDailyLife = startDailyLife(entertainers, welcome);
   await clock.pass({ seconds: 30 });
   return {
     clock,
     errors: network.errors,
     residents,
     actions,
-    /** Starts a nara that does not live in a browser. */
+    /** Starts a nara that does not run in a browser. */
     join,
     openPage: (name: string): Nara => join(name, { host: browserHost }),
     stopDailyLife,

@@ -1,6 +1,8 @@
 import type { Plaza } from "../../src/nara/base/ports.ts";
 
-/** A plaza that does not deliver some messages. `isLost` is called once for each message that arrives. */
+/**
+ * Wraps a plaza to drop incoming messages. `isLost` is called once for each message that arrives.
+ */
 export const lossyPlaza = (plaza: Plaza, isLost: (topic: string) => boolean): Plaza => ({
   ...plaza,
   connect: (attempt) =>

@@ -1,7 +1,7 @@
 /** The real handlers of the server API, with in-memory connections under virtual time. */
 
 import { createListeners } from "../../src/nara/base/listeners.ts";
-import { refuse } from "../../src/nara/base/outcome.ts";
+import { err } from "../../src/nara/base/result.ts";
 import type { ServerApi } from "../../src/nara/base/server-api.ts";
 import { createAwaitedCrypto } from "../../src/nara/testing/awaited-crypto.ts";
 import type { VirtualClock } from "../../src/nara/testing/virtual-clock.ts";
@@ -15,14 +15,17 @@ import { createMemoryStore } from "../../src/server/store/local-store.ts";
 import { realCrypto } from "./network.ts";
 
 export interface MemoryConnection extends ServerApi {
-  /** Claims the name, as a handshake does, and connects if it is granted. */
+  /** Claims the nara's name, as a handshake does, and connects if the name is granted. */
   connect(): Promise<void>;
-  /** Open requests fail, even if the server has handled them. New ones fail without waiting. */
+  /**
+   * Disconnects. Pending requests fail even if the server has handled them, and new ones fail
+   * immediately.
+   */
   disconnect(): void;
 }
 
 export interface MemoryServerOptions extends Partial<ApiDeps> {
-  /** In each direction. By default, requests need no virtual time. */
+  /** The one-way latency. By default, requests take no virtual time. */
   readonly latencyMs?: number;
 }
 
@@ -32,8 +35,8 @@ export function createMemoryServer(clock: VirtualClock, options: MemoryServerOpt
   const names = createNameOwners({
     store,
     clock,
-    presentKeyOf: () => undefined,
-    metKeyOf: unknown,
+    connectedKeyOf: () => undefined,
+    observedKeyOf: unknown,
     unprovenKeyOf: unknown,
   });
   const api = createApi({
@@ -58,7 +61,10 @@ export function createMemoryServer(clock: VirtualClock, options: MemoryServerOpt
     return JSON.parse(json);
   };
 
-  /** Starts disconnected. Connections that share a `quota` come from the same client IP. */
+  /**
+   * Creates a connection that starts disconnected. Connections that share a `quota` act as one
+   * client IP.
+   */
   function createConnection(
     nara: Pick<ApiCaller, "name" | "key"> & Partial<ApiCaller>,
   ): MemoryConnection {
@@ -75,10 +81,10 @@ export function createMemoryServer(clock: VirtualClock, options: MemoryServerOpt
       },
       async request(method, params) {
         const used = session;
-        if (used === undefined) return refuse("unavailable");
+        if (used === undefined) return err("unavailable");
         const result = await api.handle(used.caller, method, await transmit(params));
         const response = await transmit(result);
-        return session === used ? response : refuse("unavailable");
+        return session === used ? response : err("unavailable");
       },
       async connect() {
         if ((await names.claim({ name, publicKey: key }, quota)) !== "granted" || session) return;

@@ -1,4 +1,8 @@
-/** Six Go naras, three residents and two pages in one network, and the checks that they agree (promise 7). */
+/**
+ * A simulated network of six Go naras (the reference implementation), three residents and two
+ * browser naras ("pages"), with assertions that they agree on uptimes and restarts (promise 7 of
+ * docs/explanation/threat-model.md).
+ */
 import { expect } from "vitest";
 import { secondsOf } from "../../src/nara/base/nanoseconds.ts";
 import type { Nara } from "../../src/nara/nara.ts";
@@ -6,21 +10,29 @@ import { type GoNara, startGoNara } from "./go-nara/go-nara.ts";
 import { createServer } from "./restartable-server.ts";
 
 export type MixedNetwork = Awaited<ReturnType<typeof startMixedNetwork>>;
+export type BrokerKind = "built-in" | "external";
 
 export const goNames = ["gala", "gina", "glen", "gopher", "greta", "gus"];
 const residentNames = ["alice", "bob", "carol"];
 const pageNames = ["erin", "frank"];
 const toleranceS = 60;
 
-/** Resolves when all naras have booted. On a joined plaza the Go naras come first, and on our own the residents. */
-export async function startMixedNetwork(plaza: "own" | "joined", seed = "") {
-  const server = createServer({ names: residentNames, hasGuides: plaza === "own", seed });
+/**
+ * Starts the network, and resolves when all naras have booted. The residents start first with the
+ * built-in broker, and the Go naras start first with an external one.
+ */
+export async function startMixedNetwork(brokerKind: BrokerKind, seed = "") {
+  const hasBootstrapPeers = brokerKind === "built-in";
+  const server = createServer({ names: residentNames, hasBootstrapPeers, seed });
   const { clock, network } = server;
   const goNaras = new Map<string, GoNara>();
   const pages = new Map<string, Nara>();
-  /** How often each nara has really restarted. */
+  /** The actual restart count of each nara. */
   const restarts = new Map<string, number>();
-  /** They left without a chau on the plaza. Go naras can invent restarts of them on their own (go-outages.slow.test.ts). */
+  /**
+   * The Go naras that left without a chau on the plaza. Other Go naras may count false restarts for
+   * them, which is a bug in the reference (go-outages.slow.test.ts).
+   */
   const vanishedGoNaras = new Set<string>();
   const firstStartsS = new Map<string, number>();
   const nowS = (): number => secondsOf(clock.nowNs());
@@ -50,20 +62,21 @@ export async function startMixedNetwork(plaza: "own" | "joined", seed = "") {
     return member;
   };
 
-  if (plaza === "own") await startServer();
+  if (brokerKind === "built-in") await startServer();
   for (const name of goNames) {
     startGo(name);
-    // Only a Go nara that has booted reports a newcomer. Without that, a plaza of Go naras knows no start at all.
-    await clock.pass({ seconds: plaza === "joined" && name === goNames[0] ? 160 : 7 });
+    // Let the first Go nara finish booting, because only then does it report newcomers. Without
+    // those reports, a network of only Go naras would know no start times.
+    await clock.pass({ seconds: brokerKind === "external" && name === goNames[0] ? 160 : 7 });
   }
-  if (plaza === "joined") await clock.pass({ minutes: 4 }).then(startServer);
+  if (brokerKind === "external") await clock.pass({ minutes: 4 }).then(startServer);
   pageNames.forEach(openPage);
   await clock.pass({ minutes: 11 });
 
-  /** The uptime of a nara by the name of each observer. */
+  /** Returns a nara's uptime according to each observer, by the observer's name. */
   const uptimesOf = (name: string): Record<string, number> =>
     Object.fromEntries([
-      ...[...goNaras.values()].map((go) => [go.name, Number(go.figuresOf(name).total_uptime)]),
+      ...[...goNaras.values()].map((go) => [go.name, Number(go.statsOf(name).total_uptime)]),
       ...ours().map((nara) => [nara.name, nara.runtime.lives.lifeOf(name).totalUptimeS]),
     ]);
 
@@ -91,7 +104,10 @@ export async function startMixedNetwork(plaza: "own" | "joined", seed = "") {
     expect(network.errors).toEqual([]);
   };
 
-  /** Lets a Go nara or a page propose. @returns the ids of the voters, once all Go naras have stored the checkpoint */
+  /**
+   * Has a Go nara or a page propose a checkpoint. Resolves with the voters' ids once all Go naras
+   * have stored it.
+   */
   const makeCheckpoint = async (name: string): Promise<readonly string[]> => {
     const proposedAtS = nowS();
     goNaras.get(name)?.proposeCheckpoint();
@@ -122,19 +138,22 @@ export async function startMixedNetwork(plaza: "own" | "joined", seed = "") {
       await Promise.all([remove(goNaras, name).stop(), clock.pass({ seconds: 6 })]);
     },
     closePage: (name: string) => server.closePage(remove(pages, name)),
-    /** Kills the server half a minute after its last backup. */
+    /** Kills the server 30 s after it last persisted the residents' state. */
     async crashServer(): Promise<void> {
       await server.write();
       await clock.pass({ seconds: 30 });
       await server.crash();
     },
     startServer,
-    /** For a nara that has never been down. */
+    /** Asserts that all observers credit a nara with uninterrupted uptime since its first start. */
     expectFullUptime(name: string): void {
       const ageS = nowS() - (firstStartsS.get(name) ?? 0);
       expect.soft(Math.min(...Object.values(uptimesOf(name)))).toBeGreaterThan(ageS - toleranceS);
     },
-    /** Everybody agrees, checkpoints succeed in both directions, and the count goes on after them. */
+    /**
+     * Asserts that all naras agree, that both implementations can propose and vote on checkpoints,
+     * and that uptime keeps counting afterwards.
+     */
     async expectRecovery(): Promise<void> {
       expectAgreement();
       const proposers = [...[...goNaras.keys()].slice(-2), ...pages.keys()];

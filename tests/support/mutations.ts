@@ -1,7 +1,7 @@
-/** Random changes of the bytes or the JSON of a message, for property tests. */
+/** Random mutations of the bytes or the JSON of a message, for fuzzing with property tests. */
 import fc from "fast-check";
 
-/** One change of the bytes of a message. Positions are taken modulo its length. */
+/** One mutation of a message's bytes. Positions are taken modulo the message's length. */
 export type ByteEdit =
   | { readonly do: "flip"; readonly at: number; readonly bit: number }
   | { readonly do: "cut"; readonly at: number; readonly length: number }
@@ -36,27 +36,73 @@ export function editBytes(bytes: Uint8Array, edits: readonly ByteEdit[]): Uint8A
 
 /** Unusual and invalid JSON values. */
 export const hostileValues: readonly string[] = [
-  ...["null", "true", "false", "nul", "NaN", "Infinity", ""],
-  ...["0", "-0", "-1", "5.0", "1e3", "1E-400", "1e999", "-1e999", "0x10", "01", "+1", "1.", "-"],
-  ...["9007199254740993", "9223372036854775807", "9223372036854775808", "-9223372036854775808"],
-  ...["-9223372036854775809", "18446744073709551615", "18446744073709551616", "9".repeat(4000)],
-  ...['""', '"alice"', '"\\ud800"', '"\\udc00\\ud800"', '"\\u0000"', '"\u0000"', '"\\x"', '"\n"'],
-  ...['"\u202eecila"', '"\u2066a\u2069"', '"__proto__"', '"constructor"', '"a/b"', '"#"', '"a:b"'],
-  ...[
-    '"cafe\u0301"',
-    '"<script>alert(1)</script>"',
-    `"${"x".repeat(64)}"`,
-    `"${"🦊".repeat(2000)}"`,
-  ],
-  ...["{}", "[]", "[null]", "[[]]", '{"":{}}', '{"__proto__":{"polluted":1}}', '{"toString":1}'],
-  ...["[".repeat(10_000), "[".repeat(15) + "]".repeat(15), '{"a":'.repeat(10_000), "]".repeat(50)],
-  ...[`[${"0,".repeat(6000)}0]`, `[${"{},".repeat(30)}{}]`, `{"k":0${',"k":0'.repeat(6000)}}`],
+  "null",
+  "true",
+  "false",
+  "nul",
+  "NaN",
+  "Infinity",
+  "",
+  "0",
+  "-0",
+  "-1",
+  "5.0",
+  "1e3",
+  "1E-400",
+  "1e999",
+  "-1e999",
+  "0x10",
+  "01",
+  "+1",
+  "1.",
+  "-",
+  "9007199254740993",
+  "9223372036854775807",
+  "9223372036854775808",
+  "-9223372036854775808",
+  "-9223372036854775809",
+  "18446744073709551615",
+  "18446744073709551616",
+  "9".repeat(4000),
+  '""',
+  '"alice"',
+  '"\\ud800"',
+  '"\\udc00\\ud800"',
+  '"\\u0000"',
+  '"\u0000"',
+  '"\\x"',
+  '"\n"',
+  '"\u202eecila"',
+  '"\u2066a\u2069"',
+  '"__proto__"',
+  '"constructor"',
+  '"a/b"',
+  '"#"',
+  '"a:b"',
+  '"cafe\u0301"',
+  '"<script>alert(1)</script>"',
+  `"${"x".repeat(64)}"`,
+  `"${"🦊".repeat(2000)}"`,
+  "{}",
+  "[]",
+  "[null]",
+  "[[]]",
+  '{"":{}}',
+  '{"__proto__":{"polluted":1}}',
+  '{"toString":1}',
+  "[".repeat(10_000),
+  "[".repeat(15) + "]".repeat(15),
+  '{"a":'.repeat(10_000),
+  "]".repeat(50),
+  `[${"0,".repeat(6000)}0]`,
+  `[${"{},".repeat(30)}{}]`,
+  `{"k":0${',"k":0'.repeat(6000)}}`,
 ];
 
-/** One change of one value in the JSON of a message. */
+/** One mutation of one value in a message's JSON. */
 export interface JsonEdit {
   readonly do: "set" | "remove" | "again" | "rename" | "reorder";
-  /** Index of the value, modulo the number of values. */
+  /** The index of the value in depth-first order, modulo the number of values. */
   readonly where: number;
   readonly value: string;
 }
@@ -70,7 +116,10 @@ export const jsonEdits: fc.Arbitrary<readonly JsonEdit[]> = fc.array(
   { minLength: 1, maxLength: 3 },
 );
 
-/** @param text JSON. After an edit that makes it invalid, the next ones have no effect. */
+/**
+ * Applies the edits in order. Once an edit has made the JSON invalid, the remaining edits have no
+ * effect.
+ */
 export function editJson(text: string, edits: readonly JsonEdit[]): string {
   let edited = text;
   for (const edit of edits) edited = applyEdit(edited, edit);
@@ -80,7 +129,7 @@ export function editJson(text: string, edits: readonly JsonEdit[]): string {
 function applyEdit(text: string, edit: JsonEdit): string {
   let value: unknown;
   try {
-    // Large integers are replaced with marked strings, because a double cannot hold them.
+    // Replace large integers with marked strings, because a double cannot represent them exactly.
     value = JSON.parse(text.replace(/(?<=[:,[])-?\d{16,}(?=[,}\]])/g, '"@$&@"'));
   } catch {
     return text;

@@ -1,10 +1,13 @@
-/** Several naras on one plaza and one mesh, under virtual time. */
+/**
+ * An in-memory network for tests: complete naras that share one plaza and one mesh, under virtual
+ * time.
+ */
 import { createSystemClock } from "../../src/adapters/clock.ts";
 import { createNodeCrypto, createServerCrypto } from "../../src/adapters/crypto/server-crypto.ts";
 import {
+  type BootstrapPeer,
   type Crypto,
   type ErasedNaras,
-  type Guide,
   type MeshTransport,
   noMesh,
   type Plaza,
@@ -14,7 +17,7 @@ import type { CurrentTexts } from "../../src/nara/base/texts.ts";
 import { fromUtf8, utf8 } from "../../src/nara/codec/utf8.ts";
 import type { HostInfo, MemoryProfile } from "../../src/nara/identity/host.ts";
 import { createIdentity } from "../../src/nara/identity/identity.ts";
-import type { Manners } from "../../src/nara/identity/manners.ts";
+import type { NaraPreferences } from "../../src/nara/identity/preferences.ts";
 import { bindSoul } from "../../src/nara/identity/soul.ts";
 import type { CreateEndpoint } from "../../src/nara/mesh/endpoints/endpoint.ts";
 import { acquaintancesEndpoint } from "../../src/nara/mesh/endpoints/resident-endpoints.ts";
@@ -31,7 +34,10 @@ import { createSeededRandom } from "../../src/nara/testing/seeded-random.ts";
 import { createVirtualClock, type VirtualClock } from "../../src/nara/testing/virtual-clock.ts";
 import type { TransportChoice } from "../../src/nara/view/view.ts";
 
-/** As on a server: Node signs, and each signature is verified once for all naras. */
+/**
+ * Real Ed25519 as on a server: Node's implementation, with each signature verified only once for
+ * all naras.
+ */
 export const realCrypto = createServerCrypto(createNodeCrypto(createSystemClock()));
 
 export interface Network {
@@ -43,7 +49,8 @@ export interface Network {
   /** All errors that naras logged, oldest first. */
   readonly errors: readonly string[];
   /**
-   * Starts a nara. The same name and `seed` give the same soul. Without `meshIp` it has no mesh.
+   * Starts a nara. The same name and `seed` give the same soul. Without `meshIp`, the nara has no
+   * mesh.
    */
   join(
     name: string,
@@ -55,36 +62,42 @@ export interface Network {
       readonly meshIp?: string;
       readonly memory?: MemoryProfile;
       readonly transport?: TransportChoice;
-      readonly manners?: Manners;
+      readonly preferences?: NaraPreferences;
       readonly host?: HostInfo;
-      readonly guides?: readonly Guide[];
+      readonly bootstrapPeers?: readonly BootstrapPeer[];
       readonly checkpointSchedule?: CheckpointSchedule;
       readonly extraEndpoints?: readonly CreateEndpoint[];
       readonly mayHaveNote?: boolean;
       readonly deviceStore?: NaraDeps["device"];
       readonly extraServices?: NonNullable<NaraDeps["extraServices"]>;
-      /** How far its wall clock is ahead. */
+      /** How far the nara's wall clock is ahead of the network's clock. */
       readonly clockSkewMs?: number;
       readonly onLog?: (text: string) => void;
-      /** Its soul was made just now. */
+      /** Whether the nara's soul has only just been created. */
       readonly isNewborn?: boolean;
-      /** Tells the devices apart if the same nara runs on several. */
+      /**
+       * The MQTT client id and random seed, which distinguish several devices of the same nara.
+       * Default: the name.
+       */
       readonly device?: string;
       readonly earlierLife?: NaraDeps["earlierLife"];
       readonly onReplaced?: () => void;
       readonly hidesStrangers?: () => boolean;
       readonly texts?: CurrentTexts;
-      /** Gets the chaus that the nara leaves with its relay. Without it, there is no relay. */
-      readonly leaveChau?: (event: string) => void;
-      /** Changes the connection to the mesh, as a server does for its residents. */
+      /**
+       * Receives each last will (chau) that the nara registers with its relay. If omitted, there is
+       * no relay.
+       */
+      readonly setLastWill?: (event: string) => void;
+      /** Wraps the mesh transport, as a server does for its residents. */
       readonly wrapMesh?: (mesh: MeshTransport) => MeshTransport;
-      /** The caller starts the nara, because it needs memories first. */
+      /** Leaves it to the caller to start the nara, for example after restoring its events. */
       readonly startsLater?: boolean;
     },
   ): Nara;
   /** Calls `listener` with each parsed message on this topic, immediately after it was published. */
   onPublished(topic: string, listener: (message: Record<string, unknown>) => void): Promise<void>;
-  /** The parsed messages on all topics that begin with `topic`. */
+  /** Returns the parsed messages on all topics that begin with `topic`. */
   published(topic: string, from?: string): readonly Record<string, unknown>[];
 }
 
@@ -92,7 +105,7 @@ export interface NetworkSettings {
   readonly startNs?: bigint;
   /** Delay of each message on the plaza. */
   readonly plazaLatencyMs?: number;
-  /** In each direction. */
+  /** The one-way latency of the mesh. */
   readonly meshLatencyMs?: number;
   /** Default: real signatures. */
   readonly crypto?: Crypto;
@@ -119,8 +132,8 @@ export function createNetwork(settings: NetworkSettings = {}): Network {
     join(name, options = {}) {
       const { seed = `${name} of the seed`, plaza = broker.plaza, meshIp, ...others } = options;
       const {
-        guides = [],
-        leaveChau,
+        bootstrapPeers = [],
+        setLastWill,
         device = name,
         startsLater = false,
         isNewborn = false,
@@ -130,14 +143,14 @@ export function createNetwork(settings: NetworkSettings = {}): Network {
         deviceStore,
         server,
         erasures,
-        ...ways
+        ...naraOptions
       } = others;
       const plain = meshIp === undefined ? noMesh : mesh.join(meshIp);
       const transport = wrapMesh?.(plain) ?? plain;
       const nara = createNara({
-        // Any nara of a test may be a guide.
+        // Every nara serves this endpoint, because any of them may be a bootstrap peer.
         extraEndpoints: [acquaintancesEndpoint],
-        ...ways,
+        ...naraOptions,
         device: deviceStore,
         identity: { ...createIdentity(bindSoul(seedOf(seed), name), name), isNewborn },
         ports: {
@@ -149,7 +162,11 @@ export function createNetwork(settings: NetworkSettings = {}): Network {
             ...plaza,
             connect: (attempt) => plaza.connect({ ...attempt, clientId: device }),
           },
-          mesh: { ...transport, guides: () => guides, ...(leaveChau && { leaveChau }) },
+          mesh: {
+            ...transport,
+            bootstrapPeers: () => bootstrapPeers,
+            ...(setLastWill && { setLastWill }),
+          },
           random: createSeededRandom(device),
           log: (line) => {
             onLog?.(line.text);
@@ -157,7 +174,8 @@ export function createNetwork(settings: NetworkSettings = {}): Network {
           },
         },
       });
-      // With slow verification the clock must advance while naras are busy.
+      // Let the nara finish its work before time advances, unless verification itself needs virtual
+      // time.
       if (verifyMs === 0) clock.beforeNext(() => nara.runtime.settled());
       if (!startsLater) nara.start();
       return nara;
@@ -195,7 +213,10 @@ export const onlineStates = (nara: Nara): Record<string, string> =>
 const hasTopicPrefix = ({ topic }: PlazaTraffic, prefix: string): boolean =>
   topic.startsWith(prefix);
 
-/** The seed of a soul. `join` uses `${name} of the seed` as its text. */
+/**
+ * Pads a text to the 32-byte seed of a soul. By default, `join` uses the text `${name} of the
+ * seed`.
+ */
 export const seedOf = (text: string): Uint8Array => {
   const seed = new Uint8Array(32).fill(0x2e);
   seed.set(utf8(text).subarray(0, 32));

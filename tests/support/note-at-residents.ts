@@ -1,4 +1,6 @@
-/** A simulated server whose residents keep the note of the visitor alice. */
+/**
+ * A simulated server whose residents are the confidants of the visitor alice, and store her note.
+ */
 import type { Nara } from "../../src/nara/nara.ts";
 import { createSimulatedCrypto } from "../../src/nara/testing/simulated-crypto.ts";
 import { createNetwork } from "./network.ts";
@@ -8,8 +10,8 @@ export const oldNote = "water the fern";
 
 export async function noteAtResidents(residentCount = 3) {
   const crypto = createSimulatedCrypto();
-  const guides = Array.from({ length: residentCount }, (_, at) => {
-    const { name, publicKey } = createNetwork({ crypto }).join(`resident-${at}`).runtime.me;
+  const bootstrapPeers = Array.from({ length: residentCount }, (_, index) => {
+    const { name, publicKey } = createNetwork({ crypto }).join(`resident-${index}`).runtime.me;
     return { name, publicKey };
   });
   const network = createNetwork({ crypto, plazaLatencyMs: 20, meshLatencyMs: 20 });
@@ -17,10 +19,12 @@ export async function noteAtResidents(residentCount = 3) {
   const stop = (...naras: readonly Nara[]) =>
     Promise.all([...naras.map((nara) => nara.stop()), clock.pass({ seconds: 2 })]);
   const startResidents = () =>
-    guides.map(({ name }, at) => network.join(name, { meshIp: `100.64.0.${at + 1}`, guides }));
+    bootstrapPeers.map(({ name }, index) =>
+      network.join(name, { meshIp: `100.64.0.${index + 1}`, bootstrapPeers }),
+    );
   let visits = 0;
-  const openPage = (itsGuides = guides) =>
-    network.join("alice", { meshIp: aliceIp, guides: itsGuides, device: `visit-${visits++}` });
+  const openPage = (peers = bootstrapPeers) =>
+    network.join("alice", { meshIp: aliceIp, bootstrapPeers: peers, device: `visit-${visits++}` });
 
   const residents = startResidents();
   await clock.pass({ seconds: 720 });

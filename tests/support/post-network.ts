@@ -1,7 +1,10 @@
-/** A simulated server with its API, and users who open and close their pages. */
+/**
+ * A simulated server with residents and the server API, for tests of mail and sync between users
+ * who open and close their pages.
+ */
 
-import type { Outcome } from "../../src/nara/base/outcome.ts";
 import type { DeviceStore } from "../../src/nara/base/ports.ts";
+import type { Result } from "../../src/nara/base/result.ts";
 import type { ServerApi } from "../../src/nara/base/server-api.ts";
 import { encodeBase64 } from "../../src/nara/codec/base64.ts";
 import type { Nara } from "../../src/nara/nara.ts";
@@ -15,7 +18,7 @@ import { createNetwork, type Network, realCrypto, seedOf } from "./network.ts";
 
 /** With `server: undefined`, the nara has no server and its name is not claimed. */
 type OpenOptions = NonNullable<Parameters<Network["join"]>[1]> & {
-  /** Intercepts the nara's connection, for example to lose messages. */
+  /** Wraps the nara's connection to the server, for example to lose messages. */
   readonly wrapServer?: (connection: MemoryConnection) => ServerApi;
   /** The village in which the server API sees the nara. */
   readonly village?: number;
@@ -25,9 +28,9 @@ const keyOf = (name: string, seed = `${name} of the seed`): string =>
   encodeBase64(realCrypto.keyPair(seedOf(seed)).publicKey);
 
 /**
- * Its keys are real, because mail is sealed for them.
+ * Starts the network. It uses real keys, because mail is encrypted to them.
  *
- * @param network pass one if `options.store` needs its clock
+ * @param network pass a network if `options.store` must share its clock.
  */
 export async function startPostNetwork(
   options: MemoryServerOptions = {},
@@ -35,17 +38,20 @@ export async function startPostNetwork(
 ) {
   const { clock } = network;
   const server = createMemoryServer(clock, { latencyMs: 20, ...options });
-  const guides = ["resident-0", "resident-1"].map((name) => ({ name, publicKey: keyOf(name) }));
-  const residents = guides.map(({ name }, at) =>
-    network.join(name, { meshIp: `100.64.0.${at + 1}`, guides }),
+  const bootstrapPeers = ["resident-0", "resident-1"].map((name) => ({
+    name,
+    publicKey: keyOf(name),
+  }));
+  const residents = bootstrapPeers.map(({ name }, index) =>
+    network.join(name, { meshIp: `100.64.0.${index + 1}`, bootstrapPeers }),
   );
   await clock.pass({ seconds: 10 });
   const devices = new Map<string, DeviceStore>();
   const connections = new WeakMap<Nara, MemoryConnection>();
   let pages = 0;
 
-  /** Lets a few seconds pass while a command runs. */
-  const during = async <Result>(work: Promise<Result>, seconds = 2): Promise<Result> =>
+  /** Advances the virtual time by `seconds` while `work` runs, and returns its result. */
+  const during = async <Output>(work: Promise<Output>, seconds = 2): Promise<Output> =>
     (await Promise.all([work, clock.pass({ seconds })]))[0];
 
   const connectionOf = (nara: Nara): MemoryConnection => {
@@ -61,7 +67,10 @@ export async function startPostNetwork(
     residents,
     during,
     connectionOf,
-    /** Each name has its own device, unless `deviceStore` is given. */
+    /**
+     * Opens a nara's page. Each name keeps its device storage between calls, unless `deviceStore`
+     * is given.
+     */
     async open(name: string, { wrapServer, village = 1, ...join }: OpenOptions = {}) {
       const deviceStore = devices.get(name) ?? createMemoryDevice();
       devices.set(name, deviceStore);
@@ -70,7 +79,7 @@ export async function startPostNetwork(
       pages += 1;
       const nara = network.join(name, {
         meshIp: `100.64.${1 + (pages >> 8)}.${pages & 255}`,
-        guides,
+        bootstrapPeers,
         deviceStore,
         device: `${name} ${pages}`,
         server: wrapServer?.(connection) ?? connection,
@@ -81,11 +90,15 @@ export async function startPostNetwork(
       return nara;
     },
     close: (nara: Nara) => during(nara.stop().finally(connections.get(nara)?.disconnect), 3),
-    /** The value of a command. @throws if it is refused */
-    async done<Value>(command: Promise<Outcome<Value>>, seconds = 2): Promise<Value> {
-      const outcome = await during(command, seconds);
-      if (!outcome.ok) throw new Error(outcome.refusal);
-      return outcome.value;
+    /**
+     * Runs a command while time advances, and returns its value.
+     *
+     * @throws if the command returns an error.
+     */
+    async done<Value>(command: Promise<Result<Value>>, seconds = 2): Promise<Value> {
+      const result = await during(command, seconds);
+      if (!result.ok) throw new Error(result.error);
+      return result.value;
     },
   };
 }

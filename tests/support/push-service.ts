@@ -1,4 +1,7 @@
-/** A stand-in for the push service of a browser. It decrypts as a browser does, without the server's library. */
+/**
+ * A fake Web Push service. It decrypts messages as a browser does, independently of the server's
+ * push library.
+ */
 import { createDecipheriv, createECDH, hkdfSync, randomBytes } from "node:crypto";
 import { once } from "node:events";
 import { createServer, type IncomingHttpHeaders } from "node:http";
@@ -11,7 +14,7 @@ export async function startPushService() {
   const derive = (secret: Uint8Array, salt: Uint8Array, info: string | Buffer, bytes: number) =>
     Buffer.from(hkdfSync("sha256", secret, salt, info, bytes));
 
-  /** RFC 8291 §3.4, and RFC 8188 §2 for one record. */
+  /** Decrypts a body that consists of a single record (RFC 8291 §3.4, RFC 8188 §2). */
   const decrypt = (body: Buffer): string => {
     const [salt, senderKey, record] = [
       body.subarray(0, 16),
@@ -34,20 +37,22 @@ export async function startPushService() {
     readonly text: string;
     readonly path: string | undefined;
   }[] = [];
-  const answer = { status: 201 };
+  const nextResponse = { status: 201 };
   const server = createServer(async (request, response) => {
     received.push({
       path: request.url,
       headers: request.headers,
       text: decrypt(await buffer(request)),
     });
-    response.writeHead(answer.status, { location: "/elsewhere", "retry-after": "1" }).end();
+    response.writeHead(nextResponse.status, { location: "/elsewhere", "retry-after": "1" }).end();
   });
   await once(server.listen(0, "127.0.0.1"), "listening");
   const host = `127.0.0.1:${(server.address() as AddressInfo).port}`;
   const keys = { p256dh: publicKey.toString("base64url"), auth: auth.toString("base64url") };
   return {
-    ...{ host, received, answer },
+    host,
+    received,
+    nextResponse,
     subscription: { endpoint: `http://${host}/push/1`, keys },
     stop: () => void server.close(),
   };

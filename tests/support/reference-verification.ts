@@ -1,7 +1,9 @@
 /**
- * Which signatures prove an event to the reference: for hey_there and chau that of the key in the payload, for
- * checkpoints those of two voters, and for all others that of the emitter
- * (docs/reference/protocol/events-and-ledger.md §3).
+ * The Go reference's rules for which signatures prove an event
+ * (docs/reference/protocol/events-and-ledger.md §3):
+ * - a hey_there or chau needs the signature of the key in its payload;
+ * - a checkpoint needs the signatures of two voters;
+ * - any other event needs the signature of its emitter.
  */
 
 import type { SignatureClaim } from "../../src/nara/base/ports.ts";
@@ -20,22 +22,23 @@ import { minCheckpointVotes } from "../../src/nara/trust/checkpoint-proof.ts";
 export type KeyLookup = (id: string, name: string) => Uint8Array | undefined;
 
 export interface Proof {
-  /** The signatures to verify. Those without a known key are missing. */
+  /** The signatures to verify. Signatures whose key is unknown are omitted. */
   readonly claims: readonly SignatureClaim[];
-  /** How many of them must be valid. */
+  /** How many of the claims must be valid. */
   readonly needed: number;
 }
 
 export interface CheckpointVote {
   readonly voterId: string;
-  /** The key of the voter is known. */
+  /** Whether the voter's key is known. */
   readonly known: boolean;
   /** Undefined if the key is unknown or the signature is not base64. */
   readonly claim: SignatureClaim | undefined;
 }
 
 /**
- * The signature of the event, to be verified with `publicKey`; undefined if it cannot be verified.
+ * Returns the claim that `publicKey` has signed the event, or undefined if the signature or the key
+ * is missing or malformed.
  */
 export const signatureClaim = (
   event: SyncEvent,
@@ -44,7 +47,8 @@ export const signatureClaim = (
   isSigned(event) ? claimOf(publicKey, signedDigest(event), event.sig) : undefined;
 
 /**
- * What the reference's inspector verifies. The event is valid if at least `needed` signatures are.
+ * Returns the signatures that the reference's inspector verifies. The event is valid if at least
+ * `needed` of them are valid.
  */
 export function proofOf(event: SyncEvent, lookup: KeyLookup): Proof {
   if (!isSigned(event)) return { claims: [], needed: 1 };
@@ -59,15 +63,15 @@ export function proofOf(event: SyncEvent, lookup: KeyLookup): Proof {
   return { claims: claim === undefined ? [] : [claim], needed: 1 };
 }
 
-/** The key in a hey_there or chau; undefined if there is no valid one. */
+/** Returns the key in a hey_there or chau, or undefined if the event has no valid key. */
 export function embeddedKeyOf(event: SyncEvent): Uint8Array | undefined {
   const publicKey = decodeBase64(kindOf(event).embeddedKey?.(event.payload) ?? "");
   return publicKey?.length === 32 ? publicKey : undefined;
 }
 
 /**
- * All votes in a checkpoint. Voters may be repeated, so callers must count distinct ones. Empty if
- * the numbers of voters and signatures differ.
+ * Returns all votes of a checkpoint, or none if the numbers of voters and signatures differ. A
+ * voter may appear more than once, so callers must count distinct voters.
  */
 export function votesOf(
   checkpoint: CheckpointPayload,

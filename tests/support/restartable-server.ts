@@ -1,9 +1,15 @@
-/** A simulated server with residents, their backup and pages. It can stop, crash and start again. */
+/**
+ * A simulated server with residents, their persisted state, and browser naras ("pages"). The server
+ * can stop, crash and start again.
+ */
 import type { Plaza, PlazaLink } from "../../src/nara/base/ports.ts";
 import { encodeBase64 } from "../../src/nara/codec/base64.ts";
 import type { Nara } from "../../src/nara/nara.ts";
 import { createSimulatedCrypto } from "../../src/nara/testing/simulated-crypto.ts";
-import { openBackup, type ResidentsBackup } from "../../src/server/residents/backup.ts";
+import {
+  openResidentState,
+  type ResidentState,
+} from "../../src/server/residents/resident-state.ts";
 import { createMemoryStore } from "../../src/server/store/local-store.ts";
 import { tables } from "../../src/server/store/store.ts";
 import { createNetwork, seedOf } from "./network.ts";
@@ -11,17 +17,20 @@ import { createNetwork, seedOf } from "./network.ts";
 export const fourNames = ["alice", "bob", "carol", "dave"];
 
 export interface ServerOptions {
-  /** Of the residents. */
+  /** The residents' names. */
   readonly names?: readonly string[];
-  /** With guides, the broker is the server's own. Without, the server has joined a plaza that outlives it. */
-  readonly hasGuides?: boolean;
+  /**
+   * If true, the server uses its built-in broker, and its residents are the bootstrap peers that
+   * all naras trust. If false, it uses an external broker, which stays up when the server stops.
+   */
+  readonly hasBootstrapPeers?: boolean;
   readonly isInCluster?: boolean;
-  /** Varies the random numbers of all naras. */
+  /** Seeds the random number generators of all naras. */
   readonly seed?: string;
 }
 
 export function createServer(options: ServerOptions = {}) {
-  const { names = fourNames, hasGuides = true, isInCluster = false, seed = "" } = options;
+  const { names = fourNames, hasBootstrapPeers = true, isInCluster = false, seed = "" } = options;
   const crypto = createSimulatedCrypto();
   const network = createNetwork({ crypto, plazaLatencyMs: 20, meshLatencyMs: 20 });
   const { clock, broker, mesh } = network;
@@ -32,10 +41,13 @@ export function createServer(options: ServerOptions = {}) {
       return { name, publicKey: encodeBase64(publicKey) };
     });
   const logged: string[] = [];
-  /** As behind a relay, they have a port. So Go naras can call them, but not ping them. */
+  /**
+   * Returns a mesh address with a port, as a relay assigns. Go naras can send requests to such an
+   * address, but cannot ping it.
+   */
   const addressOf = (name: string): string => `${name}.server.test:8080`;
   const addresses = new Set(names.map(addressOf));
-  let backup: ResidentsBackup | undefined;
+  let residentState: ResidentState | undefined;
   let residents: Nara[] = [];
   let runs = 0;
   let isUp = true;
@@ -51,17 +63,17 @@ export function createServer(options: ServerOptions = {}) {
     },
   };
 
-  const meanwhile = async (work: Promise<unknown> | undefined, ms = 1): Promise<void> => {
+  const advanceWhile = async (work: Promise<unknown> | undefined, ms = 1): Promise<void> => {
     await Promise.all([work, clock.pass({ ms })]);
   };
-  const write = () => meanwhile(backup?.write(residents));
+  const write = () => advanceWhile(residentState?.write(residents));
   const stopResidents = () =>
-    meanwhile(Promise.all(residents.map((resident) => resident.stop())), 3000);
+    advanceWhile(Promise.all(residents.map((resident) => resident.stop())), 3000);
   const disconnect = (): Promise<void> => {
     isUp = false;
-    if (hasGuides) broker.down();
+    if (hasBootstrapPeers) broker.down();
     addresses.forEach(mesh.unplug);
-    return meanwhile(Promise.all(links.splice(0).map((link) => link.close())));
+    return advanceWhile(Promise.all(links.splice(0).map((link) => link.close())));
   };
 
   return {
@@ -76,7 +88,7 @@ export function createServer(options: ServerOptions = {}) {
     async start({ souls = "soul", joining = names.length, staggerMs = 400 } = {}) {
       const keys = keysOf(souls);
       const log = ({ text }: { readonly text: string }) => void logged.push(text);
-      backup = openBackup({ isInCluster, store, clock, log, residents: keys });
+      residentState = openResidentState({ isInCluster, store, clock, log, residents: keys });
       isUp = true;
       broker.up();
       addresses.forEach(mesh.plugIn);
@@ -88,11 +100,11 @@ export function createServer(options: ServerOptions = {}) {
           device: `${name} ${runs}${seed}`,
           plaza,
           meshIp: addressOf(name),
-          guides: hasGuides ? keys : [],
+          bootstrapPeers: hasBootstrapPeers ? keys : [],
           checkpointSchedule: "early",
           startsLater: true,
         });
-        await meanwhile(backup.restore(resident).then(resident.start), staggerMs);
+        await advanceWhile(residentState.restore(resident).then(resident.start), staggerMs);
         residents.push(resident);
       }
       return residents as [Nara, ...Nara[]];
@@ -112,12 +124,12 @@ export function createServer(options: ServerOptions = {}) {
         device: `${name}${seed}`,
         plaza,
         meshIp: addressOf(name),
-        // Like the real tunnel, it keeps its address while the relay is down.
+        // Like the real tunnel, the transport keeps its address while the relay is down.
         wrapMesh: (transport) => ({ ...transport, address: () => addressOf(name) }),
-        guides: hasGuides ? keysOf("soul") : [],
+        bootstrapPeers: hasBootstrapPeers ? keysOf("soul") : [],
         checkpointSchedule: "when-asked",
       });
     },
-    closePage: (page: Nara) => meanwhile(page.stop(), 3000),
+    closePage: (page: Nara) => advanceWhile(page.stop(), 3000),
   };
 }

@@ -12,7 +12,10 @@ import { stashPayloads } from "../../src/nara/services/stash/messages.ts";
 
 export const payloads = stashPayloads;
 
-/** A message from one nara to another, with only the checks of the reference. */
+/**
+ * Declares a nara-to-nara message that applies only the reference's checks, without this port's
+ * stricter ones.
+ */
 export function lenientRequest<Payload>(
   kind: string,
   payload: GoType<Payload>,
@@ -27,12 +30,12 @@ export function lenientRequest<Payload>(
 export const stashAck = lenientRequest("stash:ack", payloads["stash:ack"]);
 export const stashStore = {
   ...lenientRequest("stash:store", payloads["stash:store"]),
-  answer: stashAck,
+  response: stashAck,
 };
 
 export type SampleStorePayload = ValueOf<(typeof payloads)["stash:store"]>;
 
-/** Stores and acknowledges each stash. */
+/** Creates a service that stores and acknowledges every stash. */
 export function sampleStash(): {
   readonly service: Service;
   readonly kept: Map<string, SampleStorePayload>;
@@ -44,7 +47,7 @@ export function sampleStash(): {
       name: "stash",
       messages: [stashStore, stashAck],
       setup(nara) {
-        nara.answer(stashStore, (message) => {
+        nara.onRequest(stashStore, (message) => {
           kept.set(message.fromId, message.payload);
           return {
             owner_id: message.payload.owner_id,

@@ -7,7 +7,7 @@ import { createMachine, type Machine } from "../../src/nara/testing/machine.ts";
 import { createSeededRandom } from "../../src/nara/testing/seeded-random.ts";
 import { type Network, seedOf } from "./network.ts";
 
-/** @param meshIp empty for a nara that cannot be called. */
+/** @param meshIp empty for a nara without a mesh address. */
 export function openTab(
   { clock, broker, mesh, crypto }: Network,
   name: string,

@@ -1,4 +1,6 @@
-/** Searches stored bytes for a nara, in every encoding that a store or its values might use. */
+/**
+ * Searches stored bytes for a nara's name, id and key, in every encoding that the store might use.
+ */
 import { base58 } from "@scure/base";
 
 export interface TracedNara {
@@ -9,8 +11,9 @@ export interface TracedNara {
 }
 
 /**
- * @param contents texts in Latin-1, by a path whose folder is the name of a table
- * @returns the tables that contain the name, id or key, sorted
+ * Returns the sorted names of the tables that contain the nara's name, id or key.
+ *
+ * @param contents Latin-1 file contents by path. A file's parent folder is the name of its table.
  */
 export function tablesWithTraces(
   contents: Readonly<Record<string, string>>,
@@ -32,7 +35,7 @@ export function tablesWithTraces(
   return [...new Set(found.map(([path]) => path.split("/").at(-2) ?? path))].sort();
 }
 
-/** The text, and every run of base64 in it, decoded at each alignment. */
+/** Returns the text, and every base64 run in it decoded at each of the four alignments. */
 const withDecodedParts = (text: string): string[] => [
   text,
   ...(text.match(/[\w+/-]{16,}/g) ?? []).flatMap((run) =>

@@ -3,8 +3,8 @@ import { setFlagsFromString } from "node:v8";
 import { runInNewContext } from "node:vm";
 
 /**
- * Heap and buffers after a garbage collection. Collects several times, because objects of the
- * current task are freed later.
+ * Returns the bytes used by the heap and buffers after garbage collection. It collects several
+ * times, because objects of the current task are freed only in a later one.
  */
 export async function usedBytes(): Promise<number> {
   setFlagsFromString("--expose-gc");

@@ -1,11 +1,15 @@
-/** Three naras that stay and watch the lives of visitors. Each nara has a machine that can freeze and die. */
+/**
+ * A network in which three residents stay online and observe the lives of visitors: their online
+ * state, start, restarts and uptime. Each nara runs on a simulated machine that can freeze and
+ * crash.
+ */
 import { isDeepStrictEqual } from "node:util";
 import { expect } from "vitest";
 import { secondsOf } from "../../src/nara/base/nanoseconds.ts";
-import { type Guide, noMesh } from "../../src/nara/base/ports.ts";
+import { type BootstrapPeer, noMesh } from "../../src/nara/base/ports.ts";
 import { encodeBase64 } from "../../src/nara/codec/base64.ts";
+import type { OnlineState } from "../../src/nara/identity/appearance.ts";
 import { createIdentity } from "../../src/nara/identity/identity.ts";
-import type { OnlineState } from "../../src/nara/identity/looks.ts";
 import { bindSoul } from "../../src/nara/identity/soul.ts";
 import { acquaintancesEndpoint } from "../../src/nara/mesh/endpoints/resident-endpoints.ts";
 import { createNara, type Nara, type NaraDeps } from "../../src/nara/nara.ts";
@@ -18,9 +22,9 @@ import { createNetwork, seedOf } from "./network.ts";
 export interface Device {
   readonly nara: Nara;
   readonly machine: Machine;
-  /** It receives no messages on the plaza whose topics begin with one of these. */
+  /** The nara receives no plaza messages on topics that begin with one of these prefixes. */
   readonly lostTopics: Set<string>;
-  /** Says chau, and takes a second. */
+  /** Stops the nara with a chau, and advances the time by one second. */
   close(): Promise<void>;
 }
 
@@ -29,7 +33,10 @@ export interface TrueLife {
   readonly startS: number;
   readonly restarts: number;
   readonly uptimeS: number;
-  /** Default: 15 s, because each run begins with a hey_there, up to five seconds after the start. */
+  /**
+   * The tolerance for the uptime. The default is 15 s, because each run counts from its hey_there,
+   * which comes up to five seconds after the start.
+   */
   readonly toleranceS?: number;
 }
 
@@ -41,17 +48,19 @@ export type WatchedNetwork = Awaited<ReturnType<typeof startWatchedNetwork>>;
 
 const residentNames = ["ana", "bob", "cleo"] as const;
 
-/** @param hasGuides whether the three residents are the guides of all naras */
-export async function startWatchedNetwork(hasGuides: boolean) {
+/** @param hasBootstrapPeers whether all naras use the three residents as bootstrap peers. */
+export async function startWatchedNetwork(hasBootstrapPeers: boolean) {
   const crypto = createSimulatedCrypto();
   const network = createNetwork({ crypto, plazaLatencyMs: 20, meshLatencyMs: 20 });
   const { clock, broker, mesh } = network;
   const identityOf = (name: string) =>
     createIdentity(bindSoul(seedOf(`${name} of the seed`), name), name);
-  const guides: readonly Guide[] = (hasGuides ? residentNames : []).map((name) => ({
-    name,
-    publicKey: encodeBase64(crypto.keyPair(identityOf(name).soul.seed).publicKey),
-  }));
+  const bootstrapPeers: readonly BootstrapPeer[] = (hasBootstrapPeers ? residentNames : []).map(
+    (name) => ({
+      name,
+      publicKey: encodeBase64(crypto.keyPair(identityOf(name).soul.seed).publicKey),
+    }),
+  );
   let devices = 0;
 
   const open = (name: string, { hasMesh = true, earlierLife }: DeviceOptions = {}): Device => {
@@ -70,7 +79,7 @@ export async function startWatchedNetwork(hasGuides: boolean) {
         clock: machine.clock,
         crypto,
         plaza: { ...plaza, connect: (attempt) => plaza.connect({ ...attempt, clientId }) },
-        mesh: { ...transport, guides: () => guides },
+        mesh: { ...transport, bootstrapPeers: () => bootstrapPeers },
         random: createSeededRandom(clientId),
         log: () => {},
       },

@@ -1,4 +1,4 @@
-/** Finds the naras and the time of checkpoints.json in its messages. */
+/** Derives the naras and the time of the recording in checkpoints.json from its messages. */
 import type { Signer } from "./signers.ts";
 import { vectors } from "./support.ts";
 
@@ -13,7 +13,7 @@ interface CheckpointFile {
 interface CheckpointEventCase {
   readonly name: string;
   readonly wire: string;
-  /** Number of voters that the recorded nara knew. */
+  /** The number of voters whose keys the recorded nara knew. */
   readonly known?: number;
 }
 
@@ -21,19 +21,22 @@ const { people = [], events = [], sequences = [] } = vectors<CheckpointFile>("ch
 
 export { people };
 
-export const personOf = (id: string): Signer | undefined =>
-  people.find((person) => person.id === id);
+export const signerOf = (id: string): Signer | undefined =>
+  people.find((signer) => signer.id === id);
 
-export function personNamed(name: string): Signer {
-  const person = people.find((person) => person.name === name);
-  if (person === undefined) throw new Error(`checkpoints.json has no nara ${name}`);
-  return person;
+export function testIdentityNamed(name: string): Signer {
+  const signer = people.find((signer) => signer.name === name);
+  if (signer === undefined) throw new Error(`checkpoints.json has no nara ${name}`);
+  return signer;
 }
 
-/** The nara that all others vote about. It is the author of all proposals. */
-export const subject = (): Signer => personNamed(firstProposal().subject);
+/** Returns the nara that all others vote about, which is also the author of all proposals. */
+export const subject = (): Signer => testIdentityNamed(firstProposal().subject);
 
-/** The fixed time of the recording, Unix seconds. A proposal has the time at which it is made. */
+/**
+ * Returns the frozen time of the recording in Unix seconds, which is the time of its first
+ * proposal.
+ */
 export const nowS = (): bigint => BigInt(firstProposal().as_of_time);
 
 function firstProposal(): { readonly subject: string; readonly as_of_time: number } {
@@ -42,15 +45,16 @@ function firstProposal(): { readonly subject: string; readonly as_of_time: numbe
   return JSON.parse(first.wire);
 }
 
-/** The naras whose ids the recorded nara knew: the subject and some voters. */
-export function knownPeople(): readonly Signer[] {
+/** Returns the naras whose ids the recorded nara knew: the subject and some of the voters. */
+export function knownSigners(): readonly Signer[] {
   const voters = knownVoters();
-  return people.filter((one) => one === subject() || voters.has(one.id));
+  return people.filter((candidate) => candidate === subject() || voters.has(candidate.id));
 }
 
 /**
- * The file has only the number of known voters of each checkpoint. From the shortest list to the
- * longest, each one adds so few new voters that the number shows whether they were known.
+ * Infers which voters the recorded nara knew, because the file has only their number for each
+ * checkpoint. The voter lists are processed from the shortest to the longest. Each list adds so few
+ * new voters that the number shows whether they were known.
  */
 function knownVoters(): ReadonlySet<string> {
   const isKnown = new Map<string, boolean>();
@@ -58,15 +62,17 @@ function knownVoters(): ReadonlySet<string> {
     .map(({ wire, known = 0 }) => ({ voters: votersIn(wire), known }))
     .sort((a, b) => a.voters.length - b.voters.length);
   for (const { voters, known } of lists) {
-    const open = voters.filter((id) => !isKnown.has(id));
+    const undecided = voters.filter((id) => !isKnown.has(id));
     const left = known - voters.filter((id) => isKnown.get(id) === true).length;
-    if (left === 0 || left === open.length) for (const id of open) isKnown.set(id, left > 0);
+    if (left === 0 || left === undecided.length)
+      for (const id of undecided) isKnown.set(id, left > 0);
   }
   return new Set([...isKnown].flatMap(([id, known]) => (known ? [id] : [])));
 }
 
 /**
- * Empty if the numbers of voters and signatures differ, because the reference then ignores them.
+ * Returns a checkpoint's voters, or none if the numbers of voters and signatures differ, because
+ * the reference then ignores them.
  */
 function votersIn(wire: string): readonly string[] {
   const { checkpoint } = JSON.parse(wire);
@@ -75,12 +81,12 @@ function votersIn(wire: string): readonly string[] {
 }
 
 /**
- * The nara that received the checkpoints. No message is signed with its key. Its name is in the
- * case about the receiver itself.
+ * Returns the nara that received the checkpoints. No message is signed with its key, so any unknown
+ * signer's key will do. Its name comes from the case in which the subject is the receiver.
  */
 export function receivingNara(): Signer {
-  const known = knownPeople();
-  const outsider = people.find((one) => !known.includes(one));
+  const known = knownSigners();
+  const outsider = people.find((candidate) => !known.includes(candidate));
   if (outsider === undefined) throw new Error("checkpoints.json has no unknown nara");
   const aboutItself = events.find(({ name }) => name === "subject is the receiver");
   const name = aboutItself && JSON.parse(aboutItself.wire).checkpoint.subject;

@@ -1,4 +1,7 @@
-/** A nara that listens and has the checkpoint service, on a plaza without other naras. */
+/**
+ * A minimal nara for checkpoint tests, which runs the checkpoint service on an otherwise empty
+ * plaza.
+ */
 
 import { createNobleCrypto } from "../../src/adapters/crypto/noble-crypto.ts";
 import { secondsOf } from "../../src/nara/base/nanoseconds.ts";
@@ -17,8 +20,8 @@ import {
 } from "../../src/nara/services/checkpoints/checkpoints.ts";
 import {
   type Attestation,
-  type Figures,
-  toFigures,
+  type CheckpointStats,
+  toStats,
 } from "../../src/nara/services/checkpoints/messages.ts";
 import { presenceService } from "../../src/nara/services/presence/presence.ts";
 import { addEvent } from "../../src/nara/testing/add-event.ts";
@@ -29,42 +32,48 @@ import { createSeededRandom } from "../../src/nara/testing/seeded-random.ts";
 import { createVirtualClock, type VirtualClock } from "../../src/nara/testing/virtual-clock.ts";
 import type { Signer } from "./signers.ts";
 
-/** Age of the earlier checkpoint in the ledger: 25 h. */
-const rememberedAgoS = 90_000n;
+/** The age of the earlier checkpoint in the ledger: 25 hours. */
+const earlierCheckpointAgeS = 90_000n;
 const connectS = 10n;
-/** The nara was born an hour ago. */
+/** The voter first started an hour ago. */
 const ageS = 3600;
 
 export interface Voter {
   readonly runtime: Runtime;
   readonly clock: VirtualClock;
   readonly checkpoints: Checkpoints;
-  /** Adds an earlier checkpoint to the ledger, and believes its values. @returns its id. */
-  addCheckpoint(subject: string, figures: Pick<Attestation, "observation">): string;
+  /**
+   * Adds an earlier checkpoint to the ledger, makes the voter believe its values, and returns its
+   * id.
+   */
+  addCheckpoint(subject: string, values: Pick<Attestation, "observation">): string;
   /** Delivers a message from the plaza without a delay. */
   receive(topic: string, wire: string): Promise<void>;
-  /** All messages that it published on topics with this prefix. */
+  /** Returns all messages that the voter has published on topics with this prefix. */
   published(topic: string): readonly { topic: string; qos: number; wire: string }[];
 }
 
 type NaraKey = Pick<Signer, "name" | "id" | "publicKey">;
 
-export async function createVoter(parts: {
+export async function createVoter(options: {
   readonly who: NaraKey;
   readonly keyPair: KeyPair;
-  /** Naras whose names, ids and keys it knows. Six more neighbours are always online. */
+  /** The naras whose names, ids and keys the voter knows. Six more neighbours are always online. */
   readonly knows: readonly NaraKey[];
   readonly booting?: boolean;
-  /** Time of the first message. */
+  /** The time of the first message. */
   readonly startNs: bigint;
 }): Promise<Voter> {
-  const { who, knows, startNs } = parts;
+  const { who, knows, startNs } = options;
   const clock = createVirtualClock({ startNs: startNs - connectS * 1_000_000_000n });
   const crypto = createAwaitedCrypto(createNobleCrypto(), clock);
   const broker = createInMemoryPlaza({ clock });
   const strangers = Array.from({ length: 6 }, (_, index) => `somebody-${index}`);
   const neighbours = [...knows.map(({ name }) => name), ...strangers].map(onlineNeighbour);
-  const presence = { neighbours: () => neighbours, own: { booting: () => parts.booting === true } };
+  const presence = {
+    neighbours: () => neighbours,
+    own: { booting: () => options.booting === true },
+  };
   const runtime = createRuntime({
     vault: createVault(new Uint8Array(32), createSeededRandom(1)),
     ports: {
@@ -75,7 +84,7 @@ export async function createVoter(parts: {
       random: createSeededRandom(1),
       log: () => {},
     },
-    keyPair: parts.keyPair,
+    keyPair: options.keyPair,
     me: { name: who.name, id: who.id, publicKey: who.publicKey },
     identity: mockIdentity(who),
     settings: createSettings({}, { isNewborn: false }, { mesh: noMesh, log: () => {} }),
@@ -84,8 +93,8 @@ export async function createVoter(parts: {
   });
   clock.beforeNext(() => runtime.settled());
   for (const { name, id, publicKey } of knows) runtime.keyring.pin(name, id, publicKey);
-  // The uptime of an absent nara stays as it is while the time passes.
-  const believe = (name: string, { restarts, totalUptimeS, startTimeS }: Figures): void =>
+  // Restore each nara as OFFLINE, so that its uptime does not grow while time passes.
+  const believe = (name: string, { restarts, totalUptimeS, startTimeS }: CheckpointStats): void =>
     runtime.lives.restore(name, {
       ...unknownLife,
       online: "OFFLINE",
@@ -107,12 +116,12 @@ export async function createVoter(parts: {
     checkpoints: runtime.apiOf(checkpointsService),
     addCheckpoint(subject, { observation }) {
       const { payload } = newSyncEvent("checkpoint", startNs, {});
-      const as_of_time = startNs / 1_000_000_000n - rememberedAgoS;
-      const told = { ...payload, subject, observation, as_of_time };
-      const event = newSyncEvent("checkpoint", startNs, told);
+      const as_of_time = startNs / 1_000_000_000n - earlierCheckpointAgeS;
+      const earlier = { ...payload, subject, observation, as_of_time };
+      const event = newSyncEvent("checkpoint", startNs, earlier);
       const added = addEvent(runtime.ledger, event);
-      if (!added.ok) throw new Error(`not remembered: ${added.refusal}`);
-      believe(subject, toFigures({ observation }));
+      if (!added.ok) throw new Error(`not stored: ${added.error}`);
+      believe(subject, toStats({ observation }));
       return event.id;
     },
     async receive(topic, wire) {
@@ -126,17 +135,20 @@ export async function createVoter(parts: {
   };
 }
 
-/** The checkpoint service needs only these fields of a neighbour. */
+/** Builds a stub with only the fields of a neighbour that the checkpoint service reads. */
 const onlineNeighbour = (name: string): Neighbour =>
   ({ name, life: { online: "ONLINE" } }) as Neighbour;
 
-/** Looks at the clock each second, as presence does. Otherwise the time of a vote would count as a sleep. */
+/**
+ * Creates a service that checks the clock every second, as presence does. Otherwise the nara would
+ * mistake the wait before a vote for a suspension.
+ */
 const createListeningService = () =>
   builtInService({
     name: "listening",
     setup: (nara) => ({
       start() {
-        nara.every(() => 1000, nara.listening.gaps);
+        nara.every(() => 1000, nara.offlineTracker.intervals);
       },
     }),
   });

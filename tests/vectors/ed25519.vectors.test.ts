@@ -1,6 +1,6 @@
 /**
- * All implementations of the Crypto port must accept the same signatures as Go, even on an engine
- * that refuses points of small order (docs/explanation/ed25519.md).
+ * Every implementation of the Crypto port must accept exactly the same signatures as Go, even on an
+ * engine that rejects points of small order (docs/explanation/ed25519.md).
  */
 import { Point } from "@noble/ed25519";
 import { hexToBytes } from "@noble/hashes/utils.js";
@@ -18,12 +18,14 @@ const implementations: readonly Crypto[] = [
   noble,
   createNodeCrypto({ yieldToEventLoop: async () => {} }),
   createWebCrypto(subtle, noble),
-  createWebCrypto(refusingSmallOrder(), noble),
+  createWebCrypto(rejectingSmallOrder(), noble),
 ];
 
-const checkAll = (cases: readonly Ed25519Case[]) => testCases(cases, checkVerdict);
+const checkAll = (cases: readonly Ed25519Case[]) => testCases(cases, checkVerification);
 
-/** All lists of the file have the same form. Another folder may have more of them than ours. */
+/**
+ * All lists in the file have the same shape. A folder given in `VECTORS` may have additional lists.
+ */
 const lists = Object.entries(vectors("ed25519.json")).filter(([, data]) => Array.isArray(data));
 
 coverSections("ed25519.json", {
@@ -36,7 +38,7 @@ coverSections("ed25519.json", {
 describe("a key and an R of small order", () => {
   const cases = smallOrderCases();
 
-  test("the cases have all 14 encodings, and both results", () => {
+  test("the cases cover all 14 encodings and both results", () => {
     expect(new Set(cases.map(({ publicKeyHex }) => publicKeyHex)).size).toBe(14);
     expect(new Set(cases.map(({ go }) => go)).size).toBe(2);
   });
@@ -44,18 +46,20 @@ describe("a key and an R of small order", () => {
   checkAll(cases);
 });
 
-async function checkVerdict(vector: Ed25519Case): Promise<void> {
+async function checkVerification(vector: Ed25519Case): Promise<void> {
   const claim = {
     publicKey: hexToBytes(vector.publicKeyHex),
     message: hexToBytes(vector.messageHex),
     signature: hexToBytes(vector.signatureHex),
   };
-  const verdicts = await Promise.all(implementations.map((each) => each.verify([claim])));
-  expect(verdicts).toEqual(implementations.map(() => [vector.go]));
+  const results = await Promise.all(
+    implementations.map((implementation) => implementation.verify([claim])),
+  );
+  expect(results).toEqual(implementations.map(() => [vector.go]));
 }
 
-/** Simulates an engine that refuses keys and R of small order. */
-function refusingSmallOrder(): SubtleCrypto {
+/** Simulates a WebCrypto engine that rejects a key or an R of small order. */
+function rejectingSmallOrder(): SubtleCrypto {
   const isSmall = (encoding: Uint8Array) => {
     try {
       return Point.fromBytes(encoding, true).isSmallOrder();

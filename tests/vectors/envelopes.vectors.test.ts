@@ -1,10 +1,13 @@
-/** The reference's signed lists of events, and its old ledger requests. */
+/**
+ * Compares signed lists of events (zines, sync responses and imports) and legacy ledger requests
+ * with the Go reference.
+ */
 
 import { createHash } from "node:crypto";
 import { expect, test } from "vitest";
 import { maxFutureNs } from "../../src/nara/base/limits.ts";
-import type { Outcome } from "../../src/nara/base/outcome.ts";
 import type { SignatureClaim } from "../../src/nara/base/ports.ts";
+import type { Result } from "../../src/nara/base/result.ts";
 import { goString } from "../../src/nara/codec/go-format.ts";
 import { decodeGo, encodeGo } from "../../src/nara/codec/go-types.ts";
 import {
@@ -15,14 +18,13 @@ import {
   isSigned,
   newSyncEvent,
   type SyncEvent,
-  whyInvalid,
-  whyNotAccepted,
+  validateEvent,
+  validateIncomingEvent,
 } from "../../src/nara/events/sync-event.ts";
 import { isValidPeerName } from "../../src/nara/identity/names.ts";
 import { importClaim, readImportRequest } from "../../src/nara/mesh/endpoints/events-import.ts";
 import type { EventList } from "../../src/nara/sync/event-list.ts";
 import {
-  answerLedgerRequest,
   fromLegacy,
   type LegacyEvent,
   ledgerRequest,
@@ -33,6 +35,7 @@ import {
   readLedgerRequest,
   readLedgerResponse,
   toLegacy,
+  writeLedgerResponse,
 } from "../../src/nara/sync/legacy-ledger.ts";
 import {
   readSyncResponse,
@@ -42,7 +45,7 @@ import {
 import { readZine, zineClaim, zineEvents } from "../../src/nara/sync/zine.ts";
 import { runAtOnce, writeImportRequest, zineText } from "../../src/nara/testing/event-lists.ts";
 import { proofOf, signatureClaim } from "../support/reference-verification.ts";
-import { holds, keyPairOf, publicKeyOf, type Signer, seedOf } from "./signers.ts";
+import { isValidClaim, keyPairOf, publicKeyOf, type Signer, seedOf } from "./signers.ts";
 import { signBytes, signText } from "./signing.ts";
 import { coverSections, testCases, vectors } from "./support.ts";
 
@@ -75,7 +78,7 @@ interface MadeZineCase {
   readonly ledger: readonly string[];
   readonly me: string;
   readonly now: string;
-  /** Null: nothing to send. */
+  /** Null if there is nothing to send. */
   readonly json: string | null;
   readonly ids?: readonly string[];
 }
@@ -110,7 +113,7 @@ interface LegacyEventCase {
   readonly merged: number;
 }
 
-interface LegacyAnswerCase {
+interface LegacyResponseCase {
   readonly request: string;
   readonly response: string;
   readonly storedThere: readonly string[];
@@ -135,7 +138,7 @@ coverSections("envelopes.json", {
   importRequests: (cases: readonly ImportCase[]) => testCases(cases, checkImport),
   advisory: (cases: readonly AdvisoryCase[]) => testCases(cases, checkAdvisory),
   legacyEvents: (cases: readonly LegacyEventCase[]) => testCases(cases, checkLegacyEvent),
-  legacyAnswers: (cases: readonly LegacyAnswerCase[]) => testCases(cases, checkLegacyAnswer),
+  legacyAnswers: (cases: readonly LegacyResponseCase[]) => testCases(cases, checkLegacyResponse),
   legacyLedger: (events: readonly string[]) => {
     test("its events are decoded and encoded without changes", () => {
       expect(events.map((text) => encodeSyncEvent(eventOf(text)))).toEqual(events);
@@ -160,7 +163,8 @@ function checkSyncResponse(row: SyncResponseCase): void {
   checkSigned(row, syncResponseIn, syncResponseClaim);
   const signer = signerOf(row.signer);
   const isOfNow = response.atS === BigInt(row.now) / 1_000_000_000n;
-  // The reference encodes an empty list as null. We do not.
+  // The reference encodes an empty list as null and this port does not, so those encodings are not
+  // compared.
   if (signer === undefined || !row.verify || !isOfNow || (row.ids.length === 0 && !isNull(row))) {
     return;
   }
@@ -169,23 +173,26 @@ function checkSyncResponse(row: SyncResponseCase): void {
   expect(writeSyncResponse(page, author, BigInt(row.now))).toBe(row.json);
 }
 
-/** The signature is valid for the same lists and changes as in the reference. */
+/** Expects the signature to be valid for the same lists and alterations as in the reference. */
 function checkSigned<Whole extends EventList>(
   row: SignedCase,
-  reader: (source: string) => Outcome<Whole>,
+  reader: (source: string) => Result<Whole>,
   claimOf: (whole: Whole, publicKey: Uint8Array) => SignatureClaim | undefined,
 ): void {
   const publicKey = publicKeyOf(signerOf(row.signer));
   const claim = claimOf(read(reader, row.json), publicKey);
   if (claim !== undefined) expect(hex(claim.message)).toBe(row.digestHex);
-  expect(holds(claim)).toBe(row.verify);
+  expect(isValidClaim(claim)).toBe(row.verify);
   for (const { name, json, verify } of row.altered) {
     const key = keyFor(name, row);
-    expect(holds(claimOf(read(reader, json), key)), name).toBe(verify);
+    expect(isValidClaim(claimOf(read(reader, json), key)), name).toBe(verify);
   }
 }
 
-/** The signer's key, unless the name of the change names another one. */
+/**
+ * Returns the key to verify an alteration with: the signer's key, unless the alteration's name says
+ * otherwise.
+ */
 function keyFor(change: string, row: SignedCase): Uint8Array {
   if (change === "no key") return new Uint8Array();
   if (change !== "another's key") return publicKeyOf(signerOf(row.signer));
@@ -193,7 +200,8 @@ function keyFor(change: string, row: SignedCase): Uint8Array {
 }
 
 /**
- * We leave out events more than 60 s in the future, because others drop them too.
+ * Checks a generated zine. This port omits events more than 60 s in the future, because receivers
+ * would drop them.
  */
 function checkMadeZine(row: MadeZineCase): void {
   const now = BigInt(row.now);
@@ -226,9 +234,11 @@ function checkImport(row: ImportCase): void {
   expect(request.signature).toBe(row.signature);
   const claim = importClaim(request, publicKey, now);
   if (claim !== undefined) expect(hex(claim.message)).toBe(row.digestHex);
-  expect(holds(claim)).toBe(row.accepted);
+  expect(isValidClaim(claim)).toBe(row.accepted);
   for (const { name, json, accepted } of row.altered) {
-    expect(holds(importClaim(read(importRequestIn, json), publicKey, now)), name).toBe(accepted);
+    expect(isValidClaim(importClaim(read(importRequestIn, json), publicKey, now)), name).toBe(
+      accepted,
+    );
   }
   if (me === undefined || !row.accepted || isNull(row)) return;
   const atNs = request.atS * 1_000_000_000n;
@@ -236,71 +246,81 @@ function checkImport(row: ImportCase): void {
 }
 
 /**
- * The reference only counts failed checks and merges all events. We merge only events that their
- * actor signed and that have the right id. No event may cause an error.
+ * The reference only counts failed checks, and merges all events. This port merges only events that
+ * have the right id and their actor's signature. No event may cause an exception.
  */
 function checkAdvisory(row: AdvisoryCase): void {
   const event = eventOf(row.json);
   const me = signerOf(shared.importRequests?.[0]?.me ?? "");
   const lookup = (_: string, name: string) => (name === me?.name ? publicKeyOf(me) : undefined);
   const { claims, needed } = proofOf(event, lookup);
-  const isProven = claims.filter(holds).length >= needed;
+  const isProven = claims.filter(isValidClaim).length >= needed;
   expect(isProven).toBe(row.advisory === true && isSigned(event));
   if (isSigned(event) && event.emitter !== actorOf(event)) {
-    expect(whyNotAccepted(event, event.tsNs)).toBeDefined();
+    expect(validateIncomingEvent(event, event.tsNs)).toBeDefined();
   }
 }
 
 function checkLegacyEvent(row: LegacyEventCase): void {
-  const told = legacyOf(row.legacy);
-  expect(encodeGo(legacyEvent, told)).toBe(row.legacy);
-  expect(legacyText(told)).toBe(row.legacySignable);
-  expect(legacyId(told)).toBe(row.legacyId);
-  checkOldSignature(row, told);
+  const legacy = legacyOf(row.legacy);
+  expect(encodeGo(legacyEvent, legacy)).toBe(row.legacy);
+  expect(legacyText(legacy)).toBe(row.legacySignable);
+  expect(legacyId(legacy)).toBe(row.legacyId);
+  checkOldSignature(row, legacy);
 
-  const event = unsignedEventOf(told);
+  const event = unsignedEventOf(legacy);
   expect(encodeSyncEvent(event)).toBe(row.event);
   expect(event.id).toBe(row.eventId);
   expect(contentOf(event)).toBe(row.content);
-  expect(whyInvalid(event) === undefined).toBe(row.valid);
+  expect(validateEvent(event) === undefined).toBe(row.valid);
   expect(encodeGo(legacyEvent, toLegacy(event))).toBe(row.back);
 
-  const response = { From: "x", Events: [told] };
-  const taken = read(readLedgerResponse, encodeGo(ledgerResponse, response));
-  expect(taken.events).toHaveLength(row.merged);
-  expect(taken.events).toEqual(row.valid ? [withSignature(event, told)] : []);
+  const response = { From: "x", Events: [legacy] };
+  const decoded = read(readLedgerResponse, encodeGo(ledgerResponse, response));
+  expect(decoded.events).toHaveLength(row.merged);
+  expect(decoded.events).toEqual(row.valid ? [withSignature(event, legacy)] : []);
 }
 
-/** Old signatures cover another text, so they are never valid for our events. */
-function checkOldSignature(row: LegacyEventCase, told: LegacyEvent): void {
+/**
+ * Checks a legacy signature. It covers a different text, so it is never valid for the converted
+ * event.
+ */
+function checkOldSignature(row: LegacyEventCase, legacy: LegacyEvent): void {
   const signer = signerOf(row.legacySigner);
   const isSignersOwn =
-    signer !== undefined && told.Signature === signText(seedOf(signer), legacyText(told));
+    signer !== undefined && legacy.Signature === signText(seedOf(signer), legacyText(legacy));
   expect(isSignersOwn).toBe(row.legacyVerify);
-  const event = fromLegacy(told);
+  const event = fromLegacy(legacy);
   if (event.ok) {
-    expect(holds(signatureClaim(event.value, publicKeyOf(signer)))).toBe(false);
+    expect(isValidClaim(signatureClaim(event.value, publicKeyOf(signer)))).toBe(false);
   }
 }
 
-/** We add the actors' signatures (docs/reference/differences.md, Lists of events). */
-function checkLegacyAnswer(row: LegacyAnswerCase): void {
+/**
+ * Checks a legacy ledger response. This port adds the actors' signatures
+ * (docs/reference/differences.md, "Lists of events").
+ */
+function checkLegacyResponse(row: LegacyResponseCase): void {
   const ledger = (shared.legacyLedger ?? []).map(eventOf);
   const me = decodedAs(ledgerResponse, row.response).From;
   const request = readLedgerRequest(row.request);
-  const asker = decodedAs(ledgerRequest, row.request).From;
-  if (!isValidPeerName(asker)) {
-    // The name becomes part of a topic, so we drop requests of names that no topic can carry.
-    expect(request).toEqual({ ok: false, refusal: "bad_name" });
+  const requester = decodedAs(ledgerRequest, row.request).From;
+  if (!isValidPeerName(requester)) {
+    // The requester's name becomes part of a topic, so this port drops requests from names that are
+    // invalid in a topic.
+    expect(request).toEqual({ ok: false, error: "bad_name" });
     return;
   }
-  if (!request.ok) throw new Error(request.refusal);
-  expect(request.value.from).toBe(asker);
+  if (!request.ok) throw new Error(request.error);
+  expect(request.value.from).toBe(requester);
 
-  const answer = answerLedgerRequest(request.value, ledger, me);
-  const told = decodedAs(ledgerResponse, row.response).Events;
-  const signed = told?.map((one) => ({ ...one, Signature: actorsSignature(ledger, one.ID) }));
-  expect(answer).toBe(encodeGo(ledgerResponse, { From: me, Events: signed ?? null }));
+  const response = writeLedgerResponse(request.value, ledger, me);
+  const legacyEvents = decodedAs(ledgerResponse, row.response).Events;
+  const signed = legacyEvents?.map((legacy) => ({
+    ...legacy,
+    Signature: actorsSignature(ledger, legacy.ID),
+  }));
+  expect(response).toBe(encodeGo(ledgerResponse, { From: me, Events: signed ?? null }));
 
   const fromReference = read(readLedgerResponse, row.response);
   expect(fromReference.events.map(encodeSyncEvent)).toEqual(row.storedThere);
@@ -309,7 +329,7 @@ function checkLegacyAnswer(row: LegacyAnswerCase): void {
   const back = fromReference.events.filter(({ id }) => !known.has(id));
   expect(back).toHaveLength(row.mergedBackIntoSource);
 
-  const fromUs = read(readLedgerResponse, answer);
+  const fromUs = read(readLedgerResponse, response);
   expect(fromUs.events).toEqual(
     fromReference.events.map((event) => ({
       ...event,
@@ -324,13 +344,13 @@ function actorsSignature(ledger: readonly SyncEvent[], id: string): string {
   return event?.kind === "social" && event.emitter === event.payload.actor ? event.sig : "";
 }
 
-const unsignedEventOf = (told: LegacyEvent) =>
-  newSyncEvent("social", told.Timestamp, {
-    type: told.Type,
-    actor: told.Actor,
-    target: told.Target,
-    reason: told.Reason,
-    witness: told.Witness,
+const unsignedEventOf = (legacy: LegacyEvent) =>
+  newSyncEvent("social", legacy.Timestamp, {
+    type: legacy.Type,
+    actor: legacy.Actor,
+    target: legacy.Target,
+    reason: legacy.Reason,
+    witness: legacy.Witness,
   });
 
 const withSignature = (event: SyncEvent, { Actor, Signature }: LegacyEvent): SyncEvent =>
@@ -340,11 +360,11 @@ const legacyOf = (text: string): LegacyEvent => decodedAs(legacyEvent, text);
 
 function decodedAs<Value>(type: Parameters<typeof decodeGo<Value>>[0], text: string): Value {
   const decoded = decodeGo(type, text);
-  if (!decoded.ok) throw new Error(decoded.refusal);
+  if (!decoded.ok) throw new Error(decoded.error);
   return decoded.value;
 }
 
-/** The texts of the events in a zine. */
+/** Returns the encoded events of a zine. */
 function eventsIn(json: string): readonly string[] {
   return read(zineIn, json).events.map(encodeSyncEvent);
 }
@@ -356,15 +376,15 @@ const zineIn = (json: string) => runAtOnce(readZine(json));
 const syncResponseIn = (json: string) => runAtOnce(readSyncResponse(json));
 const importRequestIn = (json: string) => runAtOnce(readImportRequest(json));
 
-function read<Whole>(reader: (source: string) => Outcome<Whole>, json: string): Whole {
-  const outcome = reader(json);
-  if (!outcome.ok) throw new Error(outcome.refusal);
-  return outcome.value;
+function read<Whole>(reader: (source: string) => Result<Whole>, json: string): Whole {
+  const result = reader(json);
+  if (!result.ok) throw new Error(result.error);
+  return result.value;
 }
 
 function eventOf(text: string): SyncEvent {
   const decoded = decodeSyncEvent(text);
-  if (!decoded.ok) throw new Error(decoded.refusal);
+  if (!decoded.ok) throw new Error(decoded.error);
   return decoded.value;
 }
 

@@ -1,13 +1,11 @@
-/**
- * Compares gossip events with the reference: encoding, ids, signatures, and which ones are valid.
- */
+/** Compares gossip events with the Go reference: encoding, ids, signatures and validation. */
 
 import { createHash, createPublicKey, verify } from "node:crypto";
 import { base58 } from "@scure/base";
 import { expect, test } from "vitest";
 import { createNobleCrypto } from "../../src/adapters/crypto/noble-crypto.ts";
-import type { Outcome } from "../../src/nara/base/outcome.ts";
 import type { KeyPair, SignatureClaim } from "../../src/nara/base/ports.ts";
+import type { Result } from "../../src/nara/base/result.ts";
 import { decodeBase64 } from "../../src/nara/codec/base64.ts";
 import { decodeGo, decodeGoStream, encodeGo, type GoType } from "../../src/nara/codec/go-types.ts";
 import type { JsonLimits } from "../../src/nara/codec/json-reader.ts";
@@ -27,8 +25,8 @@ import {
   signedDigest,
   signSyncEvent,
   targetOf,
+  validateEvent,
   type WireEvent,
-  whyInvalid,
   wireEvent,
 } from "../../src/nara/events/sync-event.ts";
 import { createLedger } from "../../src/nara/ledger/ledger.ts";
@@ -105,7 +103,7 @@ const keysBy = (field: "id" | "name") =>
 const [byId, byName] = [keysBy("id"), keysBy("name")];
 const lookup: KeyLookup = (id, name) => byId.get(id) ?? byName.get(name);
 
-/** Go limits only the depth. Our other limits have their own tests. */
+/** Go limits only the nesting depth. This port's other limits have their own tests. */
 const goLimits: JsonLimits = {
   size: Number.POSITIVE_INFINITY,
   depth: 10_000,
@@ -121,7 +119,7 @@ coverSections("events.json", {
   signatures: (cases: readonly GossipEventCase[]) => testCases(cases, checkEvent),
   decode: (cases: readonly DecodeCase[]) => testCases(cases, checkDecode),
   signers: (all: readonly EventSigner[]) => {
-    test("their public keys come from their souls", () => {
+    test("each public key is derived from its soul", () => {
       for (const { soul, publicKey } of all) {
         expect(keyPairOf(soul).publicKey).toEqual(decodeBase64(publicKey));
       }
@@ -131,17 +129,17 @@ coverSections("events.json", {
 
 function checkEvent(row: GossipEventCase): void {
   const wire = decodeGo(wireEvent, row.json, goLimits);
-  if (!wire.ok) throw new Error(wire.refusal);
+  if (!wire.ok) throw new Error(wire.error);
   expect(encodeGo(wireEvent, wire.value)).toBe(row.json);
   expectRow(row, { id: wire.value.id, ts: String(wire.value.ts) });
 
-  const outcome = decodeSyncEvent(row.json, goLimits);
-  if (outcome.ok) checkMeaning(row, outcome.value);
-  else checkMeaningless(row);
+  const result = decodeSyncEvent(row.json, goLimits);
+  if (result.ok) checkDecoded(row, result.value);
+  else checkUndecodable(row);
 }
 
-/** Compares all results that this row has. */
-function checkMeaning(row: GossipEventCase, event: SyncEvent): void {
+/** Compares every result that the row records for a decoded event. */
+function checkDecoded(row: GossipEventCase, event: SyncEvent): void {
   const known = row.signer == null ? undefined : lookup("", row.signer);
   const isStranger = row.signer != null && known === undefined;
   expectRow(row, {
@@ -152,10 +150,10 @@ function checkMeaning(row: GossipEventCase, event: SyncEvent): void {
     actor: actorOf(event),
     target: targetOf(event),
     signed: isSigned(event),
-    valid: whyInvalid(event) === undefined,
+    valid: validateEvent(event) === undefined,
     alwaysIn: isAlwaysSampled(event),
     prunePrior: priorityOf(event),
-    verify: holds(event),
+    verify: isProven(event),
     // The vectors do not have the keys of unknown signers, so these signatures cannot be checked.
     ...(isStranger ? {} : { verifyWithKey: isValid(signatureClaim(event, known)) }),
   });
@@ -163,7 +161,10 @@ function checkMeaning(row: GossipEventCase, event: SyncEvent): void {
   if (row.votes !== undefined) checkVotes(row, event);
 }
 
-/** The reference accepts any id. src/nara/trust/gate.test.ts shows that we accept only the right one. */
+/**
+ * The reference stores an event with any id. This port accepts only the right one, which the tests
+ * in src/nara/trust cover, so the id is recomputed here.
+ */
 function checkStored(stored: OrPanic<boolean>, event: SyncEvent): void {
   const id = eventId(event);
   expect(addEvent(createLedger({ capacity: 100 }), { ...event, id }).ok).toBe(stored);
@@ -185,8 +186,8 @@ function checkVotes(row: GossipEventCase, event: SyncEvent): void {
   expect(overHash).toHaveLength(row.votesOverContentHash);
 }
 
-/** If we cannot decode an event, the reference must crash on it or refuse to store it. */
-function checkMeaningless(row: GossipEventCase): void {
+/** If this port cannot decode an event, the reference must panic on it or reject it. */
+function checkUndecodable(row: GossipEventCase): void {
   expect(row.valid === false || row.valid === "panic").toBe(true);
   expect(row.stored !== true && row.verify !== true).toBe(true);
 }
@@ -194,7 +195,7 @@ function checkMeaningless(row: GossipEventCase): void {
 function checkConstructed(row: GossipEventCase): void {
   checkEvent(row);
   const wanted = decodeSyncEvent(row.json, goLimits);
-  if (!wanted.ok) throw new Error(wanted.refusal);
+  if (!wanted.ok) throw new Error(wanted.error);
   const { kind, payload, emitter } = wanted.value;
   const event = newSyncEvent(kind, BigInt(row.now ?? ""), payload);
   const signer = signers.find(({ name }) => name === emitter);
@@ -226,21 +227,21 @@ function checkDecode(row: DecodeCase): void {
   if (row.target === "event") checkDecodedEvent(row, fromWire(stream.value as WireEvent));
 }
 
-function checkDecodedEvent(row: DecodeCase, outcome: Outcome<SyncEvent, string>): void {
-  if (!outcome.ok) {
+function checkDecodedEvent(row: DecodeCase, result: Result<SyncEvent, string>): void {
+  if (!result.ok) {
     expect(row.valid === false || row.valid === "panic").toBe(true);
     return;
   }
-  const event = outcome.value;
-  expectRow(row, { idRecomputed: eventId(event), valid: whyInvalid(event) === undefined });
+  const event = result.value;
+  expectRow(row, { idRecomputed: eventId(event), valid: validateEvent(event) === undefined });
   if (row.stored !== undefined) checkStored(row.stored, event);
 }
 
-/** Compares the values that the row has. */
+/** Compares `actual` with the row, ignoring the keys that the row does not have. */
 function expectRow(row: object, actual: { readonly [key: string]: unknown }): void {
-  const told = Object.keys(actual).filter((key) => key in row);
+  const recordedKeys = Object.keys(actual).filter((key) => key in row);
   const pick = (from: object) =>
-    Object.fromEntries(told.map((key) => [key, (from as Record<string, unknown>)[key]]));
+    Object.fromEntries(recordedKeys.map((key) => [key, (from as Record<string, unknown>)[key]]));
   expect(pick(actual)).toEqual(pick(row));
 }
 
@@ -249,7 +250,7 @@ function keyPairOf(soul: string): KeyPair {
   return createNobleCrypto().keyPair(seed);
 }
 
-function holds(event: SyncEvent): boolean {
+function isProven(event: SyncEvent): boolean {
   const { claims, needed } = proofOf(event, lookup);
   return claims.filter(isValid).length >= needed;
 }

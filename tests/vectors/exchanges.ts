@@ -1,9 +1,9 @@
-/** Shared by the tests of recorded HTTP requests. */
+/** Helpers for the tests of recorded HTTP exchanges. */
 
-/** A recorded request of one nara to another, and its answer. */
+/** A recorded request from one nara to another, and its response. */
 export interface HttpExchange {
   readonly type: "exchange";
-  /** The server's wall clock, ms. */
+  /** The responding nara's wall clock, in Unix ms. */
   readonly at: number;
   readonly server: string;
   readonly method: string;
@@ -16,7 +16,10 @@ export interface HttpExchange {
   readonly response_body: string;
 }
 
-/** Parses JSON. Times in nanoseconds become text, because a double cannot hold them. */
+/**
+ * Parses a JSON object, or returns `{}`. Nanosecond timestamps become strings, because a double
+ * cannot represent them exactly.
+ */
 export function jsonOf(text: string): { readonly [key: string]: unknown } {
   try {
     const read: unknown = JSON.parse(text.replace(/"ts": ?(\d{16,})/g, '"ts":"$1"'));
@@ -26,7 +29,7 @@ export function jsonOf(text: string): { readonly [key: string]: unknown } {
   }
 }
 
-/** A clock that stands still at `nowNs`, and on which waiting takes no time. */
+/** Returns a clock that is frozen at `nowNs`, and whose timers fire immediately. */
 export const stoppedAt = (nowNs: bigint) => ({
   nowNs: () => nowNs,
   monotonicMs: () => Number(nowNs / 1_000_000n),

@@ -1,6 +1,6 @@
 /**
- * Reads the golden vectors. `VECTORS=<folder>` selects another folder, with other cases under the
- * same file names.
+ * Reads the golden vectors. `VECTORS=<folder>` selects another folder, which has different cases
+ * under the same file names.
  */
 import { existsSync, readdirSync, readFileSync, statSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
@@ -8,13 +8,17 @@ import { fileURLToPath } from "node:url";
 
 export type Sections = { readonly [section: string]: unknown };
 
-/** The vectors that belong to this repository. */
+/** The folder of the vectors that belong to this repository. */
 export const ownVectorsFolder = dirname(fileURLToPath(import.meta.url));
 
-/** The folder in `VECTORS`, or this one. @throws if it has no vectors. */
+/**
+ * Returns the folder in `VECTORS`, or the repository's own folder.
+ *
+ * @throws if the folder does not exist or has no vectors.
+ */
 export function vectorsFolder(): string {
-  const asked = process.env.VECTORS;
-  const folder = asked === undefined || asked === "" ? ownVectorsFolder : resolve(asked);
+  const override = process.env.VECTORS;
+  const folder = override === undefined || override === "" ? ownVectorsFolder : resolve(override);
   if (!existsSync(folder) || !statSync(folder).isDirectory()) {
     throw new Error(`VECTORS is not a folder: ${folder}`);
   }
@@ -25,8 +29,9 @@ export function vectorsFolder(): string {
 }
 
 /**
- * The top-level values of a file. Empty if the file is missing. A file with a list has the section
- * `cases`. A `.jsonl` file has the section `lines`, with its unparsed lines.
+ * Returns the sections of a file, which are its top-level values, or `{}` if the file is missing. A
+ * file that holds an array has the single section `cases`. A `.jsonl` file has the single section
+ * `lines`, with its unparsed lines.
  */
 export function readVectors(folder: string, fileName: string): Sections {
   const path = join(folder, fileName);
@@ -41,7 +46,7 @@ export function readVectors(folder: string, fileName: string): Sections {
   return Array.isArray(parsed) ? { cases: parsed } : (parsed as Sections);
 }
 
-/** The number of cases in a section: the items of a list or the keys of an object. */
+/** Returns the number of cases in a section: the items of an array or the keys of an object. */
 export function caseCount(data: unknown): number {
   return typeof data === "object" && data !== null ? Object.keys(data).length : 0;
 }

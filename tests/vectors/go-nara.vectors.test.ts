@@ -1,7 +1,10 @@
-/** The pure rules of the model of a Go nara (tests/support/go-nara) against the results of the reference. */
+/**
+ * Checks the pure functions of the Go nara model (tests/support/go-nara) against results recorded
+ * from the reference implementation.
+ */
 import { expect } from "vitest";
 import { decodeSyncEvent } from "../../src/nara/events/sync-event.ts";
-import { approves, findConsensus, type GoFigures } from "../support/go-nara/checkpoints.ts";
+import { approves, findConsensus, type GoStats } from "../support/go-nara/checkpoints.ts";
 import { createGoLedger, type GoLedger, trimmedMean } from "../support/go-nara/ledger.ts";
 import { coverSections, testCases } from "./support.ts";
 
@@ -10,7 +13,7 @@ interface LedgerVector {
   readonly capacity: number;
   readonly now: string;
   readonly events: readonly string[] | null;
-  /** `e` and `es` are indexes of events. */
+  /** The operations to replay. `e` and `es` are indexes into `events`. */
   readonly ops: readonly { readonly op: string; readonly e?: number; readonly es?: number[] }[];
   readonly stored: readonly string[] | null;
 }
@@ -27,7 +30,11 @@ interface Claim {
 
 const modelledOps = ["add", "dedup", "merge", "wait", "run", "read"];
 
-/** The model has no capacity, filters, removal, gossip-only timeout or cutoff for `r2d2`, and fills in no ids. */
+/**
+ * Returns whether a vector uses only modelled features. The model has no capacity limit, filters,
+ * removal or gossip-only timeout. It also does not fill in missing ids, or apply the reference's
+ * special case for the nara `r2d2`.
+ */
 const isModelled = ({ capacity, events, ops }: LedgerVector): boolean =>
   capacity >= (events?.length ?? 0) &&
   ops.every(({ op }) => modelledOps.includes(op)) &&
@@ -54,7 +61,7 @@ const ledgerCases =
       check(vector, replay(vector), BigInt(vector.now)),
     );
 
-const figuresIn = (json: { readonly [Field in keyof GoFigures]?: number }): GoFigures => ({
+const statsIn = (json: { readonly [Field in keyof GoStats]?: number }): GoStats => ({
   restarts: BigInt(json.restarts ?? 0),
   total_uptime: BigInt(json.total_uptime ?? 0),
   start_time: BigInt(json.start_time ?? 0),
@@ -67,8 +74,8 @@ coverSections("ledger.json", {
     }
   >(({ about }, ledger, nowNs) => {
     for (const [name, { restarts, uptime, firstSeen, checkpoint }] of Object.entries(about)) {
-      const expected = figuresIn({ restarts, total_uptime: uptime, start_time: firstSeen });
-      expect(ledger.figuresOf(name, nowNs), name).toEqual(expected);
+      const expected = statsIn({ restarts, total_uptime: uptime, start_time: firstSeen });
+      expect(ledger.statsOf(name, nowNs), name).toEqual(expected);
       expect(ledger.latestCheckpoint(name)?.id ?? "", name).toBe(checkpoint);
     }
   }),
@@ -77,7 +84,8 @@ coverSections("ledger.json", {
 coverSections("projections.json", {
   online: ledgerCases<LedgerVector & { statuses: ByName<{ status: string }> }>(
     ({ ops, statuses }, ledger, nowNs) => {
-      // The model's projection is always up to date, and the reference's only after a run.
+      // Skip cases that end with an unprocessed event. The model updates its projection
+      // immediately, but the reference only on a "run" operation.
       if (ops.findLast(({ op }) => op === "add" || op === "run")?.op === "add") return;
       for (const [name, { status }] of Object.entries(statuses))
         expect(ledger.statusOf(name, nowNs), name).toBe(status);
@@ -95,7 +103,7 @@ coverSections("projections.json", {
   }),
   uptimes: ledgerCases<LedgerVector & { subject: string; uptime: number }>(
     ({ subject, uptime }, ledger, nowNs) =>
-      expect(Number(ledger.figuresOf(subject, nowNs).total_uptime)).toBe(uptime),
+      expect(Number(ledger.statsOf(subject, nowNs).total_uptime)).toBe(uptime),
   ),
 });
 
@@ -115,22 +123,22 @@ coverSections("checkpoints.json", {
           approved !== undefined && JSON.parse(proposal).subject === "subject",
       ),
       ({ proposal, ownValues, approved }) => {
-        const proposed = figuresIn(JSON.parse(proposal).observation);
-        expect(approves(proposed, figuresIn(JSON.parse(ownValues)))).toBe(approved);
+        const proposed = statsIn(JSON.parse(proposal).observation);
+        expect(approves(proposed, statsIn(JSON.parse(ownValues)))).toBe(approved);
       },
     ),
 
   consensus: (cases: readonly { proposal: Claim; votes: Claim[] | null; checkpoint?: string }[]) =>
     testCases(cases, ({ proposal, votes, checkpoint }) => {
       const toClaim = ({ restarts, uptime, start, reference, approved }: Claim) => ({
-        observation: figuresIn({ restarts, total_uptime: uptime, start_time: start }),
+        observation: statsIn({ restarts, total_uptime: uptime, start_time: start }),
         last_seen_checkpoint_id: reference,
         approved,
       });
       const claim = findConsensus(toClaim(proposal), (votes ?? []).map(toClaim))?.claim;
       const expected = checkpoint && JSON.parse(checkpoint);
       expect(claim && [claim.observation, claim.last_seen_checkpoint_id]).toEqual(
-        expected && [figuresIn(expected.observation), expected.previous_checkpoint_id ?? ""],
+        expected && [statsIn(expected.observation), expected.previous_checkpoint_id ?? ""],
       );
     }),
 });

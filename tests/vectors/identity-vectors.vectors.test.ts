@@ -1,4 +1,7 @@
-/** Compares identities, looks and encodings with the reference (docs/reference/protocol/identity.md). */
+/**
+ * Compares identities, appearances and encodings with the Go reference
+ * (docs/reference/protocol/identity.md).
+ */
 import { sha256 } from "@noble/hashes/sha2.js";
 import { bytesToHex, hexToBytes } from "@noble/hashes/utils.js";
 import { expect } from "vitest";
@@ -174,7 +177,10 @@ function checkSoul(vector: SoulVector): void {
   }
 }
 
-/** Splits the signed text into its parts. Our text of the same parts must be equal. */
+/**
+ * Splits the recorded attestation text into its fields, and expects formatting them to reproduce
+ * the text.
+ */
 function checkAttestation(vector: AttestationVector): void {
   const parts = /^attestation:v(-?\d+):([^:]*):([^:]*):(-?\d+):(-?\d+):(-?\d+):(-?\d+)(?::(.*))?$/s;
   const [
@@ -210,7 +216,7 @@ function checkAttestation(vector: AttestationVector): void {
 
 function checkHop(vector: HopVector): void {
   const read = parseJson(vector.signedJSON);
-  if (!read.ok) throw new Error(read.refusal);
+  if (!read.ok) throw new Error(read.error);
   const { id, message, originator, previous_hops } = read.value as JsonObject as GoJsonStruct;
   if (typeof originator !== "string") throw new Error("a postcard without an originator");
   const current_nara = vector.currentNara;
@@ -228,7 +234,7 @@ function checkMessage(vector: MessageVector): void {
   const envelope = runtimeMessage({ [version]: payloadOf(kind) });
   const decoded = envelope.decode(vector.wireJSON, { topic: "", atNs: 0n });
   if (!decoded.ok) {
-    throw new Error(decoded.refusal);
+    throw new Error(decoded.error);
   }
   const { message, signedBytes } = decoded.value;
   expect(message.id).toBe(vector.id);
@@ -249,7 +255,7 @@ function checkStatus(vector: StatusVector): void {
   expect(signText(seedOfId(id), vector.sampleJSON)).toBe(vector.sampleSignatureByAlice);
 }
 
-/** Seeds of the naras in this file. */
+/** Returns the key seed of a nara in the vector file. */
 const seedOf = (name: string): Uint8Array => seedWhere("name", name);
 const seedOfId = (id: string): Uint8Array => seedWhere("id", id);
 

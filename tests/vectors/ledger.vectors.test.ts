@@ -1,7 +1,8 @@
 /**
- * Replays the reference's ledger operations on our ledger. Results must equal the recorded ones, until one of
- * our own rules may apply (docs/reference/differences.md, Ledger). After that, only invariants are checked.
- * src/nara/ledger/ledger-differences.test.ts covers those rules.
+ * Replays the Go reference's ledger operations on this port's ledger. The results must equal the
+ * recorded ones until one of this port's own rules may apply (docs/reference/differences.md,
+ * "Ledger"). After that, only invariants are checked. src/nara/ledger/ledger-differences.test.ts
+ * covers those rules.
  */
 import { expect } from "vitest";
 import {
@@ -13,14 +14,14 @@ import {
   priorityOf,
   type SyncEvent,
   targetOf,
-  whyInvalid,
+  validateEvent,
 } from "../../src/nara/events/sync-event.ts";
 import { createLedger, type Ledger } from "../../src/nara/ledger/ledger.ts";
 import { type FactReader, latestCheckpointOf } from "../../src/nara/ledger/queries.ts";
 import { eventPage, eventSlice, recentEvents } from "../../src/nara/sync/sync-request.ts";
 import { addEvent } from "../../src/nara/testing/add-event.ts";
-import { createSubjectLimiter, observationLimits } from "../../src/nara/trust/intake.ts";
-import { isImportantEnough, keepsSocial } from "../../src/nara/trust/personality-filter.ts";
+import { createSubjectLimiter, observationLimits } from "../../src/nara/trust/ingestion.ts";
+import { isImportantEnough, storesSocial } from "../../src/nara/trust/personality-filter.ts";
 import { coverSections, testCases } from "./support.ts";
 
 // ── Shapes ──────────────────────────────────────────────────────────────────────────────────────
@@ -29,7 +30,8 @@ import { coverSections, testCases } from "./support.ts";
 type PersonalityTuple = readonly [number, number, number];
 
 /**
- * `e` and `es` are indexes of events, `r` is the result, and `n` the count afterwards.
+ * A recorded operation. `e` and `es` are indexes of events, `r` is the result, and `n` is the
+ * number of events afterwards.
  */
 type LedgerOperation =
   | ({ readonly op: "add" | "dedup" | "limited"; readonly e: number } & AddResult & StateAfter)
@@ -53,7 +55,7 @@ interface StateAfter {
   readonly n: number;
 }
 
-interface QueryAnswer {
+interface QueryResult {
   readonly services: readonly string[] | null;
   readonly subjects: readonly string[] | null;
   /** Indexes of stored events. */
@@ -61,27 +63,27 @@ interface QueryAnswer {
 }
 
 type SyncQuery =
-  | (QueryAnswer & {
+  | (QueryResult & {
       readonly kind: "slice";
       readonly since: string;
       readonly index: number;
       readonly total: number;
       readonly max: number;
     })
-  | (QueryAnswer & {
+  | (QueryResult & {
       readonly kind: "page";
       readonly cursor: string;
       readonly size: number;
       readonly next: string;
     })
-  | (QueryAnswer & { readonly kind: "recent"; readonly limit: number });
+  | (QueryResult & { readonly kind: "recent"; readonly limit: number });
 
 interface LedgerCase {
   readonly name: string;
   readonly capacity: number;
   readonly events: readonly string[] | null;
   readonly ops: readonly LedgerOperation[];
-  /** Ids in the order of the ledger. */
+  /** The ids of the stored events, in ledger order. */
   readonly stored: readonly string[] | null;
   readonly critical: number;
   readonly countsByService: { readonly [svc: string]: number };
@@ -110,8 +112,8 @@ function checkOperations(vector: LedgerCase): void {
     if (event === undefined) return false;
     if (mayDiffer(ledger, event)) isComparable = false;
     const added = addEvent(ledger, event);
-    // The reference accepts an event that it evicts at once.
-    return added.ok || added.refusal === "ledger_full";
+    // The reference reports success even for an event that it evicts immediately.
+    return added.ok || added.error === "ledger_full";
   };
   const apply = (op: Exclude<LedgerOperation, { op: "know" | "wait" }>) => {
     if (op.op === "prune") return undefined;
@@ -130,7 +132,8 @@ function checkOperations(vector: LedgerCase): void {
     if (op.op === "know" || op.op === "wait") continue;
     const isShielded = op.n === vector.capacity && hasCriticalAboutStranger(ledger, isKnown);
     const result = apply(op);
-    // Our naras report only what is missing, so their own observations need no comparison by content.
+    // This port reports only observations that are missing, so it does not deduplicate its own by
+    // content.
     const isOwnDuplicate = op.op === "dedup" && !op.r;
     const removesNobody = op.op === "remove" && op.name === "";
     if (op.n > vector.capacity || isShielded || isOwnDuplicate || removesNobody)
@@ -145,33 +148,37 @@ function checkOperations(vector: LedgerCase): void {
 
   checkIndexes(vector, ledger);
   if (!isComparable) return;
-  // The reference sorts its events when it prunes. We keep the order of arrival.
+  // The reference sorts its events when it prunes, while this port keeps the order of arrival.
   expect(ids(ledger.events()).toSorted()).toEqual((vector.stored ?? []).toSorted());
   expect(ledger.criticalCount()).toBe(vector.critical);
   expect(Object.fromEntries(ledger.countsByKind())).toEqual(vector.countsByService);
 }
 
-/** Whether one of our own rules may apply to this event. */
+/** Returns whether one of this port's own rules may apply to the event. */
 function mayDiffer(ledger: Ledger, event: SyncEvent): boolean {
   if (event.id !== eventId(event)) return true;
   const stored = ledger.events().find(({ id }) => id === event.id);
   if (stored !== undefined && isSigned(event) && !isSigned(stored)) return true;
   if (event.kind === "ping") {
-    // We share the five slots of a target among its observers.
+    // This port shares the five ping slots of a target among its observers.
     const pings = ledger.targeting("ping", event.payload.target);
     return pings.length >= 5 && pings.some((ping) => actorOf(ping) !== actorOf(event));
   }
   if (event.kind !== "observation") return false;
-  // In a full pair, we keep the first-seen, and evict nothing for an event that is rejected.
+  // When an observer has the maximum number of observations about a subject, this port keeps the
+  // first-seen observation, and evicts nothing for a rejected event.
   const pair = ledger
     .targeting("observation", event.payload.subject)
     .filter((other) => actorOf(other) === actorOf(event));
-  const isRejected = stored !== undefined || whyInvalid(event) !== undefined;
+  const isRejected = stored !== undefined || validateEvent(event) !== undefined;
   const hasFirstSeen = pair.some(({ payload }) => payload.type === "first-seen");
   return pair.length >= 20 && (isRejected || hasFirstSeen);
 }
 
-/** The reference stops pruning at such an event. We evict it. */
+/**
+ * Detects a critical event about an unknown nara. The reference stops pruning at such an event,
+ * while this port evicts it.
+ */
 const hasCriticalAboutStranger = (ledger: Ledger, isKnown: (name: string) => boolean): boolean =>
   ledger.events().some((event) => priorityOf(event) === 0 && !mentionsOf(event).every(isKnown));
 
@@ -186,14 +193,14 @@ const personality = ([agreeableness, sociability, chill]: PersonalityTuple): Per
 const passes = (filter: string, nature: Personality, event: SyncEvent): boolean =>
   filter === "importance"
     ? isImportantEnough(nature, event)
-    : event.kind !== "social" || keepsSocial(nature, event.payload.type, event.payload.reason);
+    : event.kind !== "social" || storesSocial(nature, event.payload.type, event.payload.reason);
 
 // ── Queries ─────────────────────────────────────────────────────────────────────────────────────
 
-/** Runs our queries on the events that the reference had stored, and compares them with its results. */
+/** Runs this port's queries on the events that the reference stored, and compares the results. */
 function checkQueries(vector: LedgerCase): void {
   const events = (vector.events ?? []).map(parsed);
-  // Several events can share an id. The reference has the copy that it accepted last.
+  // Several events can share an id, and the reference stores the copy that it accepted last.
   const acceptedIndexes = vector.ops.flatMap((op) => ("e" in op && op.r ? op.e : [])).reverse();
   const mergedIndexes = vector.ops.flatMap((op) => ("es" in op ? op.es : []));
   const candidates = [...acceptedIndexes, ...mergedIndexes].flatMap((index) => events[index] ?? []);
@@ -209,31 +216,31 @@ function checkQueries(vector: LedgerCase): void {
     expect(indexesOf(runQuery(stored, query)), query.kind).toEqual(query.r);
 }
 
-function runQuery(stored: readonly SyncEvent[], question: SyncQuery): readonly SyncEvent[] {
-  /** In the reference 0 means no limit. Our functions always have one. */
-  const size = (most: number): number => (most > 0 ? most : stored.length + 1);
-  switch (question.kind) {
+function runQuery(stored: readonly SyncEvent[], query: SyncQuery): readonly SyncEvent[] {
+  /** In the reference, 0 means no limit. This port's functions always need a limit. */
+  const size = (limit: number): number => (limit > 0 ? limit : stored.length + 1);
+  switch (query.kind) {
     case "slice": {
-      const { since, index, total, max } = question;
+      const { since, index, total, max } = query;
       // The reference returns all events for an invalid slice, but it never requests one.
-      const isOne = index >= 0 && index < total;
+      const isValidSlice = index >= 0 && index < total;
       const sinceNs = BigInt(since);
-      const slice = isOne
+      const slice = isValidSlice
         ? { sinceNs, index: BigInt(index), total: BigInt(total) }
         : { sinceNs, index: 0n, total: 1n };
-      return eventSlice(stored, { ...slice, maxEvents: size(max) }, question);
+      return eventSlice(stored, { ...slice, maxEvents: size(max) }, query);
     }
     case "page": {
-      const page = eventPage(stored, question.cursor, size(question.size), question);
-      expect(page.nextCursor).toBe(question.next);
+      const page = eventPage(stored, query.cursor, size(query.size), query);
+      expect(page.nextCursor).toBe(query.next);
       return page.events;
     }
     case "recent":
-      return recentEvents(stored, size(question.limit), question);
+      return recentEvents(stored, size(query.limit), query);
   }
 }
 
-/** The indexes of our ledger must give the same results as a search through all events. */
+/** Expects the ledger's indexes to give the same results as a linear search. */
 function checkIndexes(vector: LedgerCase, ledger: Ledger): void {
   const stored = ledger.events();
   const reader = readerOf(stored);
@@ -258,22 +265,25 @@ const readerOf = (stored: readonly SyncEvent[]): FactReader => ({
   ofKind: (kind) => stored.filter((event) => event.kind === kind) as never,
   targeting: (kind, name) =>
     stored.filter((event) => event.kind === kind && targetOf(event) === name) as never,
-  newest: (most, wanted = () => true) =>
+  newest: (limit, wanted = () => true) =>
     stored
-      .toSorted((one, other) => byTime(other, one))
+      .toSorted((a, b) => byTime(b, a))
       .filter(wanted)
-      .slice(0, most),
+      .slice(0, limit),
 });
 
-const byTime = (one: SyncEvent, other: SyncEvent): number =>
-  one.tsNs < other.tsNs ? -1 : one.tsNs > other.tsNs ? 1 : 0;
+const byTime = (a: SyncEvent, b: SyncEvent): number =>
+  a.tsNs < b.tsNs ? -1 : a.tsNs > b.tsNs ? 1 : 0;
 
 const isAbout = (event: SyncEvent, name: string): boolean =>
   [actorOf(event), targetOf(event)].includes(name);
 
 const ids = (events: readonly SyncEvent[]): readonly string[] => events.map(({ id }) => id);
 
-/** Undefined for events that no ledger accepts: with an unknown service or without a payload. */
+/**
+ * Decodes an event. Returns undefined if its service is unknown or it has no payload, as no ledger
+ * accepts it then.
+ */
 function parsed(text: string): SyncEvent | undefined {
   const decoded = decodeSyncEvent(text);
   return decoded.ok ? decoded.value : undefined;

@@ -1,6 +1,6 @@
 /**
- * Compares looks, barrios, memory modes and buzz with the reference (docs/reference/protocol/identity.md
- * §4–§7, docs/reference/protocol/presence-and-life.md §4).
+ * Compares appearances, barrios, memory modes and buzz with the Go reference
+ * (docs/reference/protocol/identity.md §4–§7, docs/reference/protocol/presence-and-life.md §4).
  */
 import { expect } from "vitest";
 import { auraOf } from "../../src/nara/identity/aura.ts";
@@ -184,7 +184,8 @@ coverSections("life.json", {
 
   memory: (cases: readonly MemoryVector[]) =>
     testCases(cases, ({ budget, mode, mb, events, backgroundSync }) => {
-      // The other rows have texts that people type. Ours choose from a list.
+      // Rows without a budget test the reference's parsing of a typed mode. This port offers a
+      // fixed list, so the parsed mode is used.
       const chosen = budget === undefined ? mode : memoryModeForRam(budget);
       expect(memoryProfile(chosen)).toEqual({
         mode,

@@ -1,12 +1,12 @@
 /**
- * Recorded HTTP between naras of the reference. All signatures must be valid for us, and our nara
- * must give the same answers. It first gets the knowledge that the recorded answer shows. Random
- * values are not compared, only the rules for them.
+ * Replays recorded HTTP exchanges between naras of the Go reference. This port must accept all
+ * signatures and give the same responses. Before each request, the nara under test gets the state
+ * that the recorded response implies. Random choices are checked only against their rules.
  */
 import { expect, test } from "vitest";
 import { createNobleCrypto } from "../../src/adapters/crypto/noble-crypto.ts";
-import { accept, refuse } from "../../src/nara/base/outcome.ts";
 import type { MeshResponse } from "../../src/nara/base/ports.ts";
+import { err, ok } from "../../src/nara/base/result.ts";
 import { utf8 } from "../../src/nara/codec/utf8.ts";
 import { decodeSyncEvent, type SyncEvent } from "../../src/nara/events/sync-event.ts";
 import type { Coordinate } from "../../src/nara/identity/barrio.ts";
@@ -27,7 +27,7 @@ import {
 } from "../../src/nara/testing/mesh-nara.ts";
 import { passesPersonalityFilter } from "../../src/nara/trust/personality-filter.ts";
 import { type HttpExchange, jsonOf, stoppedAt } from "./exchanges.ts";
-import { holds, keyPairOf, publicKeyOf, type Signer } from "./signers.ts";
+import { isValidClaim, keyPairOf, publicKeyOf, type Signer } from "./signers.ts";
 import { coverSections } from "./support.ts";
 
 interface CastLine {
@@ -66,42 +66,48 @@ coverSections("mesh-recording.jsonl", {
       test(`${name}: its signatures are valid`, async () => {
         const headers = meshHeaders(exchange.headers);
         if (headers.has("x-nara-signature")) {
-          const asked = { headers, method, path };
-          const verdict = await verifyRequest(asked, BigInt(at) * 1_000_000n, {
+          const request = { headers, method, path };
+          const requestAuth = await verifyRequest(request, BigInt(at) * 1_000_000n, {
             keyOf,
             crypto: noble,
           });
-          expect(verdict).toMatchObject({ ok: true, value: { name: headers.get("x-nara-name") } });
+          expect(requestAuth).toMatchObject({
+            ok: true,
+            value: { name: headers.get("x-nara-name") },
+          });
         }
-        const answered = meshHeaders(exchange.response_headers);
-        if (!answered.has("x-nara-signature")) return;
+        const responseHeaders = meshHeaders(exchange.response_headers);
+        if (!responseHeaders.has("x-nara-signature")) return;
         const body = utf8(exchange.response_body);
-        const verdict = await verifyResponse({ headers: answered, body }, { keyOf, crypto: noble });
-        expect(verdict).toMatchObject({ ok: true, value: { name: server } });
-        expect(verdict.ok && isFresh(verdict.value, BigInt(at) * 1_000_000n)).toBe(true);
+        const responseAuth = await verifyResponse(
+          { headers: responseHeaders, body },
+          { keyOf, crypto: noble },
+        );
+        expect(responseAuth).toMatchObject({ ok: true, value: { name: server } });
+        expect(responseAuth.ok && isFresh(responseAuth.value, BigInt(at) * 1_000_000n)).toBe(true);
         expectSignedList(exchange, publicKeyOf(memberOf(cast, server)));
       });
 
-      test(`${name}: our answer is the same`, async () => {
+      test(`${name}: this port gives the same response`, async () => {
         const nara = inPlaceOf(exchange, cast);
-        const answer = await nara.ask({
+        const response = await nara.handle({
           method,
           target: query === "" ? path : `${path}?${query}`,
           headers: meshHeaders(exchange.headers),
           body: utf8(exchange.body),
         });
-        expect(answer.status).toBe(status);
-        compare(exchange, answer, cast);
+        expect(response.status).toBe(status);
+        compare(exchange, response, cast);
       });
     }
   },
 });
 
-/** The recording does not have large bodies. */
-const isWhole = ({ body, response_body: answer }: Partial<HttpExchange>): boolean =>
-  body !== undefined && answer !== undefined;
+/** Returns whether an exchange has both bodies, because the recording omits large ones. */
+const isWhole = ({ body, response_body: responseBody }: Partial<HttpExchange>): boolean =>
+  body !== undefined && responseBody !== undefined;
 
-/** The signature of the list of events must be valid. */
+/** Expects the list of events in a sync or zine response to have a valid signature. */
 function expectSignedList(
   { path, status, response_body: body }: HttpExchange,
   key: Uint8Array,
@@ -109,25 +115,25 @@ function expectSignedList(
   if (status !== 200) return;
   if (path === "/events/sync") {
     const read = runAtOnce(readSyncResponse(body));
-    expect(read.ok && holds(syncResponseClaim(read.value, key))).toBe(true);
+    expect(read.ok && isValidClaim(syncResponseClaim(read.value, key))).toBe(true);
   }
   if (path === "/gossip/zine") {
     const read = runAtOnce(readZine(body));
-    expect(read.ok && holds(zineClaim(read.value, key))).toBe(true);
+    expect(read.ok && isValidClaim(zineClaim(read.value, key))).toBe(true);
   }
 }
 
 function inPlaceOf(exchange: HttpExchange, cast: readonly RecordedNara[]): MeshNara {
-  const { server, path, status, response_body: said } = exchange;
+  const { server, path, status, response_body: responseBody } = exchange;
   const me = memberOf(cast, server);
-  const isStranger = said.startsWith("Authentication failed: unknown sender");
+  const isStranger = responseBody.startsWith("Authentication failed: unknown sender");
   const sender = exchange.headers["X-Nara-Name"];
-  const read = jsonOf(said);
+  const read = jsonOf(responseBody);
   const personality = personalityOf(me.soul);
   const nara = createMeshNara({
     me,
     keyPair: keyPairOf(me),
-    clock: stoppedAt(answeredAtNs(exchange)),
+    clock: stoppedAt(respondedAtNs(exchange)),
     known: cast.filter(({ name }) => !(isStranger && name === sender)),
     neighbours: cast
       .filter(({ name }) => name !== server)
@@ -137,16 +143,16 @@ function inPlaceOf(exchange: HttpExchange, cast: readonly RecordedNara[]): MeshN
     personality,
     more: {
       receiveMessage: async () => {},
-      // The result for a postcard is taken from the recording, because this test is only about
-      // HTTP.
-      carryPostcard: async () => (status === 200 ? accept(undefined) : refuse(said.trimEnd())),
+      // Take the result for a postcard from the recording, because this test covers only HTTP.
+      carryPostcard: async () => (status === 200 ? ok(undefined) : err(responseBody.trimEnd())),
     },
   });
   for (const event of [...eventsIn(read.events), ...eventsIn(read.checkpoints)]) {
     addEvent(nara.ledger, event);
   }
-  if (path === "/dm" && said.includes('"success":false')) {
-    // The recorded nara ignored the event, because of its personality or because it knew it.
+  if (path === "/dm" && responseBody.includes('"success":false')) {
+    // The recorded nara ignored the event. Unless its personality explains that, it already had the
+    // event.
     for (const event of eventsIn([jsonOf(exchange.body)])) {
       if (passesPersonalityFilter(personality, event)) addEvent(nara.ledger, event);
     }
@@ -156,33 +162,33 @@ function inPlaceOf(exchange: HttpExchange, cast: readonly RecordedNara[]): MeshN
 
 function compare(
   exchange: HttpExchange,
-  answer: MeshResponse,
+  response: MeshResponse,
   cast: readonly RecordedNara[],
 ): void {
   const { path, query, status, server } = exchange;
   const theirs = Object.fromEntries(meshHeaders(exchange.response_headers));
   if (path === "/peer/query" && status === 307) {
-    // The redirect may lead to any neighbour that was not asked yet.
-    const asked = queryValue(query, "asked").split(",");
-    const next = answer.headers.get("x-nara-redirect-to") ?? "";
+    // The redirect may lead to any neighbour that has not been queried yet.
+    const queried = queryValue(query, "asked").split(",");
+    const next = response.headers.get("x-nara-redirect-to") ?? "";
     expect(cast.map(({ name }) => name)).toContain(next);
-    expect([...asked, server]).not.toContain(next);
+    expect([...queried, server]).not.toContain(next);
     return;
   }
   if (isSelection(exchange)) {
-    expect(jsonOf(textOf(answer)).from).toBe(server);
-    expect(Object.keys(headersOf(answer)).sort()).toEqual(Object.keys(theirs).sort());
+    expect(jsonOf(textOf(response)).from).toBe(server);
+    expect(Object.keys(headersOf(response)).sort()).toEqual(Object.keys(theirs).sort());
     if (path === "/gossip/zine")
-      expect(idsIn(textOf(answer))).toEqual(idsIn(exchange.response_body));
+      expect(idsIn(textOf(response))).toEqual(idsIn(exchange.response_body));
     return;
   }
-  expect(textOf(answer)).toBe(exchange.response_body);
-  expect(headersOf(answer)).toEqual(theirs);
+  expect(textOf(response)).toBe(exchange.response_body);
+  expect(headersOf(response)).toEqual(theirs);
 }
 
 /**
- * Answers that cannot be compared event by event: zines have no order, and slices have only some
- * events.
+ * Returns whether a response cannot be compared byte for byte: zines have no fixed order, and
+ * slices contain only some events.
  */
 function isSelection({ path, status, body }: HttpExchange): boolean {
   if (status !== 200) return false;
@@ -196,13 +202,13 @@ const idsIn = (text: string): readonly string[] =>
     .map(({ id }) => id)
     .sort();
 
-/** The time in the answer. */
-function answeredAtNs({
+/** Returns the time at which the recorded response was made. */
+function respondedAtNs({
   at,
   response_headers: headers,
-  response_body: said,
+  response_body: responseBody,
 }: HttpExchange): bigint {
-  const pinged = /"t":(\d+)/.exec(said)?.[1];
+  const pinged = /"t":(\d+)/.exec(responseBody)?.[1];
   if (pinged !== undefined) return BigInt(pinged);
   return BigInt(headers["X-Nara-Timestamp"] ?? at) * 1_000_000n;
 }
@@ -223,7 +229,7 @@ const membersOf = ({ naras }: CastLine): readonly RecordedNara[] =>
   }));
 
 function memberOf(cast: readonly RecordedNara[], name: string): RecordedNara {
-  const member = cast.find((one) => one.name === name);
+  const member = cast.find((candidate) => candidate.name === name);
   if (member === undefined) throw new Error(`nobody in the cast is called ${name}`);
   return member;
 }

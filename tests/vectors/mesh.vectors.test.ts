@@ -1,6 +1,6 @@
 /**
- * Compares HTTP between naras with the reference: signatures, results, and the answers of all
- * endpoints.
+ * Compares HTTP between naras with the Go reference: signatures, verification results, and the
+ * responses of all endpoints.
  */
 import { expect } from "vitest";
 import { createNobleCrypto } from "../../src/adapters/crypto/noble-crypto.ts";
@@ -32,7 +32,7 @@ import {
   textOf,
 } from "../../src/nara/testing/mesh-nara.ts";
 import { jsonOf, stoppedAt } from "./exchanges.ts";
-import { holds, keyPairOf, publicKeyOf, type Signer } from "./signers.ts";
+import { isValidClaim, keyPairOf, publicKeyOf, type Signer } from "./signers.ts";
 import { coverSections, testCases, vectors } from "./support.ts";
 
 interface Headers {
@@ -82,7 +82,7 @@ interface HandlerCase {
   readonly status: number;
   readonly responseHeaders: Headers;
   readonly responseBody: string;
-  /** Events in the ledger afterwards. */
+  /** The number of events in the ledger after the request. */
   readonly events?: number;
 }
 
@@ -92,7 +92,7 @@ const shared = vectors<{
   readonly verifyResponse?: readonly VerifyCase[];
   readonly handlers?: readonly HandlerCase[];
 }>("mesh.json");
-const people = new Map((shared.people ?? []).map((person) => [person.name, person]));
+const people = new Map((shared.people ?? []).map((signer) => [signer.name, signer]));
 const noble = createNobleCrypto();
 
 coverSections("mesh.json", {
@@ -106,14 +106,14 @@ coverSections("mesh.json", {
 });
 
 function checkRequest({ from, headers, method, path, signs, timestamp }: RequestCase): void {
-  const author = { name: from, keyPair: keyPairOf(personOf(from)) };
+  const author = { name: from, keyPair: keyPairOf(signerOf(from)) };
   expect(requestText(from, BigInt(timestamp), method, path)).toBe(signs);
   const nowNs = BigInt(timestamp) * 1_000_000n;
   expect(new Map(signRequest(author, nowNs, { method, path }))).toEqual(meshHeaders(headers));
 }
 
 function checkResponse({ from, bodyBase64, headers, signs }: ResponseCase): void {
-  const author = { name: from, keyPair: keyPairOf(personOf(from)) };
+  const author = { name: from, keyPair: keyPairOf(signerOf(from)) };
   const body = Buffer.from(bodyBase64, "base64");
   const atMs = BigInt(headers["X-Nara-Timestamp"] ?? "");
   expect(responseText(from, atMs, body)).toBe(signs);
@@ -121,7 +121,7 @@ function checkResponse({ from, bodyBase64, headers, signs }: ResponseCase): void
   expect(new Map(signed)).toEqual(meshHeaders(headers));
 }
 
-/** Finds the keys of `people`, except of those that an error names as unknown. */
+/** The names that a recorded error reports as unknown. `auth` withholds their keys. */
 const unknownNames = new Set(
   [...(shared.verifyRequest ?? []), ...(shared.verifyResponse ?? [])].flatMap(
     ({ error }) => /^unknown (?:sender|responder): (.*)$/s.exec(error ?? "")?.[1] ?? [],
@@ -136,64 +136,67 @@ async function checkVerifyRequest(row: VerifyRequestCase): Promise<void> {
   const path = parseTarget(row.url)?.path ?? "";
   expect(path).toBe(row.path);
   const request = { headers: meshHeaders(row.headers), method: row.method, path };
-  const verdict = await verifyRequest(request, BigInt(row.nowMs) * 1_000_000n, auth);
-  expect(verdict.ok ? verdict.value.name : verdict.refusal.text).toBe(row.error ?? row.verified);
-  expect(verdict.ok).toBe(row.error === null);
+  const result = await verifyRequest(request, BigInt(row.nowMs) * 1_000_000n, auth);
+  expect(result.ok ? result.value.name : result.error.text).toBe(row.error ?? row.verified);
+  expect(result.ok).toBe(row.error === null);
 }
 
 async function checkVerifyResponse(row: VerifyResponseCase): Promise<void> {
   const body = Buffer.from(row.bodyBase64, "base64");
-  const verdict = await verifyResponse({ headers: meshHeaders(row.headers), body }, auth);
-  expect(verdict.ok ? verdict.value.name : verdict.refusal.text).toBe(row.error ?? row.verified);
-  expect(verdict.ok).toBe(row.error === null);
+  const result = await verifyResponse({ headers: meshHeaders(row.headers), body }, auth);
+  expect(result.ok ? result.value.name : result.error.text).toBe(row.error ?? row.verified);
+  expect(result.ok).toBe(row.error === null);
 }
 
 async function checkHandler(row: HandlerCase): Promise<void> {
   const nara = naraOf(row);
-  const answer = await nara.ask({
+  const response = await nara.handle({
     method: row.method,
     target: row.url,
     headers: meshHeaders(row.headers),
     body: utf8(row.body),
   });
   const ours = stricter(row);
-  expect(textOf(answer)).toBe(ours?.body ?? row.responseBody);
-  expect(answer.status).toBe(ours?.status ?? row.status);
+  expect(textOf(response)).toBe(ours?.body ?? row.responseBody);
+  expect(response.status).toBe(ours?.status ?? row.status);
   if (ours === undefined) {
-    expect(headersOf(answer)).toEqual(Object.fromEntries(meshHeaders(row.responseHeaders)));
+    expect(headersOf(response)).toEqual(Object.fromEntries(meshHeaders(row.responseHeaders)));
     if (row.events !== undefined) expect(nara.ledger.count()).toBe(row.events);
   } else {
     expect(nara.ledger.count()).toBe(ours.events);
   }
 }
 
-/** Creates a nara with the knowledge that the recorded answers show. */
+/** Creates a nara with the state that the recorded responses imply. */
 function naraOf(row: HandlerCase): ReturnType<typeof createMeshNara> {
-  const said = jsonOf(row.responseBody);
+  const recorded = jsonOf(row.responseBody);
   const target = queryValue(row.url.split("?")[1] ?? "", "target");
   const neighbours = neighboursOf(row.me);
   if (row.name.includes("known without key")) {
     neighbours.push({ name: target, meshIp: "", isOnline: false });
   }
   const nara = createMeshNara({
-    me: personOf(row.me),
-    keyPair: keyPairOf(personOf(row.me)),
+    me: signerOf(row.me),
+    keyPair: keyPairOf(signerOf(row.me)),
     clock: stoppedAt(nowNs()),
     known: neighbours.flatMap(({ name }) => people.get(name) ?? []),
     neighbours,
-    meshIp: String(said.mesh_ip ?? ""),
-    coordinates: (said.coordinates ?? undefined) as Coordinate | undefined,
+    meshIp: String(recorded.mesh_ip ?? ""),
+    coordinates: (recorded.coordinates ?? undefined) as Coordinate | undefined,
     more: row.name.includes("with a runtime") ? { receiveMessage: async () => {} } : {},
   });
-  if (Number(said.total) > 0) {
-    for (const event of checkpointsOf(Number(said.total))) {
+  if (Number(recorded.total) > 0) {
+    for (const event of checkpointsOf(Number(recorded.total))) {
       expect(addEvent(nara.ledger, event).ok).toBe(true);
     }
   }
   return nara;
 }
 
-/** The naras that it knew. For others it redirects to a neighbour that is online. */
+/**
+ * Infers the recorded nara's neighbours from its peer query responses. A neighbour is online if it
+ * was the target of a redirect.
+ */
 function neighboursOf(me: string): MeshNeighbour[] {
   const queries = (shared.handlers ?? []).filter(
     (row) => row.me === me && row.url.startsWith("/peer/query?"),
@@ -205,7 +208,7 @@ function neighboursOf(me: string): MeshNeighbour[] {
     queries
       .filter(({ status }) => status === 200)
       .map(({ responseBody }) => jsonOf(responseBody))
-      .map((said) => [String(said.target), String(said.mesh_ip ?? "")]),
+      .map((recorded) => [String(recorded.target), String(recorded.mesh_ip ?? "")]),
   );
   return [...addresses].map(([name, meshIp]) => {
     return { name, meshIp, isOnline: onlineNames.has(name) };
@@ -219,32 +222,36 @@ interface Stricter {
 }
 
 /**
- * Requests that we refuse and the reference accepts (docs/reference/differences.md, "HTTP between naras").
+ * Returns this port's response to a request that it rejects and the reference accepts, or undefined
+ * if both agree (docs/reference/differences.md, "HTTP between naras").
  */
 function stricter(row: HandlerCase): Stricter | undefined {
   if (row.status !== 200 || row.method !== "POST") return undefined;
-  const asked = jsonOf(row.body);
+  const request = jsonOf(row.body);
   const sender = row.headers["X-Nara-Name"];
-  const claimed = row.url === "/dm" ? asked.emitter : asked.from;
+  const claimed = row.url === "/dm" ? request.emitter : request.from;
   if (["/events/sync", "/gossip/zine", "/dm"].includes(row.url) && claimed !== sender) {
     return { status: 403, body: "from is not the sender\n", events: 0 };
   }
-  if (row.url === "/gossip/zine" && !isWithin(Number(asked.created_at), 300, 60)) {
+  if (row.url === "/gossip/zine" && !isWithin(Number(request.created_at), 300, 60)) {
     return { status: 403, body: "Zine is not of now\n", events: 0 };
   }
-  if (row.url === "/dm" && !isWithin(Number(asked.ts) / 1e9, Number.POSITIVE_INFINITY, 60)) {
+  if (row.url === "/dm" && !isWithin(Number(request.ts) / 1e9, Number.POSITIVE_INFINITY, 60)) {
     return { status: 200, body: `{"from":"${row.me}","success":false}\n`, events: 0 };
   }
-  return row.url === "/api/events/import" ? importedByRule(asked) : undefined;
+  return row.url === "/api/events/import" ? importedByRule(request) : undefined;
 }
 
-/** Maximum difference in both directions. */
+/** Returns whether `atS` is at most `agoS` in the past and at most `aheadS` in the future. */
 function isWithin(atS: number, agoS: number, aheadS: number): boolean {
   const ageS = Number(nowNs()) / 1e9 - atS;
   return ageS <= agoS && ageS >= -aheadS;
 }
 
-/** Imported events are checked like all others. Refused ones give a warning. */
+/**
+ * Computes the expected import result. This port verifies imported events like all others, and
+ * counts each rejected one as a warning.
+ */
 function importedByRule({ events }: { readonly events?: unknown }): Stricter | undefined {
   if (!Array.isArray(events)) return undefined;
   const believed = events.flatMap((sent) => {
@@ -259,13 +266,16 @@ function importedByRule({ events }: { readonly events?: unknown }): Stricter | u
   return { status: 200, body, events: imported };
 }
 
-/** The id matches the content, and the event is an observation or signed by a known nara. */
+/**
+ * Returns whether the id matches the content, and the event is an unsigned observation or is signed
+ * by a known nara.
+ */
 function isBelievable(event: SyncEvent): boolean {
   if (eventId(event) !== event.id) return false;
   if (event.emitter === "" || event.sig === "") return event.kind === "observation";
   const publicKey = publicKeyOf(people.get(event.emitter));
   const signature = Buffer.from(event.sig, "base64");
-  return holds({ publicKey, message: signedDigest(event), signature });
+  return isValidClaim({ publicKey, message: signedDigest(event), signature });
 }
 
 function eventOf(sent: unknown): SyncEvent | undefined {
@@ -273,15 +283,18 @@ function eventOf(sent: unknown): SyncEvent | undefined {
   return decoded.ok ? decoded.value : undefined;
 }
 
-/** The time at which all cases were signed. */
+/** Returns the time at which all cases were signed. */
 function nowNs(): bigint {
   const [signed] = (shared.handlers ?? []).flatMap((row) => row.headers["X-Nara-Timestamp"] ?? []);
   return BigInt(signed ?? "0") * 1_000_000n;
 }
 
-/** The ledger of the reference, as far as its pages show it. */
+/**
+ * Reconstructs the reference's checkpoints from its recorded pages, with placeholders for those
+ * that no page shows.
+ */
 function checkpointsOf(total: number): readonly SyncEvent[] {
-  const events = Array.from({ length: total }, (_, index) => untold(index));
+  const events = Array.from({ length: total }, (_, index) => placeholder(index));
   for (const { responseBody } of shared.handlers ?? []) {
     const page = jsonOf(responseBody);
     if (Number(page.total) !== total || !Array.isArray(page.checkpoints)) continue;
@@ -293,14 +306,14 @@ function checkpointsOf(total: number): readonly SyncEvent[] {
   return events;
 }
 
-const untold = (index: number): SyncEvent =>
+const placeholder = (index: number): SyncEvent =>
   newSyncEvent("checkpoint", nowNs() + BigInt(index), {
     subject: `untold-${index}`,
     as_of_time: 1n,
   });
 
-function personOf(name: string): Signer {
-  const person = people.get(name);
-  if (person === undefined) throw new Error(`nobody is called ${name}`);
-  return person;
+function signerOf(name: string): Signer {
+  const signer = people.get(name);
+  if (signer === undefined) throw new Error(`nobody is called ${name}`);
+  return signer;
 }

@@ -7,11 +7,11 @@ const typesByKind = new Map<string, GoType<unknown>>(
   Object.entries(payloads as Record<string, GoType<unknown>>),
 );
 
-/** The declared payload type of a kind, or a type for any payload. */
+/** Returns the declared payload type of a kind, or a fallback type that accepts any payload. */
 export const payloadOf = (kind: string): GoType<unknown> =>
   typesByKind.get(kind) ?? (anything as GoType<unknown>);
 
-/** Encodes a payload without a declared type like Go: as maps with sorted keys. */
+/** Encodes an undeclared payload as Go does: as maps with sorted keys. */
 const anything: GoType<string> = {
   ...raw,
   print: (source) => {

@@ -1,4 +1,7 @@
-/** Replays recorded messages of the reference to our nara, under virtual time, and records what the nara does with each. */
+/**
+ * Replays recorded plaza messages of the Go reference to a nara of this port (the listener) under
+ * virtual time, and records the effect of each message.
+ */
 
 import type { DropReason } from "../../src/nara/base/drops.ts";
 import { decodeGo, encodeGo } from "../../src/nara/codec/go-types.ts";
@@ -6,23 +9,26 @@ import { fromUtf8, utf8 } from "../../src/nara/codec/utf8.ts";
 import type { Nara } from "../../src/nara/nara.ts";
 import type { NeighbourView, TimelineEntry } from "../../src/nara/view/view.ts";
 import type { NaraView } from "../../src/nara/view/view-parts.ts";
-import { type DocumentedSignature, documentedSignatureOf } from "../support/documented.ts";
+import {
+  type DocumentedSignature,
+  documentedSignatureOf,
+} from "../support/documented-signatures.ts";
 import { createNetwork } from "../support/network.ts";
 
 export interface RecordedMessage {
   /** Time since the recording began. */
   readonly ms: number;
-  /** Wall clock, ms. */
+  /** The wall clock, in Unix ms. */
   readonly at: number;
   readonly topic: string;
   readonly retain: boolean;
   readonly payload: string;
 }
 
-/** One message, and its result. */
+/** A replayed message and its effect on the listener. */
 export interface ReplayedMessage extends RecordedMessage {
-  readonly word: DocumentedSignature;
-  /** The reasons for which the nara dropped something meanwhile. */
+  readonly documented: DocumentedSignature;
+  /** The reasons of all drops that the listener counted while it handled this message. */
   readonly drops: readonly DropReason[];
   readonly before: NaraView;
   readonly after: NaraView;
@@ -38,13 +44,18 @@ export const checkpointTopics = {
 };
 export const isNewspaper = (topic: string): boolean => topic.startsWith("nara/newspaper/");
 export const isLedger = (topic: string): boolean => topic.startsWith("nara/ledger/");
-/** Messages that show that their author is online. */
-export const isSignOfLife = (topic: string): boolean =>
+/** Returns whether messages on this topic are liveness evidence about their author. */
+export const isLivenessEvidence = (topic: string): boolean =>
   events.includes(topic) || topic === howdyTopic || isNewspaper(topic);
-const isHeard = (topic: string): boolean =>
-  isSignOfLife(topic) || topic === journeyTopic || Object.values(checkpointTopics).includes(topic);
+const isSubscribed = (topic: string): boolean =>
+  isLivenessEvidence(topic) ||
+  topic === journeyTopic ||
+  Object.values(checkpointTopics).includes(topic);
 
-/** After this time a nara may report others (docs/reference/protocol/presence-and-life.md §3). */
+/**
+ * The listener starts this long before the recording, because a nara reports on others only after
+ * this uptime (docs/reference/protocol/presence-and-life.md §3).
+ */
 const upBeforeMs = 600_000;
 /** A nara waits up to this long before it votes (docs/reference/protocol/mesh-runtime-checkpoints.md §5). */
 const voteJitterMs = 3000;
@@ -58,10 +69,10 @@ export async function replay(recording: readonly RecordedMessage[]) {
   });
   const { clock, broker } = network;
   const listener = network.join("the-listener");
-  const told: TimelineEntry[] = [];
-  listener.watch(({ timeline = [] }) => void told.push(...timeline));
+  const timelineEntries: TimelineEntry[] = [];
+  listener.watch(({ timeline = [] }) => void timelineEntries.push(...timeline));
   const keys = keysIn(recording);
-  const heard: ReplayedMessage[] = [];
+  const received: ReplayedMessage[] = [];
   for (const message of recording) {
     await clock.advance(upBeforeMs + message.ms - clock.monotonicMs());
     const before = listener.view();
@@ -69,40 +80,42 @@ export async function replay(recording: readonly RecordedMessage[]) {
     broker.inject(message.topic, utf8(message.payload), { retained: message.retain });
     await clock.advance(0);
     const after = listener.view();
-    if (!isHeard(message.topic)) {
+    if (!isSubscribed(message.topic)) {
       if (JSON.stringify(after) !== JSON.stringify(before)) {
-        throw new Error(`${message.topic} at ${message.ms} ms was heard by somebody it is not for`);
+        throw new Error(
+          `${message.topic} at ${message.ms} ms changed the view of a nara that it was not addressed to`,
+        );
       }
       continue;
     }
-    const word = documentedSignatureOf(
+    const documented = documentedSignatureOf(
       message.topic,
       message.payload,
       (name) => keys.byName.get(name) ?? "",
       (id) => keys.byId.get(id) ?? "",
     );
     const drops = newDrops(dropsBefore, countsOf(listener));
-    heard.push({ ...message, word, drops, before, after });
+    received.push({ ...message, documented, drops, before, after });
   }
   const end = listener.view();
-  // A recording may end right after a proposal, while the listener still waits to vote.
+  // A recording may end right after a proposal, so wait until the listener has voted.
   await clock.advance(voteJitterMs);
-  const said = (topic: string, from: string): readonly string[] =>
+  const published = (topic: string, from: string): readonly string[] =>
     broker.traffic
       .filter((entry) => entry.topic === topic && entry.from === from)
       .map(({ payload }) => fromUtf8(payload));
-  return { heard, end, told, listener, said, errors: network.errors };
+  return { received, end, timelineEntries, listener, published, errors: network.errors };
 }
 
 /**
- * The keys of all authors in the recording. A message may arrive before the first newspaper of its
- * author.
+ * Collects the keys of all authors in advance, because a message may precede the first newspaper of
+ * its author.
  */
 function keysIn(recording: readonly RecordedMessage[]) {
   const byName = new Map<string, string>();
   const byId = new Map<string, string>();
   for (const { topic, payload } of recording) {
-    if (!isSignOfLife(topic) || topic === "nara/plaza/social") continue;
+    if (!isLivenessEvidence(topic) || topic === "nara/plaza/social") continue;
     const { author, id, publicKey } = documentedSignatureOf(topic, payload, () => "");
     if (!byName.has(author)) byName.set(author, publicKey);
     if (!byId.has(id)) byId.set(id, publicKey);
@@ -111,13 +124,18 @@ function keysIn(recording: readonly RecordedMessage[]) {
 }
 
 /**
- * The heartbeats that had an effect, or caused no drop. A howdy needs the effect, because naras also send one only
- * to publish their id. A drop alone proves nothing: it may belong to an earlier message that has waited for an id.
+ * Returns the liveness evidence that the listener accepted: messages that changed their author's
+ * online state, or caused no drop.
+ *
+ * A howdy must have changed the state, because naras also send howdys only to publish their id. A
+ * drop alone does not prove a rejection, because it may belong to an earlier message that was
+ * waiting for an id.
  */
-export const accepted = (heard: readonly ReplayedMessage[]): readonly ReplayedMessage[] =>
-  heard.filter(({ topic, drops, word, before, after }) => {
-    const hasEffect = find(before, word.author)?.online !== find(after, word.author)?.online;
-    return isSignOfLife(topic) && (hasEffect || (topic !== howdyTopic && drops.length === 0));
+export const accepted = (received: readonly ReplayedMessage[]): readonly ReplayedMessage[] =>
+  received.filter(({ topic, drops, documented, before, after }) => {
+    const hasEffect =
+      find(before, documented.author)?.online !== find(after, documented.author)?.online;
+    return isLivenessEvidence(topic) && (hasEffect || (topic !== howdyTopic && drops.length === 0));
   });
 
 export const find = (view: NaraView, name: string): NeighbourView | undefined =>
@@ -125,7 +143,7 @@ export const find = (view: NaraView, name: string): NeighbourView | undefined =>
 
 type DropCounts = ReadonlyMap<DropReason, number>;
 
-/** All drops so far, without the nara's own messages that the broker sends back. */
+/** Returns the drop counts so far, except for the echoes of the nara's own messages. */
 const countsOf = ({ runtime }: Nara): DropCounts =>
   new Map(
     runtime.drops
@@ -134,13 +152,13 @@ const countsOf = ({ runtime }: Nara): DropCounts =>
       .map(({ reason, count }) => [reason as DropReason, count]),
   );
 
-/** Drop reasons since `before`, one entry for each drop. */
+/** Returns the reasons of the drops between two counts, with one entry for each drop. */
 const newDrops = (before: DropCounts, after: DropCounts): readonly DropReason[] =>
   [...after].flatMap(([reason, count]) =>
     Array.from({ length: count - (before.get(reason) ?? 0) }, () => reason),
   );
 
-export function printedAgain<Value>(
+export function reencode<Value>(
   type: Parameters<typeof decodeGo<Value>>[0],
   text: string,
 ): string | false {

@@ -1,5 +1,5 @@
 /**
- * Compares howdys and newspapers with the reference. Where our rules are stricter
+ * Compares howdys and newspapers with the Go reference. Where this port is stricter
  * (docs/reference/differences.md), the expected result is computed from the message.
  */
 
@@ -29,16 +29,16 @@ import {
   newspaperTopic,
 } from "../../src/nara/services/presence/newspaper.ts";
 import {
+  createTestReceiver,
   keyOfNobody,
   listenerName,
-  listeningAs,
-  naraAfterHearing,
+  naraAfterReceiving,
   nowS,
   people,
-  personNamed,
   signText,
+  testIdentityNamed,
   verifies,
-} from "./presence-listening.ts";
+} from "./presence-receiver.ts";
 import { type ObservationWire, observed, statusIn, summaryOf } from "./presence-records.ts";
 import { coverSections, testCases } from "./support.ts";
 
@@ -105,7 +105,7 @@ coverSections("presence.json", {
       expect(howdyBehaviour.plaza?.filter).toBe(vector.topic);
       expect(encodeHowdy(howdy)).toBe(vector.wire);
       expect(howdyText(howdy)).toBe(vector.signs);
-      const sender = personNamed(from);
+      const sender = testIdentityNamed(from);
       expect(sender && signText(sender, vector.signs)).toBe(vector.signature);
     }),
 
@@ -113,9 +113,9 @@ coverSections("presence.json", {
     testCases(cases, checkHowdyIn);
     describe("under another pinned key", () => {
       testCases(cases, async (vector) => {
-        const listening = listeningAs(vector.me);
-        listening.keyring.pin(JSON.parse(vector.wire).From, "", keyOfNobody);
-        expect(await listening.hear(howdyBehaviour, howdyTopic, vector.wire)).toBeUndefined();
+        const receiver = createTestReceiver(vector.me);
+        receiver.keyring.pin(JSON.parse(vector.wire).From, "", keyOfNobody);
+        expect(await receiver.deliver(howdyBehaviour, howdyTopic, vector.wire)).toBeUndefined();
       });
     });
   },
@@ -139,7 +139,7 @@ coverSections("presence.json", {
       for (let index = 0; index < vector.seen; index++) {
         coordinator.countHowdy({ from: `n${index}`, to: "target", neighbours: [] }, 1);
       }
-      const turns = [coordinator.answer(greeting, 2), coordinator.answer(greeting, 3)];
+      const turns = [coordinator.reply(greeting, 2), coordinator.reply(greeting, 3)];
       const sent = turns.filter((seq) => seq !== undefined);
       expect(sent).toHaveLength(vector.sent);
       expect(sent[0]).toBe(vector.seq);
@@ -151,9 +151,9 @@ coverSections("presence.json", {
     );
     describe("under another pinned key", () => {
       testCases(cases, async (vector) => {
-        const listening = listeningAs(vector.receiver ?? listenerName);
-        listening.keyring.pin(authorOf(vector.topic), "", keyOfNobody);
-        expect(await listening.hear(newspaper, vector.topic, vector.wire)).toBeUndefined();
+        const receiver = createTestReceiver(vector.receiver ?? listenerName);
+        receiver.keyring.pin(authorOf(vector.topic), "", keyOfNobody);
+        expect(await receiver.deliver(newspaper, vector.topic, vector.wire)).toBeUndefined();
       });
     });
   },
@@ -162,8 +162,8 @@ coverSections("presence.json", {
 // ── Howdy ───────────────────────────────────────────────────────────────────────────────────
 
 /**
- * Some recorded howdys have names that we refuse. They are decoded with other names, and then
- * renamed.
+ * Decodes a howdy even if it has names that this port rejects, by substituting valid names and
+ * restoring the originals afterwards.
  */
 function anyonesHowdy(wire: string): Howdy {
   const { From: from, To: to }: { From: string; To: string } = JSON.parse(wire);
@@ -171,20 +171,24 @@ function anyonesHowdy(wire: string): Howdy {
     .replace(`"From":${goString(from)}`, '"From":"sender"')
     .replace(`"To":${goString(to)}`, '"To":"greeted"');
   const decoded = decodeHowdy(renamed);
-  if (!decoded.ok) throw new Error(decoded.refusal);
+  if (!decoded.ok) throw new Error(decoded.error);
   return { ...decoded.value, from, to };
 }
 
 async function checkHowdyIn(vector: HowdyInCase): Promise<void> {
-  const heard = await listeningAs(vector.me).hear(howdyBehaviour, howdyTopic, vector.wire);
+  const accepted = await createTestReceiver(vector.me).deliver(
+    howdyBehaviour,
+    howdyTopic,
+    vector.wire,
+  );
   const sent: { From: string; To: string; Neighbors: { Name: string }[] | null } = JSON.parse(
     vector.wire,
   );
   const sender = vector.known?.find(({ name }) => name === sent.From);
-  expect(heard !== undefined).toBe(vector.queued && sender !== undefined);
-  if (heard === undefined || sender === undefined) return;
+  expect(accepted !== undefined).toBe(vector.queued && sender !== undefined);
+  if (accepted === undefined || sender === undefined) return;
 
-  const howdy = heard.payload;
+  const howdy = accepted.payload;
   const after = observed(sender.observation);
   const isNew = after.startTimeS === nowS;
   const wasAbsent = !isNew && after.lastRestartS === nowS;
@@ -195,17 +199,20 @@ async function checkHowdyIn(vector: HowdyInCase): Promise<void> {
   });
   const known = isNew ? [] : [{ name: howdy.from, publicKey: howdy.me.publicKey, life }];
   const message = { topic: howdyTopic, wire: vector.wire };
-  // A howdy counts only as the answer to a recent hey_there.
-  const { nara, clock } = await naraAfterHearing(vector.me, message, known, howdy.to);
+  // A howdy is accepted only as the response to a recent hey_there, so its recipient must have sent
+  // one.
+  const { nara, clock } = await naraAfterReceiving(vector.me, message, known, howdy.to);
 
-  // In the reference, a howdy brings an absent sender back. Here it changes no known life.
+  // In the reference, a howdy brings an absent sender back online. In this port, it does not change
+  // the state of a known nara.
   const neighbour = nara.neighbour(howdy.from);
   expect(neighbour?.life).toMatchObject({
     online: wasAbsent ? "OFFLINE" : after.online,
     restarts: after.restarts,
     lastSeenS: isNew ? after.lastSeenS : nowS - 10,
   });
-  // The reference makes neighbours of the naras that a howdy names, and believes what it says about itself.
+  // Unlike the reference, this port neither adds the naras that a howdy mentions as neighbours, nor
+  // believes what the howdy says about the receiver's restarts.
   expect(nara.neighbours().map(({ name }) => name)).not.toContain(vector.me);
   for (const { name } of howdy.neighbours)
     if (name !== howdy.from && name !== howdy.to) expect(nara.neighbour(name)).toBeUndefined();
@@ -219,7 +226,9 @@ async function checkHowdyIn(vector: HowdyInCase): Promise<void> {
   expect(nara.life().startTimeS).toBe(votedS > 0 && votedS <= nowS ? votedS : ownStartS);
 }
 
-/** Compares without the observations of others, which we do not store. */
+/**
+ * Encodes a neighbour's status without its observations of others, which this port does not store.
+ */
 const printed = (neighbour: Neighbour | undefined): string | undefined =>
   neighbour && encodeStatus({ ...neighbour.status, observations: null });
 const printedStatus = (wire: string): string =>
@@ -235,7 +244,7 @@ function checkNewspaperOut(vector: NewspaperCase): void {
   expect(newspaper.plaza?.qos).toBe(vector.qos);
   expect(newspaperTopic(from)).toBe(vector.topic);
   expect(newspaperStatusText(statusIn(statusText))).toBe(statusText);
-  const author = personNamed(from);
+  const author = testIdentityNamed(from);
   const signature = author === undefined ? "" : signText(author, statusText);
   expect(signature).toBe(vector.signature);
   expect(encodeNewspaper({ from, statusText, signature })).toBe(vector.wire);
@@ -253,21 +262,21 @@ async function checkNewspaperIn(vector: NewspaperCase): Promise<void> {
     expect(await holdsUnder(own)).toBe(vector.verifiesWithOwnKey);
   }
   if (vector.verifiesWithSendersKey !== undefined) {
-    const verdicts = await Promise.all(people.map(({ publicKey }) => holdsUnder(publicKey)));
-    expect(verdicts.includes(true)).toBe(vector.verifiesWithSendersKey);
+    const results = await Promise.all(people.map(({ publicKey }) => holdsUnder(publicKey)));
+    expect(results.includes(true)).toBe(vector.verifiesWithSendersKey);
   }
 
   const from = authorOf(vector.topic);
-  const listening = listeningAs(vector.receiver ?? listenerName);
-  const heard = await listening.hear(newspaper, vector.topic, vector.wire);
-  // The reference stores newspapers with invalid signatures and names. We do not.
+  const receiver = createTestReceiver(vector.receiver ?? listenerName);
+  const accepted = await receiver.deliver(newspaper, vector.topic, vector.wire);
+  // The reference stores newspapers with invalid signatures and names, while this port drops them.
   const believed =
     vector.stored === true && isValidPeerName(from) && decodeBase64(own)?.length === 32;
-  expect(heard !== undefined).toBe(believed && (await holdsUnder(own)));
-  if (heard === undefined) return;
+  expect(accepted !== undefined).toBe(believed && (await holdsUnder(own)));
+  if (accepted === undefined) return;
 
-  const { nara } = await naraAfterHearing(vector.receiver ?? listenerName, vector);
+  const { nara } = await naraAfterReceiving(vector.receiver ?? listenerName, vector);
   expect(nara.neighbour(from)?.life.online).toBe(vector.online);
   expect(nara.neighbour(from)?.status.publicKey).toBe(vector.storedKey);
-  expect(await listening.hear(newspaper, vector.topic, vector.wire)).toBeUndefined();
+  expect(await receiver.deliver(newspaper, vector.topic, vector.wire)).toBeUndefined();
 }

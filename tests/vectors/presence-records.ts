@@ -1,16 +1,16 @@
-/** Converts recorded observations to our type. */
+/** Converts recorded observations and statuses to this port's types. */
 
 import { decodeGo } from "../../src/nara/codec/go-types.ts";
 import type { LifeSummary } from "../../src/nara/life/fold.ts";
 import { type LifeRecord, lifeRecordType } from "../../src/nara/neighbours/life-record.ts";
 import { decodeStatus, type NaraStatus } from "../../src/nara/neighbours/status.ts";
 
-/** An observation in the recordings. */
+/** An observation as it appears in the recordings. */
 export type ObservationWire = Readonly<Record<string, number | string>>;
 
 export function observed(wire: ObservationWire): LifeRecord {
   const decoded = decodeGo(lifeRecordType, JSON.stringify(wire));
-  if (!decoded.ok) throw new Error(decoded.refusal);
+  if (!decoded.ok) throw new Error(decoded.error);
   return decoded.value;
 }
 
@@ -25,6 +25,6 @@ export const summaryOf = (life: LifeRecord): LifeSummary => ({
 
 export function statusIn(wire: string): NaraStatus {
   const decoded = decodeStatus(wire);
-  if (!decoded.ok) throw new Error(decoded.refusal);
+  if (!decoded.ok) throw new Error(decoded.error);
   return decoded.value;
 }

@@ -1,11 +1,11 @@
 /**
- * Compares the rules of presence that need no message: merging, marking online, booting, rates,
- * votes.
+ * Compares the presence rules that involve no message with the Go reference: merging, marking
+ * online, booting, rates and votes.
  */
 import { expect } from "vitest";
 import { nsOfMs } from "../../src/nara/base/nanoseconds.ts";
 import { newSyncEvent } from "../../src/nara/events/sync-event.ts";
-import { provenOnlineMs } from "../../src/nara/life/fold.ts";
+import { livenessTtlMs } from "../../src/nara/life/fold.ts";
 import { foldInput } from "../../src/nara/life/lives.ts";
 import { pastFromReports } from "../../src/nara/life/past.ts";
 import { missingRestart, missingStart, reportsAbout } from "../../src/nara/life/reports.ts";
@@ -14,7 +14,7 @@ import { encodeStatus, mergeStatus } from "../../src/nara/neighbours/status.ts";
 import { startTimeConsensus } from "../../src/nara/services/presence/message-handlers.ts";
 import { isBooting } from "../../src/nara/services/presence/own-state.ts";
 import { createWatchedLives } from "../../src/nara/testing/watched-lives.ts";
-import { nowS } from "./presence-listening.ts";
+import { nowS } from "./presence-receiver.ts";
 import { type ObservationWire, observed, statusIn, summaryOf } from "./presence-records.ts";
 import { coverSections, testCases } from "./support.ts";
 
@@ -43,7 +43,9 @@ interface MarkOnlineCase {
   readonly me: string;
   readonly subject: string;
   readonly now: number;
-  /** Seconds from now. Missing for evidence of this moment. */
+  /**
+   * The time of the evidence in seconds relative to `now`. Absent if the evidence is from `now`.
+   */
   readonly evidenceOffset?: number;
   readonly before: ObservationWire;
   readonly after: ObservationWire;
@@ -58,13 +60,14 @@ coverSections("presence.json", {
       const received = statusIn(vector.received);
       const merged = encodeStatus(mergeStatus(before, received));
       if (vector.after === undefined) {
-        // The reference crashes on a null map. We treat it as empty.
+        // The reference panics on a nil map, which this port treats as empty.
         expect(vector.panics).toBeDefined();
         const onto = { ...before, observations: new Map() };
         expect(merged).toBe(encodeStatus(mergeStatus(onto, received)));
         return;
       }
-      // Numbers outside of the range were corrected when they were decoded.
+      // Decode and re-encode the expected status, because this port clamps out-of-range numbers
+      // when it decodes.
       expect(merged).toBe(encodeStatus(statusIn(vector.after)));
     }),
 
@@ -101,7 +104,10 @@ coverSections("presence.json", {
     }),
 });
 
-/** We merge no records. A signed report with the same figures fills a gap in listening by the same rules. */
+/**
+ * This port does not merge observation records. Instead, a signed report with the same values fills
+ * an offline interval of the observer by the same rules.
+ */
 function checkObservationMerge(vector: ObservationMergeCase): void {
   const [mine, theirs, after] = [
     observed(vector.mine),
@@ -110,7 +116,9 @@ function checkObservationMerge(vector: ObservationMergeCase): void {
   ];
   const atMs = (Math.max(0, mine.lastSeenS, theirs.lastRestartS) + 1) * 1000;
   const report = newSyncEvent("observation", nsOfMs(atMs), {
-    ...{ observer: "witness", subject: "subject", type: "restart" },
+    observer: "witness",
+    subject: "subject",
+    type: "restart",
     start_time: BigInt(theirs.startTimeS),
     restart_num: BigInt(theirs.restarts),
     last_restart: BigInt(theirs.lastRestartS),
@@ -119,33 +127,40 @@ function checkObservationMerge(vector: ObservationMergeCase): void {
     { name: "subject", known: summaryOf(mine), untilMs: atMs + 1, isStillRunning: false },
     [{ ...report, emitter: "witness" }],
   );
-  // Nobody can report a negative figure, or the time of a restart without its number.
-  const atLeastZero = (...figures: number[]) => figures.map((figure) => Math.max(0, figure));
+  // A report cannot carry a negative value, or the time of a restart without its number.
+  const atLeastZero = (...values: number[]) => values.map((value) => Math.max(0, value));
   const lastRestartS = theirs.restarts > 0 ? after.lastRestartS : mine.lastRestartS;
   expect(atLeastZero(past.startMs / 1000, past.restarts, past.lastRestartMs / 1000)).toEqual(
     atLeastZero(after.startTimeS, after.restarts, lastRestartS),
   );
 }
 
-/** The reference takes any sign of an absent nara for a restart. We take only a hey_there, so that is the sign here. */
+/**
+ * The reference counts any evidence of an absent nara as a restart. This port counts only a
+ * hey_there, so the test uses one as the evidence.
+ */
 function checkMarkOnline(vector: MarkOnlineCase): void {
   const { now, subject } = vector;
   const [before, after] = [observed(vector.before), observed(vector.after)];
   const sentAtS = now + (vector.evidenceOffset ?? 0);
-  // The vectors do not say how long a silence may last. A nara is absent only if its record says so.
-  const { lives, passUntil } = createWatchedLives((now - 400) * 1000, { patienceMs: Infinity });
+  // The vectors specify no liveness timeout, so disable it. A nara is then absent only if its
+  // record says so.
+  const { lives, passUntil } = createWatchedLives((now - 400) * 1000, {
+    silenceTimeoutMs: Infinity,
+  });
   passUntil(now * 1000);
   lives.restore(subject, summaryOf(before));
   const heyThere = newSyncEvent("hey-there", nsOfMs(sentAtS * 1000), { From: subject });
-  lives.takeEvent({ ...heyThere, emitter: subject });
+  lives.recordEvent({ ...heyThere, emitter: subject });
   const { totalUptimeS: _, ...life } = lives.lifeOf(subject);
 
-  // The reference also counts old signs as restarts, again and again. For us they are no evidence.
-  if ((now - sentAtS) * 1000 > provenOnlineMs || sentAtS <= before.lastSeenS) {
+  // The reference counts a restart for stale evidence too, each time it arrives. This port ignores
+  // stale evidence.
+  if ((now - sentAtS) * 1000 > livenessTtlMs || sentAtS <= before.lastSeenS) {
     expect(before).toMatchObject(life);
     return;
   }
-  // The reference accepts times from the future. We use the current time instead.
+  // The reference accepts future timestamps, which this port clamps to the current time.
   const seenAtS = Math.min(now, sentAtS);
   const clamped = (timeS: number): number => (timeS === sentAtS ? seenAtS : timeS);
   const isNew = before.online === "" && before.lastSeenS === 0;

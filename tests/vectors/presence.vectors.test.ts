@@ -1,6 +1,7 @@
 /**
- * Compares presence with the reference. Where our rules are stricter (docs/reference/differences.md), the
- * expected result is computed from the message, and never depends on the name of the case.
+ * Compares presence with the Go reference. Where this port is stricter
+ * (docs/reference/differences.md), the expected result is computed from the message, and never
+ * depends on the name of the case.
  */
 
 import { describe, expect } from "vitest";
@@ -20,22 +21,22 @@ import {
   type SyncEventOf,
   signedDigest,
   signSyncEvent,
-  whyInvalid,
+  validateEvent,
 } from "../../src/nara/events/sync-event.ts";
 import { isValidPeerName } from "../../src/nara/identity/names.ts";
-import { foldLife, provenOnlineMs } from "../../src/nara/life/fold.ts";
+import { foldLife, livenessTtlMs } from "../../src/nara/life/fold.ts";
 import { buzzOf } from "../../src/nara/neighbours/buzz.ts";
 import {
+  createTestReceiver,
   keyOfNobody,
   keyPairOf,
   listenerName,
-  listeningAs,
-  naraAfterHearing,
+  naraAfterReceiving,
   nowS,
   people,
-  personNamed,
+  testIdentityNamed,
   verifies,
-} from "./presence-listening.ts";
+} from "./presence-receiver.ts";
 import { type ObservationWire, observed, summaryOf } from "./presence-records.ts";
 import { coverSections, testCases } from "./support.ts";
 
@@ -60,7 +61,7 @@ interface PresenceRecord {
   readonly observation: ObservationWire;
 }
 
-interface HeardCase {
+interface ReceivedCase {
   readonly name: string;
   readonly wire: string;
   readonly added: readonly string[];
@@ -80,7 +81,10 @@ interface OutCase {
 
 type ArrivalCase = SyncEventOf<"hey-there"> | SyncEventOf<"chau">;
 
-/** The buzz before, computed from the recorded buzz after it. */
+/**
+ * The recorded nara's buzz before its announcement, inferred from the buzz that was recorded
+ * afterwards.
+ */
 const buzzAtStart = 100;
 
 coverSections("presence.json", {
@@ -101,14 +105,14 @@ coverSections("presence.json", {
       );
     }),
 
-  heyThereIn: (cases: readonly HeardCase[]) => {
+  heyThereIn: (cases: readonly ReceivedCase[]) => {
     testCases(cases, checkHeyThereIn);
     describe("under another pinned key", () => {
       testCases(cases, (vector) => checkKeyChange(heyThere, vector));
     });
   },
 
-  chauIn: (cases: readonly HeardCase[]) => {
+  chauIn: (cases: readonly ReceivedCase[]) => {
     testCases(cases, checkChauIn);
     describe("under another pinned key", () => {
       testCases(cases, (vector) => checkKeyChange(chau, vector));
@@ -133,20 +137,20 @@ coverSections("presence.json", {
 
 async function checkEvent(
   vector: PresenceEventCase,
-  say: (from: { name: string; publicKey: string; id: string }) => SyncEvent,
+  buildEvent: (from: { name: string; publicKey: string; id: string }) => SyncEvent,
 ): Promise<void> {
   const event = eventIn(vector.wire);
   expect(encodeSyncEvent(event)).toBe(vector.wire);
   expect(contentOf(event)).toBe(vector.content);
   expect(event.id).toBe(eventId(event));
   expect(Buffer.from(signedDigest(event)).toString("hex")).toBe(vector.digestHex);
-  expect(whyInvalid(event) === undefined).toBe(vector.valid);
+  expect(validateEvent(event) === undefined).toBe(vector.valid);
   expect(await verifies(event.payload.PublicKey, signedDigest(event), event.sig)).toBe(
     vector.verifies,
   );
   const author = people.find(({ name }) => name === vector.from);
   if (author === undefined) throw new Error(`${vector.from} is not among the people`);
-  expect(encodeSyncEvent(signSyncEvent(say(author), author.name, keyPairOf(author)))).toBe(
+  expect(encodeSyncEvent(signSyncEvent(buildEvent(author), author.name, keyPairOf(author)))).toBe(
     vector.wire,
   );
 }
@@ -155,7 +159,7 @@ async function checkInnerSignature<
   Payload extends { readonly PublicKey: string; readonly ID: string; readonly Signature: string },
 >(kind: EventKind<Payload>, vector: PresenceEventCase): Promise<void> {
   const decoded = decodeGo(kind.payload, vector.wire);
-  if (!decoded.ok) throw new Error(decoded.refusal);
+  if (!decoded.ok) throw new Error(decoded.error);
   const payload = decoded.value;
   expect(kind.content(payload)).toBe(vector.content);
   const signed = (claimed: Payload): Promise<boolean> =>
@@ -166,14 +170,14 @@ async function checkInnerSignature<
 
 function checkAnnouncement(
   vector: OutCase,
-  place: { readonly filter: string; readonly qos: number } | undefined,
+  route: { readonly filter: string; readonly qos: number } | undefined,
 ): void {
-  expect(place).toMatchObject({ filter: vector.topic, qos: vector.qos });
+  expect(route).toMatchObject({ filter: vector.topic, qos: vector.qos });
   expect(vector.retained).toBe(false);
   const event = eventIn(vector.wire);
-  const author = personNamed(event.emitter);
+  const author = testIdentityNamed(event.emitter);
   if (author === undefined) throw new Error(`${event.emitter} is not among the people`);
-  const said =
+  const unsigned =
     event.kind === "hey-there"
       ? newSyncEvent(
           "hey-there",
@@ -181,34 +185,37 @@ function checkAnnouncement(
           heyTherePayload({ ...author, meshIp: event.payload.MeshIP }),
         )
       : newSyncEvent("chau", event.tsNs, chauPayload(author));
-  const signed = signSyncEvent<SyncEvent>(said, author.name, keyPairOf(author));
+  const signed = signSyncEvent<SyncEvent>(unsigned, author.name, keyPairOf(author));
   expect(encodeSyncEvent(signed)).toBe(vector.wire);
 }
 
-/** The nara was online a minute before its announcement. */
+/**
+ * Checks how an announcement changes the nara's own record, assuming that it was online a minute
+ * earlier.
+ */
 function checkOwnLife({ ownObservation }: OutCase, kind: "hey-there" | "chau"): void {
   const after = summaryOf(observed(ownObservation));
-  const [atMs, patienceMs] = [after.lastSeenMs, provenOnlineMs];
+  const [atMs, timeoutMs] = [after.lastSeenMs, livenessTtlMs];
   const before = { ...after, online: "ONLINE", lastSeenMs: atMs - 60_000 } as const;
-  const time = { nowMs: atMs, gaps: [], patienceMs };
-  const { summary } = foldLife(before, [{ kind, atMs, patienceMs, id: "id" }], time);
+  const time = { nowMs: atMs, offlineIntervals: [], timeoutMs };
+  const { summary } = foldLife(before, [{ kind, atMs, timeoutMs, id: "id" }], time);
   expect(summary).toEqual({ ...after, uptimeMs: after.uptimeMs + 60_000 });
 }
 
 // ── Received events ──────────────────────────────────────────────────────────────────────────
 
-async function checkHeyThereIn(vector: HeardCase): Promise<void> {
-  const heard = await listeningAs(listenerName).hearEvent(heyThere, vector.wire);
-  expect(heard !== undefined).toBe(vector.inLedger && !isDroppedByUs(vector.wire));
-  if (heard?.event.kind !== "hey-there") return;
-  const { From: name, PublicKey: publicKey, MeshIP: meshIp } = heard.event.payload;
-  const sentAtS = Math.min(nowS, secondsOf(heard.event));
+async function checkHeyThereIn(vector: ReceivedCase): Promise<void> {
+  const ingested = await createTestReceiver(listenerName).deliverEvent(heyThere, vector.wire);
+  expect(ingested !== undefined).toBe(vector.inLedger && !isDroppedByUs(vector.wire));
+  if (ingested?.event.kind !== "hey-there") return;
+  const { From: name, PublicKey: publicKey, MeshIP: meshIp } = ingested.event.payload;
+  const sentAtS = Math.min(nowS, secondsOf(ingested.event));
 
   const record = vector.known?.[0];
   const after = observed(record?.observation ?? {});
-  // While the reference starts, it gives a new nara no start time.
+  // While the reference is booting, it assigns no start time to a new nara.
   const isNew = vector.added.includes("observation:first-seen") || after.startTimeS === 0;
-  const hasRestarted = after.restarts > 0 && after.lastRestartS === secondsOf(heard.event);
+  const hasRestarted = after.restarts > 0 && after.lastRestartS === secondsOf(ingested.event);
   const before = summaryOf({
     ...after,
     online: hasRestarted ? "MISSING" : "ONLINE",
@@ -217,10 +224,10 @@ async function checkHeyThereIn(vector: HeardCase): Promise<void> {
   });
   const message = { topic: heyThere.plaza?.filter ?? "", wire: vector.wire };
   const known = isNew ? [] : [{ name, publicKey, life: before }];
-  const { nara } = await naraAfterHearing(listenerName, message, known);
+  const { nara } = await naraAfterReceiving(listenerName, message, known);
 
   const life = nara.runtime.lives.lifeOf(name);
-  if (!isEvidence(heard.event)) {
+  if (!isHeartbeat(ingested.event)) {
     expect(life).toMatchObject(
       isNew
         ? { online: "", restarts: 0 }
@@ -248,36 +255,39 @@ async function checkHeyThereIn(vector: HeardCase): Promise<void> {
   expect(buzzOf.heyThere + (isNew || hasRestarted ? buzzOf.arrival : 0)).toBe(vector.buzzChange);
 }
 
-async function checkChauIn(vector: HeardCase): Promise<void> {
+async function checkChauIn(vector: ReceivedCase): Promise<void> {
   const record = vector.known?.[0];
-  const listening = listeningAs(listenerName);
-  const pinned = record && personNamed(record.name);
-  if (pinned !== undefined) listening.keyring.pin(pinned.name, "", pinned.publicKey);
-  const heard = await listening.hearEvent(chau, vector.wire);
-  expect(heard !== undefined).toBe(
+  const receiver = createTestReceiver(listenerName);
+  const pinned = record && testIdentityNamed(record.name);
+  if (pinned !== undefined) receiver.keyring.pin(pinned.name, "", pinned.publicKey);
+  const ingested = await receiver.deliverEvent(chau, vector.wire);
+  expect(ingested !== undefined).toBe(
     vector.inLedger && !isDroppedByUs(vector.wire, pinned?.publicKey),
   );
-  if (heard?.event.kind !== "chau") return;
-  const { From: name, PublicKey: publicKey } = heard.event.payload;
+  if (ingested?.event.kind !== "chau") return;
+  const { From: name, PublicKey: publicKey } = ingested.event.payload;
   expect(buzzOf.chau).toBe(vector.buzzChange);
 
   const wasOnline = vector.added.includes("social:observation:offline");
   const after = observed(record?.observation ?? {});
-  const sentAtS = Math.min(nowS, secondsOf(heard.event));
-  const isLive = isEvidence(heard.event);
+  const sentAtS = Math.min(nowS, secondsOf(ingested.event));
+  const isLive = isHeartbeat(ingested.event);
   const online = wasOnline ? "ONLINE" : "MISSING";
   const life = summaryOf({ ...after, online, lastSeenS: (isLive ? sentAtS : nowS) - 10 });
   const message = { topic: chau.plaza?.filter ?? "", wire: vector.wire };
-  const { nara } = await naraAfterHearing(
+  const { nara } = await naraAfterReceiving(
     listenerName,
     message,
-    record && [{ name, publicKey, life, hasToldStatus: wasOnline && isLive }],
+    record && [{ name, publicKey, life, hasSentStatus: wasOnline && isLive }],
   );
 
-  // We ignore an old chau. Unlike the reference, we also remember a nara of which we only have its chau.
+  // This port ignores a stale chau. Unlike the reference, it also tracks a nara that is known only
+  // from its chau.
   const { startTimeS, restarts, lastRestartS } = after;
   expect(nara.runtime.lives.lifeOf(name)).toMatchObject({
-    ...{ startTimeS, restarts, lastRestartS },
+    startTimeS,
+    restarts,
+    lastRestartS,
     online: isLive ? (record ? after.online : "OFFLINE") : record ? online : "",
   });
   const goodbyes = nara.runtime.ledger.targeting("social", name);
@@ -286,23 +296,26 @@ async function checkChauIn(vector: HeardCase): Promise<void> {
   );
 }
 
-const isEvidence = ({ tsNs }: SyncEvent): boolean =>
-  nowS * 1000 - Number(tsNs / 1_000_000n) <= provenOnlineMs;
+const isHeartbeat = ({ tsNs }: SyncEvent): boolean =>
+  nowS * 1000 - Number(tsNs / 1_000_000n) <= livenessTtlMs;
 
-/** We never accept another key for a known name, even if the reference did. */
+/**
+ * Expects this port to reject a different key for a known name, even where the reference accepted
+ * it.
+ */
 async function checkKeyChange(
   kind: typeof heyThere | typeof chau,
-  vector: HeardCase,
+  vector: ReceivedCase,
 ): Promise<void> {
   const decoded = decodeSyncEvent(vector.wire);
-  const listening = listeningAs(listenerName);
+  const receiver = createTestReceiver(listenerName);
   if (decoded.ok && (decoded.value.kind === "hey-there" || decoded.value.kind === "chau")) {
-    listening.keyring.pin(decoded.value.payload.From, "", keyOfNobody);
+    receiver.keyring.pin(decoded.value.payload.From, "", keyOfNobody);
   }
-  expect(await listening.hearEvent(kind, vector.wire)).toBeUndefined();
+  expect(await receiver.deliverEvent(kind, vector.wire)).toBeUndefined();
 }
 
-/** The result of our stricter rules for a message (docs/reference/differences.md). */
+/** Returns whether this port's stricter rules drop a message (docs/reference/differences.md). */
 function isDroppedByUs(wire: string, pinnedKey?: string): boolean {
   const event = eventIn(wire);
   const { From: from, PublicKey: publicKey } = event.payload;
@@ -321,7 +334,7 @@ function isDroppedByUs(wire: string, pinnedKey?: string): boolean {
 
 function eventIn(wire: string): ArrivalCase {
   const decoded = decodeSyncEvent(wire);
-  if (!decoded.ok) throw new Error(decoded.refusal);
+  if (!decoded.ok) throw new Error(decoded.error);
   const event = decoded.value;
   if (event.kind !== "hey-there" && event.kind !== "chau") throw new Error(event.kind);
   return event;

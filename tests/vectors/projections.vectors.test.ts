@@ -1,6 +1,7 @@
 /**
- * Compares projections with the reference (docs/reference/protocol/events-and-ledger.md §8). Where our rules
- * differ (docs/reference/differences.md, Projections), the expected result is computed here from the vector.
+ * Compares projections with the Go reference (docs/reference/protocol/events-and-ledger.md §8).
+ * Where this port's rules differ (docs/reference/differences.md, "Projections"), the expected
+ * result is computed from the vector.
  */
 
 import { expect } from "vitest";
@@ -123,7 +124,7 @@ const giverOf = (soulText: string, traits: PersonalityTuple): CloutGiver => ({
 const someGiver = giverOf("", [50, 50, 50]);
 const secondsAt = (now: string): number => Number(BigInt(now) / 1_000_000_000n);
 
-/** Relative tolerance for floating-point numbers. */
+/** Expects two floating-point numbers to be equal within a relative tolerance. */
 function expectClose(actual: number, expected: number): void {
   expect(Math.abs(actual - expected)).toBeLessThanOrEqual(
     1e-9 * Math.max(Math.abs(expected), 1e-3),
@@ -145,9 +146,9 @@ coverSections("projections.json", {
     cases: readonly { readonly in: readonly number[] | null; mean: number; positive: number }[],
   ) =>
     testCases(cases, ({ in: values, mean, positive }) => {
-      const figures = (values ?? []).map(BigInt);
-      expect(Number(trimmedMean(figures))).toBe(mean);
-      expect(Number(trimmedMean(figures.filter((figure) => figure > 0n)))).toBe(positive);
+      const numbers = (values ?? []).map(BigInt);
+      expect(Number(trimmedMean(numbers))).toBe(mean);
+      expect(Number(trimmedMean(numbers.filter((value) => value > 0n)))).toBe(positive);
     }),
 
   votes: (cases: readonly TrendVoteVector[]) => testCases(cases, checkVotes),
@@ -231,7 +232,7 @@ coverSections("life.json", {
     }[],
   ) =>
     testCases(cases, ({ a, b, distance }) => {
-      const ours = distanceMs(placed(a), placed(b));
+      const ours = distanceMs(toCoordinate(a), toCoordinate(b));
       if (distance === null) expect(ours).toBeUndefined();
       else expectClose(ours ?? Number.NaN, distance);
     }),
@@ -245,7 +246,7 @@ coverSections("life.json", {
     }[],
   ) =>
     testCases(cases, ({ clout, me, peer, after }) =>
-      expectClose(nearClout(clout, placed(me), placed(peer)), after),
+      expectClose(nearClout(clout, toCoordinate(me), toCoordinate(peer)), after),
     ),
 
   valid: (cases: readonly { field: keyof Coordinate; value: string; valid: boolean }[]) =>
@@ -257,41 +258,47 @@ coverSections("life.json", {
     }),
 });
 
-/** @param place four numbers, or a text with the field that is not finite: `x=Infinity`. */
-function placed(place: CoordinateTuple | string | null): Coordinate | undefined {
-  if (place === null) return undefined;
-  const [x, y, height, error] = typeof place === "string" ? [1, 2, 3, 1] : place;
+/**
+ * Builds a coordinate from four numbers, or from a text that names a non-finite field, such as
+ * `x=Infinity`.
+ */
+function toCoordinate(source: CoordinateTuple | string | null): Coordinate | undefined {
+  if (source === null) return undefined;
+  const [x, y, height, error] = typeof source === "string" ? [1, 2, 3, 1] : source;
   const known = { x, y, height, error } as Coordinate;
-  if (typeof place !== "string") return known;
-  const [field, value] = place.split("=");
+  if (typeof source !== "string") return known;
+  const [field, value] = source.split("=");
   return { ...known, [String(field)]: Number(value) };
 }
 
 // ── Online ──────────────────────────────────────────────────────────────────────────────────────
 
-/** The reference updates its projections only when it runs them, so it judges the events of its last run. */
+/**
+ * The reference updates its projections only on a "run" operation, so statuses follow from the
+ * events at the last run.
+ */
 function checkOnline(vector: OnlineVector): void {
   const ledger = createReferenceLedger(vector);
   let after: { default: number; per: SecondsByName | null } = { default: 300, per: null };
-  let judged: readonly SyncEvent[] = [];
+  let eventsAtLastRun: readonly SyncEvent[] = [];
   let nowNs = startOf(vector);
   const statusOf = (name: string): string => {
-    const shown = reportedPresence(name, judged);
+    const shown = reportedPresence(name, eventsAtLastRun);
     if (shown === undefined) return "";
-    // Times count from the event on, so that a double can hold their nanoseconds.
+    // Use times relative to the event, so that a double can represent their nanoseconds.
     const nowMs = 1 + Number(nowNs - shown.event.tsNs) / 1e6;
-    const patienceMs = (after.per?.[name] ?? after.default) * 1000;
+    const timeoutMs = (after.per?.[name] ?? after.default) * 1000;
     const summary = { ...unknownLife, online: shown.online, lastSeenMs: 1 };
-    return foldLife(summary, [], { nowMs, gaps: [], patienceMs }).summary.online;
+    return foldLife(summary, [], { nowMs, offlineIntervals: [], timeoutMs }).summary.online;
   };
 
   for (const op of vector.ops) {
-    if (op.op === "run") judged = [...ledger.events()];
+    if (op.op === "run") eventsAtLastRun = [...ledger.events()];
     else if (op.op === "wait") nowNs += BigInt(op.ns);
     else if (op.op === "thresholds") after = op;
     else if (op.op === "read") {
       expect(BigInt(op.now)).toBe(nowNs);
-      const texts = judged.flatMap(({ payload }) => Object.values(payload).map(String));
+      const texts = eventsAtLastRun.flatMap(({ payload }) => Object.values(payload).map(String));
       for (const name of new Set([...Object.keys(op.r), ...texts]))
         expect(statusOf(name), name).toBe(op.r[name] ?? "");
     } else ledger.apply(op);
@@ -300,7 +307,7 @@ function checkOnline(vector: OnlineVector): void {
   expect(nowNs).toBe(BigInt(vector.now));
   for (const [name, { status, held, at, svc }] of Object.entries(vector.statuses)) {
     expect(statusOf(name), name).toBe(status);
-    const shown = reportedPresence(name, judged);
+    const shown = reportedPresence(name, eventsAtLastRun);
     expect(shown && [shown.online, shown.event.tsNs, shown.event.kind], name).toEqual(
       held && [held, BigInt(at ?? ""), svc],
     );
@@ -325,16 +332,20 @@ function ledgerAfter(
   return ledger;
 }
 
-/** Our count, with two things that the reference does and that cannot happen in a true history. */
+/**
+ * Computes this port's uptime, adjusted for two quirks of the reference that cannot arise in a true
+ * history.
+ */
 function uptimeS(name: string, events: readonly SyncEvent[], now: string): number {
-  // It orders the changes within one second by their arrival.
-  const inItsOrder = events.map((event, at) => ({
+  // The reference orders the changes within one second by their arrival.
+  const inItsOrder = events.map((event, index) => ({
     ...event,
-    tsNs: (event.tsNs / 1_000_000_000n) * 1_000_000_000n + BigInt(at),
+    tsNs: (event.tsNs / 1_000_000_000n) * 1_000_000_000n + BigInt(index),
   }));
   const reports = reportsAbout(name, inItsOrder);
   const { atMs, uptimeMs, isUp } = reportedUptime(reports);
-  // It subtracts a period that ends before it begins: one from a late backfill, or one in the future.
+  // The reference subtracts a period that ends before it begins, which comes from a late backfill
+  // or lies in the future.
   const firstEnd = reports.observations.find(
     ({ payload }) => payload.type === "status-change" && payload.online_state !== "ONLINE",
   );
@@ -346,18 +357,19 @@ function uptimeS(name: string, events: readonly SyncEvent[], now: string): numbe
 }
 
 /**
- * The uptime is the reference's. For start and restarts the reference takes a trimmed mean, which may be a
- * number that nobody has reported. Ours is a reported one, so both are equal if the reports agree.
+ * The uptime must equal the reference's. For the start and the restarts, the reference takes a
+ * trimmed mean, which may be a value that nobody has reported. This port picks a reported value, so
+ * the two must be equal only if the reports agree.
  */
 function checkOpinions(vector: OpinionVector): void {
   const events = ledgerAfter(vector).events();
-  for (const [name, told] of Object.entries(vector.opinions)) {
-    const { opinion, records, checkpointUsed, checkpointVariant } = told;
+  for (const [name, recorded] of Object.entries(vector.opinions)) {
+    const { opinion, records, checkpointUsed, checkpointVariant } = recorded;
     const reports = reportsAbout(name, events);
     const payloads = reports.observations.map(({ payload }) => payload);
     const checkpoint = reports.checkpoint?.payload.observation;
     expect(checkpoint !== undefined, name).toBe(checkpointUsed);
-    // Without a restart or a first-seen, the reference has no opinion at all.
+    // Without a restart or first-seen report, the reference has no opinion at all.
     if (checkpointUsed || records > 0) {
       const { totalUptime } = checkpointUsed ? checkpointVariant : opinion;
       expect(uptimeS(name, events, vector.now), name).toBe(totalUptime);
@@ -373,13 +385,14 @@ function checkOpinions(vector: OpinionVector): void {
 
     const restartReports = payloads.filter(({ type }) => type === "restart");
     const numbers = new Set(restartReports.map(({ restart_num }) => Number(restart_num)));
-    const least = Number(checkpoint?.restarts ?? 0n);
+    const minRestarts = Number(checkpoint?.restarts ?? 0n);
     const { restarts, lastRestartS } = reportedRestarts(reports);
     if (numbers.size <= 1 && !checkpointUsed)
       expect(restarts, name).toBe(Math.max(0, opinion.restarts));
-    expect([least, ...numbers], name).toContain(restarts);
-    expect(restarts, name).toBeGreaterThanOrEqual(least);
-    // A restart cannot be later than its report, and there is no last one of none.
+    expect([minRestarts, ...numbers], name).toContain(restarts);
+    expect(restarts, name).toBeGreaterThanOrEqual(minRestarts);
+    // This port ignores a restart time that is later than its report, and has no last restart if
+    // the count is zero.
     const isPlausible = reports.observations.every(({ tsNs, payload }) =>
       payload.type === "restart"
         ? payload.last_restart * 1_000_000_000n <= tsNs
@@ -394,7 +407,7 @@ function checkOpinions(vector: OpinionVector): void {
 
 interface TrendVoteVector {
   readonly votes: readonly (readonly [value: number, weight: number])[] | null;
-  /** Ties are decided at random. The reference never does this in production. */
+  /** Whether ties are broken at random, which the reference never does in production. */
   readonly coin: boolean;
   readonly result: number;
 }
@@ -415,8 +428,8 @@ function checkVotes({ votes, coin, result }: TrendVoteVector): void {
 // ── Framework ───────────────────────────────────────────────────────────────────────────────────
 
 /**
- * After removed events the reference replays all others. We do not. Our projection must still be
- * the same as a new one with the same events.
+ * After events are removed, the reference replays all remaining ones, while this port updates
+ * incrementally. The result must still equal that of a new projection over the same events.
  */
 function checkFramework(vector: FrameworkVector): void {
   const ledger = createReferenceLedger(vector);

@@ -1,10 +1,11 @@
 /**
- * Prepares inputs for the tests of projections: the events in the reference's ledger after each operation
- * of a vector (docs/reference/protocol/events-and-ledger.md §5). The vectors do not list them, so this file
- * imitates the reference's pruning and compaction, which differ from ours.
+ * Prepares inputs for the projection tests: the events in the Go reference's ledger after each
+ * operation of a vector (docs/reference/protocol/events-and-ledger.md §5). The vectors do not list
+ * these events, so this file imitates the reference's pruning and compaction, which differ from
+ * this port's.
  *
- * It may only prepare inputs. No test asserts anything about it: verdicts must come from production code.
- * It throws if it departs from the vector, because the inputs would then be wrong.
+ * This file may only prepare inputs: every result that a test asserts must come from production
+ * code. The ledger throws if it diverges from the vector, because the inputs would then be wrong.
  */
 import {
   actorOf,
@@ -14,7 +15,7 @@ import {
   type SyncEvent,
   targetOf,
 } from "../../src/nara/events/sync-event.ts";
-import type { AddedEvent, ForgottenEvent, Ledger } from "../../src/nara/ledger/ledger.ts";
+import type { AddedEvent, Ledger, RemovedEvent } from "../../src/nara/ledger/ledger.ts";
 
 export type LedgerOp =
   | { readonly op: "add"; readonly e: number; readonly r: boolean; readonly n: number }
@@ -24,12 +25,12 @@ export type LedgerOp =
 export interface LedgerVector {
   readonly capacity: number;
   readonly events: readonly string[] | null;
-  /** Ids in the order of the ledger. */
+  /** The ids of the stored events, in ledger order. */
   readonly stored: readonly string[] | null;
 }
 
 /** The part of a ledger that projections need. All events count as proven. */
-export interface ReferenceLedger extends Pick<Ledger, "about" | "events" | "onAdd" | "onForget"> {
+export interface ReferenceLedger extends Pick<Ledger, "about" | "events" | "onAdd" | "onRemove"> {
   apply(op: LedgerOp): void;
 }
 
@@ -37,70 +38,73 @@ const maxPings = 5;
 const maxPerPair = 20;
 
 export function createReferenceLedger({ capacity, events: texts }: LedgerVector): ReferenceLedger {
-  const told = eventsOf(texts);
+  const recorded = eventsOf(texts);
   let events: SyncEvent[] = [];
   const addListeners: ((added: AddedEvent) => void)[] = [];
-  const forgetListeners: ((forgotten: ForgottenEvent) => void)[] = [];
+  const removeListeners: ((forgotten: RemovedEvent) => void)[] = [];
 
-  const forget = (leaving: readonly SyncEvent[]): void => {
+  const remove = (leaving: readonly SyncEvent[]): void => {
     events = events.filter((event) => !leaving.includes(event));
     for (const event of leaving) {
-      for (const listener of forgetListeners) listener({ event, reason: "removed", ...proven });
+      for (const listener of removeListeners) listener({ event, reason: "removed", ...proven });
     }
   };
 
-  const add = (event: SyncEvent, isTaken: boolean): void => {
-    if (event.kind === "observation") forget(compacted(events, event));
-    if (!isTaken) return;
-    if (event.kind === "ping") forget(outlivedPing(events, event));
+  const add = (event: SyncEvent, isAccepted: boolean): void => {
+    if (event.kind === "observation") remove(compacted(events, event));
+    if (!isAccepted) return;
+    if (event.kind === "ping") remove(outlivedPing(events, event));
     events.push(event);
-    for (const listener of addListeners) listener({ event, forgotten: undefined, ...proven });
+    for (const listener of addListeners) listener({ event, removed: undefined, ...proven });
     if (event.kind !== "observation") prune();
   };
 
-  /** If there are no known names, no nara counts as unknown. */
+  /**
+   * Prunes by priority and age. The vectors set no known names, so the reference's rule for unknown
+   * naras does not apply.
+   */
   const prune = (): void => {
     const surplus = Math.max(0, events.length - capacity);
     const order = events.toSorted((a, b) => priorityOf(b) - priorityOf(a) || compareTime(a, b));
-    const precious = order.findIndex((event) => priorityOf(event) === 0);
-    const leaving = order.slice(0, precious < 0 ? surplus : Math.min(surplus, precious));
+    const firstCritical = order.findIndex((event) => priorityOf(event) === 0);
+    const leaving = order.slice(0, firstCritical < 0 ? surplus : Math.min(surplus, firstCritical));
     if (leaving.length > 0) events = events.toSorted(compareTime);
-    forget(leaving);
+    remove(leaving);
   };
 
   return {
     apply(op) {
-      if (op.op === "add") add(told[op.e] as SyncEvent, op.r);
+      if (op.op === "add") add(recorded[op.e] as SyncEvent, op.r);
       else if (op.op === "prune") prune();
       else {
-        forget(events.filter((event) => [...mentionsOf(event), event.emitter].includes(op.name)));
+        remove(events.filter((event) => [...mentionsOf(event), event.emitter].includes(op.name)));
       }
       if (events.length !== op.n)
         throw new Error(`Wrong input: ${events.length} of ${op.n} events`);
     },
     events: () => events,
     about: (name) => events.filter((event) => [actorOf(event), targetOf(event)].includes(name)),
-    onAdd: (listener) => listening(addListeners, listener),
-    onForget: (listener) => listening(forgetListeners, listener),
+    onAdd: (listener) => subscribe(addListeners, listener),
+    onRemove: (listener) => subscribe(removeListeners, listener),
   };
 }
 
 export const eventsOf = (texts: readonly string[] | null): readonly SyncEvent[] =>
   (texts ?? []).map((text) => {
     const decoded = decodeSyncEvent(text);
-    if (!decoded.ok) throw new Error(`${decoded.refusal}: ${text}`);
+    if (!decoded.ok) throw new Error(`${decoded.error}: ${text}`);
     return decoded.value;
   });
 
 const proven = { proof: "proven", vouchers: [] } as const;
 
-function listening<News>(listeners: ((news: News) => void)[], listener: (news: News) => void) {
+function subscribe<News>(listeners: ((news: News) => void)[], listener: (news: News) => void) {
   listeners.push(listener);
   return () => void listeners.splice(listeners.indexOf(listener), 1);
 }
 
-const compareTime = (one: SyncEvent, other: SyncEvent): number =>
-  one.tsNs < other.tsNs ? -1 : one.tsNs > other.tsNs ? 1 : 0;
+const compareTime = (a: SyncEvent, b: SyncEvent): number =>
+  a.tsNs < b.tsNs ? -1 : a.tsNs > b.tsNs ? 1 : 0;
 
 function outlivedPing(
   events: readonly SyncEvent[],

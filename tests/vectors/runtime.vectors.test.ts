@@ -20,24 +20,24 @@ import { fromUtf8, utf8 } from "../../src/nara/codec/utf8.ts";
 import { seal, symmetricKey, unseal } from "../../src/nara/identity/seal.ts";
 import { messageId, runtimeMessage } from "../../src/nara/runtime/message-patterns.ts";
 import { builtInService } from "../../src/nara/runtime/service.ts";
-import { maxOwners } from "../../src/nara/services/stash/keeper.ts";
+import { maxOwners } from "../../src/nara/services/stash/confidant.ts";
 import {
   type RequestPayload,
   type StorePayload,
-  whyRequestIsInvalid,
-  whyStoreIsInvalid,
+  validateRequestPayload,
+  validateStorePayload,
 } from "../../src/nara/services/stash/messages.ts";
 import { createMockRuntime } from "../../src/nara/testing/mock-runtime.ts";
 import { lenientRequest, payloads } from "../support/sample-stash.ts";
 import { payloadOf } from "./payloads.ts";
-import type { Person } from "./signers.ts";
+import type { SeededSigner } from "./signers.ts";
 import { checkStashSequence, type StashSequence } from "./stash-sequences.ts";
 import { coverSections, testCases, vectors } from "./support.ts";
 
 const crypto = createNobleCrypto();
-const { people } = vectors<{ people: readonly Person[] }>("runtime.json");
+const { people } = vectors<{ people: readonly SeededSigner[] }>("runtime.json");
 const seedOf = (name: string): Uint8Array =>
-  hexToBytes(people.find((person) => person.name === name)?.seedHex ?? "");
+  hexToBytes(people.find((signer) => signer.name === name)?.seedHex ?? "");
 
 const peek = struct({
   id: text,
@@ -60,19 +60,19 @@ interface MessageCase {
 
 function checkMessage(vector: MessageCase): void {
   if (vector.error !== null) {
-    // Go fails on values that our types cannot hold. Numbers that JSON cannot contain replace them
-    // here.
+    // Go fails to encode values that this port's types cannot hold. NaN, which JSON cannot
+    // represent, stands in for them.
     expect(vector.computedId).toBe("");
     expect(() => goFloat(Number.NaN)).toThrow(RangeError);
     return;
   }
   const read = decodeGo(peek, vector.wire);
-  if (!read.ok) throw new Error(read.refusal);
+  if (!read.ok) throw new Error(read.error);
   const { id, kind, version, from_id, timestamp, payload } = read.value;
   expect(reencodeRfc3339(timestamp)).toBe(vector.timestampInId);
   const type = payloadOf(kind);
   const typed = decodeGo(type, payload);
-  if (!typed.ok) throw new Error(typed.refusal);
+  if (!typed.ok) throw new Error(typed.error);
   expect(messageId(kind, from_id, vector.timestampInId, type.print(typed.value))).toBe(
     vector.computedId,
   );
@@ -86,12 +86,11 @@ function checkMessage(vector: MessageCase): void {
     id === messageId(kind, "", vector.timestampInId, type.print(typed.value));
   expect(decoded.ok).toBe(idIsItsOwn);
   if (!decoded.ok) {
-    expect(decoded.refusal).toBe("id_mismatch");
+    expect(decoded.error).toBe("id_mismatch");
     return;
   }
   expect(fromUtf8(decoded.value.signedBytes)).toBe(vector.signs);
-  // We write times in UTC without trailing zeros, so times in other zones are not encoded
-  // unchanged.
+  // This port writes times in UTC without trailing zeros, so only such times re-encode unchanged.
   if (timestamp === vector.timestampInId && parseRfc3339(timestamp)?.offsetMinutes === 0) {
     expect(envelope.encode(decoded.value.message)).toBe(vector.wire);
   }
@@ -107,8 +106,8 @@ interface ReceiveCase {
 }
 
 /**
- * The result of the reference, except for our stricter rules: we compute every id again, and we
- * drop repeated messages (docs/reference/differences.md).
+ * Expects the reference's result, except where this port is stricter: it recomputes every id, and
+ * drops duplicate messages (docs/reference/differences.md).
  */
 async function checkReceive(vector: ReceiveCase): Promise<void> {
   const handled: string[] = [];
@@ -134,28 +133,28 @@ async function checkReceive(vector: ReceiveCase): Promise<void> {
     ...(me === undefined ? {} : { me, keyPair: crypto.keyPair(hexToBytes(me.seedHex)) }),
   });
   for (const { name, id, publicKey } of people) {
-    // The name of the receiver lists the naras whose ids it knows.
+    // The receiver knows the ids and keys of all other recorded naras.
     if (name !== vector.me) mock.runtime.keyring.pin(name, id, publicKey);
   }
-  const verdict = await mock.runtime.receiveFromPeer(vector.wire);
-  const stricter = !idHolds(vector.wire);
-  const why = verdict.type === "dropped" ? verdict.reason : verdict.type;
-  expect(handled.length, why).toBe(vector.handled && !stricter ? 1 : 0);
+  const result = await mock.runtime.receiveFromPeer(vector.wire);
+  const stricter = !hasMatchingId(vector.wire);
+  const reason = result.type === "dropped" ? result.reason : result.type;
+  expect(handled.length, reason).toBe(vector.handled && !stricter ? 1 : 0);
   if (vector.handled && !stricter) {
-    expect(verdict.type).toBe("accepted");
+    expect(result.type).toBe("accepted");
     return;
   }
-  expect(verdict.type).toBe("dropped");
-  if (verdict.type !== "dropped" || vector.drop === null || stricter) return;
-  // The reference has the same reason for wrong and missing signatures, and it checks the key
+  expect(result.type).toBe("dropped");
+  if (result.type !== "dropped" || vector.drop === null || stricter) return;
+  // The reference reports a missing signature like an invalid one, and checks for an unknown sender
   // first.
-  const words =
-    verdict.reason === "unsigned" ? ["unknown_sender", "invalid_signature"] : [verdict.reason];
-  expect(words).toContain(vector.drop);
+  const reasons =
+    result.reason === "unsigned" ? ["unknown_sender", "invalid_signature"] : [result.reason];
+  expect(reasons).toContain(vector.drop);
 }
 
-/** Whether the id of an encoded message matches its content. */
-function idHolds(source: string): boolean {
+/** Returns whether the id of an encoded message matches its content. */
+function hasMatchingId(source: string): boolean {
   const read = decodeGo(peek, source);
   if (!read.ok) return true;
   const { id, kind, from_id, timestamp, payload } = read.value;
@@ -201,7 +200,7 @@ function checkOpen(vector: OpenCase): void {
   if (vector.error === null) {
     expect(opened.ok && fromUtf8(opened.value)).toBe(vector.plaintext);
   } else {
-    expect(opened).toEqual({ ok: false, refusal: vector.error });
+    expect(opened).toEqual({ ok: false, error: vector.error });
   }
 }
 
@@ -220,14 +219,14 @@ interface PayloadCase {
 function checkPayload({ name, json, invalid }: PayloadCase): void {
   const type = payloadOf(name);
   const read = decodeGo(type, json);
-  if (!read.ok) throw new Error(read.refusal);
+  if (!read.ok) throw new Error(read.error);
   expect(type.print(read.value)).toBe(json);
   if (invalid === undefined) return;
-  const why =
+  const error =
     name === "stash:store"
-      ? whyStoreIsInvalid(read.value as StorePayload)
-      : whyRequestIsInvalid(read.value as RequestPayload);
-  expect(why ?? null).toBe(invalid);
+      ? validateStorePayload(read.value as StorePayload)
+      : validateRequestPayload(read.value as RequestPayload);
+  expect(error ?? null).toBe(invalid);
 }
 
 coverSections("runtime.json", {

@@ -1,6 +1,6 @@
 /**
- * Compares the events in samples, pages and slices, the recent events, and the division of
- * subjects, with the reference.
+ * Compares the selection of events (samples, pages, slices and recent events) and the partitioning
+ * of subjects with the Go reference.
  */
 import { createHash } from "node:crypto";
 import { expect, test } from "vitest";
@@ -19,11 +19,11 @@ import { importanceOf } from "../../src/nara/ledger/event-store.ts";
 import { createDumpReader, dumpLines } from "../../src/nara/sync/dump.ts";
 import { partitionSubjects } from "../../src/nara/sync/legacy-ledger.ts";
 import { createWeights, sampleEvents } from "../../src/nara/sync/sample.ts";
-import { eventPage, readSyncRequest, writeSyncAnswer } from "../../src/nara/sync/sync-request.ts";
+import { eventPage, readSyncRequest, respondToSync } from "../../src/nara/sync/sync-request.ts";
 import { readSyncResponse, syncResponseClaim } from "../../src/nara/sync/sync-response.ts";
 import { runAtOnce } from "../../src/nara/testing/event-lists.ts";
 import { createSeededRandom } from "../../src/nara/testing/seeded-random.ts";
-import { holds, keyPairOf, publicKeyOf, type Signer, seedOf } from "./signers.ts";
+import { isValidClaim, keyPairOf, publicKeyOf, type Signer, seedOf } from "./signers.ts";
 import { signBytes } from "./signing.ts";
 import { coverSections, goFloat, testCases, vectors } from "./support.ts";
 
@@ -52,11 +52,11 @@ interface SyncCase {
   readonly method: string;
   readonly request: string;
   readonly status: number;
-  /** Status of a refused request. */
+  /** The response body of a rejected request. */
   readonly body?: string;
   readonly count?: number;
   readonly ids?: readonly string[];
-  /** If it is present, `ids` has only the first and the last id. */
+  /** A hash of all ids. If it is present, `ids` has only the first and the last id. */
   readonly idsSha256?: string;
   readonly eventsNull?: boolean;
   readonly nextCursor?: string;
@@ -84,7 +84,9 @@ interface SamplingFile {
   readonly bulk?: BulkRule;
 }
 
-/** Tolerance between two random runs. It is from the file. */
+/**
+ * The tolerance for the sampling frequencies of two random runs, as the vector file specifies it.
+ */
 const frequencyTolerance = 0.045;
 
 const shared = vectors<Partial<SamplingFile>>("sampling.json");
@@ -96,7 +98,7 @@ if (shared.bulk !== undefined) ledgers.set("bulk", bulkLedger(shared.bulk));
 
 coverSections("sampling.json", {
   ledgers: (rows: readonly LedgerRow[]) => {
-    test("as a dump of the reference's backup tool they are read and written alike", () => {
+    test("the dump format of the reference's backup tool round-trips", () => {
       for (const { events } of rows) {
         const text = events.map((line) => `${line}\n`).join("");
         const reader = createDumpReader();
@@ -107,7 +109,7 @@ coverSections("sampling.json", {
     });
   },
   bulk: (rule: BulkRule) => {
-    test("a page of it and the page after hold it all", () => {
+    test("two consecutive pages contain all events of the bulk ledger", () => {
       const all = bulkLedger(rule);
       const first = eventPage(all, "", maxSyncEvents);
       const second = eventPage(all, first.nextCursor, maxSyncEvents);
@@ -138,29 +140,32 @@ function checkSync(row: SyncCase): void {
   const me = shared.me ?? raise("sampling.json says nothing of me");
   const keyPair = keyPairOf(me);
   const random = createSeededRandom(row.request);
-  // The endpoint refuses all other methods.
+  // The endpoint rejects all other methods.
   if (row.method !== "POST") {
     expect(row.status).toBe(405);
     return;
   }
   const request = readSyncRequest(row.request);
   if (!request.ok) {
-    expect(row).toMatchObject({ status: 400, body: `${request.refusal}\n` });
+    expect(row).toMatchObject({ status: 400, body: `${request.error}\n` });
     return;
   }
   expect(row.status).toBe(200);
-  const answer = writeSyncAnswer(request.value, ledgerOf(row.ledger), {
-    ...{ name: me.name, keyPair, nowNs, random },
+  const encoded = respondToSync(request.value, ledgerOf(row.ledger), {
+    name: me.name,
+    keyPair,
+    nowNs,
+    random,
     printEvent: encodeSyncEvent,
   });
-  const read = runAtOnce(readSyncResponse(answer));
-  if (!read.ok) throw new Error(read.refusal);
+  const read = runAtOnce(readSyncResponse(encoded));
+  if (!read.ok) throw new Error(read.error);
   const response = read.value;
   expect(response.from).toBe(me.name);
   expect(response.nextCursor).toBe(row.nextCursor);
   expect(String(response.atS)).toBe(row.ts);
-  expect(answer.startsWith(`{"from":${goString(me.name)},"events":null`)).toBe(row.eventsNull);
-  expect(holds(syncResponseClaim(response, publicKeyOf(me)))).toBe(true);
+  expect(encoded.startsWith(`{"from":${goString(me.name)},"events":null`)).toBe(row.eventsNull);
+  expect(isValidClaim(syncResponseClaim(response, publicKeyOf(me)))).toBe(true);
 
   const grown = sharingTheLastTime(row);
   expect(response.ids).toHaveLength((row.count ?? 0) + grown.length);
@@ -168,34 +173,35 @@ function checkSync(row: SyncCase): void {
   if (row.idsSha256 === undefined) {
     expect(response.ids).toEqual([...row.ids, ...grown]);
   } else {
-    const asked = response.ids.slice(0, row.count);
-    expect(sha256(asked.join("")).toString("hex")).toBe(row.idsSha256);
-    expect([asked[0], asked.at(-1)]).toEqual(row.ids);
+    const pageIds = response.ids.slice(0, row.count);
+    expect(sha256(pageIds.join("")).toString("hex")).toBe(row.idsSha256);
+    expect([pageIds[0], pageIds.at(-1)]).toEqual(row.ids);
   }
   const digest = sha256(`${me.name}:${row.ts}:${response.ids.join("")}`);
   expect(response.signature).toBe(grown.length === 0 ? row.sig : signBytes(seedOf(me), digest));
 }
 
 /**
- * The reference loses events that have the same time as the last one of a page. Our page includes
- * them (docs/reference/differences.md, Lists of events).
+ * Returns the ids of events that share their time with the last event of a page. The reference
+ * loses these events, while this port includes them in the page (docs/reference/differences.md,
+ * "Lists of events").
  */
 function sharingTheLastTime(row: SyncCase): readonly string[] {
   if (row.nextCursor === undefined || row.nextCursor === "") return [];
-  const asked = JSON.parse(row.request) as {
+  const request = JSON.parse(row.request) as {
     readonly services?: readonly string[] | null;
     readonly subjects?: readonly string[] | null;
   };
-  const told = new Set(row.ids);
+  const recordedIds = new Set(row.ids);
   return ledgerOf(row.ledger)
     .filter(
       (event) =>
         String(event.tsNs) === row.nextCursor &&
-        !told.has(event.id) &&
-        (!asked.services?.length || asked.services.includes(event.kind)) &&
-        (!asked.subjects?.length ||
-          asked.subjects.includes(actorOf(event)) ||
-          asked.subjects.includes(targetOf(event))),
+        !recordedIds.has(event.id) &&
+        (!request.services?.length || request.services.includes(event.kind)) &&
+        (!request.subjects?.length ||
+          request.subjects.includes(actorOf(event)) ||
+          request.subjects.includes(targetOf(event))),
     )
     .slice(0, maxSyncEvents)
     .map(({ id }) => id);
@@ -247,7 +253,7 @@ function partsOf(rule: string, pattern: RegExp): Readonly<Record<string, string>
 
 function eventOf(text: string): SyncEvent {
   const decoded = decodeSyncEvent(text);
-  return decoded.ok ? decoded.value : raise(decoded.refusal);
+  return decoded.ok ? decoded.value : raise(decoded.error);
 }
 
 const ledgerOf = (name: string): readonly SyncEvent[] =>
@@ -255,6 +261,6 @@ const ledgerOf = (name: string): readonly SyncEvent[] =>
 
 const sha256 = (text: string): Buffer => createHash("sha256").update(text).digest();
 
-function raise(why: string): never {
-  throw new Error(why);
+function raise(message: string): never {
+  throw new Error(message);
 }

@@ -1,6 +1,6 @@
 /**
- * Every section of the vectors must have a test. With `VECTORS=<folder>`, a section without a test
- * is only listed as todo. `coverSections` reports the opposite: a test without a section.
+ * Checks that every section of the vectors has a test. With `VECTORS=<folder>`, a section without a
+ * test is only listed as todo. `coverSections` reports the opposite case: a test without a section.
  */
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
@@ -8,9 +8,9 @@ import { expect, test } from "vitest";
 import { caseCount, ownVectorsFolder, vectorFilesIn, vectorsFolder } from "./folder.ts";
 import { vectors } from "./support.ts";
 
-/** The cases of a file share these sections, so they need no tests of their own. */
+/** These sections hold data that the cases of a file share, so they need no tests of their own. */
 const sharedSections = ["about", "fingerprintHex", "me", "now", "people", "signers", "version"];
-/** The test of this file runs all sections, whatever their names are. */
+/** The test for this vector file runs all of its sections, whatever their names are. */
 const fullyCoveredFile = "ed25519.json";
 
 const testCode = readdirSync(ownVectorsFolder)
@@ -29,7 +29,10 @@ for (const file of vectorFilesIn(vectorsFolder()).filter((name) => name !== full
   }
 }
 
-/** Whether a test file names the file, and has the section as a key, as `coverSections` takes it. */
+/**
+ * Returns whether a test file mentions the vector file, and has the section as a key for
+ * `coverSections`.
+ */
 function hasTest(file: string, section: string): boolean {
   const keys = [":", "(", ","].map((end) => `\n  ${section}${end}`).concat(`{ ${section}:`);
   return testCode.some(

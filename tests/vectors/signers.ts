@@ -1,4 +1,7 @@
-/** The signers of the recordings, and signature checks with Node's crypto instead of our code. */
+/**
+ * The signers in the recordings, and signature verification with Node's crypto, independent of the
+ * project's code.
+ */
 import { createPublicKey, verify } from "node:crypto";
 import { base58 } from "@scure/base";
 import { createNobleCrypto } from "../../src/adapters/crypto/noble-crypto.ts";
@@ -13,15 +16,15 @@ export interface Signer {
   readonly soul: string;
 }
 
-/** A nara of a recording. The recording has its soul. */
-export interface Person {
+/** A recorded nara whose key seed is in the recording. */
+export interface SeededSigner {
   readonly id: string;
   readonly name: string;
   readonly publicKey: string;
   readonly seedHex: string;
 }
 
-/** The 32 bytes of the signing key in a soul. */
+/** Returns the 32-byte seed of the signing key in a soul. */
 export function seedOf({ soul }: Pick<Signer, "soul">): Uint8Array {
   const seed = base58.decode(soul).subarray(0, 32);
   if (seed.length !== 32) throw new Error("a signer has no soul");
@@ -31,15 +34,20 @@ export function seedOf({ soul }: Pick<Signer, "soul">): Uint8Array {
 export const keyPairOf = (signer: Pick<Signer, "soul">): KeyPair =>
   createNobleCrypto().keyPair(seedOf(signer));
 
-/** Empty for an unknown nara, so that no signature is valid. */
+/**
+ * Returns a signer's public key, or an empty key for an unknown nara, under which no signature is
+ * valid.
+ */
 export const publicKeyOf = (signer: Pick<Signer, "publicKey"> | undefined): Uint8Array =>
   decodeBase64(signer?.publicKey ?? "") ?? new Uint8Array();
 
-/** The head of an Ed25519 SubjectPublicKeyInfo (RFC 8410 §4). The 32 bytes of the key follow. */
+/**
+ * The DER prefix of an Ed25519 SubjectPublicKeyInfo (RFC 8410 §4), which the 32 key bytes follow.
+ */
 const spkiHead = Buffer.from("302a300506032b6570032100", "hex");
 
-/** Verifies with Node. A missing claim is invalid. */
-export function holds(claim: SignatureClaim | undefined): boolean {
+/** Verifies a signature with Node's crypto. A missing claim is invalid. */
+export function isValidClaim(claim: SignatureClaim | undefined): boolean {
   if (claim?.publicKey.length !== 32 || claim.signature.length !== 64) return false;
   const spki = Buffer.concat([spkiHead, claim.publicKey]);
   const key = createPublicKey({ key: spki, format: "der", type: "spki" });

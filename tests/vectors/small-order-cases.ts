@@ -21,19 +21,21 @@ export interface Ed25519Case {
 interface Encoding {
   readonly name: string;
   readonly hex: string;
-  /** It encodes the point [multiple]T. */
+  /** The encoded point is [multiple]T. */
   readonly multiple: bigint;
-  /** Go itself encodes the point in this way. */
+  /** Whether this is the canonical encoding, which Go itself produces. */
   readonly isReduced: boolean;
 }
 
 const { p, n: order } = Point.CURVE();
 const signBit = 2n ** 255n;
 
-/** One case for each pair of encodings, as key and as R. */
+/** Returns one case for each pair of encodings, used as the key and as R. */
 export function smallOrderCases(message = "small order"): readonly Ed25519Case[] {
   const generator = pointOfOrderEight();
-  const encodings = Array.from({ length: 8 }, (_, at) => encodingsOf(generator, BigInt(at))).flat();
+  const encodings = Array.from({ length: 8 }, (_, index) =>
+    encodingsOf(generator, BigInt(index)),
+  ).flat();
   const messageHex = bytesToHex(utf8ToBytes(message));
   return encodings.flatMap((key) =>
     encodings.map((r) => {
@@ -49,7 +51,10 @@ export function smallOrderCases(message = "small order"): readonly Ed25519Case[]
   );
 }
 
-/** [L]P has a small order for every point P. Returns the first one that has the order 8. */
+/**
+ * Finds a point of order 8. [L]P has small order for every point P, so this tries points until one
+ * yields order 8.
+ */
 function pointOfOrderEight(): Point {
   for (let y = 2n; ; y++) {
     const point = pointWith(y);
@@ -66,7 +71,10 @@ function pointWith(y: bigint): Point | undefined {
   }
 }
 
-/** Go also reads y + p if it fits into 255 bits, and an x of zero with the sign bit. */
+/**
+ * Returns every encoding of a point that Go decodes, including y + p if it fits into 255 bits, and
+ * x = 0 with the sign bit set.
+ */
 function encodingsOf(generator: Point, multiple: bigint): readonly Encoding[] {
   const { x, y } = generator.multiplyUnsafe(multiple).toAffine();
   const ys = y + p < signBit ? [y, y + p] : [y];

@@ -1,5 +1,5 @@
 /**
- * Compares social rules with the reference (docs/reference/protocol/presence-and-life.md §5, §7;
+ * Compares social rules with the Go reference (docs/reference/protocol/presence-and-life.md §5, §7;
  * events-and-ledger.md §5).
  */
 import { expect } from "vitest";
@@ -9,9 +9,9 @@ import {
   decodeSyncEvent,
   newSyncEvent,
   type SyncEvent,
-  whyInvalid,
+  validateEvent,
 } from "../../src/nara/events/sync-event.ts";
-import { foldLife, provenOnlineMs, unknownLife } from "../../src/nara/life/fold.ts";
+import { foldLife, livenessTtlMs, unknownLife } from "../../src/nara/life/fold.ts";
 import { missingChange, missingRestart, reportsAbout } from "../../src/nara/life/reports.ts";
 import {
   createTeaseCooldown,
@@ -21,13 +21,13 @@ import {
   noticeability,
   noticesNumber,
   restartsOften,
-  saidByAnother,
   teaseReason,
   teasesAtRandom,
   waitsForOthers,
+  wasTeasedByAnother,
 } from "../../src/nara/services/social/teases.ts";
 import { partitionSubjects } from "../../src/nara/sync/legacy-ledger.ts";
-import { createSubjectLimiter, observationLimits } from "../../src/nara/trust/intake.ts";
+import { createSubjectLimiter, observationLimits } from "../../src/nara/trust/ingestion.ts";
 import {
   isImportantEnough,
   passesPersonalityFilter,
@@ -46,9 +46,9 @@ const personality = ([agreeableness, sociability, chill]: PersonalityTuple): Per
 });
 
 const { reasons = [] } = vectors<{ readonly reasons?: readonly string[] }>("social.json");
-/** The content of these events does not depend on their time. */
+/** An arbitrary time, because the filters under test do not depend on it. */
 const anyTimeNs = 1n;
-/** Their content does not depend on the author and target. */
+/** An arbitrary actor and target, because the filters under test do not depend on them. */
 const pair = { actor: "someone", target: "someone-else" };
 const nanosecondsPerS = 1_000_000_000n;
 
@@ -56,13 +56,13 @@ coverSections("social.json", {
   filter: (cases: readonly FilterCase[]) =>
     testCases(cases, ({ p, keep }) => {
       for (const [type, expected] of Object.entries(keep)) {
-        const kept = reasons.map((reason) => {
+        const digits = reasons.map((reason) => {
           const payload = { type, ...pair, reason };
           return Number(
             passesPersonalityFilter(personality(p), newSyncEvent("social", anyTimeNs, payload)),
           );
         });
-        expect([type, kept.join("")]).toEqual([type, expected]);
+        expect([type, digits.join("")]).toEqual([type, expected]);
       }
     }),
 
@@ -79,16 +79,14 @@ coverSections("social.json", {
         type === "tease"
           ? newSyncEvent("social", anyTimeNs, { type, ...pair })
           : newSyncEvent("observation", anyTimeNs, {
-              ...{
-                observer: pair.actor,
-                subject: pair.target,
-                type,
-                importance: BigInt(importance),
-              },
+              observer: pair.actor,
+              subject: pair.target,
+              type,
+              importance: BigInt(importance),
               ...(type === "status-change" ? { online_state: "ONLINE" } : { start_time: 1n }),
             });
       const chilled = { agreeableness: 50, sociability: 50, chill };
-      expect(whyInvalid(event) === undefined && isImportantEnough(chilled, event)).toBe(stored);
+      expect(validateEvent(event) === undefined && isImportantEnough(chilled, event)).toBe(stored);
     }),
 
   restarts: (cases: readonly RestartsCase[]) =>
@@ -131,11 +129,11 @@ coverSections("social.json", {
   cooldown: (cases: readonly { readonly ops: readonly CooldownOp[] }[]) =>
     testCases(cases, ({ ops }) => {
       let nowS = 0;
-      const book = createTeaseCooldown(() => nowS);
+      const cooldown = createTeaseCooldown(() => nowS);
       ops.forEach((op, index) => {
-        const told = cooldownAnswer(book, op);
+        const result = applyCooldownOp(cooldown, op);
         if (op.op === "wait") nowS += op.seconds;
-        expect([index, told]).toEqual([index, op.op === "cleanup" ? op.left : op.r]);
+        expect([index, result]).toEqual([index, op.op === "cleanup" ? op.left : op.r]);
       });
     }),
 
@@ -156,7 +154,8 @@ coverSections("social.json", {
       const limiter = createSubjectLimiter(observationLimits, counted);
       ops.forEach((op, index) => {
         if (op.op === "cleanup") {
-          // The reference forgets old events from time to time. Our naras limit the subjects instead.
+          // The reference periodically deletes old entries, while this port bounds the number of
+          // subjects. Imitate the cleanup here.
           for (const [subject, times] of counted) {
             const recent = times.filter((tS) => tS >= op.now - observationLimits.windowS);
             if (recent.length === 0) counted.delete(subject);
@@ -189,7 +188,7 @@ coverSections("social.json", {
 
 interface FilterCase {
   readonly p: PersonalityTuple;
-  /** By social type, a digit per reason: 1 for kept. */
+  /** For each social type, one digit per reason: 1 if the event is stored. */
   readonly keep: Readonly<Record<string, string>>;
 }
 
@@ -276,7 +275,7 @@ interface TriggerCase {
   readonly others: Readonly<
     Record<string, { readonly online: OnlineState; readonly trend: string }>
   >;
-  /** Texts of events. */
+  /** The encoded events that were already in the ledger. */
   readonly earlier: readonly string[];
   readonly sent: boolean;
   readonly stored: string | null;
@@ -313,24 +312,24 @@ interface SplitCase {
   readonly parts: readonly (readonly string[])[] | null;
 }
 
-function cooldownAnswer(
-  book: ReturnType<typeof createTeaseCooldown>,
+function applyCooldownOp(
+  cooldown: ReturnType<typeof createTeaseCooldown>,
   op: CooldownOp,
 ): boolean | number | undefined {
   switch (op.op) {
     case "can":
-      return book.mayTease(op.actor, op.target);
+      return cooldown.mayTease(op.actor, op.target);
     case "try": {
-      const may = book.mayTease(op.actor, op.target);
-      if (may) book.record(op.actor, op.target);
+      const may = cooldown.mayTease(op.actor, op.target);
+      if (may) cooldown.record(op.actor, op.target);
       return may;
     }
     case "record":
-      book.record(op.actor, op.target);
+      cooldown.record(op.actor, op.target);
       return undefined;
     case "cleanup":
-      book.forgetOld();
-      return book.size;
+      cooldown.forgetOld();
+      return cooldown.size;
     case "wait":
       return undefined;
   }
@@ -338,7 +337,7 @@ function cooldownAnswer(
 
 function eventIn(text: string): SyncEvent {
   const decoded = decodeSyncEvent(text);
-  if (!decoded.ok) throw new Error(decoded.refusal);
+  if (!decoded.ok) throw new Error(decoded.error);
   return decoded.value;
 }
 
@@ -364,14 +363,14 @@ function checkTrigger(vector: TriggerCase): void {
       isInMyBarrio: vector.inMyBarrio,
     },
   );
-  const said =
+  const isSent =
     reason !== undefined &&
     !(
       waitsForOthers(reason) &&
-      saidByAnother(vector.earlier.map(eventIn), { me, target, reason }, nowNs)
+      wasTeasedByAnother(vector.earlier.map(eventIn), { me, target, reason }, nowNs)
     );
-  expect(said).toBe(vector.sent);
-  if (reason === undefined || !said) {
+  expect(isSent).toBe(vector.sent);
+  if (reason === undefined || !isSent) {
     expect(vector.stored).toBeNull();
     return;
   }
@@ -380,30 +379,35 @@ function checkTrigger(vector: TriggerCase): void {
 }
 
 /**
- * The reference keeps quiet for some seconds after another nara has reported the same. We keep quiet as long as
- * the ledger has such a report. So both do the same if there is no earlier report.
+ * The reference suppresses its report for a few seconds after another nara has reported the same.
+ * This port suppresses it for as long as the ledger has such a report. So the two are compared only
+ * if there is no earlier report.
  */
 function checkReport(vector: ReportCase): void {
   const { me, subject, what, startTime } = vector;
   const nowMs = msOf(BigInt(vector.now));
   const restartNum = 7;
   const cameOnline = newSyncEvent("observation", nanosecondsPerS, {
-    ...{ observer: me, subject, type: "status-change", importance: 2n, online_state: "ONLINE" },
+    observer: me,
+    subject,
+    type: "status-change",
+    importance: 2n,
+    online_state: "ONLINE",
   });
   const reports = reportsAbout(subject, [cameOnline, ...vector.earlier.map(eventIn)]);
   const earlier = reports.observations.slice(1);
-  const time = { nowMs, gaps: [], patienceMs: provenOnlineMs };
+  const time = { nowMs, offlineIntervals: [], timeoutMs: livenessTtlMs };
   const absent = {
     ...unknownLife,
     online: "MISSING",
     startMs: startTime * 1000,
     restarts: restartNum - 1,
-    lastSeenMs: nowMs - provenOnlineMs,
+    lastSeenMs: nowMs - livenessTtlMs,
   } as const;
   const heyThere = {
     kind: "hey-there",
     atMs: nowMs,
-    patienceMs: provenOnlineMs,
+    timeoutMs: livenessTtlMs,
     id: "id",
   } as const;
   const missing =
@@ -418,13 +422,13 @@ function checkReport(vector: ReportCase): void {
     what === "missing"
       ? (lastChange?.payload.online_state ?? "ONLINE") !== "ONLINE"
       : earlier.some(({ emitter, payload }) => emitter !== "" && payload.restart_num >= restartNum);
-  // We never report a restart without a start time.
+  // This port never reports a restart without a start time.
   expect(missing === undefined).toBe(isReported || (what === "restart" && startTime === 0));
   const event =
     missing &&
     newSyncEvent("observation", missing.atNs, { ...missing.fields, observer: me, subject });
   if (event !== undefined) {
-    expect(whyInvalid(event)).toBeUndefined();
+    expect(validateEvent(event)).toBeUndefined();
     expect(event.payload).toMatchObject(
       what === "missing"
         ? { type: "status-change", importance: 2n, online_state: "MISSING" }

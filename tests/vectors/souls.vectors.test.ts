@@ -1,6 +1,6 @@
 /**
- * Compares the identities that follow from names, hosts, fingerprints and souls with the reference
- * (docs/reference/protocol/identity.md §1–§5).
+ * Compares the identities that are derived from names, hosts, fingerprints and souls with the Go
+ * reference (docs/reference/protocol/identity.md §1–§5).
  */
 import { bytesToHex, hexToBytes } from "@noble/hashes/utils.js";
 import { expect } from "vitest";
@@ -50,7 +50,10 @@ coverSections(file, {
   souls: (cases: readonly NamedSoulVector[]) => testCases(cases, checkSoul),
 });
 
-/** Names and souls come from the options of the reference, or are made for its machine. */
+/**
+ * Checks how the name and soul are resolved: from the reference's command-line options, or else
+ * from its machine.
+ */
 function checkResolution({ nameArg, soulArg, hostname, ...expected }: SoulResolutionCase): void {
   const fingerprint = hexToBytes(vectors<{ fingerprintHex: string }>(file).fingerprintHex);
   const wantedName = nameArg || hostname;
@@ -60,7 +63,7 @@ function checkResolution({ nameArg, soulArg, hostname, ...expected }: SoulResolu
   );
   const soul = parseSoul(soulArg || minted);
   if (!soul.ok) {
-    // The reference runs without an id then. We refuse such a soul.
+    // With a malformed soul, the reference runs without an id, while this port rejects the soul.
     expect(expected.id).toBe("");
     return;
   }
@@ -74,7 +77,7 @@ function checkSoul(vector: NamedSoulVector): void {
   const { name } = vector;
   const parsed = parseSoul(vector.soul);
   if (!parsed.ok) {
-    throw new Error(`${vector.soul}: ${parsed.refusal}`);
+    throw new Error(`${vector.soul}: ${parsed.error}`);
   }
   const soul = parsed.value;
   expect(bytesToHex(soul.seed)).toBe(vector.seedHex);
@@ -108,7 +111,7 @@ function checkSoul(vector: NamedSoulVector): void {
   }
 }
 
-/** Settings without any effect on the flair. */
+/** Returns neutral flair inputs, which add no badges. */
 function elsewhere(name: string) {
   return {
     host: { ...noBadges, hostname: `not-${name}` },

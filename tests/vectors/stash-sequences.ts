@@ -1,13 +1,15 @@
 /**
- * Repeats recorded calls of the reference's stash with ours, once as the owner that sends them, and
- * once as the confidant that answers them. For calls without a message the texts are compared.
+ * Replays recorded stash requests of the Go reference against this port, once as the owner that
+ * sends them and once as the confidant that responds. For operations that send no message, the
+ * error texts are compared.
  *
- * Our unsigned fields differ: our calls name their receiver, and their ids depend on the sender.
+ * The unsigned fields differ: this port's requests name their receiver, and their ids depend on the
+ * sender.
  */
 import { hexToBytes } from "@noble/hashes/utils.js";
 import { expect } from "vitest";
 import { createNobleCrypto } from "../../src/adapters/crypto/noble-crypto.ts";
-import { accept, type Outcome, refuse } from "../../src/nara/base/outcome.ts";
+import { err, ok, type Result } from "../../src/nara/base/result.ts";
 import { parseRfc3339 } from "../../src/nara/codec/go-time.ts";
 import { decodeGo } from "../../src/nara/codec/go-types.ts";
 import { fromUtf8, utf8 } from "../../src/nara/codec/utf8.ts";
@@ -32,7 +34,7 @@ import {
   mockAddressOf,
 } from "../../src/nara/testing/mock-runtime.ts";
 import { createSeededRandom } from "../../src/nara/testing/seeded-random.ts";
-import type { Person } from "./signers.ts";
+import type { SeededSigner } from "./signers.ts";
 
 export interface StashSequence {
   readonly requests: readonly { readonly body: string }[] | null;
@@ -51,9 +53,9 @@ interface RecordedPayload {
   readonly payload: Record<string, unknown>;
 }
 
-interface RecordedCall extends RecordedPayload {
+interface RecordedStashMessage extends RecordedPayload {
   readonly body: string;
-  /** The sent payload. */
+  /** The payload exactly as it was sent. */
   readonly payloadText: string;
   readonly atNs: bigint;
 }
@@ -62,59 +64,67 @@ const crypto = createNobleCrypto();
 
 export async function checkStashSequence(
   { requests, result }: StashSequence,
-  people: readonly Person[],
+  people: readonly SeededSigner[],
 ): Promise<void> {
-  const said = (requests ?? []).map(({ body }) => read(body));
-  const calls = said.filter(({ kind }) => kind === stashStore.kind || kind === stashRequest.kind);
-  const answers = new Map(said.map((message) => [message.in_reply_to ?? "", message]));
+  const recorded = (requests ?? []).map(({ body }) => read(body));
+  const ownerRequests = recorded.filter(
+    ({ kind }) => kind === stashStore.kind || kind === stashRequest.kind,
+  );
+  const responses = new Map(recorded.map((message) => [message.in_reply_to ?? "", message]));
   const errors = [result].flat().filter((part) => typeof part === "string" && !isData(part));
   const seeds = new Map(people.map(({ id, seedHex }) => [id, hexToBytes(seedHex)]));
 
-  const outcomes: Outcome<unknown>[] = [];
-  const givenBack: string[] = [];
-  const owner = people.find(({ id }) => id === calls[0]?.from_id);
+  const results: Result<unknown>[] = [];
+  const plaintexts: string[] = [];
+  const owner = people.find(({ id }) => id === ownerRequests[0]?.from_id);
   if (owner !== undefined) {
     const key = symmetricKey(hexToBytes(owner.seedHex));
-    const plain = (message: RecordedCall): Uint8Array => {
+    const plain = (message: RecordedStashMessage): Uint8Array => {
       const { nonce, ciphertext } = sealedIn(message);
       const opened = unseal(key, nonce, ciphertext);
-      if (!opened.ok) throw new Error(opened.refusal);
+      if (!opened.ok) throw new Error(opened.error);
       return opened.value;
     };
-    for (const call of calls) {
-      const answer = answers.get(call.id);
-      const asked = await askAgain(owner, call, answer, String(errors[0] ?? ""), (sealed) =>
-        seal(key, sealed.nonce, plain(call)),
+    for (const request of ownerRequests) {
+      const response = responses.get(request.id);
+      const replayed = await replayAsOwner(
+        owner,
+        request,
+        response,
+        String(errors[0] ?? ""),
+        (sealed) => seal(key, sealed.nonce, plain(request)),
       );
-      outcomes.push(asked);
-      if (answer?.payload.found === true) givenBack.push(fromUtf8(plain(answer)));
-      else if (call.kind === stashStore.kind) givenBack.push(fromUtf8(plain(call)));
+      results.push(replayed);
+      if (response?.payload.found === true) plaintexts.push(fromUtf8(plain(response)));
+      else if (request.kind === stashStore.kind) plaintexts.push(fromUtf8(plain(request)));
     }
   }
   for (const confidant of people) {
-    const heard = calls.filter(({ to_id }) => to_id === confidant.id);
-    await answerAgain(confidant, people, seeds, heard, said);
+    const received = ownerRequests.filter(({ to_id }) => to_id === confidant.id);
+    await replayAsConfidant(confidant, people, seeds, received, recorded);
   }
 
   for (const part of [result].flat()) {
-    if (part === null) expect(outcomes.some(({ ok }) => ok)).toBe(calls.length > 0);
+    if (part === null) expect(results.some(({ ok }) => ok)).toBe(ownerRequests.length > 0);
     else if (typeof part === "number")
-      expect(part).toBe(new Set(calls.map(({ to_id }) => to_id)).size);
-    else if (isData(part)) expect(givenBack).toContain(part);
+      expect(part).toBe(new Set(ownerRequests.map(({ to_id }) => to_id)).size);
+    else if (isData(part)) expect(plaintexts).toContain(part);
     else if (part === "no confidant had our stash")
-      for (const outcome of outcomes)
-        expect(outcome).toMatchObject({ refusal: expect.stringMatching(/has no stash for us$/) });
-    else if (!internalErrors.test(part)) expect(await ourWords(part, outcomes)).toBe(part);
+      for (const actual of results)
+        expect(actual).toMatchObject({ error: expect.stringMatching(/has no stash for us$/) });
+    else if (!internalErrors.test(part)) expect(await errorTextFor(part, results)).toBe(part);
   }
 }
 
-/** Errors of functions in the reference that have no counterpart here. No peer or user sees them. */
+/**
+ * Errors of reference functions that have no counterpart in this port. No peer or user sees them.
+ */
 const internalErrors =
   /^no stash for |ToID is empty|^minimum \d+ confidants|^no stash data|^no confidants configured$/;
 
 const isData = (part: string): boolean => part.startsWith("{");
 
-function read(body: string): RecordedCall {
+function read(body: string): RecordedStashMessage {
   const wire = JSON.parse(body) as RecordedPayload;
   const payloadText = body.slice(
     body.indexOf('"payload":') + '"payload":'.length,
@@ -123,7 +133,7 @@ function read(body: string): RecordedCall {
   return { ...wire, body, payloadText, atNs: parseRfc3339(wire.timestamp)?.ns ?? 0n };
 }
 
-function sealedIn({ kind, payloadText }: RecordedCall) {
+function sealedIn({ kind, payloadText }: RecordedStashMessage) {
   const type = stashPayloads[kind as "stash:store" | "stash:response"];
   const read = decodeGo<Pick<StorePayload, "nonce" | "ciphertext">>(type, payloadText);
   if (!read.ok || read.value.nonce === null || read.value.ciphertext === null) {
@@ -137,17 +147,20 @@ const moveTo = async (mock: MockRuntime, atNs: bigint): Promise<void> => {
   if (aheadMs > 0) await mock.clock.advance(aheadMs);
 };
 
-/** Repeats one call as the owner. Our message and the result of the answer must be the same. */
-async function askAgain(
-  owner: Person,
-  call: RecordedCall,
-  answer: RecordedCall | undefined,
+/**
+ * Replays one request as the owner, expects the recorded payload, and returns the result of the
+ * recorded response.
+ */
+async function replayAsOwner(
+  owner: SeededSigner,
+  request: RecordedStashMessage,
+  response: RecordedStashMessage | undefined,
   error: string,
   sealedAgain: (sealed: { nonce: Uint8Array; ciphertext: Uint8Array }) => Uint8Array,
-): Promise<Outcome<unknown>> {
+): Promise<Result<unknown>> {
   let nara: ServiceContext | undefined;
   const failure = /mesh send to .*?: (?<why>.*)$/.exec(error)?.groups?.why;
-  const why = answer === undefined ? failure : undefined;
+  const sendError = response === undefined ? failure : undefined;
   const mock = createMockRuntime({
     services: [
       builtInService({
@@ -162,57 +175,61 @@ async function askAgain(
     crypto,
     me: owner,
     keyPair: crypto.keyPair(hexToBytes(owner.seedHex)),
-    mesh: { send: async () => why },
-    startNs: call.atNs,
+    mesh: { send: async () => sendError },
+    startNs: request.atNs,
   });
   if (nara === undefined) throw new Error("no runtime");
-  const name = answer?.from ?? "peer";
+  const name = response?.from ?? "peer";
   const confidant = mock.stranger(name);
-  mock.runtime.keyring.pin(name, call.to_id, confidant.publicKey);
+  mock.runtime.keyring.pin(name, request.to_id, confidant.publicKey);
   mock.runtime.mesh.peers.setProven(name, mockAddressOf(name));
-  const courier = createConfidantClient(nara);
-  const to = { name, id: call.to_id };
-  const asking =
-    call.kind === stashRequest.kind
-      ? courier.requestFrom(to)
-      : courier.storeWith(to, { ...sealedIn(call), ciphertext: sealedAgain(sealedIn(call)) });
+  const client = createConfidantClient(nara);
+  const to = { name, id: request.to_id };
+  const pending =
+    request.kind === stashRequest.kind
+      ? client.requestFrom(to)
+      : client.storeWith(to, { ...sealedIn(request), ciphertext: sealedAgain(sealedIn(request)) });
   await mock.clock.advance(0);
-  const spoken = read(mock.sent.at(-1)?.text ?? "");
-  expect(spoken).toMatchObject({ kind: call.kind, from_id: call.from_id, to_id: call.to_id });
-  expect(spoken.payloadText).toBe(call.payloadText);
-  if (answer === undefined) await mock.clock.advance(31_000);
+  const sent = read(mock.sent.at(-1)?.text ?? "");
+  expect(sent).toMatchObject({
+    kind: request.kind,
+    from_id: request.from_id,
+    to_id: request.to_id,
+  });
+  expect(sent.payloadText).toBe(request.payloadText);
+  if (response === undefined) await mock.clock.advance(31_000);
   else {
-    const behaviour = answer.kind === stashAck.kind ? stashAck : stashResponse;
-    const payload = decodeGo<unknown>(stashPayloads[answer.kind], answer.payloadText);
-    if (!payload.ok) throw new Error(payload.refusal);
-    // The answer is signed again, because the recording does not have the keys of all naras.
+    const behaviour = response.kind === stashAck.kind ? stashAck : stashResponse;
+    const payload = decodeGo<unknown>(stashPayloads[response.kind], response.payloadText);
+    if (!payload.ok) throw new Error(payload.error);
+    // Sign the response again, because the recording does not have the keys of all naras.
     await mock.deliver(confidant, behaviour as typeof stashAck, payload.value as never, {
-      fromId: call.to_id,
+      fromId: request.to_id,
       toId: owner.id,
-      inReplyTo: spoken.id,
-      tsNs: answer.atNs,
+      inReplyTo: sent.id,
+      tsNs: response.atNs,
     });
   }
-  return withError(await asking);
+  return withError(await pending);
 }
 
-const withError = (outcome: Outcome<unknown>): Outcome<unknown> =>
-  // Our text also has the answer of the server, not only its status.
-  outcome.ok ? outcome : refuse(outcome.refusal.replace(/(server returned \d+):.*$/, "$1"));
+const withError = (result: Result<unknown>): Result<unknown> =>
+  // Strip the response body, which this port's error text includes after the status.
+  result.ok ? result : err(result.error.replace(/(server returned \d+):.*$/, "$1"));
 
 /**
- * Repeats the call as the confidant. Our stash gets the recorded bodies and must give the same
- * answers.
+ * Replays the requests as the confidant. This port's stash receives the recorded bodies, and must
+ * give the same responses.
  */
-async function answerAgain(
-  confidant: Person,
-  people: readonly Person[],
+async function replayAsConfidant(
+  confidant: SeededSigner,
+  people: readonly SeededSigner[],
   seeds: ReadonlyMap<string, Uint8Array>,
-  heard: readonly RecordedCall[],
-  said: readonly RecordedCall[],
+  received: readonly RecordedStashMessage[],
+  recorded: readonly RecordedStashMessage[],
 ): Promise<void> {
   const seed = seeds.get(confidant.id) ?? new Uint8Array(32);
-  const [first] = heard;
+  const [first] = received;
   const mock = createMockRuntime({
     services: [stashService],
     crypto,
@@ -226,11 +243,10 @@ async function answerAgain(
     mock.runtime.keyring.pin(name, id, publicKey);
     mock.runtime.mesh.peers.setProven(name, mockAddressOf(name));
   }
-  // Stashes of owners that are not in the calls. Each one is sent with its owner's key, because
-  // we refuse
-  // others.
-  const inReply = new Set(heard.map(({ id }) => id));
-  const others = said.filter(
+  // Store the stashes of the owners that have no recorded request. Each is signed with its owner's
+  // key, because this port rejects a stash from anybody else.
+  const inReply = new Set(received.map(({ id }) => id));
+  const others = recorded.filter(
     ({ from_id, kind, in_reply_to = "" }) =>
       from_id === confidant.id && kind === stashAck.kind && !inReply.has(in_reply_to),
   );
@@ -244,48 +260,44 @@ async function answerAgain(
       ciphertext: utf8("sealed"),
     });
   }
-  for (const call of heard) {
-    const answer = said.find(({ in_reply_to }) => in_reply_to === call.id);
-    // A confidant that does not know the sender's key does not answer.
-    if (answer === undefined) continue;
-    await moveTo(mock, answer.atNs);
-    expect(await mock.runtime.receiveFromPeer(call.body)).toMatchObject({ type: "accepted" });
+  for (const request of received) {
+    const response = recorded.find(({ in_reply_to }) => in_reply_to === request.id);
+    // No response is recorded if the confidant did not know the sender's key.
+    if (response === undefined) continue;
+    await moveTo(mock, response.atNs);
+    expect(await mock.runtime.receiveFromPeer(request.body)).toMatchObject({ type: "accepted" });
     await mock.clock.advance(0);
-    const spoken = read(mock.sent.at(-1)?.text ?? "");
-    expect(spoken).toMatchObject({
-      kind: answer.kind,
-      from: answer.from,
-      from_id: answer.from_id,
-      to_id: answer.to_id,
-      in_reply_to: call.id,
+    const sent = read(mock.sent.at(-1)?.text ?? "");
+    expect(sent).toMatchObject({
+      kind: response.kind,
+      from: response.from,
+      from_id: response.from_id,
+      to_id: response.to_id,
+      in_reply_to: request.id,
     });
-    expect(spoken.payloadText).toBe(answer.payloadText);
+    expect(sent.payloadText).toBe(response.payloadText);
   }
 }
 
-/** Our text for the reference's `text`. */
-async function ourWords(text: string, outcomes: readonly Outcome<unknown>[]): Promise<string> {
-  const spoken = outcomes.flatMap((outcome) => (outcome.ok ? [] : [outcome.refusal]));
+/** Returns this port's error text for the situation that the reference's error `text` describes. */
+async function errorTextFor(text: string, results: readonly Result<unknown>[]): Promise<string> {
+  const errors = results.flatMap((result) => (result.ok ? [] : [result.error]));
   const unregistered = /peer not registered: (?<id>.*)$/.exec(text)?.groups?.id;
   const number = Number(/only found (?<count>\d+)$/.exec(text)?.groups?.count);
   const { nara, mock } = bystander();
-  const refusalOf = async (
-    asked: Outcome<unknown> | Promise<Outcome<unknown>>,
-  ): Promise<string> => {
+  const errorOf = async (pending: Result<unknown> | Promise<Result<unknown>>): Promise<string> => {
     await mock.clock.advance(0);
-    const outcome = await asked;
-    return outcome.ok ? "done" : outcome.refusal;
+    const result = await pending;
+    return result.ok ? "done" : result.error;
   };
 
   if (unregistered !== undefined) {
-    return refusalOf(
-      createConfidantClient(nara).storeWith({ name: "", id: unregistered }, nothing),
-    );
+    return errorOf(createConfidantClient(nara).storeWith({ name: "", id: unregistered }, nothing));
   }
   if (text.startsWith("failed to auto-select")) {
-    return refusalOf(mineAmong(nara, number).write("hello"));
+    return errorOf(createNoteWithCandidates(nara, number).write("hello"));
   }
-  return spoken.at(-1) ?? "";
+  return errors.at(-1) ?? "";
 }
 
 function bystander(): { nara: ServiceContext; mock: MockRuntime } {
@@ -310,26 +322,26 @@ function bystander(): { nara: ServiceContext; mock: MockRuntime } {
 const nothing = { nonce: new Uint8Array(24), ciphertext: utf8("sealed") };
 
 const willing: ConfidantClient = {
-  storeWith: async () => accept(undefined),
-  requestFrom: async () => ({ ...refuse("no note"), isDeclined: true }),
+  storeWith: async () => ok(undefined),
+  requestFrom: async () => ({ ...err("no note"), isDeclined: true }),
 };
 
-const friends = (count: number): readonly Candidate[] =>
-  Array.from({ length: count }, (_, at) => ({
-    name: `friend-${at}`,
-    id: `friend-${at}-id`,
+const candidates = (count: number): readonly Candidate[] =>
+  Array.from({ length: count }, (_, index) => ({
+    name: `friend-${index}`,
+    id: `friend-${index}-id`,
     onlineMinutes: 1,
   }));
 
-function mineAmong(nara: ServiceContext, friendCount: number): OwnNote {
-  const mine = createOwnNote({
+function createNoteWithCandidates(nara: ServiceContext, candidateCount: number): OwnNote {
+  const note = createOwnNote({
     nara,
     mayHaveNote: false,
     confidantClient: willing,
-    candidates: () => friends(friendCount),
-    askPlaza: () => {},
+    candidates: () => candidates(candidateCount),
+    broadcastRequest: () => {},
     onChange: () => {},
   });
-  mine.connectionChanged();
-  return mine;
+  note.connectionChanged();
+  return note;
 }

@@ -1,9 +1,10 @@
 /**
- * Declares the tests of golden vectors, which are recorded inputs and results of the reference.
+ * Declares the tests of golden vectors, which are inputs and results recorded from the Go
+ * reference.
  *
- * A missing file or section is a failure in the repository's own vectors. With `VECTORS=<folder>`
- * its test is listed as todo. Another folder has other cases, so a test must take all names, ids
- * and times from the data.
+ * A missing file or section fails the test if the repository's own vectors are used. With
+ * `VECTORS=<folder>`, the test is listed as todo instead. Another folder has different cases, so a
+ * test must take all names, ids and times from the data.
  */
 import { describe, test } from "vitest";
 import {
@@ -14,7 +15,7 @@ import {
   vectorsFolder,
 } from "./folder.ts";
 
-/** All top-level values of a file. Empty if the file is missing. */
+/** Returns all top-level values of a vector file, or `{}` if the file is missing. */
 export function vectors<Shape = Sections>(fileName: string): Shape {
   return readVectors(vectorsFolder(), fileName) as Shape;
 }
@@ -47,10 +48,10 @@ export function coverSections(
 }
 
 /**
- * Declares one test for each case. Its name has the index or key of the case, and the name in the
- * case.
+ * Declares one test for each case. The test is named after the index or key of the case, and its
+ * `name` field.
  *
- * @param cases a list, or an object with the cases as values.
+ * @param cases an array, or an object with the cases as values.
  */
 export function testCases<Case>(
   cases: readonly Case[] | { readonly [key: string]: Case },

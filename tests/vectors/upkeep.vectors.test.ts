@@ -1,5 +1,5 @@
 /**
- * Compares forgotten naras and followed trends with the reference
+ * Compares the pruning of naras and the following of trends with the Go reference
  * (docs/reference/protocol/presence-and-life.md §5, §7).
  */
 
@@ -14,7 +14,7 @@ import {
 } from "../../src/nara/services/trends.ts";
 import type { OnlineState } from "../../src/nara/view/view.ts";
 import { checkLongGone } from "./long-gone.ts";
-import { nowS } from "./presence-listening.ts";
+import { nowS } from "./presence-receiver.ts";
 import { coverSections, testCases } from "./support.ts";
 
 interface RecordWire {
@@ -31,7 +31,7 @@ interface GhostCase {
 }
 
 interface PruneCase {
-  /** Seconds before now. -1 means unknown, other negative numbers are in the future. */
+  /** Seconds before now. -1 means unknown, and other negative numbers are in the future. */
   readonly startAgo: number;
   readonly seenAgo: number;
   readonly online: OnlineState;
@@ -66,11 +66,12 @@ type TrendFollowCase = { readonly sides: number } & (
 );
 
 coverSections("presence.json", {
-  // We ask no witnesses. Every nara without a known start is gone after a day, and so is each ghost.
+  // A ghost is a nara about which nothing is known. Unlike the reference, this port queries no
+  // witnesses: every nara without a known start, including each ghost, expires after a day.
   ghost: (cases: readonly GhostCase[]) =>
     testCases(cases, ({ now, mine, ghost, deletable }) => {
       const { online = "", start_time: startTimeS = 0, last_seen: lastSeenS = 0 } = mine;
-      // The reference deletes at the end of the day, and we after it.
+      // The reference deletes at exactly one day, and this port one second later.
       const isGone = isLongGone({ online, startTimeS, lastSeenS }, now + 1);
       if (deletable) expect(isGone).toBe(true);
       if (ghost || startTimeS <= 0)

@@ -1,10 +1,10 @@
 /**
- * Compares the computation of coordinates with the reference (docs/reference/protocol/presence-and-life.md
- * §6).
+ * Compares the Vivaldi network coordinates with the Go reference
+ * (docs/reference/protocol/presence-and-life.md §6).
  */
 import { expect } from "vitest";
 import { distanceMs } from "../../src/nara/identity/barrio.ts";
-import { moveByPing } from "../../src/nara/services/coordinates/coordinates.ts";
+import { updateCoordinate } from "../../src/nara/services/coordinates/coordinates.ts";
 import { coverSections, testCases } from "./support.ts";
 
 /** [x, y, height, error] */
@@ -21,21 +21,21 @@ interface VivaldiVector {
   }[];
 }
 
-const placed = ([x, y, height, error]: CoordinateTuple) => ({ x, y, height, error });
-const noChance = {
+const toCoordinate = ([x, y, height, error]: CoordinateTuple) => ({ x, y, height, error });
+const noRandom = {
   fraction: (): number => {
-    throw new Error("nothing is drawn between places that differ");
+    throw new Error("no random number is needed if the coordinates differ");
   },
 };
 
 coverSections("life.json", {
   vivaldi: (cases: readonly VivaldiVector[]) =>
     testCases(cases, ({ start, steps }) => {
-      let me = placed(start);
+      let me = toCoordinate(start);
       for (const { peer, rtt, predicted, after, returned } of steps) {
-        expect(distanceMs(me, placed(peer))).toBe(predicted);
-        me = moveByPing(me, placed(peer), rtt, noChance);
-        expect(me).toEqual(placed(after));
+        expect(distanceMs(me, toCoordinate(peer))).toBe(predicted);
+        me = updateCoordinate(me, toCoordinate(peer), rtt, noRandom);
+        expect(me).toEqual(toCoordinate(after));
         expect(me.error).toBe(returned);
       }
     }),

@@ -1,16 +1,18 @@
-/** Compares postcards with the reference (docs/reference/protocol/mesh-runtime-checkpoints.md §2). */
+/**
+ * Compares postcards with the Go reference (docs/reference/protocol/mesh-runtime-checkpoints.md
+ * §2).
+ */
 
 import { sha256 } from "@noble/hashes/sha2.js";
 import { bytesToHex } from "@noble/hashes/utils.js";
 import { expect } from "vitest";
 import { createNobleCrypto } from "../../src/adapters/crypto/noble-crypto.ts";
-import { accept, refuse } from "../../src/nara/base/outcome.ts";
+import { err, ok } from "../../src/nara/base/result.ts";
 import { decodeGo, encodeGo } from "../../src/nara/codec/go-types.ts";
 import { utf8 } from "../../src/nara/codec/utf8.ts";
 import { encodeSyncEvent, newSyncEvent, signSyncEvent } from "../../src/nara/events/sync-event.ts";
 import { type Postcard, postcard } from "../../src/nara/mesh/wire/protocol.ts";
 import {
-  chainFault,
   digestAt,
   hopsOf,
   hopText,
@@ -18,6 +20,7 @@ import {
   newPostcard,
   rewardsOf,
   stampAfter,
+  validateChain,
   withHop,
 } from "../../src/nara/services/postcards/chain.ts";
 import {
@@ -32,12 +35,12 @@ import {
   journeyNotice,
   noticeOf,
   noticeTopic,
-  readNotice,
+  parseNotice,
 } from "../../src/nara/services/postcards/notice.ts";
 import {
   forwardText,
   rankNextCarriers,
-  sendToFirstTaker,
+  sendToFirstAccepting,
   stuckText,
 } from "../../src/nara/services/postcards/route.ts";
 import { keyPairOf, publicKeyOf, type Signer } from "./signers.ts";
@@ -97,8 +100,8 @@ interface WorldFile {
 
 const crypto = createNobleCrypto();
 const shared = vectors<WorldFile>("world.json");
-const people = new Map((shared.people ?? []).map((person) => [person.name, person]));
-/** Naras whose keys the recorded naras did not know. The recorded errors name them. */
+const people = new Map((shared.people ?? []).map((signer) => [signer.name, signer]));
+/** The naras whose keys the recorded naras did not know, according to the recorded errors. */
 const unknownNames = new Set(
   [shared.chains, shared.altered, shared.handle].flatMap((cases = []) =>
     cases.flatMap(({ error }) => /unknown public key for (.*)$/s.exec(error ?? "")?.[1] ?? []),
@@ -107,17 +110,17 @@ const unknownNames = new Set(
 const keyPair = (name: string) => keyPairOf(people.get(name) as Signer);
 const keyOf = (name: string) =>
   people.has(name) && !unknownNames.has(name) ? publicKeyOf(people.get(name)) : undefined;
-const faultOf = (card: Postcard) => chainFault(card, keyOf, crypto.verify);
+const chainErrorOf = (card: Postcard) => validateChain(card, keyOf, crypto.verify);
 
 function read(wire: string): Postcard {
   const read = decodeGo(postcard, wire);
-  if (!read.ok) throw new Error(`a postcard that cannot be read: ${read.refusal}`);
+  if (!read.ok) throw new Error(`a postcard that cannot be read: ${read.error}`);
   return read.value;
 }
 
 const print = (card: Postcard) => encodeGo(postcard, card);
 const lastHopS = (card: Postcard) => hopsOf(card).at(-1)?.timestamp ?? 0n;
-/** In the reference the last signer of a postcard is its sender. */
+/** In the reference, the last signer of a postcard is its sender. */
 const senderOf = (card: Postcard) => hopsOf(card).at(-1)?.nara ?? card.originator;
 
 const ledgerEvent = (me: string, originator: string, reason: JourneyReason, tsNs: bigint) => {
@@ -130,9 +133,9 @@ async function checkChain(vector: ChainVector): Promise<void> {
   expect(print(card)).toBe(vector.wire);
   expect(hopsOf(card).map((_, index) => bytesToHex(digestAt(card, index)))).toEqual(vector.digests);
   expect(isComplete(card)).toBe(vector.complete);
-  expect((await faultOf(card)) ?? null).toBe(vector.error);
+  expect((await chainErrorOf(card)) ?? null).toBe(vector.error);
   for (const [name, digest] of Object.entries(vector.nextDigestFor)) {
-    // We sign `[]` where the reference signs the received `null`.
+    // This port signs `[]` where the reference signs the `null` that it received.
     const ours = hopText(card, hopsOf(card), name);
     const theirs =
       card.hops === null ? ours.replace('"previous_hops":[]', '"previous_hops":null') : ours;
@@ -140,7 +143,10 @@ async function checkChain(vector: ChainVector): Promise<void> {
   }
 }
 
-/** The refusal by our stricter rules (docs/reference/differences.md). Undefined if we accept the postcard. */
+/**
+ * Returns the error under this port's stricter rules (docs/reference/differences.md), or undefined
+ * if they accept the postcard.
+ */
 function strictness(vector: HandleVector): string | undefined {
   const card = read(vector.arrived);
   if (utf8(card.id).length < 8) return "the postcard id has an invalid length";
@@ -155,7 +161,7 @@ async function checkHandle(vector: HandleVector): Promise<void> {
   const journeys = createJourneys(me);
   const arrivedCard = read(vector.arrived);
   const after = read(vector.after);
-  const taken = await receivePostcard(
+  const received = await receivePostcard(
     {
       me,
       keyPair: keyPair(me),
@@ -170,42 +176,47 @@ async function checkHandle(vector: HandleVector): Promise<void> {
   );
   const stricter = strictness(vector);
   if (stricter !== undefined) {
-    expect(taken).toEqual(refuse(stricter));
+    expect(received).toEqual(err(stricter));
     expect(journeys.isPending(arrivedCard.id)).toBe(false);
     expect(journeys.gallery()).toEqual([]);
     return;
   }
   expect(journeys.isPending(arrivedCard.id)).toBe(vector.pending);
-  if (!taken.ok) {
-    expect(taken.refusal).toBe(vector.error);
+  if (!received.ok) {
+    expect(received.error).toBe(vector.error);
     expect(vector.after).toBe(vector.arrived);
     return;
   }
-  expect(print(taken.value.card)).toBe(vector.after);
-  expect(taken.value.isHome).toBe(vector.completed === 1);
-  expect(vector.buzzChange).toBe(taken.value.isHome ? buzzOfHomecoming : buzzOfPassing);
-  // The recorded error has the nara that the reference tried last, and its reason.
-  const [, tried, why] = /^failed to forward to (.+?): (.+)$/.exec(vector.error ?? "") ?? [];
+  expect(print(received.value.card)).toBe(vector.after);
+  expect(received.value.isHome).toBe(vector.completed === 1);
+  expect(vector.buzzChange).toBe(received.value.isHome ? buzzOfHomecoming : buzzOfPassing);
+  // The recorded error names the nara that the reference tried last, and the reason.
+  const [, tried, reason] = /^failed to forward to (.+?): (.+)$/.exec(vector.error ?? "") ?? [];
   const isForwarded = vector.error === null;
-  const online = isForwarded ? [someoneNew(taken.value.card)] : tried === undefined ? [] : [tried];
+  const online = isForwarded
+    ? [someoneNew(received.value.card)]
+    : tried === undefined
+      ? []
+      : [tried];
   const carriers = online.map((name) => ({ name, clout: 0, place: undefined }));
-  const names = rankNextCarriers({ name: me, place: undefined }, taken.value.card, carriers);
+  const names = rankNextCarriers({ name: me, place: undefined }, received.value.card, carriers);
   expect(names).toEqual(online);
-  const handed = await sendToFirstTaker(names, async () =>
-    isForwarded ? accept(undefined) : refuse({ why: why ?? "", mayTravel: false }),
+  const handed = await sendToFirstAccepting(names, async () =>
+    isForwarded ? ok(undefined) : err({ message: reason ?? "", mayTravel: false }),
   );
   if (names.length === 0) expect(stuckText).toBe(vector.error);
   else if (handed.ok) expect(vector.error).toBeNull();
-  else expect(forwardText(handed.refusal.name, handed.refusal.why)).toBe(vector.error);
-  for (const { body } of vector.requests) expect(body).toBe(print(taken.value.card));
+  else expect(forwardText(handed.error.name, handed.error.message)).toBe(vector.error);
+  for (const { body } of vector.requests) expect(body).toBe(print(received.value.card));
 }
 
 /**
- * The recording has only an address. It belongs to a nara that had not carried the postcard yet.
+ * Picks a nara that has not carried the postcard yet, because the recording has only the next
+ * carrier's address.
  */
 function someoneNew(card: Postcard): string {
   const carriers = new Set([card.originator, ...hopsOf(card).map(({ nara }) => nara)]);
-  const name = [...people.keys()].find((one) => !carriers.has(one));
+  const name = [...people.keys()].find((candidate) => !carriers.has(candidate));
   if (name === undefined) throw new Error("all naras have carried the postcard");
   return name;
 }
@@ -226,16 +237,16 @@ async function checkJourney(vector: JourneyVector): Promise<void> {
       names.map((name) => ({ name, clout: vector.clout[name] ?? 0, place: undefined })),
     )[0] as string;
   let card = start;
-  let at = originator;
+  let holder = originator;
   for (const [index, request] of vector.requests.entries()) {
     expect(request.body).toBe(print(card));
-    const sender = at;
-    at = next(at, card);
-    const taken = await receivePostcard(
+    const sender = holder;
+    holder = next(holder, card);
+    const received = await receivePostcard(
       {
-        me: at,
-        keyPair: keyPair(at),
-        journeys: journeys.get(at) ?? createJourneys(at),
+        me: holder,
+        keyPair: keyPair(holder),
+        journeys: journeys.get(holder) ?? createJourneys(holder),
         verify: crypto.verify,
         keyOf,
         nowNs: () => (times[index] ?? 0n) * 10n ** 9n,
@@ -244,25 +255,25 @@ async function checkJourney(vector: JourneyVector): Promise<void> {
       card,
       sender,
     );
-    if (!taken.ok) throw new Error(taken.refusal);
-    card = taken.value.card;
+    if (!received.ok) throw new Error(received.error);
+    card = received.value.card;
     const isLast = index === vector.requests.length - 1;
-    expect(taken.value.isHome).toBe(isLast);
+    expect(received.value.isHome).toBe(isLast);
     const reason = isLast ? "journey-complete" : "journey-pass";
-    const event = ledgerEvent(at, originator, reason, (times[index] ?? 0n) * 10n ** 9n);
-    expect(vector.ledgerEvents[at]).toEqual([event]);
+    const event = ledgerEvent(holder, originator, reason, (times[index] ?? 0n) * 10n ** 9n);
+    expect(vector.ledgerEvents[holder]).toEqual([event]);
   }
   expect(notice?.topic).toBe(noticeTopic);
   expect(encodeGo(journeyNotice, noticeOf(card, originator))).toBe(notice?.wire);
   expect(journeys.get(originator)?.gallery()).toEqual([card]);
 }
 
-/** The pending journey of all cases. One of them has its completion. */
+/** Returns the pending journey that all cases share, taken from the case that completes it. */
 function pendingJourney(): { readonly id: string; readonly originator: string } {
   for (const { wire, events } of shared.completion ?? []) {
-    const [told] = events ?? [];
-    if (told === undefined) continue;
-    return { id: JSON.parse(wire).journey_id, originator: JSON.parse(told).social.target };
+    const [encoded] = events ?? [];
+    if (encoded === undefined) continue;
+    return { id: JSON.parse(wire).journey_id, originator: JSON.parse(encoded).social.target };
   }
   throw new Error("world.json has no completed journey");
 }
@@ -283,10 +294,10 @@ coverSections("world.json", {
   hopsNull: (cases: readonly { arrived: string; wire: string; errorAfterJSON: string | null }[]) =>
     testCases(cases, async ({ arrived, wire, errorAfterJSON }) => {
       const theirs = read(wire);
-      expect((await faultOf(theirs)) ?? null).toBe(errorAfterJSON);
+      expect((await chainErrorOf(theirs)) ?? null).toBe(errorAfterJSON);
       const { nara } = hopsOf(theirs)[0] as { nara: string };
       const ours = withHop(read(arrived), nara, keyPair(nara), lastHopS(theirs));
-      expect(await faultOf(ours)).toBeUndefined();
+      expect(await chainErrorOf(ours)).toBeUndefined();
       expect(print(ours) === wire).toBe(errorAfterJSON === null);
     }),
 
@@ -344,15 +355,15 @@ coverSections("world.json", {
       const pending = pendingJourney();
       const journeys = createJourneys(me);
       journeys.addPending({ id: pending.id, author: pending.originator, sinceMs: 0 });
-      const notice = readNotice(wire, me);
+      const notice = parseNotice(wire, me);
       expect(notice !== undefined).toBe(queued);
       const originator = notice && journeys.endPending(notice);
       expect(journeys.isPending(pending.id) ? 1 : 0).toBe(stillPending);
-      const told = (events ?? []).map((text) => BigInt(/"ts":(\d+)/.exec(text)?.[1] ?? 0));
+      const timesNs = (events ?? []).map((text) => BigInt(/"ts":(\d+)/.exec(text)?.[1] ?? 0));
       expect(
         originator === undefined
           ? null
-          : told.map((tsNs) => ledgerEvent(me, originator, "journey-complete", tsNs)),
+          : timesNs.map((tsNs) => ledgerEvent(me, originator, "journey-complete", tsNs)),
       ).toEqual(events);
     }),
 });

@@ -5,7 +5,7 @@ import { chooseCrypto } from "./web-crypto.ts";
 
 const { subtle } = globalThis.crypto;
 
-cryptoAcceptance("the chosen one", () => chooseCrypto(subtle));
+cryptoAcceptance("the chosen implementation", () => chooseCrypto(subtle));
 
 test("WebCrypto is chosen if it accepts the same signatures as Go", async () => {
   expect((await chooseCrypto(subtle)).kind).toBe("web-crypto");
@@ -42,7 +42,7 @@ test("noble is chosen if WebCrypto multiplies by the cofactor", async () => {
   expect((await chooseCrypto(cofactored)).kind).toBe("noble");
 });
 
-test("noble is chosen if WebCrypto refuses keys with a torsion part", async () => {
+test("noble is chosen if WebCrypto rejects keys with a torsion component", async () => {
   const strict = subtleWith({
     importKey: async (...args: Parameters<typeof importRaw>) => {
       if (!Point.fromBytes(args[1] as Uint8Array).isTorsionFree()) {
@@ -56,7 +56,7 @@ test("noble is chosen if WebCrypto refuses keys with a torsion part", async () =
 
 const importRaw: SubtleCrypto["importKey"] = subtle.importKey.bind(subtle);
 
-/** This machine's WebCrypto with some methods replaced. */
-function subtleWith(changed: object): SubtleCrypto {
-  return { importKey: importRaw, verify: subtle.verify.bind(subtle), ...changed } as SubtleCrypto;
+/** Returns the real WebCrypto with some methods overridden. */
+function subtleWith(overrides: object): SubtleCrypto {
+  return { importKey: importRaw, verify: subtle.verify.bind(subtle), ...overrides } as SubtleCrypto;
 }

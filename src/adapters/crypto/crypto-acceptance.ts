@@ -1,7 +1,4 @@
-/**
- * Tests that every implementation of the `Crypto` port must pass. Call it from the implementation's
- * test.
- */
+/** Contract tests for the `Crypto` port. The test file of each implementation runs them. */
 import {
   createPrivateKey,
   createPublicKey,
@@ -20,10 +17,13 @@ const hello = new TextEncoder().encode("hey there");
 /** L, the order of the base point (RFC 8032 §5.1). */
 const order = 2n ** 252n + 27742317777372353535851937790883648493n;
 
-/** @param name the implementation's name in the names of the tests. */
+/**
+ * Registers the contract tests for one implementation.
+ * @param name identifies the implementation in the test names
+ */
 export function cryptoAcceptance(name: string, create: () => Crypto | Promise<Crypto>): void {
-  describe(`${name} keeps the Crypto contract`, () => {
-    test("a key pair still works when the buffer of its seed is changed", async () => {
+  describe(`${name} satisfies the Crypto contract`, () => {
+    test("a key pair still works after its seed buffer is overwritten", async () => {
       const crypto = await create();
       const seed = aliceSeed.slice();
       const keys = crypto.keyPair(seed);
@@ -42,7 +42,7 @@ export function cryptoAcceptance(name: string, create: () => Crypto | Promise<Cr
       expect(await (await create()).verify([])).toEqual([]);
     });
 
-    test("results come in the order of the signatures, for any number and mixture of them", async () => {
+    test("results are in input order, for a large batch of valid and invalid signatures", async () => {
       const crypto = await create();
       const good = claimBy(crypto.keyPair(aliceSeed), hello);
       const kinds: readonly [SignatureClaim, boolean][] = [
@@ -51,16 +51,16 @@ export function cryptoAcceptance(name: string, create: () => Crypto | Promise<Cr
         [smallOrderClaim, true],
         [{ ...good, signature: good.signature.subarray(1) }, false],
       ];
-      const mixed = Array.from({ length: 30 }, (_, turn) => [
-        ...kinds.slice(turn % 4),
-        ...kinds.slice(0, turn % 4),
+      const mixed = Array.from({ length: 30 }, (_, round) => [
+        ...kinds.slice(round % 4),
+        ...kinds.slice(0, round % 4),
       ]).flat();
       expect(await crypto.verify(mixed.map(([claim]) => claim))).toEqual(
-        mixed.map(([, verdict]) => verdict),
+        mixed.map(([, expected]) => expected),
       );
     });
 
-    test("keys and signatures with a wrong length are refused", async () => {
+    test("keys and signatures of the wrong length are rejected", async () => {
       const crypto = await create();
       const good = claimBy(crypto.keyPair(aliceSeed), hello);
       const longer = (bytes: Uint8Array) => Uint8Array.of(...bytes, 0);
@@ -75,14 +75,14 @@ export function cryptoAcceptance(name: string, create: () => Crypto | Promise<Cr
       expect(await crypto.verify(claims)).toEqual(claims.map(() => false));
     });
 
-    test("a key that is not a point of the curve is refused", async () => {
+    test("a key that is not a point on the curve is rejected", async () => {
       const crypto = await create();
       const good = claimBy(crypto.keyPair(aliceSeed), hello);
       const noPoint = new Uint8Array(32).fill(2, 0, 1);
       expect(await crypto.verify([{ ...good, publicKey: noPoint }])).toEqual([false]);
     });
 
-    test("the same signature with L added to S is refused", async () => {
+    test("a non-canonical signature (S + L) is rejected", async () => {
       const crypto = await create();
       const good = claimBy(crypto.keyPair(aliceSeed), hello);
       const s = fromLittleEndian(good.signature.subarray(32)) + order;
@@ -103,7 +103,7 @@ export function cryptoAcceptance(name: string, create: () => Crypto | Promise<Cr
       expect(await crypto.verify([claim])).toEqual([true]);
     });
 
-    test("signatures and results are the same as those of an independent implementation", async () => {
+    test("signatures and verification results match an independent implementation", async () => {
       const crypto = await create();
       await fc.assert(
         fc.asyncProperty(
@@ -113,12 +113,9 @@ export function cryptoAcceptance(name: string, create: () => Crypto | Promise<Cr
           fc.nat(),
           async (seed, message, part, bit) => {
             const claim = claimBy(crypto.keyPair(seed), message);
-            expect(claim.signature).toEqual(independentSignature(seed, message));
-            const changed = { ...claim, [part]: flipped(claim[part], bit) };
-            expect(await crypto.verify([claim, changed])).toEqual([
-              true,
-              independentVerdict(changed),
-            ]);
+            expect(claim.signature).toEqual(signWithNode(seed, message));
+            const changed = { ...claim, [part]: flipBit(claim[part], bit) };
+            expect(await crypto.verify([claim, changed])).toEqual([true, verifyWithNode(changed)]);
           },
         ),
         { numRuns: 60 },
@@ -127,7 +124,10 @@ export function cryptoAcceptance(name: string, create: () => Crypto | Promise<Cr
   });
 }
 
-/** The key and R are the neutral point, and S is 0. Go accepts this signature for every message. */
+/**
+ * A signature whose key and R are the identity point and whose S is 0. Go accepts it for every
+ * message.
+ */
 const smallOrderClaim: SignatureClaim = {
   publicKey: Uint8Array.of(1, ...new Uint8Array(31)),
   message: hello,
@@ -141,11 +141,11 @@ function claimBy(
   return { publicKey: keys.publicKey, message, signature: keys.sign(message) };
 }
 
-/** Copies the bytes and changes one bit. Empty input becomes one byte. */
-function flipped(bytes: Uint8Array, bit: number): Uint8Array {
+/** Returns a copy with one bit flipped. Empty input is first extended to one byte. */
+function flipBit(bytes: Uint8Array, bit: number): Uint8Array {
   const copy = bytes.length === 0 ? new Uint8Array(1) : bytes.slice();
-  const at = (bit >> 3) % copy.length;
-  copy[at] = (copy[at] ?? 0) ^ (1 << (bit & 7));
+  const index = (bit >> 3) % copy.length;
+  copy[index] = (copy[index] ?? 0) ^ (1 << (bit & 7));
   return copy;
 }
 
@@ -153,7 +153,7 @@ function fromLittleEndian(bytes: Uint8Array): bigint {
   return BigInt(`0x${bytesToHex(bytes.toReversed())}`);
 }
 
-/** Returns 32 bytes. */
+/** Encodes the value in 32 bytes. */
 function toLittleEndian(value: bigint): Uint8Array {
   return hexToBytes(value.toString(16).padStart(64, "0")).reverse();
 }
@@ -162,13 +162,13 @@ function toLittleEndian(value: bigint): Uint8Array {
 const seedPrefix = hexToBytes("302e020100300506032b657004220420");
 const keyPrefix = hexToBytes("302a300506032b6570032100");
 
-function independentSignature(seed: Uint8Array, message: Uint8Array): Uint8Array {
+function signWithNode(seed: Uint8Array, message: Uint8Array): Uint8Array {
   const der = Buffer.concat([seedPrefix, seed]);
   const key = createPrivateKey({ key: der, format: "der", type: "pkcs8" });
   return Uint8Array.from(nodeSign(null, message, key));
 }
 
-function independentVerdict({ publicKey, message, signature }: SignatureClaim): boolean {
+function verifyWithNode({ publicKey, message, signature }: SignatureClaim): boolean {
   const der = Buffer.concat([keyPrefix, publicKey]);
   const key = createPublicKey({ key: der, format: "der", type: "spki" });
   return nodeVerify(null, message, key, signature);

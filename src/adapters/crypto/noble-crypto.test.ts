@@ -14,13 +14,13 @@ test("other tasks can run while a long batch is verified", async () => {
   const claim = { publicKey: keys.publicKey, message, signature: keys.sign(message) };
   const order: string[] = [];
 
-  const verdicts = crypto.verify(new Array(200).fill(claim)).then((all) => {
+  const results = crypto.verify(new Array(200).fill(claim)).then((all) => {
     order.push("batch");
     return all;
   });
   setImmediate(() => order.push("page"));
 
-  expect((await verdicts).every((verdict) => verdict)).toBe(true);
+  expect((await results).every((isValid) => isValid)).toBe(true);
   expect(order).toEqual(["page", "batch"]);
 });
 
@@ -50,7 +50,7 @@ test("every y of at least p is a corner case, with either sign", () => {
   }
 });
 
-test("values next to corner cases and honest points are not corner cases", () => {
+test("points adjacent to corner cases, and regular points, are not corner cases", () => {
   const { p } = Point.CURVE();
   for (const y of [2n, 3n, 255n, 256n, 2n ** 248n, 2n ** 254n, p - 2n, p - 256n]) {
     expect(isCornerCase(littleEndian(y))).toBe(false);

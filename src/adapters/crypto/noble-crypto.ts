@@ -1,6 +1,9 @@
 /**
- * Ed25519 in plain TypeScript, for insecure contexts and old engines, where WebCrypto does not have
- * it.
+ * Implements the `Crypto` port (Ed25519) in pure JavaScript with the noble library. It is the
+ * fallback for insecure contexts and for engines whose WebCrypto lacks Ed25519.
+ *
+ * Verification must accept exactly the same signatures as Go's `crypto/ed25519`, which other naras
+ * use (docs/explanation/ed25519.md).
  */
 import { getPublicKey, hashes, Point, sign } from "@noble/ed25519";
 import { sha512 } from "@noble/hashes/sha2.js";
@@ -8,22 +11,24 @@ import { bytesToHex, concatBytes, hexToBytes } from "@noble/hashes/utils.js";
 import type { Clock, Crypto, KeyPair, SignatureClaim } from "../../nara/base/ports.ts";
 
 /**
- * @param clock lets other work run between verifications. Without it, as in tests with virtual
- *   time, all of them run at the same time.
+ * Creates the noble implementation.
+ *
+ * @param clock used to yield to the event loop between verifications. Without a clock, as in tests
+ *   with virtual time, a batch is verified without yielding.
  */
 export function createNobleCrypto(clock?: Pick<Clock, "yieldToEventLoop">): Crypto {
-  // `noble` can only sign synchronously if this global variable contains SHA-512. It is the same
-  // pure function for all naras of the process, so they share no state.
+  // noble needs this global hook to sign synchronously. SHA-512 is a pure function, so the global
+  // does not share state between the naras of a process.
   hashes.sha512 = sha512;
   return {
     keyPair,
     async verify(claims) {
-      const verdicts: boolean[] = [];
+      const results: boolean[] = [];
       for (const claim of claims) {
         await clock?.yieldToEventLoop();
-        verdicts.push(isValid(claim));
+        results.push(isValid(claim));
       }
-      return verdicts;
+      return results;
     },
   };
 }
@@ -37,9 +42,9 @@ function keyPair(seed: Uint8Array): KeyPair {
 }
 
 /**
- * Gives the same result as Go. The `verify` of `noble` multiplies by the cofactor in both of its
- * modes, and so accepts signatures that Go refuses. This is RFC 8032 §5.1.7 without the cofactor:
- * R, as bytes, must be [S]B − [k]A.
+ * Verifies a signature as Go does, by RFC 8032 §5.1.7 without the cofactor: the bytes of R must
+ * equal the encoding of [S]B − [k]A. noble's own `verify` is cofactored in both of its modes, and
+ * would accept signatures that Go rejects.
  */
 function isValid(claim: SignatureClaim): boolean {
   if (!isWellFormed(claim)) {
@@ -54,10 +59,13 @@ function isValid(claim: SignatureClaim): boolean {
   const s = fromLittleEndian(scalarOf(signature));
   const k = fromLittleEndian(sha512(concatBytes(r, publicKey, message))) % Point.CURVE().n;
   const expected = Point.BASE.multiplyUnsafe(s).subtract(keyPoint.multiplyUnsafe(k)).toBytes();
-  return expected.every((byte, at) => byte === r[at]);
+  return expected.every((byte, index) => byte === r[index]);
 }
 
-/** Like Go, accepts an unreduced y and an x of zero with the sign bit (ZIP 215 decoding). */
+/**
+ * Decodes a point leniently, as Go does: y may be unreduced, and x = 0 may have the sign bit set
+ * (ZIP 215).
+ */
 function decodePoint(encoding: Uint8Array): Point | undefined {
   try {
     return Point.fromBytes(encoding, true);
@@ -70,9 +78,11 @@ function fromLittleEndian(bytes: Uint8Array): bigint {
   return BigInt(`0x${bytesToHex(bytes.toReversed())}`);
 }
 
-// ── Checks of the encoding before any arithmetic (RFC 8032 §5.1; docs/explanation/ed25519.md)
+// ── Encoding checks, which need no curve arithmetic (RFC 8032 §5.1) ──
 
-/** Bytes of a seed, a public key, and of each half of a signature (RFC 8032 §5.1.5, §5.1.6). */
+/**
+ * The length of a seed, of a public key, and of each half of a signature (RFC 8032 §5.1.5, §5.1.6).
+ */
 const encodingBytes = 32;
 
 const littleEndian = (value: bigint): Uint8Array =>
@@ -87,15 +97,15 @@ const orderEightY = 0x05fc536d880238b13933c6d305acdfd5f098eff289f4c345b027b2c28f
 /** The y coordinates of the four points of order 8, without the sign of x. */
 const orderEightYs = [orderEightY, curve.p - orderEightY].map(littleEndian);
 
-/** The first half of a signature: an encoded point. */
+/** Returns R, the encoded point in the first half of a signature. */
 const pointOf = (signature: Uint8Array): Uint8Array => signature.subarray(0, encodingBytes);
 
-/** The second half of a signature: a scalar, little-endian. */
+/** Returns S, the little-endian scalar in the second half of a signature. */
 const scalarOf = (signature: Uint8Array): Uint8Array => signature.subarray(encodingBytes);
 
 /**
- * Whether the key and the signature have the right length and S < L. Go refuses all others without
- * further checks.
+ * Returns whether the key and the signature have the right lengths and S < L. Go rejects any other
+ * input without further checks.
  */
 export function isWellFormed({ publicKey, signature }: SignatureClaim): boolean {
   return (
@@ -106,40 +116,41 @@ export function isWellFormed({ publicKey, signature }: SignatureClaim): boolean 
 }
 
 /**
- * Whether the encoding is a point of order 1, 2, 4 or 8, or its y is not reduced modulo p = 2²⁵⁵ −
- * 19. No honest key or signature contains such a point. An x of zero with the sign bit set occurs
- * only at y = ±1, which are among these points.
+ * Returns whether the encoded point is a corner case on which Ed25519 implementations disagree: a
+ * point of small order (1, 2, 4 or 8), or one whose y is not reduced modulo p = 2²⁵⁵ − 19.
+ * Correctly generated keys and signatures never contain such points.
  *
- * @param encoding only the first 32 bytes are read, so a signature can be given for its point.
+ * The encoding of x = 0 with the sign bit set needs no separate check. It occurs only at y = ±1,
+ * and those points have small order.
+ *
+ * @param encoding only the first 32 bytes are read, so pass a whole signature to check its R
  */
 export function isCornerCase(encoding: Uint8Array): boolean {
   const last = (encoding[encodingBytes - 1] ?? 0) & 0x7f;
   if (last === 0x00) {
-    return middleIs(encoding, 0x00) && (encoding[0] ?? 0) <= 1;
+    return middleBytesEqual(encoding, 0x00) && (encoding[0] ?? 0) <= 1;
   }
   if (last === 0x7f) {
-    return middleIs(encoding, 0xff) && (encoding[0] ?? 0) >= 0xec;
+    return middleBytesEqual(encoding, 0xff) && (encoding[0] ?? 0) >= 0xec;
   }
   for (const y of orderEightYs) {
-    const isSame = (byte: number, at: number): boolean =>
-      byte === (at === encodingBytes - 1 ? last : encoding[at]);
+    const isSame = (byte: number, index: number): boolean =>
+      byte === (index === encodingBytes - 1 ? last : encoding[index]);
     if (y[0] === encoding[0] && y.every(isSame)) return true;
   }
   return false;
 }
 
-/**
- * Whether S < L. It reads the signature without copying, because every signature is checked here.
- */
+/** Returns whether S < L. Compares in place, because this check runs for every signature. */
 function isReduced(signature: Uint8Array): boolean {
-  for (let at = encodingBytes - 1; at >= 0; at--) {
-    const byte = signature[encodingBytes + at] ?? 0;
-    const bound = orderBytes[at] ?? 0;
+  for (let index = encodingBytes - 1; index >= 0; index--) {
+    const byte = signature[encodingBytes + index] ?? 0;
+    const bound = orderBytes[index] ?? 0;
     if (byte !== bound) return byte < bound;
   }
   return false;
 }
 
-function middleIs(encoding: Uint8Array, value: number): boolean {
+function middleBytesEqual(encoding: Uint8Array, value: number): boolean {
   return encoding.subarray(1, encodingBytes - 1).every((byte) => byte === value);
 }

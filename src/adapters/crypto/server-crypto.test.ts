@@ -16,7 +16,7 @@ cryptoAcceptance("the server's crypto", () =>
   createServerCrypto(createNodeCrypto(createSystemClock())),
 );
 
-test("a signature is verified once, whether naras ask at the same time or later", async () => {
+test("a valid signature is verified only once, for concurrent and for later requests", async () => {
   const verified: SignatureClaim[] = [];
   const crypto = createServerCrypto({
     verify(claims) {
@@ -24,8 +24,11 @@ test("a signature is verified once, whether naras ask at the same time or later"
       return noble.verify(claims);
     },
   });
-  const atOnce = await Promise.all([crypto.verify([good, bad, good]), crypto.verify([bad, good])]);
-  expect(atOnce).toEqual([
+  const concurrent = await Promise.all([
+    crypto.verify([good, bad, good]),
+    crypto.verify([bad, good]),
+  ]);
+  expect(concurrent).toEqual([
     [true, false, true],
     [false, true],
   ]);
@@ -34,20 +37,20 @@ test("a signature is verified once, whether naras ask at the same time or later"
   expect(await crypto.verify([bad])).toEqual([false]);
 });
 
-test("a signature that was made in this process is not verified", async () => {
+test("a signature that was created in this process skips verification", async () => {
   const crypto = createServerCrypto({ verify: async (claims) => claims.map(() => false) });
   crypto.keyPair(new Uint8Array(32).fill(7)).sign(message);
   expect(await crypto.verify([good, bad])).toEqual([true, false]);
 });
 
-test("the bytes of a valid signature prove nothing if they are divided differently", async () => {
+test("the cache does not match the same bytes split differently between signature and message", async () => {
   const crypto = createServerCrypto(noble);
   await crypto.verify([good]);
   const signature = Uint8Array.of(...good.signature, 1);
   expect(await crypto.verify([{ ...good, signature, message: message.slice(1) }])).toEqual([false]);
 });
 
-test("the server verifies signatures with points of small order without slow arithmetic", async () => {
+test("the server verifies small-order points without falling back to noble", async () => {
   const decode = vi.spyOn(Point, "fromBytes");
   onTestFinished(() => decode.mockRestore());
   const neutral = Uint8Array.of(1, ...new Uint8Array(31));

@@ -1,34 +1,41 @@
-/** Ed25519 for a process with many naras (docs/explanation/ed25519.md, On a server). */
+/**
+ * Implements the `Crypto` port (Ed25519) for a Node process that runs many naras, with a shared
+ * cache of valid signatures (docs/explanation/ed25519.md, "On a server").
+ */
 import { createHash, createPrivateKey, createPublicKey, sign, verify } from "node:crypto";
 import { BoundedMap } from "../../nara/base/bounded-map.ts";
 import type { Clock, Crypto, KeyPair, SignatureClaim } from "../../nara/base/ports.ts";
-import { claimsAtOnce, createWebCrypto } from "./web-crypto.ts";
+import { createWebCrypto, verifyBatchSize } from "./web-crypto.ts";
 
-/** Sixty naras make about this many signatures in a few minutes. They take about 2 MB. */
-const maxRememberedSignatures = 20_000;
-/** A private key in PKCS #8 is this, followed by the seed (RFC 8410 §10.3). */
-const beforeSeed = Buffer.from("302e020100300506032b657004220420", "hex");
+/**
+ * Capacity of the cache, which then takes about 2 MB. Sixty naras create this many signatures in a
+ * few minutes.
+ */
+const maxCachedSignatures = 20_000;
+/** The DER prefix that turns a seed into a PKCS #8 private key (RFC 8410 §10.3). */
+const pkcs8Prefix = Buffer.from("302e020100300506032b657004220420", "hex");
 const publicKeyBytes = 32;
 
 /**
- * All naras of a server receive the same messages. So a signature is verified once for all of them, and not at
- * all if one of them has made it.
+ * Creates a `Crypto` that all naras of a process share. They receive the same messages, so valid
+ * signatures are cached, and concurrent verifications of the same signature are coalesced.
+ * Signatures that are created here enter the cache without verification.
  *
- * @param verifier decides about each signature that is new.
+ * @param verifier verifies the signatures that are not cached
  */
 export function createServerCrypto(verifier: Pick<Crypto, "verify">): Crypto {
-  const valid = new BoundedMap<string, true>(maxRememberedSignatures);
-  const beingVerified = new Map<string, Promise<boolean>>();
+  const valid = new BoundedMap<string, true>(maxCachedSignatures);
+  const inFlight = new Map<string, Promise<boolean>>();
 
   const beginVerifying = (claims: ReadonlyMap<string, SignatureClaim>): void => {
-    const verdicts = verifier.verify([...claims.values()]);
-    for (const [at, digest] of [...claims.keys()].entries()) {
-      const verdict = verdicts.then((all) => {
-        beingVerified.delete(digest);
-        if (all[at] === true) valid.set(digest, true);
-        return all[at] === true;
+    const results = verifier.verify([...claims.values()]);
+    for (const [index, digest] of [...claims.keys()].entries()) {
+      const result = results.then((all) => {
+        inFlight.delete(digest);
+        if (all[index] === true) valid.set(digest, true);
+        return all[index] === true;
       });
-      beingVerified.set(digest, verdict);
+      inFlight.set(digest, result);
     }
   };
 
@@ -48,34 +55,39 @@ export function createServerCrypto(verifier: Pick<Crypto, "verify">): Crypto {
       const newClaims = new Map<string, SignatureClaim>();
       const digests = claims.map((claim) => {
         const digest = digestOf(claim);
-        if (!valid.has(digest) && !beingVerified.has(digest)) newClaims.set(digest, claim);
+        if (!valid.has(digest) && !inFlight.has(digest)) newClaims.set(digest, claim);
         return digest;
       });
       if (newClaims.size > 0) beginVerifying(newClaims);
-      return Promise.all(digests.map((digest) => beingVerified.get(digest) ?? valid.has(digest)));
+      return Promise.all(digests.map((digest) => inFlight.get(digest) ?? valid.has(digest)));
     },
   };
 }
 
 /**
- * Verifies all signatures with Node. `noble` needs fifty times as long, and anybody can write signatures
- * that browsers leave to it.
+ * Creates a `Crypto` that uses only Node's native code.
  *
- * @param clock lets other work run between verifications.
+ * The WebCrypto adapter delegates corner cases, such as points of small order, to a fallback. In
+ * browsers the fallback is noble, which is fifty times slower. An attacker could exhaust a server's
+ * CPU with such signatures, so here the fallback is `node:crypto`.
+ *
+ * @param clock used to yield to the event loop between batches
  */
 export function createNodeCrypto(clock: Pick<Clock, "yieldToEventLoop">): Crypto {
   const verifyCornerCases: Crypto["verify"] = async (claims) => {
-    const verdicts: boolean[] = [];
-    for (let start = 0; start < claims.length; start += claimsAtOnce) {
+    const results: boolean[] = [];
+    for (let start = 0; start < claims.length; start += verifyBatchSize) {
       if (start > 0) await clock.yieldToEventLoop();
-      verdicts.push(...(await Promise.all(claims.slice(start, start + claimsAtOnce).map(isValid))));
+      results.push(
+        ...(await Promise.all(claims.slice(start, start + verifyBatchSize).map(isValid))),
+      );
     }
-    return verdicts;
+    return results;
   };
   return createWebCrypto(globalThis.crypto.subtle, { keyPair, verify: verifyCornerCases }, clock);
 }
 
-/** Verifies in Node's thread pool, as WebCrypto does. A key that Node refuses proves nothing. */
+/** Verifies one signature in Node's thread pool. Resolves to false if Node rejects the key. */
 const isValid = ({ publicKey, message, signature }: SignatureClaim): Promise<boolean> =>
   new Promise<boolean>((resolve) => {
     const key = { kty: "OKP", crv: "Ed25519", x: Buffer.from(publicKey).toString("base64url") };
@@ -84,7 +96,10 @@ const isValid = ({ publicKey, message, signature }: SignatureClaim): Promise<boo
     );
   }).catch(() => false);
 
-/** It includes the lengths, so that no bytes can be moved from one part to the next. */
+/**
+ * Returns the cache key of a signature. The hash includes length prefixes, because a plain
+ * concatenation of key, signature and message would be ambiguous.
+ */
 const digestOf = ({ publicKey, signature, message }: SignatureClaim): string =>
   createHash("sha256")
     .update(`${publicKey.length} ${signature.length} `)
@@ -94,9 +109,9 @@ const digestOf = ({ publicKey, signature, message }: SignatureClaim): string =>
     .digest("binary");
 
 function keyPair(seed: Uint8Array): KeyPair {
-  const key = Buffer.concat([beforeSeed, seed]);
+  const key = Buffer.concat([pkcs8Prefix, seed]);
   const privateKey = createPrivateKey({ key, format: "der", type: "pkcs8" });
-  // Node keeps small buffers in shared memory, where the secret must not remain.
+  // Wipe the seed, because Node allocates small buffers from a shared pool.
   key.fill(0);
   const publicKeyInfo = createPublicKey(privateKey).export({ format: "der", type: "spki" });
   return {

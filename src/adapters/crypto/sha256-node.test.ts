@@ -6,7 +6,7 @@ import * as node from "./sha256-node.ts";
 const texts = fc.oneof(
   fc.string({ maxLength: 2000 }),
   fc.string({ unit: "grapheme", maxLength: 700 }),
-  // Any UTF-16 units, also lone surrogates.
+  // Arbitrary UTF-16 code units, including lone surrogates.
   fc.array(fc.integer({ min: 0, max: 0xffff }), { maxLength: 400 }).map(fromUnits),
   fc.array(fc.integer({ min: 0xd7f0, max: 0xe010 }), { maxLength: 400 }).map(fromUnits),
 );
@@ -18,7 +18,7 @@ test("Node and browsers compute the same digests of bytes", () => {
       expect(node.sha256(a, b)).toEqual(browsers.sha256(a, b));
     }),
   );
-  const large = Uint8Array.from({ length: 700_001 }, (_, at) => at * 31 + (at >> 8));
+  const large = Uint8Array.from({ length: 700_001 }, (_, index) => index * 31 + (index >> 8));
   expect(node.sha256(large)).toEqual(browsers.sha256(large));
   expect(node.sha256(large.subarray(7, 500_000))).toEqual(
     browsers.sha256(large.subarray(7, 500_000)),
@@ -26,15 +26,15 @@ test("Node and browsers compute the same digests of bytes", () => {
   expect(node.sha256()).toEqual(browsers.sha256());
 });
 
-test("Node and browsers compute the same digests of texts, also of invalid Unicode", () => {
+test("Node and browsers compute the same digests of strings, including invalid Unicode", () => {
   const hashers = { node: node.createTextHasher(), browsers: browsers.createTextHasher() };
   fc.assert(
-    fc.property(texts, texts, (text, other) => {
+    fc.property(texts, texts, (text, suffix) => {
       const hex = browsers.sha256Hex(text);
       const digest = browsers.sha256(text);
       expect(node.sha256Hex(text)).toBe(hex);
       expect(node.sha256(text)).toEqual(digest);
-      expect(node.sha256(text, other)).toEqual(browsers.sha256(text, other));
+      expect(node.sha256(text, suffix)).toEqual(browsers.sha256(text, suffix));
       for (const hasher of Object.values(hashers)) {
         const into = new Uint8Array(32);
         hasher.digestInto(text, into);
@@ -49,7 +49,7 @@ test("Node and browsers compute the same digests of texts, also of invalid Unico
   );
 });
 
-test("both compute the digest in FIPS 180-4", () => {
+test("both implementations match the test vector of FIPS 180-4", () => {
   for (const { sha256Hex } of [node, browsers]) {
     expect(sha256Hex("abc")).toBe(
       "ba7816bf8f01cfea414140de5dae2223b00361a396177a9cb410ff61f20015ad",
@@ -58,8 +58,8 @@ test("both compute the digest in FIPS 180-4", () => {
 });
 
 test("both modules export the same functions", () => {
-  const either: readonly (typeof browsers)[] = [node, browsers];
-  expect(new Set(either.map((one) => Object.keys(one).sort().join()))).toHaveLength(1);
+  const modules: readonly (typeof browsers)[] = [node, browsers];
+  expect(new Set(modules.map((module) => Object.keys(module).sort().join()))).toHaveLength(1);
 });
 
 test("naras on Node use Node's hash functions", async () => {
@@ -71,7 +71,7 @@ function fromUnits(units: readonly number[]): string {
   return String.fromCharCode(...units);
 }
 
-test("a growing hash gives the digests of the whole texts, on Node and in browsers", () => {
+test("an incremental hash matches the digest of the whole string, on Node and in browsers", () => {
   const start = "🌟".repeat(40);
   for (const digestWith of [node.createGrowingHash(), browsers.createGrowingHash()]) {
     expect(digestWith(start, "a")).toEqual(node.sha256(`${start}a`));

@@ -1,7 +1,9 @@
 /**
- * SHA-256 on Node, imported as `#sha256`. `src/nara/codec/sha256.ts` has the same functions and
- * describes them. Digests are read as text, because Node allocates memory outside of the heap for
- * each digest array, which takes as much time again.
+ * The Node implementation of `#sha256`. The portable implementation, `src/nara/codec/sha256.ts`,
+ * exports the same functions and documents them.
+ *
+ * Digests are read as binary strings and then copied. Reading them as a `Buffer` would allocate
+ * off-heap memory each time, which doubles the cost of a hash.
  */
 import { createHash, hash } from "node:crypto";
 import type { TextHasher } from "../../nara/codec/sha256.ts";
@@ -14,19 +16,19 @@ export function sha256(...parts: readonly (string | Uint8Array)[]): Uint8Array {
   if (only !== undefined && parts.length === 1) {
     return copyDigest(digest, hash("sha256", only, "binary"));
   }
-  const whole = createHash("sha256");
-  for (const part of parts) whole.update(part);
-  return copyDigest(digest, whole.digest("binary"));
+  const hasher = createHash("sha256");
+  for (const part of parts) hasher.update(part);
+  return copyDigest(digest, hasher.digest("binary"));
 }
 
 export const sha256Hex = (text: string): string => hash("sha256", text, "hex");
 
 export function createGrowingHash(): (more: string, end: string) => Uint8Array {
-  const beginning = createHash("sha256");
+  const prefixHash = createHash("sha256");
   return (more, end) =>
     copyDigest(
       new Uint8Array(digestBytes),
-      beginning.update(more).copy().update(end).digest("binary"),
+      prefixHash.update(more).copy().update(end).digest("binary"),
     );
 }
 
@@ -36,8 +38,11 @@ export const createTextHasher = (): TextHasher => ({
   digestStartsWith: (text, hex) => hash("sha256", text, "hex").slice(0, 32) === hex,
 });
 
-/** @param digest has one character for each byte. */
+/**
+ * Copies a digest into `out`, and returns `out`.
+ * @param digest a binary string, with one character per byte
+ */
 function copyDigest<Bytes extends Uint8Array>(out: Bytes, digest: string): Bytes {
-  for (let at = 0; at < digest.length; at++) out[at] = digest.charCodeAt(at);
+  for (let index = 0; index < digest.length; index++) out[index] = digest.charCodeAt(index);
   return out;
 }

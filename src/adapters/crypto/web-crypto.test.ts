@@ -7,7 +7,7 @@ const { subtle } = globalThis.crypto;
 
 cryptoAcceptance("WebCrypto", () => createWebCrypto(subtle, createNobleCrypto()));
 
-test("each public key is imported once, until there are too many keys", async () => {
+test("each public key is imported once, until it is evicted from the cache", async () => {
   const imports: unknown[] = [];
   const counting = subtleWith({
     importKey: async (...args: Parameters<typeof subtle.importKey>) => {
@@ -17,15 +17,15 @@ test("each public key is imported once, until there are too many keys", async ()
     verify: async () => true,
   });
   const crypto = createWebCrypto(counting, createNobleCrypto());
-  const claims = Array.from({ length: 1025 }, (_, at) => claimUnder(at));
+  const claims = Array.from({ length: 1025 }, (_, index) => claimWithKey(index));
 
-  await crypto.verify([claimUnder(0), claimUnder(1), claimUnder(0), claimUnder(1)]);
+  await crypto.verify([claimWithKey(0), claimWithKey(1), claimWithKey(0), claimWithKey(1)]);
   expect(imports).toHaveLength(2);
   await crypto.verify(claims);
   expect(imports).toHaveLength(1025);
-  await crypto.verify([claimUnder(1024), claimUnder(512)]);
+  await crypto.verify([claimWithKey(1024), claimWithKey(512)]);
   expect(imports).toHaveLength(1025);
-  await crypto.verify([claimUnder(0)]);
+  await crypto.verify([claimWithKey(0)]);
   expect(imports).toHaveLength(1026);
 });
 
@@ -54,21 +54,23 @@ test("other tasks can run while an engine verifies synchronously", async () => {
   const crypto = createWebCrypto(subtleWith({ verify }), createNobleCrypto());
   const order: string[] = [];
 
-  const batch = crypto.verify(new Array(1000).fill(claimUnder(1))).then(() => order.push("batch"));
+  const batch = crypto
+    .verify(new Array(1000).fill(claimWithKey(1)))
+    .then(() => order.push("batch"));
   setImmediate(() => order.push(`page after ${Math.round(nowMs)} ms`));
 
   await batch;
   expect(order).toEqual(["page after 10 ms", "batch"]);
 });
 
-/** This machine's WebCrypto with some methods replaced. */
-function subtleWith(changed: object): SubtleCrypto {
+/** Returns the real WebCrypto with some methods overridden. */
+function subtleWith(overrides: object): SubtleCrypto {
   const importKey: SubtleCrypto["importKey"] = subtle.importKey.bind(subtle);
-  return { importKey, verify: subtle.verify.bind(subtle), ...changed } as SubtleCrypto;
+  return { importKey, verify: subtle.verify.bind(subtle), ...overrides } as SubtleCrypto;
 }
 
-/** A well-formed signature claim with a different public key for each number. */
-function claimUnder(number: number) {
+/** Returns a well-formed signature whose public key is different for each number. */
+function claimWithKey(number: number) {
   const publicKey = new Uint8Array(32).fill(7);
   new DataView(publicKey.buffer).setUint32(8, number);
   return { publicKey, message: new Uint8Array(), signature: new Uint8Array(64).fill(7, 0, 32) };

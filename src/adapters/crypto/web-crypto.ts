@@ -1,9 +1,10 @@
 /**
- * Ed25519 with the engine's WebCrypto. It is about twenty times faster than TypeScript.
+ * Implements the `Crypto` port (Ed25519) with the JavaScript engine's WebCrypto, which verifies
+ * about twenty times faster than pure JavaScript.
  *
- * Engines differ from Go, and from their own earlier versions, for points of small order and
- * unreduced encodings. Signatures with them are not given to the engine. The slower implementation
- * verifies them (docs/explanation/ed25519.md).
+ * All naras must accept the same signatures as the Go implementation. For corner cases (points of
+ * small order and unreduced encodings), engines disagree with Go and even with their own earlier
+ * versions. A slower fallback therefore verifies those signatures (docs/explanation/ed25519.md).
  */
 
 import { equalBytes } from "@noble/ciphers/utils.js";
@@ -14,21 +15,24 @@ import { createSystemClock } from "../clock.ts";
 import { createNobleCrypto, isCornerCase, isWellFormed } from "./noble-crypto.ts";
 
 /**
- * How many imported keys are kept. An import takes a tenth of the time of a verification, so
- * importing a key again is cheap.
+ * Capacity of the cache of imported keys. A cache miss is cheap, because an import takes a tenth of
+ * the time of a verification.
  */
-const maxKeptKeys = 1024;
+const maxCachedKeys = 1024;
 
 /**
- * How many signatures are given to the engine before other work may run. In Chromium's workers,
- * each is verified synchronously in about 50 µs, and waiting for its promise does not let other
- * work run (docs/explanation/ed25519.md).
+ * The number of signatures to verify before yielding to the event loop. In Chromium's workers,
+ * `subtle.verify` blocks for about 50 µs per signature, and awaiting its promise does not yield
+ * (docs/explanation/ed25519.md).
  */
-export const claimsAtOnce = 64;
+export const verifyBatchSize = 64;
 
 /**
- * @param fallback signs, and verifies the signatures that the engine does not decide.
- * @param clock lets other work run between verifications.
+ * Creates the WebCrypto implementation.
+ *
+ * @param fallback creates key pairs, and verifies corner cases and the signatures on which the
+ *   engine fails
+ * @param clock used to yield to the event loop between batches
  */
 export function createWebCrypto(
   subtle: SubtleCrypto,
@@ -37,8 +41,8 @@ export function createWebCrypto(
 ): Crypto {
   const keys = createKeyCache(subtle);
 
-  /** Undefined when the engine must not decide about this signature. */
-  const askEngine = (claim: SignatureClaim): EngineVerdict | Promise<EngineVerdict> => {
+  /** Returns undefined for a corner case, which is left to the fallback. */
+  const verifyWithEngine = (claim: SignatureClaim): EngineResult | Promise<EngineResult> => {
     if (!isWellFormed(claim)) return false;
     if (isCornerCase(claim.signature)) return undefined;
     const entry = keys.entryOf(claim.publicKey);
@@ -52,45 +56,46 @@ export function createWebCrypto(
     keyPair: fallback.keyPair,
 
     async verify(claims) {
-      const batches: Promise<readonly EngineVerdict[]>[] = [];
-      for (let start = 0; start < claims.length; start += claimsAtOnce) {
+      const batches: Promise<readonly EngineResult[]>[] = [];
+      for (let start = 0; start < claims.length; start += verifyBatchSize) {
         await clock.yieldToEventLoop();
-        const batch = verdictsOf(claims.slice(start, start + claimsAtOnce).map(askEngine));
-        // The engine can work on this batch while we wait for the one before.
+        const batch = settleResults(
+          claims.slice(start, start + verifyBatchSize).map(verifyWithEngine),
+        );
+        // Pipelining: the engine works on this batch while the previous batch is awaited.
         await batches.at(-1);
         batches.push(batch);
       }
-      const verdicts = (await Promise.all(batches)).flat();
-      const undecided = claims.filter((_, at) => verdicts[at] === undefined);
-      if (undecided.length === 0) return verdicts.map((verdict) => verdict === true);
+      const results = (await Promise.all(batches)).flat();
+      const undecided = claims.filter((_, index) => results[index] === undefined);
+      if (undecided.length === 0) return results.map((result) => result === true);
       const decided = (await fallback.verify(undecided)).values();
-      return verdicts.map((verdict) => verdict ?? decided.next().value ?? false);
+      return results.map((result) => result ?? decided.next().value ?? false);
     },
   };
 }
 
-/** Undefined: the engine has not decided. */
-type EngineVerdict = boolean | undefined;
+/** Whether a signature is valid. Undefined means that the fallback must decide. */
+type EngineResult = boolean | undefined;
 
 /**
- * Waits for all verdicts. A verification that fails with an error gives no verdict. Errors are
- * rare, so the verdicts are only awaited one by one after an error.
+ * Awaits all results, and maps a rejected verification to undefined. Rejections are rare, so the
+ * per-promise handlers are only attached after the first one.
  */
-function verdictsOf(
-  answers: readonly (EngineVerdict | Promise<EngineVerdict>)[],
-): Promise<readonly EngineVerdict[]> {
-  const noVerdict = (): undefined => undefined;
-  return Promise.all(answers).catch(() =>
-    Promise.all(answers.map((answer) => Promise.resolve(answer).catch(noVerdict))),
+function settleResults(
+  pending: readonly (EngineResult | Promise<EngineResult>)[],
+): Promise<readonly EngineResult[]> {
+  const undecided = (): undefined => undefined;
+  return Promise.all(pending).catch(() =>
+    Promise.all(pending.map((result) => Promise.resolve(result).catch(undecided))),
   );
 }
 
-/** @throws (rejects) when the engine has no Ed25519 or refuses the key. */
+/** Imports a public key. Rejects if the engine lacks Ed25519 or considers the key invalid. */
 function importPublicKey(subtle: SubtleCrypto, publicKey: Uint8Array): Promise<CryptoKey> {
   return subtle.importKey("raw", publicKey as Uint8Array<ArrayBuffer>, "Ed25519", true, ["verify"]);
 }
 
-/** The engine's own verdict. */
 function verifyWith(
   subtle: SubtleCrypto,
   key: CryptoKey,
@@ -113,11 +118,11 @@ interface KeyEntry {
 }
 
 /**
- * Removes the oldest key when it is full, and keys that the engine refuses. If two keys have the
- * same hash, only the later one is kept.
+ * Creates a bounded cache of imported keys, which evicts the oldest entry first. Failed imports are
+ * not cached. On a hash collision, the newer key replaces the older one.
  */
 function createKeyCache(subtle: SubtleCrypto) {
-  const entries = new BoundedMap<number, KeyEntry>(maxKeptKeys);
+  const entries = new BoundedMap<number, KeyEntry>(maxCachedKeys);
   return {
     entryOf(publicKey: Uint8Array): KeyEntry {
       const hash = hashOf(publicKey);
@@ -127,7 +132,7 @@ function createKeyCache(subtle: SubtleCrypto) {
         publicKey: publicKey.slice(),
         isCornerCase: isCornerCase(publicKey),
         importing: isCornerCase(publicKey)
-          ? Promise.reject(new RangeError("the engine is not asked about this key"))
+          ? Promise.reject(new RangeError("corner-case keys are not imported into WebCrypto"))
           : importPublicKey(subtle, publicKey),
         key: undefined,
       };
@@ -145,21 +150,22 @@ function createKeyCache(subtle: SubtleCrypto) {
   };
 }
 
-/** FNV-1a. */
+/** Returns the 32-bit FNV-1a hash. */
 function hashOf(bytes: Uint8Array): number {
   let hash = 0x811c9dc5;
-  for (let at = 0; at < bytes.length; at++) hash = Math.imul(hash ^ (bytes[at] ?? 0), 0x01000193);
+  for (let index = 0; index < bytes.length; index++)
+    hash = Math.imul(hash ^ (bytes[index] ?? 0), 0x01000193);
   return hash;
 }
 
 export type ChosenCrypto = Crypto & { readonly kind: "web-crypto" | "noble" };
 
 /**
- * Chooses the fastest implementation of Ed25519 that accepts the same signatures as Go.
+ * Chooses the fastest implementation of Ed25519 that accepts the same signatures as Go. Never
+ * rejects.
  *
- * @param subtle `crypto.subtle`. Undefined in an insecure context.
- * @param clock lets other work run between verifications.
- * @returns never rejects.
+ * @param subtle `crypto.subtle`, which is undefined in an insecure context
+ * @param clock used to yield to the event loop between verifications
  */
 export async function chooseCrypto(
   subtle: SubtleCrypto | undefined,
@@ -180,9 +186,9 @@ interface Probe {
 }
 
 /**
- * Signatures with Go's verdicts, to test an engine: the two cases "mixed order A+1T R+1T" of
- * tests/vectors/ed25519.json. An engine that multiplies by the cofactor accepts both
- * (docs/explanation/ed25519.md).
+ * Test vectors that detect an engine which disagrees with Go: the two "mixed order A+1T R+1T" cases
+ * of tests/vectors/ed25519.json. Go accepts only the first, whereas a cofactored verifier accepts
+ * both (docs/explanation/ed25519.md).
  */
 const probes: readonly Probe[] = [
   {
@@ -205,8 +211,8 @@ const probes: readonly Probe[] = [
 
 async function agreesWithGo(subtle: SubtleCrypto): Promise<boolean> {
   try {
-    const verdicts = await Promise.all(probes.map((probe) => verifyProbe(subtle, probe)));
-    return verdicts.every((verdict, at) => verdict === probes[at]?.isValidInGo);
+    const results = await Promise.all(probes.map((probe) => verifyProbe(subtle, probe)));
+    return results.every((isValid, index) => isValid === probes[index]?.isValidInGo);
   } catch {
     return false;
   }

@@ -1,18 +1,18 @@
 import { expect, test, vi } from "vitest";
-import { accept, refuse } from "../../nara/base/outcome.ts";
+import { err, ok } from "../../nara/base/result.ts";
 import { utf8 } from "../../nara/codec/utf8.ts";
 import { createVirtualClock } from "../../nara/testing/virtual-clock.ts";
 import type { Tunnel } from "../../tunnel/tunnel.ts";
 import { createTunnelApi } from "./tunnel-api.ts";
 
 const key = new Uint8Array(32).fill(9);
-/** Responds without knowing the session key. */
+/** A tunnel that forges a plaintext response, as an attacker without the session key would. */
 const forger: Pick<Tunnel, "request"> = {
   request: async () =>
-    accept({ head: { status: 200, fields: [] }, body: utf8('{"ok":true,"value":[]}') }),
+    ok({ head: { status: 200, fields: [] }, body: utf8('{"ok":true,"value":[]}') }),
 };
 
-test("a request waits a few seconds for a connection, and accepts no forged response", async () => {
+test("a request waits a few seconds for a connection, and a forged response is rejected", async () => {
   const clock = createVirtualClock();
   const api = createTunnelApi(clock, key);
   const early = api.server.request("sync.list", {});
@@ -21,20 +21,20 @@ test("a request waits a few seconds for a connection, and accepts no forged resp
   api.onClosed("disconnected");
   await clock.pass({ seconds: 5 });
   api.onOpen(forger, key);
-  expect([await early, await late]).toEqual([refuse("unavailable"), refuse("invalid")]);
+  expect([await early, await late]).toEqual([err("unavailable"), err("invalid")]);
 });
 
-test("stopping ends waiting requests and cancels their timers", async () => {
+test("stopping fails pending requests and cancels their timers", async () => {
   const cancel = vi.fn();
   const api = createTunnelApi({ after: () => cancel }, key);
   const waiting = api.server.request("sync.list", {});
   api.onClosed("stopped");
-  expect(await waiting).toEqual(refuse("unavailable"));
-  expect(await api.server.request("sync.list", {})).toEqual(refuse("unavailable"));
+  expect(await waiting).toEqual(err("unavailable"));
+  expect(await api.server.request("sync.list", {})).toEqual(err("unavailable"));
   expect(cancel).toHaveBeenCalledOnce();
 });
 
-test("only real changes of the state are reported, and an older server is unsupported", () => {
+test("only actual state changes are reported, and an older server is reported as unsupported", () => {
   const api = createTunnelApi(createVirtualClock(), key);
   const states: string[] = [];
   api.server.onStateChange(() => states.push(api.server.state()));

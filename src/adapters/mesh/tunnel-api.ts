@@ -1,9 +1,12 @@
-/** The client side of the server API on a tunnel (docs/reference/server-api.md). */
+/**
+ * The client of the server API (docs/reference/server-api.md). Requests travel through the nara's
+ * tunnel, the WebSocket to the server's relay, and are encrypted with a per-connection key.
+ */
 import { ed25519, x25519 } from "@noble/curves/ed25519.js";
 import * as v from "valibot";
 import { createListeners } from "../../nara/base/listeners.ts";
-import { refuse } from "../../nara/base/outcome.ts";
 import type { Clock } from "../../nara/base/ports.ts";
+import { err } from "../../nara/base/result.ts";
 import { parseJsonAs } from "../../nara/base/schemas.ts";
 import {
   type ApiResult,
@@ -18,11 +21,16 @@ import {
   focusStatus,
   maxApiBodyBytes,
 } from "../../tunnel/relay-requests.ts";
-import type { CallResponse, Tunnel } from "../../tunnel/tunnel.ts";
+import type { Tunnel, TunnelResponse } from "../../tunnel/tunnel.ts";
 
+/** How long a request waits for the tunnel to connect. */
 const connectTimeoutMs = 8000;
-/** The timeout is the longest that a tunnel allows: a full segment needs 13 kbit/s. Its heartbeat detects a dead link sooner. */
-const options = { maxResponseBytes: maxApiBodyBytes };
+/**
+ * The requests set no timeout of their own, so the tunnel's timeout for a whole request applies. It
+ * is long enough for the largest body on a slow link. The tunnel's pings detect a dead connection
+ * earlier.
+ */
+const requestOptions = { maxResponseBytes: maxApiBodyBytes };
 
 type Closed = "disconnected" | "unsupported" | "stopped";
 type Link =
@@ -34,6 +42,12 @@ type Link =
       sequence: number;
     };
 
+/**
+ * Creates the `ServerApi` port, along with the callbacks through which the tunnel client reports
+ * its state.
+ *
+ * @param seed the seed of the nara's key pair. Without a seed, the API's state is "unsupported".
+ */
 export function createTunnelApi(clock: Pick<Clock, "after">, seed: Uint8Array | undefined) {
   const linkChanges = createListeners<void>();
   const stateChanges = createListeners<void>();
@@ -61,14 +75,14 @@ export function createTunnelApi(clock: Pick<Clock, "after">, seed: Uint8Array | 
 
   const request: ServerApi["request"] = async (method, params) => {
     if (link.state === "disconnected") await waitForLink();
-    if (link.state === "unsupported") return refuse("unsupported");
-    if (link.state !== "connected") return refuse("unavailable");
+    if (link.state === "unsupported") return err("unsupported");
+    if (link.state !== "connected") return err("unavailable");
     link.sequence += 1;
     const { tunnel, cipher, sequence } = link;
     const body = cipher.encryptRequest(sequence, { method, params });
-    if (body.length > maxApiBodyBytes) return refuse("invalid");
-    const response = await tunnel.request(apiRequestHead(sequence), body, options);
-    if (!response.ok) return refuse("unavailable");
+    if (body.length > maxApiBodyBytes) return err("invalid");
+    const response = await tunnel.request(apiRequestHead(sequence), body, requestOptions);
+    if (!response.ok) return err("unavailable");
     const result: v.GenericSchema<unknown, ApiResult<typeof method>> = apiMethods[method].result;
     const schema = v.variant("ok", [
       v.object({ ok: v.literal(true), value: result }),
@@ -76,7 +90,7 @@ export function createTunnelApi(clock: Pick<Clock, "after">, seed: Uint8Array | 
     ]);
     const json = cipher.decryptResponse(body, response.value.body);
     const parsed = parseJsonAs(schema, json);
-    return parsed?.ok ? parsed : refuse(parsed?.error ?? "invalid");
+    return parsed?.ok ? parsed : err(parsed?.error ?? "invalid");
   };
 
   return {
@@ -89,7 +103,11 @@ export function createTunnelApi(clock: Pick<Clock, "after">, seed: Uint8Array | 
         isFocused = focused;
       },
     } satisfies ServerApi,
-    /** @param sessionKey from the welcome */
+    /**
+     * Marks the API as connected.
+     * @param sessionKey the server's X25519 public key from its welcome message. Older servers send
+     *   none.
+     */
     onOpen(tunnel: Pick<Tunnel, "request">, sessionKey: Uint8Array | undefined): void {
       const cipher = seed && sessionKey && deriveClientCipher(seed, sessionKey);
       setLink(
@@ -97,7 +115,7 @@ export function createTunnelApi(clock: Pick<Clock, "after">, seed: Uint8Array | 
       );
     },
     onClosed: (closed: Closed) => setLink({ state: closed }),
-    handleMailNotification(): CallResponse {
+    handleMailNotification(): TunnelResponse {
       newMail.notify();
       const status = isFocused ? focusStatus.focused : focusStatus.away;
       return { head: { status, fields: [] }, body: new Uint8Array() };
@@ -105,7 +123,10 @@ export function createTunnelApi(clock: Pick<Clock, "after">, seed: Uint8Array | 
   };
 }
 
-/** Returns undefined if the server's key is invalid. */
+/**
+ * Derives the session cipher by X25519 key agreement. Returns undefined if the server's key is
+ * invalid.
+ */
 export function deriveClientCipher(
   seed: Uint8Array,
   sessionKey: Uint8Array,

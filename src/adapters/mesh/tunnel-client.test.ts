@@ -1,27 +1,30 @@
 import { expect, test } from "vitest";
 import { msOf } from "../../nara/base/nanoseconds.ts";
-import { textAnswer } from "../../nara/mesh/wire/http.ts";
+import { textResponse } from "../../nara/mesh/wire/http.ts";
 import { createVirtualClock, type VirtualClock } from "../../nara/testing/virtual-clock.ts";
-import { challengeText, welcomeText } from "../../tunnel/handshake.ts";
+import { encodeChallenge, encodeWelcome } from "../../tunnel/handshake.ts";
 import { createNobleCrypto } from "../crypto/noble-crypto.ts";
 import { createSystemRandom } from "../random.ts";
-import { createTunnelClient, limitRunning, type TunnelClient } from "./tunnel-client.ts";
+import { createTunnelClient, limitInFlight, type TunnelClient } from "./tunnel-client.ts";
 
-test("two browsers with the same soul close each other's tunnels at most about once a minute", async () => {
+test("two browsers with the same soul displace each other's tunnels at most about once a minute", async () => {
   const clock = createVirtualClock();
   let opened = 0;
   /**
-   * A relay that accepts the nara, and closes its tunnel soon after, as if the nara had connected
-   * from elsewhere.
+   * Simulates a relay that accepts the nara and closes the tunnel soon afterwards, as if the same
+   * nara had connected from another device.
    */
   const openSocket = (): WebSocket => {
     const socket = Object.assign(new EventTarget(), {
-      ...{ OPEN: 1, readyState: 1, bufferedAmount: 0, binaryType: "" },
+      OPEN: 1,
+      readyState: 1,
+      bufferedAmount: 0,
+      binaryType: "",
       close: () => {},
       send: (data: unknown) => {
         if (typeof data !== "string") return;
         opened += 1;
-        deliver(welcomeText({ address: "relay.example:7500", village: 1, guides: [] }));
+        deliver(encodeWelcome({ address: "relay.example:7500", village: 1, guides: [] }));
         clock.after(100, () => {
           const closed = { code: 1008, reason: "opened again elsewhere" };
           socket.dispatchEvent(Object.assign(new Event("close"), closed));
@@ -32,7 +35,7 @@ test("two browsers with the same soul close each other's tunnels at most about o
       void socket.dispatchEvent(Object.assign(new Event("message"), { data }));
     const timeMs = msOf(clock.nowNs());
     const challenge = { nonce: new Uint8Array(32), host: "relay.example", timeMs };
-    clock.after(1, () => deliver(challengeText(challenge)));
+    clock.after(1, () => deliver(encodeChallenge(challenge)));
     return socket as unknown as WebSocket;
   };
   const client = createAlicesClient(clock, openSocket);
@@ -42,7 +45,7 @@ test("two browsers with the same soul close each other's tunnels at most about o
   expect(opened).toBeLessThan(10 * 2 + 7);
 });
 
-test("a tunnel that waits reconnects as soon as the server is known to answer", async () => {
+test("reconnectNow skips the backoff delay, once, and not after stop", async () => {
   const clock = createVirtualClock();
   let opened = 0;
   const openSocket = (): WebSocket => {
@@ -63,11 +66,15 @@ test("a tunnel that waits reconnects as soon as the server is known to answer", 
   expect(opened).toBe(before + 1);
 });
 
-test("a nara that meets another version of the tunnel needs an update", () => {
+test("a relay with another tunnel version makes the client report that it needs an update", () => {
   const socket = Object.assign(new EventTarget(), { close: () => {} });
   const client = createAlicesClient(createVirtualClock(), () => socket as unknown as WebSocket);
   expect(client.needsUpdate()).toBe(false);
-  const challenge = challengeText({ nonce: new Uint8Array(32), host: "relay.example", timeMs: 1 });
+  const challenge = encodeChallenge({
+    nonce: new Uint8Array(32),
+    host: "relay.example",
+    timeMs: 1,
+  });
   const data = JSON.stringify({ ...JSON.parse(challenge), versions: [99] });
   socket.dispatchEvent(Object.assign(new Event("message"), { data }));
   expect(client.needsUpdate()).toBe(true);
@@ -85,16 +92,16 @@ function createAlicesClient(clock: VirtualClock, openSocket: () => WebSocket): T
   });
 }
 
-test("a page refuses requests while too many of its handlers have not returned", async () => {
+test("requests are rejected with 503 while too many handlers are running", async () => {
   const running: (() => void)[] = [];
-  const answer = limitRunning(
-    () => new Promise((resolve) => running.push(() => resolve(textAnswer(200, "ok")))),
+  const handle = limitInFlight(
+    () => new Promise((resolve) => running.push(() => resolve(textResponse(200, "ok")))),
   );
   const request = { method: "POST", target: "/dm", headers: new Map(), body: new Uint8Array() };
-  const answers = Array.from({ length: 2_000 }, () => answer(request));
+  const responses = Array.from({ length: 2_000 }, () => handle(request));
   expect(running).toHaveLength(1_024);
   for (const finish of running.splice(0)) finish();
-  expect((await Promise.all(answers)).at(-1)?.status).toBe(503);
-  void answer(request);
+  expect((await Promise.all(responses)).at(-1)?.status).toBe(503);
+  void handle(request);
   expect(running).toHaveLength(1);
 });

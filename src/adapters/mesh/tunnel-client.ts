@@ -1,14 +1,21 @@
 /**
- * The nara's end of a tunnel (docs/reference/tunnel.md). It connects naras that others cannot call to the
- * mesh. When the tunnel is lost, it reconnects, and the relay keeps the address for a while.
+ * The client end of a tunnel (docs/reference/tunnel.md). A nara that cannot accept connections,
+ * such as one in a browser, opens a WebSocket to the server's relay. The relay assigns it a mesh
+ * address, and forwards HTTP requests in both directions.
+ *
+ * The handshake is a challenge, the nara's signed response, and a welcome message. The welcome
+ * contains the mesh address, the nara's village, and the list of bootstrap peers. Those are the
+ * server's residents, which the nara trusts.
+ *
+ * A lost tunnel reconnects with exponential backoff. The relay reserves the address in the
+ * meantime, for a limited time.
  */
 import { createListeners } from "../../nara/base/listeners.ts";
 import { msOf } from "../../nara/base/nanoseconds.ts";
-import { accept, type Outcome, refuse } from "../../nara/base/outcome.ts";
 import type {
+  BootstrapPeer,
   Cancel,
   Clock,
-  Guide,
   MeshFailure,
   MeshHandler,
   MeshHeaders,
@@ -17,6 +24,7 @@ import type {
   MeshTransport,
   Random,
 } from "../../nara/base/ports.ts";
+import { err, ok, type Result } from "../../nara/base/result.ts";
 import { backoffMs } from "../../nara/base/retry.ts";
 import type { ServerApi } from "../../nara/base/server-api.ts";
 import { fromUtf8, utf8 } from "../../nara/codec/utf8.ts";
@@ -28,63 +36,66 @@ import {
   toFieldText,
 } from "../../tunnel/frames.ts";
 import {
-  answerChallenge,
   displacedReason,
   erasedReason,
   firstVillage,
   noMeshReason,
   otherVersionReason,
-  readWelcome,
+  parseWelcome,
+  respondToChallenge,
   type TunnelIdentity,
   tunnelProtocol,
-  type VillageWish,
+  type VillagePreference,
   type Welcome,
 } from "../../tunnel/handshake.ts";
 import {
   directoryTarget,
   isMailNotification,
-  keptChauPath,
+  lastWillPath,
   maxDirectoryBytes,
   ownersTarget,
-  readDirectory,
+  parseDirectory,
   relayAuthority,
 } from "../../tunnel/relay-requests.ts";
 import {
-  type Call,
-  type CallResponse,
-  type CallResult,
   createTunnel,
+  type ExchangeResult,
+  type SendRequest,
   type Tunnel,
+  type TunnelResponse,
   tunnelLimits,
 } from "../../tunnel/tunnel.ts";
 import { createTunnelApi } from "./tunnel-api.ts";
 
 const backoff = { firstMs: 1000, maxMs: 60_000 };
-/** The same as for every request over the mesh (docs/reference/protocol/mesh-runtime-checkpoints.md §1). */
+/**
+ * Timeout for requests to the relay itself. It equals the timeout of all mesh requests
+ * (docs/reference/protocol/mesh-runtime-checkpoints.md §1).
+ */
 const relayTimeoutMs = 5000;
-/** What a running handler counts besides the body of its request. */
+/** The memory overhead that is charged for each request in flight, in addition to its body. */
 const bytesPerRequest = 64 * 1024;
-/** Enough for 1024 short requests, or 15 of the largest. */
-const maxRunningBytes = 16 * tunnelLimits.requestBodyBytes;
+/** Memory budget for requests in flight: 1024 small requests, or 15 of the maximum size. */
+const maxInFlightBytes = 16 * tunnelLimits.requestBodyBytes;
 
 /**
- * Why there is no tunnel.
+ * Why the tunnel is closed.
  *
  * | reason | meaning |
  * |---|---|
- * | lost | the relay has said nothing, so the next attempt may work |
- * | put off | the relay has no room now |
- * | refused | this nara must do without a tunnel |
+ * | lost | the connection failed without a close code from the relay, so a retry may succeed |
+ * | overloaded | the relay is temporarily at capacity |
+ * | rejected | the relay does not serve this nara, which must work without a tunnel |
  */
-export type TunnelEnd = "lost" | "put off" | "refused";
-/** By the code of the close frame (docs/reference/tunnel.md §1). */
-const endOfCode: Readonly<Record<number, TunnelEnd>> = {
-  1013: "put off",
-  1008: "refused",
-  4503: "refused",
+export type TunnelCloseReason = "lost" | "overloaded" | "rejected";
+/** Maps WebSocket close codes to reasons (docs/reference/tunnel.md §1). */
+const closeReasonByCode: Readonly<Record<number, TunnelCloseReason>> = {
+  1013: "overloaded",
+  1008: "rejected",
+  4503: "rejected",
 };
 
-export interface TunnelSettings {
+export interface TunnelClientOptions {
   /** `ws://…/tunnel` or `wss://…/tunnel`. */
   readonly url: string;
   readonly identity: TunnelIdentity;
@@ -92,87 +103,97 @@ export interface TunnelSettings {
   readonly seed?: Uint8Array;
   readonly clock: Clock;
   readonly random: Random;
-  /** For a nara on the plaza of the same server. Then the relay chooses its village. */
-  readonly inVillage?: Pick<VillageWish, "near"> | undefined;
-  /** Opens a socket. Without it, the `WebSocket` of the browser or Node is used. */
+  /**
+   * Set if the nara uses the plaza of the relay's server. The relay then assigns the nara to a
+   * village, preferably to the village of the nara named in `near`.
+   */
+  readonly inVillage?: Pick<VillagePreference, "near"> | undefined;
+  /** Opens a socket. Defaults to the global `WebSocket`. */
   readonly openSocket?: (url: string, protocol: string) => WebSocket;
 }
 
 export interface TunnelClient extends MeshTransport {
-  /** Empty until the tunnel has been open once. */
-  readonly guides: () => readonly Guide[];
-  /** The first one until the tunnel has been open once. */
+  /** Returns the bootstrap peers. Empty until the first welcome message. */
+  readonly bootstrapPeers: () => readonly BootstrapPeer[];
+  /**
+   * Returns the number of the assigned village, or `firstVillage` before the first welcome message.
+   */
   readonly village: () => number;
-  /** How the last tunnel has ended. */
-  lastEnd(): TunnelEnd;
-  /** Whether the tunnel is closed because another device has opened one with the same key. */
+  /** Returns why the tunnel was last closed. */
+  lastCloseReason(): TunnelCloseReason;
+  /**
+   * Returns whether the relay closed the tunnel because another device connected with the same key.
+   */
   isDisplaced(): boolean;
-  /** Whether the server has erased this nara. Then the tunnel does not reconnect. */
+  /** Returns whether the server has erased this nara. If so, the tunnel does not reconnect. */
   isErased(): boolean;
-  /** Whether the relay belongs to another release, so that this program needs an update. */
+  /**
+   * Returns whether the relay speaks another version of the tunnel protocol, in which case this
+   * client needs an update.
+   */
   needsUpdate(): boolean;
-  /** The server answers again, so a closed tunnel need not wait before it reconnects. */
+  /** Skips the current backoff delay. Call it when the server is known to be reachable again. */
   reconnectNow(): void;
-  /** Closes the tunnel and does not reconnect. */
+  /** Closes the tunnel permanently. */
   stop(): void;
 }
 
-/** Opens the tunnel immediately and keeps it open. Never throws. */
+/** Opens the tunnel immediately, and reconnects whenever it closes. Never throws. */
 export function createTunnelClient(
-  settings: TunnelSettings,
+  settings: TunnelClientOptions,
 ): TunnelClient & { readonly server: ServerApi } {
   const { clock, random } = settings;
   let tunnel: Tunnel | undefined;
   let address = "";
   let village = 0;
-  let guides: readonly Guide[] = [];
-  let trouble = "the connection to the relay is not open yet";
+  let bootstrapPeers: readonly BootstrapPeer[] = [];
+  let lastError = "the connection to the relay is not open yet";
   const changes = createListeners<void>();
-  const serving = createServing();
+  const serving = createHandlerSlot();
   const api = createTunnelApi(clock, settings.seed);
-  let lastEnd: TunnelEnd = "lost";
+  let lastCloseReason: TunnelCloseReason = "lost";
   let isStopped = false;
   let failures = 0;
   let openedAtMs = Number.POSITIVE_INFINITY;
-  /** Defined while the tunnel is closed and waits before it reconnects. */
-  let stopRetry: Cancel | undefined;
+  /** Cancels the backoff timer. Defined only while a reconnect is scheduled. */
+  let cancelRetry: Cancel | undefined;
   let closeTunnel: (reason: string) => void = () => {};
 
-  const serve: Call = async (head, body) => {
-    if (isMailNotification(head)) return accept(api.handleMailNotification());
+  const serve: SendRequest = async (head, body) => {
+    if (isMailNotification(head)) return ok(api.handleMailNotification());
     const handler = serving.handler();
-    if (handler === undefined) return refuse("failed");
-    return accept(toCallResponse(await handler(toMeshRequest(head, body))));
+    if (handler === undefined) return err("failed");
+    return ok(toCallResponse(await handler(toMeshRequest(head, body))));
   };
 
-  const attempt = (): void => {
-    stopRetry = undefined;
+  const connect = (): void => {
+    cancelRetry = undefined;
     closeTunnel = openTunnel(settings, {
       wish: settings.inVillage && { ...settings.inVillage, village },
       serve,
       onOpen: (opened, welcome) => {
         openedAtMs = clock.monotonicMs();
         tunnel = opened;
-        ({ address, village, guides } = welcome);
-        trouble = "";
+        ({ address, village, guides: bootstrapPeers } = welcome);
+        lastError = "";
         api.onOpen(opened, welcome.sessionKey);
         changes.notify();
       },
       onClosed: (reason, code = 0) => {
         tunnel = undefined;
-        [trouble, lastEnd] = [reason, endOfCode[code] ?? "lost"];
+        [lastError, lastCloseReason] = [reason, closeReasonByCode[code] ?? "lost"];
         api.onClosed(reason === noMeshReason ? "unsupported" : "disconnected");
         changes.notify();
         if (isStopped || reason === erasedReason) return;
-        // Two browsers with the same soul close each other's tunnels. Longer pauses prevent that
-        // this happens every second.
+        // Reset the backoff only after a stable connection. Otherwise two browsers with the same
+        // soul would displace each other's tunnels every second.
         if (clock.monotonicMs() - openedAtMs >= backoff.maxMs) failures = 0;
         openedAtMs = Number.POSITIVE_INFINITY;
-        stopRetry = clock.after(backoffMs(backoff, failures++, random), attempt);
+        cancelRetry = clock.after(backoffMs(backoff, failures++, random), connect);
       },
     });
   };
-  attempt();
+  connect();
 
   const requestRelay = (method: string, target: string, body = "") =>
     tunnel?.request({ method, authority: relayAuthority, target, fields: [] }, utf8(body), {
@@ -182,14 +203,14 @@ export function createTunnelClient(
   const fetchDirectory = async (target: string) => {
     const response = await requestRelay("GET", target);
     if (!response?.ok || response.value.head.status !== 200) return undefined;
-    return readDirectory(fromUtf8(response.value.body));
+    return parseDirectory(fromUtf8(response.value.body));
   };
 
   return {
     server: api.server,
     async send(baseUrl, request, { deadlineMs, maxBodyBytes }) {
       if (tunnel === undefined)
-        return refuse({ type: "unreachable", why: "there is no connection to the relay" });
+        return err({ type: "unreachable", message: "there is no connection to the relay" });
       const options = { timeoutMs: deadlineMs, maxResponseBytes: maxBodyBytes };
       return toMeshResult(
         await tunnel.request(toRequestHead(request, baseUrl), request.body, options),
@@ -197,48 +218,54 @@ export function createTunnelClient(
     },
     hints: async (name) => (await fetchDirectory(directoryTarget(name))) ?? [],
     findOwners: (names) => fetchDirectory(ownersTarget(names)),
-    leaveChau: (event) => void requestRelay("POST", keptChauPath, event),
+    setLastWill: (event) => void requestRelay("POST", lastWillPath, event),
     village: () => village || firstVillage,
-    guides: () => guides,
-    serve: (handler) => serving.serve(limitRunning(handler)),
+    bootstrapPeers: () => bootstrapPeers,
+    serve: (handler) => serving.serve(limitInFlight(handler)),
     address: () => address,
-    trouble: () => trouble,
-    isDisplaced: () => trouble === displacedReason,
-    isErased: () => trouble === erasedReason,
-    needsUpdate: () => trouble === otherVersionReason,
-    lastEnd: () => lastEnd,
+    unreachableReason: () => lastError,
+    isDisplaced: () => lastError === displacedReason,
+    isErased: () => lastError === erasedReason,
+    needsUpdate: () => lastError === otherVersionReason,
+    lastCloseReason: () => lastCloseReason,
     onChange: changes.add,
     reconnectNow: () => {
-      if (stopRetry === undefined) return;
-      stopRetry();
-      attempt();
+      if (cancelRetry === undefined) return;
+      cancelRetry();
+      connect();
     },
     stop: () => {
       isStopped = true;
       api.onClosed("stopped");
-      stopRetry?.();
-      stopRetry = undefined;
+      cancelRetry?.();
+      cancelRetry = undefined;
       closeTunnel("the nara has left");
     },
   };
 }
 
 interface TunnelAttempt {
-  readonly wish: VillageWish | undefined;
-  readonly serve: Call;
+  readonly wish: VillagePreference | undefined;
+  readonly serve: SendRequest;
   onOpen(tunnel: Tunnel, welcome: Welcome): void;
-  /** Called once. @param code of the close frame, if the relay has sent one */
+  /**
+   * Called exactly once.
+   * @param code the WebSocket close code, if the relay sent one
+   */
   onClosed(reason: string, code?: number): void;
 }
 
 /**
- * Tries to open a tunnel once.
+ * Makes one attempt to connect and to complete the handshake.
  *
- * @returns closes the tunnel.
+ * @returns a function that closes the tunnel
  */
-function openTunnel(settings: TunnelSettings, attempt: TunnelAttempt): (reason: string) => void {
+function openTunnel(
+  settings: TunnelClientOptions,
+  attempt: TunnelAttempt,
+): (reason: string) => void {
   const { url, identity, clock } = settings;
-  const open = settings.openSocket ?? ((at, protocol) => new WebSocket(at, protocol));
+  const open = settings.openSocket ?? ((socketUrl, protocol) => new WebSocket(socketUrl, protocol));
   let step: "challenge" | "welcome" | "open" = "challenge";
   let tunnel: Tunnel | undefined;
   let isClosed = false;
@@ -279,12 +306,12 @@ function openTunnel(settings: TunnelSettings, attempt: TunnelAttempt): (reason: 
   const onText = (text: string) => {
     if (step === "challenge") {
       const nowMs = msOf(clock.nowNs());
-      const answer = answerChallenge(text, identity, new URL(url).host, nowMs, attempt.wish);
-      if (!answer.ok) return close(answer.refusal);
+      const response = respondToChallenge(text, identity, new URL(url).host, nowMs, attempt.wish);
+      if (!response.ok) return close(response.error);
       step = "welcome";
-      return socket.send(answer.value);
+      return socket.send(response.value);
     }
-    const welcome = readWelcome(text);
+    const welcome = parseWelcome(text);
     if (step !== "welcome" || !welcome.ok) return close("the relay sent an invalid welcome");
     onWelcome(welcome.value);
   };
@@ -303,25 +330,29 @@ function openTunnel(settings: TunnelSettings, attempt: TunnelAttempt): (reason: 
 }
 
 /**
- * Limits the memory of requests until their handlers return. A caller can cancel its exchange earlier,
- * and then open the next one. For residents, the server counts this memory for each client IP.
+ * Wraps a handler so that it responds with 503 when the requests in flight exceed a memory budget.
+ *
+ * The tunnel's limit on open requests is not sufficient, because a peer can cancel a request and
+ * send the next one while the first handler is still running. Residents do not use this wrapper:
+ * the server accounts for their requests per client IP.
  */
-export function limitRunning(handler: MeshHandler): MeshHandler {
-  let runningBytes = 0;
+export function limitInFlight(handler: MeshHandler): MeshHandler {
+  let inFlightBytes = 0;
   return async (request) => {
     const bytes = bytesPerRequest + request.body.length;
-    if (runningBytes + bytes > maxRunningBytes)
+    if (inFlightBytes + bytes > maxInFlightBytes)
       return { status: 503, headers: new Map(), body: new Uint8Array() };
-    runningBytes += bytes;
+    inFlightBytes += bytes;
     try {
       return await handler(request);
     } finally {
-      runningBytes -= bytes;
+      inFlightBytes -= bytes;
     }
   };
 }
 
-// The conversions between a `MeshTransport` and the calls of a relay. Residents use them without a tunnel.
+// Conversions between the `MeshTransport` port and the relay's request format. The server's
+// residents use them too, without a tunnel.
 
 export const toRequestHead = (request: MeshRequest, baseUrl: string): RequestHead => ({
   method: request.method,
@@ -340,29 +371,29 @@ export const toMeshRequest = (
   body,
 });
 
-export const toCallResponse = ({ status, headers, body }: MeshResponse): CallResponse => ({
+export const toCallResponse = ({ status, headers, body }: MeshResponse): TunnelResponse => ({
   head: { status, fields: toFields(headers) },
   body,
 });
 
-export function toMeshResult(result: CallResult): Outcome<MeshResponse, MeshFailure> {
-  if (!result.ok) return refuse(toMeshFailure(result.refusal));
+export function toMeshResult(result: ExchangeResult): Result<MeshResponse, MeshFailure> {
+  if (!result.ok) return err(toMeshFailure(result.error));
   const { head, body } = result.value;
-  return accept({ status: head.status, headers: toHeaders(head.fields), body });
+  return ok({ status: head.status, headers: toHeaders(head.fields), body });
 }
 
 function toMeshFailure(reason: CancelReason): MeshFailure {
   switch (reason) {
     case "deadline":
-      return { type: "timeout", why: "no answer in time" };
+      return { type: "timeout", message: "the request timed out" };
     case "too large":
-      return { type: "too_large", why: "the answer is too large" };
+      return { type: "too_large", message: "the response is too large" };
     case "forbidden":
-      return { type: "unreachable", why: "the relay does not allow this address" };
+      return { type: "unreachable", message: "the relay does not allow this address" };
     case "busy":
-      return { type: "unreachable", why: "too many open requests" };
+      return { type: "unreachable", message: "too many open requests" };
     default:
-      return { type: "unreachable", why: "the connection broke" };
+      return { type: "unreachable", message: "the connection was lost" };
   }
 }
 
@@ -372,8 +403,11 @@ const toFields = (headers: MeshHeaders): HeadFields =>
 const toHeaders = (fields: HeadFields): MeshHeaders =>
   new Map(fields.map(([name, value]) => [name, fromFieldText(value)]));
 
-/** Holds the handler for requests from peers. There is none at first, and a new one replaces the old one. */
-export function createServing() {
+/**
+ * Creates a slot for the handler of incoming mesh requests. It is initially empty, and `serve`
+ * replaces the previous handler.
+ */
+export function createHandlerSlot() {
   let handler: MeshHandler | undefined;
   return {
     serve(next: MeshHandler): Cancel {

@@ -1,36 +1,36 @@
-/** Connects to a plaza from Node, over TCP, TLS or WebSocket. */
+/** Implements the `Plaza` port for Node: an MQTT connection over TCP, TLS or WebSocket. */
 
 import { connect as connectTcp, isIP } from "node:net";
 import { connect as connectTls } from "node:tls";
 import { createWebSocketStream, WebSocket } from "ws";
-import { accept, type Outcome } from "../../nara/base/outcome.ts";
 import type { Plaza } from "../../nara/base/ports.ts";
+import { ok, type Result } from "../../nara/base/result.ts";
 import {
   type BrokerConnection,
   createMqttPlaza,
-  reasonOfHttpAnswer,
-  reasonOfNodeSocket,
-  reasonOfWebSocket,
+  describeNodeSocketError,
+  describeUpgradeFailure,
+  describeWebSocketClose,
 } from "./mqtt-plaza.ts";
 import { type PlazaUrl, parsePlazaUrl } from "./plaza-url.ts";
 
-export interface NodePlazaSettings {
+export interface NodePlazaOptions {
   /** `mqtt://`, `mqtts://`, `ws://` or `wss://`. */
   readonly url: string;
-  /** User and password are used instead of those in the URL. */
+  /** `user` and `password` override the credentials in the URL. */
   readonly user?: string | undefined;
   readonly password?: string | undefined;
-  /** False accepts any certificate. */
+  /** Set to false to disable TLS certificate verification. */
   readonly rejectUnauthorized?: boolean;
 }
 
-/** Refuses an invalid URL. */
-export function createNodePlaza(settings: NodePlazaSettings): Outcome<Plaza> {
+/** Creates a plaza without connecting to it. Returns an error if the URL is invalid. */
+export function createNodePlaza(settings: NodePlazaOptions): Result<Plaza> {
   const parsed = parsePlazaUrl(settings.url);
   if (!parsed.ok) return parsed;
   const url = parsed.value;
   const insecure = settings.rejectUnauthorized === false;
-  return accept(
+  return ok(
     createMqttPlaza({
       address: url.address,
       user: settings.user ?? url.user,
@@ -44,13 +44,19 @@ export function createNodePlaza(settings: NodePlazaSettings): Outcome<Plaza> {
   );
 }
 
-/** As long as the MQTT handshake that follows may take (mqtt-plaza.ts). */
+/** Timeout for opening the socket. It equals the timeout of the MQTT handshake in mqtt-plaza.ts. */
 const openTimeoutMs = 10_000;
 
-/** Size of one WebSocket message. It may contain several packets; naras accept up to 256 KB in each. */
+/**
+ * Maximum size of a WebSocket message. One message may contain several MQTT packets, each with a
+ * payload of up to 256 KB.
+ */
 const maxMessageBytes = 4 * 1024 * 1024;
 
-/** @param insecure accepts any certificate */
+/**
+ * Opens a TCP or TLS connection.
+ * @param insecure disables certificate verification
+ */
 function openSocket(url: PlazaUrl, insecure: boolean): BrokerConnection {
   const { host, port } = url;
   const secure = url.scheme === "mqtts";
@@ -63,39 +69,42 @@ function openSocket(url: PlazaUrl, insecure: boolean): BrokerConnection {
       })
     : connectTcp({ host, port });
   socket.setNoDelay(true);
-  let fault: Error | undefined;
+  let socketError: Error | undefined;
   socket.on("error", (error) => {
-    fault ??= error;
+    socketError ??= error;
   });
   socket.setTimeout(openTimeoutMs, () =>
-    socket.destroy(Object.assign(new Error("no answer in time"), { code: "ETIMEDOUT" })),
+    socket.destroy(Object.assign(new Error("connect timeout"), { code: "ETIMEDOUT" })),
   );
   socket.once(secure ? "secureConnect" : "connect", () => socket.setTimeout(0));
-  return { stream: socket, explain: async () => fault && reasonOfNodeSocket(fault, url.address) };
+  return {
+    stream: socket,
+    explain: async () => socketError && describeNodeSocketError(socketError, url.address),
+  };
 }
 
 function openWebSocket(url: PlazaUrl, insecure: boolean): BrokerConnection {
   const socket = new WebSocket(url.address + url.query, ["mqtt"], {
     rejectUnauthorized: !insecure,
     handshakeTimeout: openTimeoutMs,
-    ...messageBounds(maxMessageBytes),
+    ...messageLimits(maxMessageBytes),
   });
-  let fault: Error | undefined;
+  let socketError: Error | undefined;
   let closeReason: string | undefined;
-  let refusal: string | undefined;
+  let upgradeError: string | undefined;
   let isOpen = false;
   socket.once("unexpected-response", (_request, { statusCode }) => {
-    refusal = reasonOfHttpAnswer(statusCode, url.address);
+    upgradeError = describeUpgradeFailure(statusCode, url.address);
     socket.terminate();
   });
   socket.once("open", () => {
     isOpen = true;
   });
   socket.once("error", (error) => {
-    fault ??= error;
+    socketError ??= error;
   });
   socket.once("close", (code, reason) => {
-    closeReason = reasonOfWebSocket({ code, reason: reason.toString() }, isOpen, url.address);
+    closeReason = describeWebSocketClose({ code, reason: reason.toString() }, isOpen, url.address);
   });
   const stream = createWebSocketStream(socket);
   stream.on("error", () => {});
@@ -103,21 +112,24 @@ function openWebSocket(url: PlazaUrl, insecure: boolean): BrokerConnection {
   return {
     stream,
     explain: async () =>
-      refusal ?? (fault === undefined ? closeReason : reasonOfNodeSocket(fault, url.address)),
+      upgradeError ??
+      (socketError === undefined ? closeReason : describeNodeSocketError(socketError, url.address)),
   };
 }
 
 /**
- * The largest number of pieces of a message: fragments, or reads from the socket. ws keeps a list of them
- * until the message is complete, and each takes about 200 bytes. Honest programs send one fragment, and
- * TCP segments usually have at least 536 bytes (RFC 9293 §3.7.1). Half of that leaves room for segments
- * that a proxy has split.
+ * Returns the maximum number of chunks (WebSocket fragments or socket reads) in one message.
+ *
+ * ws buffers the chunks until the message is complete, with an overhead of about 200 bytes each, so
+ * tiny chunks could exhaust memory. Well-behaved peers send a single fragment, in TCP segments of
+ * usually at least 536 bytes (RFC 9293 §3.7.1). The limit assumes half that size, because a proxy
+ * may split segments.
  */
-const maxMessagePieces = (maxMessageBytes: number): number => Math.ceil(maxMessageBytes / 256);
+const maxMessageChunks = (maxMessageBytes: number): number => Math.ceil(maxMessageBytes / 256);
 
-/** Options of ws that bound one WebSocket message, in bytes and in pieces. */
-export const messageBounds = (maxMessageBytes: number) => ({
+/** Returns the ws options that limit the size and the number of chunks of one WebSocket message. */
+export const messageLimits = (maxMessageBytes: number) => ({
   maxPayload: maxMessageBytes,
-  maxFragments: maxMessagePieces(maxMessageBytes),
-  maxBufferedChunks: maxMessagePieces(maxMessageBytes),
+  maxFragments: maxMessageChunks(maxMessageBytes),
+  maxBufferedChunks: maxMessageChunks(maxMessageBytes),
 });

@@ -1,6 +1,8 @@
 /**
- * Connects to a plaza with mqtt.js (MQTT 3.1.1), over any stream. Each `connect` is one attempt with a
- * clean session. It has no will, queues and retains nothing, and does not reconnect
+ * Implements the `Plaza` port with mqtt.js (MQTT 3.1.1), on top of any duplex stream.
+ *
+ * Each `connect` makes one attempt with a clean session. The adapter sets no last will, queues
+ * nothing while offline, publishes no retained messages, and leaves reconnecting to the caller
  * (docs/reference/protocol/presence-and-life.md §1).
  */
 import type { Duplex } from "node:stream";
@@ -10,68 +12,81 @@ import type { Plaza, PlazaAttempt, PlazaLink } from "../../nara/base/ports.ts";
 import { type CurrentTexts, english, type Texts } from "../../nara/base/texts.ts";
 import { createSystemRandom } from "../random.ts";
 
-/** docs/reference/protocol/presence-and-life.md §1: the reference's library defaults. */
+/**
+ * The default of the reference implementation's MQTT library
+ * (docs/reference/protocol/presence-and-life.md §1).
+ */
 const keepAliveS = 30;
 const connectTimeoutMs = 10_000;
 /**
- * Longest time for closing the connection. The broker may not acknowledge the last messages, or may not
- * close its socket.
+ * Timeout for a graceful close, in case the broker never acknowledges the last messages or never
+ * closes its socket.
  */
 const closeTimeoutMs = 2_000;
 
 /**
- * mqtt.js keeps each message of QoS 1 until the broker acknowledges it. Naras publish few of them, so this
- * many wait only at a broker that does not acknowledge any.
+ * Maximum number of QoS 1 messages in flight. mqtt.js buffers each one until the broker
+ * acknowledges it. Naras publish few such messages, so only a broker that never acknowledges them
+ * reaches this limit.
  */
 const maxUnacknowledged = 100;
 
-/** CONNACK return code of MQTT 3.1.1 §3.2.2.3. */
+/** The CONNACK return code "server unavailable" (MQTT 3.1.1 §3.2.2.3). */
 const serverUnavailable = 3;
-/** §3.9.3: a SUBACK's code for a filter that is refused. */
-const refusedFilter = 0x80;
+/** The SUBACK return code for a rejected topic filter (MQTT 3.1.1 §3.9.3). */
+const subscribeFailure = 0x80;
 
-/** A connection to a broker, for one session. */
+/** The transport of one MQTT session. */
 export interface BrokerConnection {
-  /** Accepts bytes even before the connection is open. */
+  /** Accepts writes even before the connection is open. */
   readonly stream: Duplex;
-  /** Why the connection closed, if it is known. To be called after it has closed. */
+  /**
+   * Resolves to the reason why the connection closed, if known. Call it only after the stream has
+   * closed.
+   */
   explain(): Promise<string | undefined>;
-  /** To be called after `explain`. */
+  /** Returns whether the server deliberately rejected this client. Call it only after `explain`. */
   isRefused?(): boolean;
 }
 
-export interface MqttPlazaSettings {
-  /** Without credentials. */
+export interface MqttPlazaOptions {
+  /** The broker's URL, without credentials. */
   readonly address: string;
   readonly user?: string | undefined;
   readonly password?: string | undefined;
   /**
-   * Whether mqtt.js computes the bytes of 65,536 numbers before its first packet. This is worth it for
-   * programs that write many packets. It applies to the whole process.
+   * Whether mqtt.js precomputes the encodings of all 16-bit numbers before its first packet. This
+   * pays off for programs that write many packets. The setting is global to the process.
    */
   readonly writeCache: boolean;
-  /** The language of the reasons for closing. The default is English. */
+  /** Provides the translations of close reasons. Defaults to English. */
   readonly texts?: CurrentTexts | undefined;
   openConnection(): BrokerConnection;
 }
 
-/** Loads mqtt.js. It has its own file in the built page, so that a page shows its nara half a second earlier on a slow link. */
+/**
+ * Loads mqtt.js on demand. Keeping the library in a separate chunk makes the nara appear half a
+ * second earlier on a slow connection.
+ */
 export const loadMqttJs = async () => (await import("mqtt")).default;
 
-export function createMqttPlaza(settings: MqttPlazaSettings): Plaza {
+export function createMqttPlaza(settings: MqttPlazaOptions): Plaza {
   return {
     address: settings.address,
     connect: (attempt) => openLink(settings, attempt),
   };
 }
 
-function openLink(settings: MqttPlazaSettings, attempt: PlazaAttempt): PlazaLink {
-  let life: "opening" | "open" | "closing" | "closed" = "opening";
+function openLink(settings: MqttPlazaOptions, attempt: PlazaAttempt): PlazaLink {
+  let state: "opening" | "open" | "closing" | "closed" = "opening";
   let client: MqttClient | undefined;
   let unacknowledged = 0;
-  /** For each ping without an answer, those who wait for it. Brokers answer in order. */
+  /**
+   * One entry per outstanding PINGREQ, with the callbacks that wait for its PINGRESP. Brokers
+   * respond in order.
+   */
   const pings: (() => void)[][] = [];
-  let fault: unknown;
+  let firstError: unknown;
   let connectDeadline: ReturnType<typeof setTimeout> | undefined;
   let hasTimedOut = false;
   let markEnded = (): void => {};
@@ -80,94 +95,97 @@ function openLink(settings: MqttPlazaSettings, attempt: PlazaAttempt): PlazaLink
   });
 
   const finish = async (connection?: BrokerConnection): Promise<void> => {
-    if (life === "closed") return;
-    const [weLeft, wasOpen] = [life === "closing", life === "open"];
-    life = "closed";
+    if (state === "closed") return;
+    const [isClosedLocally, wasOpen] = [state === "closing", state === "open"];
+    state = "closed";
     clearTimeout(connectDeadline);
-    const explanation = weLeft ? leftReason : await connection?.explain();
+    const explanation = isClosedLocally ? leftReason : await connection?.explain();
     const texts = settings.texts?.() ?? english;
     const { silentPlaza, timeout } = texts.unreachable;
-    const silence = wasOpen ? silentPlaza : timeout(settings.address);
-    const faultReason = hasTimedOut ? silence : reasonOf(fault, texts);
+    const timeoutReason = wasOpen ? silentPlaza : timeout(settings.address);
+    const errorReason = hasTimedOut ? timeoutReason : describeMqttError(firstError, texts);
     markEnded();
     attempt.onClosed({
-      reason: explainsRefusal(fault) ? faultReason : (explanation ?? faultReason),
+      reason: hasSpecificReturnCode(firstError) ? errorReason : (explanation ?? errorReason),
       ...(connection?.isRefused?.() && { isRefused: true }),
     });
   };
 
   const start = async (): Promise<void> => {
     const mqttJs = await loadMqttJs();
-    if (life !== "opening") return;
+    if (state !== "opening") return;
     const connection = settings.openConnection();
     client = new mqttJs.MqttClient(() => connection.stream, optionsOf(settings, attempt.clientId));
-    // mqtt.js has such timeouts too, but its errors for them have no code.
-    connectDeadline = setTimeout(giveUp, connectTimeoutMs);
-    waitForLatePingAnswers(client, giveUp);
-    // The `connect` event comes several timers later, because mqtt.js first looks for stored messages.
+    // mqtt.js has its own connect and keep-alive timeouts, but their errors have no code by which
+    // to recognise them.
+    connectDeadline = setTimeout(onTimeout, connectTimeoutMs);
+    tolerateLatePingResponses(client, onTimeout);
+    // Watch for CONNACK directly. The `connect` event fires several timers later, because mqtt.js
+    // first checks its message store.
     client.on("packetreceive", ({ cmd }) => {
       if (cmd === "connack") queueMicrotask(open);
-      if (cmd === "pingresp") for (const onAnswer of pings.shift() ?? []) onAnswer();
+      if (cmd === "pingresp") for (const onResponse of pings.shift() ?? []) onResponse();
     });
     client.on("packetsend", ({ cmd }) => cmd === "pingreq" && pings.push([]));
     client.on("message", (topic, payload, { retain }) => {
       const frame = { topic, payload: Uint8Array.from(payload), retained: retain };
-      // Called outside mqtt.js, because it stops reading after an error in a handler.
+      // Call the handler in a microtask, because mqtt.js stops reading if one of its listeners
+      // throws.
       queueMicrotask(() => {
-        if (life === "open" || life === "closing") attempt.onFrame(frame);
+        if (state === "open" || state === "closing") attempt.onFrame(frame);
       });
     });
     client.on("error", (error) => {
-      fault ??= error;
-      drop();
+      firstError ??= error;
+      destroy();
     });
     client.on("close", () => void finish(connection));
   };
 
   const open = (): void => {
-    if (life !== "opening" || !client?.connected) return;
-    life = "open";
+    if (state !== "opening" || !client?.connected) return;
+    state = "open";
     clearTimeout(connectDeadline);
     attempt.onOpen();
   };
 
-  const drop = (): void => {
+  const destroy = (): void => {
     client?.end(true);
     client?.stream.destroy();
   };
 
-  const giveUp = (): void => {
+  const onTimeout = (): void => {
     hasTimedOut = true;
-    drop();
+    destroy();
   };
 
   start().catch((error: unknown) => {
-    fault ??= error;
+    firstError ??= error;
     return finish();
   });
 
   return {
     subscribe: (filter) =>
       new Promise((resolve) => {
-        if (client === undefined || life !== "open") return resolve(false);
+        if (client === undefined || state !== "open") return resolve(false);
         client.subscribe(filter, { qos: 0 }, (error, granted) => {
-          resolve(error == null && granted?.[0] !== undefined && granted[0].qos < refusedFilter);
+          resolve(error == null && granted?.[0] !== undefined && granted[0].qos < subscribeFailure);
         });
       }),
     ping: () =>
       new Promise((resolve) => {
-        if (client === undefined || life !== "open") return;
+        if (client === undefined || state !== "open") return;
         client.once("packetreceive", () => resolve());
         client.sendPing();
       }),
     whenRead: () =>
       new Promise((resolve) => {
-        if (client === undefined || life !== "open") return;
+        if (client === undefined || state !== "open") return;
         client.sendPing();
         pings.at(-1)?.push(resolve);
       }),
     publish: (topic, payload, qos) => {
-      if (!client?.connected || life !== "open") return false;
+      if (!client?.connected || state !== "open") return false;
       if (qos === 1 && unacknowledged >= maxUnacknowledged) return false;
       unacknowledged += qos;
       client.publish(topic, payload as Buffer, { qos }, () => {
@@ -176,13 +194,13 @@ function openLink(settings: MqttPlazaSettings, attempt: PlazaAttempt): PlazaLink
       return true;
     },
     close: () => {
-      if (life === "opening" || life === "open") {
-        const isOpen = life === "open";
-        life = "closing";
+      if (state === "opening" || state === "open") {
+        const isOpen = state === "open";
+        state = "closing";
         if (client === undefined) queueMicrotask(() => void finish());
         else if (isOpen) client.end();
-        else drop();
-        const deadline = setTimeout(drop, closeTimeoutMs);
+        else destroy();
+        const deadline = setTimeout(destroy, closeTimeoutMs);
         void ended.then(() => clearTimeout(deadline));
       }
       return ended;
@@ -191,22 +209,24 @@ function openLink(settings: MqttPlazaSettings, attempt: PlazaAttempt): PlazaLink
 }
 
 /**
- * On a slow link, the answer to a ping may wait behind many messages, and mqtt.js would close the connection.
- * Those messages show that it works. So ping again, which also tells the broker that this client is alive.
+ * Makes the keep-alive check tolerate a late PINGRESP. On a slow link, the response may be queued
+ * behind many messages, and mqtt.js would close the connection although those messages prove that
+ * it is alive. If any message has arrived since the last ping, send another ping, which also
+ * satisfies the broker's keep-alive timer.
  */
-function waitForLatePingAnswers(client: MqttClient, giveUp: () => void): void {
-  let hasHeardSincePing = false;
+function tolerateLatePingResponses(client: MqttClient, onTimeout: () => void): void {
+  let hasReceivedSincePing = false;
   client.on("message", () => {
-    hasHeardSincePing = true;
+    hasReceivedSincePing = true;
   });
   client.on("packetsend", ({ cmd }) => {
-    if (cmd === "pingreq") hasHeardSincePing = false;
+    if (cmd === "pingreq") hasReceivedSincePing = false;
   });
-  client.onKeepaliveTimeout = () => (hasHeardSincePing ? client.sendPing() : giveUp());
+  client.onKeepaliveTimeout = () => (hasReceivedSincePing ? client.sendPing() : onTimeout());
 }
 
 const optionsOf = (
-  { user, password, writeCache }: MqttPlazaSettings,
+  { user, password, writeCache }: MqttPlazaOptions,
   clientId: string,
 ): IClientOptions => ({
   clientId,
@@ -223,25 +243,30 @@ const optionsOf = (
 });
 
 /**
- * Whether the broker's code explains the refusal. Code 3 does not: the WebSocket's close reason has more
- * details.
+ * Returns whether the error has a CONNACK return code that explains the rejection. "Server
+ * unavailable" does not count, because in that case the WebSocket close reason is more specific.
  */
-function explainsRefusal(fault: unknown): boolean {
-  const code = typeof fault === "object" && fault !== null && "code" in fault ? fault.code : 0;
+function hasSpecificReturnCode(error: unknown): boolean {
+  const code = typeof error === "object" && error !== null && "code" in error ? error.code : 0;
   return typeof code === "number" && code !== 0 && code !== serverUnavailable;
 }
 
 // ── Client ids ───────────────────────────────────────────────────────────────────────────────
 
-/** The name helps to read the broker's log. */
+/**
+ * A client id starts with the nara's name, truncated to this length, to make the broker's log
+ * readable.
+ */
 const maxNameLength = 32;
-/** 96 bits that nobody guesses. */
+/** 96 random bits make the id unguessable. */
 const randomByteCount = 12;
 
 /**
- * The name and a random part, as `alice-5f0c…`. Accents are left out, other letters and dots
- * become `_`, because NATS refuses ids with dots, spaces and wildcards. The id must be unguessable,
- * because a broker disconnects a client when another one connects with the same id.
+ * Returns a new client id that consists of the name and a random suffix, such as `alice-5f0c…`.
+ *
+ * Accents are stripped and other special characters become `_`, because NATS rejects ids with dots,
+ * spaces or wildcards. The id must be unguessable, because a broker disconnects a client when
+ * another client connects with the same id.
  */
 export function newClientId(name: string): string {
   const withoutAccents = name.normalize("NFKD").replace(/\p{M}/gu, "");
@@ -249,68 +274,76 @@ export function newClientId(name: string): string {
   return `${plain}-${bytesToHex(createSystemRandom().bytes(randomByteCount))}`;
 }
 
-/** The same plaza, where each connection has an id that nobody can guess. */
+/** Wraps a plaza so that each connection uses a new, unguessable client id. */
 export const withNewClientIds = (plaza: Plaza): Plaza => ({
   ...plaza,
   connect: (attempt) => plaza.connect({ ...attempt, clientId: newClientId(attempt.clientId) }),
 });
 
-// ── Errors of libraries and sockets, as one short sentence for a user ────────────────────────
+// ── Human-readable messages for library and socket errors ──
 
-/** Only Node has these codes, so no page shows them. */
+/**
+ * Messages for Node's socket error codes. They never appear in a browser, and are therefore not
+ * translated.
+ */
 const networkReasons: Readonly<Record<string, string>> = {
   ECONNREFUSED: "no response from",
-  ENOTFOUND: "there is no such host:",
-  EAI_AGAIN: "the host's name cannot be looked up:",
+  ENOTFOUND: "host not found:",
+  EAI_AGAIN: "DNS lookup failed for host:",
   ETIMEDOUT: "timed out connecting to",
   EHOSTUNREACH: "there is no route to",
   ENETUNREACH: "there is no route to",
-  ECONNRESET: "the connection was cut by",
-  EPIPE: "the connection was cut by",
+  ECONNRESET: "connection reset by",
+  EPIPE: "connection reset by",
 };
 
 export const leftReason = "left the plaza";
 /**
- * A server closes WebSockets with this code if it cannot reach its broker. The reason has the details.
- * The code is from the range for private use (RFC 6455 §7.4.2).
+ * The WebSocket close code that a nara server sends if it cannot reach its upstream broker. The
+ * close reason has the details. The code is in the private-use range (RFC 6455 §7.4.2).
  */
 export const noBrokerCode = 4502;
-/** The close codes "policy violation" and "try again later". */
-export const refusalCodes: readonly number[] = [1008, 1013];
+/**
+ * The WebSocket close codes with which a server rejects a client: "policy violation" and "try again
+ * later".
+ */
+export const rejectionCloseCodes: readonly number[] = [1008, 1013];
 
-export function reasonOf(fault: unknown, { unreachable }: Texts = english): string {
-  const { code, message = "" } = faultParts(fault);
+/** Returns a translated message for an error from mqtt.js or its stream. */
+export function describeMqttError(error: unknown, { unreachable }: Texts = english): string {
+  const { code, message = "" } = readErrorFields(error);
   return typeof code === "number" ? unreachable.refused(code) : unreachable.lost(message);
 }
 
 /**
- * The same for the sockets of Node, which say more.
+ * Returns an English message for an error of a Node socket, including DNS and TLS errors.
  *
- * @param address of the plaza, without credentials
+ * @param address the broker's URL, without credentials
  */
-export function reasonOfNodeSocket(fault: unknown, address: string): string {
-  const { code } = faultParts(fault);
+export function describeNodeSocketError(error: unknown, address: string): string {
+  const { code } = readErrorFields(error);
   if (typeof code === "string") {
     const known = networkReasons[code];
     if (known !== undefined) return `${known} ${address}`;
     if (/CERT|SELF_SIGNED|ISSUER|ALTNAME|^ERR_TLS/.test(code)) {
       return `the certificate of ${address} is not valid (${code})`;
     }
-    if (code === "EPROTO" || code.startsWith("ERR_SSL")) return `${address} does not speak TLS`;
+    if (code === "EPROTO" || code.startsWith("ERR_SSL")) return `${address} does not support TLS`;
   }
-  return reasonOf(fault);
+  return describeMqttError(error);
 }
 
-/** A server has answered the request for a WebSocket with this HTTP status. */
-export const reasonOfHttpAnswer = (status: number | undefined, address: string): string =>
-  `${address} answers, but not with a plaza (HTTP ${status})`;
+/** Returns the message for a WebSocket upgrade that failed with this HTTP status. */
+export const describeUpgradeFailure = (status: number | undefined, address: string): string =>
+  `${address} rejected the WebSocket upgrade (HTTP ${status})`;
 
 /**
- * Why a WebSocket closed, if its `close` event says it.
+ * Returns a translated message for a WebSocket `close` event, or undefined if an established
+ * connection closed without a reason.
  *
- * @param opened the socket was open before.
+ * @param opened whether the socket had been open
  */
-export function reasonOfWebSocket(
+export function describeWebSocketClose(
   closed: { readonly code: number; readonly reason: string },
   opened: boolean,
   address: string,
@@ -321,16 +354,16 @@ export function reasonOfWebSocket(
   if (closed.code === 1001) return unreachable.goingAway;
   if (closed.code === 1012) return unreachable.restarting(reason);
   if (reason !== "") return unreachable.closedByPlaza(reason);
-  return opened ? undefined : unreachable.nobodyAnswers(address);
+  return opened ? undefined : unreachable.noResponse(address);
 }
 
-function faultParts(fault: unknown): {
+function readErrorFields(error: unknown): {
   readonly code: string | number | undefined;
   readonly message: string | undefined;
 } {
-  if (typeof fault !== "object" || fault === null) return { code: undefined, message: undefined };
-  const code = "code" in fault ? fault.code : undefined;
-  const message = "message" in fault ? fault.message : undefined;
+  if (typeof error !== "object" || error === null) return { code: undefined, message: undefined };
+  const code = "code" in error ? error.code : undefined;
+  const message = "message" in error ? error.message : undefined;
   return {
     code: typeof code === "string" || typeof code === "number" ? code : undefined,
     message: typeof message === "string" ? message.slice(0, 120) : undefined,

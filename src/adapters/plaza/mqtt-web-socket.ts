@@ -1,9 +1,12 @@
-/** The plaza over a WebSocket, for browsers (docs/explanation/hosts.md). */
+/**
+ * Implements the `Plaza` port for browsers: MQTT over the standard WebSocket API
+ * (docs/explanation/hosts.md).
+ */
 
 import type { Duplex, Writable } from "node:stream";
 import { concatBytes } from "@noble/hashes/utils.js";
-import { refuse } from "../../nara/base/outcome.ts";
 import type { Plaza } from "../../nara/base/ports.ts";
+import { err } from "../../nara/base/result.ts";
 import { waitAtMost } from "../../nara/base/retry.ts";
 import type { CurrentTexts } from "../../nara/base/texts.ts";
 import { utf8 } from "../../nara/codec/utf8.ts";
@@ -11,31 +14,37 @@ import { after } from "../clock.ts";
 import {
   type BrokerConnection,
   createMqttPlaza,
-  type MqttPlazaSettings,
-  reasonOf,
-  reasonOfWebSocket,
-  refusalCodes,
+  describeMqttError,
+  describeWebSocketClose,
+  type MqttPlazaOptions,
+  rejectionCloseCodes,
 } from "./mqtt-plaza.ts";
 import { createPacketSplitter } from "./packet-splitter.ts";
 import { parsePlazaUrl } from "./plaza-url.ts";
 
-/** MQTT 3.1.1 §6: the name of the WebSocket subprotocol. */
+/** The WebSocket subprotocol of MQTT (MQTT 3.1.1 §6). */
 const protocols = ["mqtt"];
 
-/** Longest wait for the `close` event, which follows an `error` event and has the reason. */
+/**
+ * How long to wait for the `close` event after an `error` event. Only the `close` event carries the
+ * reason.
+ */
 const closeEventTimeoutMs = 1_000;
 
-export interface WebSocketPlazaSettings extends Pick<MqttPlazaSettings, "texts"> {
-  /** `ws://` or `wss://`. It may contain a user and a password. */
+export interface WebSocketPlazaOptions extends Pick<MqttPlazaOptions, "texts"> {
+  /** A `ws://` or `wss://` URL, which may contain credentials. */
   readonly url: string;
-  /** Opens a socket. The default is the WebSocket of the browser. */
+  /** Opens a socket. Defaults to the global `WebSocket`. */
   readonly openSocket?: (url: string, protocols: string[]) => WebSocket;
 }
 
-/** With an invalid URL, each connection closes with the reason. */
-export function createWebSocketPlaza(settings: WebSocketPlazaSettings): Plaza {
+/**
+ * Creates a plaza without connecting to it. If the URL is invalid, every connection attempt closes
+ * with the parse error as its reason.
+ */
+export function createWebSocketPlaza(settings: WebSocketPlazaOptions): Plaza {
   const parsed = parsePlazaUrl(settings.url, ["ws", "wss"]);
-  if (!parsed.ok) return unusablePlaza(parsed.refusal);
+  if (!parsed.ok) return createFailingPlaza(parsed.error);
   const { address, query, user, password } = parsed.value;
   const openSocket = settings.openSocket ?? ((url, protocols) => new WebSocket(url, protocols));
   return createMqttPlaza({
@@ -45,14 +54,14 @@ export function createWebSocketPlaza(settings: WebSocketPlazaSettings): Plaza {
     texts: settings.texts,
     writeCache: false,
     openConnection: () =>
-      connectionOn(openSocket(address + query, protocols), address, settings.texts),
+      wrapSocket(openSocket(address + query, protocols), address, settings.texts),
   });
 }
 
-function connectionOn(socket: WebSocket, address: string, texts?: CurrentTexts): BrokerConnection {
+function wrapSocket(socket: WebSocket, address: string, texts?: CurrentTexts): BrokerConnection {
   let isOpened = false;
   let closeEvent: { readonly code: number; readonly reason: string } | undefined;
-  let fault: unknown;
+  let streamError: unknown;
   socket.addEventListener("open", () => {
     isOpened = true;
   });
@@ -63,66 +72,73 @@ function connectionOn(socket: WebSocket, address: string, texts?: CurrentTexts):
     });
   });
   const stream = createWebSocketStream(socket, (error) => {
-    fault = error;
+    streamError = error;
   });
 
   return {
     stream,
-    isRefused: () => fault === undefined && refusalCodes.some((code) => code === closeEvent?.code),
+    isRefused: () =>
+      streamError === undefined && rejectionCloseCodes.some((code) => code === closeEvent?.code),
     explain: async () => {
-      if (fault !== undefined) return reasonOf(fault, texts?.());
+      if (streamError !== undefined) return describeMqttError(streamError, texts?.());
       await waitAtMost({ after }, closeEventTimeoutMs, closed);
-      return closeEvent && reasonOfWebSocket(closeEvent, isOpened, address, texts?.());
+      return closeEvent && describeWebSocketClose(closeEvent, isOpened, address, texts?.());
     },
   };
 }
 
-/** A plaza whose connections close with this reason. It does not show the URL, which may contain a password. */
-function unusablePlaza(why: string): Plaza {
+/**
+ * Returns a plaza whose connections close immediately with the given reason. Its address is empty,
+ * because the invalid URL may contain a password.
+ */
+function createFailingPlaza(reason: string): Plaza {
   return {
     address: "",
     connect: (attempt) => {
-      const closed = Promise.resolve().then(() => attempt.onClosed({ reason: why }));
+      const closed = Promise.resolve().then(() => attempt.onClosed({ reason }));
       return { subscribe: async () => false, publish: () => false, close: () => closed };
     },
   };
 }
 
 /**
- * The stream that connects mqtt.js with a browser's WebSocket (docs/explanation/hosts.md).
+ * Adapts a browser WebSocket to the stream interface that mqtt.js expects
+ * (docs/explanation/hosts.md).
  *
- * mqtt.js has a stream for this, but it writes after a timer. A worker that ends with its last page ends
- * before that, so its chau would never be sent. This stream sends each packet in the turn of the event
- * loop in which mqtt.js writes it. It also passes on each packet as soon as it has arrived.
+ * The stream that ships with mqtt.js defers writes with a timer. When the last page closes, the
+ * browser may terminate the worker before that timer fires, and the nara's chau would be lost. This
+ * stream sends each packet in the same turn of the event loop in which mqtt.js writes it, and
+ * delivers incoming packets without delay.
  *
  * @param socket may still be connecting
- * @param onFault gets the error if the stream closes itself
+ * @param onError called with the error if the stream closes because of invalid input
  */
 export function createWebSocketStream(
   socket: WebSocket,
-  onFault: (fault: unknown) => void,
+  onError: (error: unknown) => void,
 ): Duplex {
   const split = createPacketSplitter();
   const closeListeners = new Set<() => void>();
   let reader: Writable | undefined;
   let isClosed = false;
-  /** The parts of the next packet that mqtt.js has written so far. */
-  let parts: Uint8Array[] = [];
+  /** The chunks of the outgoing packet that mqtt.js has written so far. */
+  let chunks: Uint8Array[] = [];
 
   const send = (): void => {
-    if (parts.length === 0 || socket.readyState !== socket.OPEN) return;
-    const packet = concatBytes(...parts);
-    parts = [];
+    if (chunks.length === 0 || socket.readyState !== socket.OPEN) return;
+    const packet = concatBytes(...chunks);
+    chunks = [];
     socket.send(packet);
   };
 
-  const close = (fault?: unknown): void => {
+  const close = (error?: unknown): void => {
     if (isClosed) return;
     isClosed = true;
-    if (fault !== undefined) onFault(fault);
-    parts = [];
+    if (error !== undefined) onError(error);
+    chunks = [];
     socket.close();
-    // mqtt.js reports its error only after it has closed the stream.
+    // Notify the listeners in a microtask, because mqtt.js closes the stream before it emits its
+    // error.
     queueMicrotask(() => {
       for (const listener of closeListeners) listener();
     });
@@ -131,15 +147,15 @@ export function createWebSocketStream(
   const receive = (data: unknown): void => {
     if (isClosed) return;
     const packets =
-      data instanceof ArrayBuffer ? split(new Uint8Array(data)) : refuse("text is not MQTT");
+      data instanceof ArrayBuffer ? split(new Uint8Array(data)) : err("text is not MQTT");
     if (!packets.ok) {
-      close(new Error(packets.refusal));
+      close(new Error(packets.error));
       return;
     }
     try {
       for (const packet of packets.value) if (!isClosed) reader?.write(packet);
     } catch (error) {
-      // mqtt.js throws at some malformed packets.
+      // mqtt.js throws on some malformed packets.
       close(error);
     }
   };
@@ -147,11 +163,14 @@ export function createWebSocketStream(
   socket.binaryType = "arraybuffer";
   socket.addEventListener("open", send);
   socket.addEventListener("message", ({ data }: MessageEvent<unknown>) => receive(data));
-  // The reason is in the close event that follows.
+  // Ignore errors: a `close` event with the reason always follows.
   socket.addEventListener("error", () => {});
   socket.addEventListener("close", () => close());
 
-  /** Only what mqtt.js 5 uses of a stream. Errors are reported to it as `close`. */
+  /**
+   * Implements only the stream methods that mqtt.js 5 calls. Errors reach mqtt.js as a `close`
+   * event.
+   */
   const stream = {
     pipe: (to: Writable) => {
       reader = to;
@@ -163,14 +182,14 @@ export function createWebSocketStream(
       closeListeners.delete(listener);
     },
     setMaxListeners: () => {},
-    /** mqtt.js calls this before it writes the parts of a packet. */
+    /** mqtt.js calls `cork` before it writes each packet, so the call marks a packet boundary. */
     cork: () => {
       send();
       queueMicrotask(send);
     },
     uncork: () => {},
-    write: (part: string | Uint8Array) => {
-      if (!isClosed) parts.push(typeof part === "string" ? utf8(part) : part);
+    write: (chunk: string | Uint8Array) => {
+      if (!isClosed) chunks.push(typeof chunk === "string" ? utf8(chunk) : chunk);
       return true;
     },
     end: () => socket.close(),

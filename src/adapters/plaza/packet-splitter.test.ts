@@ -14,63 +14,67 @@ const message = (payload: Uint8Array): Buffer =>
     dup: false,
   });
 
-/** What comes out when the bytes arrive in pieces of these sizes, in turns. */
-function split(bytes: Uint8Array, pieceBytes: readonly number[]): readonly Uint8Array[] {
-  const splitPiece = createPacketSplitter();
+/**
+ * Feeds the bytes to a splitter in chunks, cycling through the given sizes, and returns the
+ * packets.
+ */
+function split(bytes: Uint8Array, chunkSizes: readonly number[]): readonly Uint8Array[] {
+  const splitChunk = createPacketSplitter();
   const packets: Uint8Array[] = [];
-  for (let at = 0, turn = 0; at < bytes.length; turn += 1) {
-    const end = at + (pieceBytes[turn % pieceBytes.length] ?? 1);
-    const outcome = splitPiece(Uint8Array.from(bytes.subarray(at, end)));
-    if (!outcome.ok) throw new Error(outcome.refusal);
-    packets.push(...outcome.value);
-    at = end;
+  for (let offset = 0, index = 0; offset < bytes.length; index += 1) {
+    const end = offset + (chunkSizes[index % chunkSizes.length] ?? 1);
+    const result = splitChunk(Uint8Array.from(bytes.subarray(offset, end)));
+    if (!result.ok) throw new Error(result.error);
+    packets.push(...result.value);
+    offset = end;
   }
   return packets;
 }
 
-test("packets come out whole, in whatever pieces they arrive", () => {
+test("packets are reassembled regardless of chunk boundaries", () => {
   const id = fc.integer({ min: 1, max: 0xffff });
-  const answer: fc.Arbitrary<Packet> = fc.oneof(
+  const acknowledgement: fc.Arbitrary<Packet> = fc.oneof(
     id.map((messageId): Packet => ({ cmd: "puback", messageId })),
     id.map((messageId): Packet => ({ cmd: "suback", messageId, granted: [0] })),
     fc.constant<Packet>({ cmd: "connack", returnCode: 0, sessionPresent: false }),
     fc.constant<Packet>({ cmd: "pingresp" }),
   );
-  /** Around the places where the length takes another byte. */
+  /** Payload sizes around the boundaries at which the length field grows by a byte. */
   const payloadBytes = fc.oneof(
     fc.integer({ min: 0, max: 300 }),
     fc.integer({ min: 16_000, max: 17_000 }),
   );
   const packet = fc.oneof(
-    answer.map((one) => mqttPacket.generate(one)),
+    acknowledgement.map((fields) => mqttPacket.generate(fields)),
     payloadBytes.map((length) => message(new Uint8Array(length).fill(length))),
   );
   const sizes = fc.array(fc.integer({ min: 1, max: 5_000 }), { minLength: 1, maxLength: 8 });
   fc.assert(
-    fc.property(fc.array(packet, { maxLength: 6 }), sizes, (packets, pieceBytes) => {
-      const found = split(Buffer.concat(packets), pieceBytes).map((one) => Buffer.from(one));
+    fc.property(fc.array(packet, { maxLength: 6 }), sizes, (packets, chunkSizes) => {
+      const found = split(Buffer.concat(packets), chunkSizes).map((bytes) => Buffer.from(bytes));
       expect(found.length).toBe(packets.length);
-      for (const [index, one] of found.entries()) expect(one.equals(packets[index]!)).toBe(true);
+      for (const [index, actual] of found.entries())
+        expect(actual.equals(packets[index]!)).toBe(true);
     }),
   );
 });
 
-test("a packet is there with its last byte, not before", () => {
-  const splitPiece = createPacketSplitter();
+test("a packet is emitted exactly when its last byte arrives", () => {
+  const splitChunk = createPacketSplitter();
   const counts = [...message(Uint8Array.of(1, 2, 3))].map((byte) => {
-    const outcome = splitPiece(Uint8Array.of(byte));
-    return outcome.ok ? outcome.value.length : -1;
+    const result = splitChunk(Uint8Array.of(byte));
+    return result.ok ? result.value.length : -1;
   });
   expect(counts.slice(0, -1).every((count) => count === 0)).toBe(true);
   expect(counts.at(-1)).toBe(1);
 });
 
 test.each([1_000, 64 * 1024, 1024 * 1024, 30 * 1024 * 1024])(
-  "of a message longer than any nara says only the beginning is kept, in pieces of %i bytes",
-  (pieceBytes) => {
+  "an oversized message is truncated, in chunks of %i bytes",
+  (chunkSizes) => {
     const long = message(new Uint8Array(20 * 1024 * 1024).fill(7));
     const short = message(Uint8Array.of(1, 2, 3));
-    const packets = split(Buffer.concat([long, short]), [pieceBytes]);
+    const packets = split(Buffer.concat([long, short]), [chunkSizes]);
     const read: Packet[] = [];
     const parser = mqttPacket.parser({ protocolVersion: 4 });
     parser.on("packet", (packet) => read.push(packet));
@@ -90,6 +94,6 @@ test.each([
   ["reserved flags", [0x21, 0x02, 0x00, 0x00]],
   ["a message of QoS 2", [0x34, 0x05, 0x00, 0x01, 0x61, 0x00, 0x01]],
   ["a message of QoS 3", [0x36, 0x05, 0x00, 0x01, 0x61, 0x00, 0x01]],
-])("%s is refused", (_, bytes) => {
+])("%s is rejected", (_, bytes) => {
   expect(createPacketSplitter()(Uint8Array.from(bytes)).ok).toBe(false);
 });

@@ -1,9 +1,9 @@
-/** Tests that every plaza adapter must pass. The test file of each adapter runs them. */
+/** Contract tests for the `Plaza` port. The test file of each adapter runs them. */
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
 import type { Plaza, PlazaClosed, PlazaFrame, PlazaLink } from "../../nara/base/ports.ts";
 
 /** A message that the broker received. */
-export interface SeenAtBroker {
+export interface ReceivedMessage {
   readonly clientId: string;
   readonly topic: string;
   readonly payload: Uint8Array;
@@ -11,67 +11,73 @@ export interface SeenAtBroker {
   readonly retain: boolean;
 }
 
-/** A broker as a test sees it. */
-export interface BrokerSide {
-  /** Everything that naras published, oldest first. */
-  seen(): readonly SeenAtBroker[];
-  /** Whether the broker keeps the session of this client after it leaves. Undefined if it is not here. */
-  keepsSession(clientId: string): boolean | undefined;
-  /** Puts a retained message on the broker. */
+/** Lets a test inspect and control the broker. */
+export interface BrokerControls {
+  /** Returns all messages that clients have published, oldest first. */
+  seen(): readonly ReceivedMessage[];
+  /**
+   * Returns whether the client has a persistent session, or undefined if the client is not
+   * connected.
+   */
+  hasPersistentSession(clientId: string): boolean | undefined;
+  /** Publishes a retained message. */
   retain(topic: string, payload: Uint8Array): Promise<void>;
   /** Closes a client's connection without DISCONNECT. */
   cut(clientId: string): void;
   stop(): Promise<void>;
 }
 
-/** A new broker for each test, and the adapter that is tested. */
-export interface PlazaBench extends BrokerSide {
+/** The fixture of one test: a fresh broker and the adapter under test. */
+export interface PlazaFixture extends BrokerControls {
   readonly plaza: Plaza;
-  /** The same adapter with an address where nobody listens. */
-  readonly deserted: Plaza;
-  /** The same adapter with a broker that refuses its password. */
-  readonly refusing: Plaza;
-  /** Several connections may use the same name, as at our own server. */
+  /** The adapter, configured with an address on which nothing listens. */
+  readonly unreachable: Plaza;
+  /** The adapter, configured with a broker that rejects its credentials. */
+  readonly rejecting: Plaza;
+  /** True if several connections may use the same client id, as on a nara server. */
   readonly sharesNames?: boolean;
 }
 
-/** One connection, with everything that the plaza reported about it. */
-interface Visit {
+/** A connection, with a record of all its callbacks. */
+interface RecordedConnection {
   readonly link: PlazaLink;
   readonly opened: Promise<void>;
   readonly closed: Promise<PlazaClosed>;
   readonly frames: PlazaFrame[];
   readonly closings: PlazaClosed[];
-  /** Resolves with the first frame of this topic, also if it was received before. */
+  /** Resolves with the first frame on this topic, even if it has already arrived. */
   frame(topic: string): Promise<PlazaFrame>;
 }
 
 const bytes = (text: string): Uint8Array => new TextEncoder().encode(text);
 
-export function plazaAcceptance(name: string, open: () => Promise<PlazaBench>): void {
-  describe(`${name}, as any plaza,`, () => {
-    let bench: PlazaBench;
+export function plazaAcceptance(name: string, open: () => Promise<PlazaFixture>): void {
+  describe(`${name} satisfies the Plaza contract:`, () => {
+    let fixture: PlazaFixture;
     beforeEach(async () => {
-      bench = await open();
+      fixture = await open();
     });
     afterEach(async () => {
-      await bench.stop();
+      await fixture.stop();
     });
 
-    const join = async (clientId: string, ...filters: string[]): Promise<Visit> => {
-      const visit = visitPlaza(bench.plaza, clientId);
-      await visit.opened;
-      for (const filter of filters) expect(await visit.link.subscribe(filter)).toBe(true);
-      return visit;
+    const join = async (clientId: string, ...filters: string[]): Promise<RecordedConnection> => {
+      const connection = connectAndRecord(fixture.plaza, clientId);
+      await connection.opened;
+      for (const filter of filters) expect(await connection.link.subscribe(filter)).toBe(true);
+      return connection;
     };
-    /** Sends a message to its own sender. When it arrives, the broker has handled all earlier ones. */
-    const settle = async (visit: Visit): Promise<void> => {
-      await visit.link.subscribe("nara/ledger/settle/request");
-      visit.link.publish("nara/ledger/settle/request", bytes("settle"), 0);
-      await visit.frame("nara/ledger/settle/request");
+    /**
+     * Waits for a message to loop back to its sender, which proves that the broker has handled all
+     * earlier messages.
+     */
+    const settle = async (connection: RecordedConnection): Promise<void> => {
+      await connection.link.subscribe("nara/ledger/settle/request");
+      connection.link.publish("nara/ledger/settle/request", bytes("settle"), 0);
+      await connection.frame("nara/ledger/settle/request");
     };
 
-    test("opens, and delivers what others publish to those who subscribed", async () => {
+    test("connects, and delivers published messages to subscribers", async () => {
       const alice = await join("alice", "nara/plaza/hey_there");
       const bob = await join("bob");
       expect(bob.link.publish("nara/plaza/hey_there", bytes("hey"), 0)).toBe(true);
@@ -84,7 +90,7 @@ export function plazaAcceptance(name: string, open: () => Promise<PlazaBench>): 
       expect(bob.frames).toEqual([]);
     });
 
-    test("delivers through wildcards and nothing that was not asked for", async () => {
+    test("delivers the topics that match a wildcard filter, and no others", async () => {
       const alice = await join("alice", "nara/newspaper/#", "nara/ledger/+/request");
       const bob = await join("bob");
       bob.link.publish("nara/plaza/chau", bytes("no"), 0);
@@ -103,21 +109,21 @@ export function plazaAcceptance(name: string, open: () => Promise<PlazaBench>): 
       const bob = await join("bob");
       bob.link.publish("nara/checkpoint/propose", bytes("proposal"), 1);
       expect((await alice.frame("nara/checkpoint/propose")).payload).toEqual(bytes("proposal"));
-      expect(bench.seen()).toMatchObject([
+      expect(fixture.seen()).toMatchObject([
         { clientId: expect.stringMatching(/^bob(-[0-9a-f]{24})?$/), qos: 1 },
       ]);
     });
 
-    test("never asks the broker to retain", async () => {
+    test("never sets the retain flag", async () => {
       const alice = await join("alice");
       alice.link.publish("nara/plaza/hey_there", bytes("hey"), 0);
       alice.link.publish("nara/checkpoint/vote", bytes("vote"), 1);
       await settle(alice);
-      expect(bench.seen().map((message) => message.retain)).toEqual([false, false, false]);
+      expect(fixture.seen().map((message) => message.retain)).toEqual([false, false, false]);
     });
 
-    test("says of a frame that the broker had retained it", async () => {
-      await bench.retain("nara/newspaper/ghost", bytes("old news"));
+    test("marks retained messages", async () => {
+      await fixture.retain("nara/newspaper/ghost", bytes("old news"));
       const alice = await join("alice", "nara/newspaper/#");
       expect((await alice.frame("nara/newspaper/ghost")).retained).toBe(true);
     });
@@ -131,14 +137,14 @@ export function plazaAcceptance(name: string, open: () => Promise<PlazaBench>): 
       expect(frame.payload.every((byte, index) => byte === index % 256)).toBe(true);
     });
 
-    test("goes by the client id it was given and leaves no session behind", async () => {
+    test("uses the given client id and a clean session", async () => {
       const alice = await join("alice");
-      expect(bench.keepsSession("alice")).toBe(false);
+      expect(fixture.hasPersistentSession("alice")).toBe(false);
       await alice.link.close();
-      expect(bench.keepsSession("alice")).toBe(undefined);
+      expect(fixture.hasPersistentSession("alice")).toBe(undefined);
     });
 
-    test("sends a last publish before it leaves, and closes once, saying that it left", async () => {
+    test("flushes the last publish before closing, and reports the close once", async () => {
       const alice = await join("alice");
       const bob = await join("bob", "nara/plaza/chau");
       alice.link.publish("nara/plaza/chau", bytes("chau"), 0);
@@ -154,59 +160,59 @@ export function plazaAcceptance(name: string, open: () => Promise<PlazaBench>): 
       expect(await alice.link.subscribe("nara/plaza/chau")).toBe(false);
       await alice.link.close();
       expect(alice.closings.length).toBe(1);
-      expect(bench.seen()).toEqual([]);
+      expect(fixture.seen()).toEqual([]);
     });
 
     test("neither publishes nor subscribes before it is open", async () => {
-      const visit = visitPlaza(bench.plaza, "alice");
-      expect(visit.link.publish("nara/plaza/chau", bytes("early"), 0)).toBe(false);
-      expect(await visit.link.subscribe("nara/plaza/chau")).toBe(false);
-      await visit.opened;
+      const connection = connectAndRecord(fixture.plaza, "alice");
+      expect(connection.link.publish("nara/plaza/chau", bytes("early"), 0)).toBe(false);
+      expect(await connection.link.subscribe("nara/plaza/chau")).toBe(false);
+      await connection.opened;
     });
 
-    test("can be closed while it still opens", async () => {
-      const visit = visitPlaza(bench.plaza, "alice");
-      await visit.link.close();
-      expect(await visit.closed).toEqual({ reason: "left the plaza" });
-      expect(visit.closings.length).toBe(1);
+    test("can be closed while connecting", async () => {
+      const connection = connectAndRecord(fixture.plaza, "alice");
+      await connection.link.close();
+      expect(await connection.closed).toEqual({ reason: "left the plaza" });
+      expect(connection.closings.length).toBe(1);
     });
 
-    test("closes once, with a reason, where nobody listens", async () => {
-      const visit = visitPlaza(bench.deserted, "alice");
-      expect((await visit.closed).reason).toMatch(/^no response from /);
-      await visit.link.close();
-      expect(visit.closings.length).toBe(1);
+    test("closes once, with a reason, when nothing listens at the address", async () => {
+      const connection = connectAndRecord(fixture.unreachable, "alice");
+      expect((await connection.closed).reason).toMatch(/^no response from /);
+      await connection.link.close();
+      expect(connection.closings.length).toBe(1);
     });
 
-    test("closes once, with a reason, when the broker refuses", async () => {
-      const visit = visitPlaza(bench.refusing, "alice");
-      expect((await visit.closed).reason).toBe("wrong username or password");
-      await visit.link.close();
-      expect(visit.closings.length).toBe(1);
+    test("closes once, with a reason, when the broker rejects the credentials", async () => {
+      const connection = connectAndRecord(fixture.rejecting, "alice");
+      expect((await connection.closed).reason).toBe("wrong username or password");
+      await connection.link.close();
+      expect(connection.closings.length).toBe(1);
     });
 
-    test("closes once, with a reason, when the connection is cut", async () => {
+    test("closes once, with a reason, when the connection is lost", async () => {
       const alice = await join("alice");
-      bench.cut("alice");
+      fixture.cut("alice");
       expect((await alice.closed).reason).toMatch(/^the connection to the plaza was /);
       expect(alice.link.publish("nara/plaza/chau", bytes("late"), 0)).toBe(false);
       expect(await alice.link.subscribe("nara/plaza/chau")).toBe(false);
       expect(alice.closings.length).toBe(1);
     });
 
-    test("lets a second one with the same name in", async () => {
+    test("accepts a second connection with the same client id", async () => {
       const first = await join("alice");
       const second = await join("alice", "nara/plaza/howdy");
-      if (bench.sharesNames !== true) await first.closed;
+      if (fixture.sharesNames !== true) await first.closed;
       second.link.publish("nara/plaza/howdy", bytes("still here"), 0);
       await second.frame("nara/plaza/howdy");
       expect(second.closings).toEqual([]);
-      expect(first.closings).toHaveLength(bench.sharesNames === true ? 0 : 1);
+      expect(first.closings).toHaveLength(fixture.sharesNames === true ? 0 : 1);
     });
   });
 }
 
-function visitPlaza(plaza: Plaza, clientId: string): Visit {
+function connectAndRecord(plaza: Plaza, clientId: string): RecordedConnection {
   const frames: PlazaFrame[] = [];
   const closings: PlazaClosed[] = [];
   let onOpen = (): void => {};
@@ -224,12 +230,12 @@ function visitPlaza(plaza: Plaza, clientId: string): Visit {
     onFrame: (frame) => {
       expect(closings).toEqual([]);
       frames.push(frame);
-      for (const one of waiting) if (one.topic === frame.topic) one.resolve(frame);
-      waiting = waiting.filter((one) => one.topic !== frame.topic);
+      for (const waiter of waiting) if (waiter.topic === frame.topic) waiter.resolve(frame);
+      waiting = waiting.filter((waiter) => waiter.topic !== frame.topic);
     },
-    onClosed: (why) => {
-      closings.push(why);
-      onClosed(why);
+    onClosed: (closing) => {
+      closings.push(closing);
+      onClosed(closing);
     },
   });
   return {

@@ -1,9 +1,9 @@
-/** Parses the URLs of plazas, and removes credentials from them. */
-import { accept, type Outcome, refuse } from "../../nara/base/outcome.ts";
+/** Parses broker URLs, and separates their credentials so that addresses can be logged safely. */
+import { err, ok, type Result } from "../../nara/base/result.ts";
 
 export type PlazaScheme = "mqtt" | "mqtts" | "ws" | "wss";
 
-/** MQTT 3.1.1 §4.2 ports for TCP and TLS; the web's for WebSockets. */
+/** The registered MQTT ports (MQTT 3.1.1 §4.2), and the HTTP ports for WebSockets. */
 const defaultPorts: Readonly<Record<PlazaScheme, number>> = {
   mqtt: 1883,
   mqtts: 8883,
@@ -11,37 +11,43 @@ const defaultPorts: Readonly<Record<PlazaScheme, number>> = {
   wss: 443,
 };
 
-/** A broker's address, taken apart. */
+/** A parsed broker URL. */
 export interface PlazaUrl {
   readonly scheme: PlazaScheme;
   /** Host name or IP address, without brackets. */
   readonly host: string;
   readonly port: number;
-  /** The URL without user, password and query. It may be shown and logged. */
+  /** The URL without credentials and query. Safe to display and log. */
   readonly address: string;
-  /** The query of a WebSocket URL with its `?`, or "". Some brokers expect a token in it. */
+  /**
+   * The query of a WebSocket URL including `?`, or "" if there is none. Some brokers expect a token
+   * in the query.
+   */
   readonly query: string;
   readonly user: string | undefined;
   readonly password: string | undefined;
 }
 
-/** Parses a broker's URL. The error never quotes it, because any part of a malformed URL may be a secret. */
+/**
+ * Parses a broker URL. Errors never quote the input, because any part of a malformed URL may be a
+ * secret.
+ */
 export function parsePlazaUrl(
   text: string,
   schemes: readonly PlazaScheme[] = ["mqtt", "mqtts", "ws", "wss"],
-): Outcome<PlazaUrl> {
+): Result<PlazaUrl> {
   const prefixes = schemes.map((scheme) => `${scheme}://`).join(" or ");
   const parsed = parseUrlWithCredentials(text);
   const scheme = schemes.find((name) => parsed?.url.protocol === `${name}:`);
   if (parsed === undefined || scheme === undefined)
-    return refuse(`the address must begin with ${prefixes}, followed by HOST or HOST:PORT`);
+    return err(`the address must begin with ${prefixes}, followed by HOST or HOST:PORT`);
   const { url, user, password } = parsed;
   const hasPath = scheme === "ws" || scheme === "wss";
   if (hasPath && /\/\/.*[/?#].*@/s.test(text))
-    return refuse(
+    return err(
       'the address is ambiguous. In a password, write "/", "?" and "#" as %2F, %3F and %23. In a path, write "@" as %40',
     );
-  return accept({
+  return ok({
     scheme,
     host: url.hostname.replace(/^\[(.*)\]$/, "$1"),
     port: url.port === "" ? defaultPorts[scheme] : Number(url.port),
@@ -53,17 +59,18 @@ export function parsePlazaUrl(
 }
 
 export interface UrlWithCredentials {
-  /** Has no user and no password. */
+  /** The URL without credentials. */
   readonly url: URL;
   readonly user: string | undefined;
   readonly password: string | undefined;
 }
 
 /**
- * Separates the credentials from a URL, because `URL` misreads a password with an unescaped `/`, `?` or `#`.
+ * Splits a URL into its credentials and the rest. `URL` alone would misparse a password with an
+ * unescaped `/`, `?` or `#`.
  *
- * The credentials are everything between `://` and the last `@`. They are percent-decoded if that is possible,
- * and otherwise taken literally. Undefined if the rest is not a URL with a host.
+ * The credentials are everything between `://` and the last `@`. They are percent-decoded if
+ * possible, and otherwise taken literally. Returns undefined if the rest is not a URL with a host.
  */
 export function parseUrlWithCredentials(text: string): UrlWithCredentials | undefined {
   const [, scheme, user = "", password = "", rest] =

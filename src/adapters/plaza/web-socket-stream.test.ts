@@ -1,4 +1,4 @@
-/** mqtt.js on a WebSocket whose other end the test plays. */
+/** Tests mqtt.js on a fake WebSocket, with the test acting as the broker. */
 import fc from "fast-check";
 import mqttPacket, { type Packet } from "mqtt-packet";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
@@ -14,27 +14,27 @@ afterEach(() => {
   vi.useRealTimers();
 });
 
-interface Scene {
+interface Harness {
   readonly link: PlazaLink;
-  /** Topics and payloads that the nara got. */
-  readonly heard: string[];
+  /** The topics and payloads that the client has received. */
+  readonly received: string[];
   readonly opened: Promise<void>;
-  /** Why the connection closed. */
+  /** Resolves with the close reason. */
   readonly closed: Promise<string>;
-  /** Each WebSocket message that the broker got holds one of these packets, in order. */
+  /** The packets that the client has sent, in order. Each was one WebSocket message. */
   readonly sent: readonly Packet[];
-  /** Resolves with the next packet that the broker gets. */
+  /** Resolves with the next packet that the client sends. */
   nextSent(): Promise<Packet>;
-  says(...packets: Packet[]): void;
-  saysRaw(data: unknown): void;
-  /** The connection breaks. */
-  breaks(): void;
+  deliver(...packets: Packet[]): void;
+  deliverRaw(data: unknown): void;
+  /** Simulates a lost connection. */
+  disconnect(): void;
 }
 
-const welcome: Packet = { cmd: "connack", returnCode: 0, sessionPresent: false };
+const connack: Packet = { cmd: "connack", returnCode: 0, sessionPresent: false };
 
-/** A nara's connection whose WebSocket is open, and whose CONNECT the broker has. */
-async function connect(): Promise<Scene> {
+/** Opens a connection, and waits until the client has sent CONNECT. */
+async function connect(): Promise<Harness> {
   const target = new EventTarget();
   const sent: Packet[] = [];
   let onSent: (packet: Packet) => void = () => {};
@@ -43,7 +43,7 @@ async function connect(): Promise<Scene> {
       onSent = resolve;
     });
   let readyState = 1;
-  const breaks = (): void => {
+  const disconnect = (): void => {
     if (readyState === 3) return;
     readyState = 3;
     target.dispatchEvent(Object.assign(new Event("close"), { code: 1006, reason: "" }));
@@ -61,12 +61,12 @@ async function connect(): Promise<Scene> {
       sent.push(packets[0]!);
       onSent(packets[0]!);
     },
-    close: () => queueMicrotask(breaks),
+    close: () => queueMicrotask(disconnect),
   });
   Object.defineProperty(socket, "readyState", { get: () => readyState });
 
-  const heard: string[] = [];
-  const saysRaw = (data: unknown): void => {
+  const received: string[] = [];
+  const deliverRaw = (data: unknown): void => {
     target.dispatchEvent(new MessageEvent("message", { data }));
   };
   let markOpened = (): void => {};
@@ -89,7 +89,7 @@ async function connect(): Promise<Scene> {
     clientId: "alice",
     onOpen: markOpened,
     onFrame: ({ topic, payload, retained }) =>
-      heard.push(`${topic} ${new TextDecoder().decode(payload)}${retained ? " retained" : ""}`),
+      received.push(`${topic} ${new TextDecoder().decode(payload)}${retained ? " retained" : ""}`),
     onClosed: ({ reason }) => markClosed(reason),
   });
   expect(await connected).toMatchObject({
@@ -101,30 +101,30 @@ async function connect(): Promise<Scene> {
   });
   return {
     link,
-    heard,
+    received,
     opened,
     closed,
     sent,
     nextSent,
-    saysRaw,
-    says: (...packets) => {
+    deliverRaw,
+    deliver: (...packets) => {
       const bytes = Buffer.concat(packets.map((packet) => mqttPacket.generate(packet)));
-      saysRaw(Uint8Array.from(bytes).buffer);
+      deliverRaw(Uint8Array.from(bytes).buffer);
     },
-    breaks,
+    disconnect,
   };
 }
 
-async function join(): Promise<Scene> {
-  const one = await connect();
-  one.says(welcome);
-  await one.opened;
-  return one;
+async function join(): Promise<Harness> {
+  const harness = await connect();
+  harness.deliver(connack);
+  await harness.opened;
+  return harness;
 }
 
 const bytes = (text: string): Uint8Array => new TextEncoder().encode(text);
-const commands = ({ sent }: Scene): readonly string[] => sent.map(({ cmd }) => cmd);
-const idsOf = ({ sent }: Scene, command: "publish" | "subscribe"): readonly number[] =>
+const commands = ({ sent }: Harness): readonly string[] => sent.map(({ cmd }) => cmd);
+const idsOf = ({ sent }: Harness, command: "publish" | "subscribe"): readonly number[] =>
   sent.flatMap((packet) => (packet.cmd === command ? (packet.messageId ?? []) : []));
 
 const howdy = (text: string): Packet => ({
@@ -141,12 +141,12 @@ test("a last chau and DISCONNECT are sent before the worker's next turn", async 
   alice.link.publish("nara/newspaper/alice", new Uint8Array(200_000), 0);
   alice.link.publish("nara/plaza/chau", bytes("chau"), 0);
   void alice.link.close();
-  // Nothing but microtasks run before this goes on.
+  // Only microtasks run before the assertion.
   await Promise.resolve();
   expect(commands(alice)).toEqual(["connect", "publish", "publish", "disconnect"]);
 });
 
-test("a broker that does not answer CONNECT in 10 s is given up", async () => {
+test("connecting times out after 10 s without CONNACK", async () => {
   const alice = await connect();
   vi.advanceTimersByTime(9_999);
   expect(alice.link.publish("nara/plaza/howdy", bytes("hey"), 0)).toBe(false);
@@ -155,19 +155,19 @@ test("a broker that does not answer CONNECT in 10 s is given up", async () => {
   expect(vi.getTimerCount()).toBe(0);
 });
 
-test("a ping goes every 30 s, and its answer keeps the connection", async () => {
+test("a ping is sent every 30 s, and its response keeps the connection alive", async () => {
   const alice = await join();
   for (let turn = 1; turn <= 4; turn += 1) {
     const ping = alice.nextSent();
     vi.advanceTimersByTime(30_000);
     expect((await ping).cmd).toBe("pingreq");
-    alice.says({ cmd: "pingresp" });
+    alice.deliver({ cmd: "pingresp" });
   }
   expect(commands(alice).length).toBe(5);
   expect(alice.link.publish("nara/plaza/howdy", bytes("hey"), 0)).toBe(true);
 });
 
-test("a broker that is silent for 45 s is given up", async () => {
+test("the connection times out after 45 s of silence", async () => {
   const alice = await join();
   vi.advanceTimersByTime(44_999);
   expect(alice.link.publish("nara/plaza/howdy", bytes("hey"), 0)).toBe(true);
@@ -177,12 +177,12 @@ test("a broker that is silent for 45 s is given up", async () => {
   expect(vi.getTimerCount()).toBe(0);
 });
 
-test("a broker whose answer to a ping waits behind other messages is not given up", async () => {
+test("the connection stays open while a ping response is queued behind other messages", async () => {
   const alice = await join();
   vi.advanceTimersByTime(30_000);
   for (let count = 0; count < 4; count++) {
-    const heard = alice.heard.length;
-    alice.says({
+    const received = alice.received.length;
+    alice.deliver({
       cmd: "publish",
       topic: "nara/a",
       payload: "x",
@@ -190,7 +190,7 @@ test("a broker whose answer to a ping waits behind other messages is not given u
       dup: false,
       retain: false,
     });
-    await vi.waitUntil(() => alice.heard.length > heard, { interval: 1, timeout: 60_000 });
+    await vi.waitUntil(() => alice.received.length > received, { interval: 1, timeout: 60_000 });
     vi.advanceTimersByTime(15_000);
     expect(alice.link.publish("nara/plaza/howdy", bytes("hey"), 0)).toBe(true);
   }
@@ -198,97 +198,104 @@ test("a broker whose answer to a ping waits behind other messages is not given u
   expect(await alice.closed).toBe("the plaza stopped responding");
 });
 
-test("leaving waits until QoS 1 is acknowledged, then says DISCONNECT", async () => {
+test("closing waits for QoS 1 acknowledgements, then sends DISCONNECT", async () => {
   const alice = await join();
   alice.link.publish("nara/checkpoint/vote", bytes("one"), 1);
   alice.link.publish("nara/checkpoint/vote", bytes("two"), 1);
   await Promise.resolve();
-  const [one, two] = idsOf(alice, "publish");
-  expect(one).not.toBe(two);
+  const [firstId, secondId] = idsOf(alice, "publish");
+  expect(firstId).not.toBe(secondId);
   const left = alice.link.close();
   expect(alice.link.publish("nara/plaza/chau", bytes("late"), 0)).toBe(false);
-  alice.says({ cmd: "puback", messageId: one! });
+  alice.deliver({ cmd: "puback", messageId: firstId! });
   vi.advanceTimersByTime(1_000);
   expect(commands(alice).at(-1)).toBe("publish");
   const last = alice.nextSent();
-  alice.says({ cmd: "puback", messageId: two! });
+  alice.deliver({ cmd: "puback", messageId: secondId! });
   vi.advanceTimersByTime(10);
   expect((await last).cmd).toBe("disconnect");
-  alice.breaks();
+  alice.disconnect();
   await left;
   expect(await alice.closed).toBe("left the plaza");
 });
 
-test("a broker that acknowledges nothing gets 100 messages of QoS 1, and more when it does", async () => {
+test("at most 100 QoS 1 messages are in flight", async () => {
   const alice = await join();
   const vote = (): boolean => alice.link.publish("nara/checkpoint/vote", bytes("vote"), 1);
   for (let count = 0; count < 100; count += 1) expect(vote()).toBe(true);
   expect(vote()).toBe(false);
   expect(alice.link.publish("nara/plaza/howdy", bytes("hey"), 0)).toBe(true);
-  alice.says({ cmd: "puback", messageId: idsOf(alice, "publish")[0]! });
+  alice.deliver({ cmd: "puback", messageId: idsOf(alice, "publish")[0]! });
   expect(vote()).toBe(true);
   expect(vote()).toBe(false);
 });
 
-test("a subscription is granted, refused, or lost with the connection", async () => {
+test("a subscription is granted, rejected, or lost with the connection", async () => {
   const alice = await join();
   const granted = alice.link.subscribe("nara/plaza/howdy");
-  const refused = alice.link.subscribe("$SYS/#");
+  const rejected = alice.link.subscribe("$SYS/#");
   const lost = alice.link.subscribe("nara/newspaper/#");
   await Promise.resolve();
   const ids = idsOf(alice, "subscribe");
-  alice.says({ cmd: "suback", messageId: ids[1]!, granted: [0x80] });
-  alice.says({ cmd: "suback", messageId: ids[0]!, granted: [0] });
-  alice.breaks();
-  expect(await Promise.all([granted, refused, lost])).toEqual([true, false, false]);
+  alice.deliver({ cmd: "suback", messageId: ids[1]!, granted: [0x80] });
+  alice.deliver({ cmd: "suback", messageId: ids[0]!, granted: [0] });
+  alice.disconnect();
+  expect(await Promise.all([granted, rejected, lost])).toEqual([true, false, false]);
   expect(await alice.link.subscribe("nara/plaza/howdy")).toBe(false);
 });
 
-test("a message at QoS 1 is handed on and acknowledged", async () => {
+test("a QoS 1 message is delivered and acknowledged", async () => {
   const alice = await join();
-  const answer = alice.nextSent();
-  alice.says({ ...howdy("hey"), qos: 1, messageId: 9, retain: true } as Packet);
-  expect(await answer).toMatchObject({ cmd: "puback", messageId: 9 });
-  expect(alice.heard).toEqual(["nara/plaza/howdy hey retained"]);
+  const response = alice.nextSent();
+  alice.deliver({ ...howdy("hey"), qos: 1, messageId: 9, retain: true } as Packet);
+  expect(await response).toMatchObject({ cmd: "puback", messageId: 9 });
+  expect(alice.received).toEqual(["nara/plaza/howdy hey retained"]);
 });
 
-test("no message waits, however many arrive in one turn", async () => {
+test("all messages that arrive in one turn are delivered in that turn", async () => {
   const alice = await join();
   const texts = Array.from({ length: 1_000 }, (_, index) => `${index}`);
-  alice.says(...texts.map(howdy));
+  alice.deliver(...texts.map(howdy));
   await Promise.resolve();
-  expect(alice.heard).toEqual(texts.map((text) => `nara/plaza/howdy ${text}`));
+  expect(alice.received).toEqual(texts.map((text) => `nara/plaza/howdy ${text}`));
 });
 
-test.each<[string, (one: Scene) => void, string]>([
-  ["text", (one) => one.saysRaw("hello"), "text is not MQTT"],
-  ["a second welcome", (one) => one.says(welcome), "refused the connection (code 130)"],
-  ["no packet", (one) => one.saysRaw(Uint8Array.of(0xf0, 0).buffer), "unexpected packet 0xf0"],
-])("a broker that says %s is left with that reason", async (_, speak, reason) => {
-  const alice = await join();
-  speak(alice);
-  expect(await alice.closed).toContain(reason);
-  vi.advanceTimersByTime(0);
-  expect(vi.getTimerCount()).toBe(0);
-});
+test.each<[string, (harness: Harness) => void, string]>([
+  ["text", (harness) => harness.deliverRaw("hello"), "text is not MQTT"],
+  ["a second CONNACK", (harness) => harness.deliver(connack), "refused the connection (code 130)"],
+  [
+    "an invalid packet",
+    (harness) => harness.deliverRaw(Uint8Array.of(0xf0, 0).buffer),
+    "unexpected packet 0xf0",
+  ],
+])(
+  "if the broker sends %s, the connection closes with a matching reason",
+  async (_, misbehave, reason) => {
+    const alice = await join();
+    misbehave(alice);
+    expect(await alice.closed).toContain(reason);
+    vi.advanceTimersByTime(0);
+    expect(vi.getTimerCount()).toBe(0);
+  },
+);
 
-test("messages of a broker that has not let us in are not heard", async () => {
+test("messages before CONNACK are dropped", async () => {
   const alice = await connect();
-  alice.says(howdy("early"));
+  alice.deliver(howdy("early"));
   await Promise.resolve();
-  alice.says(welcome, howdy("in time"));
+  alice.deliver(connack, howdy("in time"));
   await alice.opened;
-  expect(alice.heard).toEqual(["nara/plaza/howdy in time"]);
+  expect(alice.received).toEqual(["nara/plaza/howdy in time"]);
 });
 
-test("what comes in the same bytes after a refusal is not heard", async () => {
+test("packets that follow a rejecting CONNACK in the same chunk are dropped", async () => {
   const alice = await connect();
-  alice.says({ cmd: "connack", returnCode: 5, sessionPresent: false }, welcome, howdy("hey"));
+  alice.deliver({ cmd: "connack", returnCode: 5, sessionPresent: false }, connack, howdy("hey"));
   expect(await alice.closed).toContain("not authorised");
-  expect(alice.heard).toEqual([]);
+  expect(alice.received).toEqual([]);
 });
 
-test("after any packet the connection is closed, or the next message is heard", async () => {
+test("after any packet, either the connection closes or the next message is delivered", async () => {
   const first = fc.constantFrom(0x20, 0x30, 0x31, 0x32, 0x3b, 0x40, 0x90, 0xd0);
   const body = fc.uint8Array({ maxLength: 100 });
   await fc.assert(
@@ -298,12 +305,12 @@ test("after any packet the connection is closed, or the next message is heard", 
       void alice.closed.then(() => {
         isClosed = true;
       });
-      alice.saysRaw(Uint8Array.of(firstByte, bodyBytes.length, ...bodyBytes).buffer);
-      alice.says(howdy("still here"));
+      alice.deliverRaw(Uint8Array.of(firstByte, bodyBytes.length, ...bodyBytes).buffer);
+      alice.deliver(howdy("still here"));
       await Promise.resolve();
-      if (alice.heard.at(-1) !== "nara/plaza/howdy still here") await alice.closed;
+      if (alice.received.at(-1) !== "nara/plaza/howdy still here") await alice.closed;
       else expect(isClosed).toBe(false);
-      alice.breaks();
+      alice.disconnect();
     }),
   );
 });

@@ -1,52 +1,58 @@
-/** Words that many views use, and the frame of the page. */
+/** Texts that many views share, and the texts of the app shell. */
 
-import { founderOf, trendNameOf } from "../../nara/identity/looks.ts";
+import { founderOf, trendNameOf } from "../../nara/identity/appearance.ts";
 import type { Personality } from "../../nara/view/view.ts";
 import type { ViewName } from "../../shared/addresses.ts";
 import { dateFormats, fifthOf, largestUnit, roundedAgeMs, withThinSpaces } from "../formats.ts";
 
 const smallNumbers = ["no", "one", "two", "three", "four", "five", "six", "seven", "eight", "nine"];
 
-/** The largest whole unit: "40 s", "3 min", "2 h", "5 days", "2 years". */
+/** Formats a duration in its largest whole unit: "40 s", "3 min", "2 h", "5 days", "2 years". */
 const duration = (ms: number): string => largestUnit(ms).join(" ");
 
-/** Numbers, times and words that many views use. */
+/** Formatters and words that many views share. */
 export const common = {
   save: "Save",
   close: "Close",
   cancel: "Cancel",
   unknownTime: "unknown time",
   duration,
-  /** Like `duration`, but without seconds. */
+  /** Formats a duration, but shows anything below a minute as "under 1 min". */
   age: (ms: number): string => (ms < 60_000 ? "under 1 min" : duration(ms)),
-  /** "just now", "3 min ago", "2 h ago", "5 days ago"; "in a moment" for a time in the future. */
+  /**
+   * Formats a relative time: "just now", "3 min ago", "5 days ago", or "in a moment" for a future
+   * time.
+   */
   timeAgo: (nowMs: number, atMs: number): string => {
     const ageMs = roundedAgeMs(nowMs, atMs);
     if (ageMs < 0) return "in a moment";
     return ageMs === 0 ? "just now" : `${duration(ageMs)} ago`;
   },
-  /** "no", "one", "two" and so on; digits from 10. */
+  /** Spells out the numbers below 10 ("no", "one", "two"), and uses digits for larger ones. */
   countInWords: (count: number): string => smallNumbers[count] ?? String(count),
-  /** "20 000". */
+  /** Formats a number with digit grouping: "20 000". */
   count: withThinSpaces,
-  /** "1st", "2nd", "3rd", "11th". */
+  /** Formats an ordinal number: "1st", "2nd", "3rd", "11th". */
   ordinal: (place: number): string => {
     const isTeen = Math.floor(place / 10) % 10 === 1;
     return `${place}${isTeen ? "th" : (["th", "st", "nd", "rd"][place % 10] ?? "th")}`;
   },
-  /** "alice", "alice and bob", "alice, bob and 3 more". */
+  /** Formats a list of names: "alice", "alice and bob", "alice, bob and 3 more". */
   listNames: (names: readonly string[]): string =>
     names.length <= 2
       ? names.join(" and ")
       : `${names[0]}, ${names[1]} and ${names.length - 2} more`,
-  /** One word for each of the three traits. */
+  /** Describes a personality with one word for each of its three traits. */
   character: ({ agreeableness, sociability, chill }: Personality): readonly string[] => [
     fifthOf(agreeableness, ["contrary", "stubborn", "fair-minded", "easy-going", "sweet-tempered"]),
     fifthOf(sociability, ["solitary", "shy", "sociable", "outgoing", "gregarious"]),
     fifthOf(chill, ["excitable", "restless", "steady", "calm", "unbothered"]),
   ],
   buzz: { quiet: "quiet", humming: "humming", buzzing: "buzzing", allAbuzz: "all abuzz" },
-  /** "copying bob's style" for the trend `bob-style`, unless bob wears it. */
+  /**
+   * Describes the trend that a nara follows. The trend `bob-style` reads "copying bob's style", or
+   * "started a trend" if the wearer is bob.
+   */
   trend: (trend: string, wearer: string): string =>
     trend === trendNameOf(wearer) ? "started a trend" : `copying ${founderOf(trend)}'s style`,
   online: {
@@ -58,10 +64,10 @@ export const common = {
   },
 };
 
-/** Dates and times of day. */
+/** Date and time formatters. */
 export const dates = dateFormats("en-GB", "en");
 
-/** The title of each view, for the tab of the browser and for link previews. */
+/** The title of each view, as shown in the browser tab and in link previews. */
 export const titles = {
   views: {
     home: () => "nara",
@@ -90,10 +96,10 @@ export const titles = {
   } satisfies Readonly<Record<ViewName, (subject: string) => string>>,
 };
 
-/** What the first paint shows: the start, the navigation, and my nara. */
+/** The texts of the first paint: the loading screen, the navigation, and the user's nara. */
 export const firstScreen = {
   starting: "Your nara is waking up…",
-  /** Below the name of the nara. */
+  /** Shown below the nara's name while it starts. */
   isStarting: "is waking up…",
   skipToContent: "Skip to content",
   navigation: "Main",
@@ -102,7 +108,7 @@ export const firstScreen = {
   pat: (name: string) => `Pat ${name}`,
 };
 
-/** In the place of a part of the page that has failed. */
+/** The fallback that an error boundary shows in place of a failed component. */
 export const broken = {
   title: "Something went wrong",
   notLoaded: "Couldn't load this. Check your connection while we keep trying.",
@@ -111,11 +117,11 @@ export const broken = {
   reload: "Reload page",
 };
 
-/** Why the page gets no answer from its nara. */
+/** Errors in the page's connection to the worker that hosts its nara. */
 export const client = {
   restarted: "Your nara just restarted. Try again.",
-  noAnswer: "Your nara didn't respond. Try again.",
-  trouble: {
+  noResponse: "Your nara didn't respond. Try again.",
+  hostErrors: {
     unreachable: "Couldn't load your nara. Check your connection.",
     outdated: "Updating your nara…",
     silent: "Your nara isn't responding. Retrying…",

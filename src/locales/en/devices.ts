@@ -1,4 +1,4 @@
-/** Linking devices, signing in and out, and recovery. */
+/** Texts for linking devices, signing in and out, and account recovery. */
 export const devices = {
   code: {
     label: "Code",
@@ -58,8 +58,11 @@ export const devices = {
     accept: (name: string) => `Continue as ${name}`,
     cancel: "Cancel",
   },
-  /** Instead of the texts above, if the nara comes from a website. */
-  kept: {
+  /**
+   * Replaces the sign-in texts when a visitor adopts a guest, the temporary nara that an embedding
+   * website gave them.
+   */
+  adoption: {
     title: "Keep this nara",
     nothingThere:
       "Your nara didn't arrive. Go back to the website and choose “Keep this nara” again.",
@@ -68,7 +71,7 @@ export const devices = {
     accept: (name: string) => `Keep ${name}`,
   },
   offer: {
-    why: "Make sure you can get your nara back if you lose this device.",
+    reason: "Make sure you can get your nara back if you lose this device.",
     setUp: "Set up recovery",
     saveBackup: "Save a backup",
     decline: "No thanks",

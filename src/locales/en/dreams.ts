@@ -1,15 +1,24 @@
 /**
- * The titles and captions of dreams. They are loaded on demand, so index.ts does not export them.
- * In a caption the nara speaks: lower case, short and deadpan. Each language has its own jokes.
+ * The titles and captions of dreams. This module is loaded on demand, so index.ts does not export
+ * it.
+ *
+ * Captions are in the nara's voice: lower case, short and deadpan. Each language has its own jokes
+ * rather than translations.
  */
 import type { Occasion, Place } from "../../nara/services/dreams/places.ts";
 
+/**
+ * The texts for one place, the setting of a dream's picture. Companions are other naras that appear
+ * in the dream.
+ */
 export interface PlaceTexts {
-  /** Also the alternative text of the picture. */
+  /** The title, which is also the picture's alt text. */
   readonly title: string;
-  /** They name nobody, and fit the picture with and without companions. */
+  /**
+   * Captions that name no companion. They must suit the picture both with and without companions.
+   */
   readonly alone: readonly [string, string];
-  /** They name the first companion, whose gender is unknown. */
+  /** Captions that name the first companion. They must not assume the companion's gender. */
   readonly together: readonly [(name: string) => string, (name: string) => string];
 }
 
@@ -220,7 +229,7 @@ export const places: Readonly<Record<Place, PlaceTexts>> = {
   },
 };
 
-/** What an empty slot of the album says. */
+/** The hint in an empty album slot, which says on what occasion the missing dream occurs. */
 export const hints: Readonly<Record<Occasion, string>> = {
   game: "after a game",
   postcard: "after a postcard",
@@ -240,7 +249,7 @@ export const labels = {
   lastNight: "Last night's dream",
   napDream: "A daydream",
   newPlace: (count: number, total: number) => `New place, ${count} of ${total}`,
-  /** @param hour 0–23 */
+  /** Returns the greeting for a local hour from 0 to 23. */
   greeting: (hour: number): string =>
     hour < 12 ? "Good morning" : hour < 18 ? "Good afternoon" : "Good evening",
   wakeUp: "Wake up",

@@ -1,11 +1,13 @@
-/** Naras on other websites. */
+/** Texts for embeds, which show naras on other websites. */
 
-/** Frames on other websites. `/embed.js` contains these texts in all languages, so they must stay few. */
+/**
+ * Texts of the loader script. Keep them few, because `/embed.js` bundles them in every language.
+ */
 export const embed = {
   villageTitle: "This site's readers, as naras",
 };
 
-/** The frame and the picture of one nara. */
+/** Texts for the iframe and the static picture that show a single nara. */
 export const frame = {
   notMet: "No one here has met this nara yet.",
   noConnection: "No connection.",
@@ -13,7 +15,7 @@ export const frame = {
   visit: "Visit",
   touch: (name: string) => `Pat ${name}`,
   unnamedTarget: "my friend",
-  /** What it says when a reader touches it in its sleep, by its temper. */
+  /** What a sleeping nara says when a visitor pats it, by temperament. */
   stirring: {
     calm: ["mm. five more years.", "i was a hill just now.", "stay. it's warm here."],
     shy: ["…is someone there?", "i'm not here. i'm a pillow.", "oh. that was nice."],
@@ -26,18 +28,23 @@ export const frame = {
     proud: ["a little to the left.", "i'll allow it."],
     lively: ["again! again!", "a reader! for me!"],
   },
-  /** A nara that nobody has met is shown as an egg. */
+  /**
+   * What the egg says when a visitor pats it. The egg is the placeholder for a nara that the server
+   * has never seen.
+   */
   egg: ["knock knock?", "not yet.", "who's out there?"],
 };
 
-/** The readers of a website as naras. */
+/**
+ * Texts for a website village, in which each current visitor of a website appears as a guest nara.
+ */
 export const village = {
   starting: "Looking for other readers…",
-  readersHere: (count: number) => (count === 1 ? "1 reader here" : `${count} readers here`),
+  guestsHere: (count: number) => (count === 1 ? "1 reader here" : `${count} readers here`),
   you: "You",
   yourNaraNamed: (name: string) => `${name}, your nara`,
   nobodyMet: "Seeing who's around…",
-  /** Two or more naras do the same. They can be readers or residents. */
+  /** Summaries for two or more naras, guests or residents, that do the same thing at once. */
   crowds: {
     greet: (count: number) => `${count} naras come over to say hi`,
     arrive: (count: number) => `${count} naras turn up`,
@@ -45,7 +52,7 @@ export const village = {
   },
   chooseNara: "Pick a nara to wave, tease or play",
   residentChosen: (name: string) => `${name} lives here. Wave, tease or play`,
-  readerChosen: (name: string) => `${name} is reading too. Wave, tease or play`,
+  guestChosen: (name: string) => `${name} is reading too. Wave, tease or play`,
   waitingFor: (name: string) => `Waiting for ${name}…`,
   othersHidden: (name: string) => `Others are hidden. You're ${name}`,
   showOthers: "Show others",
@@ -66,18 +73,14 @@ export const village = {
   bringOwn: "Bring my own nara",
   continueInWindow: (name: string) => `Continue in the new window. ${name} will wait here.`,
   guestMoved: (name: string) => `${name} has moved to its own page, so you have a new nara here.`,
-  meetReaders: <Part>(website: Part) => ["Meet the readers of ", website, "?"],
+  meetGuests: <Part>(website: Part) => ["Meet the readers of ", website, "?"],
   meetExplanation: <Part>(name: Part) => [
     name,
     " will leave the village for a while to join whoever's reading. Its memories will be here when it's back.",
   ],
   meetWarning: "The site and its readers will see its name, so they could recognise it elsewhere.",
   goThere: "Let's go",
-  amongReaders: <Part>(name: Part, website: Part) => [
-    name,
-    " is visiting the readers of ",
-    website,
-  ],
+  amongGuests: <Part>(name: Part, website: Part) => [name, " is visiting the readers of ", website],
   keepPageOpen: "Keep this page open while you read. Close it, and your nara comes home.",
   goHome: "Go home",
 };

@@ -1,4 +1,4 @@
-/** A change of the server's domain. These texts are loaded on demand. */
+/** Texts for moving a nara to the server's new domain. This module is loaded on demand. */
 export const handover = {
   title: "We've moved",
   moving: (host: string) => `Taking you to ${host}…`,

@@ -1,9 +1,9 @@
-/** Home: the birth, the diary, notices, and the offer to install. */
+/** Texts for the Home page: a nara's birth, the diary, notices, and the install prompt. */
 
 import { common, dates } from "./common.ts";
 import { timeline } from "./nara.ts";
 
-/** The two colours of my nara. */
+/** Names and explains the two colours of the user's nara. */
 export const aura = {
   title: "Aura",
   hues: {
@@ -30,7 +30,7 @@ export const aura = {
     `The longer a nara is awake, the more its colours pick up a tint: warm like a street lamp, or cool like the moon. Yours has been up for ${age}.`,
 };
 
-/** The animation of a nara's birth, and the question that follows it. */
+/** The animation of a nara's birth, and the nickname prompt that follows it. */
 export const birth = {
   steps: {
     stirring: "somewhere, a nara is being born…",
@@ -39,7 +39,7 @@ export const birth = {
     "in-character": "it already knows what it likes",
   },
   skip: "Skip the animation",
-  nameQuestion: {
+  namePrompt: {
     question: "What should the neighbours call you?",
     placeholder: "Your name",
     done: "Done",
@@ -49,7 +49,7 @@ export const birth = {
 
 const neighbours = (count: number): string => `${common.countInWords(count)} neighbours`;
 
-/** The diary. Each line fits into one row on a phone. */
+/** The diary, a list of recent activity. Each line must fit into one row on a phone. */
 export const diary = {
   title: "Diary",
   latest: "Latest events",
@@ -57,7 +57,10 @@ export const diary = {
   yesterday: "Yesterday",
   earlierDay: dates.dateWithWeekday,
   now: "now",
-  /** Below the time of what happened during an absence. */
+  /**
+   * Marks an entry that happened while the user was away. `hidden` wraps text that only screen
+   * readers announce.
+   */
   missed: <Part>(hidden: (words: string) => Part) => ["new", hidden(", while you were away")],
   start: (name: string) => ({ text: `${name} wakes up`, detail: "and sees who's about" }),
   presence: {
@@ -82,7 +85,7 @@ export const diary = {
     wave: (name: string) => `you wave at ${name}`,
     stamp: (name: string) => `you answer ${name}'s postcard`,
   },
-  /** The target is null for my nara. */
+  /** Interactions that another nara started. `target` is null if the target is the user's nara. */
   byOther: {
     tease: (name: string, target: string | null) => `${name} teases ${target ?? "you"}`,
     wave: (name: string, target: string | null) => `${name} waves at ${target ?? "you"}`,
@@ -90,12 +93,15 @@ export const diary = {
       `${name} answers ${target === null ? "your" : `${target}'s`} postcard`,
   },
   quoted: (words: string) => `“${words}”`,
-  /** The nara of a person has teased by itself. */
+  /** Marks a tease that another user's nara sent autonomously. */
   ownIdea: (joke: string) => `unprompted: ${joke}`,
   postcardHome: "your postcard is back",
   postcardPassedOn: (name: string) => `a postcard passed on by ${name}`,
   postcardFrom: (name: string) => `a postcard from ${name}`,
-  /** A game of the album reads like one that the nara remembers. */
+  /**
+   * Reuses the timeline's wording, so that a game reads the same whether it comes from the album or
+   * from the timeline.
+   */
   game: timeline.game,
   gameWith: (name: string) => `a game with ${name}`,
 };
@@ -104,7 +110,7 @@ const { duration } = common;
 
 /** Notices about the connection, the clock, a replaced nara, and a new version. */
 export const notices = {
-  notUpToDate: (why: string) => `This page may be out of date. ${why}`,
+  notUpToDate: (reason: string) => `This page may be out of date. ${reason}`,
   switchedOff: "Your nara is offline.",
   noConnection: "No connection.",
   refused: (untranslatedDetail: string) =>
@@ -117,7 +123,7 @@ export const notices = {
     `Offline for ${duration(offlineMs)}. Retrying in ${duration(waitMs)}.`,
   nextTryNow: (offlineMs: number) => `Offline for ${duration(offlineMs)}. Retrying now…`,
   checkConnection: "Connection details",
-  /** @param skewMs negative if the clock of this device is behind */
+  /** Warns about clock skew. `skewMs` is negative if this device's clock is behind. */
   wrongClock: (skewMs: number) =>
     `Your device's clock is ${duration(Math.abs(skewMs))} ${skewMs > 0 ? "fast" : "slow"}. Set it to the right time so your messages get through.`,
   replaced: <Part>(present: Part, former: Part) => [
@@ -130,7 +136,7 @@ export const notices = {
   dismiss: "Dismiss",
 };
 
-/** How the page is installed as an app. */
+/** The prompt to install the page as an app. */
 export const install = {
   offer: "Add your nara to your home screen?",
   install: "Install",
@@ -140,7 +146,7 @@ export const install = {
     "To install, tap Share, then “Add to Home Screen”. If the app asks for a code, get one here in Me › Settings › Add a device.",
 };
 
-/** The notice that says why the nara is not stored. */
+/** Notices that explain why the browser cannot store the nara. */
 export const storage = {
   denied:
     "Your browser is blocking storage, so your nara will be gone when you close this page. To keep it, save a backup, allow cookies for this site, then restore the backup.",

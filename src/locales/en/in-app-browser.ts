@@ -1,4 +1,7 @@
-/** Shown inside another app's built-in browser. It is loaded on demand, so it is not in the catalogue. */
+/**
+ * Texts shown in another app's built-in browser. This module is loaded on demand, so index.ts does
+ * not export it.
+ */
 export const inAppBrowser = {
   title: "Open this in your browser",
   reason:

@@ -1,7 +1,13 @@
-/** What a nara and its host say. The worker, the server and the library contain only this file. */
+/**
+ * Texts that the nara and its host produce: event descriptions and error messages. This is the only
+ * file of the catalogue that the worker, the server and the library bundle.
+ */
 import type { Hand } from "../../nara/events/gestures.ts";
 
-/** The name of each kind of event for people. Only the page uses them, so they are not in the worker. */
+/**
+ * The display name of each event kind. Only the page uses these names, so the worker's bundle omits
+ * them.
+ */
 export const kindNames = {
   chau: "Goodbyes",
   checkpoint: "Checkpoints",
@@ -12,9 +18,9 @@ export const kindNames = {
   social: "Social",
 };
 
-/** What the events say. Each kind of event chooses its text in `describe`. */
+/** Descriptions of events. Each event kind selects its text in its `describe` function. */
 export const events = {
-  /** What a nara itself says with these events. */
+  /** The words that a nara speaks when it sends these events. */
   said: { "hey-there": "hey there", chau: "chau" },
   heyThere: (name: string) => ({ text: `${name} says hey there`, detail: "one more chair" }),
   chau: (name: string) => ({
@@ -40,7 +46,7 @@ export const events = {
     MISSING: (name: string) => ({ text: `${name} has gone quiet`, detail: "not a peep" }),
   },
   stillHere: (name: string) => ({ text: `${name} is still here`, detail: "a light in the window" }),
-  /** @param distance from 0 for the nearest to 4 */
+  /** Describes a ping. `distance` is a latency class from 0 (nearest) to 4 (farthest). */
   ping: (actor: string, target: string, ms: string, distance: number) => ({
     text: `${actor} pinged ${target}`,
     detail: `${ms} ms, ${distances[distance]}`,
@@ -49,14 +55,15 @@ export const events = {
     text: `${actor} came across ${target}`,
     detail: channels.get(via) ?? `via ${via}`,
   }),
-  /** By the action of a social event. */
+  /** Descriptions of social events, keyed by action. */
   social: {
     tease: (actor: string, target: string) => `${actor} teases ${target}`,
     wave: (actor: string, target: string) => `${actor} waves at ${target}`,
     stamp: (actor: string, target: string) => `${actor} answers ${target}'s postcard`,
     online: (_: string, target: string) => `${target} is here`,
     offline: (_: string, target: string) => `${target} has left`,
-    // The reporter may not have verified the author, so these name the target only as the destination.
+    // These texts name the target as the postcard's destination, not as its author, because the
+    // reporting nara may not have verified the author.
     "journey-pass": (actor: string, target: string) =>
       `${actor} passed on a postcard for ${target}`,
     "journey-complete": (_: string, target: string) => `a postcard came home to ${target}`,
@@ -90,7 +97,10 @@ function ordinal(count: bigint): string {
 
 type Four = readonly [string, string, string, string];
 
-/** By the reason of a tease. `{}` stands for the name of the teased nara. */
+/**
+ * Jokes for teases, keyed by the reason for the tease. `{}` is a placeholder for the name of the
+ * teased nara.
+ */
 export const quips = {
   "high-restarts": [
     "{} turns itself off and on again like a lighthouse",
@@ -124,10 +134,10 @@ export const quips = {
   ],
 } satisfies Readonly<Record<string, Four>>;
 
-/** @param founder "" if this nara has started the style */
+/** Names a trend after its founder. `founder` is "" if the user's nara started the trend. */
 const styleOf = (founder: string): string => (founder ? `${founder}'s style` : "your own style");
 
-/** Lines of the timeline that are not events. */
+/** Timeline entries that do not correspond to an event in the ledger. */
 export const timeline = {
   plazaOpen: { text: "you step onto the plaza", detail: "" },
   plazaLost: { text: "the plaza is out of reach", detail: "" },
@@ -153,7 +163,7 @@ export const timeline = {
       detail: "fun while it lasted",
     }),
   },
-  /** @param theirs undefined if it was not shown */
+  /** Describes a game. `theirs` is undefined if the opponent never revealed its hand. */
   game: (name: string, mine: Hand, theirs: Hand | undefined, outcome: keyof typeof ends) => ({
     text: `your nara and ${name} played rock-paper-scissors`,
     detail: `${mine} against ${theirs ?? "nothing"}: ${ends[outcome]}`,
@@ -162,8 +172,8 @@ export const timeline = {
 
 const ends = { won: "a win", lost: "a loss", drawn: "a draw", forfeited: "it gave up" };
 
-/** Why a nara does not do what its owner wants. */
-export const refusals = {
+/** Errors that a nara returns when it rejects a user's command. */
+export const commandErrors = {
   readOnly: "Your nara is in read-only mode. Turn it off in Me › Under the hood › Connection.",
   notConnected: "Your nara is offline. Try again in a minute.",
   saidSame: "You've just said that. Try again later.",
@@ -175,11 +185,11 @@ export const refusals = {
     `You've just teased ${name}. Try again in ${minutes} min.`,
   tooManyTeases: "Too many teases. Try again in a minute.",
   tooManyWaves: "Too many waves. Try again in a minute.",
-  nobodyKeepsNote: "Your note isn't safe yet. Keep this page open until a neighbour has a copy.",
+  noteNotReplicated: "Your note isn't safe yet. Keep this page open until a neighbour has a copy.",
 
   emptyPostcard: "Your postcard is empty. Write a message first.",
-  longPostcard: (most: number, over: number) =>
-    `A postcard fits ${most} characters. Shorten yours by ${over}.`,
+  longPostcard: (max: number, over: number) =>
+    `A postcard fits ${max} characters. Shorten yours by ${over}.`,
   noWayHome: "Postcards can't get back to you right now. Try again in a minute.",
   noCarrier: "No one can carry a postcard right now. Try again in a minute.",
   notTaken: "No one took your postcard. Try again in a minute.",
@@ -201,7 +211,7 @@ export const refusals = {
   hasCheckpoint: "Your nara already has a recent checkpoint. Try again in ten minutes.",
   tooFewOnline: (needed: number, online: number) =>
     `A vote needs ${needed} neighbours online (currently ${online}). Try again later.`,
-  // These follow "Checkpoint failed:".
+  // The following errors complete the sentence "Checkpoint failed: …".
   voteCutOff: "the plaza connection dropped during the vote",
   noVotes: "no trusted neighbour voted. They may not know your nara yet",
   tooFewVotes: (votes: number, needed: number) =>
@@ -211,13 +221,12 @@ export const refusals = {
   invalidResult: "the agreed result is invalid",
 };
 
-/** Why a nara does not do something with a friend. */
+/** Errors of the commands for friends, invitations, letters and abuse reports. */
 export const friends = {
   noFriend: "You're not friends yet. Send an invitation first.",
-  tooManyFriends: (most: number) =>
-    `You've reached the limit of ${most} friends. Remove one first.`,
-  tooManyInvitations: (most: number) => `You have ${most} pending invitations. Withdraw one first.`,
-  tooManyBlocked: (most: number) => `You've blocked ${most} naras. Unblock one first.`,
+  tooManyFriends: (max: number) => `You've reached the limit of ${max} friends. Remove one first.`,
+  tooManyInvitations: (max: number) => `You have ${max} pending invitations. Withdraw one first.`,
+  tooManyBlocked: (max: number) => `You've blocked ${max} naras. Unblock one first.`,
   isBlocked: "You've blocked this nara. Unblock them first.",
   reportErrors: {
     unavailable: "Can't reach the server, so your report wasn't sent. Try again in a moment.",
@@ -231,7 +240,7 @@ export const friends = {
     "This invitation has expired or was withdrawn, or the link is incomplete. Ask your friend for a new one.",
   requestsAreOff:
     "Friend requests are turned off on this server. Share an invitation link instead.",
-  noPerson: (name: string) =>
+  notAUser: (name: string) =>
     `${name} lives on a server and can't take friend requests. If you know its owner, send them an invitation.`,
   damagedInvitation: "This invitation is incomplete. Ask your friend to send the whole link again.",
   ownInvitation: "This is your own invitation. Send it to a friend.",
@@ -242,8 +251,8 @@ export const friends = {
   expiredInvitation: "This invitation has expired. Ask your friend for a new one.",
   withdrawnInvitation: "This invitation was withdrawn. Ask your friend for a new one.",
   emptyLetter: "Your letter is empty. Write something first.",
-  longLetter: (most: number, over: number) =>
-    `A letter fits ${most} characters. Shorten yours by ${over}.`,
+  longLetter: (max: number, over: number) =>
+    `A letter fits ${max} characters. Shorten yours by ${over}.`,
   stillOnItsWay: "Your last one is still on its way. Try again once it's delivered.",
   theirTurn: "It's your friend's turn.",
   serverFull: "The server can't take new friendships right now. Try again tomorrow.",
@@ -260,7 +269,7 @@ export const userData = {
   foreignBackup: "This backup belongs to a different nara. Try another one.",
 };
 
-/** Why the host of a nara does not carry out a command of a page. */
+/** Errors that the host, the worker that runs the nara, returns for a page's commands. */
 export const host = {
   error: "Something went wrong. Try again, or check the browser console for details.",
   invalidInput: "That's invalid or too large. Change it and try again.",
@@ -283,8 +292,8 @@ export const host = {
   hiddenName: (name: string) =>
     `Websites only show naras with generated names, so no one would see ${name}.`,
   tooLate: "That nara has already been deleted. If you have a backup, restore it instead.",
-  tooManyReplaced: (most: number) =>
-    `You've already replaced ${most} naras in the past day. Bring one back, or try again later.`,
+  tooManyReplaced: (max: number) =>
+    `You've already replaced ${max} naras in the past day. Bring one back, or try again later.`,
   signOutOffline:
     "You need to be online to sign out. Try again later, or clear this site's data and cookies in your browser.",
   eraseOffline: "Can't reach the server. Check your connection and try again.",
@@ -300,8 +309,8 @@ export const host = {
   cannotRead: "Can't read this browser's storage. Reload the page.",
   notASoul: "The saved data isn't a valid nara.",
   importStopped: "The import didn't finish. Try again.",
-  outboxFull: (most: number) =>
-    `You already have ${most} postcards out. Wait for one to come back, or delete one.`,
+  outboxFull: (max: number) =>
+    `You already have ${max} postcards out. Wait for one to come back, or delete one.`,
 
   badAddress: "That isn't a valid plaza URL. Enter one like wss://plaza.example:9001/mqtt.",
   hashInAddress: (address: string) =>
@@ -310,15 +319,18 @@ export const host = {
     `This page uses https, so the address "${address}" must start with wss://.`,
 };
 
-/** Why a nara is not connected to the plaza or to the mesh. Only the inspector and logs show these. */
+/**
+ * Reasons why a nara is not connected to the plaza or the mesh. They may be technical, because they
+ * appear only in the inspector ("Under the hood") and in logs.
+ */
 export const unreachable = {
   offPlaza: "the plaza is turned off",
-  /** @param code CONNACK return code of MQTT 3.1.1 (§3.2.2.3) */
+  /** Describes a CONNACK return code (MQTT 3.1.1 §3.2.2.3). */
   refused: (code: number): string =>
     connackReasons[code] ?? `the plaza refused the connection (code ${code})`,
   noBroker: (untranslatedDetail: string): string =>
     untranslatedDetail === "" ? connackReasons[3] : `${connackReasons[3]}: ${untranslatedDetail}`,
-  nobodyAnswers: (address: string) => `no response from ${address}`,
+  noResponse: (address: string) => `no response from ${address}`,
   timeout: (address: string) => `timed out connecting to ${address}`,
   silentPlaza: "the plaza stopped responding",
   goingAway: "the plaza's server is shutting down",

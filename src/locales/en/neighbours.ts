@@ -1,13 +1,13 @@
-/** The neighbours, the page of one nara, games, clout, invitations and friendship. */
+/** Texts for the list of neighbours, a nara's profile, games, clout, invitations and friendship. */
 
 import type { Hand } from "../../nara/events/gestures.ts";
-import type { CharacterId } from "../../nara/identity/looks.ts";
+import type { CharacterId } from "../../nara/identity/appearance.ts";
 import type { Personality, Score } from "../../nara/view/view.ts";
 import { common } from "./common.ts";
 
 const { ordinal } = common;
 
-/** The page with all neighbours. */
+/** The page that lists all neighbours. */
 export const neighbours = {
   title: "Neighbours",
   areOnline: (online: number, all: number) => `${online} of ${all} awake`,
@@ -41,13 +41,13 @@ const times = (count: number): string =>
 
 const oneOrNumber = (count: number): string => (count === 1 ? "one" : String(count));
 
-/** The sheet about one neighbour. */
+/** The profile of one nara. */
 export const profile = {
   whatIsThis: <Part>(homeLink: (words: string) => Part) => [
     "A nara is a little creature that lives in a web page and makes friends. Now you've got one too. ",
     homeLink("Meet your nara"),
   ],
-  /** "It's stubborn, shy and calm." */
+  /** Describes a personality: "It's stubborn, shy and calm." */
   character: (personality: Personality) => {
     const [first, second, third] = common.character(personality);
     return `It's ${first}, ${second} and ${third}.`;
@@ -84,7 +84,10 @@ export const profile = {
   lastVisit: (ago: string) => `Seen on your last visit, ${ago}.`,
 };
 
-/** How a nara lives. */
+/**
+ * The profile section about a nara's social life: its most frequent teasing partners, and its clout
+ * rank.
+ */
 export const life = {
   title: "Word on the hill",
   teasesMost: <Part>(friend: Part) => ["Loves to tease ", friend, "."],
@@ -96,8 +99,8 @@ export const life = {
   ],
 };
 
-/** How a tease or a wave reached the neighbour. */
-export const deedResults = {
+/** Confirmations of a tease or a wave. The wording reflects how the message was delivered. */
+export const interactionResults = {
   whispered: (words: string, name: string) => `“${words}”, you whisper to ${name}.`,
   notRemembered: (words: string, name: string) =>
     `“${words}”, you whisper to ${name}. In one ear and out the other.`,
@@ -108,7 +111,7 @@ export const deedResults = {
   waveOnItsWay: (name: string) => `You wave. ${name} will see it soon.`,
 };
 
-/** What a hand does to the hand that it beats. */
+/** The verb for each winning hand, as in "rock blunts scissors". */
 const beats = { rock: "blunts", paper: "wraps", scissors: "cut" };
 
 /** Rock-paper-scissors. */
@@ -125,7 +128,10 @@ export const games = {
     `${name}'s ${theirs} ${beats[theirs]} your ${mine}.`,
   drawn: (both: Hand) => `You both chose ${both}.`,
   forfeited: (name: string) => `${name} never showed its hand, so you win.`,
-  /** Follows the result of a game with a neighbour's nara. */
+  /**
+   * A neighbour's reaction, which is shown after the result of a game. The key is the user's
+   * result.
+   */
   reactions: {
     won: "It wants a rematch.",
     lost: "It's so proud. Let it have this one.",
@@ -145,10 +151,13 @@ export const games = {
   },
 };
 
-/** The ladder of clout. */
+/** The clout ranking. */
 export const clout = {
   title: "Clout",
-  /** After the points, as in "+2 for a postcard". At most 18 characters. */
+  /**
+   * The cause of a clout change, shown after the points, as in "+2 for a postcard". Each text may
+   * have at most 18 characters.
+   */
   causes: {
     postcard: "for a postcard",
     tease: "for a tease",
@@ -174,7 +183,7 @@ export const clout = {
   guess: "(a guess)",
 };
 
-/** How two people become friends. */
+/** Creating, sharing and accepting friend invitations. */
 export const inviting = {
   invite: "Invite a friend",
   introduction:
@@ -209,14 +218,14 @@ export const inviting = {
   decline: "Decline",
 };
 
-/** What friends do, and what they have done. */
+/** The actions, history and mail errors of a friendship. */
 export const friendship = {
   friends: { title: "Friends", help: "You can write to them even while they're asleep." },
   isFriend: "Your friend.",
   isInvited: "Your friend, though they haven't heard yet that you accepted.",
-  ask: "Ask to be friends",
-  asked: "Request sent.",
-  askedWhileAway: (name: string) => `Request sent. It'll be waiting when ${name}'s back.`,
+  sendRequest: "Ask to be friends",
+  requestSent: "Request sent.",
+  requestSentWhileAway: (name: string) => `Request sent. It'll be waiting when ${name}'s back.`,
   withdrawRequest: "Cancel request",
   pat: "Pat",
   patted: (name: string) => `${name} will find out that someone stopped by.`,
@@ -230,7 +239,7 @@ export const friendship = {
     tease: (mine: number, theirs: number) => `Teases: ${mine} sent, ${theirs} received.`,
   },
   score: ({ won, lost, drawn }: Score) => `Games: ${won} won, ${lost} lost, ${drawn} drawn.`,
-  troubles: {
+  mailErrors: {
     serverFull: (name: string) =>
       `The server is full, so mail from ${name} may not reach you yet. Your nara will keep trying.`,
     none: (name: string) => `On this site, mail only reaches ${name} while you're both online.`,
@@ -241,7 +250,7 @@ export const friendship = {
     full: (name: string) => `${name}'s mailbox is full. Your mail will be sent when there's room.`,
     erased: (name: string) =>
       `${name} has been deleted and can't receive mail any more. You can still read your letters.`,
-    refused: (name: string) =>
+    rejected: (name: string) =>
       `${name} isn't accepting your mail. They may have blocked you, or removed you as a friend.`,
   },
   relations: { blocked: "Blocked", deleted: "Deleted" },
@@ -256,7 +265,7 @@ export const friendship = {
   removed: "You're no longer friends.",
 };
 
-/** Blocking, reporting, and the operator. */
+/** Blocking a nara, reporting abuse, and contacting the server's operator. */
 export const moderation = {
   blockOrReport: "Block or report",
   blockHelp:
@@ -287,8 +296,8 @@ export const moderation = {
   terms: "Terms of use",
 };
 
-/** Pats that my nara gets on its profile and on other websites. */
-export const readerPats = {
+/** The count of pats, the taps that visitors give the user's nara on its profile or in an embed. */
+export const visitorPats = {
   none: "Visitors can pat your nara, even while it's asleep. You'll see the count here.",
   total: (count: number) =>
     `Visitors have patted your nara ${count === 1 ? "once" : `${count} times`}.`,

@@ -1,4 +1,7 @@
-/** Notifications. The service worker contains this file in all languages. */
+/**
+ * Texts for push notifications and their settings. The service worker bundles this file in every
+ * language.
+ */
 
 export const notifications = {
   offer: "Want to know when a friend writes?",

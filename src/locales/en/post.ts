@@ -1,22 +1,22 @@
-/** Postcards, the album, letters, and what friends and readers have done. */
+/** Texts for postcards, the album, letters, and diary entries about friends and visitors. */
 
 import type { MailState } from "../../nara/view/view.ts";
 import { common, dates } from "./common.ts";
 
-/** Postcards of my nara and of others. */
+/** Sending, tracking and reading postcards. */
 export const postcards = {
   title: "Postcards",
   introduction:
     "Send a postcard round the village. It comes back with a stamp from every nara it meets.",
   message: "Message",
   messagePlaceholder: "Greetings from…",
-  /** Two lines. The name of my nara is the third one. */
+  /** The first two lines of a postcard's address. The third line is the name of the user's nara. */
   address: ["Once round the village", "and back to"],
   everybodyReads: "Postcards are public: anyone can read them.",
   emptyMessage: "Write a message first.",
   tooLong: (over: number) =>
     `Your message is ${over === 1 ? "1 character" : `${over} characters`} too long.`,
-  /** Screen readers say it instead of the slash in "12/280". */
+  /** What screen readers announce instead of the slash in the character count, such as "12/280". */
   lengthSlash: " of ",
   send: "Send",
   sending: "Sending…",
@@ -34,14 +34,17 @@ export const postcards = {
   returnedTitle: "Back home",
   watchJourney: "Watch your latest postcard's journey",
   returnedList: "Returned postcards, newest first",
-  /** "4 stops in 12 s". @param tookMs undefined if it is unknown */
+  /**
+   * Summarises a postcard's journey: "4 stops in 12 s". `tookMs` is undefined if the duration is
+   * unknown.
+   */
   journey: (hops: number, tookMs: number | undefined) => {
     const count = hops === 1 ? "1 stop" : `${hops} stops`;
     if (tookMs === undefined) return count;
     return `${count} in ${tookMs < 1000 ? "less than 1 s" : common.duration(tookMs)}`;
   },
   returned: (journey: string, ago: string) => `${journey}, came back ${ago}`,
-  answersAfter: "Replies:",
+  repliesLabel: "Replies:",
   stamp: "Stamp",
   signed: "signed",
   carriedTitle: "Passing through",
@@ -53,19 +56,19 @@ export const postcards = {
   ],
   folded: "A postcard from a stranger",
   unfold: "Show message",
-  answeredWith: <Part>(stamp: Part) => ["You replied with ", stamp],
-  answerWithStamp: "Reply with a stamp",
+  repliedWith: <Part>(stamp: Part) => ["You replied with ", stamp],
+  replyWithStamp: "Reply with a stamp",
   sheetTitle: "Postcard",
   notFound: "This postcard isn't in your album. Only its sender can see it.",
   cannotReturn: "Postcards can't find their way back to you right now.",
-  keptInAlbum: <Part>(albumLink: (words: string) => Part) => [
+  savedInAlbum: <Part>(albumLink: (words: string) => Part) => [
     "Every postcard that comes back goes in your ",
     albumLink("album"),
     ".",
   ],
 };
 
-/** The album and its souvenirs. */
+/** The album and its items. */
 export const album = {
   title: "Album",
   collected: (count: number, total: number) => `${count} of ${total}`,
@@ -85,20 +88,20 @@ export const album = {
   stampGiven: (stamp: string) => `You replied with ${stamp}`,
   stampReceived: (name: string, stamp: string) => `${name} replied to your postcard with ${stamp}`,
   gameTitle: (name: string) => `Game with ${name}`,
-  /** For people who cannot see the picture. */
+  /** Returns the alt text for the picture of an album item. */
   description: (text: string, names: readonly string[]) =>
     `${text} Postmarked by ${common.listNames(names)}.`,
   certificateTitle: (signers: number) => `Certificate, signed by ${common.count(signers)} naras`,
   certificateText: (awakeMs: number) => `The neighbours agree: awake for ${common.age(awakeMs)}.`,
 };
 
-/** The state of a letter that the user has written. */
+/** The delivery state of an outgoing letter. */
 type DeliveryState = Exclude<MailState, "unread" | "read"> | "offline" | "waiting";
 
 const pastDay = (atMs: number, daysAgo: number): string =>
   daysAgo < 7 ? dates.longWeekday(atMs) : dates.date(atMs);
 
-/** The conversation with a friend, the inbox in Post, and the card on Home. */
+/** Letters, as shown in a conversation, in the inbox, and on the Home page. */
 export const letters = {
   title: "Letters",
   noFriends: "Write to a friend, even while they're away. Only the two of you can read it.",
@@ -142,7 +145,7 @@ export const letters = {
   } as Readonly<Record<DeliveryState, (name: string) => string>>,
 };
 
-/** Rows of the diary about friends and readers. */
+/** Diary entries about friends, and about pats from visitors. */
 export const friendNews = {
   accepted: (name: string) => ({ text: `${name} said yes`, detail: "you're friends now" }),
   letter: (name: string) => `${name} wrote to you`,

@@ -1,11 +1,17 @@
 /**
- * The residents' jokes and postcards. The page loads this file on demand. The server sends the
- * English postcards, and the page finds their translation by position (src/ui/base/spoken-lines.ts).
+ * The residents' jokes and postcards. The page loads this module on demand.
+ *
+ * The server always sends the English postcards, and the page looks up the translation by its index
+ * (src/ui/base/spoken-lines.ts). Every language must therefore list the postcards in the same
+ * order.
  */
 import type { TeaseTopic } from "../../nara/events/social.ts";
-import type { CharacterId } from "../../nara/identity/looks.ts";
+import type { CharacterId } from "../../nara/identity/appearance.ts";
 
-/** At most twelve words. None is about being away. */
+/**
+ * Jokes, keyed by the topic of a tease. A joke has at most twelve words, and is never about the
+ * user's absence.
+ */
 export const jokes: Readonly<Record<TeaseTopic, string>> = {
   // Pim collects stones.
   garden: "you've been watering that stone for a week. thank you",
@@ -72,11 +78,11 @@ export const jokes: Readonly<Record<TeaseTopic, string>> = {
   corners: "no, nobody has handed in your corners",
 };
 
-/** `{}` stands for the user's name. */
+/** The postcards that one resident sends. `{}` is a placeholder for the user's name. */
 export interface CharacterPostcards {
   readonly welcome: readonly string[];
   readonly welcomeBack: readonly string[];
-  /** To everybody, in this order. */
+  /** Postcards that address no particular user. They are sent in this order. */
   readonly news: readonly string[];
 }
 

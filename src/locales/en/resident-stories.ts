@@ -1,5 +1,8 @@
-/** The residents' stories and presents, and the texts around them. The page loads this file on demand. */
-import type { CharacterId } from "../../nara/identity/looks.ts";
+/**
+ * The residents' stories and presents, and the labels of the views that show them. The page loads
+ * this module on demand.
+ */
+import type { CharacterId } from "../../nara/identity/appearance.ts";
 
 export const presents = {
   title: "Presents",
@@ -25,10 +28,13 @@ export const acquaintance = {
   complete: (name: string) => `${name} has told you the whole story.`,
 };
 
-/** A present, and the part of the story that comes with it. `{}` stands for the user's name. */
+/**
+ * A present, and the chapter of a resident's story that comes with it. `{}` is a placeholder for
+ * the user's name.
+ */
 export interface Chapter {
   readonly present: string;
-  /** Describes the present while it is wrapped. */
+  /** A hint that is shown while the present is still wrapped. */
   readonly teaser: string;
   readonly note: string;
 }

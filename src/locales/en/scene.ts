@@ -1,8 +1,11 @@
-/** The scene on Home, and what naras say in it. */
+/**
+ * Texts for scenes, the short animations on the Home page that act out what naras do: their
+ * captions and speech bubbles.
+ */
 
 import { common } from "./common.ts";
 
-/** The name of a nara. Null for my own nara, which is "you". */
+/** The name of a nara, or null for the user's own nara, which the texts call "you". */
 export type Who = string | null;
 
 const { age, countInWords } = common;
@@ -12,11 +15,14 @@ const owned = (who: Who): string => (who === null ? "your" : `${who}'s`);
 const player = (isUser: boolean): string => (isUser ? "you" : "your nara");
 const neighbours = (count: number): string => `${countInWords(count)} neighbours`;
 
-/** What happens on the first screen, and what the naras say there. */
+/** The captions, buttons and speech bubbles of scenes. */
 export const scene = {
   introduction: "This is your nara. Give it a pat.",
   whatIsNara: "What's a nara?",
-  /** What the plant beside my nara does on the next day. Each fits into one line on a phone. */
+  /**
+   * Announces how the plant beside the user's nara will grow tomorrow, keyed by its current stage.
+   * Each text must fit into one line on a phone.
+   */
   tomorrow: {
     seed: "Your nara has a seed. It sprouts tomorrow.",
     sprout: "A sprout! It'll have leaves tomorrow.",
@@ -25,7 +31,7 @@ export const scene = {
   },
   offline: "Your nara is waiting at home.",
   noNews: "Looking for neighbours…",
-  /** What the person can do after a scene. */
+  /** Buttons with which the user can reply to a scene. */
   replies: {
     tease: "Tease back",
     wave: "Wave",
@@ -33,16 +39,16 @@ export const scene = {
     post: "Send a stamp",
     read: "Read",
   },
-  /** Below "Wave", if the person has teased that neighbour a moment ago. */
+  /** Shown below the "Wave" button while the cooldown for teasing that neighbour is running. */
   nextTease: (minutes: number) => `tease again in ${minutes} min`,
   replySent: "Sent",
-  /** After a sentence that is shown for the second time. */
+  /** Appended to a caption that is shown for the second time. */
   earlier: "a moment ago",
-  /** It fits into one line on a phone. */
+  /** This text must fit into one line on a phone. */
   trendExplanation: "That hat is a trend. Naras copy each other.",
   hill: "On the hill",
   onHill: (name: string) => `${name}, on the hill`,
-  /** At most ten words, in the present tense. */
+  /** The caption of each scene. A caption has at most ten words, and is in the present tense. */
   sentences: {
     howdy: (actor: Who) => `${says(actor, "say")} howdy`,
     arrival: (actor: Who) => `${says(actor, "drop")} in`,
@@ -50,7 +56,7 @@ export const scene = {
     restart: (actor: Who) => `${says(actor, "wake")} up from a nap`,
     missing: (actor: Who) => `no one's heard from ${named(actor)} in a while`,
     tease: (actor: Who, target: Who) => `${says(actor, "tease")} ${named(target)}`,
-    /** The nara of a person has teased by itself. */
+    /** Describes a tease that another user's nara sent autonomously. */
     ownIdea: (actor: string, target: Who) => `${actor} teases ${named(target)}, unprompted`,
     wave: (actor: Who, target: Who) => `${says(actor, "wave")} at ${named(target)}`,
     stamp: (actor: Who, target: Who) => `${says(actor, "answer")} ${owned(target)} postcard`,
@@ -67,7 +73,10 @@ export const scene = {
     "note-kept": (actor: Who, target: Who) => `${says(actor, "keep")} ${owned(target)} note safe`,
     checkpoint: (actor: Who, uptimeMs: number) =>
       `it's official: ${actor ?? "your nara"} has been awake for ${age(uptimeMs)}`,
-    /** `isUser`: the user has chosen the hand. */
+    /**
+     * Captions of a game. `isUser` is true if the user chose the hand, and false if the nara played
+     * autonomously.
+     */
     game: {
       begins: (other: string, isUser: boolean) =>
         `${player(isUser)} and ${other} play rock-paper-scissors…`,
@@ -83,9 +92,10 @@ export const scene = {
     letter: (actor: Who) => `${named(actor)} sends you a letter`,
     zine: (actor: Who) => `${named(actor)} brings you some gossip`,
   },
-  /** Two or more neighbours do the same. */
+  /** Captions for two or more neighbours that do the same thing at once. */
   crowds: {
-    // Others greet a moment later without a scene, so a number would be too low.
+    // Omit the count. It would be too low, because more neighbours greet shortly afterwards without
+    // getting a scene.
     greet: (_count: number): string => "the neighbours come to see you",
     arrive: (count: number) => `${neighbours(count)} drop in`,
     leave: (count: number) => `${neighbours(count)} head off to bed`,
@@ -93,8 +103,8 @@ export const scene = {
     stampPostcard: (count: number) => `${neighbours(count)} stamp a postcard`,
   },
   /**
-   * What naras say in scenes. A word or two show their character.
-   * A nara that has used up a list stays silent, because no line repeats within half an hour.
+   * Speech bubbles, mostly keyed by the speaker's temperament. No line is repeated within half an
+   * hour, so a nara stays silent once its list is exhausted.
    */
   spoken: {
     greeting: {
@@ -214,7 +224,7 @@ export const scene = {
       proud: ["you'll miss me", "no encores."],
       lively: ["chau! chau!", "race you to bed!"],
     },
-    /** Below the message of a postcard that my nara passes on. */
+    /** Shown below the message of a postcard that the user's nara forwards. */
     writtenBy: (writer: string) => `from ${writer}`,
     passedOnBy: (carrier: string) => `passed on by ${carrier}`,
     foldedPostcard: "Message hidden",
@@ -253,9 +263,12 @@ export const scene = {
   },
 };
 
-/** What a nara says when it teases. At most twelve words. */
+/** What a nara says when it teases. A joke has at most twelve words. */
 export const jokes = {
-  /** For teases without a topic. The nara chooses one by the id of the event (src/nara/events/gestures.ts). */
+  /**
+   * Jokes for teases without a topic. The event id determines which joke is shown
+   * (src/nara/events/gestures.ts).
+   */
   plain: [
     "i found your marbles. i'm keeping them",
     "just checking you still blush",
@@ -300,12 +313,12 @@ export const jokes = {
   ],
 };
 
-/** What my nara does when a person touches it. */
+/** How the user's nara reacts when the user pats, strokes, carries or throws it. */
 export const touch = {
-  /** @param answer one of those below */
-  withoutName: (answer: string) => `it ${answer}`,
-  withName: (name: string, answer: string) => `${name} ${answer}`,
-  /** By its character. */
+  /** Builds a sentence from one of the reactions below. */
+  withoutName: (reaction: string) => `it ${reaction}`,
+  withName: (name: string, reaction: string) => `${name} ${reaction}`,
+  /** Reactions to a pat, keyed by personality trait. */
   pat: {
     calm: ["hums, very low.", "leans into your hand.", "doesn't even blink."],
     restless: ["jumps, then glows.", "does a little twirl.", "fizzes like soda."],

@@ -1,9 +1,9 @@
-/** The page about my nara, its notebook, the help, and the everyday settings. */
+/** Texts for the Me page, the notebook, the help page and the settings. */
 
-/** The page about my nara. */
+/** The Me page, which shows the user's nara and links to the other pages. */
 export const me = {
   character: (traits: readonly string[], mood: string) => `${traits.join(", ")} · ${mood}`,
-  places: {
+  links: {
     nara: { label: "Profile", meaning: "How the neighbours see you" },
     album: { label: "Album", meaning: "Dreams, presents and postcards" },
     settings: { label: "Settings", meaning: "Name, language, backup" },
@@ -12,7 +12,7 @@ export const me = {
   },
 };
 
-/** The private note and the confidants that store it. */
+/** The notebook: the user's private note, and the confidants that store encrypted copies of it. */
 export const notebook = {
   title: "Notebook",
   open: "Open notebook",
@@ -28,25 +28,25 @@ export const notebook = {
     searching: "Asking the neighbours for your note…",
     noNote: "No saved note found.",
     onlyHere: "Saved on this device. The neighbours will get a copy when they're around.",
-    notKept:
+    notBackedUp:
       "Your note isn't backed up. Keep this page open until a neighbour has a copy, or you'll lose it.",
-    keptByFew: (count: number, wanted: number) =>
+    tooFewCopies: (count: number, wanted: number) =>
       `${count} of ${wanted} copies stored. Looking for more neighbours…`,
     safe: "Your note is safe with these neighbours.",
   },
   unsavedText: "Unsaved text from your notebook",
   draftWarning: "Your notebook has unsaved text. Copy it first so you don't lose it.",
   earlierFound: "Earlier note found",
-  earlierIsNotKept: "Saving will delete it, so use it or copy it first.",
+  earlierWillBeDeleted: "Saving will delete it, so use it or copy it first.",
   useEarlier: "Use this note",
-  friendsTitle: "Confidants",
-  keptForOthers: (owners: number) =>
+  confidantsTitle: "Confidants",
+  storedForOthers: (owners: number) =>
     owners === 0
       ? ""
       : `Your nara is looking after ${owners === 1 ? "a note" : `${owners} notes`} for others.`,
 };
 
-/** The help. It explains nara to somebody who has never heard of it. */
+/** The help page. It is written for users who have never heard of naras. */
 export const about = {
   whatItIs:
     "A nara is a little creature that lives in this page, and yours is one of a kind. It teases the neighbours, carries their postcards and remembers it all, hazily.",
@@ -76,14 +76,14 @@ export const about = {
     "This site doesn't use https, so it can't be installed as an app. Ask whoever runs it to turn https on.",
 };
 
-/** The page of settings. With its folds closed, it has at most 200 words. */
+/** The settings page. With its sections collapsed, it must show at most 200 words. */
 export const settings = {
   title: "Settings",
   nickname: "Your name",
   nicknameHint: "What the neighbours call you. Anyone can see it.",
   saved: "Saved.",
   notSaved: "Couldn't save this. It only applies until you close the page.",
-  manners: "Behaviour",
+  preferences: "Behaviour",
   teasesOthers: { label: "Tease the neighbours" },
   followsTrends: { label: "Follow trends" },
   quietHours: { label: "Quiet hours", meaning: "No teasing, new trends or notifications" },
@@ -96,13 +96,13 @@ export const settings = {
   "without-eyes": { label: "No eyes", meaning: "Like the very first naras" },
   sound: { label: "Sounds" },
   vibration: { label: "Vibration" },
-  keeping: "Backup and devices",
-  whyBackup: "Keep your backup private. Anyone who has it can use your nara.",
+  backupAndDevices: "Backup and devices",
+  backupWarning: "Keep your backup private. Anyone who has it can use your nara.",
   saveBackup: "Save a backup",
   startOver: "Start over",
 };
 
-/** The encrypted copy on the server. */
+/** Sync, which stores an encrypted copy of the user's data on the server. */
 export const sync = {
   title: "Sync",
   toggle: { label: "Back up and sync", meaning: "End-to-end encrypted" },
@@ -122,9 +122,9 @@ export const sync = {
   turnOff: "Turn off and delete",
 };
 
-/** A new name, and the way back to replaced naras. */
+/** Starting over under a new name, and restoring a nara that was replaced. */
 export const name = {
-  tooLong: (most: number) => `Use ${most} characters or fewer.`,
+  tooLong: (max: number) => `Use ${max} characters or fewer.`,
   badName: {
     empty: "Enter a name.",
     capitals: "Use lowercase letters, numbers and hyphens.",
@@ -172,7 +172,7 @@ export const backup = {
   confirm: (name: string) => `Restore ${name}`,
 };
 
-/** The screen for a stored nara that cannot be read. */
+/** The screen that is shown when the stored nara cannot be read. */
 export const unreadable = {
   title: "Couldn't read your saved nara",
   nothingChanges: "Nothing will change until you restore a backup or create a new nara.",

@@ -1,7 +1,10 @@
-/** The inspector: events, beliefs, checkpoints, badges, connection and memory. */
+/**
+ * Texts for the inspector ("Under the hood"): events, beliefs, checkpoints, badges, the connection
+ * and the ledger.
+ */
 
 import type { DropReason } from "../../nara/base/drops.ts";
-import type { FiguresView } from "../../nara/view/view.ts";
+import type { CheckpointStatsView } from "../../nara/view/view.ts";
 import { withThinSpaces } from "../formats.ts";
 import { common, dates } from "./common.ts";
 
@@ -13,7 +16,7 @@ const statuses = {
   "": "not seen yet",
 };
 
-/** The frame of the inspector, one nara, and the table. */
+/** The inspector's tabs, the details of one nara, and the table of neighbours. */
 export const hood = {
   tabs: {
     nara: "Nara",
@@ -68,7 +71,7 @@ export const map = {
 const events = (count: number): string =>
   count === 1 ? "1 event" : `${withThinSpaces(count)} events`;
 
-/** The list of all remembered events. */
+/** The list of all events in the ledger. */
 export const eventList = {
   search: "Search by name or keyword",
   kinds: "Event types",
@@ -81,7 +84,7 @@ export const eventList = {
   tooLong: "Too many events to show. Filter by type or name.",
 };
 
-/** The sheet with one event. */
+/** The details of one event. */
 export const event = {
   title: "What happened",
   notFound: "Your nara doesn't remember this. It'll show up here if a neighbour mentions it.",
@@ -90,7 +93,7 @@ export const event = {
   signedBy: (author: string) => `Signed by ${author} and verified.`,
   signedBySeveral: "Signed by several naras and verified.",
   notSigned: "Just a rumour.",
-  toldBy: (names: readonly string[]) => `Unsigned, relayed by ${common.listNames(names)}.`,
+  relayedBy: (names: readonly string[]) => `Unsigned, relayed by ${common.listNames(names)}.`,
   arrival: {
     forgotten: "Source unknown.",
     own: "Created by your nara.",
@@ -105,7 +108,9 @@ export const event = {
   source: "Raw event:",
 };
 
-/** The opinions of the nara, and how much each event counts for them. */
+/**
+ * The values that the nara has derived from events, and the events that contribute to each value.
+ */
 export const opinions = {
   title: "What your nara believes",
   moment: "As of",
@@ -142,13 +147,15 @@ export const opinions = {
 
 const naras = (count: number): string => (count === 1 ? "1 nara" : `${common.count(count)} naras`);
 
-/** Checkpoints, and the votes that lead to them. */
+/** Checkpoints, and the votes that create them. */
 export const checkpoints = {
   title: "Checkpoints",
   introduction:
     "A checkpoint records a nara's restarts and uptime, signed by at least five others.",
-  /** "7 restarts, 21 days of uptime, first seen on 4 March 2026". */
-  figures: ({ restarts, uptimeS, firstSeenAtMs }: FiguresView) =>
+  /**
+   * Formats a checkpoint's statistics: "7 restarts, 21 days of uptime, first seen on 4 March 2026".
+   */
+  stats: ({ restarts, uptimeS, firstSeenAtMs }: CheckpointStatsView) =>
     [
       restarts === 1 ? "1 restart" : `${common.count(restarts)} restarts`,
       uptimeS === 0 ? "uptime unknown" : `${common.duration(uptimeS * 1000)} of uptime`,
@@ -156,11 +163,11 @@ export const checkpoints = {
         ? "first-seen date unknown"
         : `first seen on ${dates.date(firstSeenAtMs)}`,
     ].join(", "),
-  ask: "Request a checkpoint",
+  request: "Request a checkpoint",
   nextVoteIn: (minutes: number) => `Available again in ${minutes} min.`,
   firstVoteWithin: (minutes: number) =>
     `Your nara has only just started. Available within ${minutes} min, often sooner.`,
-  proposed: (figures: string) => `Your nara proposed: ${figures}.`,
+  proposed: (stats: string) => `Your nara proposed: ${stats}.`,
   firstRound: (votes: number, expected: number) => `Votes: ${votes} of ${expected}.`,
   secondRound: (votes: number, expected: number) =>
     `Round 2, on the average of round 1. Votes: ${votes} of ${expected}.`,
@@ -168,15 +175,15 @@ export const checkpoints = {
   agreed: (count: number) => `${naras(count)} agreed.`,
   agreedOtherwise: (count: number) =>
     `${naras(count)} agreed on different figures from your nara's.`,
-  failed: (why: string) => `Checkpoint failed: ${why}.`,
+  failed: (reason: string) => `Checkpoint failed: ${reason}.`,
   voteList: "Votes on your nara",
   agrees: "agrees",
   doesNotCount: "not counted: no first-seen date",
-  disagrees: (figures: string) => `disagrees: ${figures}`,
-  ownVoteFor: (ago: string, round: number, figures: string) =>
-    `${ago}, round ${round}: your nara agreed: ${figures}`,
-  ownVoteAgainst: (ago: string, round: number, figures: string) =>
-    `${ago}, round ${round}: your nara disagreed: ${figures}`,
+  disagrees: (stats: string) => `disagrees: ${stats}`,
+  ownVoteFor: (ago: string, round: number, stats: string) =>
+    `${ago}, round ${round}: your nara agreed: ${stats}`,
+  ownVoteAgainst: (ago: string, round: number, stats: string) =>
+    `${ago}, round ${round}: your nara disagreed: ${stats}`,
   noCheckpoints: "No checkpoints yet.",
   chainList: "Checkpoints, newest first",
   signedBy: (count: number) => `Verified signatures from trusted peers: ${common.count(count)}`,
@@ -276,7 +283,10 @@ export const drops = {
   none: "None yet.",
   reason: "Reason",
   count: "Count",
-  /** Why a nara drops a message or an event. The server's log shows these too. */
+  /**
+   * Describes each reason for dropping a message or an event. The server's log uses these texts
+   * too.
+   */
   meanings: {
     retained: "retained by the broker",
     too_large: "message too large",
@@ -338,8 +348,8 @@ export const memory = {
   },
   number: "Number of events",
   kindColumn: "Type",
-  keptColumn: "Stored",
-  forgottenColumn: "Evicted",
+  storedColumn: "Stored",
+  evictedColumn: "Evicted",
   reasons: {
     capacity: "ledger full",
     compaction: "compacted",
@@ -352,15 +362,15 @@ export const memory = {
     exported: (count: number, file: string) => `Downloaded ${file} (${events(count)}).`,
     import: "Import events",
     importing: "Importing…",
-    imported: (remembered: number, known: number, rejected: number) =>
-      `${withThinSpaces(remembered)} imported, ${withThinSpaces(known)} already known, ${withThinSpaces(rejected)} rejected.`,
+    imported: (stored: number, known: number, rejected: number) =>
+      `${withThinSpaces(stored)} imported, ${withThinSpaces(known)} already known, ${withThinSpaces(rejected)} rejected.`,
     firstBadLine: (line: number) => `First invalid line: ${line}.`,
   },
 };
 
 const neighbours = (count: number): string => (count === 1 ? "1 neighbour" : `${count} neighbours`);
 
-/** Fetching the events that the nara missed. */
+/** The progress of fetching the events that the nara missed while it was offline. */
 export const recovery = {
   progress: (count: number) => `Fetching missed events: ${withThinSpaces(count)} so far…`,
   nothingMissed: "No missed events.",

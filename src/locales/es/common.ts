@@ -1,4 +1,4 @@
-import { founderOf, trendNameOf } from "../../nara/identity/looks.ts";
+import { founderOf, trendNameOf } from "../../nara/identity/appearance.ts";
 import type * as english from "../en/common.ts";
 import { dateFormats, fifthOf, largestUnit, roundedAgeMs, withThinSpaces } from "../formats.ts";
 
@@ -115,8 +115,8 @@ export const broken: typeof english.broken = {
 
 export const client: typeof english.client = {
   restarted: "Tu nara se acaba de reiniciar. Vuelve a intentarlo.",
-  noAnswer: "Tu nara no ha respondido. Vuelve a intentarlo.",
-  trouble: {
+  noResponse: "Tu nara no ha respondido. Vuelve a intentarlo.",
+  hostErrors: {
     unreachable: "No se pudo cargar tu nara. Revisa tu conexión.",
     outdated: "Actualizando tu nara…",
     silent: "Tu nara no responde. Reintentando…",

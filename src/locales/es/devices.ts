@@ -59,7 +59,7 @@ export const devices: typeof english.devices = {
     accept: (name) => `Continuar como ${name}`,
     cancel: "Cancelar",
   },
-  kept: {
+  adoption: {
     title: "Quédate con este nara",
     nothingThere: "Tu nara no ha llegado. Vuelve a la web y elige otra vez «Quedarme este nara».",
     ready: (name) =>
@@ -67,7 +67,7 @@ export const devices: typeof english.devices = {
     accept: (name) => `Quedarme con ${name}`,
   },
   offer: {
-    why: "Asegúrate de poder recuperar a tu nara si pierdes este dispositivo.",
+    reason: "Asegúrate de poder recuperar a tu nara si pierdes este dispositivo.",
     setUp: "Configurar la recuperación",
     saveBackup: "Guardar una copia",
     decline: "No, gracias",

@@ -36,7 +36,7 @@ export const frame: typeof english.frame = {
 
 export const village: typeof english.village = {
   starting: "Buscando a otros lectores…",
-  readersHere: (count) => (count === 1 ? "1 lector por aquí" : `${count} lectores por aquí`),
+  guestsHere: (count) => (count === 1 ? "1 lector por aquí" : `${count} lectores por aquí`),
   you: "Tú",
   yourNaraNamed: (name) => `${name}, tu nara`,
   nobodyMet: "A ver quién anda por aquí…",
@@ -47,7 +47,7 @@ export const village: typeof english.village = {
   },
   chooseNara: "Elige un nara para saludar, bromear o jugar",
   residentChosen: (name) => `${name} vive aquí. Saluda, bromea o juega`,
-  readerChosen: (name) => `${name} también está leyendo. Saluda, bromea o juega`,
+  guestChosen: (name) => `${name} también está leyendo. Saluda, bromea o juega`,
   waitingFor: (name) => `Esperando a ${name}…`,
   othersHidden: (name) => `Los demás están ocultos. Tú eres ${name}`,
   showOthers: "Ver a los demás",
@@ -69,7 +69,7 @@ export const village: typeof english.village = {
   continueInWindow: (name) => `Continúa en la ventana nueva. ${name} te espera aquí.`,
   guestMoved: (name) =>
     `${name} se ha mudado a su propia página, así que aquí tienes un nara nuevo.`,
-  meetReaders: (website) => ["¿Quieres conocer a los lectores de ", website, "?"],
+  meetGuests: (website) => ["¿Quieres conocer a los lectores de ", website, "?"],
   meetExplanation: (name) => [
     name,
     " saldrá un rato de la aldea para ver a quienes estén leyendo. Sus recuerdos lo esperarán aquí.",
@@ -77,7 +77,7 @@ export const village: typeof english.village = {
   meetWarning:
     "La web y sus lectores verán su nombre, así que podrían reconocerlo en otros sitios.",
   goThere: "Vamos",
-  amongReaders: (name, website) => [name, " está de visita en ", website],
+  amongGuests: (name, website) => [name, " está de visita en ", website],
   keepPageOpen:
     "Deja esta página abierta mientras lees. Cuando la cierres, tu nara volverá a casa.",
   goHome: "Volver a casa",

@@ -36,7 +36,7 @@ export const birth: typeof english.birth = {
     "in-character": "ya sabe lo que le gusta",
   },
   skip: "Saltar la animación",
-  nameQuestion: {
+  namePrompt: {
     question: "¿Cómo quieres que te llamen los vecinos?",
     placeholder: "Tu nombre",
     done: "Listo",
@@ -96,7 +96,7 @@ export const diary: typeof english.diary = {
 const { duration } = common;
 
 export const notices: typeof english.notices = {
-  notUpToDate: (why) => `Puede que esta página no esté al día. ${why}`,
+  notUpToDate: (reason) => `Puede que esta página no esté al día. ${reason}`,
   switchedOff: "Tu nara está desconectado.",
   noConnection: "Sin conexión.",
   refused: () =>

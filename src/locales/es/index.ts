@@ -1,4 +1,4 @@
-/** All Spanish texts. */
+/** The Spanish catalogue. Modules that are loaded on demand are not exported here. */
 export * from "./common.ts";
 export * from "./devices.ts";
 export * from "./embed.ts";

@@ -143,7 +143,7 @@ export const timeline: typeof english.timeline = {
 const handNames = { rock: "piedra", paper: "papel", scissors: "tijera" };
 const ends = { won: "victoria", lost: "derrota", drawn: "empate", forfeited: "se rindió" };
 
-export const refusals: typeof english.refusals = {
+export const commandErrors: typeof english.commandErrors = {
   readOnly:
     "Tu nara está en modo de solo lectura. Desactívalo en Yo › Entre bastidores › Conexión.",
   notConnected: "Tu nara no tiene conexión. Inténtalo en un minuto.",
@@ -156,11 +156,11 @@ export const refusals: typeof english.refusals = {
     `Acabas de hacerle una broma a ${name}. Inténtalo en ${minutes} min.`,
   tooManyTeases: "Demasiadas bromas. Inténtalo en un minuto.",
   tooManyWaves: "Demasiados saludos. Inténtalo en un minuto.",
-  nobodyKeepsNote:
+  noteNotReplicated:
     "Tu nota aún no está a salvo. No cierres esta página hasta que un vecino la guarde.",
 
   emptyPostcard: "La postal está en blanco. Escribe algo primero.",
-  longPostcard: (most, over) => `En una postal caben ${most} caracteres. Quita ${over}.`,
+  longPostcard: (max, over) => `En una postal caben ${max} caracteres. Quita ${over}.`,
   noWayHome: "Ahora mismo la postal no podría volver. Inténtalo en un minuto.",
   noCarrier: "Ahora mismo nadie puede llevar tu postal. Inténtalo en un minuto.",
   notTaken: "Nadie ha recogido tu postal. Inténtalo en un minuto.",
@@ -192,9 +192,9 @@ export const refusals: typeof english.refusals = {
 
 export const friends: typeof english.friends = {
   noFriend: "Aún no es tu amigo. Envíale antes una invitación.",
-  tooManyFriends: (most) => `Has llegado al límite de ${most} amigos. Quita a alguno primero.`,
-  tooManyInvitations: (most) => `Tienes ${most} invitaciones pendientes. Retira alguna primero.`,
-  tooManyBlocked: (most) => `Has bloqueado a ${most} naras. Desbloquea a uno primero.`,
+  tooManyFriends: (max) => `Has llegado al límite de ${max} amigos. Quita a alguno primero.`,
+  tooManyInvitations: (max) => `Tienes ${max} invitaciones pendientes. Retira alguna primero.`,
+  tooManyBlocked: (max) => `Has bloqueado a ${max} naras. Desbloquea a uno primero.`,
   isBlocked: "Has bloqueado a esta persona. Desbloquéala primero.",
   reportErrors: {
     unavailable:
@@ -209,7 +209,7 @@ export const friends: typeof english.friends = {
     "Esta invitación ha caducado o se ha retirado, o el enlace está incompleto. Pide una nueva.",
   requestsAreOff:
     "Las solicitudes de amistad están desactivadas en este servidor. Comparte un enlace de invitación.",
-  noPerson: (name) =>
+  notAUser: (name) =>
     `${name} vive en un servidor y no recibe solicitudes de amistad. Si sabes de quién es, envíale una invitación.`,
   damagedInvitation:
     "Esta invitación está incompleta. Pide que te envíen otra vez el enlace entero.",
@@ -220,7 +220,7 @@ export const friends: typeof english.friends = {
   expiredInvitation: "Esta invitación ha caducado. Pide una nueva.",
   withdrawnInvitation: "Esta invitación se ha retirado. Pide una nueva.",
   emptyLetter: "La carta está en blanco. Escribe algo primero.",
-  longLetter: (most, over) => `En una carta caben ${most} caracteres. Quita ${over}.`,
+  longLetter: (max, over) => `En una carta caben ${max} caracteres. Quita ${over}.`,
   stillOnItsWay: "Tu último envío sigue en camino. Inténtalo cuando se entregue.",
   theirTurn: "Le toca a tu amigo.",
   serverFull: "El servidor no admite más amistades por ahora. Inténtalo mañana.",
@@ -260,8 +260,8 @@ export const host: typeof english.host = {
   hiddenName: (name) =>
     `En otras webs solo se ven los naras con nombre generado, así que nadie vería a ${name}.`,
   tooLate: "Ese nara ya se ha borrado. Si tienes una copia de seguridad, restáurala.",
-  tooManyReplaced: (most) =>
-    `Ya has reemplazado ${most} naras en un día. Recupera alguno o inténtalo más tarde.`,
+  tooManyReplaced: (max) =>
+    `Ya has reemplazado ${max} naras en un día. Recupera alguno o inténtalo más tarde.`,
   signOutOffline:
     "Necesitas conexión para cerrar sesión. Inténtalo más tarde o borra los datos y las cookies de este sitio en el navegador.",
   eraseOffline: "No se puede conectar con el servidor. Revisa tu conexión e inténtalo de nuevo.",
@@ -278,8 +278,8 @@ export const host: typeof english.host = {
   cannotRead: "No se puede leer el almacenamiento de este navegador. Recarga la página.",
   notASoul: "Los datos guardados no son de un nara válido.",
   importStopped: "La importación no ha terminado. Vuelve a intentarlo.",
-  outboxFull: (most) =>
-    `Ya tienes ${most} postales en camino. Espera a que vuelva alguna o borra una.`,
+  outboxFull: (max) =>
+    `Ya tienes ${max} postales en camino. Espera a que vuelva alguna o borra una.`,
 
   badAddress: "La URL de la plaza no es válida. Escribe una como wss://plaza.example:9001/mqtt.",
   hashInAddress: (address) => `La dirección «${address}» no puede contener «#». Quita esa parte.`,
@@ -291,7 +291,7 @@ export const unreachable: typeof english.unreachable = {
   offPlaza: "la plaza está desactivada",
   refused: (code) => connackReasons[code] ?? `la plaza rechazó la conexión (código ${code})`,
   noBroker: () => connackReasons[3],
-  nobodyAnswers: (address) => `${address} no responde`,
+  noResponse: (address) => `${address} no responde`,
   timeout: (address) => `se agotó el tiempo de conexión con ${address}`,
   silentPlaza: "la plaza dejó de responder",
   goingAway: "el servidor de la plaza se está apagando",

@@ -79,7 +79,7 @@ export const life: typeof english.life = {
   place: (place, cloutLink) => ["Va ", cloutLink(`${place}.º en fama`), ", según tu nara."],
 };
 
-export const deedResults: typeof english.deedResults = {
+export const interactionResults: typeof english.interactionResults = {
   whispered: (words, name) => `«${words}», le susurras a ${name}.`,
   notRemembered: (words, name) =>
     `«${words}», le susurras a ${name}. Por un oído le entra y por el otro le sale.`,
@@ -191,9 +191,9 @@ export const friendship: typeof english.friendship = {
   friends: { title: "Amigos", help: "Puedes escribirles aunque estén durmiendo." },
   isFriend: "Tu amigo.",
   isInvited: "Tu amigo, aunque todavía no sabe que aceptaste.",
-  ask: "Enviar solicitud de amistad",
-  asked: "Solicitud enviada.",
-  askedWhileAway: (name) => `Solicitud enviada. ${name} la verá cuando vuelva.`,
+  sendRequest: "Enviar solicitud de amistad",
+  requestSent: "Solicitud enviada.",
+  requestSentWhileAway: (name) => `Solicitud enviada. ${name} la verá cuando vuelva.`,
   withdrawRequest: "Cancelar solicitud",
   pat: "Acariciar",
   patted: (name) => `${name} se enterará de que alguien pasó a saludar.`,
@@ -208,7 +208,7 @@ export const friendship: typeof english.friendship = {
   },
   score: ({ won, lost, drawn }) =>
     `Partidas ganadas: ${won}. Perdidas: ${lost}. Empatadas: ${drawn}.`,
-  troubles: {
+  mailErrors: {
     serverFull: (name) =>
       `El servidor está lleno, así que puede que aún no te llegue el correo de ${name}. Tu nara seguirá intentándolo.`,
     none: (name) => `En este sitio, el correo solo le llega a ${name} si ambos están en línea.`,
@@ -219,7 +219,7 @@ export const friendship: typeof english.friendship = {
     full: (name) => `El buzón de ${name} está lleno. Tu correo se enviará cuando haya sitio.`,
     erased: (name) =>
       `Se ha eliminado a ${name} y ya no puede recibir correo. Puedes seguir leyendo las cartas.`,
-    refused: (name) =>
+    rejected: (name) =>
       `${name} no acepta tu correo. Puede que te haya bloqueado o quitado de sus amigos.`,
   },
   relations: { blocked: "Bloqueado", deleted: "Eliminado" },
@@ -264,7 +264,7 @@ export const moderation: typeof english.moderation = {
   terms: "Condiciones de uso",
 };
 
-export const readerPats: typeof english.readerPats = {
+export const visitorPats: typeof english.visitorPats = {
   none: "Las visitas pueden acariciar a tu nara aunque esté durmiendo. Aquí verás cuántas lo hacen.",
   total: (count) =>
     `Las visitas han acariciado a tu nara ${count === 1 ? "una vez" : `${count} veces`}.`,

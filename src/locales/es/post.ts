@@ -35,7 +35,7 @@ export const postcards: typeof english.postcards = {
     return `${count} en ${tookMs < 1000 ? "menos de 1 s" : common.duration(tookMs)}`;
   },
   returned: (journey, ago) => `${journey}, volvió ${ago}`,
-  answersAfter: "Respuestas:",
+  repliesLabel: "Respuestas:",
   stamp: "Sello",
   signed: "firmada",
   carriedTitle: "De paso",
@@ -43,12 +43,12 @@ export const postcards: typeof english.postcards = {
   passedOnBy: (carrier, ago) => ["Autor desconocido. Reenviada por ", carrier, `, ${ago}`],
   folded: "Una postal de alguien que no conoces",
   unfold: "Mostrar mensaje",
-  answeredWith: (stamp) => ["Respondiste con ", stamp],
-  answerWithStamp: "Responder con un sello",
+  repliedWith: (stamp) => ["Respondiste con ", stamp],
+  replyWithStamp: "Responder con un sello",
   sheetTitle: "Postal",
   notFound: "Esta postal no está en tu álbum. Solo puede verla quien la envió.",
   cannotReturn: "Ahora mismo las postales no pueden volver hasta ti.",
-  keptInAlbum: (albumLink) => [
+  savedInAlbum: (albumLink) => [
     "Las postales que vuelven se guardan en tu ",
     albumLink("álbum"),
     ".",

@@ -2,7 +2,10 @@ import type * as english from "../en/scene.ts";
 import { common } from "./common.ts";
 
 const { age, countInWords } = common;
-/** "fox saluda", or "saludas" for my own nara. */
+/**
+ * Builds a subject and its verb: "fox saluda" for another nara, or "saludas" for the user's own
+ * nara.
+ */
 const says = (who: english.Who, verb: string): string =>
   who === null ? `${verb}s` : `${who} ${verb}`;
 const postcardOf = (who: english.Who): string =>
@@ -291,8 +294,8 @@ export const jokes: typeof english.jokes = {
 };
 
 export const touch: typeof english.touch = {
-  withoutName: (answer) => answer,
-  withName: (name, answer) => `${name} ${answer}`,
+  withoutName: (reaction) => reaction,
+  withName: (name, reaction) => `${name} ${reaction}`,
   pat: {
     calm: ["tararea, muy bajito.", "se acurruca en tu mano.", "ni siquiera parpadea."],
     restless: ["da un salto y se ilumina.", "hace una pirueta.", "burbujea como un refresco."],

@@ -2,7 +2,7 @@ import type * as english from "../en/settings.ts";
 
 export const me: typeof english.me = {
   character: (traits, mood) => `${traits.join(", ")} · ${mood}`,
-  places: {
+  links: {
     nara: { label: "Perfil", meaning: "Cómo te ven los vecinos" },
     album: { label: "Álbum", meaning: "Sueños, regalos y postales" },
     settings: { label: "Ajustes", meaning: "Nombre, idioma, copia de seguridad" },
@@ -26,18 +26,19 @@ export const notebook: typeof english.notebook = {
     searching: "Pidiendo tu nota a los vecinos…",
     noNote: "No hay ninguna nota guardada.",
     onlyHere: "Guardada en este dispositivo. Los vecinos recibirán una copia cuando aparezcan.",
-    notKept:
+    notBackedUp:
       "No hay ninguna copia de tu nota. No cierres esta página hasta que un vecino la guarde, o la perderás.",
-    keptByFew: (count, wanted) => `Copias guardadas: ${count} de ${wanted}. Buscando más vecinos…`,
+    tooFewCopies: (count, wanted) =>
+      `Copias guardadas: ${count} de ${wanted}. Buscando más vecinos…`,
     safe: "Tu nota está a salvo con estos vecinos.",
   },
   unsavedText: "Texto sin guardar de tu cuaderno",
   draftWarning: "Tienes texto sin guardar en el cuaderno. Cópialo antes para no perderlo.",
   earlierFound: "Hay una nota anterior",
-  earlierIsNotKept: "Se borrará al guardar, así que úsala o cópiala antes.",
+  earlierWillBeDeleted: "Se borrará al guardar, así que úsala o cópiala antes.",
   useEarlier: "Usar esta nota",
-  friendsTitle: "Confidentes",
-  keptForOthers: (owners) =>
+  confidantsTitle: "Confidentes",
+  storedForOthers: (owners) =>
     owners === 0
       ? ""
       : `Tu nara cuida ${owners === 1 ? "una nota ajena" : `${owners} notas ajenas`}.`,
@@ -78,7 +79,7 @@ export const settings: typeof english.settings = {
   nicknameHint: "Así te llaman los vecinos. Cualquiera puede verlo.",
   saved: "Guardado.",
   notSaved: "No se pudo guardar. El cambio durará hasta que cierres la página.",
-  manners: "Comportamiento",
+  preferences: "Comportamiento",
   teasesOthers: { label: "Bromear con los vecinos" },
   followsTrends: { label: "Seguir modas" },
   quietHours: { label: "No molestar", meaning: "Sin bromas, modas nuevas ni notificaciones" },
@@ -91,8 +92,8 @@ export const settings: typeof english.settings = {
   "without-eyes": { label: "Sin ojos", meaning: "Como los primeros naras" },
   sound: { label: "Sonidos" },
   vibration: { label: "Vibración" },
-  keeping: "Copia de seguridad y dispositivos",
-  whyBackup: "No compartas tu copia: quien la tenga podrá usar tu nara.",
+  backupAndDevices: "Copia de seguridad y dispositivos",
+  backupWarning: "No compartas tu copia: quien la tenga podrá usar tu nara.",
   saveBackup: "Guardar una copia",
   startOver: "Empezar de cero",
 };
@@ -118,7 +119,7 @@ export const sync: typeof english.sync = {
 };
 
 export const name: typeof english.name = {
-  tooLong: (most) => `Usa ${most} caracteres como máximo.`,
+  tooLong: (max) => `Usa ${max} caracteres como máximo.`,
   badName: {
     empty: "Escribe un nombre.",
     capitals: "Usa minúsculas, números y guiones.",

@@ -84,7 +84,7 @@ export const event: typeof english.event = {
   signedBy: (author) => `Firma de ${author} verificada.`,
   signedBySeveral: "Firmas de varios naras verificadas.",
   notSigned: "Solo es un rumor.",
-  toldBy: (names) => `Sin firmar, recibido a través de ${common.listNames(names)}.`,
+  relayedBy: (names) => `Sin firmar, recibido a través de ${common.listNames(names)}.`,
   arrival: {
     forgotten: "Origen desconocido.",
     own: "Creado por tu nara.",
@@ -139,7 +139,7 @@ export const checkpoints: typeof english.checkpoints = {
   title: "Checkpoints",
   introduction:
     "Un checkpoint registra los reinicios y el tiempo en línea de un nara, con la firma de al menos otros cinco.",
-  figures: ({ restarts, uptimeS, firstSeenAtMs }) =>
+  stats: ({ restarts, uptimeS, firstSeenAtMs }) =>
     [
       restarts === 1 ? "1 reinicio" : `${common.count(restarts)} reinicios`,
       uptimeS === 0 ? "tiempo en línea desconocido" : `${common.duration(uptimeS * 1000)} en línea`,
@@ -147,26 +147,25 @@ export const checkpoints: typeof english.checkpoints = {
         ? "fecha de inicio desconocida"
         : `visto por primera vez el ${dates.date(firstSeenAtMs)}`,
     ].join(", "),
-  ask: "Solicitar un checkpoint",
+  request: "Solicitar un checkpoint",
   nextVoteIn: (minutes) => `Podrás solicitar otro en ${minutes} min.`,
   firstVoteWithin: (minutes) =>
     `Tu nara acaba de arrancar. Estará disponible en ${minutes} min como mucho.`,
-  proposed: (figures) => `Tu nara propuso: ${figures}.`,
+  proposed: (stats) => `Tu nara propuso: ${stats}.`,
   firstRound: (votes, expected) => `Votos: ${votes} de ${expected}.`,
   secondRound: (votes, expected) =>
     `Segunda ronda, sobre la media de la primera. Votos: ${votes} de ${expected}.`,
   secondsLeft: (seconds) => `${seconds === 1 ? "queda" : "quedan"} ${seconds} s`,
   agreed: (count) => `${naras(count)} ${count === 1 ? "estuvo" : "estuvieron"} de acuerdo.`,
   agreedOtherwise: (count) => `${naras(count)} acordaron cifras distintas de las de tu nara.`,
-  failed: (why) => `No se creó el checkpoint: ${why}.`,
+  failed: (reason) => `No se creó el checkpoint: ${reason}.`,
   voteList: "Votos sobre tu nara",
   agrees: "está de acuerdo",
   doesNotCount: "no cuenta: le falta la fecha de inicio",
-  disagrees: (figures) => `no está de acuerdo: ${figures}`,
-  ownVoteFor: (ago, round, figures) =>
-    `${ago}, ronda ${round}: tu nara estuvo de acuerdo: ${figures}`,
-  ownVoteAgainst: (ago, round, figures) =>
-    `${ago}, ronda ${round}: tu nara no estuvo de acuerdo: ${figures}`,
+  disagrees: (stats) => `no está de acuerdo: ${stats}`,
+  ownVoteFor: (ago, round, stats) => `${ago}, ronda ${round}: tu nara estuvo de acuerdo: ${stats}`,
+  ownVoteAgainst: (ago, round, stats) =>
+    `${ago}, ronda ${round}: tu nara no estuvo de acuerdo: ${stats}`,
   noCheckpoints: "Aún no hay checkpoints.",
   chainList: "Checkpoints, de más reciente a más antiguo",
   signedBy: (count) => `Firmas verificadas de naras de confianza: ${common.count(count)}`,
@@ -327,8 +326,8 @@ export const memory: typeof english.memory = {
   },
   number: "Número de eventos",
   kindColumn: "Tipo",
-  keptColumn: "Guardados",
-  forgottenColumn: "Descartados",
+  storedColumn: "Guardados",
+  evictedColumn: "Descartados",
   reasons: {
     capacity: "registro lleno",
     compaction: "compactados",
@@ -341,8 +340,8 @@ export const memory: typeof english.memory = {
     exported: (count, file) => `Se ha descargado ${file} (${events(count)}).`,
     import: "Importar eventos",
     importing: "Importando…",
-    imported: (remembered, known, rejected) =>
-      `Importados: ${withThinSpaces(remembered)}. Ya conocidos: ${withThinSpaces(known)}. Rechazados: ${withThinSpaces(rejected)}.`,
+    imported: (stored, known, rejected) =>
+      `Importados: ${withThinSpaces(stored)}. Ya conocidos: ${withThinSpaces(known)}. Rechazados: ${withThinSpaces(rejected)}.`,
     firstBadLine: (line) => `Primera línea no válida: ${line}.`,
   },
 };

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
-import { BoundedMap, rememberResults } from "./bounded-map.ts";
+import { BoundedMap, memoize } from "./bounded-map.ts";
 
-test("a full map forgets the entry that was set longest ago", () => {
+test("a full map evicts the least recently set entry", () => {
   const entries = new BoundedMap<string, number>(2);
   for (const [index, key] of ["alice", "bob", "alice", "carol"].entries()) {
     entries.set(key, index);
@@ -12,9 +12,9 @@ test("a full map forgets the entry that was set longest ago", () => {
   ]);
 });
 
-test("a result is computed once, until newer ones have taken its place", () => {
+test("a memoized result is reused until it is evicted", () => {
   const computed: string[] = [];
-  const greet = rememberResults(2, (greeting: string, name: string) => {
+  const greet = memoize(2, (greeting: string, name: string) => {
     computed.push(name);
     return `${greeting} ${name}`;
   });
@@ -23,9 +23,9 @@ test("a result is computed once, until newer ones have taken its place", () => {
   expect(computed).toEqual(["alice", "bob", "carol", "bob"]);
 });
 
-test("results for very long arguments are not remembered", () => {
+test("results for very long arguments are not cached", () => {
   let calls = 0;
-  const lengthOf = rememberResults(10, (text: string) => {
+  const lengthOf = memoize(10, (text: string) => {
     calls += 1;
     return text.length;
   });

@@ -1,4 +1,4 @@
-/** The bounded cache: a `Map` that evicts its oldest entries, and memoization on top of it. */
+/** A size-bounded `Map`, and memoization with an LRU cache on top of it. */
 
 /** A `Map` with a capacity. When it is full, it evicts the entries that were least recently set. */
 export class BoundedMap<Key, Value> extends Map<Key, Value> {
@@ -9,7 +9,7 @@ export class BoundedMap<Key, Value> extends Map<Key, Value> {
     this.#capacity = capacity;
   }
 
-  /** The entry becomes the newest one, and the last in iteration order. */
+  /** Sets the entry and makes it the newest, so that it comes last in iteration order. */
   override set(key: Key, value: Value): this {
     this.delete(key);
     super.set(key, value);
@@ -18,8 +18,9 @@ export class BoundedMap<Key, Value> extends Map<Key, Value> {
   }
 
   /**
-   * To find the oldest entry, the engine skips all that were deleted before it, which takes 10 µs in a map
-   * of 5000. So a large map amortizes the search by evicting a further 0.4 % of its entries.
+   * Evicts the oldest entries. To find the oldest entry, the JavaScript engine has to skip all
+   * deleted ones, which takes 10 µs in a map of 5000. A large map amortises this cost by evicting
+   * an additional 0.4 % of its entries.
    */
   #evict(): void {
     const targetSize = this.#capacity - Math.floor(this.#capacity / 256);
@@ -31,21 +32,21 @@ export class BoundedMap<Key, Value> extends Map<Key, Value> {
 }
 
 /**
- * V8 gives all very long texts of the same length the same hash. An attacker could make each lookup compare
- * all of them.
+ * Longest cache key. V8 gives all very long strings of equal length the same hash, so longer keys
+ * would allow hash flooding.
  */
 const maxKeyLength = 2000;
 
 /**
- * Remembers the newest results of a function that takes long.
+ * Memoizes an expensive function with an LRU cache of `maxEntries` results.
  *
- * @param compute gets the same arguments, which must be JSON values. Its result must depend on nothing else.
+ * @param compute a pure function whose arguments are JSON values
  */
-export function rememberResults<Arguments extends readonly unknown[], Result>(
-  max: number,
-  compute: (...values: Arguments) => Result,
-): (...values: Arguments) => Result {
-  const results = new BoundedMap<string, Result>(max);
+export function memoize<Arguments extends readonly unknown[], Output>(
+  maxEntries: number,
+  compute: (...values: Arguments) => Output,
+): (...values: Arguments) => Output {
+  const results = new BoundedMap<string, Output>(maxEntries);
   return (...values) => {
     const key = JSON.stringify(values);
     if (key.length > maxKeyLength) return compute(...values);

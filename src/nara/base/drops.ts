@@ -1,13 +1,13 @@
-/** The reasons for which a nara drops a message or an event, and counters for them. */
+/** The reasons for which a nara drops an incoming message or event, and counters for them. */
 import { createListeners, type ErrorLog } from "./listeners.ts";
 
-/** How often something was dropped for one reason. */
+/** The number of messages and events that were dropped for one reason. */
 export interface DropCount {
   readonly reason: DropReason;
   readonly count: number;
 }
 
-/** Reasons that show a broken or hostile sender. People see how often they occurred. */
+/** Reasons that indicate a broken or hostile sender. The UI shows how often they occurred. */
 const suspiciousDrops = [
   "retained",
   "too_large",
@@ -34,7 +34,7 @@ const suspiciousDrops = [
   "broken_seal",
 ] as const;
 
-/** Reasons that are normal on every plaza. */
+/** Reasons that occur in normal operation. */
 type NormalDrop =
   | "unknown_sender"
   | "unknown_subject"
@@ -55,24 +55,25 @@ type NormalDrop =
   | "needless"
   | "no_handler";
 
-/** What each one means is in src/locales/en/under-the-hood.ts. */
+/** Why a message or event was dropped. src/locales/en/under-the-hood.ts explains each reason. */
 export type DropReason = (typeof suspiciousDrops)[number] | NormalDrop;
 
-/** Why an event or a message of another nara is refused. */
-export interface Refusal {
+/** The error returned when an event or a message from another nara fails validation. */
+export interface DropError {
   readonly reason: DropReason;
   /**
-   * Set if the only reason is that this id is not known yet. The event or message may be checked again
-   * later.
+   * The id of an unknown nara, if that is the only problem. Validation can be retried once the id
+   * is known.
    */
   readonly missingId?: string | undefined;
 }
 
 export const isSuspicious = (reason: string): boolean =>
-  suspiciousDrops.some((one) => one === reason);
+  suspiciousDrops.some((suspicious) => suspicious === reason);
 
 export type DropCounters = ReturnType<typeof createDropCounters>;
 
+/** Creates one counter per drop reason. `log` receives exceptions thrown by `onCount` listeners. */
 export function createDropCounters(log?: ErrorLog) {
   const listeners = createListeners<DropReason>(log);
   const counts = new Map<DropReason, number>();
@@ -83,7 +84,7 @@ export function createDropCounters(log?: ErrorLog) {
     },
     onCount: listeners.add,
     of: (reason: DropReason): number => counts.get(reason) ?? 0,
-    /** The reasons that occurred, the most frequent first. */
+    /** Returns the non-zero counters, highest first. */
     all: (): readonly DropCount[] =>
       [...counts]
         .map(([reason, count]) => ({ reason, count }))

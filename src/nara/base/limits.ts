@@ -1,120 +1,146 @@
 /**
- * Limits on everything that comes from outside. Each comment gives the reason. The messages of the
- * reference stay far below all of them (docs/reference/protocol/*).
+ * Limits on untrusted input, and constants that several layers share. Messages from the Go
+ * reference implementation stay far below all size limits (docs/reference/protocol/).
  */
 
-/** Bytes of one plaza message. A full howdy of the reference with 10 neighbours and 500 observations is ~120 KB. */
+/**
+ * Maximum size of a plaza message. A full howdy from a Go nara, with 10 neighbours and 500
+ * observations, is about 120 KB.
+ */
 export const maxFrameBytes = 256 * 1024;
-/** Nesting of arrays and objects; the deepest reference message (howdy neighbour observation) has 5. */
+/** Maximum JSON nesting depth. The deepest message of the protocol, a howdy, has depth 5. */
 export const maxDepth = 16;
-/** Code points of a name (docs/reference/differences.md, Presence). */
+/** Maximum length of a name (docs/reference/differences.md, Presence). */
 export const maxNameCodePoints = 63;
-/** UTF-8 bytes of any other string in a message. */
+/** Maximum UTF-8 size of a string in a message, unless a stricter limit applies. */
 export const maxStringBytes = 4096;
 /**
- * UTF-8 bytes of a string that the nara remembers, such as an id, a key, an address or a word. The
- * longest flair that the reference makes has about 150.
+ * Maximum UTF-8 size of a string that the nara stores, such as an id, a key or an address. The
+ * longest such string from a Go nara is its list of emoji badges, at about 150 bytes.
  */
 export const maxFieldBytes = 256;
-/** Entries of any list or map in a plaza message. */
+/** Maximum number of entries in a list or map in a plaza message. */
 export const maxEntries = 5000;
-/** Restarts of one nara. A nara that restarts every minute for two years has about as many. */
+/** Maximum restart count of a nara: about one restart per minute for two years. */
 export const maxRestarts = 1_000_000;
-/** Longest accepted round trip in ms. The reference gives up after 5 s (presence-and-life §6). */
+/**
+ * Maximum round-trip time. Go naras time out after 5 s
+ * (docs/reference/protocol/presence-and-life.md §6).
+ */
 export const maxRttMs = 60_000;
 /**
- * Voters of one checkpoint. The reference stores 10 (docs/reference/protocol/mesh-runtime-checkpoints.md §5).
+ * Maximum number of voters in a checkpoint. Go naras store 10
+ * (docs/reference/protocol/mesh-runtime-checkpoints.md §5).
  */
 export const maxVoters = 20;
 /**
- * Events that are dated further in the future than this are dropped (docs/reference/differences.md,
- * Trust).
+ * Tolerated clock skew. Events dated further in the future are dropped
+ * (docs/reference/differences.md, Trust).
  */
 export const maxFutureNs = 60_000_000_000n;
 /**
- * Events that a nara sends in one sync answer (docs/reference/protocol/events-and-ledger.md §6) or in one
- * zine.
+ * Maximum number of events that a nara sends in one zine or sync response
+ * (docs/reference/protocol/events-and-ledger.md §6).
  */
 export const maxSyncEvents = 5000;
 /**
- * Events that a nara reads from one zine, sync answer or import. It is more than a page usually has,
- * because a page contains all events of its last moment.
+ * Maximum number of events that a nara decodes from one zine, sync response or import. This exceeds
+ * {@link maxSyncEvents} because a paginated response includes every event that shares its last
+ * timestamp.
  */
 export const maxBatchEvents = 2 * maxSyncEvents;
-/** Events in one such list. Those after {@link maxBatchEvents} are counted, but not read. */
+/**
+ * Maximum length of an incoming event list. Events beyond {@link maxBatchEvents} are counted but
+ * not decoded.
+ */
 export const maxCountedEvents = 100_000;
-/** Bytes of a body with such a list: 5000 checkpoints with 20 voters each have 12 MB. */
+/**
+ * Maximum size of an HTTP body with an event list. 5000 checkpoints with 20 voters each take 12 MB.
+ */
 export const maxBatchBytes = 16 * 1024 * 1024;
-/** Bytes of a file with saved memories: 320 000 events (identity.md §7, hog) of 1.5 KB. */
+/**
+ * Maximum size of an exported ledger: 320,000 events of 1.5 KB, which is the capacity of the
+ * largest memory mode (docs/reference/protocol/identity.md §7).
+ */
 export const maxDumpBytes = 512 * 1024 * 1024;
 /**
- * Hops of a postcard. With strings of maximal length, the message that announces its return still
- * fits into one plaza message.
+ * Maximum number of hops of a postcard. Even with strings of maximum length, the message that
+ * announces the postcard's return fits into {@link maxFrameBytes}.
  */
 export const maxPostcardHops = 250;
 /**
- * Longest accepted coordinate in ms. It is longer than any measured round trip
+ * Maximum magnitude of a network coordinate. It exceeds any measurable round-trip time
  * (docs/reference/protocol/presence-and-life.md §6).
  */
 export const maxCoordinateMs = 100_000;
 /**
- * How much time a nara spends on answers to others, in milliseconds per second. By default, a
- * server runs seven naras in one process. Together they take about a third of its time, and the
- * rest is left for pages, plaza and tunnels.
+ * CPU budget for serving mesh requests, in milliseconds per second. A server runs seven naras in
+ * one process by default. Together they use at most 35 % of its CPU time, which leaves the rest for
+ * the web server and the MQTT broker.
  */
-export const answeringMsPerS = 50;
+export const servingBudgetMsPerS = 50;
 /**
- * How many milliseconds of such work a nara does without a pause after a quiet time. Four naras
- * with the longest memory that start at the same time, and find only this neighbour, need 4 s:
- * 16 samples and 32 pages of 20 ms each. Go naras do not ask again after a refusal, so they must get
- * these 4 s, although they have to leave a part to others. Half of this time is reserved for naras that have been known for long
- * (mesh/endpoints/work-budget.ts).
+ * Burst size of the CPU budget for serving mesh requests (mesh/endpoints/work-budget.ts).
+ *
+ * Unauthenticated callers may use half of the burst, and one client IP may use 85 % of that half,
+ * or 4.25 s. That is enough for four naras with the largest ledgers to sync at once, at about 1 s
+ * each. The sync must fit into the burst, because Go naras do not retry a rejected request.
  */
-export const maxAnsweringBurstMs = 10_000;
+export const maxServingBurstMs = 10_000;
 /**
- * Client IPs whose share of that work is counted. One that is forgotten starts again at zero, but
- * the sum over all callers stays limited.
+ * Maximum number of client IPs whose use of the CPU budget is tracked. An evicted IP starts again
+ * with a full allowance, but the overall budget still applies.
  */
-export const maxCallers = 5_000;
+export const maxTrackedClientIps = 5_000;
 /**
- * Messages that wait until the id of a nara named in them is known. Five votes decide a checkpoint,
- * and each nara gets one checkpoint a day, so 64 are enough for 500 naras.
+ * Maximum number of messages that are postponed until a newspaper reveals the nara behind an
+ * unknown id. Only checkpoint messages are affected, and those are rare.
  */
 export const maxPostponed = 64;
 /**
- * UTF-16 units of each waiting message. A checkpoint with {@link maxVoters} voters has about 3,500.
+ * Maximum length of a postponed message, in UTF-16 code units. A checkpoint with {@link maxVoters}
+ * voters has about 3,500.
  */
 export const maxPostponedUnits = 4096;
 /**
- * How long to wait until every nara on the plaza has published a newspaper, which contains its id.
- * Naras publish one at least every 300 s (docs/reference/protocol/presence-and-life.md §2).
+ * Time within which every nara on the plaza announces its id in a newspaper. Naras publish a
+ * newspaper at least every 300 s (docs/reference/protocol/presence-and-life.md §2).
  */
 export const newspaperWaitMs = 310_000;
-/** Base64 characters of a soul and its name, encrypted with a link code or a recovery key. */
+/**
+ * Maximum base64 length of a soul and its name, encrypted for device linking or account recovery.
+ */
 export const maxWrappedSoulBytes = 1024;
 
 /**
- * After this time away, the page tells a person what has happened, and residents welcome the nara back.
- * A page that is reloaded gets neither.
+ * Minimum absence after which the UI summarises what the user missed and residents welcome the nara
+ * back. The threshold keeps a page reload from triggering either.
  */
 export const minAbsenceMs = 300_000;
 
-/** A nara teases the same neighbour at most once in this time (docs/reference/protocol/tables/tease-reasons.json). */
+/**
+ * Minimum interval between two teases of the same neighbour
+ * (docs/reference/protocol/tables/tease-reasons.json).
+ */
 export const teaseCooldownS = 300;
 
 /**
- * After nearly eight minutes, neighbours have reported when a new nara started, so they can vote. A nara
- * that knows no such report does not ask earlier, unless it is a resident with enough guides.
+ * Maximum time that a new nara waits before it proposes its first checkpoint. Neighbours can vote
+ * only after they have reported the nara's start time, and by this time they have done so. The nara
+ * proposes earlier in two cases:
+ *
+ * - It has seen such a report.
+ * - It is a resident, and enough other residents of its server can vote.
  */
 export const maxWaitForFirstReportMs = 470_000;
 /**
- * Shortest time between two checkpoints about the same nara. A limit is needed, because checkpoints
- * are forgotten last. In the reference, an owner has to wait a day.
+ * Minimum interval between two checkpoints about the same nara. Checkpoints are evicted last, so
+ * without a limit they could fill the ledger. Go naras wait a day.
  */
 export const minCheckpointIntervalS = 600;
 
 /**
- * Largest size of a note in UTF-8 bytes. The encrypted note is always small enough to be stored,
- * even if each byte needs an escape of six characters.
+ * Maximum UTF-8 size of the note that a user stashes. The encrypted note fits into a stash even if
+ * every byte needs a six-character JSON escape.
  */
 export const maxNoteBytes = 8 * 1024;

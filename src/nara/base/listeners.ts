@@ -1,6 +1,7 @@
-/** Lists of listeners, and the isolation that keeps the failure of one callback from affecting others. */
-import { errorMessage } from "./outcome.ts";
+/** Listener lists with error isolation: a callback that throws does not affect the others. */
+
 import type { Cancel } from "./ports.ts";
+import { errorMessage } from "./result.ts";
 
 export interface ErrorLog {
   error(text: string): void;
@@ -8,21 +9,24 @@ export interface ErrorLog {
 
 export interface Listeners<Value> {
   add(listener: (value: Value) => void): Cancel;
-  /** Calls all current listeners. Listeners that are added meanwhile are not called. */
+  /**
+   * Calls all current listeners. A listener that is added during the notification is not called.
+   */
   notify(value: Value): void;
   readonly size: number;
 }
 
 /**
- * A listener that throws never keeps the others from being called.
+ * Creates a listener list. All listeners are called even if one of them throws.
  *
- * @param log gets the exceptions of listeners. Without it, `notify` rethrows the first one at its end
+ * @param log receives exceptions thrown by listeners. Without a log, `notify` rethrows the first
+ *   exception after it has called all listeners
  */
 export function createListeners<Value>(log?: ErrorLog): Listeners<Value> {
   const listeners = new Set<(value: Value) => void>();
   return {
     add(listener) {
-      // A new function for each call, so that one listener can be added twice.
+      // Wrap the listener, so that the set can hold the same function twice.
       const entry = log ? isolated(listener, log) : (value: Value): void => listener(value);
       listeners.add(entry);
       return () => listeners.delete(entry);
@@ -45,7 +49,9 @@ export function createListeners<Value>(log?: ErrorLog): Listeners<Value> {
   };
 }
 
-/** Wraps a callback, so that an exception or a rejection is logged and does not reach its caller. */
+/**
+ * Wraps a callback so that its exceptions and promise rejections are logged instead of propagated.
+ */
 export function isolated<Args extends readonly unknown[]>(
   callback: (...args: Args) => unknown,
   log: ErrorLog,

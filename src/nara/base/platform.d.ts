@@ -1,5 +1,6 @@
 /**
- * The only platform APIs that the nara uses: the encoder and the decoder of the Encoding Standard.
+ * Declares the only platform APIs that src/nara may use: `TextEncoder` and `TextDecoder` from the
+ * WHATWG Encoding Standard.
  */
 declare class TextEncoder {
   encode(text: string): Uint8Array<ArrayBuffer>;

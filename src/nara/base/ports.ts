@@ -1,24 +1,29 @@
 /**
- * The interfaces that a host provides for a nara. The nara itself uses no DOM, no Node and no
- * globals. A browser worker, a Node process and a simulation differ only in these interfaces.
+ * The ports (as in "ports and adapters") through which a nara reaches the outside world. The nara
+ * itself uses no DOM, Node API or global. Its host, which is a browser worker, a Node process or a
+ * simulation, implements these interfaces.
+ *
+ * Some ports refer to the relay: the part of the server that gives a nara a mesh address and
+ * forwards HTTP requests to it through a WebSocket tunnel.
  */
 
-import { type Outcome, refuse } from "./outcome.ts";
+import { err, type Result } from "./result.ts";
 import type { ServerApi } from "./server-api.ts";
 
 export type Cancel = () => void;
 
-/** In tests and simulations, wall clock, monotonic clock and timers move together. */
+/** Wall clock, monotonic clock and timers. In tests and simulations, all three advance together. */
 export interface Clock {
-  /** Wall clock in Unix nanoseconds. It may jump. Use it for the times in events. */
+  /** Returns the wall-clock time in Unix nanoseconds, for event timestamps. The value may jump. */
   nowNs(): bigint;
-  /** Monotonic milliseconds since an arbitrary origin. Use it for durations and deadlines. */
+  /** Returns monotonic milliseconds since an arbitrary origin, for durations and deadlines. */
   monotonicMs(): number;
   /** Runs `task` once, `delayMs` from now, unless cancelled first. */
   after(delayMs: number, task: () => void): Cancel;
   /**
-   * Long tasks await this before each of their parts, so that other tasks are not blocked. All long
-   * tasks share one slice of time in each turn of the event loop (src/adapters/clock.ts).
+   * Cooperative scheduling: a long task awaits this before each step, so that it does not block the
+   * event loop. All long tasks share one time slice per event loop iteration
+   * (src/adapters/clock.ts).
    */
   yieldToEventLoop(): Promise<void>;
 }
@@ -26,92 +31,114 @@ export interface Clock {
 /** Cryptographically secure random numbers. */
 export interface Random {
   bytes(length: number): Uint8Array;
-  /** Uniform in [0, 1). */
+  /** Returns a uniformly distributed number in [0, 1). */
   fraction(): number;
 }
 
-/** An Ed25519 key pair (RFC 8032). The seed cannot be read. */
+/** An Ed25519 key pair (RFC 8032) that does not expose its private key. */
 export interface KeyPair {
   /** 32 bytes. */
   readonly publicKey: Uint8Array;
   /**
-   * Returns 64 bytes. Synchronous, so that a nara can sign its chau while its page is being closed.
+   * Returns a 64-byte signature. Signing is synchronous, so that a nara can sign its chau while the
+   * browser tab is closing.
    */
   sign(message: Uint8Array): Uint8Array;
 }
 
 /** A signature to verify. */
 export interface SignatureClaim {
-  /** 32 bytes. With another length the signature is invalid. */
+  /** 32 bytes. Verification fails for any other length. */
   readonly publicKey: Uint8Array;
   readonly message: Uint8Array;
-  /** 64 bytes. With another length the signature is invalid. */
+  /** 64 bytes. Verification fails for any other length. */
   readonly signature: Uint8Array;
 }
 
 /**
- * Ed25519. Every implementation accepts exactly the signatures that Go accepts: cofactorless
- * equation, S < L, R compared as bytes (docs/reference/protocol/identity.md §1, docs/explanation/ed25519.md).
+ * Ed25519 signing and verification. Every implementation must accept exactly the signatures that Go
+ * accepts: cofactorless equation, S < L, and R compared as bytes
+ * (docs/reference/protocol/identity.md §1, docs/explanation/ed25519.md).
  */
 export interface Crypto {
-  /** @param seed 32 bytes, the first part of a soul. */
+  /** Derives a key pair from a 32-byte seed, which is the first part of a soul. */
   keyPair(seed: Uint8Array): KeyPair;
-  /** Whether each signature is valid, in the order of the claims. Never rejects. */
+  /** Resolves to one boolean per claim, in order: true if the signature is valid. Never rejects. */
   verify(claims: readonly SignatureClaim[]): Promise<readonly boolean[]>;
 }
 
-/** A message that arrived from the plaza. */
+/** An MQTT message received from the plaza. */
 export interface PlazaFrame {
   readonly topic: string;
   readonly payload: Uint8Array;
-  /** The broker had stored the message. Naras never ask for that, so such messages are dropped. */
+  /** The MQTT RETAIN flag. Naras never publish retained messages, so they drop any that arrive. */
   readonly retained: boolean;
 }
 
-/** Quality of service: 0 for everything but checkpoints (docs/reference/protocol/presence-and-life.md §1). */
+/**
+ * MQTT quality of service: 1 for checkpoint messages, 0 otherwise
+ * (docs/reference/protocol/presence-and-life.md §1).
+ */
 export type PlazaQos = 0 | 1;
 
-/** Why a connection ended or failed, as a short sentence for people. */
+/** Describes why a connection closed or could not be opened. */
 export interface PlazaClosed {
+  /** A short, human-readable sentence. */
   readonly reason: string;
-  /** The server was reached, and has refused this client: because of a limit, or a rule of its operator. */
+  /**
+   * Set if the server was reachable but rejected this client because of a limit or an operator's
+   * rule.
+   */
   readonly isRefused?: true;
 }
 
+/** The client id and the callbacks for one connection attempt. */
 export interface PlazaAttempt {
   /** The MQTT client id: the bare nara name. */
   readonly clientId: string;
   onOpen(): void;
   onFrame(frame: PlazaFrame): void;
-  /** Called exactly once, whether or not `onOpen` came before. Nothing is called after it. */
+  /** Called exactly once, even if the connection never opened. No callback is called afterwards. */
   onClosed(closed: PlazaClosed): void;
 }
 
-/** A connection, or an attempt to connect. The nara decides when to reconnect, not the adapter. */
+/** An open or pending MQTT connection. It never reconnects by itself; the nara does that. */
 export interface PlazaLink {
-  /** Resolves to false if the broker refuses or the connection is closed. Never rejects. */
+  /**
+   * Resolves to false if the broker rejects the subscription or the connection is closed. Never
+   * rejects.
+   */
   subscribe(filter: string): Promise<boolean>;
-  /** Resolves when the broker is heard again. Never resolves if the connection is dead. */
+  /**
+   * Sends a ping, and resolves when any packet arrives from the broker. Stays pending if the
+   * connection is dead.
+   */
   ping?(): Promise<void>;
-  /** Resolves when the broker has read all that was published. Never resolves if the connection is dead. */
+  /**
+   * Resolves when the broker has read every message published so far, for backpressure. Stays
+   * pending if the connection is dead.
+   */
   whenRead?(): Promise<void>;
   /**
-   * Sends a message that the broker must not store. Returns false if the connection is not open.
-   * The message is lost then.
+   * Publishes a message without the RETAIN flag. If the connection is not open, discards the
+   * message and returns false.
    */
   publish(topic: string, payload: Uint8Array, qos: PlazaQos): boolean;
   /**
-   * Sends everything that was published, then DISCONNECT, and closes the connection. `onClosed`
-   * follows.
+   * Flushes pending messages, sends DISCONNECT and closes the connection, which triggers
+   * `onClosed`.
    */
   close(): Promise<void>;
 }
 
 /** A plaza: any MQTT 3.1.1 broker (docs/reference/protocol/presence-and-life.md §1). */
 export interface Plaza {
-  /** The address, for people. */
+  /** The broker's address, for display. */
   readonly address: string;
-  /** Tries to connect once, with a clean session, keep-alive 30 s and no will. Never throws. */
+  /**
+   * Makes one connection attempt, with a clean session, a keep-alive of 30 s and no will message.
+   * Never throws.
+   */
   connect(attempt: PlazaAttempt): PlazaLink;
 }
 
@@ -120,7 +147,7 @@ export type LogLevel = "debug" | "info" | "warn" | "error";
 /** One line of a nara's log. */
 export interface LogLine {
   readonly level: LogLevel;
-  /** Name of the service that wrote it. */
+  /** Name of the service that logged the line. */
   readonly service: string;
   readonly text: string;
 }
@@ -129,32 +156,38 @@ export type Log = (line: LogLine) => void;
 
 export type Logger = { readonly [Level in LogLevel]: (text: string) => void };
 
-/** Writes the log lines of one service. */
+/** Creates a logger that tags each line with the name of a service. */
 export function createLogger(log: Log, service: string): Logger {
   const at = (level: LogLevel) => (text: string) => log({ level, service, text });
   return { debug: at("debug"), info: at("info"), warn: at("warn"), error: at("error") };
 }
 
-/** The naras that a server has erased. Its residents forget them, and learn nothing about them from gossip. */
+/**
+ * The naras whose data a server has erased. The server's residents delete their records of these
+ * naras and ignore gossip about them.
+ */
 export interface ErasedNaras {
   has(name: string, publicKey?: string): boolean;
-  /** Calls the listener when there are new ones. */
+  /** Calls `listener` whenever more naras have been erased. */
   onChange(listener: () => void): Cancel;
 }
 
+/** Everything that a host provides to a nara. */
 export interface Ports {
   readonly clock: Clock;
   readonly random: Random;
   readonly crypto: Crypto;
   readonly plaza: Plaza;
-  /** Sends requests to single peers and receives theirs. */
+  /** Sends HTTP requests to peers and serves their requests. */
   readonly mesh: MeshTransport;
-  /** Mail, sync and look-ups at the nara's own server. Absent if it has none. */
+  /**
+   * Mail, user data sync and lookups on the nara's own server. Absent if the nara has no server.
+   */
   readonly server?: ServerApi | undefined;
   readonly log: Log;
-  /** Absent if the nara is alone in its process. */
+  /** Absent if the nara is the only one in its process. */
   readonly sharing?: Sharing;
-  /** Only for the residents of a server. */
+  /** Present only for the residents of a server. */
   readonly erasures?: ErasedNaras;
 }
 
@@ -172,41 +205,45 @@ export interface DeviceStore {
 }
 
 /**
- * Naras of one process on one plaza receive the same messages, and keep the same events. With this port, they decode
- * each message once and keep each event once. They share only values that each would have computed alone, and
- * never a verdict. So what a nara believes does not depend on it.
+ * A cache shared by the naras of one process. Naras on the same plaza receive the same messages, so
+ * this port lets them decode each message once and hold a single copy of each event. Only values
+ * that every nara would compute identically are shared, never validation or trust decisions, so the
+ * cache does not affect behaviour.
  */
 export interface Sharing {
   /**
-   * Calls `compute` for the first nara that asks, and keeps the result for as long as `key` lives.
+   * Memoizes `compute` across naras. The result is cached until `key` is garbage-collected.
    *
-   * @param purpose with the key, it must determine the result
+   * @param purpose names the computation; `purpose` and `key` together must determine the result
    */
   once<Value>(purpose: string, key: object, compute: () => Value): Value;
-  /** An equal event that another nara keeps, or else this one. */
-  keptCopyOf<Event extends { readonly id: string }>(event: Event): Event;
+  /**
+   * Interns an event: returns an equal instance that another nara already holds, or `event` itself.
+   */
+  internEvent<Event extends { readonly id: string }>(event: Event): Event;
 }
 
-/** For a nara that is alone in its process. */
+/** A no-op implementation, for a nara that is the only one in its process. */
 export const noSharing: Sharing = {
   once: (_purpose, _key, compute) => compute(),
-  keptCopyOf: (event) => event,
+  internEvent: (event) => event,
 };
 
 /**
- * Names in lower case, with one value each. Values are sent as UTF-8, as Go does with names that
- * are not ASCII.
+ * HTTP headers, with lower-case names and one value per name. Values are encoded as UTF-8, because
+ * that is how Go sends non-ASCII nara names.
  */
 export type MeshHeaders = ReadonlyMap<string, string>;
 
 /**
- * Decoding a list of events needs much memory. So a host with many naras makes each of them wait for a
- * read permit first.
+ * Decoding an event list is memory-intensive, so a host that runs many naras limits concurrent
+ * decoding with a semaphore. A read permit is one slot of that semaphore.
  */
 export interface NeedsReadPermit {
   /**
-   * The nara calls it once before it decodes such a list, and waits for no other nara afterwards. For a
-   * request, it rejects if the caller has left. The handler then rejects, too.
+   * Acquires a read permit. The nara calls this once before it decodes an event list, and must not
+   * wait for a peer while it holds the permit. For an incoming request, the promise rejects if the
+   * client has disconnected, and the handler propagates that rejection.
    */
   readonly waitForReadPermit?: () => Promise<void>;
 }
@@ -225,129 +262,157 @@ export interface MeshResponse {
   readonly body: Uint8Array;
 }
 
-/** Answers one request. Never rejects, unless `waitForReadPermit` does. */
+/** Handles one request. Never rejects, unless `waitForReadPermit` does. */
 export type MeshHandler = (request: MeshRequest) => Promise<MeshResponse>;
 
-export interface MeshBounds {
-  /** Time for the whole exchange, including the body of the response. */
+export interface MeshRequestLimits {
+  /** Timeout for the whole request, including the response body. */
   readonly deadlineMs: number;
-  /** Size of the response's body. */
+  /** Maximum size of the response body. */
   readonly maxBodyBytes: number;
 }
 
 /**
- * | failure | meaning |
+ * The error of a mesh request that got no usable response.
+ *
+ * | type | meaning |
  * |---|---|
- * | unreachable | nobody answers at this address, the connection broke, or the relay does not allow the address |
- * | timeout | the deadline passed |
- * | too_large | the response is larger than the bounds allow |
- * | busy | the host of this nara has no memory for the response now |
+ * | unreachable | nothing listens at the address, the connection broke, or the relay forbids the address |
+ * | timeout | the request timed out |
+ * | too_large | the response body exceeds `maxBodyBytes` |
+ * | busy | this nara's host currently has no memory for the response |
  */
 export interface MeshFailure {
   readonly type: "unreachable" | "timeout" | "too_large" | "busy";
-  /** A short sentence for people. */
-  readonly why: string;
+  /** A short, human-readable sentence. */
+  readonly message: string;
 }
 
 /**
- * Sends one request to a base URL (`meshUrl` in mesh/wire/protocol.ts) and resolves with the response. It does
- * not follow redirects. Never rejects.
+ * Sends one request to a base URL (see `meshUrl` in mesh/wire/protocol.ts) and resolves to the
+ * response. Does not follow redirects, and never rejects.
  */
 export type MeshSend = (
   baseUrl: string,
   request: MeshRequest,
-  bounds: MeshBounds,
-) => Promise<Outcome<MeshResponse, MeshFailure>>;
+  bounds: MeshRequestLimits,
+) => Promise<Result<MeshResponse, MeshFailure>>;
 
-/** What a host with many naras provides for one question whose answer is a list of events. */
-export interface ListQuestion extends NeedsReadPermit {
-  /** Replaces `MeshTransport.send` for this question, so that the host knows the size of the answer. */
+/**
+ * Hooks with which a host that runs many naras limits the memory of one request for an event list.
+ */
+export interface ListRequestHooks extends NeedsReadPermit {
+  /**
+   * Replaces `MeshTransport.send` for this request, so that the host can account for the response
+   * size.
+   */
   readonly send?: MeshSend;
 }
 
 /**
- * Name and address of a peer, as somebody else reported them. The peer still has to prove who it
- * is.
+ * The name, key and address of a peer as reported by a third party. The peer must still
+ * authenticate itself.
  */
 export interface MeshHint {
   readonly name: string;
   /** Base64, 32 bytes. */
   readonly publicKey: string;
-  /** `MeshIP`, never "". */
+  /** The peer's mesh address (`MeshIP` in its hey_there). Never empty. */
   readonly meshIp: string;
 }
 
 /**
- * Finds the peer with this name. Without a name it finds at most 16 peers. The nara itself is never
- * among them. Never rejects.
+ * Looks up the peer with the given name, or up to 16 peers if the name is omitted. The result never
+ * includes the calling nara. Never rejects.
  */
 export type MeshHints = (name?: string) => Promise<readonly MeshHint[]>;
 
 /**
- * A nara that tells newcomers whom they can believe, because the same operator runs it and serves
- * the page (docs/explanation/trust-and-life.md).
+ * A resident of the nara's own server, from which the nara learns which other naras to trust. A
+ * bootstrap peer is trusted by configuration, because its operator also serves the web app's code
+ * (docs/explanation/trust-and-life.md).
  */
-export interface Guide {
+export interface BootstrapPeer {
   readonly name: string;
   /** Base64, 32 bytes. */
   readonly publicKey: string;
 }
 
-/** Largest number of guides that a relay names. More would only make its welcome message longer. */
-export const maxGuides = 8;
+/**
+ * Maximum number of bootstrap peers that a relay announces. More would only enlarge the tunnel
+ * handshake.
+ */
+export const maxBootstrapPeers = 8;
 
 /**
- * HTTP between a nara and its peers: in memory, through a relay's tunnel, or with its own socket
- * (docs/reference/protocol/mesh-runtime-checkpoints.md §1).
+ * Carries HTTP between a nara and its peers: in memory, through a relay's tunnel, or over the
+ * nara's own socket (docs/reference/protocol/mesh-runtime-checkpoints.md §1).
  */
 export interface MeshTransport {
   readonly send: MeshSend;
-  /** Finds peers. Absent if the transport cannot find any. */
+  /** Peer discovery. Absent if the transport does not support it. */
   readonly hints?: MeshHints;
   /**
-   * Finds the keys to which up to 16 names belong on its server, in any village. Undefined if the relay
-   * does not answer. Absent if there is no relay.
+   * Looks up the public keys for which up to 16 names are reserved on the nara's server, across all
+   * villages. Resolves to undefined if the relay does not respond. Absent if there is no relay.
    */
   readonly findOwners?: (names: readonly string[]) => Promise<readonly MeshHint[] | undefined>;
-  /** The number of its village on its server, from 1. `onChange` reports it. Absent if there is no relay. */
+  /**
+   * Returns the 1-based number of the village to which the server has assigned this nara. Absent if
+   * there is no relay.
+   */
   readonly village?: () => number;
-  /** The guides of this nara. Absent if it has none. `onChange` also reports new ones. */
-  readonly guides?: () => readonly Guide[];
+  /** Returns this nara's bootstrap peers. Absent if it has none. */
+  readonly bootstrapPeers?: () => readonly BootstrapPeer[];
   /**
-   * Leaves a chau event with the relay, which publishes it if this nara disappears. It replaces the
-   * earlier one; "" only removes that. Absent if there is no relay.
+   * Registers a signed chau event as a last will. The relay publishes the will if this nara
+   * disconnects without saying chau. Replaces the previous will; "" clears it. Absent if there is
+   * no relay.
    */
-  readonly leaveChau?: (event: string) => void;
+  readonly setLastWill?: (event: string) => void;
   /**
-   * Calls `ask`, which asks a peer for a list of events and reads it. Absent if this nara shares its
-   * memory with no others.
+   * Runs `request`, which fetches an event list from a peer and decodes it, under the host's memory
+   * limits. Absent unless the host runs several naras.
    *
-   * The host takes the read permit back in the first turn of the event loop after `ask` has ended in
-   * which no promise of `keepMemoryUntil` is pending. So a service must pass the events to `nara.intake.take`
-   * without waiting for a timer or a peer. It may only wait for an earlier `nara.intake.take`.
+   * The host releases the read permit one event loop iteration after `request` has settled. The
+   * permit must also cover the verification of the events, so the caller must extend it in time
+   * with `holdReadPermitUntil`. Until then, the caller may await an earlier ingestion, but never a
+   * timer or a peer.
    */
-  readonly askForList?: <Value>(ask: (question: ListQuestion) => Promise<Value>) => Promise<Value>;
-  /** The nara calls it for each `nara.intake.take`, which verifies events. Absent like `askForList`. */
-  readonly keepMemoryUntil?: (taken: Promise<unknown>) => void;
-  /** Passes requests of peers to `handler`, also several at the same time, until cancelled. */
+  readonly withListRequest?: <Value>(
+    request: (hooks: ListRequestHooks) => Promise<Value>,
+  ) => Promise<Value>;
+  /**
+   * Delays the release of read permits until `ingestion` settles. The nara calls this whenever it
+   * starts to verify and store an event list. Absent unless the host runs several naras.
+   */
+  readonly holdReadPermitUntil?: (ingestion: Promise<unknown>) => void;
+  /**
+   * Passes incoming requests to `handler`, possibly concurrently, until the returned function is
+   * called.
+   */
   serve(handler: MeshHandler): () => void;
   /**
-   * The address at which peers reach this nara, as in its hey_there (`MeshIP`); "" if they cannot.
+   * Returns the address at which peers reach this nara (`MeshIP` in its hey_there), or "" if the
+   * nara is unreachable.
    */
   address(): string;
-  /** Why peers cannot reach this nara now, as a short sentence for people; "" if they can. */
-  trouble(): string;
-  /** Calls `listener` when `address`, `trouble` or `guides` has changed, until cancelled. */
+  /** Returns a short, human-readable reason why peers cannot reach this nara, or "" if they can. */
+  unreachableReason(): string;
+  /**
+   * Calls `listener` whenever `address`, `unreachableReason`, `village` or `bootstrapPeers`
+   * changes, until the returned function is called.
+   */
   onChange(listener: () => void): () => void;
 }
 
 const notConnected = "this nara is not connected to the mesh";
 
-/** The mesh connection of a nara without a mesh address. It can only use the plaza. */
+/** The null transport, for a nara that has no mesh address and uses only the plaza. */
 export const noMesh: MeshTransport = {
-  send: async () => refuse({ type: "unreachable", why: notConnected }),
+  send: async () => err({ type: "unreachable", message: notConnected }),
   serve: () => () => {},
   address: () => "",
-  trouble: () => notConnected,
+  unreachableReason: () => notConnected,
   onChange: () => () => {},
 };

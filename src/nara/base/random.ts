@@ -1,13 +1,13 @@
-/** Random choices from the injected source of randomness. */
+/** Random selection and shuffling, using the injected `Random` port. */
 import type { Random } from "./ports.ts";
 
-/** One of the items, at random. Undefined if there are none. */
+/** Returns a random item, or undefined if `items` is empty. */
 export const pick = <Item>(
   items: readonly Item[],
   random: Pick<Random, "fraction">,
 ): Item | undefined => items[Math.floor(random.fraction() * items.length)];
 
-/** A copy of `items` in random order. Every order is equally likely. */
+/** Returns a uniformly shuffled copy of `items` (Fisher–Yates). */
 export function shuffled<Item>(
   items: readonly Item[],
   { fraction }: Pick<Random, "fraction">,

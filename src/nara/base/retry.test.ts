@@ -4,7 +4,7 @@ import { backoffMs, type RetryOptions, retry } from "./retry.ts";
 
 const backoff = { firstMs: 1000, maxMs: 5000 };
 
-/** Retries for a minute. Only the attempt with the number `succeedsAt` succeeds. */
+/** Runs `retry` for a virtual minute. Only attempt number `succeedsAt` (1-based) succeeds. */
 async function run(options: Partial<RetryOptions>, succeedsAt?: number) {
   const clock = createVirtualClock();
   const startMs = clock.monotonicMs();
@@ -19,7 +19,7 @@ test("the delay doubles up to its maximum, until an attempt succeeds", async () 
   expect(await run({}, 5)).toEqual({ succeeded: true, attemptsMs: [0, 1000, 3000, 7000, 12_000] });
 });
 
-test("it gives up after the last retry", async () => {
+test("retry gives up after maxRetries", async () => {
   expect(await run({ maxRetries: 2 })).toEqual({ succeeded: false, attemptsMs: [0, 1000, 3000] });
 });
 

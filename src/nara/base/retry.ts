@@ -1,22 +1,22 @@
 /**
- * Retries with exponential backoff and jitter, and other waits on the injected clock. A loop uses
- * {@link retry}. Code that is driven by events sets its own timer with {@link backoffMs}.
+ * Retries with exponential backoff and jitter, and other waits on the injected clock. Use {@link
+ * retry} for a retry loop. Event-driven code sets its own timer with {@link backoffMs}.
  */
 import type { Clock, Random } from "./ports.ts";
 
 export interface Backoff {
-  /** The delay before the first retry. It doubles with each further one. */
+  /** The delay before the first retry. The delay doubles with each retry. */
   readonly firstMs: number;
   /** The longest delay. Unlimited by default. */
   readonly maxMs?: number;
 }
 
 /**
- * The delay before the next attempt.
+ * Returns the delay before the next attempt.
  *
- * @param retries how many retries have been made already
- * @param random adds jitter, which shortens the delay by up to half. Pass it wherever many clients can
- * fail at the same time
+ * @param retries the number of retries made so far
+ * @param random adds jitter, which shortens the delay by up to half. Pass it to avoid a thundering
+ *   herd wherever many clients can fail at once
  */
 export function backoffMs(
   { firstMs, maxMs = Number.POSITIVE_INFINITY }: Backoff,
@@ -28,20 +28,21 @@ export function backoffMs(
 }
 
 export interface RetryOptions extends Backoff {
-  /** A service passes its context, whose timers end when the nara stops. */
+  /** Services pass their own context here, so that the timers are cancelled when the nara stops. */
   readonly clock: Pick<Clock, "after">;
-  /** For jitter, see {@link backoffMs}. */
+  /** Enables jitter; see {@link backoffMs}. */
   readonly random?: Pick<Random, "fraction">;
-  /** Retries after the first attempt. Unlimited by default. */
+  /** Maximum number of retries after the first attempt. Unlimited by default. */
   readonly maxRetries?: number;
   /** Checked before each delay and each retry. */
   readonly isCancelled?: () => boolean;
 }
 
 /**
- * Calls `attempt` until it resolves with true. An attempt that rejects is not retried.
+ * Calls `attempt` until it resolves to true. If `attempt` rejects, the error is propagated without
+ * a retry.
  *
- * @returns false if it was cancelled, or all attempts have failed
+ * @returns false if the loop was cancelled or all attempts failed
  */
 export async function retry(
   attempt: () => Promise<boolean>,
@@ -59,7 +60,9 @@ export async function retry(
 export const sleep = (clock: Pick<Clock, "after">, delayMs: number): Promise<void> =>
   new Promise((resolve) => void clock.after(delayMs, resolve));
 
-/** Resolves when the work is done, or after `timeoutMs`. */
+/**
+ * Resolves when `work` settles or `timeoutMs` has elapsed, whichever comes first. Never rejects.
+ */
 export function waitAtMost(
   clock: Pick<Clock, "after">,
   timeoutMs: number,

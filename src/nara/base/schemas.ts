@@ -1,7 +1,7 @@
 /** Schemas that the server API, mail and user data share. */
 import * as v from "valibot";
 
-/** A schema for a safe integer. */
+/** Returns a schema for a safe integer between `min` and `max`, inclusive. */
 export const wholeNumber = (min = Number.MIN_SAFE_INTEGER, max = Number.MAX_SAFE_INTEGER) =>
   v.pipe(v.number(), v.integer(), v.minValue(min), v.maxValue(max));
 
@@ -10,7 +10,7 @@ export const keySchema = v.pipe(
   v.string(),
   v.regex(/^[A-Za-z0-9+/]{42}[AEIMQUYcgkosw048]=$/, "this is not the key of a nara"),
 );
-/** 16 bytes in hex, usually random. */
+/** 16 bytes in hex, usually a random id. */
 export const tokenSchema = v.pipe(v.string(), v.regex(/^[0-9a-f]{32}$/));
 /** Unix milliseconds, within the range of `Date`. */
 export const timeSchema = wholeNumber(0, 8e15);
@@ -20,7 +20,10 @@ export const quietHoursSchema = v.nullable(
   v.object({ fromMinute: minuteOfDay, toMinute: minuteOfDay }),
 );
 
-/** Returns undefined if the text is missing, is not JSON, or does not match the schema. */
+/**
+ * Parses and validates JSON. Returns undefined if `json` is missing, malformed or does not match
+ * the schema.
+ */
 export function parseJsonAs<Value>(
   schema: v.GenericSchema<unknown, Value>,
   json: string | undefined,
@@ -29,6 +32,9 @@ export function parseJsonAs<Value>(
   return parsed.success ? parsed.output : undefined;
 }
 
-/** The content of a sealed box (runtime/airmail.ts), with its sender's signature in base64. */
+/**
+ * The plaintext of an end-to-end encrypted mail (a sealed box), with the sender's signature in
+ * base64.
+ */
 export const signedMailSchema = v.object({ text: v.string(), signature: v.string() });
 export type SignedMail = v.InferOutput<typeof signedMailSchema>;

@@ -1,13 +1,20 @@
 /**
- * The API between a nara and its own server (docs/reference/server-api.md). It runs on the tunnel,
- * whose handshake has authenticated the caller, so every method acts on the caller's own data.
+ * The RPC API between a nara and its own server (docs/reference/server-api.md). Requests travel
+ * through the nara's WebSocket tunnel, whose handshake authenticates the caller, so every method
+ * acts on the caller's own data.
  *
  * Each method is declared once here, and both ends validate against its schemas. All methods except
  * `pats.take` are idempotent, so a request whose response was lost can be retried.
+ *
+ * Terms:
+ * - A mail is an end-to-end encrypted ("sealed") message between friends, such as a letter.
+ * - A ticket is the hash of an invitation's secret. It lets an invitee send mail to the inviter
+ *   before they are friends.
+ * - A segment is an encrypted chunk of the user data that a user's devices synchronise.
  */
 import * as v from "valibot";
 import { maxWrappedSoulBytes } from "./limits.ts";
-import type { Outcome } from "./outcome.ts";
+import type { Result } from "./result.ts";
 import {
   keySchema,
   quietHoursSchema,
@@ -17,25 +24,30 @@ import {
 } from "./schemas.ts";
 
 export const apiLimits = {
-  /** Base64 characters of one sealed mail: the longest letter plus the card of its sender. */
+  /**
+   * Maximum base64 length of a sealed mail. It fits the longest letter plus the sender's profile.
+   */
   mailBytes: 16_384,
-  /** The same for a friend request, which has no text. */
+  /** Maximum base64 length of a sealed friend request, which has no text. */
   friendRequestBytes: 4096,
-  /** Base64 characters of an encrypted invitation with the longest nickname. */
+  /** Maximum base64 length of an encrypted invitation. It fits the longest nickname. */
   invitationBytes: 2048,
   mailsPerRequest: 10,
-  /** Mails that can wait in one mailbox. */
+  /** Maximum number of mails waiting in one mailbox. */
   mailboxSize: 500,
-  /** Twice the limits of one device, because the lists of several devices are merged. */
+  /**
+   * Maximum lengths of the lists in `mailbox.update`. They are twice what one device can create,
+   * because a user's devices merge their lists.
+   */
   senders: 200,
   tickets: 40,
   revokedPerTicket: 100,
   namesPerRequest: 16,
-  /** Base64 characters of one encrypted segment of user data. */
+  /** Maximum base64 length of a segment. */
   segmentBytes: 96 * 1024,
-  /** The sync quota of one user. */
+  /** Maximum number of segments per user. */
   segments: 256,
-  /** Push subscriptions of one user. A further one evicts the least recently used. */
+  /** Maximum number of push subscriptions per user, with LRU eviction. */
   pushDevices: 8,
 };
 
@@ -49,18 +61,23 @@ const names = v.object({ names: upTo(apiLimits.namesPerRequest, text(255)) });
 /** A slot identifies a mail within its mailbox. */
 const slots = upTo(apiLimits.mailboxSize, text(100));
 
-/** What a push notification may say about a mail. The server can read it. */
+/**
+ * The kinds of push notification that a mail can trigger. The kind is not encrypted, so the server
+ * can read it.
+ */
 export const notices = ["letter", "move", "accepted"] as const;
 export type Notice = (typeof notices)[number];
 
 /**
+ * The outcome of sending one mail.
+ *
  * | result | meaning |
  * |---|---|
- * | sent | it is in the mailbox, possibly since an earlier request |
- * | full | the mailbox, the server or the sender's quota has no capacity now |
+ * | sent | the mail is in the mailbox, possibly from an earlier request |
+ * | full | the mailbox or the server is full, or the sender's quota is used up |
  * | no-mailbox | the recipient has no mailbox on this server |
- * | rejected | the recipient accepts no mail from this sender |
- * | erased | the recipient has been erased |
+ * | rejected | the recipient does not accept mail from this sender |
+ * | erased | the recipient's data has been erased from this server |
  */
 export const sendResults = ["sent", "full", "no-mailbox", "rejected", "erased"] as const;
 export type SendResult = (typeof sendResults)[number];
@@ -72,34 +89,37 @@ export const pushDeviceSchema = v.object({
     endpoint: pushEndpoint,
     keys: v.object({ p256dh: text(100), auth: text(100) }),
   }),
-  /** For the quiet hours, such as "Europe/Madrid". */
+  /** IANA time zone, such as "Europe/Madrid", in which the quiet hours apply. */
   timeZone: text(64),
   language: text(35),
 });
 export type PushDevice = v.InferOutput<typeof pushDeviceSchema>;
 
 export const apiMethods = {
-  /** Creates or replaces the list of who may write to the caller. */
+  /** Creates the caller's mailbox, or replaces its access lists. */
   "mailbox.update": {
     params: v.object({
       senders: upTo(apiLimits.senders, keySchema),
       /** Senders whom the caller has blocked. Their mail is rejected. */
       muted: upTo(apiLimits.senders, keySchema),
-      /** Each admits the holders of one invitation, except the removed friends in `revoked`. */
+      /**
+       * Each ticket admits mail from anyone who has the invitation, except the removed friends in
+       * `revoked`.
+       */
       tickets: upTo(
         apiLimits.tickets,
         v.object({
           ticket: sha256,
           expiresAtMs: timeSchema,
           revoked: upTo(apiLimits.revokedPerTicket, keySchema),
-          /** For `invitation.read`. */
+          /** The encrypted invitation, which `invitation.read` returns. */
           encrypted: v.optional(base64(apiLimits.invitationBytes)),
         }),
       ),
     }),
     result: empty,
   },
-  /** Returns one result for each mail. Mail is deduplicated by sender and id. */
+  /** Sends mails and returns one result for each. Mail is deduplicated by sender and id. */
   "mail.send": {
     params: v.object({
       mails: upTo(
@@ -116,8 +136,9 @@ export const apiMethods = {
     result: v.array(v.picklist(sendResults)),
   },
   /**
-   * Leaves a friend request, even if the recipient has no mailbox. It replaces the caller's earlier one, is
-   * fetched like other mail, and causes no push notification.
+   * Sends a friend request, even if the recipient has no mailbox. The request replaces any earlier
+   * one from the caller to that recipient, is fetched like other mail, and triggers no push
+   * notification.
    */
   "mail.sendFriendRequest": {
     params: v.object({
@@ -127,26 +148,38 @@ export const apiMethods = {
     }),
     result: v.picklist(["sent", "full"]),
   },
-  /** Returns the encrypted invitation behind a short link. Null if it is unknown, withdrawn or expired. */
+  /**
+   * Returns the encrypted invitation behind a short link, or null if it is unknown, withdrawn or
+   * expired.
+   */
   "invitation.read": {
     params: v.object({ name: text(255), ticket: sha256 }),
     result: v.nullable(v.string()),
   },
-  /** Returns waiting mail that is not in `skip`. Fewer than `mailsPerRequest` means that there is no more. */
+  /**
+   * Returns waiting mail, except the slots in `skip`. A result with fewer than `mailsPerRequest`
+   * entries is the last page.
+   */
   "mail.fetch": {
     params: v.object({ skip: slots }),
     result: v.array(v.object({ slot: text(100), sealed: v.string(), receivedAtMs: timeSchema })),
   },
   /** Deletes mail from the caller's mailbox. */
   "mail.acknowledge": { params: v.object({ slots }), result: empty },
-  /** Returns and resets the number of pats from visitors and from readers of embeds. */
+  /**
+   * Returns the caller's pat count and resets it. A pat is a tap on the nara's avatar by someone
+   * who views it on a public page or an embedding website.
+   */
   "pats.take": { params: empty, result: v.number() },
 
-  /** Returns the ids of the caller's segments (user-data/replication.ts), and extends their lifetime. */
+  /** Returns the ids of the caller's segments (user-data/replication.ts), and renews their TTL. */
   "sync.list": { params: empty, result: v.array(tokenSchema) },
-  /** Returns null if the segment no longer exists. */
+  /** Returns the data of a segment, or null if the segment no longer exists. */
   "sync.read": { params: v.object({ id: tokenSchema }), result: v.nullable(v.string()) },
-  /** Stores a segment, and only then deletes those that it replaces. Quotas count the net growth. */
+  /**
+   * Stores a segment, then deletes the segments in `replaces`. Only the net growth counts against
+   * the quota.
+   */
   "sync.append": {
     params: v.object({
       id: tokenSchema,
@@ -155,30 +188,42 @@ export const apiMethods = {
     }),
     result: empty,
   },
-  /** Stores or renews a wrapped soul under the hash of its recovery key. Null deletes it. */
+  /**
+   * Stores or renews an encrypted soul under the hash of its recovery key. A null `wrappedSoul`
+   * deletes the entry.
+   */
   "recovery.set": {
     params: v.object({ id: sha256, wrappedSoul: v.nullable(base64(maxWrappedSoulBytes)) }),
     result: empty,
   },
 
   /**
-   * Erases the caller (docs/explanation/erasure.md). The relay then closes its tunnel with `erasedReason`,
-   * which may overtake the response.
+   * Erases the caller's data from the server (docs/explanation/erasure.md). The server then closes
+   * the tunnel with `erasedReason`, possibly before the response arrives.
    */
   "nara.erase": { params: empty, result: empty },
 
-  /** Removes subscriptions, then adds or renews one. The quiet hours apply to all devices. */
+  /**
+   * Removes the push subscriptions in `unsubscribe`, then adds or renews `subscribe`. The quiet
+   * hours apply to all of the user's devices.
+   */
   "push.update": {
     params: v.object({
       unsubscribe: upTo(apiLimits.pushDevices, pushEndpoint),
       subscribe: v.optional(pushDeviceSchema),
       quietHours: v.optional(quietHoursSchema),
     }),
-    /** `serverKey` is the VAPID public key. `error` says why `subscribe` will not be notified. */
+    /**
+     * `serverKey` is the VAPID public key. `error` is set if the subscription in `subscribe` will
+     * get no notifications.
+     */
     result: v.object({ serverKey: v.string(), error: v.optional(v.picklist(["gone", "quota"])) }),
   },
 
-  /** Reports an item to the operator. The server verifies that `reported` has signed it. */
+  /**
+   * Reports abusive content to the operator. The server verifies that the `reported` nara signed
+   * the content.
+   */
   "report.send": {
     params: v.object({
       reported: v.object({ name: text(255), key: keySchema }),
@@ -197,12 +242,18 @@ export const apiMethods = {
     result: empty,
   },
 
-  /** Returns the keys for which these names are reserved, in any village. Free names are left out. */
+  /**
+   * Returns the public key for which each name is reserved, across all villages. Unreserved names
+   * are omitted.
+   */
   "directory.owners": {
     params: names,
     result: v.array(v.object({ name: v.string(), publicKey: keySchema })),
   },
-  /** Returns those of these naras that live in another village. Their embeds reveal just as much. */
+  /**
+   * Returns the online state and appearance of the named naras that live in other villages. This
+   * discloses nothing new, because any website can get the same data by embedding a nara.
+   */
   "directory.presence": {
     params: names,
     result: v.array(
@@ -226,36 +277,48 @@ export type ApiResult<Method extends ApiMethod> = v.InferOutput<
 >;
 
 /**
+ * The errors of an API request.
+ *
  * | error | meaning |
  * |---|---|
- * | unavailable | no connection, a timeout, a rate limit or a failing store. Retry with backoff |
+ * | unavailable | no connection, a timeout, a rate limit or a storage outage. Retry with backoff |
  * | quota | the quota of the user or the client IP is used up, or the server's table is full |
- * | unsupported | the server has no such method, or its operator has turned it off |
+ * | unsupported | the server has no such method, or its operator has disabled it |
  * | invalid | the request or the response does not match its schema |
  */
 export const apiErrors = ["unavailable", "quota", "unsupported", "invalid"] as const;
 export type ApiError = (typeof apiErrors)[number];
 
-/** The client port. */
+/** The client side of the API, which the browser worker or Node process provides to its nara. */
 export interface ServerApi {
-  /** `unsupported`: there is no such API, as on a static host or a server without tunnels. */
+  /**
+   * Returns the connection state. `unsupported` means that there is no API, because the server only
+   * serves static files or accepts no WebSocket tunnels.
+   */
   state(): "connected" | "disconnected" | "unsupported";
   onStateChange(listener: () => void): () => void;
-  /** While disconnected, waits a few seconds for a connection. Times out, and never rejects. */
+  /**
+   * Sends a request. If disconnected, first waits a few seconds for a connection. Failures,
+   * including timeouts, are returned as errors; the promise never rejects.
+   */
   request<Method extends ApiMethod>(
     method: Method,
     params: ApiParams<Method>,
-  ): Promise<Outcome<ApiResult<Method>, ApiError>>;
+  ): Promise<Result<ApiResult<Method>, ApiError>>;
   /** Calls `listener` when the server reports new mail. */
   onMail(listener: () => void): () => void;
-  /** While the user is looking at the nara, new mail causes no push notification. Initially false. */
+  /**
+   * Tells the server whether the user is looking at the app, which suppresses push notifications
+   * for new mail. Initially false.
+   */
   setFocused(isFocused: boolean): void;
 }
 
+/** The null implementation, for a nara without a server. */
 export const noServer: ServerApi = {
   state: () => "unsupported",
   onStateChange: () => () => {},
-  request: async () => ({ ok: false, refusal: "unsupported" }),
+  request: async () => ({ ok: false, error: "unsupported" }),
   onMail: () => () => {},
   setFocused: () => {},
 };

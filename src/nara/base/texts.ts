@@ -1,15 +1,25 @@
-/** All texts that a nara and its host make for people (docs/explanation/texts.md). */
+/**
+ * Types and helpers for the localised, user-facing texts of a nara and of the program that runs it
+ * (docs/explanation/texts.md).
+ */
 import * as english from "../../locales/en/nara.ts";
 
 export { english };
+/** The message catalogue of one language. */
 export type Texts = typeof english & {
-  /** Only texts for a page have it. It gets the details that {@link withDetail} keeps from the person. */
+  /**
+   * Logs the technical details that {@link withDetail} hides from the user. Set only in the web
+   * app.
+   */
   readonly logDetail?: (detail: string) => void;
 };
 
 /**
- * The only way in which a detail from a server, a browser or another nara gets into a refusal. Users of the
- * library read it after the sentence. A person in a page reads only the sentence.
+ * Builds an error message from a localised `sentence` and a technical `detail` that comes from a
+ * server, a browser or another nara. In the web app, returns only the sentence and logs the detail.
+ * For library users, appends the detail in parentheses.
+ *
+ * Such details must never reach an error message in any other way.
  */
 export function withDetail({ logDetail }: Texts, sentence: string, detail: string): string {
   if (detail === "") return sentence;
@@ -18,15 +28,21 @@ export function withDetail({ logDetail }: Texts, sentence: string, detail: strin
   return sentence;
 }
 
-/** The texts in the present language. It may change while the nara runs, so do not keep them. */
+/**
+ * Returns the catalogue of the current language. Do not cache the result, because the language can
+ * change at runtime.
+ */
 export type CurrentTexts = () => Texts;
 
 export const alwaysEnglish: CurrentTexts = () => english;
 
-/** Something that is kept, and put into words each time that it is shown. */
-export type Wording<Result = string> = (texts: Texts) => Result;
+/**
+ * A lazily localised value. Store this instead of a string, so that it is always rendered in the
+ * current language.
+ */
+export type Wording<Output = string> = (texts: Texts) => Output;
 
-/** The words of one line of the timeline. */
+/** The localised text of one line in the event timeline. */
 export interface Words {
   readonly text: string;
   readonly detail: string;

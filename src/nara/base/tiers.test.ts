@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { createTieredStore, type TrustTier } from "./tiers.ts";
 
-/** A store with 20 places. The value of an entry is its tier. */
+/** Creates a store with a capacity of 20, in which the value of an entry is its tier. */
 function smallStore() {
   const evicted: string[] = [];
   const store = createTieredStore<TrustTier>({
@@ -10,20 +10,20 @@ function smallStore() {
     onEvicted: (key) => void evicted.push(key),
   });
   const add = (count: number, prefix: string, tier: TrustTier): void => {
-    for (let at = 0; at < count; at++) store.set(`${prefix}${at}`, tier);
+    for (let index = 0; index < count; index++) store.set(`${prefix}${index}`, tier);
   };
   return { store, evicted, add };
 }
 
-test("a flood of new owners displaces only newcomers", () => {
+test("a flood of new entries evicts only entries of the tier new", () => {
   const { store, evicted, add } = smallStore();
   add(10, "friend-", "stayed");
   add(100, "flood-", "new");
   expect(store.size).toBe(20);
-  expect(evicted).toEqual(Array.from({ length: 90 }, (_, at) => `flood-${at}`));
+  expect(evicted).toEqual(Array.from({ length: 90 }, (_, index) => `flood-${index}`));
 });
 
-test("of naras that have stayed, those with the least time online go first, whenever they came", () => {
+test("within the tier stayed, entries with the least uptime are evicted first, regardless of insertion order", () => {
   const store = createTieredStore<number>({
     max: 3,
     tierOf: () => "stayed",
@@ -34,7 +34,7 @@ test("of naras that have stayed, those with the least time online go first, when
   expect([...store.entries()].map(([name]) => name)).toEqual(["first", "regular", "last"]);
 });
 
-test("a newcomer that was set again stays longer", () => {
+test("setting an entry of the tier new again delays its eviction", () => {
   const { store, evicted, add } = smallStore();
   add(20, "visitor-", "new");
   store.set("visitor-0", "new");
@@ -42,11 +42,11 @@ test("a newcomer that was set again stays longer", () => {
   expect(evicted).toEqual(["visitor-1"]);
 });
 
-test("newcomers get a quarter of the places, from the last added of the lowest other tier", () => {
+test("the tier new gets a quarter of the capacity, by evicting the latest entries of the next lowest tier", () => {
   const { evicted, add } = smallStore();
   add(3, "stayed-", "stayed");
   add(12, "trusted-", "trusted");
-  add(5, "guide-", "guide");
+  add(5, "bootstrap-", "bootstrap");
   add(6, "visitor-", "new");
   expect(evicted).toEqual([
     "stayed-2",
@@ -58,9 +58,9 @@ test("newcomers get a quarter of the places, from the last added of the lowest o
   ]);
 });
 
-test("entries of guides are never forgotten", () => {
+test("entries of bootstrap peers are never evicted", () => {
   const { evicted, add } = smallStore();
-  add(19, "guide-", "guide");
+  add(19, "bootstrap-", "bootstrap");
   add(10, "visitor-", "new");
-  expect(evicted.filter((key) => key.startsWith("guide"))).toEqual([]);
+  expect(evicted.filter((key) => key.startsWith("bootstrap"))).toEqual([]);
 });

@@ -1,71 +1,87 @@
-/** The one measure of trust, and a store that evicts by it. trust/trust.ts decides which nara has which tier. */
+/**
+ * Trust tiers, and a bounded map that evicts the entries of the least trusted naras first.
+ * trust/trust.ts assigns a tier to each nara.
+ */
 
-/** From the least trusted to the most trusted. */
-export const trustTiers = ["new", "stayed", "trusted", "guide"] as const;
+/**
+ * The tiers in ascending order of trust:
+ *
+ * - `new`: any nara that qualifies for no other tier.
+ * - `stayed`: has been online for ten minutes.
+ * - `trusted`: has been online for a day, or is trusted for another reason (see trust/trust.ts).
+ * - `bootstrap`: a bootstrap peer, which is a resident of this nara's own server.
+ */
+export const trustTiers = ["new", "stayed", "trusted", "bootstrap"] as const;
 
 export type TrustTier = (typeof trustTiers)[number];
 
-/** Returns the tier of the nara with this name; "new" for an unknown one. */
+/** Returns the tier of the named nara, or "new" if the nara is unknown. */
 export type TierOf = (name: string) => TrustTier;
 
-/** Whether the reports and votes of such a nara count. */
-export const isTrustedTier = (tier: TrustTier): boolean => tier === "trusted" || tier === "guide";
+/** Returns whether observations and checkpoint votes from naras of this tier are accepted. */
+export const isTrustedTier = (tier: TrustTier): boolean =>
+  tier === "trusted" || tier === "bootstrap";
 
-/** The tier of the least trusted of these naras. */
+/** Returns the lowest tier among the named naras, or "new" if `names` is empty. */
 export const lowestTier = (tierOf: TierOf, names: readonly string[]): TrustTier =>
   trustTiers.find((tier) => names.some((name) => tierOf(name) === tier)) ?? "new";
 
 export interface TieredStoreOptions<Value> {
-  /** Largest number of entries. */
+  /** Maximum number of entries. */
   readonly max: number;
-  /** Only called when the store is full. */
+  /** Returns the tier of an entry. Called only during eviction. */
   tierOf(key: string, value: Value): TrustTier;
-  /** Only called when the store is full. By default, all entries are equal. */
+  /** Returns the uptime of an entry's nara, which orders evictions within a tier. Defaults to 0. */
   onlineMsOf?(value: Value): number;
-  /** Called after an entry was forgotten to make room. */
+  /** Called after an entry has been evicted. */
   onEvicted?(key: string, value: Value): void;
 }
 
 interface StoreEntry<Value> {
   readonly key: string;
   value: Value;
-  /** A consecutive number. */
-  setAt: number;
+  /** Sequence number of the last write to this entry. */
+  writeSequence: number;
 }
 
+/** Fraction of the capacity that is reserved for the tier "new". */
 const newcomersShare = 1 / 4;
-/** Choosing what to forget reads all entries, so it must not happen for each new one. */
+/**
+ * Fraction of the capacity that is evicted at once. Eviction scans all entries, so batching
+ * amortises its cost.
+ */
 const evictedShare = 1 / 20;
 
 /**
- * A map of limited size for things that others can create at no cost, such as keys and names. Each
- * entry has a tier of trust.
+ * Creates a bounded map for data that an attacker can create for free with Sybil identities, such
+ * as keys and names. Each entry has a trust tier.
  *
- * A full store forgets a twentieth of its entries, in this order:
+ * A full store evicts up to 5 % of its entries:
  *
- * 1. Entries of the tier "new", until they have a quarter of the places. The least recently set go first.
- * 2. Entries of the tiers "stayed" and then "trusted". Those with the least time online go first, and of
- *    equal ones the last added.
+ * 1. If the tier "new" fills at least a quarter of the capacity, its least recently set entries are
+ *    evicted.
+ * 2. Otherwise, entries of the tier "stayed" are evicted, followed by "trusted". Within a tier, the
+ *    entry with the lowest uptime goes first. In a tie, the most recently added entry goes first.
  *
- * Entries of guides are never forgotten.
- * So a flood displaces only itself and other newcomers, and there is always room for a newcomer.
+ * Entries of bootstrap peers are never evicted. So a flood of new identities can displace other
+ * entries from at most a quarter of the store, and a new nara can always be added.
  */
 export function createTieredStore<Value>(options: TieredStoreOptions<Value>) {
   const { max, tierOf, onlineMsOf = () => 0, onEvicted } = options;
   const entries = new Map<string, StoreEntry<Value>>();
-  let setCount = 0;
+  let writeCount = 0;
 
-  const makeRoom = (): void => {
+  const evictBatch = (): void => {
     const all = [...entries.values()];
     const tiers = all.map(({ key, value }) => tierOf(key, value));
-    const ofTier = (tier: TrustTier) => all.filter((_, at) => tiers[at] === tier);
-    const newcomers = ofTier("new").sort((a, b) => a.setAt - b.setAt);
+    const ofTier = (tier: TrustTier) => all.filter((_, index) => tiers[index] === tier);
+    const newcomers = ofTier("new").sort((a, b) => a.writeSequence - b.writeSequence);
     const surplus = newcomers.slice(0, Math.max(0, newcomers.length - max * newcomersShare + 1));
-    const known = (tier: TrustTier) =>
+    const byUptime = (tier: TrustTier) =>
       ofTier(tier)
         .reverse()
         .sort((a, b) => onlineMsOf(a.value) - onlineMsOf(b.value));
-    const evicted = surplus.length > 0 ? surplus : [...known("stayed"), ...known("trusted")];
+    const evicted = surplus.length > 0 ? surplus : [...byUptime("stayed"), ...byUptime("trusted")];
     for (const { key, value } of evicted.slice(0, Math.ceil(max * evictedShare))) {
       entries.delete(key);
       onEvicted?.(key, value);
@@ -74,20 +90,20 @@ export function createTieredStore<Value>(options: TieredStoreOptions<Value>) {
 
   return {
     get: (key: string): Value | undefined => entries.get(key)?.value,
-    /** Adds or replaces an entry. Other entries may be forgotten, but never this one. */
+    /** Adds or replaces an entry. May evict other entries, but never the one being set. */
     set(key: string, value: Value): void {
-      const known = entries.get(key);
-      setCount += 1;
-      if (known !== undefined) {
-        known.value = value;
-        known.setAt = setCount;
+      const existing = entries.get(key);
+      writeCount += 1;
+      if (existing !== undefined) {
+        existing.value = value;
+        existing.writeSequence = writeCount;
         return;
       }
-      if (entries.size >= max) makeRoom();
-      entries.set(key, { key, value, setAt: setCount });
+      if (entries.size >= max) evictBatch();
+      entries.set(key, { key, value, writeSequence: writeCount });
     },
     delete: (key: string): void => void entries.delete(key),
-    /** In the order in which they were added. */
+    /** Iterates over the entries in insertion order. */
     *entries(): Iterable<readonly [string, Value]> {
       for (const { key, value } of entries.values()) yield [key, value];
     },

@@ -13,7 +13,7 @@ test("each key has its own allowance, refilled over a minute", async () => {
   expect([1, 2, 3, 4].map(() => allow("alice", 3))).toEqual([true, true, true, false]);
 });
 
-test("when there are too many keys, the least recently used one is forgotten", () => {
+test("beyond maxKeys, the least recently used key is evicted", () => {
   const allow = createRateLimit(createVirtualClock(), 2);
   expect(allow("alice", 1)).toBe(true);
   expect(allow("alice", 1)).toBe(false);
@@ -22,7 +22,7 @@ test("when there are too many keys, the least recently used one is forgotten", (
   expect(allow("alice", 1)).toBe(true);
 });
 
-test("a bucket refuses more than it contains, and loses nothing by that", () => {
+test("taking more tokens than are available fails and consumes none", () => {
   const bucket = new TokenBucket({ perSecond: 1, burst: 10 }, createVirtualClock());
   expect([6, 6, 4, 1].map((amount) => bucket.take(amount))).toEqual([true, false, true, false]);
 });

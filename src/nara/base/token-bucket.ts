@@ -1,17 +1,20 @@
-/** Rate limits that allow bursts: a bucket refills steadily, and every use takes tokens out of it. */
+/** Token-bucket rate limiting, which allows bursts on top of a steady rate. */
 import { BoundedMap } from "./bounded-map.ts";
 import type { Clock } from "./ports.ts";
 
-/** How fast a token bucket refills, and how much it holds. */
+/** The refill rate and the capacity of a token bucket. */
 export interface Rate {
   readonly perSecond: number;
   readonly burst: number;
 }
 
-/** `count` in each minute, which may all be used at once. */
+/** Returns a rate of `count` per minute, with a burst of `count`. */
 export const perMinute = (count: number): Rate => ({ perSecond: count / 60, burst: count });
 
-/** Starts full. It is a class because a nara may have thousands, which then share their methods. */
+/**
+ * A token bucket that starts full. This is a class rather than a closure to save memory, because a
+ * nara may have thousands of buckets.
+ */
 export class TokenBucket {
   rate: Rate;
   readonly #clock: Pick<Clock, "monotonicMs">;
@@ -25,7 +28,7 @@ export class TokenBucket {
     this.#refilledAtMs = clock.monotonicMs();
   }
 
-  /** The tokens in the bucket now. Negative while it is in debt. */
+  /** Returns the current number of tokens, which is negative while the bucket is in debt. */
   available(): number {
     const { perSecond, burst } = this.rate;
     const nowMs = this.#clock.monotonicMs();
@@ -35,23 +38,28 @@ export class TokenBucket {
     return this.#tokens;
   }
 
-  /** Takes `amount` if the bucket contains that much, and returns whether it did. */
+  /** Takes `amount` tokens if they are available, and returns whether they were. */
   take(amount = 1): boolean {
     if (amount > this.available()) return false;
     this.#tokens -= amount;
     return true;
   }
 
-  /** Takes `amount` even if that leaves a debt, for a cost that is only known afterwards. */
+  /**
+   * Takes `amount` tokens even if the bucket goes into debt. Use it for costs that are known only
+   * afterwards.
+   */
   charge(amount: number): void {
     this.#tokens = this.available() - amount;
   }
 }
 
 /**
- * One bucket for each key. Beyond `maxKeys`, the least recently used one is evicted.
+ * Creates a rate limiter with one token bucket per key. Beyond `maxKeys`, the least recently used
+ * bucket is evicted.
  *
- * @returns a function that takes a token of a key, and tells whether there was one.
+ * @returns a function that takes one token from the bucket of a key, and returns false if the key
+ *   is over its limit
  */
 export function createRateLimit(
   clock: Pick<Clock, "monotonicMs">,

@@ -2,7 +2,7 @@ import fc from "fast-check";
 import { expect, test } from "vitest";
 import { base64ErrorIndex, canonicalBase64, decodeBase64, encodeBase64 } from "./base64.ts";
 
-test("bytes are encoded with padding, and decode as they were encoded", () => {
+test("bytes are encoded with padding, and survive a round trip", () => {
   fc.assert(
     fc.property(fc.uint8Array(), (bytes) => {
       const text = encodeBase64(bytes);
@@ -17,11 +17,11 @@ test("line breaks are skipped everywhere", () => {
   expect(decodeBase64("YQ=\n=\n")).toEqual(Uint8Array.of(97));
 });
 
-test("the unused low bits of the last letter are ignored", () => {
+test("the unused low bits of the last character are ignored", () => {
   expect(decodeBase64("YR==")).toEqual(Uint8Array.of(97));
 });
 
-test("texts that Go refuses are refused", () => {
+test("input that Go rejects is rejected", () => {
   const bad = [
     "YQ",
     "YQ=",
@@ -38,7 +38,7 @@ test("texts that Go refuses are refused", () => {
   for (const text of bad) expect(decodeBase64(text), text).toBeUndefined();
 });
 
-test("all texts of the same bytes have one canonical form", () => {
+test("all encodings of the same bytes have one canonical form", () => {
   const unit = fc.constantFrom(..."AQgwBEx9+/", "=", "\n", "-");
   fc.assert(
     fc.property(
@@ -57,12 +57,12 @@ test("all texts of the same bytes have one canonical form", () => {
   expect(canonicalBase64("QR==")).toBe("QQ==");
 });
 
-test("the index is the one that Go reports", () => {
+test("the error index matches the one that Go reports", () => {
   const indexes = ["***", "YW*j", "YWJ", "YWJjZ", "Y===", "YW=j", "YW=", "YWI=x", "YWJj=", "é"];
   expect(indexes.map(base64ErrorIndex)).toEqual([0, 2, 0, 4, 1, 2, 3, 4, 4, 0]);
 });
 
-test("there is an index exactly for the texts that cannot be decoded", () => {
+test("there is an error index if and only if decoding fails", () => {
   for (const text of ["", "YWJj", "YWI=", "YQ==", "YW\nJj", "YQ=\n=", "YQ==\n", "***", "YQ", "A"]) {
     expect(base64ErrorIndex(text) === undefined, text).toBe(decodeBase64(text) !== undefined);
   }

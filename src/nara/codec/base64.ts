@@ -1,4 +1,7 @@
-/** Standard base64. It accepts the same texts as Go (docs/reference/protocol/identity.md, Traps). */
+/**
+ * Standard base64 (RFC 4648 §4). The decoder accepts exactly the input that Go's decoder accepts
+ * (docs/reference/protocol/identity.md, section "Traps").
+ */
 
 const alphabet = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/";
 const invalid = 255;
@@ -28,11 +31,11 @@ export function encodeBase64(bytes: Uint8Array): string {
 }
 
 /**
- * Decodes `text`; undefined if Go's decoder would refuse it. Padding is required, CR and LF are
- * skipped, and the unused low bits of the last letter are ignored.
+ * Decodes `text`, or returns undefined if Go would reject it. Padding is required, CR and LF are
+ * skipped, and the unused low bits of the last character are ignored.
  */
 export function decodeBase64(text: string): Uint8Array<ArrayBuffer> | undefined {
-  const letters = lettersOf(text);
+  const letters = stripNewlines(text);
   const length = decodedLength(letters);
   if (length === undefined) return undefined;
   const bytes = new Uint8Array(length);
@@ -40,29 +43,29 @@ export function decodeBase64(text: string): Uint8Array<ArrayBuffer> | undefined 
 }
 
 /**
- * Decodes into `bytes`. Returns false if the decoded text does not fill them exactly. Their content
- * is undefined then.
+ * Decodes `text` into `bytes`. Returns false if the text is invalid or does not fill the buffer
+ * exactly, in which case the buffer's content is unspecified.
  */
 export function decodeBase64Into(text: string, bytes: Uint8Array): boolean {
-  const letters = lettersOf(text);
+  const letters = stripNewlines(text);
   return decodedLength(letters) === bytes.length && fill(bytes, letters);
 }
 
 /**
- * The same bytes can be written in several ways. This returns them as `encodeBase64` writes them;
- * "" if `text` cannot be decoded.
+ * Returns the canonical encoding of the bytes in `text`, or "" if `text` is invalid. Line breaks
+ * and unused bits allow several encodings of the same bytes.
  */
 export const canonicalBase64 = (text: string): string =>
   canonicalForm.test(text) ? text : encodeBase64(decodeBase64(text) ?? new Uint8Array());
 
 /**
- * Matches padded text without line breaks and without unused bits. Almost all texts are like this,
- * and need not be decoded.
+ * Matches canonical base64: padded, without line breaks, and with unused bits set to zero. Almost
+ * all input matches, and so does not need to be decoded.
  */
 const canonicalForm =
   /^(?:[A-Za-z0-9+/]{4})*(?:[A-Za-z0-9+/][AQgw]==|[A-Za-z0-9+/]{2}[AEIMQUYcgkosw048]=)?$/;
 
-const lettersOf = (text: string): string =>
+const stripNewlines = (text: string): string =>
   /[\r\n]/.test(text) ? text.replace(/[\r\n]/g, "") : text;
 
 const paddingOf = (letters: string): number =>
@@ -103,13 +106,13 @@ const byteAt = (bytes: Uint8Array, index: number): number => bytes[index] ?? 0;
 const letter = (sextet: number): string => alphabet.charAt(sextet & 63);
 
 /**
- * Finds the byte at which Go's base64 decoder stops; undefined if `text` is valid. Go's error message
- * contains this index, and some refusals on the wire contain that message. All text before it is
- * ASCII, so bytes and UTF-16 units have the same indexes.
+ * Returns the offset at which Go's decoder fails, or undefined if `text` is valid. Go's error
+ * message contains this offset, and some error responses on the wire quote that message. Everything
+ * before the offset is ASCII, so byte offsets and string indexes agree.
  */
 export function base64ErrorIndex(text: string): number | undefined {
   const end = text.search(/[^A-Za-z0-9+/\r\n]|$/);
-  const lettersInLastGroup = lettersOf(text.slice(0, end)).length % 4;
+  const lettersInLastGroup = stripNewlines(text.slice(0, end)).length % 4;
   if (end === text.length) return lettersInLastGroup === 0 ? undefined : end - lettersInLastGroup;
   if (text[end] !== "=" || lettersInLastGroup < 2) return end;
   let next = skipNewlines(text, end + 1);

@@ -58,8 +58,7 @@ test("the exact value is rounded to the nearest, with ties to even", () => {
   );
   fc.assert(
     fc.property(values, fc.integer({ min: 1, max: 5 }), (value, digits) => {
-      // Numbers from 1 on have at most 52 binary digits after the point, and so at most 52
-      // decimals.
+      // A double of at least 1 has at most 52 fractional bits, so 52 decimals represent it exactly.
       const exact = BigInt(value.toFixed(52).replace(".", ""));
       const unit = 10n ** BigInt(52 - digits);
       const floor = exact / unit;

@@ -1,26 +1,29 @@
 /**
- * Prints strings, numbers and maps exactly as Go's encoding/json and fmt do
+ * Formats strings, numbers and maps byte for byte as Go's encoding/json and fmt packages do
  * (docs/reference/protocol/identity.md §11).
  */
 import { compareUtf8 } from "./utf8.ts";
 
-/** Prints a string with Go's HTML-safe escapes. A lone surrogate is printed as `\ufffd`. */
+/** Encodes a JSON string with Go's HTML-safe escapes. A lone surrogate becomes `\ufffd`. */
 export function goString(text: string): string {
   if (!needsEscape.test(text)) return `"${text}"`;
   const parts = text.split(/\p{Surrogate}/u).map((part) => JSON.stringify(part).slice(1, -1));
   let escaped = parts.join("\\ufffd");
-  // A function that is called for each match would be several times slower.
+  // One `replaceAll` per character is several times faster than a replacer callback.
   for (const unsafe of htmlUnsafe) escaped = escaped.replaceAll(unsafe, unicodeEscape(unsafe));
   return `"${escaped}"`;
 }
 
-/** Prints a float64. JavaScript and Go print the same digits and exponents, except for −0. */
+/**
+ * Encodes a float64 as JSON. JavaScript and Go format numbers identically, except for −0. Throws a
+ * `RangeError` for NaN and infinities.
+ */
 export function goFloat(value: number): string {
   if (!Number.isFinite(value)) throw new RangeError(`JSON cannot represent ${value}`);
   return Object.is(value, -0) ? "-0" : String(value);
 }
 
-/** Prints a map, with its keys sorted by their UTF-8 bytes. */
+/** Encodes a map as a JSON object, with its keys sorted by their UTF-8 bytes. */
 export function goMap<Value>(
   map: ReadonlyMap<string, Value>,
   print: (value: Value) => string,
@@ -35,12 +38,12 @@ const htmlUnsafe = "<>&\u2028\u2029";
 const unicodeEscape = (character: string): string =>
   `\\u${character.charCodeAt(0).toString(16).padStart(4, "0")}`;
 
-/** `toFixed` prints larger numbers with an exponent. */
+/** From this magnitude on, `toFixed` switches to exponential notation. */
 const tooLargeForJs = 1e21;
 
 /**
- * Prints `value` with `digits` decimals like Go's `%.Nf`: from the exact decimal value, with ties
- * rounded to even. NaN and infinities are printed as in Go.
+ * Formats `value` with `digits` decimals like Go's `%.Nf`, which rounds the exact value half to
+ * even. NaN and infinities are spelled as in Go.
  */
 export function goFixed(value: number, digits: number): string {
   if (Number.isNaN(value)) return "NaN";
@@ -48,8 +51,8 @@ export function goFixed(value: number, digits: number): string {
   const sign = value < 0 || Object.is(value, -0) ? "-" : "";
   const size = Math.abs(value);
   if (size >= tooLargeForJs) return sign + BigInt(size) + (0).toFixed(digits).slice(1);
-  // `toFixed` also rounds the exact value, but it rounds ties up. The ties are the odd multiples of
-  // 2^-(digits + 1). They have exactly one more decimal, which is a 5.
+  // `toFixed` differs from Go only for ties, which it rounds up. The ties are the odd multiples of
+  // 2^-(digits + 1), and they have exactly one more decimal, a 5.
   const isTie = (size * 2 ** (digits + 1)) % 2 === 1;
   if (!isTie) return sign + size.toFixed(digits);
   const roundedDown = size.toFixed(digits + 1).replace(/\.?5$/, "");

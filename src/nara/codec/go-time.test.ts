@@ -20,7 +20,7 @@ test("times are read with nanoseconds and time zone", () => {
   expect(parseRfc3339("2000-02-29T00:00:00Z")?.ns).toBe(951_782_400_000_000_000n);
 });
 
-test("texts that Go refuses are refused", () => {
+test("input that Go rejects is rejected", () => {
   const bad = [
     "2026-1-02T03:04:05Z",
     "2026-13-02T03:04:05Z",
@@ -47,7 +47,7 @@ test("only years of four digits are printed", () => {
   expect(formatRfc3339((parseRfc3339("0000-01-01T00:00:00Z")?.ns ?? 0n) - 1n)).toBeUndefined();
 });
 
-test("every time reads back as it was printed, and prints as the platform prints it", () => {
+test("every time survives a round trip, and whole seconds are formatted like Date.toISOString", () => {
   const span = 250_000_000_000_000_000_000n;
   fc.assert(
     fc.property(

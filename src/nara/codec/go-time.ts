@@ -1,25 +1,32 @@
 /**
- * Times and durations in Go's formats. In JSON, a time is RFC 3339 with nanoseconds
- * (docs/reference/protocol/identity.md §11).
+ * Parses and formats times and durations as Go does. In JSON, a time is an RFC 3339 string with
+ * nanosecond precision (docs/reference/protocol/identity.md §11).
  */
 import { nsPerS } from "../base/nanoseconds.ts";
 
 export interface Rfc3339 {
   /** Unix nanoseconds. */
   readonly ns: bigint;
-  /** Time zone of the text, in minutes east of UTC. */
+  /** The UTC offset in the string, in minutes east of UTC. */
   readonly offsetMinutes: number;
 }
 
-/** The local time in whole seconds, the fraction, and the sign, hours and minutes of the offset. */
-const shape = /^(\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d)(?:\.(\d+))?(?:Z|([+-])([01]\d|2[0-3]):([0-5]\d))$/;
+/**
+ * Captures the local time, the fractional seconds, and the sign, hours and minutes of the offset.
+ */
+const rfc3339Pattern =
+  /^(\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d)(?:\.(\d+))?(?:Z|([+-])([01]\d|2[0-3]):([0-5]\d))$/;
 
-/** Undefined if Go would refuse `text`. Digits after the nanoseconds are ignored, as in Go. */
+/**
+ * Parses an RFC 3339 time, or returns undefined if Go would reject it. As in Go, digits beyond
+ * nanoseconds are ignored.
+ */
 export function parseRfc3339(text: string): Rfc3339 | undefined {
-  const [, localTime, digits = "", sign, hours = "0", minutes = "0"] = shape.exec(text) ?? [];
+  const [, localTime, digits = "", sign, hours = "0", minutes = "0"] =
+    rfc3339Pattern.exec(text) ?? [];
   if (localTime === undefined) return undefined;
   const localS = Date.parse(`${localTime}Z`) / 1000;
-  // `Date` accepts 30 February and 24:00 as times of a later day, but Go refuses them.
+  // `Date` rolls 30 February and 24:00 over to a later day, whereas Go rejects them.
   if (formatSeconds(localS) !== localTime) return undefined;
   const offsetSize = Number(hours) * 60 + Number(minutes);
   const offsetMinutes = sign === "-" ? 0 - offsetSize : offsetSize;
@@ -28,8 +35,9 @@ export function parseRfc3339(text: string): Rfc3339 | undefined {
 }
 
 /**
- * For example `2026-01-02T03:04:05.12Z`. The fraction has no trailing zeros and is left out when it
- * is zero. Offset 0 is printed as `Z`. Undefined for years outside 0–9999, which Go cannot print.
+ * Formats Unix nanoseconds as RFC 3339, such as `2026-01-02T03:04:05.12Z`. The fraction has no
+ * trailing zeros and is omitted if zero, and offset 0 becomes `Z`. Returns undefined for years
+ * outside 0–9999, which Go cannot encode.
  */
 export function formatRfc3339(ns: bigint, offsetMinutes = 0): string | undefined {
   const fraction = ((ns % nsPerS) + nsPerS) % nsPerS;
@@ -38,20 +46,26 @@ export function formatRfc3339(ns: bigint, offsetMinutes = 0): string | undefined
   return localTime + formatFraction(fraction, 9) + formatOffset(offsetMinutes);
 }
 
-/** What Go prints after it has read `text`; undefined if it refuses the text. */
+/** Returns `text` as Go would re-encode it after parsing, or undefined if Go would reject it. */
 export function reencodeRfc3339(text: string): string | undefined {
   const time = parseRfc3339(text);
   return time === undefined ? undefined : formatRfc3339(time.ns, time.offsetMinutes);
 }
 
-/** Prints Unix seconds as `2026-01-02T03:04:05`. Undefined for NaN, and for years outside 0–9999. */
+/**
+ * Formats Unix seconds as `2026-01-02T03:04:05`. Returns undefined for NaN and for years outside
+ * 0–9999.
+ */
 function formatSeconds(seconds: number): string | undefined {
   const date = new Date(seconds * 1000);
   const year = date.getUTCFullYear();
   return year >= 0 && year <= 9999 ? date.toISOString().slice(0, -".000Z".length) : undefined;
 }
 
-/** The decimal point and `places` digits, without trailing zeros; "" for zero. */
+/**
+ * Formats a fraction as a decimal point and up to `places` digits, without trailing zeros. Returns
+ * "" for zero.
+ */
 const formatFraction = (fraction: bigint, places: number): string =>
   fraction === 0n ? "" : `.${String(fraction).padStart(places, "0").replace(/0+$/, "")}`;
 
@@ -66,10 +80,9 @@ const twoDigits = (value: number): string => String(value).padStart(2, "0");
 const maxInt64 = 2n ** 63n - 1n;
 
 /**
- * Prints durations like Go's time.Duration: `30.001s`, `-1m0s`, `960h0m0s`.
+ * Formats a duration like Go's `time.Duration`: `30.001s`, `-1m0s`, `960h0m0s`.
  *
- * @param ns values outside an int64 are replaced by the nearest int64, as in Go's subtraction of
- * times
+ * @param ns the duration in nanoseconds. It is clamped to the int64 range, as in Go's `Time.Sub`
  */
 export function goDuration(ns: bigint): string {
   const bounded = ns > maxInt64 ? maxInt64 : ns < -maxInt64 - 1n ? -maxInt64 - 1n : ns;
@@ -92,7 +105,7 @@ function belowOneSecond(ns: bigint): string {
   return `${decimal(ns, 6)}ms`;
 }
 
-/** `value` / 10^`places`, without trailing zeros. */
+/** Formats `value` / 10^`places` without trailing zeros. */
 function decimal(value: bigint, places: number): string {
   const unit = 10n ** BigInt(places);
   return `${value / unit}${formatFraction(value % unit, places)}`;

@@ -34,8 +34,8 @@ const message = struct({
   rest: omitEmpty(raw),
 });
 const reencoded = (source: string): string => {
-  const outcome = decodeGo(message, source);
-  return outcome.ok ? encodeGo(message, outcome.value) : outcome.refusal;
+  const result = decodeGo(message, source);
+  return result.ok ? encodeGo(message, result.value) : result.error;
 };
 
 test("a struct prints its fields in order, without the empty ones", () => {
@@ -64,7 +64,7 @@ test("repeated structs and lists are merged, and repeated values of maps are not
   );
 });
 
-test("a repeated map is read into the previous one, because thousands of copies would take seconds", () => {
+test("a repeated map is decoded in place, because thousands of copies would take seconds", () => {
   const previous = new Map([["alice", "1"]]);
   const latest = map(raw).read(jsonReader('{"bob":2}', plazaLimits), previous);
   expect(latest).toBe(previous);
@@ -74,7 +74,7 @@ test("a repeated map is read into the previous one, because thousands of copies 
   ]);
 });
 
-test("integers with a fraction, an exponent, an overflow or a wrong sign are refused, as in Go", () => {
+test("integers with a fraction, an exponent, an overflow or a wrong sign are rejected, as in Go", () => {
   for (const bad of ["5.0", "1e3", "9223372036854775808", "01", "+1", '"1"', "NaN", "- 1"]) {
     expect(decodeGo(message, `{"ts":${bad}}`).ok).toBe(false);
   }
@@ -83,17 +83,17 @@ test("integers with a fraction, an exponent, an overflow or a wrong sign are ref
   expect(reencoded('{"counts":{"a":9007199254740992}}')).toBe("out_of_range");
 });
 
-test("a long number is refused before it is converted, because that would take much time", () => {
+test("an overlong number is rejected before the expensive BigInt conversion", () => {
   const convert = vi.spyOn(globalThis, "BigInt");
   const sent = "9".repeat(200_000);
   const read = [decodeGo(int64, sent), decodeGo(uint64, sent), decodeGo(safeInt, sent)];
   const converted = convert.mock.calls.filter(([value]) => typeof value === "string");
   convert.mockRestore();
-  expect(read).toEqual(Array(3).fill({ ok: false, refusal: "out_of_range" }));
+  expect(read).toEqual(Array(3).fill({ ok: false, error: "out_of_range" }));
   expect(converted).toEqual([]);
 });
 
-test("each error has its own refusal", () => {
+test("each kind of bad input has its own error", () => {
   expect(reencoded('{"id":5}')).toBe("mistyped");
   expect(reencoded('{"id":x}')).toBe("malformed");
   expect(reencoded('{"size":1e309}')).toBe("out_of_range");
@@ -109,7 +109,7 @@ test("a skipped value may be nested as deep as the limits allow", () => {
   const skipped = (depth: number) =>
     decodeGo(message, `{"other":${'{"a":['.repeat(depth / 2)}1${"]}".repeat(depth / 2)}}`, limits);
   expect(skipped(deep - 2)).toEqual(decodeGo(message, "{}"));
-  expect(skipped(deep)).toEqual({ ok: false, refusal: "too_deep" });
+  expect(skipped(deep)).toEqual({ ok: false, error: "too_deep" });
 });
 
 test("decodeGoStream ignores text after the first value, decodeGo does not", () => {
@@ -118,8 +118,8 @@ test("decodeGoStream ignores text after the first value, decodeGo does not", () 
 });
 
 test("a raw field keeps its text exactly", () => {
-  const outcome = decodeGo(message, '{"rest": {"b":1, "a":[ ]} }');
-  expect(outcome.ok && outcome.value.rest).toBe('{"b":1, "a":[ ]}');
+  const result = decodeGo(message, '{"rest": {"b":1, "a":[ ]} }');
+  expect(result.ok && result.value.rest).toBe('{"b":1, "a":[ ]}');
 });
 
 test("a map is printed with its keys sorted by UTF-8 bytes", () => {
@@ -128,7 +128,7 @@ test("a map is printed with its keys sorted by UTF-8 bytes", () => {
   );
 });
 
-test("a printed value reads back the same", () => {
+test("a value survives an encode/decode round trip", () => {
   const messages = fc.record({
     id: fc.string({ unit: "grapheme" }),
     ts: fc.bigInt({ min: -(2n ** 63n), max: 2n ** 63n - 1n }),
@@ -147,13 +147,13 @@ test("a printed value reads back the same", () => {
   fc.assert(
     fc.property(messages, (value) => {
       const normal = { ...value, size: value.size === 0 ? 0 : value.size };
-      const outcome = decodeGo(message, encodeGo(message, normal));
-      expect(outcome).toEqual({ ok: true, value: normal });
+      const result = decodeGo(message, encodeGo(message, normal));
+      expect(result).toEqual({ ok: true, value: normal });
     }),
   );
 });
 
-test("mutated texts never make the decoder throw", () => {
+test("corrupted input never makes the decoder throw", () => {
   const base = encodeGo(message, {
     ...message.zero(),
     id: 'caf\u00e9\\"',
@@ -166,10 +166,10 @@ test("mutated texts never make the decoder throw", () => {
       fc.nat(base.length),
       fc.nat(3),
       fc.string({ unit: "binary" }),
-      (index, cut, put) => {
-        const mutated = base.slice(0, index) + put + base.slice(index + cut);
-        const outcome = decodeGo(message, mutated);
-        if (outcome.ok) expect(decodeGo(message, encodeGo(message, outcome.value)).ok).toBe(true);
+      (index, deleteCount, inserted) => {
+        const mutated = base.slice(0, index) + inserted + base.slice(index + deleteCount);
+        const result = decodeGo(message, mutated);
+        if (result.ok) expect(decodeGo(message, encodeGo(message, result.value)).ok).toBe(true);
       },
     ),
   );
@@ -178,8 +178,8 @@ test("mutated texts never make the decoder throw", () => {
 test("the reader and JSON.parse agree on valid JSON", () => {
   fc.assert(
     fc.property(fc.json({ maxDepth: 4 }), (source) => {
-      const outcome = decodeGo(raw, source);
-      expect(outcome).toEqual({ ok: true, value: source });
+      const result = decodeGo(raw, source);
+      expect(result).toEqual({ ok: true, value: source });
       expect(JSON.parse(goJson(JSON.parse(source)))).toEqual(JSON.parse(source));
     }),
   );
@@ -201,15 +201,15 @@ test("an integer with a fraction or an exponent is mistyped in structs, lists an
     ]) {
       expect({ source, outcome: decodeGo(outer, source) }).toEqual({
         source,
-        outcome: { ok: false, refusal: "mistyped" },
+        outcome: { ok: false, error: "mistyped" },
       });
     }
   }
 });
 
 const read = (text: string) => {
-  const outcome = decodeGo(bytes, text);
-  return outcome.ok ? outcome.value && [...outcome.value] : outcome.refusal;
+  const result = decodeGo(bytes, text);
+  return result.ok ? result.value && [...result.value] : result.error;
 };
 
 test("bytes are read and printed as base64 text", () => {

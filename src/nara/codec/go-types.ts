@@ -1,20 +1,22 @@
 /**
- * Reads and prints JSON values by the types that the reference declares in Go.
+ * Composable JSON codecs that mirror Go types, so that messages are decoded and encoded exactly as
+ * by the Go implementation of the protocol.
  *
- * Reading follows Go's JSON package: the case of keys does not matter, unknown keys are skipped,
- * `null` leaves the previous value, and a missing field has its zero value. If a key is repeated,
- * the second value is read into the first one, so structs and list elements are merged. Limits are
- * added by json-reader.ts. Sources: docs/reference/protocol/identity.md §11,
- * docs/reference/protocol/events-and-ledger.md, Traps.
+ * Decoding follows Go's encoding/json: keys are case-insensitive, unknown keys are skipped, `null`
+ * leaves the previous value unchanged, and a missing field has its zero value. If a key is
+ * repeated, the second value is decoded into the first, which merges structs and list elements.
+ * json-reader.ts adds size limits. See docs/reference/protocol/identity.md §11 and
+ * docs/reference/protocol/events-and-ledger.md, section "Traps".
  */
-import { accept, type Outcome, refuse } from "../base/outcome.ts";
+import { err, ok, type Result } from "../base/result.ts";
 import { decodeBase64, encodeBase64 } from "./base64.ts";
 import { goFloat, goMap as printMap, goString as printString } from "./go-format.ts";
 import {
+  failJson,
   foldKey,
+  type JsonError,
   type JsonLimits,
   type JsonReader,
-  type JsonRefusal,
   jsonKindOf,
   jsonReader,
   nextElement,
@@ -29,7 +31,6 @@ import {
   readObject,
   readRaw,
   readString,
-  refuseJson,
   skipIfPresent,
   skipValue,
 } from "./json-reader.ts";
@@ -42,53 +43,54 @@ import {
   plainText,
 } from "./plain-form.ts";
 
+/** The JSON codec for one Go type. */
 export interface GoType<Value> {
-  /** A struct leaves the field out when it is empty (Go's `omitempty`). */
+  /** Whether a struct omits this field when it is empty (Go's `omitempty`). */
   readonly omitEmpty?: boolean;
   zero(): Value;
-  /** Whether `read` handles `null`. For all other types `null` leaves the previous value. */
+  /** Whether `read` handles `null` itself. Otherwise `null` leaves the previous value unchanged. */
   readonly readsNull?: boolean;
   /** Reads one value. Structs and lists merge it into `previous`. */
   read(reader: JsonReader, previous: Value): Value;
   isEmpty(value: Value): boolean;
   print(value: Value): string;
-  /** A regular expression for fast reading (plain-form.ts); undefined if the type has none. */
+  /** The fast path for canonically encoded input (plain-form.ts), if the type has one. */
   readonly plain?: PlainForm<Value> | undefined;
 }
 
 export type ValueOf<Type> = Type extends GoType<infer Value> ? Value : never;
 
-/** Reads the whole of `source` as one value. */
+/** Decodes `source`, which must contain exactly one JSON value. Never throws. */
 export function decodeGo<Value>(
   type: GoType<Value>,
   source: string,
   limits: JsonLimits = plazaLimits,
-): Outcome<Value, JsonRefusal> {
+): Result<Value, JsonError> {
   const reader = jsonReader(source, limits);
   const value = readInto(type, reader, type.zero());
   readEnd(reader);
-  return outcomeOf(reader, value);
+  return toResult(reader, value);
 }
 
 /**
- * Reads the first value in `source`. Anything may follow, as in HTTP bodies that the reference reads.
+ * Decodes the first JSON value in `source` and ignores the rest, as Go naras do with HTTP bodies.
  */
 export function decodeGoStream<Value>(
   type: GoType<Value>,
   source: string,
   limits: JsonLimits = plazaLimits,
-): Outcome<Value, JsonRefusal> {
+): Result<Value, JsonError> {
   const reader = jsonReader(source, limits);
-  return outcomeOf(reader, readInto(type, reader, type.zero()));
+  return toResult(reader, readInto(type, reader, type.zero()));
 }
 
-const outcomeOf = <Value>({ refusal }: JsonReader, value: Value): Outcome<Value, JsonRefusal> =>
-  refusal === undefined ? accept(value) : refuse(refusal);
+const toResult = <Value>({ error }: JsonReader, value: Value): Result<Value, JsonError> =>
+  error === undefined ? ok(value) : err(error);
 
-/** Prints `value` as Go does. */
+/** Encodes `value` as JSON, byte for byte as Go does. */
 export const encodeGo = <Value>(type: GoType<Value>, value: Value): string => type.print(value);
 
-/** `type` with Go's `omitempty`. */
+/** Returns `type` with Go's `omitempty` option. */
 export const omitEmpty = <Value>(type: GoType<Value>): GoType<Value> => ({
   ...type,
   omitEmpty: true,
@@ -123,7 +125,7 @@ export const float64: GoType<number> = {
   read: (reader) => {
     if (jsonKindOf(peek(reader)) !== "number") return wrongType(reader, 0);
     const value = Number(readNumber(reader));
-    return Number.isFinite(value) ? value : refused(reader, "out_of_range", 0);
+    return Number.isFinite(value) ? value : failWith(reader, "out_of_range", 0);
   },
   isEmpty: (value) => value === 0,
   print: goFloat,
@@ -132,23 +134,23 @@ export const float64: GoType<number> = {
 
 export const int64: GoType<bigint> = integer((value) => BigInt.asIntN(64, value) === value);
 
-/** Refuses `-0`, as Go does. */
+/** Go's uint64. Like Go, this rejects `-0`. */
 export const uint64: GoType<bigint> = integer((value, written) =>
   written.startsWith("-") ? false : BigInt.asUintN(64, value) === value,
 );
 
-/** An int64 that fits a JavaScript number. Values beyond ±(2⁵³ − 1) are refused. */
+/** An int64 that is represented as a JavaScript number. Values beyond ±(2⁵³ − 1) are rejected. */
 export const safeInt: GoType<number> = {
   zero: () => 0,
   read: (reader, previous) => {
     const value = Number(int64.read(reader, BigInt(previous)));
-    return Number.isSafeInteger(value) ? value : refused(reader, "out_of_range", 0);
+    return Number.isSafeInteger(value) ? value : failWith(reader, "out_of_range", 0);
   },
   isEmpty: (value) => value === 0,
   print: String,
 };
 
-/** A value of any type, kept as the text that was sent; "" if absent. */
+/** Any JSON value as its unparsed source text, like Go's `json.RawMessage`. "" if absent. */
 export const raw: GoType<string> = {
   readsNull: true,
   zero: () => "",
@@ -157,7 +159,7 @@ export const raw: GoType<string> = {
   print: (value) => (value === "" ? "null" : value),
 };
 
-/** A Go pointer: undefined if absent or null. */
+/** Returns the codec for a Go pointer, which is undefined if absent or null. */
 export const pointer = <Value>(type: GoType<Value>): GoType<Value | undefined> => ({
   readsNull: true,
   zero: () => undefined,
@@ -168,14 +170,15 @@ export const pointer = <Value>(type: GoType<Value>): GoType<Value | undefined> =
 });
 
 /**
- * A Go slice: null if absent or null. Go prints null and an empty slice differently.
+ * Returns the codec for a Go slice, which is null if absent or null. Go encodes a nil slice and an
+ * empty slice differently.
  *
- * @param most the longest list that the caller accepts. Of a longer one, only one more element is kept.
- *   So the caller still refuses it, and it needs little memory.
+ * @param maxLength the longest list that the caller accepts. A longer list is truncated to
+ *   `maxLength + 1` elements, which bounds memory use and still lets the caller reject it
  */
 export const list = <Value>(
   type: GoType<Value>,
-  most = Number.POSITIVE_INFINITY,
+  maxLength = Number.POSITIVE_INFINITY,
 ): GoType<readonly Value[] | null> => ({
   readsNull: true,
   zero: () => null,
@@ -184,7 +187,7 @@ export const list = <Value>(
     if (jsonKindOf(peek(reader)) !== "array") return wrongType(reader, null);
     const values: Value[] = [];
     for (let index = 0; nextElement(reader, index); index++) {
-      if (index > most) skipValue(reader);
+      if (index > maxLength) skipValue(reader);
       else values.push(readInto(type, reader, previous?.[index] ?? type.zero()));
     }
     return values;
@@ -194,14 +197,18 @@ export const list = <Value>(
     value === null ? "null" : `[${value.map((item) => type.print(item)).join(",")}]`,
 });
 
-/** A Go map with string keys: null if absent or null. Values of repeated keys are not merged. */
+/**
+ * Returns the codec for a Go map with string keys, which is null if absent or null. If a map key is
+ * repeated, the last value wins.
+ */
 export const map = <Value>(type: GoType<Value>): GoType<ReadonlyMap<string, Value> | null> => ({
   readsNull: true,
   zero: () => null,
   read: (reader, previous) => {
     if (readNull(reader)) return null;
     if (jsonKindOf(peek(reader)) !== "object") return wrongType(reader, null);
-    // A message can repeat a map thousands of times, so the previous one is not copied.
+    // Mutate the previous map instead of copying it, because a hostile message can repeat the field
+    // thousands of times.
     const values = (previous ?? new Map()) as Map<string, Value>;
     readObject(reader, (key) => values.set(key, readInto(type, reader, type.zero())));
     return values;
@@ -214,19 +221,19 @@ export type StructFields = Readonly<Record<string, GoType<unknown>>>;
 type StructOf<F extends StructFields> = { readonly [Name in keyof F]: ValueOf<F[Name]> };
 
 /**
- * A Go struct. The fields have their names on the wire, and are printed in the order of
- * declaration.
+ * Returns the codec for a Go struct. The keys of `fields` are the names on the wire, and fields are
+ * encoded in declaration order.
  */
 export function struct<const F extends StructFields>(fields: F): GoType<StructOf<F>> {
-  const members = Object.entries(fields).map(([name, type], place) => ({
+  const members = Object.entries(fields).map(([name, type], position) => ({
     name,
     type,
-    place,
+    position,
     label: `${printString(name)}:`,
   }));
   const exact = new Map(members.map((member) => [member.name, member]));
   const folded = new Map(members.map((member) => [foldKey(member.name), member]));
-  // Created only once, because a Status has thirty fields.
+  // Share one frozen zero value, because some structs have thirty fields.
   const zero = Object.freeze(
     Object.fromEntries(members.map(({ name, type }) => [name, type.zero()])),
   ) as StructOf<F>;
@@ -238,20 +245,20 @@ export function struct<const F extends StructFields>(fields: F): GoType<StructOf
       const value: Record<string, unknown> = { ...previous };
       let next = 0;
       for (let index = 0; nextMember(reader, index); index++) {
-        // Go prints fields in order, so the next key is usually the expected one and need not be
-        // read.
+        // Go encodes fields in declaration order, so try the expected key first. That avoids
+        // parsing the key in most cases.
         const expected = members[next];
         let member =
           expected !== undefined && skipIfPresent(reader, expected.label) ? expected : undefined;
         if (member === undefined) {
           const key = readKey(reader);
-          if (reader.refusal !== undefined) break;
+          if (reader.error !== undefined) break;
           member = exact.get(key) ?? folded.get(foldKey(key));
         }
         if (member === undefined) {
           skipValue(reader);
         } else {
-          next = member.place + 1;
+          next = member.position + 1;
           value[member.name] = readInto(member.type, reader, value[member.name]);
         }
       }
@@ -277,7 +284,7 @@ export function readInto<Value>(type: GoType<Value>, reader: JsonReader, previou
   return type.read(reader, previous);
 }
 
-/** Characters of the longest int64 (with its sign) and of the longest uint64. */
+/** Maximum number of characters in an int64 (including its sign) or a uint64. */
 const longestInteger = 20;
 
 function integer(fits: (value: bigint, written: string) => boolean): GoType<bigint> {
@@ -286,11 +293,11 @@ function integer(fits: (value: bigint, written: string) => boolean): GoType<bigi
     read: (reader) => {
       if (jsonKindOf(peek(reader)) !== "number") return wrongType(reader, 0n);
       const written = readNumber(reader);
-      if (!/^-?\d+$/.test(written)) return refused(reader, "mistyped", 0n);
-      // The time to convert a number grows with the square of its length.
-      if (written.length > longestInteger) return refused(reader, "out_of_range", 0n);
+      if (!/^-?\d+$/.test(written)) return failWith(reader, "mistyped", 0n);
+      // Check the length first, because BigInt conversion takes quadratic time.
+      if (written.length > longestInteger) return failWith(reader, "out_of_range", 0n);
       const value = BigInt(written);
-      return fits(value, written) ? value : refused(reader, "out_of_range", 0n);
+      return fits(value, written) ? value : failWith(reader, "out_of_range", 0n);
     },
     isEmpty: (value) => value === 0n,
     print: String,
@@ -298,20 +305,22 @@ function integer(fits: (value: bigint, written: string) => boolean): GoType<bigi
   };
 }
 
-/** Refuses the next value because of its type. */
+/**
+ * Fails the reader because the next value has the wrong type, and returns the placeholder `value`.
+ */
 const wrongType = <Value>(reader: JsonReader, value: Value): Value =>
-  refused(reader, jsonKindOf(peek(reader)) === "none" ? "malformed" : "mistyped", value);
+  failWith(reader, jsonKindOf(peek(reader)) === "none" ? "malformed" : "mistyped", value);
 
-function refused<Value>(reader: JsonReader, refusal: JsonRefusal, value: Value): Value {
-  refuseJson(reader, refusal);
+function failWith<Value>(reader: JsonReader, error: JsonError, value: Value): Value {
+  failJson(reader, error);
   return value;
 }
 
 const numberList = list(uint64);
 
 /**
- * Go's []byte in JSON: base64 text, or null for none (docs/reference/protocol/identity.md §11). It also reads
- * a list of numbers up to 255, but never prints one.
+ * Go's `[]byte`: a base64 string, or null (docs/reference/protocol/identity.md §11). As in Go, an
+ * array of numbers up to 255 is also accepted on input.
  */
 export const bytes: GoType<Uint8Array | null> = {
   readsNull: true,
@@ -326,7 +335,7 @@ export const bytes: GoType<Uint8Array | null> = {
       const numbers = numberList.read(reader, null) ?? [];
       if (numbers.every((number) => number <= 255n)) return Uint8Array.from(numbers, Number);
     }
-    refuseJson(reader, "mistyped");
+    failJson(reader, "mistyped");
     return null;
   },
   isEmpty: (value) => value === null || value.length === 0,
@@ -334,11 +343,9 @@ export const bytes: GoType<Uint8Array | null> = {
 };
 
 /**
- * Combines a Go type with a conversion, so that the rest of the program works with its own names
- * and units.
- *
- * Values are read as `type` and converted by `fromWire`. Before printing, `toWire` converts them
- * back.
+ * Returns a codec that converts between a wire type and an internal representation, so that the
+ * rest of the program can use its own names and units. `fromWire` is applied after decoding, and
+ * `toWire` before encoding.
  */
 export const convertedType = <Wire, Converted>(
   type: GoType<Wire>,

@@ -2,16 +2,16 @@
 import { sha256, sha256Hex } from "#sha256";
 
 /**
- * The id of an event, or of a message without an id of its own: the first 16 bytes of a text's SHA-256,
- * as 32 lower-case hex digits (docs/reference/protocol/events-and-ledger.md §3).
+ * Returns the first 16 bytes of the SHA-256 of `text`, as 32 lower-case hex digits. This is the id
+ * format of events, and of messages that carry no id (docs/reference/protocol/events-and-ledger.md
+ * §3).
  */
 export const hashId = (text: string): string => sha256Hex(text).slice(0, 32);
 
 /**
- * The hash from which names, gems, personalities and barrios are computed.
- *
- * The first 8 bytes of the SHA-256 of all parts, as an unsigned big-endian number (BE64 in
- * docs/reference/protocol/identity.md).
+ * Returns the first 8 bytes of the SHA-256 of the concatenated parts, as an unsigned big-endian
+ * integer (BE64 in docs/reference/protocol/identity.md). A nara's generated name, personality,
+ * emoji badges and barrio are derived from such hashes.
  */
 export function hash64(...parts: readonly Uint8Array[]): bigint {
   const digest = sha256(...parts);

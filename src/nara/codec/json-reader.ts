@@ -1,15 +1,16 @@
 /**
- * Reads JSON text from left to right. It is as strict as Go, enforces limits, and keeps all digits
- * of numbers.
+ * A pull parser for JSON. It is as strict as Go's parser, enforces size limits, and preserves all
+ * digits of numbers.
  *
- * After the first error the reader stands at the end of the text and keeps the reason in `refusal`.
- * All later reads do nothing. So callers check `refusal` only once, at the end.
+ * Errors are sticky: the first error is recorded in `reader.error` and moves the reader to the end
+ * of the input, so all later reads are no-ops. Callers therefore check `reader.error` only once, at
+ * the end.
  */
 import { maxDepth, maxEntries, maxFrameBytes, maxStringBytes } from "../base/limits.ts";
 import { utf8Length, wellFormed } from "./utf8.ts";
 
-/** Why a text was refused: drop reasons (base/drops.ts). */
-export type JsonRefusal =
+/** The parse errors. Each is also a `DropReason` (base/drops.ts). */
+export type JsonError =
   | "malformed"
   | "mistyped"
   | "out_of_range"
@@ -19,12 +20,14 @@ export type JsonRefusal =
   | "too_long";
 
 export interface JsonLimits {
-  /** UTF-16 units of the whole text, which are never more than its bytes. */
+  /**
+   * Maximum input length in UTF-16 code units. The length never exceeds the size in UTF-8 bytes.
+   */
   readonly size: number;
   readonly depth: number;
-  /** Entries of any one list or object. */
+  /** Maximum number of entries in an array or object. */
   readonly entries: number;
-  /** UTF-8 bytes of any one string or key. */
+  /** Maximum UTF-8 size of a string or key. */
   readonly stringBytes: number;
 }
 
@@ -41,22 +44,22 @@ export interface JsonReader {
   readonly limits: JsonLimits;
   position: number;
   depth: number;
-  refusal: JsonRefusal | undefined;
+  error: JsonError | undefined;
 }
 
 export function jsonReader(text: string, limits: JsonLimits): JsonReader {
-  const reader: JsonReader = { text, limits, position: 0, depth: 0, refusal: undefined };
-  if (text.length > limits.size) refuseJson(reader, "too_large");
+  const reader: JsonReader = { text, limits, position: 0, depth: 0, error: undefined };
+  if (text.length > limits.size) failJson(reader, "too_large");
   return reader;
 }
 
-/** Records the refusal, unless there is one already, and moves to the end of the text. */
-export function refuseJson(reader: JsonReader, refusal: JsonRefusal): void {
-  reader.refusal ??= refusal;
+/** Records `error` unless an earlier error exists, and moves the reader to the end of the input. */
+export function failJson(reader: JsonReader, error: JsonError): void {
+  reader.error ??= error;
   reader.position = reader.text.length;
 }
 
-/** Skips white space and returns the code of the next character, NaN at the end. */
+/** Skips whitespace and returns the code of the next character, or NaN at the end of the input. */
 export function peek(reader: JsonReader): number {
   const { text } = reader;
   let code = text.charCodeAt(reader.position);
@@ -66,10 +69,10 @@ export function peek(reader: JsonReader): number {
   return code;
 }
 
-/** Refuses the text if anything but white space follows. */
+/** Fails the reader unless only whitespace remains. */
 export function readEnd(reader: JsonReader): void {
   peek(reader);
-  if (reader.position < reader.text.length) refuseJson(reader, "malformed");
+  if (reader.position < reader.text.length) failJson(reader, "malformed");
 }
 
 /** Skips `expected` if it comes next, and returns whether it did. */
@@ -82,7 +85,7 @@ export function skipIfPresent(reader: JsonReader, expected: string): boolean {
 /** Reads `null`, `true` or `false`. */
 export function readLiteral(reader: JsonReader, word: "null" | "true" | "false"): void {
   if (reader.text.startsWith(word, reader.position)) reader.position += word.length;
-  else refuseJson(reader, "malformed");
+  else failJson(reader, "malformed");
 }
 
 /** Reads `null` if it comes next, and returns whether it did. */
@@ -93,29 +96,29 @@ export function readNull(reader: JsonReader): boolean {
 }
 
 /**
- * Moves to the next key of an object. Returns false after its end. `index` is 0 for the first key.
+ * Advances to the next key of an object. Returns false at the end of the object. Pass `index` 0 for
+ * the first key.
  */
 export const nextMember = (reader: JsonReader, index: number): boolean =>
   nextEntry(reader, closeBrace, index);
 
 /**
- * Moves to the next element of an array. Returns false after its end. `index` is 0 for the first
- * element.
+ * Advances to the next element of an array. Returns false at the end of the array. Pass `index` 0
+ * for the first element.
  */
 export const nextElement = (reader: JsonReader, index: number): boolean =>
   nextEntry(reader, closeBracket, index);
 
-/** Calls `entry` for each key. `entry` must read the value. */
+/** Reads an object, calling `entry` for each key. The callback must consume the value. */
 export function readObject(reader: JsonReader, entry: (key: string) => void): void {
   for (let index = 0; nextMember(reader, index); index++) {
     const key = readKey(reader);
-    if (reader.refusal === undefined) entry(key);
+    if (reader.error === undefined) entry(key);
   }
 }
 
 /**
- * Reads a string. The reader must stand at its opening quote. Lone surrogates become U+FFFD, as in
- * Go.
+ * Reads a string. The reader must be at the opening quote. Lone surrogates become U+FFFD, as in Go.
  */
 export function readString(reader: JsonReader): string {
   const { text, limits } = reader;
@@ -125,7 +128,7 @@ export function readString(reader: JsonReader): string {
   let code = text.charCodeAt(end);
   while (code !== quote) {
     if (!(code >= space)) {
-      refuseJson(reader, "malformed");
+      failJson(reader, "malformed");
       return "";
     }
     if (code === backslash) {
@@ -140,25 +143,27 @@ export function readString(reader: JsonReader): string {
   const raw = text.slice(start, end);
   const value = copyText(plain ? raw : wellFormed(unescaped(reader, raw)));
   if (value.length * 3 > limits.stringBytes && utf8Length(value) > limits.stringBytes) {
-    refuseJson(reader, "too_long");
+    failJson(reader, "too_long");
     return "";
   }
   return value;
 }
 
 /**
- * Copies a text. Engines keep a whole text in memory as long as a part of it is used. Without a
- * copy, a key that the nara remembers would keep the 256 KiB message that contained it.
+ * Copies a substring so that it no longer references its parent. JavaScript engines implement
+ * substrings as slices that keep the parent alive, so a stored key could otherwise retain a whole
+ * 256 KiB message.
  */
 export const copyText = (part: string): string =>
   part.length < longestAlwaysCopied ? part : [part.slice(0, 1), part.slice(1)].join("");
 
 /**
- * V8 always copies parts that are shorter than this. Other engines waste little memory with them.
+ * V8 always copies substrings that are shorter than this. Other engines may keep the parent string
+ * alive, but that wastes little memory.
  */
 const longestAlwaysCopied = 13;
 
-/** Reads a number and returns its text; "" after a refusal. */
+/** Reads a number and returns its source text, or "" on error. */
 export function readNumber(reader: JsonReader): string {
   const { text } = reader;
   const start = reader.position;
@@ -171,14 +176,14 @@ export function readNumber(reader: JsonReader): string {
     const sign = text.charCodeAt(end + 1);
     end = endOfDigits(reader, sign === plus || sign === minus ? end + 2 : end + 1);
   }
-  if (reader.refusal !== undefined) return "";
+  if (reader.error !== undefined) return "";
   reader.position = end;
   return text.slice(start, end);
 }
 
 /**
- * Skips a value of any kind, and checks it like all others. It needs no recursion, so deep values
- * cannot overflow the call stack.
+ * Validates and skips a value of any type. Uses an explicit stack, so deep nesting cannot overflow
+ * the call stack.
  */
 export function skipValue(reader: JsonReader): void {
   const open: { readonly close: number; entries: number }[] = [];
@@ -188,12 +193,12 @@ export function skipValue(reader: JsonReader): void {
   } while (skipToValue(reader, open));
 }
 
-/** Reads a value of any kind and returns its text exactly as sent. */
+/** Reads a value of any type and returns its source text, or "" on error. */
 export function readRaw(reader: JsonReader): string {
   peek(reader);
   const start = reader.position;
   skipValue(reader);
-  return reader.refusal === undefined ? reader.text.slice(start, reader.position) : "";
+  return reader.error === undefined ? reader.text.slice(start, reader.position) : "";
 }
 
 export type JsonKind =
@@ -206,7 +211,7 @@ export type JsonKind =
   | "false"
   | "none";
 
-/** The kind of a value that begins with the character `code`. */
+/** Returns the type of the JSON value that begins with the character `code`. */
 export function jsonKindOf(code: number): JsonKind {
   switch (code) {
     case openBrace:
@@ -253,13 +258,10 @@ const closeBrace = 0x7d;
 const firstSurrogate = 0xd800;
 const lastSurrogate = 0xdfff;
 
-/**
- * Skips the opening character or a comma. Returns false after the closing character, or after a
- * refusal.
- */
+/** Skips the opening bracket or a comma. Returns false after the closing bracket, or on error. */
 function nextEntry(reader: JsonReader, close: number, index: number): boolean {
   if (index === 0) {
-    if (++reader.depth > reader.limits.depth) refuseJson(reader, "too_deep");
+    if (++reader.depth > reader.limits.depth) failJson(reader, "too_deep");
     reader.position++;
   }
   const code = peek(reader);
@@ -269,17 +271,17 @@ function nextEntry(reader: JsonReader, close: number, index: number): boolean {
     return false;
   }
   if (index > 0) {
-    if (code !== comma) refuseJson(reader, "malformed");
+    if (code !== comma) failJson(reader, "malformed");
     reader.position++;
-    if (peek(reader) === close) refuseJson(reader, "malformed");
+    if (peek(reader) === close) failJson(reader, "malformed");
   }
-  if (index >= reader.limits.entries) refuseJson(reader, "too_many_entries");
-  return reader.refusal === undefined;
+  if (index >= reader.limits.entries) failJson(reader, "too_many_entries");
+  return reader.error === undefined;
 }
 
 /**
- * Skips a string, number, `true`, `false` or `null`. At an object or array it does not move, and
- * returns the closing character.
+ * Skips a string, number, `true`, `false` or `null`. At an object or array, returns the code of its
+ * closing bracket without advancing.
  */
 function skipScalarOrOpen(reader: JsonReader): number | undefined {
   const kind = jsonKindOf(peek(reader));
@@ -295,7 +297,7 @@ function skipScalarOrOpen(reader: JsonReader): number | undefined {
       readNumber(reader);
       break;
     case "none":
-      refuseJson(reader, "malformed");
+      failJson(reader, "malformed");
       break;
     default:
       readLiteral(reader, kind);
@@ -303,7 +305,10 @@ function skipScalarOrOpen(reader: JsonReader): number | undefined {
   return undefined;
 }
 
-/** Moves to the next value inside the open objects and arrays. Returns false when there is none. */
+/**
+ * Advances to the next value within the `open` objects and arrays. Returns false once all are
+ * closed.
+ */
 function skipToValue(
   reader: JsonReader,
   open: { readonly close: number; entries: number }[],
@@ -321,37 +326,42 @@ function skipToValue(
 /** Reads a key and its colon. */
 export function readKey(reader: JsonReader): string {
   if (peek(reader) !== quote) {
-    refuseJson(reader, "malformed");
+    failJson(reader, "malformed");
     return "";
   }
   const key = readString(reader);
-  if (peek(reader) !== colon) refuseJson(reader, "malformed");
+  if (peek(reader) !== colon) failJson(reader, "malformed");
   reader.position++;
   return key;
 }
 
-/** Skips digits and returns the position after them. There must be at least one. */
+/**
+ * Returns the position after the run of digits at `start`. Fails the reader if there is no digit.
+ */
 function endOfDigits(reader: JsonReader, start: number): number {
   let end = start;
   let code = reader.text.charCodeAt(end);
   while (code >= digit0 && code <= digit9) code = reader.text.charCodeAt(++end);
-  if (end === start) refuseJson(reader, "malformed");
+  if (end === start) failJson(reader, "malformed");
   return end;
 }
 
-/** Resolves the escapes in the text between two quotes. Go and `JSON.parse` accept the same ones. */
+/**
+ * Resolves the escape sequences in the body of a string. Go and `JSON.parse` accept the same
+ * escapes.
+ */
 function unescaped(reader: JsonReader, raw: string): string {
   try {
     return JSON.parse(`"${raw}"`);
   } catch {
-    refuseJson(reader, "malformed");
+    failJson(reader, "malformed");
     return "";
   }
 }
 
 /**
- * Converts a JSON key to the form in which Go compares it with ASCII field names: the case does not
- * matter, and the long s and the Kelvin sign equal s and k (docs/reference/protocol/events-and-ledger.md,
- * Traps).
+ * Case-folds a JSON key as Go does when it matches ASCII field names. This includes folding the
+ * long s (U+017F) to "s" and the Kelvin sign (U+212A) to "k"
+ * (docs/reference/protocol/events-and-ledger.md, section "Traps").
  */
 export const foldKey = (key: string): string => key.toLowerCase().replaceAll("\u017f", "s");

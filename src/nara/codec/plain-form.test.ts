@@ -28,7 +28,10 @@ const readFast = (source: string, limits = plazaLimits) => {
   return { value: fast(reader), at: reader.position };
 };
 
-/** Half of the values have only plain texts, because the fast way needs all fields to be plain. */
+/**
+ * Half of the generated messages use only strings without escapes, so that the fast path is
+ * exercised.
+ */
 const plainWords = fc.stringMatching(/^[a-z0-9 -]*$/);
 const messages = fc.oneof(
   fc.record({
@@ -49,7 +52,7 @@ const messages = fc.oneof(
   }),
 );
 
-test("the fast way finds the same value as the reader, or nothing", () => {
+test("the fast path returns the same value as the general reader, or undefined", () => {
   const taken = new Set<boolean>();
   fc.assert(
     fc.property(messages, fc.nat(), fc.string({ maxLength: 2 }), (sent, where, inserted) => {
@@ -70,7 +73,7 @@ test("the fast way finds the same value as the reader, or nothing", () => {
   expect([...taken].sort()).toEqual([false, true]);
 });
 
-test("texts with special cases are left to the reader", () => {
+test("non-canonical input falls back to the general reader", () => {
   const plain = '{"id":"a","ts":1,"inner":{"kind":"b"}}';
   expect(readFast(plain)).toMatchObject({ value: { id: "a", ts: 1n, seen: false }, at: 38 });
   for (const special of [
@@ -93,7 +96,7 @@ test("texts with special cases are left to the reader", () => {
   }
 });
 
-test("texts are left to the reader if the limits are narrow", () => {
+test("input falls back to the general reader if the limits are tight", () => {
   const plain = '{"id":"a","ts":1,"inner":{"kind":"b"}}';
   expect(readFast(plain, { ...plazaLimits, depth: 2 }).value).toBeUndefined();
   expect(readFast(plain, { ...plazaLimits, entries: 2 }).value).toBeUndefined();

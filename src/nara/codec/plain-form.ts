@@ -1,9 +1,11 @@
 /**
- * A fast way to read values that are written exactly as Go prints them: one regular expression per
- * type needs a tenth of the time of the reader. It matches only texts without special cases: fields
- * in their order, exact keys, no white space, no escapes, no exponents in integers. For these it
- * gives the same value as the reader. The reader handles all other texts
- * (docs/explanation/many-events.md).
+ * A fast path for decoding JSON that is formatted exactly as Go encodes it. Each type has a "plain
+ * form": a regular expression that is about ten times faster than the general parser in
+ * json-reader.ts (docs/explanation/many-events.md).
+ *
+ * A plain form matches only canonical input: fields in declaration order, exact keys, and no
+ * whitespace, escapes or exponents. For such input it yields the same value as the general parser.
+ * All other input falls back to the general parser.
  */
 import { goString } from "./go-format.ts";
 import { copyText, type JsonReader } from "./json-reader.ts";
@@ -14,18 +16,18 @@ export interface PlainForm<Value> {
   /** Number of capturing groups in `source`. */
   readonly groups: number;
   /**
-   * The value of a match; undefined if the reader must decide.
+   * Converts a match to a value. Returns undefined to fall back to the general parser.
    *
-   * @param index index of the first group
-   * @param stringUnits UTF-16 units that a string may have
+   * @param index the index of this form's first capturing group
+   * @param stringUnits the maximum length of a string, in UTF-16 code units
    */
   value(match: RegExpExecArray, index: number, stringUnits: number): Value | undefined;
 }
 
-/** No plain value is nested deeper or has more entries. */
+/** Upper bounds on the nesting depth and the entry count of any plain form. */
 const plainDepth = 4;
 const plainEntries = 64;
-/** Most UTF-8 bytes of one UTF-16 unit. */
+/** Maximum number of UTF-8 bytes per UTF-16 code unit. */
 const bytesPerUnit = 3;
 
 const scalar = <Value>(
@@ -42,7 +44,7 @@ export const plainText: PlainForm<string> = scalar(
   (written, stringUnits) => (written.length > stringUnits ? undefined : copyText(written)),
 );
 
-/** Matches only this word. All matches share the same text in memory. */
+/** Returns a form that matches only `word`, and always yields the same interned string. */
 export const plainWord = (word: string): PlainForm<string> => scalar(`"(${word})"`, () => word);
 
 export const plainBool: PlainForm<boolean> = scalar(
@@ -58,7 +60,7 @@ export const plainFloat: PlainForm<number> = scalar(
   },
 );
 
-/** @param fits whether the type can hold the value */
+/** Returns the form of an integer type. `fits` checks that a value is within the type's range. */
 export const plainInteger = (
   fits: (value: bigint, written: string) => boolean,
 ): PlainForm<bigint> =>
@@ -67,7 +69,7 @@ export const plainInteger = (
     return fits(value, written) ? value : undefined;
   });
 
-/** What `plainStruct` needs of a `GoType`. */
+/** The subset of `GoType` that {@link plainStruct} needs. */
 interface PlainField {
   readonly plain?: PlainForm<unknown> | undefined;
   readonly omitEmpty?: boolean;
@@ -75,10 +77,10 @@ interface PlainField {
 }
 
 /**
- * The plain form of a struct; undefined if a member has none. The first member must be present.
- * Later ones may be missing if Go leaves them out when empty.
+ * Returns the plain form of a struct, or undefined if any member lacks one. The form requires the
+ * first member to be present; later members may be missing if they are `omitempty`.
  *
- * @param defaults further fields that every value gets
+ * @param defaults additional fields to include in every decoded value
  */
 export function plainStruct<Value>(
   members: Readonly<Record<string, PlainField>>,
@@ -114,8 +116,8 @@ export function plainStruct<Value>(
 }
 
 /**
- * Reads one value and moves the reader after it. If the text is not plain, it returns undefined and
- * does not move the reader.
+ * Reads one value and advances the reader. If the input does not match the plain form, returns
+ * undefined and leaves the reader unchanged.
  */
 export type PlainReader<Value> = (reader: JsonReader) => Value | undefined;
 

@@ -1,24 +1,25 @@
 /**
- * SHA-256 for browsers. On Node, `#sha256` is `src/adapters/crypto/sha256-node.ts` instead
- * (docs/explanation/many-events.md). Texts are hashed as UTF-8, with U+FFFD for lone surrogates.
+ * SHA-256 for browsers. On Node, the import `#sha256` resolves to
+ * src/adapters/crypto/sha256-node.ts instead (docs/explanation/many-events.md). Strings are hashed
+ * as UTF-8, with U+FFFD for lone surrogates.
  */
 import { sha256 as noble } from "@noble/hashes/sha2.js";
 import { bytesToHex } from "@noble/hashes/utils.js";
 import { utf8, utf8Into } from "./utf8.ts";
 
-/** The digest of all parts one after the other, 32 bytes. */
+/** Returns the 32-byte digest of the concatenated parts. */
 export function sha256(...parts: readonly (string | Uint8Array)[]): Uint8Array {
   const hash = noble.create();
   for (const part of parts) hash.update(typeof part === "string" ? utf8(part) : part);
   return hash.digest();
 }
 
-/** The digest of a text as 64 lower-case hex digits. */
+/** Returns the digest of a string as 64 lower-case hex digits. */
 export const sha256Hex = (text: string): string => bytesToHex(noble(utf8(text)));
 
 /**
- * Hashes texts that begin alike. Each call adds `more` to their beginning, and returns the digest of
- * that beginning followed by `end`.
+ * Creates an incremental hasher for strings that share a growing prefix. Each call appends `more`
+ * to the prefix, and returns the digest of the prefix followed by `end`.
  */
 export function createGrowingHash(): (more: string, end: string) => Uint8Array {
   const hash = noble.create();
@@ -26,37 +27,36 @@ export function createGrowingHash(): (more: string, end: string) => Uint8Array {
 }
 
 /**
- * SHA-256 of many short texts (FIPS 180-4 §6.2). Each event needs two hashes, and they take more
- * time than everything else that is done with a new event. The hash of noble takes twice as long,
- * because it works for any length and creates new objects for each text. It is used for long texts
- * only.
+ * An allocation-free SHA-256 for short strings (FIPS 180-4 §6.2). Each event needs two hashes,
+ * which dominate the cost of ingesting it. The general implementation in @noble/hashes allocates on
+ * every call and takes twice as long, so the hasher uses it only for long strings.
  */
 export interface TextHasher {
-  /** Returns the digest as 32 new bytes. */
+  /** Returns the digest in a new 32-byte array. */
   digest(text: string): Uint8Array<ArrayBuffer>;
   /** Writes the digest to the 32 bytes of `out`. */
   digestInto(text: string, out: Uint8Array): void;
-  /** Whether the digest begins with these 16 bytes, given as 32 lower-case hex digits. */
+  /** Returns whether the first 16 bytes of the digest equal `hex` (32 lower-case hex digits). */
   digestStartsWith(text: string, hex: string): boolean;
 }
 
-/** Longest text that counts as short, in UTF-16 units. Each takes three bytes at most. */
+/** Maximum length of a short string, in UTF-16 code units. Each unit takes at most three bytes. */
 const shortUnits = 320;
-/** Room for a short text with its padding. */
+/** Buffer size that fits a short string and its padding. */
 const shortBytes = 1024;
-/** One byte after the text, and the text's length in bits as a 64-bit number. */
+/** Minimum padding: the byte 0x80, plus the message length as a 64-bit integer. */
 const paddingBytes = 9;
 const blockBytes = 64;
 const blockWords = 16;
 
 export function createTextHasher(): TextHasher {
   const bytes = new Uint8Array(shortBytes);
-  // Reads a big-endian word in one step.
+  // Used to read big-endian words from the buffer.
   const view = new DataView(bytes.buffer);
   const words = new Int32Array(64);
   const state = new Int32Array(8);
 
-  /** Computes `state`. Returns false, and does nothing, if the text is not short. */
+  /** Hashes `text` into `state`. Returns false without hashing if the text is too long. */
   const hashShortText = (text: string): boolean => {
     if (text.length > shortUnits) return false;
     const length = utf8Into(text, bytes);
@@ -110,18 +110,21 @@ export function createTextHasher(): TextHasher {
 
 const hexDigits: readonly number[] = [..."0123456789abcdef"].map((digit) => digit.charCodeAt(0));
 
-/** The first 64 primes. They are among the 310 numbers from 2 to 311. */
-const primes = Array.from({ length: 310 }, (_, at) => at + 2).filter((number, _, all) =>
+/** The first 64 primes, which range from 2 to 311. */
+const primes = Array.from({ length: 310 }, (_, index) => index + 2).filter((number, _, all) =>
   all.every((divisor) => divisor >= number || number % divisor !== 0),
 );
-/** The first 32 bits of the fractional part. */
+/** Returns the first 32 bits of the fractional part of `root`. */
 const fractionOf = (root: number): number => (root % 1) * 2 ** 32;
-/** The state before the first block: from the square roots of the first 8 primes (§5.3.3). */
+/** The initial hash value, derived from the square roots of the first 8 primes (§5.3.3). */
 const initialState = Int32Array.from(primes.slice(0, 8), (prime) => fractionOf(Math.sqrt(prime)));
-/** One number for each of the 64 rounds: from the cube roots of the primes (§4.2.2). */
+/** The 64 round constants, derived from the cube roots of the primes (§4.2.2). */
 const roundConstants = Int32Array.from(primes, (prime) => fractionOf(Math.cbrt(prime)));
 
-/** Processes one block. The first 16 words of `w` are its content (§6.2.2). */
+/**
+ * Compresses one block into `state`. The first 16 words of the message schedule `w` hold the block
+ * (§6.2.2).
+ */
 function compress(state: Int32Array, w: Int32Array): void {
   for (let t = blockWords; t < 64; t++) {
     const x = w[t - 15] ?? 0;

@@ -21,7 +21,7 @@ test("lone surrogates become replacement characters, and pairs are kept", () => 
   expect(fromUtf8(utf8("\ud800"))).toBe("\ufffd");
 });
 
-test("text decodes as it was encoded", () => {
+test("text survives an encode/decode round trip", () => {
   fc.assert(
     fc.property(fc.string({ unit: "binary" }), (text) => {
       expect(fromUtf8(utf8(text))).toBe(text);
@@ -48,7 +48,7 @@ test("texts are compared by their bytes", () => {
   expect(compareUtf8("\uffee", "\ud83e\udd8a")).toBeLessThan(0);
 });
 
-test("broken bytes never throw, and give well-formed text", () => {
+test("invalid bytes never throw, and decode to well-formed text", () => {
   fc.assert(
     fc.property(fc.uint8Array(), (bytes) => {
       const text = fromUtf8(bytes);
@@ -57,8 +57,8 @@ test("broken bytes never throw, and give well-formed text", () => {
   );
 });
 
-test("valid and broken bytes are read as in Go, in a time that is proportional to their number", () => {
-  const piece = fc.oneof(
+test("valid and invalid bytes are decoded as in Go, in linear time", () => {
+  const chunk = fc.oneof(
     fc.uint8Array({ maxLength: 4 }),
     fc.string({ unit: "binary", maxLength: 3 }).map((text) => utf8(text)),
   );
@@ -84,8 +84,8 @@ test("valid and broken bytes are read as in Go, in a time that is proportional t
     }
   };
   fc.assert(
-    fc.property(fc.array(piece, { maxLength: 8 }), (pieces) => {
-      const bytes = new Uint8Array(pieces.flatMap((bytes) => [...bytes]));
+    fc.property(fc.array(chunk, { maxLength: 8 }), (chunks) => {
+      const bytes = new Uint8Array(chunks.flatMap((bytes) => [...bytes]));
       expect(fromUtf8(bytes)).toBe(decodeSlowly(bytes));
     }),
   );

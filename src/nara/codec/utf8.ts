@@ -1,34 +1,36 @@
-/** Encodes and decodes UTF-8. Malformed text gives the same result as in Go. */
+/** Encodes and decodes UTF-8. Malformed input yields the same result as in Go. */
 
 const encoder = new TextEncoder();
 const decoder = new TextDecoder("utf-8", { ignoreBOM: true });
 const unitDecoder = new TextDecoder("utf-16le", { ignoreBOM: true });
 
-/** The UTF-8 bytes of `text`; a lone surrogate becomes U+FFFD. */
+/** Encodes `text` as UTF-8. A lone surrogate becomes U+FFFD. */
 export const utf8 = (text: string): Uint8Array<ArrayBuffer> => encoder.encode(text);
 
 /**
- * Writes the UTF-8 bytes of `text` and returns their number. `buffer` must have room for three
- * bytes per UTF-16 unit.
+ * Encodes `text` into `buffer` and returns the number of bytes written. The buffer must have three
+ * bytes per UTF-16 code unit.
  */
 export const utf8Into = (text: string, buffer: Uint8Array): number =>
   encoder.encodeInto(text, buffer).written;
 
 /**
- * Decodes `bytes`. Every byte that does not begin a valid sequence becomes one U+FFFD, as in Go.
- * (The Encoding Standard makes one U+FFFD of a truncated sequence.) A byte order mark is kept.
+ * Decodes UTF-8. As in Go, every byte that does not begin a valid sequence becomes one U+FFFD,
+ * whereas `TextDecoder` emits a single U+FFFD for a whole truncated sequence. A byte order mark is
+ * preserved.
  */
 export function fromUtf8(bytes: Uint8Array): string {
-  // A decoder that throws would let others cause thousands of exceptions, which are slow.
+  // Detect invalid input by looking for U+FFFD instead of using `fatal: true`. Exceptions are slow,
+  // and an attacker could trigger thousands of them.
   const text = decoder.decode(bytes);
-  return text.includes("\ufffd") ? fromBrokenUtf8(bytes) : text;
+  return text.includes("\ufffd") ? decodeInvalidUtf8(bytes) : text;
 }
 
-/** `text` with every lone surrogate replaced by U+FFFD. */
+/** Returns `text` with every lone surrogate replaced by U+FFFD. */
 export const wellFormed = (text: string): string =>
   /\p{Surrogate}/u.test(text) ? text.replace(/\p{Surrogate}/gu, "\ufffd") : text;
 
-/** Number of UTF-8 bytes of `text`. */
+/** Returns the UTF-8 size of `text` in bytes, without encoding it. */
 export function utf8Length(text: string): number {
   let length = text.length;
   for (let index = 0; index < text.length; index++) {
@@ -44,7 +46,10 @@ export function utf8Length(text: string): number {
   return length;
 }
 
-/** Compares texts by their UTF-8 bytes. This is the order of code points, not of UTF-16 units. */
+/**
+ * Compares strings by their UTF-8 bytes, which is code point order rather than JavaScript's UTF-16
+ * order.
+ */
 export function compareUtf8(left: string, right: string): number {
   const shared = Math.min(left.length, right.length);
   for (let index = 0; index < shared; index++) {
@@ -55,13 +60,18 @@ export function compareUtf8(left: string, right: string): number {
   return left.length - right.length;
 }
 
-/** Surrogates stand for code points above U+FFFF, so they come after all other units. */
+/**
+ * Returns the sort key of a code unit. Surrogates encode code points above U+FFFF, so they sort
+ * after all other units.
+ */
 const rank = (unit: number): number => (unit >= 0xd800 && unit < 0xe000 ? unit + 0x10000 : unit);
 
 const isLowSurrogate = (unit: number): boolean => unit >= 0xdc00 && unit < 0xe000;
 
-/** Works in one pass, so that completely broken bytes take no longer than others. */
-function fromBrokenUtf8(bytes: Uint8Array): string {
+/**
+ * Decodes invalid UTF-8 in a single pass, so that the time is linear even if every byte is invalid.
+ */
+function decodeInvalidUtf8(bytes: Uint8Array): string {
   const units = new Uint16Array(bytes.length);
   let count = 0;
   for (let index = 0; index < bytes.length; ) {
@@ -78,7 +88,7 @@ function fromBrokenUtf8(bytes: Uint8Array): string {
   return unitDecoder.decode(units.subarray(0, count));
 }
 
-/** @param length bytes of the valid sequence that begins at `index` */
+/** Decodes the valid sequence of `length` bytes that begins at `index`. */
 function codePoint(bytes: Uint8Array, index: number, length: number): number {
   const first = bytes[index] ?? 0;
   if (length === 1) return first;
@@ -88,7 +98,10 @@ function codePoint(bytes: Uint8Array, index: number, length: number): number {
   return point;
 }
 
-/** Length of the valid sequence that begins at `index`; 0 if there is none (Unicode, table 3-7). */
+/**
+ * Returns the length of the valid sequence at `index`, or 0 if there is none (Unicode Standard,
+ * table 3-7).
+ */
 function sequenceLength(bytes: Uint8Array, index: number): number {
   const first = bytes[index] ?? 0;
   if (first < 0x80) return 1;

@@ -23,12 +23,12 @@ test.each(["می\u200cروم", "ශ්\u200dරී", "葛\u{e0100}", "❤️", s
   (text) => expect(cleanText(text)).toBe(text),
 );
 
-test("controls, direction overrides, hidden tags and piles of marks are removed", () => {
+test("control characters, bidi overrides, hidden tags and excess combining marks are removed", () => {
   expect(cleanText(" a\u0000\u202e\u2067\ud800b\u{e0067}\r\nc ")).toBe("ab\nc");
   expect(cleanText(`a${"\u0301".repeat(500)}`)).toHaveLength(13);
 });
 
-test("a text is counted and cut by whole characters, also at the limit of bytes", () => {
+test("text is counted and truncated by graphemes, even at the byte limit", () => {
   const text = `e\u0301${scotland}🇨🇱`;
   expect(charactersOf(text)).toHaveLength(3);
   expect(cutText(text, { characters: 2, bytes: 99 })).toBe(`e\u0301${scotland}`);
@@ -64,7 +64,7 @@ test("hidden characters, line breaks and spaces at the ends are removed", () => 
   expect(cleanNickname("\u2066\u200c\u2069")).toBe("");
 });
 
-test("a long nickname is cut between characters, not inside one", () => {
+test("a long nickname is truncated at a grapheme boundary", () => {
   expect(cleanNickname("👩‍🚀".repeat(50))).toBe("👩‍🚀".repeat(32));
   expect(cleanNickname("🦊".repeat(50))).toBe("🦊".repeat(32));
   expect(cleanNickname(`${"a".repeat(31)} b`)).toBe("a".repeat(31));

@@ -1,8 +1,10 @@
 /**
- * Text that people write, in any script. It keeps what spelling and emoji need: joiners, variation selectors,
- * marks and the tags of flags. A character is a grapheme: what a reader sees as one.
+ * Sanitises, measures and searches user-written text in any script. Sanitising preserves what
+ * spelling and emoji need: joiners, variation selectors, combining marks and the tag sequences of
+ * flags. In this module, "character" means a grapheme cluster.
  *
- * Clean a text before it is signed, or when it is shown. Never clean it between signing and verifying.
+ * Sanitise text before it is signed or when it is displayed, but never between signing and
+ * verification.
  */
 import { maxStringBytes } from "../base/limits.ts";
 import type { Texts } from "../base/texts.ts";
@@ -10,39 +12,49 @@ import { utf8Length } from "./utf8.ts";
 
 export interface TextLimit {
   readonly characters: number;
-  /** UTF-8. One character can have any number of bytes. */
+  /** Maximum UTF-8 size. Needed because a single grapheme can be arbitrarily long. */
   readonly bytes: number;
 }
 
-/** Controls except tab and line feed, halves of surrogate pairs, and what overrides the direction of text. */
+/**
+ * Matches control characters other than tab and line feed, lone surrogates, bidi overrides and
+ * similar format controls.
+ */
 const dangerous = /(?![\t\n])[\p{Cc}\p{Cs}\u202a-\u202e\u2066-\u206f\ufeff\ufff9-\ufffb]/gu;
-/** Tags spell the region of a flag. Anywhere else they are hidden text. */
+/**
+ * Matches Unicode tag characters. They are legitimate only inside a flag emoji (group 1); elsewhere
+ * they can hide text.
+ */
 const tags = /(\u{1f3f4}[\u{e0030}-\u{e007a}]{3,7}\u{e007f})|[\u{e0000}-\u{e007f}]/gu;
-/** No script needs more marks on one letter. A longer pile covers the text of others. */
-const pileOfMarks = /(\p{M}{12})\p{M}+/gu;
+/**
+ * Matches more than 12 consecutive combining marks ("Zalgo" text), which no script needs and which
+ * can cover other text on the screen.
+ */
+const excessMarks = /(\p{M}{12})\p{M}+/gu;
 
-/** The text without what is dangerous, and without spaces at both ends. */
+/** Normalises line breaks, removes dangerous characters and trims the text. */
 export const cleanText = (text: string): string =>
   text
     .replace(/\r\n?|[\u0085\u2028\u2029]/g, "\n")
     .replace(dangerous, "")
     .replace(tags, "$1")
-    .replace(pileOfMarks, "$1")
+    .replace(excessMarks, "$1")
     .trim();
 
-/** Finds a letter of a script that is written from right to left. */
+/** Matches a letter of a right-to-left script. */
 export const rightToLeft = /[\u0590-\u08ff\ufb1d-\ufefc\u{10800}-\u{10fff}\u{1e800}-\u{1efff}]/u;
 
-/** Whether a reader would see nothing. U+2800 is the empty pattern of Braille. */
+/** Returns whether the text has no visible characters. U+2800 is the blank Braille pattern. */
 export const isBlank = (text: string): boolean => /^[\s\p{DI}\u2800]*$/u.test(text);
 
 export const charactersOf = (text: string): string[] =>
   Array.from(new Intl.Segmenter().segment(text), ({ segment }) => segment);
 
-/** As many whole characters from the beginning as the limit allows. */
+/** Truncates the text to the limit, at a grapheme boundary. */
 export function cutText(text: string, limit: TextLimit): string {
   let bytes = 0;
-  // The rest cannot fit. One more code point shows whether the last character is complete.
+  // Segment only the prefix that could fit, plus one code point to tell whether its last grapheme
+  // is complete.
   return charactersOf(text.slice(0, limit.bytes + 2))
     .slice(0, limit.characters)
     .filter((character) => {
@@ -52,11 +64,14 @@ export function cutText(text: string, limit: TextLimit): string {
     .join("");
 }
 
-/** How many characters at the end do not fit. */
+/** Returns the number of trailing characters that exceed the limit. */
 export const excessCharacters = (text: string, limit: TextLimit): number =>
   charactersOf(text.slice(cutText(text, limit).length)).length;
 
-/** Whether the text contains all of the words: in any order and case, with or without accents and joiners. */
+/**
+ * Returns whether `text` contains all of the space-separated `words`, ignoring order, case, accents
+ * and joiners.
+ */
 export const hasWords = (text: string, words: string): boolean => {
   const searched = forSearch(text);
   return forSearch(words)
@@ -64,44 +79,65 @@ export const hasWords = (text: string, words: string): boolean => {
     .every((word) => searched.includes(word));
 };
 
-/** Accents, the vowel marks of Hebrew and Arabic, and all that is invisible. */
+/**
+ * Matches what users often omit when they search: accents, Hebrew and Arabic vowel marks, and
+ * invisible characters.
+ */
 const oftenOmitted = /[\u0300-\u036f]|[\u0591-\u05bd]|[\u064b-\u065f]|\p{DI}/gu;
 
-/** Upper case, because it is the same for "ß" and "ss", "ς" and "σ", "ı" and "i". */
+/**
+ * Normalises text for searching. Folds to upper case, because that unifies "ß" with "ss", "ς" with
+ * "σ" and "ı" with "i".
+ */
 const forSearch = (text: string): string =>
   text.normalize("NFKD").toUpperCase().replace(oftenOmitted, "");
 
-/** The bytes of a nickname are enough for 32 flags or families. */
+/** The limit of a nickname. The byte limit fits 32 flag or family emoji. */
 export const nicknameLimit: TextLimit = { characters: 32, bytes: 1024 };
 
 /**
- * The reference has no limit. With this one, the text fits on the front of a card, and the notice fits in
- * one message on the plaza.
+ * The limit of a postcard's text. The Go implementation has no limit. Here, the text must fit on
+ * the card in the UI, and a returned postcard must fit into one plaza message.
  */
 export const postcardLimit: TextLimit = { characters: 280, bytes: maxStringBytes };
 
-/** A sentence for the writer if the text of a postcard is invalid, else undefined. */
-export function whyInvalidMessage(message: string, { refusals }: Texts): string | undefined {
-  if (isBlank(cleanText(message))) return refusals.emptyPostcard;
+/**
+ * Validates the text of a postcard. Returns a localised error message, or undefined if the text is
+ * valid.
+ */
+export function validatePostcardMessage(
+  message: string,
+  { commandErrors }: Texts,
+): string | undefined {
+  if (isBlank(cleanText(message))) return commandErrors.emptyPostcard;
   const over = excessCharacters(cleanText(message), postcardLimit);
-  return over === 0 ? undefined : refusals.longPostcard(postcardLimit.characters, over);
+  return over === 0 ? undefined : commandErrors.longPostcard(postcardLimit.characters, over);
 }
 
-/** The bytes are enough for 1,000 characters of any script, or as many flags. */
+/**
+ * The limit of a letter. The byte limit fits 1,000 characters of any script, or 1,000 country
+ * flags.
+ */
 export const letterLimit: TextLimit = { characters: 1000, bytes: 8000 };
 
-/** Scripts without spaces end words with a zero width space. Elsewhere it only disguises a nickname. */
-const needlessBreak = /(?<![\p{sc=Thai}\p{sc=Lao}\p{sc=Khmer}\p{sc=Myanmar}])\u200b/gu;
-/** Mongolian spells endings with the narrow space. */
+/**
+ * Matches a zero-width space, except in scripts that use it to separate words. Elsewhere it could
+ * only serve to disguise a nickname.
+ */
+const strayZeroWidthSpace = /(?<![\p{sc=Thai}\p{sc=Lao}\p{sc=Khmer}\p{sc=Myanmar}])\u200b/gu;
+/**
+ * Matches whitespace except the narrow no-break space (U+202F), which Mongolian needs before
+ * suffixes.
+ */
 const spaces = /[^\S\u202f]+/gu;
 
 /**
- * A nickname is free text that a person gives to a nara. Anybody can choose any nickname, so pages
- * keep the real name beside it or one tap away.
+ * Sanitises and truncates a nickname for display. Apply it to nicknames from peers too.
  *
- * The nickname as it is shown. Everybody cleans the nicknames of others too.
+ * A nickname is free text that a user gives to a nara. Nicknames are neither unique nor verified,
+ * so the UI keeps the real name beside the nickname or one tap away.
  */
 export function cleanNickname(text: string): string {
-  const line = cleanText(text.replace(needlessBreak, "")).replace(spaces, " ");
+  const line = cleanText(text.replace(strayZeroWidthSpace, "")).replace(spaces, " ");
   return isBlank(line) ? "" : cutText(line, nicknameLimit).trimEnd();
 }

@@ -1,6 +1,6 @@
 /**
- * Restarts, uptime and start time of a nara, signed by several others.
- * (docs/reference/protocol/events-and-ledger.md §1–§3)
+ * The checkpoint event: the restart count, uptime and start time of a nara, as attested by the
+ * signatures of several voters (docs/reference/protocol/events-and-ledger.md §1–§3).
  */
 
 import { maxFutureNs, maxRestarts, maxVoters } from "../base/limits.ts";
@@ -9,8 +9,8 @@ import { float64, int64, list, omitEmpty, struct, text, type ValueOf } from "../
 import { storedEvent } from "./event-kind.ts";
 
 /**
- * What is known about a nara. All fields are optional (docs/reference/protocol/identity.md §8). Times are
- * Unix seconds.
+ * The wire format of what one nara has observed about another (docs/reference/protocol/identity.md
+ * §8). All fields are optional, and times are Unix seconds.
  */
 export const naraObservation = struct({
   restarts: omitEmpty(int64),
@@ -22,9 +22,9 @@ export const naraObservation = struct({
   last_restart: omitEmpty(int64),
   cluster_name: omitEmpty(text),
   cluster_emoji: omitEmpty(text),
-  /** ms */
+  /** Milliseconds. */
   last_ping_rtt: omitEmpty(float64),
-  /** ms */
+  /** Milliseconds. */
   avg_ping_rtt: omitEmpty(float64),
   last_ping_time: omitEmpty(int64),
 });
@@ -46,45 +46,46 @@ const payload = struct({
 export type CheckpointPayload = ValueOf<typeof payload>;
 
 /**
- * How much a proposal may differ from a voter's figures, inclusive
- * (docs/reference/protocol/mesh-runtime-checkpoints.md §5).
+ * The largest difference, inclusive, between a proposal and a voter's own values at which the voter
+ * still approves (docs/reference/protocol/mesh-runtime-checkpoints.md §5).
  */
 export const voterTolerance = { restarts: 5n, totalUptimeS: 60n, startTimeS: 60n };
 
-/** Allowed difference between clocks, seconds (base/limits.ts). */
+/** Tolerated clock skew, in seconds. */
 const toleranceS = maxFutureNs / nsPerS;
 /**
- * Longest accepted time between `as_of_time` and the event, seconds. A vote takes 60 s at most
- * (docs/reference/protocol/mesh-runtime-checkpoints.md §5). No voter signs the time of the event.
+ * Maximum delay between `as_of_time` and the event's timestamp. The voters do not sign the
+ * timestamp, so it needs a bound. Voting takes at most 60 s
+ * (docs/reference/protocol/mesh-runtime-checkpoints.md §5).
  */
 const maxDelayS = 600n;
 
 /**
- * Checkpoints of r2d2 until this time are wrong (docs/reference/protocol/events-and-ledger.md §5, Add). Unix
- * seconds.
+ * The protocol hard-codes one exception: checkpoints about the nara named "r2d2" up to this Unix
+ * time must be rejected (docs/reference/protocol/events-and-ledger.md §5, Add).
  */
 const wrongUntilS = 1_768_774_453n;
 const wrongSubject = "r2d2";
 
 /**
- * Smallest number of signatures with which a checkpoint is accepted from the plaza
+ * Minimum number of signatures on a checkpoint that arrives from the plaza
  * (docs/reference/protocol/mesh-runtime-checkpoints.md §5, Accept final).
  */
 const minSignatures = 5;
 
-/** An id has up to 44 characters, and a signature has 88. */
+/** Matches a plausible concatenation of a voter id (up to 44 characters) and its signature (88). */
 const shortPrintableAscii = /^[ -~]{0,160}$/;
 
 export const checkpoint = storedEvent("checkpoint", {
   /**
-   * Nobody signs a checkpoint as a whole. The gate verifies the signatures of all voters. If the id
-   * of one voter is unknown, the checkpoint waits until it is known.
+   * A checkpoint event has no signature of its own; instead, the signature of each voter is
+   * verified. If a voter's id is unknown, verification is postponed until the id is known.
    */
   plaza: {
     filter: "nara/checkpoint/final",
     qos: 1,
     perMinute: 6,
-    whyRefused: ({ signatures }) =>
+    dropReason: ({ signatures }) =>
       (signatures?.length ?? 0) < minSignatures ? "too_few_voters" : undefined,
   },
   payloadKey: "checkpoint",
@@ -96,7 +97,7 @@ export const checkpoint = storedEvent("checkpoint", {
     if (p.version === 0n || p.version === 1n) return `checkpoint:${facts}`;
     return `checkpoint:v2:${facts}:${p.previous_checkpoint_id}`;
   },
-  whyInvalid: (p) => {
+  validate: (p) => {
     if (p.subject === "") return "subject must not be empty";
     if (p.as_of_time <= 0n) return "as_of_time must be after 1970";
     if (p.observation.restarts < 0n) return "restarts must not be negative";
@@ -105,7 +106,8 @@ export const checkpoint = storedEvent("checkpoint", {
       ? undefined
       : "there must be one signature per voter";
   },
-  // With colons in an id, a vote about one nara could be read as a vote about another one.
+  // The signed text joins its fields with colons. A colon inside an id would let a vote about one
+  // nara pass as a vote about another.
   freeTexts: (p) => [p.subject_id, p.previous_checkpoint_id, ...(p.voter_ids ?? [])],
   isPossible: (p, eventNs) => {
     const { restarts, total_uptime, start_time } = p.observation;
@@ -125,13 +127,14 @@ export const checkpoint = storedEvent("checkpoint", {
     const { restarts, total_uptime, start_time } = p.observation;
     const observation = { ...naraObservation.zero(), restarts, total_uptime, start_time };
     const previous_checkpoint_id = p.version >= 2n ? p.previous_checkpoint_id : "";
-    // Only shown to people, so it does not matter if somebody has changed it.
+    // No signature covers the number of the voting round. It is only displayed, so normalising it
+    // to 1 or 2 is enough.
     const round = p.round === 2n ? 2n : 1n;
-    // Whoever passes a checkpoint on can add invented votes, to make it large.
-    const isUsualVote = (_: string, at: number): boolean =>
-      shortPrintableAscii.test(`${p.voter_ids?.[at]}${p.signatures?.[at]}`);
-    const voter_ids = p.voter_ids?.filter(isUsualVote) ?? null;
-    const signatures = p.signatures?.filter(isUsualVote) ?? null;
+    // Strip oversized votes, which a forwarding peer could add to inflate the checkpoint.
+    const isPlausibleVote = (_: string, index: number): boolean =>
+      shortPrintableAscii.test(`${p.voter_ids?.[index]}${p.signatures?.[index]}`);
+    const voter_ids = p.voter_ids?.filter(isPlausibleVote) ?? null;
+    const signatures = p.signatures?.filter(isPlausibleVote) ?? null;
     return { ...p, observation, previous_checkpoint_id, round, voter_ids, signatures };
   },
   isKnownWrong: (p) => p.subject === wrongSubject && p.as_of_time <= wrongUntilS,
@@ -157,18 +160,21 @@ type AttestedFields = Pick<
   "version" | "subject_id" | "as_of_time" | "observation"
 > & { readonly attester_id: string; readonly last_seen_checkpoint_id: string };
 
-/** The text that is signed, before hashing (docs/reference/protocol/identity.md §9). */
+/** Returns the text whose hash an attester signs (docs/reference/protocol/identity.md §9). */
 export function formatAttestation(fields: AttestedFields): string {
   const { attester_id, subject_id, as_of_time, last_seen_checkpoint_id } = fields;
   const { restarts, total_uptime, start_time } = fields.observation;
-  // Version 0 means version 1: it was used before versions were sent.
+  // Old naras send no version, which decodes as 0 and means version 1.
   const version = fields.version === 0n ? 1n : fields.version;
-  const figures = `${restarts}:${total_uptime}:${start_time}`;
-  const text = `attestation:v${version}:${attester_id}:${subject_id}:${as_of_time}:${figures}`;
+  const values = `${restarts}:${total_uptime}:${start_time}`;
+  const text = `attestation:v${version}:${attester_id}:${subject_id}:${as_of_time}:${values}`;
   return version === 1n ? text : `${text}:${last_seen_checkpoint_id}`;
 }
 
-/** The text that a voter of this checkpoint has signed (docs/reference/protocol/events-and-ledger.md §3). */
+/**
+ * Returns the text that the given voter signed for this checkpoint
+ * (docs/reference/protocol/events-and-ledger.md §3).
+ */
 export const attestationText = (p: CheckpointPayload, voterId: string): string =>
   formatAttestation({
     ...p,

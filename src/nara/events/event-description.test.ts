@@ -28,14 +28,16 @@ test("a tease is described with a quip about its target, or with its reason if t
   expect(describeNew("social", { ...tease, reason: "toString" }).detail).toBe("toString");
 });
 
-test("a report says what happened, and then who noticed it", () => {
+test("an observation describes what happened, and names the observer in its detail", () => {
   const report = { type: "observation", actor: "alice", target: "bob" };
   expect(describeNew("social", { ...report, reason: "offline" })).toMatchObject({
-    ...{ text: "bob has left", detail: "spotted by alice" },
+    text: "bob has left",
+    detail: "spotted by alice",
   });
   const ownReport = { ...report, target: "alice", reason: "journey-complete" };
   expect(describeNew("social", ownReport)).toMatchObject({
-    ...{ text: "a postcard came home to alice", detail: "" },
+    text: "a postcard came home to alice",
+    detail: "",
   });
 });
 
@@ -89,7 +91,8 @@ test("ordinals are correct English", () => {
 
 test("hey_there, chau, seen and checkpoint events are described", () => {
   expect(describeNew("hey-there", { From: "a", MeshIP: "10.0.0.1:9" })).toMatchObject({
-    ...{ text: "a says hey there", detail: "one more chair" },
+    text: "a says hey there",
+    detail: "one more chair",
   });
   expect(describeNew("chau", { From: "a" })).toMatchObject({ icon: "👋", text: "a says chau" });
   expect(describeNew("seen", { observer: "a", subject: "b", via: "owl" }).detail).toContain("owl");

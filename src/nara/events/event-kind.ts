@@ -1,40 +1,46 @@
-/** The properties that each kind of event declares. */
+/**
+ * The interface that each kind of event implements: its wire format, signed content, validation,
+ * eviction priority and description.
+ *
+ * "§" refers to docs/reference/protocol/events-and-ledger.md unless another document is named.
+ */
 import type { DropReason } from "../base/drops.ts";
 import type { PlazaQos } from "../base/ports.ts";
 import type { Texts, Words } from "../base/texts.ts";
 import type { GoType } from "../codec/go-types.ts";
 
 /**
- * An event in words, for one line of the timeline (docs/reference/protocol/ui-and-api.md §b, event table).
+ * The localised description of an event, for one line of the timeline
+ * (docs/reference/protocol/ui-and-api.md §b, event table).
  */
 export interface EventDescription extends Words {
   readonly icon: string;
 }
 
-/**
- * How important an event is: the ledger forgets events of priority 4 first, and those of priority 0
- * last (docs/reference/protocol/events-and-ledger.md §5, Prune).
- */
+/** Eviction priority. A full ledger evicts priority 4 first and priority 0 last (§5, Prune). */
 export type Priority = 0 | 1 | 2 | 3 | 4;
 
 /** How events of a kind are sent and received on the plaza. */
 export interface EventTopic<Payload> {
-  /** The topic on which they are published and received. */
+  /** The MQTT topic on which the events are published and received. */
   readonly filter: string;
   readonly qos: PlazaQos;
   /**
-   * Largest number of events accepted from one author in a minute. The limit is high, because
-   * refused events are lost. The reference sends a hey_there at most every 5 s.
-   * (docs/reference/protocol/presence-and-life.md §1, §2)
+   * Rate limit per author, in events per minute. The limit is generous, because dropped events are
+   * not resent. For comparison, a Go nara sends a hey_there at most every 5 s
+   * (docs/reference/protocol/presence-and-life.md §1, §2).
    */
   readonly perMinute: number;
-  /** Whether `emit` publishes an event. By default, it publishes all of them. */
+  /**
+   * Returns whether the nara publishes the event on the plaza when it emits the event. By default,
+   * all events are published.
+   */
   isPublished?(payload: Payload): boolean;
-  /** A rule that only applies to events from the plaza. */
-  whyRefused?(payload: Payload): DropReason | undefined;
+  /** Validates an event that arrived from the plaza. Returns a reason to drop it, or undefined. */
+  dropReason?(payload: Payload): DropReason | undefined;
 }
 
-/** Fields of the payload have the same names as on the wire. */
+/** The declaration of one kind of event. Payload fields have the same names as on the wire. */
 export interface EventKind<
   Payload,
   Name extends string = string,
@@ -44,69 +50,89 @@ export interface EventKind<
   readonly type: "event";
   /** The name of the kind. On the wire, it is in the field `svc`. */
   readonly kind: Name;
-  /** Without it, events of this kind are only sent over the mesh. */
+  /** Absent if events of this kind travel only over the mesh. */
   readonly plaza?: EventTopic<Payload>;
   /** The key of the payload in an event on the wire. */
   readonly payloadKey: PayloadKey;
   readonly payload: GoType<Payload>;
-  /** The text from which id and signature are computed (docs/reference/protocol/events-and-ledger.md §2). */
+  /** Returns the canonical text from which the id and the signature are computed (§2). */
   content(payload: Payload): string;
-  /** Which rule of docs/reference/protocol/events-and-ledger.md §2 the payload breaks; undefined if none. */
-  whyInvalid(payload: Payload): string | undefined;
-  /** Name of the nara that did it; "" for checkpoints, which several naras sign. */
+  /**
+   * Validates the payload against §2. Returns an error message, or undefined if the payload is
+   * valid.
+   */
+  validate(payload: Payload): string | undefined;
+  /** Returns the name of the acting nara, or "" for a checkpoint, which has several signers. */
   actor(payload: Payload): string;
-  /** Name of the nara it is about. */
+  /** Returns the name of the nara that the event is about. */
   target(payload: Payload): string;
-  /** All names in the payload, including actor and target, without "". */
+  /** Returns all non-empty names in the payload, including actor and target. */
   mentions(payload: Payload): readonly string[];
-  /** Free texts that `content` joins with colons. They must not contain colons themselves. */
+  /**
+   * Returns the free-form strings that `content` joins with colons. They must not contain colons,
+   * or the content would be ambiguous.
+   */
   freeTexts(payload: Payload): readonly string[];
-  /** The key in the payload, base64, for kinds that have one. The event must be signed with it. */
+  /**
+   * Returns the base64 public key in the payload, with which the event must be signed. Absent for
+   * kinds that embed no key.
+   */
   embeddedKey?(payload: Payload): string;
   /**
-   * The id that the author claims, from the field `ID`; "" for none. No signature covers it, so
-   * anybody could have changed it.
+   * Returns the author's id from the field `ID`, or "" if it is empty. The field is unsigned, so
+   * any forwarding peer could have changed it.
    */
   claimedId?(payload: Payload): string;
   /**
-   * Whether all numbers and times in the payload are possible.
+   * Returns whether all numbers and times in the payload are within plausible ranges.
    *
-   * @param eventNs time of the event, Unix nanoseconds
+   * @param eventNs the event's timestamp, in Unix nanoseconds
    */
   isPossible?(payload: Payload, eventNs: bigint): boolean;
   /**
-   * The payload as its author would have written it, without values that no signature covers
-   * (docs/reference/protocol/events-and-ledger.md §3, "Covered by neither"). Returns the same object if
-   * nothing changes.
+   * Resets the fields that no signature covers to their canonical values (§3, "Covered by
+   * neither"). May return the same object if nothing changes.
    *
-   * @param eventNs time of the event, Unix nanoseconds
+   * @param eventNs the event's timestamp, in Unix nanoseconds
    */
   withoutUnsignedFields?(payload: Payload, eventNs: bigint): Payload;
-  /** Whether the event is well formed but known to be wrong. It is never remembered. */
+  /**
+   * Returns whether the event is on the protocol's blocklist. Such an event is never stored, even
+   * if it is well-formed.
+   */
   isKnownWrong?(payload: Payload): boolean;
   priority(payload: Payload): Priority;
-  /** Whether every sample contains the event (docs/reference/protocol/events-and-ledger.md §6). */
+  /**
+   * Returns whether the event is always included when a peer requests a random sample of the ledger
+   * (§6).
+   */
   alwaysSampled(payload: Payload): boolean;
   /**
-   * Whether a nara asks for the events of this kind that it missed while its machine slept. It asks
-   * for those from which opinions are computed, because there are ten times as many of all others.
+   * Whether a nara fetches the events of this kind that it missed while its machine was asleep.
+   * True only for the kinds that determine online state, restarts and uptime, because the other
+   * kinds are ten times as numerous.
    */
   readonly isFetchedAfterSleep: boolean;
-  /** Chooses an icon, and one of the texts in src/locales/en/nara.ts. */
+  /** Returns an icon and a localised text (src/locales/en/nara.ts) for the event. */
   describe(payload: Payload, texts: Texts): EventDescription;
 }
 
 type SetByDeclaration = "type" | "kind";
 type Optional = "mentions" | "freeTexts" | "alwaysSampled";
 
-/** What a kind must declare. The rest has defaults. */
+/**
+ * The options of {@link storedEvent}: an `EventKind` in which members with defaults are optional.
+ */
 type EventKindOptions<Payload, PayloadKey extends string> = Omit<
   EventKind<Payload, string, PayloadKey>,
   SetByDeclaration | Optional
 > &
   Partial<Pick<EventKind<Payload>, Optional>>;
 
-/** Declares a kind of event: naras store it in their ledgers, and pass it on. */
+/**
+ * Declares a kind of event. Unlike messages, events are stored in the ledger and forwarded to
+ * peers.
+ */
 export function storedEvent<Payload, const Name extends string, const PayloadKey extends string>(
   kind: Name,
   options: EventKindOptions<NoInfer<Payload>, PayloadKey> & { readonly payload: GoType<Payload> },
@@ -121,7 +147,10 @@ export function storedEvent<Payload, const Name extends string, const PayloadKey
   };
 }
 
-/** All names that are not empty, each once. It has no loop, because the ledger calls it for every event. */
+/**
+ * Returns the non-empty names without duplicates. Avoids loops and sets, because the ledger calls
+ * this for every event.
+ */
 export function distinctNames(first: string, second: string, third = ""): readonly string[] {
   if (third !== "" && third !== first && third !== second)
     return [...distinctNames(first, second), third];

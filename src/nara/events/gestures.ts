@@ -1,6 +1,6 @@
 /**
- * The gestures that users send to each other: stamps, plain teases and the hands of a game. The page
- * imports this file without the nara, so it imports nothing.
+ * The gestures that users send to each other: postcard stamps, teases and rock-paper-scissors
+ * hands. This file has no imports, so that the UI can use it without bundling the rest of the nara.
  */
 
 /**
@@ -12,25 +12,25 @@ export const stamps = ["🌟", "🎉", "🚀", "💫", "✨", "🌈", "🎊", "�
 export type Stamp = (typeof stamps)[number];
 
 /**
- * Each language has this many jokes for plain teases. The nara cannot count them, because only the page
- * has them. src/ui/base/spoken-lines.test.ts fails if the numbers differ.
+ * The number of jokes per language for teases with the reason `random`. It is hard-coded, because
+ * only the UI bundle contains the jokes. src/ui/base/spoken-lines.test.ts checks that the numbers
+ * match.
  */
 const plainJokeCount = 40;
 
 export const jokeKeyOfIndex = (index: number): string => `joke-${index}`;
 
 /**
- * A plain tease has the reason `random`. Its jokes are texts of the page (src/ui/base/spoken-lines.ts), so the nara
- * only names the key of one.
- *
- * The key follows from the id of the event, so all devices show the same joke.
+ * Returns the translation key of the joke for a tease with the reason `random`, or undefined for
+ * other reasons. The UI resolves the key (src/ui/base/spoken-lines.ts). The key is derived from the
+ * event id, so all devices show the same joke.
  */
 export const jokeKeyOfReason = (reason: string | undefined, eventId: string): string | undefined =>
   reason === "random"
     ? jokeKeyOfIndex(Number.parseInt(eventId.slice(0, 8), 16) % plainJokeCount)
     : undefined;
 
-/** The hands of rock-paper-scissors, and which one wins. */
+/** The hands of rock-paper-scissors. */
 export const hands = ["rock", "paper", "scissors"] as const;
 export type Hand = (typeof hands)[number];
 

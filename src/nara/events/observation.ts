@@ -1,6 +1,6 @@
 /**
- * What one nara observed about another one: a restart, a first sighting or a change of its online
- * state. (docs/reference/protocol/events-and-ledger.md §1, §2)
+ * The observation event: one nara reports another's restart, first sighting or change of online
+ * state (docs/reference/protocol/events-and-ledger.md §1, §2).
  */
 
 import { maxFutureNs, maxRestarts } from "../base/limits.ts";
@@ -14,9 +14,9 @@ const payload = struct({
   observer_id: omitEmpty(text),
   subject: omitEmpty(text),
   subject_id: omitEmpty(text),
-  /** restart, first-seen, status-change */
+  /** "restart", "first-seen" or "status-change". */
   type: text,
-  /** 1 casual, 2 normal, 3 critical */
+  /** 1 is casual, 2 is normal and 3 is critical. */
   importance: int64,
   is_backfill: omitEmpty(bool),
   /** When the subject was first seen, Unix seconds. */
@@ -24,7 +24,7 @@ const payload = struct({
   restart_num: omitEmpty(int64),
   /** Unix seconds. */
   last_restart: omitEmpty(int64),
-  /** ONLINE, OFFLINE, MISSING */
+  /** "ONLINE", "OFFLINE" or "MISSING". */
   online_state: omitEmpty(text),
   cluster_name: omitEmpty(text),
   /** Seconds. */
@@ -33,9 +33,7 @@ const payload = struct({
 
 export type ObservationPayload = ValueOf<typeof payload>;
 
-/**
- * Allowed difference between the time of an event and the times in it, seconds (base/limits.ts).
- */
+/** Tolerated clock skew between an event's timestamp and the times in its payload, in seconds. */
 const toleranceS = maxFutureNs / nsPerS;
 
 /** Importance of events that every nara should know (docs/reference/protocol/events-and-ledger.md §2). */
@@ -48,7 +46,7 @@ export const observation = storedEvent("observation", {
     p.type === "restart"
       ? `${p.subject}:restart:${p.restart_num}:${p.start_time}`
       : `${p.observer}:${p.subject}:${p.type}:${p.online_state}:${p.start_time}:${p.restart_num}`,
-  whyInvalid,
+  validate,
   isPossible: (p, eventNs) => {
     const latestS = eventNs / nsPerS + toleranceS;
     return (
@@ -70,7 +68,7 @@ export const observation = storedEvent("observation", {
   describe,
 });
 
-function whyInvalid(p: ObservationPayload): string | undefined {
+function validate(p: ObservationPayload): string | undefined {
   if (p.observer === "" || p.subject === "") return "observer and subject must not be empty";
   if (p.importance < 1n || p.importance > criticalImportance) return "importance must be 1, 2 or 3";
   switch (p.type) {
@@ -89,9 +87,10 @@ function whyInvalid(p: ObservationPayload): string | undefined {
 }
 
 /**
- * Resets the fields that are not signed to what naras write there: the importance of the type, no
- * backfill, and for a restart the time of the event (docs/reference/protocol/events-and-ledger.md §2,
- * "Actually emitted").
+ * Resets the unsigned fields to the values that naras normally emit
+ * (docs/reference/protocol/events-and-ledger.md §2, "Actually emitted"). The importance is derived
+ * from the type, `is_backfill` is false, and a restart's `last_restart` is close to the event's
+ * timestamp.
  */
 function withoutUnsignedFields(p: ObservationPayload, eventNs: bigint): ObservationPayload {
   const importance = p.type === "status-change" ? 2n : criticalImportance;
@@ -124,11 +123,12 @@ function priority(p: ObservationPayload): Priority {
 const stateIcons = { ONLINE: "🟢", OFFLINE: "🔴", MISSING: "❓" };
 
 function describe(p: ObservationPayload, { events }: Texts): EventDescription {
-  // A backfill has the type of a restart, but only repeats what its observer remembers.
+  // A backfill records the start time and restart count that the observer already knew. It has the
+  // type "restart", but reports no new restart.
   if (p.is_backfill) return { icon: "📜", ...events.backfill(p.subject) };
   if (p.type === "restart") return { icon: "🔄", ...events.restart(p.subject, p.restart_num) };
   if (p.type === "first-seen") return { icon: "✨", ...events.firstSeen(p.subject) };
-  // Valid events have no other states.
+  // Validation guarantees that the state is one of these three.
   const state =
     p.online_state === "ONLINE" || p.online_state === "OFFLINE" ? p.online_state : "MISSING";
   return { icon: stateIcons[state], ...events.state[state](p.subject) };

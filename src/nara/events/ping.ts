@@ -1,6 +1,6 @@
 /**
- * One nara measured the round trip to another one over the mesh.
- * (docs/reference/protocol/events-and-ledger.md §1, §2)
+ * The ping event: one nara has measured the round-trip time to another over the mesh
+ * (docs/reference/protocol/events-and-ledger.md §1, §2).
  */
 
 import { maxRttMs } from "../base/limits.ts";
@@ -13,7 +13,7 @@ const payload = struct({
   observer_id: omitEmpty(text),
   target: omitEmpty(text),
   target_id: omitEmpty(text),
-  /** Round trip, ms. */
+  /** Round-trip time in milliseconds. */
   rtt: float64,
 });
 
@@ -21,7 +21,7 @@ export const ping = storedEvent("ping", {
   payloadKey: "ping",
   payload,
   content: (p) => `${p.observer}:${p.target}:${goFixed(p.rtt, 1)}`,
-  whyInvalid: (p) => {
+  validate: (p) => {
     if (p.observer === "" || p.target === "") return "observer and target must not be empty";
     return p.rtt > 0 ? undefined : "rtt must be greater than 0";
   },
@@ -39,7 +39,8 @@ export const ping = storedEvent("ping", {
 });
 
 /**
- * The limits of 10, 50, 150 and 300 ms are those of docs/reference/protocol/ui-and-api.md §b, event table.
+ * Maps a round-trip time to a distance class from 0 (nearest) to 4. The thresholds come from
+ * docs/reference/protocol/ui-and-api.md §b, event table.
  */
 const distanceOf = (rttMs: number): number =>
   [10, 50, 150, 300].filter((limit) => rttMs >= limit).length;

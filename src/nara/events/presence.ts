@@ -1,6 +1,6 @@
 /**
- * The events that show who is there: hey_there, chau and seen.
- * (docs/reference/protocol/events-and-ledger.md §1, §2)
+ * The presence events hey_there, chau and seen (docs/reference/protocol/events-and-ledger.md §1,
+ * §2).
  */
 import { omitEmpty, struct, text } from "../codec/go-types.ts";
 import { storedEvent } from "./event-kind.ts";
@@ -8,11 +8,11 @@ import { storedEvent } from "./event-kind.ts";
 /** The fields of hey_there and chau that identify their author. */
 interface Introduction {
   readonly From: string;
-  /** Base64 Ed25519. */
+  /** The author's Ed25519 public key, in base64. */
   readonly PublicKey: string;
-  /** Must be present, but is not signed. */
+  /** The author's id. The protocol requires the field, but the signature does not cover it. */
   readonly ID: string;
-  /** Always "". The signature of the event counts. */
+  /** Unused and always "". The event's `sig` field holds the signature instead. */
   readonly Signature: string;
 }
 
@@ -36,7 +36,7 @@ const introductionRules = {
 
 export const heyThereTopic = "nara/plaza/hey_there";
 
-/** A nara arrives, and introduces its key. */
+/** Announces that a nara has come online, and publishes its key. */
 export const heyThere = storedEvent("hey-there", {
   plaza: { filter: heyThereTopic, qos: 0, perMinute: 20 },
   payloadKey: "hey_there",
@@ -50,28 +50,31 @@ export const heyThere = storedEvent("hey-there", {
   }),
   ...introductionRules,
   content: (p) => `hey_there:${p.From}:${p.PublicKey}:${p.MeshIP}`,
-  whyInvalid: (p) =>
+  validate: (p) =>
     p.From === "" || p.PublicKey === "" ? "From and PublicKey must not be empty" : undefined,
   describe: (p, { events }) => ({ icon: "👋", ...events.heyThere(p.From) }),
 });
 
 export const heyTherePayload = (
   me: Introducer & {
-    /** "" unless the nara answers pings (docs/reference/protocol/presence-and-life.md, Traps). */
+    /**
+     * The nara's mesh address, or "" unless it responds to pings there
+     * (docs/reference/protocol/presence-and-life.md, section "Traps").
+     */
     readonly meshIp: string;
   },
 ) => ({ From: me.name, PublicKey: me.publicKey, MeshIP: me.meshIp, ID: me.id, Signature: "" });
 
 export const chauTopic = "nara/plaza/chau";
 
-/** A nara leaves. */
+/** Announces that a nara is going offline. */
 export const chau = storedEvent("chau", {
   plaza: { filter: chauTopic, qos: 0, perMinute: 20 },
   payloadKey: "chau",
   payload: struct({ From: text, PublicKey: text, ID: text, Signature: text }),
   ...introductionRules,
   content: (p) => `chau:${p.From}:${p.PublicKey}`,
-  whyInvalid: (p) => (p.From === "" ? "From must not be empty" : undefined),
+  validate: (p) => (p.From === "" ? "From must not be empty" : undefined),
   describe: (p, { events }) => ({ icon: "👋", ...events.chau(p.From) }),
 });
 
@@ -82,7 +85,7 @@ export const chauPayload = (me: Introducer) => ({
   Signature: "",
 });
 
-/** One nara confirms that another one is there. */
+/** Reports that the observer has had contact with the subject. */
 export const seen = storedEvent("seen", {
   payloadKey: "seen",
   payload: struct({
@@ -90,11 +93,13 @@ export const seen = storedEvent("seen", {
     observer_id: omitEmpty(text),
     subject: omitEmpty(text),
     subject_id: omitEmpty(text),
-    /** Where it was seen: "zine", "mesh", "ping" or "sync". Nobody checks it. */
+    /**
+     * How the subject was seen: "zine", "mesh", "ping" or "sync". Other values are accepted too.
+     */
     via: text,
   }),
   content: (p) => `seen:${p.observer}:${p.subject}:${p.via}`,
-  whyInvalid: (p) =>
+  validate: (p) =>
     p.observer === "" || p.subject === "" || p.via === ""
       ? "observer, subject and via must not be empty"
       : undefined,

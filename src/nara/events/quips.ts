@@ -1,22 +1,23 @@
 /**
- * Quips: the jokes that a page shows for teases. Only the reason of a tease is sent, and each nara
- * has its own texts (docs/reference/protocol/ui-and-api.md §b, Quips).
+ * Quips: the jokes that the UI shows for teases. A tease carries only a reason, from which each
+ * nara picks a quip out of its own catalogue (docs/reference/protocol/ui-and-api.md §b, Quips).
  */
 import { quips as englishQuips } from "../../locales/en/nara.ts";
 import type { Texts } from "../base/texts.ts";
 
 const quipsPerReason = 4;
 
-/** The reasons that this program knows. Others may tease for any reason. */
+/** The tease reasons that have quips. Other naras may send any string as a reason. */
 export type TeaseReason = keyof Texts["quips"];
 
 export const hasQuips = (reason: string): reason is TeaseReason =>
   Object.hasOwn(englishQuips, reason);
 
 /**
- * The quip for a reason and a target; "" for reasons without quips.
+ * Returns the quip for a reason and a target, or "" if the reason has no quips.
  *
- * @param teaser lets different naras say different things. Without it, the choice is that of the reference
+ * @param teaser varies the quip by the teasing nara. If omitted, the quip is the one that a Go nara
+ *   would pick
  */
 export function quip(
   reason: string,
@@ -28,15 +29,19 @@ export function quip(
   return withTarget(quips[reason][chosenQuip(reason, target, teaser)], target);
 }
 
-/** Index of the quip that this teaser says. */
+/** Returns the index of the quip that `teaser` uses for `target`. */
 export const chosenQuip = (reason: TeaseReason, target: string, teaser: string): number =>
-  // The order of the names counts, so that a reply never repeats the words of the tease.
+  // Swapping the two names changes the result of the comparison. So a nara that teases back never
+  // repeats the quip that it received.
   ((quipIndex(reason, target + teaser) ?? 0) + Number(teaser > target)) % quipsPerReason;
 
 export const withTarget = (template: string | undefined, target: string): string =>
   template?.replace("{}", () => target) ?? "";
 
-/** Index of the quip for a target (docs/reference/protocol/tables/tease-reasons.json, template_index). */
+/**
+ * Returns the index of the quip for a target as the protocol defines it, or undefined if the reason
+ * has no quips (docs/reference/protocol/tables/tease-reasons.json, template_index).
+ */
 export function quipIndex(reason: string, target: string): number | undefined {
   if (!hasQuips(reason)) return undefined;
   let sum = 0;

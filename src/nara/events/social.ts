@@ -1,11 +1,11 @@
 /**
- * Social events: teases, and what naras saw or heard of each other.
- * (docs/reference/protocol/events-and-ledger.md §1, §2)
+ * The social event: teases, waves, heartbeats, and what one nara saw or heard of another
+ * (docs/reference/protocol/events-and-ledger.md §1, §2).
  */
 
 import type { Texts } from "../base/texts.ts";
 import { omitEmpty, struct, text, type ValueOf } from "../codec/go-types.ts";
-import type { CharacterId } from "../identity/looks.ts";
+import type { CharacterId } from "../identity/appearance.ts";
 import { distinctNames, storedEvent } from "./event-kind.ts";
 import { type Stamp, stamps } from "./gestures.ts";
 import { quip } from "./quips.ts";
@@ -33,7 +33,10 @@ const icons: ReadonlyMap<string, string> = new Map([
 
 type SocialAction = keyof Texts["events"]["social"];
 
-/** Reasons that are not used in teases (docs/reference/protocol/events-and-ledger.md §2, Actually emitted). */
+/**
+ * The reasons that the protocol uses for social events other than teases
+ * (docs/reference/protocol/events-and-ledger.md §2, Actually emitted).
+ */
 const newsReasons: readonly SocialAction[] = [
   "online",
   "offline",
@@ -46,29 +49,35 @@ const newsReasons: readonly SocialAction[] = [
 const stillHere = "still-here";
 
 /**
- * Payload of the evidence that a nara is online (services/presence/announcer.ts): a social event by a nara
- * about itself. Naras of every personality keep the type `observation` with an unknown reason, and
- * it changes nobody's clout. All naras that receive it see the actor ONLINE
+ * Returns the payload of a heartbeat: a periodic social event by a nara about itself
+ * (services/presence/announcer.ts).
+ *
+ * The protocol has no heartbeat, so this uses the type `observation` with a reason that Go naras do
+ * not know. Go naras filter most social events by their personality, but always store this kind.
+ * They mark its actor ONLINE and change nobody's clout
  * (docs/reference/protocol/events-and-ledger.md §5 social filter, §8 online and clout).
  */
-export const evidencePayload = (myName: string) => ({
+export const heartbeatPayload = (myName: string) => ({
   type: "observation",
   actor: myName,
   target: myName,
   reason: stillHere,
 });
 
-/** Whether a social event is evidence of any nara, and nothing else. */
-export const isEvidence = (payload: SocialPayload): boolean =>
+/** Returns whether a social event is a heartbeat. */
+export const isHeartbeat = (payload: SocialPayload): boolean =>
   payload.type === "observation" &&
   payload.actor === payload.target &&
   payload.reason === stillHere;
 
-/** With `wave-on-return`, a nara says that its owner is back, although it was online all the time. */
+/**
+ * The reasons of a wave. A nara sends `wave-on-return` when its user comes back after an absence
+ * during which the nara stayed online.
+ */
 export const waves = ["wave", "wave-on-return"] as const;
 export type Wave = (typeof waves)[number];
 
-/** What the owner of a nara can tell another nara: a wave, or a stamp for a postcard that it carried. */
+/** A gesture that a user can send to another nara: a wave, or a stamp in reply to a postcard. */
 export type WaveOrStamp = Wave | `stamp ${Stamp}`;
 
 const wavesAndStamps = new Map<string, { readonly action: SocialAction; readonly icon: string }>([
@@ -76,17 +85,22 @@ const wavesAndStamps = new Map<string, { readonly action: SocialAction; readonly
   ...stamps.map((icon) => [`stamp ${icon}`, { action: "stamp", icon }] as const),
 ]);
 
-/** What happened exactly: "tease", "stamp" and so on; "other" for a reason that this program does not know. */
+/**
+ * Classifies a social event as "tease", "stamp" and so on. Returns "other" for an unknown reason.
+ */
 export const socialAction = ({
   type,
   reason,
 }: Pick<SocialPayload, "type" | "reason">): SocialAction => {
   if (type === "tease") return "tease";
-  const news = newsReasons.find((one) => one === reason);
+  const news = newsReasons.find((known) => known === reason);
   return news ?? ((type === "observation" && wavesAndStamps.get(reason)?.action) || "other");
 };
 
-/** Like evidence, these events are kept by naras of every personality, and change nobody's clout. */
+/**
+ * Returns the payload of a wave or stamp. Like a heartbeat, such an event is stored by naras of
+ * every personality, and changes nobody's clout.
+ */
 export const waveOrStampPayload = (myName: string, target: string, action: WaveOrStamp) => ({
   type: "observation",
   actor: myName,
@@ -95,10 +109,11 @@ export const waveOrStampPayload = (myName: string, target: string, action: WaveO
 });
 
 /**
- * A tease that the owner asked for names its actor as the witness too. The field is signed, and the
- * reference keeps it and gives it no meaning, so the tease counts like any other.
+ * Returns the payload of a tease that the user requested. Such a tease is marked by setting
+ * `witness` to the actor. The field is signed, and Go naras preserve but ignore it, so they treat
+ * the tease like any other.
  */
-export const ownersTeasePayload = (myName: string, target: string) => ({
+export const userTeasePayload = (myName: string, target: string) => ({
   type: "tease",
   actor: myName,
   target,
@@ -106,24 +121,30 @@ export const ownersTeasePayload = (myName: string, target: string) => ({
   witness: myName,
 });
 
-/** Whether a nara made this tease by itself. Go naras and residents always do. */
+/**
+ * Returns whether a tease was the nara's own decision rather than its user's. Always true for
+ * teases by Go naras and residents.
+ */
 export const isOwnIdea = ({ actor, witness }: SocialPayload): boolean => witness !== actor;
 
-/** Whether the actor tells what it noticed about the target, and not what it did itself. */
-export const isNotice = ({ type, reason }: Pick<SocialPayload, "type" | "reason">): boolean =>
+/**
+ * Returns whether the event reports something that the actor observed about the target, as opposed
+ * to an action of the actor.
+ */
+export const isSighting = ({ type, reason }: Pick<SocialPayload, "type" | "reason">): boolean =>
   type === "observation" && !wavesAndStamps.has(reason) && reason !== "journey-pass";
 
 export const social = storedEvent("social", {
   /**
-   * The reference receives social events on the plaza, but never publishes any. This program
-   * publishes those that show that a nara is still online (docs/explanation/trust-and-life.md), and
-   * teases that cannot be delivered in another way (services/gossip/direct.ts).
+   * Go naras subscribe to social events on the plaza, but never publish any. This implementation
+   * automatically publishes only heartbeats (docs/explanation/trust-and-life.md). In addition,
+   * services/gossip/direct.ts explicitly publishes teases that it cannot deliver over the mesh.
    */
-  plaza: { filter: "nara/plaza/social", qos: 0, perMinute: 60, isPublished: isEvidence },
+  plaza: { filter: "nara/plaza/social", qos: 0, perMinute: 60, isPublished: isHeartbeat },
   payloadKey: "social",
   payload,
   content: (p) => `${p.type}:${p.actor}:${p.target}:${p.reason}:${p.witness}`,
-  whyInvalid: (p) => {
+  validate: (p) => {
     if (!icons.has(p.type)) return `"${p.type}" is not a type of social event`;
     return p.actor === "" || p.target === "" ? "actor and target must not be empty" : undefined;
   },
@@ -146,14 +167,15 @@ export const social = storedEvent("social", {
     return {
       icon,
       text,
-      detail: isNotice(p) && actor !== target ? texts.events.noticed(actor) : "",
+      detail: isSighting(p) && actor !== target ? texts.events.noticed(actor) : "",
     };
   },
 });
 
 /**
- * What each character teases about. A topic is sent as the reason of the tease. Other programs show
- * this word, and the page shows a joke for it (src/locales/en/resident-lines.ts).
+ * The tease topics of each fictional character that a resident can play (pim, oda and so on). The
+ * topic is sent as the tease's reason. Other implementations display the bare word, and this UI
+ * shows a joke for it (src/locales/en/resident-lines.ts).
  */
 export const topicsByCharacter = {
   pim: ["garden", "roundness", "cake", "hands", "skimming", "moss", "shelf", "gravel"],

@@ -12,7 +12,9 @@ import {
 const report = { observer: "ana", subject: "bob" };
 const social = (type: string, reason: string) => ({ type, actor: "ana", target: "bob", reason });
 
-/** A new kind of event does not compile until it has an example here. */
+/**
+ * Payloads and their expected texts. The type forces every new kind of event to have an example.
+ */
 const examples: { readonly [Kind in EventKindName]: readonly [Partial<Payloads[Kind]>, string][] } =
   {
     "hey-there": [[{ From: "ana" }, "ana anuncia su llegada"]],
@@ -51,6 +53,9 @@ test.each(Object.keys(examples) as EventKindName[])(
 
 test("a translated quip names the teased nara if the English one does", () => {
   const naming = (quips: typeof english.quips) =>
-    Object.entries(quips).map(([reason, four]) => [reason, four.map((one) => one.includes("{}"))]);
+    Object.entries(quips).map(([reason, four]) => [
+      reason,
+      four.map((quip) => quip.includes("{}")),
+    ]);
   expect(naming(spanish.quips)).toEqual(naming(english.quips));
 });

@@ -10,12 +10,12 @@ import {
   newSyncEvent,
   type SyncEvent,
   signSyncEvent,
-  whyInvalid,
+  validateEvent,
 } from "./sync-event.ts";
 
 const crypto = createNobleCrypto();
 const alice = crypto.keyPair(Uint8Array.from({ length: 32 }, (_, index) => index));
-/** The time of the vectors in docs/reference/protocol/events-and-ledger.md §3. */
+/** The timestamp of the test vectors in docs/reference/protocol/events-and-ledger.md §3. */
 const tsNs = 1_700_000_000_123_456_789n;
 const tease = newSyncEvent("social", tsNs, {
   type: "tease",
@@ -70,26 +70,26 @@ test("a signature matches the example of the protocol, and is valid", async () =
   expect(signatureClaim(tease, alice.publicKey)).toBeUndefined();
 });
 
-test("payloads of other kinds are dropped, unknown kinds and missing payloads refused", () => {
+test("payloads of other kinds are ignored; unknown kinds and missing payloads are rejected", () => {
   const both = encodeSyncEvent(tease).replace('"social":{', '"ping":{"rtt":3},"social":{');
   expect(decodeSyncEvent(both)).toEqual({ ok: true, value: tease });
   expect(decodeSyncEvent('{"ts":1,"svc":"barter","social":{}}')).toEqual({
     ok: false,
-    refusal: "unknown_kind",
+    error: "unknown_kind",
   });
   expect(decodeSyncEvent('{"ts":1,"svc":"hey-there","hey-there":{}}')).toEqual({
     ok: false,
-    refusal: "invalid",
+    error: "invalid",
   });
   expect(decodeSyncEvent('{"ts":1.0,"svc":"social","social":{}}')).toEqual({
     ok: false,
-    refusal: "mistyped",
+    error: "mistyped",
   });
 });
 
 test("an event without a time is invalid", () => {
-  expect(whyInvalid(tease)).toBeUndefined();
-  expect(whyInvalid({ ...tease, tsNs: 0n })).toBeDefined();
+  expect(validateEvent(tease)).toBeUndefined();
+  expect(validateEvent({ ...tease, tsNs: 0n })).toBeDefined();
 });
 
 const names = fc.string({ unit: "grapheme", maxLength: 12 });
@@ -121,7 +121,7 @@ const anyEvent: fc.Arbitrary<SyncEvent> = fc.oneof(
     .chain((payload) => times.map((ts) => newSyncEvent("checkpoint", ts, payload))),
 );
 
-test("an event reads back as it was printed, with the same id", () => {
+test("an event survives an encode/decode round trip with the same id", () => {
   fc.assert(
     fc.property(anyEvent, (event) => {
       const decoded = decodeSyncEvent(encodeSyncEvent(event));
@@ -131,18 +131,20 @@ test("an event reads back as it was printed, with the same id", () => {
   );
 });
 
-test("mutated texts never make the decoder throw", () => {
+test("corrupted input never makes the decoder throw", () => {
   fc.assert(
     fc.property(
       anyEvent,
       fc.nat(),
       fc.nat(4),
       fc.string({ unit: "binary" }),
-      (event, index, cut, put) => {
+      (event, index, deleteCount, inserted) => {
         const text = encodeSyncEvent(event);
         const from = index % (text.length + 1);
-        const decoded = decodeSyncEvent(text.slice(0, from) + put + text.slice(from + cut));
-        if (decoded.ok) whyInvalid(decoded.value);
+        const decoded = decodeSyncEvent(
+          text.slice(0, from) + inserted + text.slice(from + deleteCount),
+        );
+        if (decoded.ok) validateEvent(decoded.value);
       },
     ),
   );

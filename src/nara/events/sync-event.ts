@@ -1,18 +1,18 @@
 /**
- * The common form of all events that naras remember and pass on (docs/reference/protocol/events-and-ledger.md
- * §1, §3).
+ * The envelope that all kinds of events share, with its encoding, id, signature and stateless
+ * validation. "§" refers to docs/reference/protocol/events-and-ledger.md; see §1 and §3.
  *
- * | on the wire | here |
+ * | on the wire | in `SyncEvent` |
  * |---|---|
  * | `id` `ts` `svc` `emitter` `emitter_id` `sig` | `id` `tsNs` `kind` `emitter` `emitterId` `sig` |
- * | one of seven payload keys, named after svc | `payload`, with the same field names as on the wire |
+ * | one of seven payload keys, selected by `svc` | `payload`, with the same field names as on the wire |
  */
 
 import { sha256 } from "#sha256";
 import type { DropReason } from "../base/drops.ts";
 import { maxFieldBytes, maxFutureNs } from "../base/limits.ts";
-import { accept, type Outcome, refuse } from "../base/outcome.ts";
 import type { KeyPair } from "../base/ports.ts";
+import { err, ok, type Result } from "../base/result.ts";
 import { english, type Texts } from "../base/texts.ts";
 import { encodeBase64 } from "../codec/base64.ts";
 import {
@@ -38,10 +38,7 @@ import { ping } from "./ping.ts";
 import { chau, heyThere, seen } from "./presence.ts";
 import { social } from "./social.ts";
 
-/**
- * All kinds of events, by their names (docs/reference/protocol/events-and-ledger.md §1). On the wire, the name is
- * in the field `svc`.
- */
+/** All kinds of events, keyed by the name in the wire field `svc` (§1). */
 export const eventKinds = {
   social,
   ping,
@@ -69,8 +66,8 @@ interface EventFields<Kind extends EventKindName> {
   /** Name of the signer; "" if unsigned. */
   readonly emitter: string;
   /**
-   * The id of the signer, which can help to find its key. It is not signed, and "" in all events of
-   * the reference.
+   * The signer's id, as a hint for finding its key. The field is unsigned, and Go naras leave it
+   * empty.
    */
   readonly emitterId: string;
   /** Ed25519 signature in base64; "" if unsigned. */
@@ -78,7 +75,7 @@ interface EventFields<Kind extends EventKindName> {
   readonly payload: Payloads[Kind];
 }
 
-export type SyncEventOf<Kind extends EventKindName> = { [One in Kind]: EventFields<One> }[Kind];
+export type SyncEventOf<Kind extends EventKindName> = { [Name in Kind]: EventFields<Name> }[Kind];
 export type SyncEvent = SyncEventOf<EventKindName>;
 
 const envelope = {
@@ -107,29 +104,30 @@ export type WireEvent = ValueOf<typeof wireFields>;
 
 const emptyWireEvent: WireEvent = Object.freeze(wireFields.zero());
 
-/** An event as Go decodes it, for lists of events in messages. */
+/** The codec for an event in its wire format, for use in messages that contain event lists. */
 export const wireEvent: GoType<WireEvent> = {
   ...wireFields,
   zero: () => emptyWireEvent,
-  // The fast way cannot merge an event into a previous one, which a repeated key requires.
+  // When a JSON key is repeated, Go merges the second value into the first. The fast path cannot
+  // merge, so it is used only if there is no previous value.
   read: (reader, before) =>
     (before === emptyWireEvent ? readPlainEvent(reader) : undefined) ??
     wireFields.read(reader, before),
 };
 
 /**
- * Reads an event as the reference does. It refuses unknown kinds and missing payloads.
- * `whyInvalid` checks the content.
+ * Decodes an event as the Go implementation does. Fails on invalid JSON, an unknown kind or a
+ * missing payload. Call {@link validateEvent} to check the content.
  */
 export function decodeSyncEvent(
   source: string,
   limits?: JsonLimits,
-): Outcome<SyncEvent, DropReason> {
+): Result<SyncEvent, DropReason> {
   const wire = decodeGo(wireEvent, source, limits);
   return wire.ok ? fromWire(wire.value) : wire;
 }
 
-/** Prints an event as Go does. */
+/** Encodes an event as JSON, byte for byte as Go does. */
 export function encodeSyncEvent(event: SyncEvent): string {
   const { id, tsNs: ts, kind, emitter, emitterId: emitter_id, sig, payload } = event;
   const fields = {
@@ -141,21 +139,19 @@ export function encodeSyncEvent(event: SyncEvent): string {
     sig,
     [eventKinds[kind].payloadKey]: payload,
   };
-  return encodeGo(printedTypes[kind], fields);
+  return encodeGo(encodersByKind[kind], fields);
 }
 
-/** Keeps only the payload that matches svc. */
-export function fromWire(wire: WireEvent): Outcome<SyncEvent, "unknown_kind" | "invalid"> {
+/** Converts a wire event to a `SyncEvent`, discarding any payload that does not match `svc`. */
+export function fromWire(wire: WireEvent): Result<SyncEvent, "unknown_kind" | "invalid"> {
   const { id, ts, svc, emitter, emitter_id, sig } = wire;
-  if (!isEventKindName(svc)) return refuse("unknown_kind");
+  if (!isEventKindName(svc)) return err("unknown_kind");
   const payload = wire[eventKinds[svc].payloadKey];
-  if (payload === undefined) return refuse("invalid");
-  return accept(
-    asSyncEvent({ id, tsNs: ts, kind: svc, emitter, emitterId: emitter_id, sig, payload }),
-  );
+  if (payload === undefined) return err("invalid");
+  return ok(asSyncEvent({ id, tsNs: ts, kind: svc, emitter, emitterId: emitter_id, sig, payload }));
 }
 
-/** Creates an unsigned event with its id. Missing payload fields are empty. */
+/** Creates an unsigned event and computes its id. Omitted payload fields get their zero values. */
 export function newSyncEvent<Kind extends EventKindName>(
   kind: Kind,
   tsNs: bigint,
@@ -166,7 +162,7 @@ export function newSyncEvent<Kind extends EventKindName>(
   return { ...draft, id: eventId(draft) } as SyncEventOf<Kind>;
 }
 
-/** Signs the event as `emitter`. The id must already be correct, because it is signed too. */
+/** Signs the event as `emitter`. The signature covers the id, so the id must already be set. */
 export function signSyncEvent<Event extends SyncEvent>(
   event: Event,
   emitter: string,
@@ -178,69 +174,76 @@ export function signSyncEvent<Event extends SyncEvent>(
 
 export const isSigned = (event: SyncEvent): boolean => event.emitter !== "" && event.sig !== "";
 
-/** The correct id of the event: 32 hex digits of SHA-256(`{ts}:{svc}:{content}`) (§3). */
+/** Computes the id of an event: the first 32 hex digits of SHA-256(`{ts}:{svc}:{content}`) (§3). */
 export const eventId = (event: SyncEvent): string =>
   hashId(`${event.tsNs}:${event.kind}:${contentOf(event)}`);
 
-/** The 32 bytes that are signed (§3). */
+/** Returns the 32-byte digest that the emitter signs (§3). */
 export const signedDigest = (event: SyncEvent): Uint8Array =>
   sha256(`${event.id}:${event.tsNs}:${event.kind}:${event.emitter}:${contentOf(event)}`);
 
-/** The text from which id and signature are computed (§2). */
+/** Returns the canonical text from which the id and the signature are computed (§2). */
 export const contentOf = (event: SyncEvent): string => kindOf(event).content(event.payload);
 
-/** Which rule of §1 or §2 the event breaks; undefined if none. */
-export const whyInvalid = (event: SyncEvent): string | undefined =>
-  event.tsNs === 0n ? "ts must not be 0" : kindOf(event).whyInvalid(event.payload);
+/**
+ * Validates an event against §1 and §2. Returns an error message, or undefined if the event is
+ * valid.
+ */
+export const validateEvent = (event: SyncEvent): string | undefined =>
+  event.tsNs === 0n ? "ts must not be 0" : kindOf(event).validate(event.payload);
 
-/** Name of the nara that did it; "" for checkpoints. */
+/** Returns the name of the acting nara, or "" for a checkpoint. */
 export const actorOf = (event: SyncEvent): string => kindOf(event).actor(event.payload);
 
-/** Name of the nara that the event is about. */
+/** Returns the name of the nara that the event is about. */
 export const targetOf = (event: SyncEvent): string => kindOf(event).target(event.payload);
 
-/** All names in the payload. */
+/** Returns all names in the payload. */
 export const mentionsOf = (event: SyncEvent): readonly string[] =>
   kindOf(event).mentions(event.payload);
 
-/** The same, and its author. */
+/** Returns the emitter, followed by all names in the payload. */
 export const namesIn = (event: SyncEvent): readonly string[] => [
   event.emitter,
   ...mentionsOf(event),
 ];
 
-/** How important the event is for the ledger; 0 is the most important (§5). */
+/** Returns the event's eviction priority; the ledger evicts priority 0 last (§5). */
 export const priorityOf = (event: SyncEvent): Priority => kindOf(event).priority(event.payload);
 
-/** Whether every sample contains the event (§6). */
+/**
+ * Returns whether the event is always included when a peer requests a random sample of the ledger
+ * (§6).
+ */
 export const isAlwaysSampled = (event: SyncEvent): boolean =>
   kindOf(event).alwaysSampled(event.payload);
 
-/** Whether the event contains the key of its author. */
-export const bringsKey = (event: SyncEvent): boolean => kindOf(event).embeddedKey !== undefined;
+/** Returns whether the payload contains the author's public key. */
+export const embedsKey = (event: SyncEvent): boolean => kindOf(event).embeddedKey !== undefined;
 
-/** Describes the event in words. */
+/** Returns an icon and a localised description of the event. */
 export const describeEvent = (event: SyncEvent, texts: Texts = english): EventDescription =>
   kindOf(event).describe(event.payload, texts);
 
-/** The kind of the event. */
+/** Returns the declaration of the event's kind. */
 export const kindOf = (event: SyncEvent): EventKind<EventPayload> => eventKinds[event.kind];
 
-/**
- * The types with which events are printed. Each has only the field for the payload of its own kind.
- */
-const printedTypes = Object.fromEntries<GoType<{ readonly [field: string]: unknown }>>(
+/** One encoder per kind, which has only the payload field of that kind. */
+const encodersByKind = Object.fromEntries<GoType<{ readonly [field: string]: unknown }>>(
   Object.entries(eventKinds).map(([kind, { payloadKey, payload }]) => [
     kind,
     struct({ ...envelope, [payloadKey]: payload }),
   ]),
 ) as Record<EventKindName, GoType<{ readonly [field: string]: unknown }>>;
 
-/** A fast reader for each kind whose payload has a plain form. */
+/**
+ * Fast-path readers for the kinds whose payloads can be matched by a regular expression
+ * (codec/plain-form.ts).
+ */
 const plainReaders: ReadonlyMap<string, PlainReader<WireEvent>> = new Map(
   Object.entries(eventKinds).flatMap(([kind, { payloadKey, payload }]) => {
-    // Many maps use the kind as key. A lookup is fastest if the text is always the same object in
-    // memory.
+    // Return the constant `kind` instead of the parsed string. Many maps are keyed by kind, and
+    // lookups are fastest with an interned string.
     const svc = { ...text, plain: plainWord(kind) };
     const fields = { ...envelope, svc, [payloadKey]: payload };
     const form = plainStruct<WireEvent>(fields, emptyWireEvent);
@@ -251,7 +254,8 @@ const plainReaders: ReadonlyMap<string, PlainReader<WireEvent>> = new Map(
 const kindAtStart = /\{"id":"[^"]*","ts":-?\d+,"svc":"([^"]*)"/y;
 
 /**
- * Reads an event that is printed exactly as Go prints it, with only the payload that matches svc.
+ * Fast path: reads an event that is encoded exactly as Go encodes it, with only the payload that
+ * matches `svc`. Returns undefined for any other input.
  */
 function readPlainEvent(reader: JsonReader): WireEvent | undefined {
   kindAtStart.lastIndex = reader.position;
@@ -261,19 +265,21 @@ function readPlainEvent(reader: JsonReader): WireEvent | undefined {
 
 const unsigned = { id: "", emitter: "", emitterId: "", sig: "" };
 
-/** Callers take kind and payload from the same key, but TypeScript cannot see this. */
+/**
+ * Asserts that `kind` and `payload` match. Callers guarantee this, but TypeScript cannot infer it.
+ */
 const asSyncEvent = (fields: EventFields<EventKindName>): SyncEvent => fields as SyncEvent;
 
 // ── Fields that no signature covers (docs/reference/protocol/events-and-ledger.md §3) ────────
 
-/** Whether the payload has a field for the id of the author, like that of a hey_there. */
+/** Returns whether the payload has an `ID` field for the author's id, as hey_there and chau do. */
 export const hasIdField = (event: SyncEvent): boolean => kindOf(event).claimedId !== undefined;
 
 /**
- * Adds the id of its author to an event of a kind with such a field, if this nara knows the id.
- * Others can then verify the votes of this author, also after it has left.
+ * Fills in the payload's `ID` field, if it has one and the author's id is known. Receivers need the
+ * id to verify the author's checkpoint votes, even after the author has gone offline.
  *
- * @param idOf returns the known id of a nara, "" if there is none
+ * @param idOf returns the id of the named nara, or "" if the id is unknown
  */
 export function withKnownId(event: SyncEvent, idOf: (name: string) => string): SyncEvent {
   if (!hasIdField(event)) return event;
@@ -281,30 +287,34 @@ export function withKnownId(event: SyncEvent, idOf: (name: string) => string): S
   return id === "" ? event : ({ ...event, payload: { ...event.payload, ID: id } } as SyncEvent);
 }
 
-/** Removes the fields that its author has not signed. Anybody who passes an event on could have changed them. */
+/**
+ * Resets the fields that the signature does not cover, because any forwarding peer could have
+ * changed them.
+ */
 export function withoutUnsignedFields<Event extends SyncEvent>(event: Event): Event {
   const payload = kindOf(event).withoutUnsignedFields?.(event.payload, event.tsNs) ?? event.payload;
   if (payload === event.payload && event.emitterId === "") return event;
-  // TypeScript cannot see that the payload still belongs to the same kind.
+  // TypeScript cannot infer that the payload still matches the kind.
   return { ...event, payload, emitterId: "" } as Event;
 }
 
-/** One second after the beginning of 1970. */
-const firstNs = 1_000_000_000n;
+/** The earliest accepted timestamp: one second after the Unix epoch. */
+const minTimestampNs = 1_000_000_000n;
 
 /**
- * Additional rules for events of other naras. The reference does not check them. Here are all that
- * need neither keys nor the ledger (docs/reference/differences.md, Presence and Trust;
- * docs/reference/protocol/events-and-ledger.md, Traps).
+ * Runs all checks on a peer's event that need neither keys nor the ledger. These are stricter than
+ * the checks of the Go implementation (docs/reference/differences.md, Presence and Trust;
+ * docs/reference/protocol/events-and-ledger.md, section "Traps"). The id and the signature are
+ * verified elsewhere.
  *
- * The first reason to drop the event; undefined if it is accepted. The id is checked elsewhere.
+ * @returns the first reason to drop the event, or undefined if the event passes
  */
-export function whyNotAccepted(event: SyncEvent, nowNs: bigint): DropReason | undefined {
-  if (whyInvalid(event) !== undefined) return "invalid";
+export function validateIncomingEvent(event: SyncEvent, nowNs: bigint): DropReason | undefined {
+  if (validateEvent(event) !== undefined) return "invalid";
   if (hasLongText(event)) return "too_long";
   if (event.tsNs > nowNs + maxFutureNs) return "future";
   const kind = kindOf(event);
-  if (event.tsNs < firstNs) return "out_of_range";
+  if (event.tsNs < minTimestampNs) return "out_of_range";
   if (kind.isPossible?.(event.payload, event.tsNs) === false) return "out_of_range";
   for (const name of kind.mentions(event.payload)) if (!isValidPeerName(name)) return "bad_name";
   if (event.emitter !== "" && !isValidPeerName(event.emitter)) return "bad_name";
@@ -313,9 +323,9 @@ export function whyNotAccepted(event: SyncEvent, nowNs: bigint): DropReason | un
   return isSigned(event) && actor !== "" && event.emitter !== actor ? "not_its_author" : undefined;
 }
 
-/** Checks all texts that the ledger would keep. */
+/** Returns whether any string that the ledger would store exceeds `maxFieldBytes`. */
 function hasLongText({ emitterId, sig, payload }: SyncEvent): boolean {
-  // A valid signature is ASCII text.
+  // A valid signature is ASCII, so its length equals its size in bytes.
   if (isLong(emitterId) || sig.length > maxFieldBytes) return true;
   for (const field in payload) {
     const value: unknown = payload[field as keyof typeof payload];
@@ -326,7 +336,10 @@ function hasLongText({ emitterId, sig, payload }: SyncEvent): boolean {
   return false;
 }
 
-/** One UTF-16 unit has three bytes at most. */
+/**
+ * Returns whether `text` exceeds `maxFieldBytes` in UTF-8. A UTF-16 code unit takes at most three
+ * bytes, so short strings are not measured.
+ */
 const isLong = (text: string): boolean =>
   text.length * 3 > maxFieldBytes && utf8Length(text) > maxFieldBytes;
 

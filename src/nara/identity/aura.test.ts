@@ -21,7 +21,7 @@ test("every nara has two colours, always the same for the same uptime", () => {
   );
 });
 
-test("a negative uptime gives the colours of the greatest age", () => {
+test("a negative uptime gives the same colours as the maximum age", () => {
   const source = {
     soulText: "soul",
     name: "alice",

@@ -1,24 +1,27 @@
 /**
- * Aura: the two colours of a nara. They follow from its soul, name, personality and uptime, and
- * from a simulated lamp that tints them a little (docs/reference/protocol/identity.md §5).
+ * Computes the aura: the two colours of a nara. They are derived from its soul, name, personality
+ * and uptime, and are slightly tinted by a simulated light source, the "lamp"
+ * (docs/reference/protocol/identity.md §5).
  */
 import { utf8 } from "../codec/utf8.ts";
-import type { Aura, Personality } from "./looks.ts";
+import type { Aura, Personality } from "./appearance.ts";
 
 export interface AuraSource {
   readonly soulText: string;
   readonly name: string;
   readonly personality: Personality;
   /**
-   * Last seen minus last restart, in whole seconds. A negative value is read as an unsigned 64-bit
-   * number.
+   * Seconds from the nara's last restart until it was last seen. As in Go, a negative value wraps
+   * around to an unsigned 64-bit integer.
    */
   readonly uptimeS: number;
 }
 
 type Palette = "neon" | "noir" | "cool" | "warm" | "plain";
 
-/** Personality traits from 0 to 1. `age` is the logarithm of the uptime, from 0 to 1. */
+/**
+ * Personality traits scaled to [0, 1]. `age` is the uptime on a logarithmic scale, also in [0, 1].
+ */
 interface AuraTraits {
   readonly agreeable: number;
   readonly social: number;
@@ -35,7 +38,9 @@ const lamps = {
   led: { a: -0.02, b: -0.03 },
 } as const satisfies { readonly [lamp: string]: Tint };
 
-/** The random values that are computed from the hash, with the salt of each. */
+/**
+ * One salt for each pseudorandom value that is derived from the hash of the nara's soul and name.
+ */
 const salts = {
   lamp: 0x1a11a7ed,
   hue: 0xa2c2a1,
@@ -44,7 +49,7 @@ const salts = {
   direction: 0xbadc0de,
 } as const;
 
-/** Computes a value between 0 and 1, always the same for the same nara. */
+/** Returns the named pseudorandom value in [0, 1], which is deterministic for a given nara. */
 type Draw = (value: keyof typeof salts) => number;
 
 /** The uptime at which `age` is 1: 30 days. */
@@ -138,8 +143,9 @@ function withPalette(palette: Palette, { lightness, chroma, hue }: OklchColour):
 }
 
 /**
- * The hue is in harmony with the primary colour, and nearer to it for agreeable naras. The colour
- * is clearly lighter or darker.
+ * Computes the secondary colour. Its hue is offset from the primary hue by a colour-harmony angle,
+ * which tends to be smaller for agreeable naras. It is also distinctly lighter or darker than the
+ * primary colour.
  */
 function secondaryColour(
   { agreeable, social, chill }: AuraTraits,
@@ -186,7 +192,9 @@ function fnv1a32(bytes: Uint8Array): number {
   return hash >>> 0;
 }
 
-/** Mixes the bits of a 32-bit number (§5, U). */
+/**
+ * Mixes the bits of a 32-bit integer (the function U in docs/reference/protocol/identity.md §5).
+ */
 function mixBits(seed: number): number {
   let x = seed;
   x ^= x >>> 16;
@@ -217,15 +225,14 @@ interface LinearRgb {
   readonly blue: number;
 }
 
-/** How often chroma is reduced, and by which factor, until a screen can show the colour. */
+/** Gamut mapping: the maximum number of chroma reductions, and the factor of each. */
 const maxTries = 14;
 const chromaStep = 0.88;
 
 /**
- * Converts OKLCH colours with a tint to sRGB (docs/reference/protocol/identity.md §5, "Colour").
- *
- * Returns `#RRGGBB` in upper case. If the colour is outside sRGB, its chroma is reduced, but not
- * the tint.
+ * Converts a tinted OKLCH colour to upper-case `#RRGGBB` (docs/reference/protocol/identity.md §5,
+ * "Colour"). If the colour is outside the sRGB gamut, its chroma is reduced while the tint stays
+ * unchanged.
  */
 function tintedHex(colour: OklchColour, tint: Tint): string {
   const angle = colour.hue * (Math.PI / 180);
@@ -234,7 +241,7 @@ function tintedHex(colour: OklchColour, tint: Tint): string {
   let chromaFactor = 1;
   for (let attempt = 0; attempt < maxTries; attempt++) {
     const rgb = linearRgb(colour.lightness, chromaFactor * a + tint.a, chromaFactor * b + tint.b);
-    if (isVisible(rgb)) {
+    if (isInGamut(rgb)) {
       return hex(rgb);
     }
     chromaFactor *= chromaStep;
@@ -259,7 +266,7 @@ function linearRgb(lightness: number, a: number, b: number): LinearRgb {
 
 const cube = (x: number) => x * x * x;
 
-const isVisible = ({ red, green, blue }: LinearRgb) =>
+const isInGamut = ({ red, green, blue }: LinearRgb) =>
   [red, green, blue].every((channel) => channel >= 0 && channel <= 1);
 
 const hex = ({ red, green, blue }: LinearRgb) => `#${byte(red)}${byte(green)}${byte(blue)}`;

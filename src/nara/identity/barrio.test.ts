@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import { areInSameBarrio, barrioOf, cellIndex, gridSize, monthAt, vibeOf } from "./barrio.ts";
 
 const march = { year: 2026, month: 3 };
-const index = (x: number, y: number) => ({ x, y, height: 0, error: 1 });
+const coordinateAt = (x: number, y: number) => ({ x, y, height: 0, error: 1 });
 
 test("the side of a cell is the median round trip, within limits", () => {
   expect(gridSize([70, 30, 50])).toBe(50);
@@ -14,40 +14,40 @@ test("the side of a cell is the median round trip, within limits", () => {
 });
 
 test("naras in the same cell have the same barrio", () => {
-  const barrios = [index(60, 60), index(70, 80), index(90, 65)].map((coordinate) =>
-    barrioOf({ name: "x", coordinate }, { gridMs: 50, month: march }),
+  const barrios = [coordinateAt(60, 60), coordinateAt(70, 80), coordinateAt(90, 65)].map(
+    (coordinate) => barrioOf({ name: "x", coordinate }, { gridMs: 50, month: march }),
   );
   expect(new Set(barrios).size).toBe(1);
 });
 
-test("every finite coordinate has a barrio, and no other has", () => {
+test("a coordinate has a barrio if and only if it is finite", () => {
   fc.assert(
     fc.property(fc.double(), fc.double(), fc.double(), (x, y, height) => {
       const index = cellIndex({ x, y, height, error: 1 }, 50);
-      const isFinitePlace = [x, y, height].every(Number.isFinite);
-      expect(index === undefined).toBe(!isFinitePlace);
+      const isFinite3d = [x, y, height].every(Number.isFinite);
+      expect(index === undefined).toBe(!isFinite3d);
       expect(index ?? 0).toBeLessThan(16);
     }),
   );
 });
 
-test("coordinates beyond 64 bits are in one cell, as in the reference", () => {
-  expect(cellIndex(index(1e300, 0), 50)).toBe(cellIndex(index(-1e300, 0), 50));
-  expect(cellIndex(index(1e300, 0), 50)).toBe(cellIndex(index(-(2 ** 63), 0), 1));
+test("coordinates that overflow int64 share one cell, as in Go", () => {
+  expect(cellIndex(coordinateAt(1e300, 0), 50)).toBe(cellIndex(coordinateAt(-1e300, 0), 50));
+  expect(cellIndex(coordinateAt(1e300, 0), 50)).toBe(cellIndex(coordinateAt(-(2 ** 63), 0), 1));
 });
 
 test("a nara without a coordinate is in the barrio of its monthly vibe", () => {
   const map = { gridMs: 50, month: march };
   const alice = { name: "alice", coordinate: undefined };
   expect(areInSameBarrio(alice, { ...alice }, map)).toBe(true);
-  expect(areInSameBarrio({ ...alice, coordinate: index(0, 0) }, alice, map)).toBe(true);
+  expect(areInSameBarrio({ ...alice, coordinate: coordinateAt(0, 0) }, alice, map)).toBe(true);
   expect(vibeOf("alice", march)).toBe(vibeOf("alice", { year: 2026, month: 3 }));
   expect(vibeOf("alice", march)).not.toBe(vibeOf("alice", { year: 2026, month: 4 }));
   expect(vibeOf("alice", march)).not.toBe(vibeOf("alice", { year: 2027, month: 3 }));
   expect(vibeOf("alice", march)).not.toBe(vibeOf("bob", march));
 });
 
-test("a year that is not a character counts as the replacement character", () => {
+test("a year that is not a valid code point is hashed as the replacement character", () => {
   const replacementVibe = vibeOf("alice", { year: 0xfffd, month: 1 });
   for (const year of [0xd800, 0xdfff, 0x110000, -1]) {
     expect(vibeOf("alice", { year, month: 1 })).toBe(replacementVibe);

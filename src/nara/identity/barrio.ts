@@ -1,12 +1,15 @@
 /**
- * Barrio: the neighbourhood of a nara. It follows from the nara's coordinate on a grid. The side of
- * a cell is the usual round trip in the network. Without a coordinate it follows from a hash that
- * changes every month, the vibe (docs/reference/protocol/identity.md §6). Each nara computes its own grid.
+ * Computes the barrio (neighbourhood) of a nara from the grid cell that contains its network
+ * coordinate. The cell size is the median round-trip time that the observer has seen, so each
+ * observer has its own grid. A nara without a coordinate gets its barrio from its "vibe": a hash of
+ * its name and the current month.
+ *
+ * "§6" refers to docs/reference/protocol/identity.md.
  */
 import { formatRfc3339 } from "../codec/go-time.ts";
 import { hash64 } from "../codec/hash-id.ts";
 import { utf8 } from "../codec/utf8.ts";
-import type { Barrio } from "./looks.ts";
+import type { Barrio } from "./appearance.ts";
 import { barrios, pick } from "./words.ts";
 
 /** A Vivaldi coordinate in ms (docs/reference/protocol/presence-and-life.md §6). */
@@ -23,14 +26,14 @@ export interface Cell {
   readonly y: number;
 }
 
-/** A month in the calendar of the observer. */
+/** A calendar month in the observer's time zone. */
 export interface Month {
   readonly year: number;
   /** 1–12. */
   readonly month: number;
 }
 
-/** What determines a nara's barrio. */
+/** The properties of a nara that determine its barrio. */
 export interface LocatedNara {
   readonly name: string;
   readonly coordinate: Coordinate | undefined;
@@ -38,17 +41,17 @@ export interface LocatedNara {
 
 /** The grid of an observer. */
 export interface BarrioGrid {
-  /** Side of a cell in ms, from `gridSize`. */
+  /** The side length of a cell in milliseconds, from {@link gridSize}. */
   readonly gridMs: number;
   readonly month: Month;
 }
 
-/** Side of a cell without any known round trip, and its limits (§6). */
+/** The cell size when no round-trip time is known, and the bounds of the cell size (§6). */
 const defaultGridMs = 50;
 const smallestGridMs = 10;
 const largestGridMs = 200;
 
-/** The median of all positive round trips in the own ledger, within the limits. */
+/** Returns the cell size: the median of the positive round-trip times, clamped to the bounds. */
 export function gridSize(rttsMs: readonly number[]): number {
   const sorted = rttsMs.filter((rtt) => rtt > 0).sort((a, b) => a - b);
   const upper = sorted[Math.floor(sorted.length / 2)];
@@ -64,7 +67,8 @@ export function barrioOf(nara: LocatedNara, grid: BarrioGrid): Barrio {
 }
 
 /**
- * Whether two naras are in the same barrio. If one coordinate is unknown, their vibes are compared.
+ * Returns whether two naras are in the same barrio. If either coordinate is unknown, both naras are
+ * placed by their vibes.
  */
 export function areInSameBarrio(left: LocatedNara, right: LocatedNara, grid: BarrioGrid): boolean {
   const cell = cellIndex(left.coordinate, grid.gridMs);
@@ -75,7 +79,10 @@ export function areInSameBarrio(left: LocatedNara, right: LocatedNara, grid: Bar
   return cell === otherCell;
 }
 
-/** Index of the barrio at a coordinate; undefined if it is unknown or not finite. */
+/**
+ * Returns the index of the barrio at a coordinate, or undefined if the coordinate is unknown or not
+ * finite.
+ */
 export function cellIndex(coordinate: Coordinate | undefined, gridMs: number): number | undefined {
   const cell = cellOf(coordinate, gridMs);
   if (cell === undefined) {
@@ -87,54 +94,62 @@ export function cellIndex(coordinate: Coordinate | undefined, gridMs: number): n
   return barrioIndex(hash64(new Uint8Array(bytes.buffer)));
 }
 
-/** The cell that contains a coordinate; undefined if it is unknown or not finite. */
+/**
+ * Returns the cell that contains a coordinate, or undefined if the coordinate is unknown or not
+ * finite.
+ */
 export const cellOf = (coordinate: Coordinate | undefined, gridMs: number): Cell | undefined =>
-  coordinate === undefined || !isFinitePlace(coordinate)
+  coordinate === undefined || !isFiniteCoordinate(coordinate)
     ? undefined
     : { x: Math.floor(coordinate.x / gridMs), y: Math.floor(coordinate.y / gridMs) };
 
 /**
- * The month of a time between the years 0 and 9999.
+ * Returns the calendar month of a time in the years 0–9999.
  *
  * @param nowNs Unix nanoseconds
- * @param offsetMinutes time zone of the observer, in minutes east of UTC
+ * @param offsetMinutes the observer's time zone, in minutes east of UTC
  */
 export function monthAt(nowNs: bigint, offsetMinutes: number): Month {
   const [year, month] = (formatRfc3339(nowNs, offsetMinutes) ?? "").split("-", 2).map(Number);
   return { year: year ?? 0, month: month ?? 0 };
 }
 
-/** The vibe of a name: a 64-bit hash that changes every month. */
+/** Returns the vibe of a name: a 64-bit hash that changes every month. */
 export function vibeOf(name: string, { year, month }: Month): bigint {
   return hash64(utf8(name), utf8(codePoint(year)), utf8(codePoint(month)));
 }
 
-/** Index of the barrio of a nara without a coordinate. */
+/** Returns the index of the barrio for a nara without a coordinate. */
 function vibeIndex({ name }: LocatedNara, { month }: BarrioGrid): number {
   return barrioIndex(vibeOf(name, month));
 }
 
 const barrioIndex = (hash: bigint) => Number(hash % BigInt(barrios.length));
 
-/** Whether all numbers of a coordinate are finite. */
-export const isFinitePlace = ({ x, y, height, error }: Coordinate) =>
+/** Returns whether all components of a coordinate are finite. */
+export const isFiniteCoordinate = ({ x, y, height, error }: Coordinate) =>
   Number.isFinite(x) && Number.isFinite(y) && Number.isFinite(height) && Number.isFinite(error);
 
 /**
- * Converts like the processors on which the reference runs: numbers that do not fit become the
- * lowest int64.
+ * Converts a float to int64 as Go does on amd64, where an out-of-range value becomes the minimum
+ * int64.
  */
 function toInt64(whole: number): bigint {
   return whole >= -(2 ** 63) && whole < 2 ** 63 ? BigInt(whole) : -(2n ** 63n);
 }
 
-/** The character with this code point; U+FFFD if there is none (§6, cp). */
+/**
+ * Returns the character with this code point, or U+FFFD if the code point is invalid (the function
+ * cp in §6).
+ */
 function codePoint(code: number): string {
   const exists = code >= 0 && code <= 0x10ffff && (code < 0xd800 || code > 0xdfff);
   return exists ? String.fromCodePoint(code) : "\ufffd";
 }
 
-/** The expected round trip between two coordinates, ms; undefined if one is not known. */
+/**
+ * Returns the predicted round-trip time between two coordinates, or undefined if either is unknown.
+ */
 export function distanceMs(
   left: Coordinate | undefined,
   right: Coordinate | undefined,

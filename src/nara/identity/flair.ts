@@ -1,16 +1,18 @@
 /**
- * Flair: a string of emojis that shows rank, tastes and mood of a nara, in a fixed order
- * (docs/reference/protocol/identity.md §4). Other naras show it as they receive it.
+ * Computes the flair: a string of emoji badges that show a nara's platform, tastes, rank and mood,
+ * in a fixed order. Each nara computes its own flair, and peers display it unchanged.
+ *
+ * "§4" refers to docs/reference/protocol/identity.md.
  */
 
 import { hash64 } from "../codec/hash-id.ts";
 import { compareUtf8, utf8 } from "../codec/utf8.ts";
+import type { OnlineState } from "./appearance.ts";
 import { createGoRand } from "./go-rand.ts";
 import type { HostBadges } from "./host.ts";
-import type { OnlineState } from "./looks.ts";
 import { personalFlairPool, pick } from "./words.ts";
 
-/** 0 if unknown. Times are Unix seconds. */
+/** The values by which naras are ranked. Times are Unix seconds, and 0 means unknown. */
 interface FlairRecord {
   readonly startTimeS: number;
   readonly restarts: number;
@@ -30,38 +32,38 @@ export interface FlairInput {
   readonly name: string;
   readonly bondValid: boolean;
   readonly gemstone: string;
-  /** From `personalFlair`. */
+  /** The result of {@link personalFlair}. */
   readonly personalFlair: string;
   readonly host: HostBadges;
-  /** "" for none. */
+  /** The trend that the nara follows, or "" for none. */
   readonly trend: string;
   readonly trendEmoji: string;
   readonly self: FlairSelf;
-  /** All other known naras, in any state. */
+  /** All other known naras, whether online or not. */
   readonly peers: readonly FlairPeer[];
   /**
-   * Whether the peer with this name is in the same barrio. It is called for few peers, because it
-   * is slow.
+   * Returns whether the named peer is in the same barrio. The check is slow, so it is called only
+   * when it affects a rank.
    */
   isInMyBarrio(name: string): boolean;
   /** 0–100. */
   readonly chattiness: number;
-  /** Load per core in the last minute; undefined if unknown. */
+  /** The one-minute load average per core, or undefined if unknown. */
   readonly loadAvg: number | undefined;
-  /** Quiet hours are active. The reference has no such badge. */
+  /** Whether quiet hours are active. This badge is an extension of the protocol. */
   readonly quiet?: boolean;
 }
 
 /** Below this uptime a nara is booting (docs/reference/protocol/presence-and-life.md §3). */
 const bootingS = 120;
-/** Below this uptime it is a baby (§4.4). */
+/** Below this uptime, a nara shows the baby badge (§4.4). */
 const babyS = 6 * 3600;
 /**
- * Oldest of all naras, oldest of the barrio, youngest of all, youngest of the barrio, most
- * restarts. A nara has each of them unless a peer has a better claim (§4.3).
+ * The rank badges, in order: oldest overall, oldest in the barrio, youngest overall, youngest in
+ * the barrio, most restarts. A nara shows each badge unless an online peer outranks it (§4.3).
  */
 const ranks = ["🧓", "👑", "🐤", "🐦", "🔁"] as const;
-/** With this number of peers or fewer there are no ranks (§4.3). */
+/** A nara with this many peers or fewer shows no rank badges (§4.3). */
 const tooFewToRank = 2;
 
 export function flairOf(input: FlairInput): string {
@@ -75,7 +77,9 @@ export function flairOf(input: FlairInput): string {
   ].join("");
 }
 
-/** One to four emojis, more for sociable naras. A name always gives the same ones (§4.2). */
+/**
+ * Returns one to four emoji, more for sociable naras. The choice is determined by the name (§4.2).
+ */
 export function personalFlair(name: string, sociability: number): string {
   const random = createGoRand(hash64(utf8(name)));
   const count = Math.trunc(sociability / 31) + 1;
@@ -110,7 +114,7 @@ function rankFlair({ name, self, peers, isInMyBarrio }: FlairInput): string {
   const lost = new Set<(typeof ranks)[number]>();
   for (const { name: rival, life } of peers) {
     if (life.online !== "ONLINE") continue;
-    // A peer whose value is unknown (0) has no claim.
+    // A peer whose value is unknown (0) cannot outrank this nara.
     const { startTimeS, restarts } = life;
     if (startTimeS > 0 && leads(self.startTimeS - startTimeS, rival, name)) {
       lost.add("🧓");
@@ -137,9 +141,13 @@ function moodFlair({ chattiness, loadAvg = Number.NaN, quiet, self }: FlairInput
   ].join("");
 }
 
-/** Whether the first nara is ahead. With equal values the smaller name wins (§4.3). */
+/**
+ * Returns whether a peer outranks this nara (§4.3). A positive `lead` means that the peer is ahead.
+ * In a tie, the peer wins if `smaller` sorts before `larger`. So pass the peer's name as `smaller`
+ * if the first name in sort order wins ties, and as `larger` if the last name wins.
+ */
 const leads = (lead: number, smaller: string, larger: string): boolean =>
   lead > 0 || (lead === 0 && compareUtf8(smaller, larger) < 0);
 
-/** In the flair of a nara that lives in a browser, and so belongs to a person. */
+/** The badge of a nara that runs in a browser, which implies that it belongs to a user. */
 export const browserBadge = "🪟";

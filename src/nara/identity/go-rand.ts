@@ -1,16 +1,22 @@
 /**
- * The first numbers of Go's math/rand, an additive lagged Fibonacci generator. Names, personalities
- * and personal flair are generated with it (docs/reference/protocol/identity.md §2).
+ * Reproduces the first few outputs of Go's math/rand, an additive lagged Fibonacci generator. The
+ * protocol derives names, personalities and emoji badges from it. "§2" refers to
+ * docs/reference/protocol/identity.md.
  *
- * Go fills a register with 607 numbers. Each draw adds two of them and replaces one. A nara draws at
- * most four numbers, and the first replaced number is read only after 273 draws. So this generator
- * keeps no register, and knows only the constants for its first draws.
+ * Go seeds a register of 607 numbers. Each draw adds two of them and overwrites one, but an
+ * overwritten number is not read again until 273 draws later. A nara draws at most four numbers per
+ * seed, so this implementation stores no register and includes only the constants for the first
+ * draws.
  */
 
-/** The positions in the register that the first draw reads. Each later draw reads those before (§2.4). */
+/**
+ * The two register indexes that the first draw reads. Both decrease by one with each draw (§2.4).
+ */
 const firstFeed = 333;
 const firstTap = 606;
-/** The constants that Go mixes into the two numbers of each draw (§2.3). */
+/**
+ * The entries of Go's `rngCooked` table that are XORed into the two numbers of each draw (§2.3).
+ */
 const cookedPairs = [
   [0xbfb2f4d968b759c3n, 0x39a00a3a31c025c6n],
   [0x3b7fc3ad0d1cd36bn, 0x7e57a19b735ef03bn],
@@ -21,30 +27,33 @@ const cookedPairs = [
   [0x32a31118a95e425fn, 0xe5b5e9385b202824n],
   [0x08137c3380f32523n, 0xf579e080162896e9n],
 ] as const;
-/** More than four, because `intn` draws again in rare cases. */
+/**
+ * The number of draws that are supported. It exceeds four because `intn` uses rejection sampling
+ * and occasionally draws again.
+ */
 export const maxDraws = cookedPairs.length;
 
-/** Modulus 2³¹−1 and multiplier of the generator that fills the register (§2.1, §2.2). */
+/** The modulus and multiplier of the Lehmer generator that seeds the register (§2.1, §2.2). */
 const modulus = 2 ** 31 - 1;
 const multiplier = 48271;
 /** Used instead of a seed that is a multiple of the modulus (§2.1). */
 const seedForZero = 89482311;
-/** How many first results of that generator are ignored (§2.2). */
+/** The number of initial outputs of the Lehmer generator that are discarded (§2.2). */
 const discarded = 20;
 
 /**
- * Each call of a method returns the next random number. After {@link maxDraws} of them it throws a
- * RangeError.
+ * Creates a generator that matches Go's `rand.New(rand.NewSource(seed))`. Its methods throw a
+ * `RangeError` after {@link maxDraws} draws.
  *
- * @param seed read as a signed 64-bit number
+ * @param seed interpreted as a signed 64-bit integer
  */
 export function createGoRand(seed: bigint) {
-  const fillers = fillersFrom(BigInt.asIntN(64, seed));
+  const seedValues = generateSeedValues(BigInt.asIntN(64, seed));
   let draws = 0;
 
-  /** The number at a position of the register (§2.3). */
+  /** Computes the initial value of the register at `position` (§2.3). */
   const numberAt = (position: number, cooked: bigint): bigint => {
-    const [high = 0, middle = 0, low = 0] = fillers.subarray(3 * position);
+    const [high = 0, middle = 0, low = 0] = seedValues.subarray(3 * position);
     return (BigInt(high) << 40n) ^ (BigInt(middle) << 20n) ^ BigInt(low) ^ cooked;
   };
   const int63 = (): bigint => {
@@ -57,9 +66,9 @@ export function createGoRand(seed: bigint) {
   const int31 = () => Number(int63() >> 32n);
 
   return {
-    /** 0 … 2⁶³−1. */
+    /** Returns an integer in [0, 2⁶³). */
     int63,
-    /** @param n 1 … 2³¹−1. @returns 0 … n−1. */
+    /** Returns an integer in [0, n). `n` must be between 1 and 2³¹−1. */
     intn(n: number): number {
       const highest = 2 ** 31 - 1 - (2 ** 31 % n);
       let drawn = int31();
@@ -72,10 +81,10 @@ export function createGoRand(seed: bigint) {
 }
 
 /**
- * The numbers from which the register is filled, three for each position. 48271·x is below 2⁴⁷, so
- * JavaScript numbers are exact.
+ * Returns the outputs of the Lehmer generator that seed the register, three per position. The
+ * product 48271·x is below 2⁴⁷, so floating-point arithmetic is exact.
  */
-function fillersFrom(seed: bigint): Float64Array {
+function generateSeedValues(seed: bigint): Float64Array {
   let x = Number(seed % BigInt(modulus));
   if (x < 0) {
     x += modulus;

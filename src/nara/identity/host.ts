@@ -1,12 +1,12 @@
 /**
- * The machine on which a nara runs: its figures, badges and memory. A host provides only what it knows.
- * Unknown numbers are sent as 0, and unknown badges are left out (docs/reference/protocol/identity.md §4,
- * §8).
+ * Describes the host, which is the machine on which a nara runs: its metrics, platform and memory
+ * mode. Unknown metrics are published as 0, and unknown platforms get no badge
+ * (docs/reference/protocol/identity.md §4, §8).
  */
 
-/** A field is absent if the host does not know it. Sizes are in MiB. */
-export interface HostFigures {
-  /** Uptime of the machine in seconds. If it is absent, the nara sends its own uptime. */
+/** Resource usage that a nara publishes. Unknown values are absent, and sizes are in MiB. */
+export interface HostMetrics {
+  /** The machine's uptime in seconds. If absent, the nara publishes its own uptime instead. */
   readonly uptimeS?: number;
   readonly memAllocMb?: number;
   readonly memSysMb?: number;
@@ -15,27 +15,26 @@ export interface HostFigures {
 }
 
 /**
- * What the flair shows about the machine (identity.md §4.1). `browser` and `phone` do not exist in
- * the reference.
+ * Facts about the platform, which appear as emoji badges beside the nara's name
+ * (docs/reference/protocol/identity.md §4.1). `browser` and `phone` are extensions of the protocol.
  */
 export interface HostBadges {
-  /** Full host name; "" for none. */
+  /** The full host name, or "" if there is none. */
   readonly hostname: string;
   readonly raspberryPi: boolean;
   readonly nixOs: boolean;
   readonly kubernetes: boolean;
-  /** Runs in a browser. */
   readonly browser: boolean;
-  /** Runs on a phone or tablet. */
+  /** True on a phone or tablet. */
   readonly phone: boolean;
 }
 
 export interface HostInfo {
-  /** Load per core in the last minute, 0 if idle; undefined if unknown. */
+  /** Returns the one-minute load average per core, or undefined if unknown. */
   load(): number | undefined;
-  figures(): HostFigures;
+  metrics(): HostMetrics;
   readonly badges: HostBadges;
-  /** Minutes since midnight in the time zone of the person; undefined if unknown. */
+  /** Returns the minutes since midnight in the user's time zone, or undefined if unknown. */
   minuteOfDay(): number | undefined;
 }
 
@@ -51,19 +50,21 @@ export const noBadges: HostBadges = {
 /** A host about which nothing is known. */
 export const unknownHost: HostInfo = {
   load: () => undefined,
-  figures: () => ({}),
+  metrics: () => ({}),
   badges: noBadges,
   minuteOfDay: () => undefined,
 };
 
-/** Memory modes: how many events a nara remembers (docs/reference/protocol/identity.md §7). */
+/**
+ * A memory mode determines how many events a nara stores (docs/reference/protocol/identity.md §7).
+ */
 export type MemoryMode = "short" | "medium" | "hog" | "custom";
 
 export interface MemoryProfile {
   readonly mode: MemoryMode;
   /** Published as `memory_budget_mb`. */
   readonly budgetMb: number;
-  /** Capacity of the ledger; 0 in `custom` until somebody sets it. */
+  /** The capacity of the ledger. The `custom` profile has 0, which the caller must override. */
   readonly maxEvents: number;
   readonly backgroundSync: boolean;
 }
@@ -77,7 +78,7 @@ const profiles: { readonly [Mode in MemoryMode]: MemoryProfile } = {
 
 export const memoryProfile = (mode: MemoryMode): MemoryProfile => profiles[mode];
 
-/** @param ramMib memory that the nara may use, in MiB */
+/** Returns the memory mode for a nara that may use `ramMib` MiB of memory. */
 export function memoryModeForRam(ramMib: number): MemoryMode {
   if (ramMib <= 384) {
     return "short";
@@ -85,6 +86,9 @@ export function memoryModeForRam(ramMib: number): MemoryMode {
   return ramMib <= 1024 ? "medium" : "hog";
 }
 
-/** Bounds of `MemoryProfile.maxEvents` in mode `custom`. Fewer are not enough for an hour, and more was never measured. */
+/**
+ * Bounds of `maxEvents` in the `custom` mode. A smaller ledger would hold less than an hour of
+ * events, and larger ones have not been benchmarked.
+ */
 export const minMemoryEvents = 1000;
 export const maxMemoryEvents = 1_000_000;

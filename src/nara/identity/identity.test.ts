@@ -37,7 +37,7 @@ test("a new nara has a name from its soul, and keeps it when its soul is read ag
   }
 });
 
-test("a soul may get another name, but a foreign one only if it was made for it", () => {
+test("a soul accepts any valid own name, but a name that only peers may have requires a valid bond", () => {
   expect(identityNamed(soul, "bob")).toMatchObject({ name: "bob", bondValid: false });
   expect(identityNamed(soul, "Río")).toBeUndefined();
   expect(identityNamed(bindSoul(soul.seed, "Río"), "Río")).toMatchObject({ name: "Río" });
@@ -45,12 +45,12 @@ test("a soul may get another name, but a foreign one only if it was made for it"
 });
 
 function renamed(identity: Identity, name: string): Identity {
-  const outcome = renamedIdentity(identity, name, english);
-  if (!outcome.ok) throw new Error(outcome.refusal);
-  return outcome.value;
+  const result = renamedIdentity(identity, name, english);
+  if (!result.ok) throw new Error(result.error);
+  return result.value;
 }
 
-test("a new name gets a new seed, and the earlier name gets its soul back", () => {
+test("renaming changes the seed, and renaming back restores the original soul", () => {
   const alice = createIdentity(bindSoul(new Uint8Array(32).fill(7), "alice"), "alice");
   const carol = renamed(renamed(alice, "bob"), "carol");
   expect(carol.soul.seed).not.toEqual(alice.soul.seed);

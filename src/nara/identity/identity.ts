@@ -1,16 +1,16 @@
 /**
- * The unchangeable properties of a nara, which follow from its soul and its name, and the validation of
- * souls and names that users enter.
+ * The immutable identity of a nara, derived from its soul and its name, and validation of the souls
+ * and names that users enter.
  */
 
 import { sha256 } from "#sha256";
-import { accept, type Outcome, refuse } from "../base/outcome.ts";
+import { err, ok, type Result } from "../base/result.ts";
 import { english, type Texts } from "../base/texts.ts";
 import { hash64 } from "../codec/hash-id.ts";
 import { utf8 } from "../codec/utf8.ts";
+import type { Personality } from "./appearance.ts";
 import { personalFlair } from "./flair.ts";
 import { createGoRand } from "./go-rand.ts";
-import type { Personality } from "./looks.ts";
 import { isGenericName, isValidOwnName, isValidPeerName, nameFromSeed } from "./names.ts";
 import {
   bindSoul,
@@ -21,7 +21,7 @@ import {
   naraId,
   parseSoul,
   type Soul,
-  type SoulRefusal,
+  type SoulError,
 } from "./soul.ts";
 import { gemstones, pick } from "./words.ts";
 
@@ -29,18 +29,18 @@ export interface Identity {
   readonly name: string;
   /** Secret. `crypto.keyPair(soul.seed)` gives the signing keys. */
   readonly soul: Soul;
-  /** Secret. */
+  /** The soul in base58. Secret. */
   readonly soulText: string;
   readonly id: string;
   /**
-   * The soul was made for this name. An invalid bond only causes a warning
+   * Whether the soul is bound to this name. An invalid bond only causes a warning
    * (docs/reference/protocol/identity.md §1).
    */
   readonly bondValid: boolean;
   readonly personality: Personality;
   readonly gemstone: string;
   readonly personalFlair: string;
-  /** Its soul was created just now, so no other nara can know it. */
+  /** Whether the soul was created just now, in which case no peer can know this nara yet. */
   readonly isNewborn: boolean;
 }
 
@@ -61,7 +61,7 @@ export function createIdentity(soul: Soul, name: string): Identity {
 }
 
 /**
- * Creates a new nara. Its name is generated from its soul.
+ * Creates the identity of a new nara, with a name generated from its soul.
  *
  * @param fingerprint 32 random bytes
  */
@@ -71,9 +71,12 @@ export function mintIdentity(fingerprint: Uint8Array): Identity {
 }
 
 /**
- * The nara with this soul and the name that a person gave it. If the name is empty or one that many
- * machines have, the soul generates another name (docs/reference/protocol/identity.md §1, Resolution).
- * Undefined if a nara cannot have the name. A broken bond is accepted.
+ * Returns the identity for a soul and a user-supplied name, or undefined if the name is not
+ * allowed. An empty name or a generic host name such as "localhost" is replaced by a generated name
+ * (docs/reference/protocol/identity.md §1, Resolution).
+ *
+ * A name that passes the strict {@link isValidOwnName} is allowed with any soul. A name that passes
+ * only the more lenient `isValidPeerName` is allowed if the soul is bound to it.
  */
 export function identityNamed(soul: Soul, givenName: string): Identity | undefined {
   if (givenName === "" || isGenericName(givenName)) {
@@ -84,45 +87,50 @@ export function identityNamed(soul: Soul, givenName: string): Identity | undefin
   return isName ? createIdentity(soul, givenName) : undefined;
 }
 
-/** Reads a soul and its name. Refusals never contain the soul, because it is secret. */
+/**
+ * Parses a soul and a name into an identity. The error is a localised message that never contains
+ * the soul, because the soul is secret.
+ */
 export function identityOf(
   given: {
     readonly soul: string;
     readonly name: string;
   },
   texts: Texts = english,
-): Outcome<Identity> {
+): Result<Identity> {
   const parsed = parseSoul(given.soul);
-  if (!parsed.ok) return refuse(soulError(given.soul, parsed.refusal, texts));
+  if (!parsed.ok) return err(soulError(given.soul, parsed.error, texts));
   const identity = identityNamed(parsed.value, given.name);
-  return identity === undefined ? refuse(nameError(given.name, texts)) : accept(identity);
+  return identity === undefined ? err(nameError(given.name, texts)) : ok(identity);
 }
 
 /**
- * Each name gets its own seed, so that the two naras do not share a key. The seed is mixed with the hashes
- * of both names by XOR, so a nara that takes an earlier name again gets its earlier key.
+ * Returns the identity that a nara gets when it is renamed, or a localised error if the name is not
+ * allowed.
+ *
+ * The seed changes, so that the old and the new nara do not share a key. It is XORed with the
+ * hashes of both names, so returning to an earlier name restores the earlier key.
  */
-export function renamedIdentity(present: Identity, name: string, texts: Texts): Outcome<Identity> {
-  if (!isValidOwnName(name)) return refuse(nameError(name, texts));
-  if (isGenericName(name)) return refuse(texts.host.genericName(name));
-  let { seed } = present.soul;
-  for (const hash of [sha256(present.name), sha256(name)])
-    seed = seed.map((byte, at) => byte ^ (hash[at] ?? 0));
-  return accept(createIdentity(bindSoul(seed, name), name));
+export function renamedIdentity(current: Identity, name: string, texts: Texts): Result<Identity> {
+  if (!isValidOwnName(name)) return err(nameError(name, texts));
+  if (isGenericName(name)) return err(texts.host.genericName(name));
+  let { seed } = current.soul;
+  for (const hash of [sha256(current.name), sha256(name)])
+    seed = seed.map((byte, index) => byte ^ (hash[index] ?? 0));
+  return ok(createIdentity(bindSoul(seed, name), name));
 }
 
-function soulError(text: string, refusal: SoulRefusal, { host }: Texts): string {
+function soulError(text: string, error: SoulError, { host }: Texts): string {
   if (text === "") return host.emptySoul;
-  if (refusal === "not 40 bytes") return host.soulLength(text.length);
+  if (error === "not 40 bytes") return host.soulLength(text.length);
   return host.soulCharacter(findNonBase58(text) ?? "");
 }
 
 const nameError = (name: string, { host }: Texts): string => host.badName(name.slice(0, 80));
 
 /**
- * Computes the personality from the soul (docs/reference/protocol/identity.md §3).
- *
- * The order of the three random numbers is part of the protocol.
+ * Derives the personality from the soul (docs/reference/protocol/identity.md §3). The order of the
+ * three random numbers is part of the protocol.
  */
 export function personalityOf(soulText: string): Personality {
   const random = createGoRand(hash64(utf8(soulText)));
@@ -132,7 +140,10 @@ export function personalityOf(soulText: string): Personality {
   return { agreeableness, sociability, chill };
 }
 
-/** The gem in the flair of a nara whose bond is valid (docs/reference/protocol/identity.md §3). */
+/**
+ * Returns a nara's gemstone: the first of its emoji badges, shown only if its bond is valid
+ * (docs/reference/protocol/identity.md §3).
+ */
 export function gemstoneOf(name: string, soulText: string): string {
   const index = hash64(utf8(name), utf8(soulText)) % BigInt(gemstones.length);
   return pick(gemstones, Number(index));

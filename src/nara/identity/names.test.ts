@@ -22,7 +22,7 @@ test("every generated name is allowed for our naras and for others", () => {
   }
 });
 
-test("a generated name is recognized, and a name with words that somebody chose is not", () => {
+test("a generated name is recognised, and a user-chosen name is not", () => {
   for (let id = 0; id < 50; id++) expect(isGeneratedName(generateName(`id-${id}`))).toBe(true);
   for (const chosen of ["", "alice", "buy-pills-042", "mystic-pills-042", "mystic-pizza-042-now"]) {
     expect([chosen, isGeneratedName(chosen)]).toEqual([chosen, false]);

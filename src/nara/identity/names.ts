@@ -1,6 +1,5 @@
 /**
- * Names of naras: how they are generated, and which ones are allowed (docs/reference/protocol/identity.md
- * §3).
+ * Generates and validates the names of naras. "§" refers to docs/reference/protocol/identity.md.
  */
 import { bytesToHex } from "@noble/hashes/utils.js";
 import { maxNameCodePoints } from "../base/limits.ts";
@@ -9,7 +8,10 @@ import { utf8 } from "../codec/utf8.ts";
 import { createGoRand } from "./go-rand.ts";
 import { adjectives, nouns, pick } from "./words.ts";
 
-/** Parts of default names of machines (§1). `Mac` is listed there too, but can never match. */
+/**
+ * Substrings of default host names (§1). The Go implementation also lists `Mac`, which is omitted
+ * here: names are lower-cased before the comparison, so it could never match.
+ */
 const genericParts = [
   "localhost",
   "raspberrypi",
@@ -20,7 +22,7 @@ const genericParts = [
   "nara",
 ] as const;
 
-/** The name that the reference gives to a nara without an id (§3). */
+/** The name that the protocol specifies for an empty id (§3). */
 const nameWithoutId = "unnamed-nara";
 
 /** Generates a name such as `mystic-pizza-042`. The same id always gives the same name (§3). */
@@ -35,51 +37,55 @@ export function generateName(id: string): string {
   return `${adjective}-${noun}-${number}`;
 }
 
-/** Whether the name could be a generated one. Such names contain no words that a person chose. */
+/**
+ * Returns whether the name has the form of a generated name, and therefore contains no user-chosen
+ * words.
+ */
 export function isGeneratedName(name: string): boolean {
   const [, adjective = "", noun = ""] = /^([^-]+)-([^-]+)-\d{3}$/.exec(name) ?? [];
   return isOneOf(adjective, adjectives) && isOneOf(noun, nouns);
 }
 
 /**
- * The name for a resident of a village: a generated one without its number. No reader has such a name, so
- * pages know at once who is a reader.
+ * Returns a generated name without its number, for a resident of a village that is embedded in a
+ * website. Visitors of that website get naras whose generated names include the number, so clients
+ * can tell residents from visitors by name alone.
  */
 export const villageResidentName = (generatedName: string): string =>
   generatedName.slice(0, -"-000".length);
 
-/** Whether the name could be that of a resident of a village. */
+/** Returns whether the name has the form that {@link villageResidentName} produces. */
 export const isVillageResidentName = (name: string): boolean => isGeneratedName(`${name}-000`);
 
 const isOneOf = (word: string, words: readonly string[]): boolean => words.includes(word);
 
-/** The name that is generated from the seed of a soul, in lower-case hex (§3). */
+/** Generates a name from a soul's seed, using the seed in lower-case hex as the id (§3). */
 export function nameFromSeed(seed: Uint8Array): string {
   return generateName(bytesToHex(seed));
 }
 
 /**
- * Whether many machines have this name. Then a name is generated instead, even if this one was
- * requested (§1). Twelve or more hexadecimal digits are probably the id of a container.
+ * Returns whether the name looks like a default host name, or like a container id (twelve or more
+ * hex digits). Many machines share such names, so they are always replaced by a generated name
+ * (§1).
  */
 export function isGenericName(name: string): boolean {
-  // Go converts each character to one lower-case character: İ becomes i. JavaScript would add a
-  // combining dot.
+  // Go lower-cases "İ" to a plain "i", whereas JavaScript would add a combining dot.
   const lower = name.replaceAll("İ", "i").toLowerCase();
   return genericParts.some((part) => lower.includes(part)) || /^[0-9a-f]{12,}$/.test(lower);
 }
 
 /**
- * Whether a nara of this project may have the name. Such names are safe in topics, host names and
- * signed texts.
+ * Returns whether this implementation allows the name for its own naras. Such names are safe in
+ * MQTT topics, host names and signed texts.
  */
 export function isValidOwnName(name: string): boolean {
   return /^[a-z0-9][a-z0-9-]{0,62}$/.test(name);
 }
 
 /**
- * Whether another nara may have the name: letters and digits of any script in NFC, `.`, `_` and
- * `-`, at most 63 code points (docs/reference/differences.md, Presence).
+ * Returns whether the name is acceptable for a peer: at most 63 code points in NFC, consisting of
+ * letters and digits of any script, `.`, `_` and `-` (docs/reference/differences.md, Presence).
  */
 export function isValidPeerName(name: string): boolean {
   if (/^[A-Za-z0-9._-]{1,63}$/.test(name)) return true;

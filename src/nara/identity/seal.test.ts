@@ -4,7 +4,7 @@ import { nonceLength, seal, symmetricKey, unseal } from "./seal.ts";
 
 const key = symmetricKey(new Uint8Array(32).fill(1));
 const nonce = new Uint8Array(nonceLength).fill(2);
-const wrong = { ok: false, refusal: "decryption failed: invalid ciphertext or wrong key" };
+const wrong = { ok: false, error: "decryption failed: invalid ciphertext or wrong key" };
 
 test("sealed data can be unsealed, and is 16 bytes longer", () => {
   fc.assert(
@@ -30,7 +30,7 @@ test("data cannot be unsealed with another key or nonce", () => {
   expect(unseal(key, new Uint8Array(nonceLength), sealed)).toEqual(wrong);
 });
 
-test.each([0, 12, 23, 25])("a nonce of %i bytes is refused", (length) => {
-  const outcome = unseal(key, new Uint8Array(length), new Uint8Array());
-  expect(outcome).toEqual({ ok: false, refusal: "invalid nonce size" });
+test.each([0, 12, 23, 25])("a nonce of %i bytes is rejected", (length) => {
+  const result = unseal(key, new Uint8Array(length), new Uint8Array());
+  expect(result).toEqual({ ok: false, error: "invalid nonce size" });
 });

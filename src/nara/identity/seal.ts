@@ -1,8 +1,9 @@
 /**
- * Encryption for the nara itself (the vault), for another nara (HPKE), and of a soul (key wrapping).
+ * Encryption in three forms: symmetric encryption of a nara's own data (the vault), public-key
+ * encryption for another nara (HPKE), and key wrapping of a soul.
  *
- * Symmetric encryption is XChaCha20-Poly1305 without associated data. The nonce is sent beside the
- * ciphertext, which ends with a tag of 16 bytes (docs/reference/protocol/identity.md §1).
+ * Symmetric encryption uses the AEAD XChaCha20-Poly1305 without associated data. The nonce is sent
+ * alongside the ciphertext, which ends with a 16-byte tag (docs/reference/protocol/identity.md §1).
  */
 
 import { xchacha20poly1305 } from "@noble/ciphers/chacha.js";
@@ -17,23 +18,29 @@ import {
 } from "@panva/hpke-noble";
 import { CipherSuite } from "hpke";
 import * as v from "valibot";
-import { accept, type Outcome, refuse } from "../base/outcome.ts";
 import type { Random } from "../base/ports.ts";
+import { err, ok, type Result } from "../base/result.ts";
 import { parseJsonAs } from "../base/schemas.ts";
 import { decodeBase64, encodeBase64 } from "../codec/base64.ts";
 import { fromUtf8, utf8 } from "../codec/utf8.ts";
 import { type Identity, identityOf } from "./identity.ts";
 
-/** These are the exact error texts of the reference, because they are sent to other naras. */
-export type UnsealRefusal =
+/**
+ * Decryption errors. They are sent to peers, so they must match the Go implementation's messages
+ * exactly.
+ */
+export type UnsealError =
   | "invalid nonce size"
   | "decryption failed: invalid ciphertext or wrong key";
 
-/** Encrypts and decrypts with the key of this nara, without showing the key. */
+/** Encrypts and decrypts with this nara's keys, without exposing them. */
 export interface Vault {
   seal(plaintext: Uint8Array): Sealed;
-  open(sealed: Sealed): Outcome<Uint8Array, UnsealRefusal>;
-  /** Decrypts what another nara has sealed for this one ({@link sealFor}). Undefined if it cannot. */
+  open(sealed: Sealed): Result<Uint8Array, UnsealError>;
+  /**
+   * Decrypts data that another nara encrypted for this one with {@link sealFor}. Resolves to
+   * undefined on failure.
+   */
   openFromOther(sealed: Uint8Array): Promise<Uint8Array | undefined>;
 }
 
@@ -43,7 +50,7 @@ export interface Sealed {
   readonly ciphertext: Uint8Array;
 }
 
-/** @param seed of the soul. */
+/** Creates the vault for the soul with the given seed. */
 export function createVault(seed: Uint8Array, random: Pick<Random, "bytes">): Vault {
   const key = symmetricKey(seed);
   return {
@@ -58,7 +65,10 @@ export function createVault(seed: Uint8Array, random: Pick<Random, "bytes">): Va
 
 export type TextCipher = ReturnType<typeof createTextCipher>;
 
-/** Derives the key from `secret`, so that each `purpose` has an independent key. */
+/**
+ * Creates a symmetric cipher for strings. Its key is derived from `secret` with HKDF, and `purpose`
+ * provides domain separation.
+ */
 export function createTextCipher(
   secret: Uint8Array,
   purpose: string,
@@ -66,12 +76,14 @@ export function createTextCipher(
 ) {
   const key = symmetricKey(secret, purpose);
   return {
-    /** Returns base64 of the nonce followed by the ciphertext. */
+    /** Returns the nonce followed by the ciphertext, in base64. */
     encrypt(plaintext: string): string {
       const nonce = random.bytes(nonceLength);
       return encodeBase64(concatBytes(nonce, seal(key, nonce, utf8(plaintext))));
     },
-    /** Undefined if the data is damaged, or was encrypted with another key. */
+    /**
+     * Returns the plaintext, or undefined if the data is corrupt or was encrypted with another key.
+     */
     decrypt(data: string): string | undefined {
       const bytes = decodeBase64(data) ?? new Uint8Array();
       const opened = unseal(key, bytes.subarray(0, nonceLength), bytes.subarray(nonceLength));
@@ -83,12 +95,18 @@ export function createTextCipher(
 /** Length of a nonce in bytes. */
 export const nonceLength = 24;
 
-/** Derives 32 bytes with HKDF-SHA256. The default purpose is that of the vault. */
+/**
+ * Derives a 32-byte key with HKDF-SHA256, using `purpose` as the salt. The default derives the
+ * vault's key.
+ */
 export function symmetricKey(secret: Uint8Array, purpose = "nara:stash:v1"): Uint8Array {
   return hkdf(sha256, secret, utf8(purpose), utf8("symmetric"), 32);
 }
 
-/** @param nonce 24 new random bytes; never use a nonce twice with the same key */
+/**
+ * Encrypts with XChaCha20-Poly1305. `nonce` must be 24 fresh random bytes; never reuse a nonce with
+ * the same key.
+ */
 export function seal(key: Uint8Array, nonce: Uint8Array, plaintext: Uint8Array): Uint8Array {
   return xchacha20poly1305(key, nonce).encrypt(plaintext);
 }
@@ -97,14 +115,14 @@ export function unseal(
   key: Uint8Array,
   nonce: Uint8Array,
   ciphertext: Uint8Array,
-): Outcome<Uint8Array, UnsealRefusal> {
+): Result<Uint8Array, UnsealError> {
   if (nonce.length !== nonceLength) {
-    return refuse("invalid nonce size");
+    return err("invalid nonce size");
   }
   try {
-    return accept(xchacha20poly1305(key, nonce).decrypt(ciphertext));
+    return ok(xchacha20poly1305(key, nonce).decrypt(ciphertext));
   } catch {
-    return refuse("decryption failed: invalid ciphertext or wrong key");
+    return err("decryption failed: invalid ciphertext or wrong key");
   }
 }
 
@@ -113,12 +131,13 @@ const context = { info: utf8("nara:airmail:v1") };
 const encapsulatedBytes = 32;
 
 /**
- * Encrypts bytes for another nara: HPKE in base mode (RFC 9180) with DHKEM(X25519, HKDF-SHA256), HKDF-SHA256
- * and ChaCha20-Poly1305. The X25519 key of a nara is the Montgomery form of its Ed25519 key, as in libsodium
- * and age. So it follows from the soul, and whoever knows a nara can write to it.
+ * Encrypts bytes for another nara, using HPKE in base mode (RFC 9180) with DHKEM(X25519,
+ * HKDF-SHA256), HKDF-SHA256 and ChaCha20-Poly1305. The recipient's X25519 key is the Montgomery
+ * form of its Ed25519 key, as in libsodium and age, so no separate encryption key has to be
+ * distributed.
  *
- * @param publicKey Ed25519, 32 bytes
- * @returns the encapsulated secret, followed by the ciphertext. Undefined if the key is invalid
+ * @param publicKey the recipient's 32-byte Ed25519 key
+ * @returns the encapsulated secret followed by the ciphertext, or undefined if the key is invalid
  */
 export async function sealFor(
   publicKey: Uint8Array,
@@ -133,7 +152,10 @@ export async function sealFor(
   }
 }
 
-/** @param seed of the receiver's soul. @returns undefined if the bytes are damaged, or for another nara */
+/**
+ * Decrypts the output of {@link sealFor} with the seed of the recipient's soul. Resolves to
+ * undefined if the data is corrupt or was encrypted for another nara.
+ */
 export async function openWith(
   seed: Uint8Array,
   sealed: Uint8Array,
@@ -153,16 +175,19 @@ const cipherOf = (key: string, random: Random) =>
   createTextCipher(utf8(key), "nara:wrapped-soul:v1", random);
 
 /**
- * Key wrapping for a soul and its name. The key is a link code or a recovery key, and the server stores
- * the result under the key's SHA-256, from which it cannot derive the cipher key
- * (docs/explanation/devices.md).
+ * Encrypts a soul and its name, and returns base64. `key` is a recovery key, or the one-time code
+ * that links a new device. It must have high entropy, because no key stretching is applied.
  *
- * Returns base64. The key must be random, because it is not stretched as a password would be.
+ * The server stores the result under the SHA-256 of `key`, from which it cannot derive the cipher
+ * key (docs/explanation/devices.md).
  */
 export const wrapSoul = ({ soulText, name }: Identity, key: string, random: Random): string =>
   cipherOf(key, random).encrypt(JSON.stringify({ soul: soulText, name }));
 
-/** Returns undefined if the key is wrong or the data is damaged. */
+/**
+ * Decrypts the output of {@link wrapSoul}. Returns undefined if the key is wrong or the data is
+ * corrupt.
+ */
 export function unwrapSoul(wrapped: string, key: string, random: Random): Identity | undefined {
   const content = parseJsonAs(contentSchema, cipherOf(key, random).decrypt(wrapped));
   const identity = content && identityOf(content);

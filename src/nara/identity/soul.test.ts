@@ -17,7 +17,7 @@ const anySoul: fc.Arbitrary<Soul> = fc.record({ seed: bytes(32), tag: bytes(8) }
 const fingerprint = new Uint8Array(32).fill(7);
 const otherFingerprint = new Uint8Array(32).fill(8);
 
-test("every soul reads back as it was printed", () => {
+test("every soul survives a format/parse round trip", () => {
   fc.assert(
     fc.property(anySoul, (soul) => {
       const text = formatSoul(soul);
@@ -39,7 +39,7 @@ test("leading zero bytes of a seed are kept", () => {
   expect(parseSoul("1".repeat(40))).toEqual({ ok: true, value: emptySoul });
 });
 
-test("each soul has exactly one text", () => {
+test("each soul has exactly one encoding", () => {
   const base58 = fc.string({ unit: fc.constantFrom(..."123BCxyz"), minLength: 38, maxLength: 58 });
   fc.assert(
     fc.property(fc.oneof(base58, fc.string()), (text) => {
@@ -58,11 +58,11 @@ test.each([
   ["1".repeat(39), "not 40 bytes"],
   ["1".repeat(41), "not 40 bytes"],
   ["z".repeat(1_000_000), "not 40 bytes"],
-] as const)("a text that is not a soul is refused", (text, refusal) => {
-  expect(parseSoul(text)).toEqual({ ok: false, refusal });
+] as const)("a string that is not a soul is rejected", (text, error) => {
+  expect(parseSoul(text)).toEqual({ ok: false, error });
 });
 
-test("white space around a soul text is refused", () => {
+test("whitespace around a soul is rejected", () => {
   const text = formatSoul(mintSoul(fingerprint, "alice"));
   for (const spoilt of [` ${text}`, `${text}\n`, `\ufeff${text}`]) {
     expect(parseSoul(spoilt).ok).toBe(false);

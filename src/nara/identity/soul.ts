@@ -1,17 +1,20 @@
 /**
- * A soul: the secret of a nara. It consists of a seed of 32 bytes, which gives the keys, and a tag
- * of 8 bytes, which binds the seed to a name. As text it has at most 55 characters in base58
- * (docs/reference/protocol/identity.md §1). A soul is never sent to anybody.
+ * The soul: a nara's secret. It consists of a 32-byte seed, from which the keys are derived, and an
+ * 8-byte HMAC tag (the bond), which binds the seed to a name. Its text form is base58 of at most 55
+ * characters. A soul is never sent to peers.
+ *
+ * "§1" refers to docs/reference/protocol/identity.md.
  */
 import { equalBytes } from "@noble/ciphers/utils.js";
 import { hkdf } from "@noble/hashes/hkdf.js";
 import { hmac } from "@noble/hashes/hmac.js";
-// HKDF and HMAC need the hash of noble. `#sha256` is faster, but has another interface.
+// HKDF and HMAC need the hash interface of @noble/hashes, which the faster `#sha256` does not
+// provide.
 import { sha256 as nobleSha256 } from "@noble/hashes/sha2.js";
 import { concatBytes } from "@noble/hashes/utils.js";
 import { base58 } from "@scure/base";
 import { sha256 } from "#sha256";
-import { accept, type Outcome, refuse } from "../base/outcome.ts";
+import { err, ok, type Result } from "../base/result.ts";
 import { utf8 } from "../codec/utf8.ts";
 import { nameFromSeed } from "./names.ts";
 
@@ -22,49 +25,51 @@ export interface Soul {
   readonly tag: Uint8Array;
 }
 
-export type SoulRefusal = "not base58" | "not 40 bytes";
+export type SoulError = "not base58" | "not 40 bytes";
 
 const seedLength = 32;
 const tagLength = 8;
-/** 40 bytes never need more characters. Longer text is not decoded. */
+/** The longest base58 encoding of 40 bytes. Longer input is rejected without decoding. */
 const maxTextLength = 55;
 
-/** The first character that is not in the Bitcoin alphabet of base58. */
+/** Returns the first character that is not in the Bitcoin base58 alphabet, if any. */
 export const findNonBase58 = (text: string): string | undefined =>
   /[^1-9A-HJ-NP-Za-km-z]/u.exec(text)?.[0];
 
-/** Reads a soul text. White space is not allowed (§1). */
-export function parseSoul(text: string): Outcome<Soul, SoulRefusal> {
+/** Parses the text form of a soul. Whitespace is not allowed (§1). */
+export function parseSoul(text: string): Result<Soul, SoulError> {
   if (text.length > maxTextLength) {
-    return refuse("not 40 bytes");
+    return err("not 40 bytes");
   }
   if (findNonBase58(text) !== undefined) {
-    return refuse("not base58");
+    return err("not base58");
   }
   const bytes = base58.decode(text);
   if (bytes.length !== seedLength + tagLength) {
-    return refuse("not 40 bytes");
+    return err("not 40 bytes");
   }
-  return accept({ seed: bytes.slice(0, seedLength), tag: bytes.slice(seedLength) });
+  return ok({ seed: bytes.slice(0, seedLength), tag: bytes.slice(seedLength) });
 }
 
 export function formatSoul(soul: Soul): string {
   return base58.encode(soulBytes(soul));
 }
 
-/** Binds a seed to a name. This is also how a nara gets a new name. */
+/** Returns the soul that binds `seed` to `name`. */
 export function bindSoul(seed: Uint8Array, name: string): Soul {
   return { seed, tag: nameTag(seed, name) };
 }
 
-/** Whether the soul was made for this name. Only the owner of the soul can know this (§1). */
+/**
+ * Returns whether the soul is bound to `name`. The check needs the secret seed, so peers cannot
+ * perform it (§1).
+ */
 export function isBoundTo(soul: Soul, name: string): boolean {
   return name !== "" && equalBytes(soul.tag, nameTag(soul.seed, name));
 }
 
 /**
- * Makes the soul for a fingerprint without a chosen name. It is bound to the name that is generated
- * from its seed (§1).
+ * Derives a soul from a fingerprint, and binds it to the name that is generated from its seed (§1).
  *
  * @param fingerprint 32 random bytes
  */
@@ -75,7 +80,7 @@ export function mintSoulWithGeneratedName(fingerprint: Uint8Array): Soul {
 }
 
 /**
- * The id of a nara: about 44 characters in base58. It differs between naras of the same name (§1).
+ * Returns the id of a nara: about 44 characters of base58. Unlike the name, the id is unique (§1).
  */
 export function naraId(soul: Soul, name: string): string {
   return base58.encode(sha256(soulBytes(soul), name));

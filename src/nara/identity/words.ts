@@ -1,6 +1,6 @@
 /**
- * Word and emoji tables of the reference (docs/reference/protocol/identity.md §3, §4, §6). Their order is
- * part of the protocol.
+ * The word and emoji tables of the protocol (docs/reference/protocol/identity.md §3, §4, §6).
+ * Entries are selected by index, so their order must not change.
  */
 
 /** First word of a generated name. */
@@ -127,7 +127,7 @@ export const nouns = [
   "veggie",
 ] as const;
 
-/** Gems for naras with a valid bond. */
+/** The choices for the first emoji badge of a nara with a valid bond. */
 export const gemstones = [
   "💎",
   "🔮",
@@ -142,7 +142,7 @@ export const gemstones = [
   "🪬",
 ] as const;
 
-/** The emojis of personal flair. */
+/** The choices for the emoji badges that are derived from a nara's name. */
 export const personalFlairPool = [
   "🍀",
   "🌸",
@@ -183,7 +183,7 @@ export const barrios = [
 ] as const;
 
 /**
- * Returns the element at an index that must exist. It throws if it does not, because that is a
+ * Returns the element at `index`. Throws a `RangeError` if there is none, which indicates a
  * programming error.
  */
 export function pick<Element>(list: readonly Element[], index: number): Element {

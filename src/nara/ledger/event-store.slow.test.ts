@@ -6,28 +6,32 @@ import {
   newSyncEvent,
   type SyncEvent,
 } from "../events/sync-event.ts";
-import { createTextSharer } from "./event-store.ts";
+import { createStringInterner } from "./event-store.ts";
 
 const teaseOf = (actor: string, reason: string): SyncEvent =>
   newSyncEvent("social", 1_700_000_000_000_000_000n, {
-    ...{ type: "tease", actor, target: "bob", reason, witness: "" },
+    type: "tease",
+    actor,
+    target: "bob",
+    reason,
+    witness: "",
   });
 
-test("sharing texts does not change the content of events", () => {
-  const share = createTextSharer();
+test("interning strings does not change the content of events", () => {
+  const intern = createStringInterner();
   const [first, second] = [
     teaseOf("a-nara-of-many-letters", "x"),
     teaseOf("alice", "x".repeat(100)),
   ];
   const before = [encodeSyncEvent(first), encodeSyncEvent(second)];
-  for (const event of [first, second]) share(event);
+  for (const event of [first, second]) intern(event);
   expect([first, second].map(encodeSyncEvent)).toEqual(before);
 });
 
 test.each(["", "🍓"])(
-  "an event does not keep the whole message in memory that contained it%s",
+  "an event does not retain the message that it was parsed from%s",
   async (emoji) => {
-    const share = createTextSharer();
+    const intern = createStringInterner();
     const [count, messageLength] = [200, 200_000];
     const before = await usedBytes();
     const events: SyncEvent[] = [];
@@ -37,12 +41,12 @@ test.each(["", "🍓"])(
       );
       const message = Buffer.from(" ".repeat(messageLength) + printed).toString();
       const read = decodeSyncEvent(message.slice(messageLength));
-      if (!read.ok) throw new Error(`refused: ${read.refusal}`);
-      share(read.value);
+      if (!read.ok) throw new Error(`failed to decode: ${read.error}`);
+      intern(read.value);
       events.push(read.value);
     }
-    const keptEach = ((await usedBytes()) - before) / count;
+    const retainedBytesPerEvent = ((await usedBytes()) - before) / count;
     expect(events.length).toBe(count);
-    expect(keptEach).toBeLessThan(messageLength / 20);
+    expect(retainedBytesPerEvent).toBeLessThan(messageLength / 20);
   },
 );

@@ -1,7 +1,10 @@
 /**
- * Stores the events of a ledger. Each event has a numbered slot, which can be found by id, by name,
- * by kind, by order of arrival, by time, and by the order in which events are forgotten. The
- * ledger decides which events are added and removed.
+ * The storage behind a ledger. Each event occupies a numbered slot, and the slots are indexed by
+ * id, name, kind, arrival order, timestamp and eviction order. The store enforces no policy;
+ * ledger.ts decides which events are added and removed.
+ *
+ * "Hearsay" is an event that is stored without its author's signature. The peers that passed it on
+ * are its "vouchers".
  */
 import { isTrustedTier } from "../base/tiers.ts";
 import { criticalImportance } from "../events/observation.ts";
@@ -37,11 +40,11 @@ export function createEventStore(naras: KnownNaras) {
   const freeSlots: number[] = [];
   const vouchers = new Map<number, readonly string[]>();
   const slotsByVoucher = new Map<string, Set<number>>();
-  const shareTexts = createTextSharer();
-  /** When each event arrived, as a consecutive number. */
+  const internStrings = createStringInterner();
+  /** The arrival sequence number of each event. */
   const arrivals = createColumn(Float64Array);
   /**
-   * Time of each event, rounded to a double. Comparing doubles is faster than comparing bigints.
+   * The timestamp of each event, rounded to a double, because doubles compare faster than bigints.
    */
   const times = createColumn(Float64Array);
   const importances = createColumn(Uint8Array);
@@ -61,9 +64,13 @@ export function createEventStore(naras: KnownNaras) {
   };
 
   /**
-   * A nara sends no hearsay, and no reports of untrusted naras (docs/reference/differences.md, Lists of events).
-   * The signature of a list covers only the ids of its events. So a Sybil identity could remove its signature
-   * from its report, and pass it on as hearsay of this nara.
+   * Returns whether an event may be forwarded to peers. Two kinds are withheld: all hearsay, and
+   * observations that an untrusted nara has signed (docs/reference/differences.md, Lists of
+   * events).
+   *
+   * A nara signs each event list that it sends, but that signature covers only the event ids. If
+   * the list included an attacker's observation, the attacker could strip the observation's own
+   * signature and replay the list. This nara would then appear to vouch for the observation.
    */
   const mayShareAt = (slot: number): boolean => {
     const { kind, emitter } = eventAt(slot);
@@ -97,11 +104,11 @@ export function createEventStore(naras: KnownNaras) {
   const queue = createEvictionQueue({ isBefore, eventAt, trustAt, ...naras });
 
   return {
-    /** The slot of an id, or {@link noSlot}. */
+    /** Returns the slot of the event with this id, or {@link noSlot}. */
     find: ids.find,
-    /** Adds an event. Its id must be new. */
+    /** Adds an event. The store must not already contain its id. */
     add(event: SyncEvent, trust: EventTrust): void {
-      shareTexts(event);
+      internStrings(event);
       const slot = freeSlots.pop() ?? events.length;
       events[slot] = event;
       arrivals.set(slot, arrivalCount++);
@@ -117,7 +124,7 @@ export function createEventStore(naras: KnownNaras) {
       if (priorityOf(event) === 0) criticalCount++;
       if (isLarge(event)) largeCount++;
     },
-    /** Removes the event from a slot that is in use. */
+    /** Removes and returns the event in an occupied slot. */
     remove(slot: number): SyncEvent {
       const event = eventAt(slot);
       queue.remove(slot);
@@ -141,22 +148,27 @@ export function createEventStore(naras: KnownNaras) {
     eventAt,
     trustAt,
     mayShareAt,
-    /** Changes the vouchers of an event that is hearsay. `vouchers` must contain all earlier ones. */
+    /**
+     * Replaces the vouchers of a hearsay event. The new list must include all previous vouchers.
+     */
     setVouchers,
     nextToEvict: queue.nextToEvict,
     wouldBeEvictedFirst: queue.wouldBeEvictedFirst,
     size: () => allSlots.size,
     vouchedSize: () => vouchers.size,
-    /** The slots of the hearsay for which the nara with this name vouches. */
+    /** Returns the slots of the hearsay for which the named nara vouches. */
     vouchedBy: (name: string): Iterable<number> => slotsByVoucher.get(name) ?? [],
     criticalSize: () => criticalCount,
-    /** Number of large events (untrusted-limits.ts). */
+    /** Returns the number of large events (see {@link isLarge}). */
     largeSize: () => largeCount,
     sizesByKind: (): ReadonlyMap<EventKindName, number> =>
       new Map([...listsByKind].flatMap(([kind, { size }]) => (size > 0 ? [[kind, size]] : []))),
-    /** All slots in order of arrival. */
+    /** Iterates over all slots in order of arrival. */
     all: () => arrivalOrder.walk(allSlots),
-    /** All events in order of arrival. Faster than `all`, because it is called most often. */
+    /**
+     * Returns all events in order of arrival. This is a hot path, so it avoids the generator behind
+     * `all`.
+     */
     events(): readonly SyncEvent[] {
       const all: SyncEvent[] = [];
       for (let slot = allSlots.first; slot !== noSlot; slot = arrivalOrder.next(slot)) {
@@ -164,7 +176,7 @@ export function createEventStore(naras: KnownNaras) {
       }
       return all;
     },
-    /** All events that may be shared. */
+    /** Returns the events that may be forwarded to peers, as a pool to sample from. */
     sharedSamplePool(): SamplePool {
       const slots = timeline.toArray();
       return {
@@ -198,72 +210,74 @@ export function createEventStore(naras: KnownNaras) {
     rivalCount: names.rivalCount,
     countAbout: names.countAbout,
     matchNames: names.matchNames,
-    /** Slots of events later than `tsNs`, the oldest first. */
+    /** Iterates over the slots of events later than `tsNs`, oldest first. */
     since: (tsNs: bigint): Iterable<number> => timeline.from((slot) => eventAt(slot).tsNs > tsNs),
-    /** All slots, the newest first. @param upToNs later events are left out */
+    /** Iterates over the slots, newest first, skipping events later than `upToNs`. */
     newestFirst: (upToNs?: bigint): Iterable<number> =>
       timeline.backwards(upToNs === undefined ? undefined : (slot) => eventAt(slot).tsNs > upToNs),
   };
 }
 
-/** Number of texts that can be shared: more than a busy plaza needs. Must be a power of two. */
+/** Capacity of the string pool, which is more than a busy plaza needs. Must be a power of two. */
 const poolSize = 16_384;
 /**
- * Longer texts are not shared. Ids and public keys have 44 characters, and longer texts rarely
- * occur twice.
+ * Maximum length of an interned string. Ids and public keys have 44 characters, and longer strings
+ * rarely repeat.
  */
 const maxLength = 64;
 
 /**
- * Saves memory by sharing equal texts between events. The same names, keys and words occur in many
- * events, and the JSON reader makes a new text each time. Shared texts halve the memory of an
- * event.
+ * Returns a function that interns the strings of an event in place. The same names, keys and words
+ * occur in many events, and the JSON parser allocates a new string for each, so interning halves an
+ * event's memory use.
  *
- * Replaces the texts of an event by equal ones that other events already use. Its id and signature
- * are unique and stay as they are. Frozen events are not changed.
+ * The id and the signature are unique and therefore not interned. Frozen events are left unchanged.
  */
-export function createTextSharer(): (event: SyncEvent) => void {
-  const shared = createTextPool();
+export function createStringInterner(): (event: SyncEvent) => void {
+  const intern = createStringPool();
 
-  const share = (event: { -readonly [Key in keyof SyncEvent]: SyncEvent[Key] }): void => {
-    event.kind = shared(event.kind) as typeof event.kind;
-    event.emitter = shared(event.emitter);
-    event.emitterId = shared(event.emitterId);
+  const internFields = (event: { -readonly [Key in keyof SyncEvent]: SyncEvent[Key] }): void => {
+    event.kind = intern(event.kind) as typeof event.kind;
+    event.emitter = intern(event.emitter);
+    event.emitterId = intern(event.emitterId);
     const payload: { [field: string]: unknown } = event.payload;
     for (const field in payload) {
       const value = payload[field];
-      if (typeof value === "string" && value !== "") payload[field] = shared(value);
+      if (typeof value === "string" && value !== "") payload[field] = intern(value);
     }
   };
 
   return (event) => {
     try {
-      share(event);
+      internFields(event);
     } catch {
-      // The event is frozen.
+      // Assigning to a frozen event throws. Interning is only an optimisation, so ignore the error.
     }
   };
 }
 
 /**
- * Returns an equal earlier text, if it is still in the pool. Each text has one possible place. A
- * new text replaces the one in its place, so the pool never grows.
+ * Returns a function that interns a string, using a direct-mapped cache. A colliding string
+ * replaces the previous entry, so the pool never grows.
  */
-function createTextPool(): (text: string) => string {
+function createStringPool(): (text: string) => string {
   const texts = new Array<string>(poolSize).fill("");
   return (text) => {
     const { length } = text;
     if (length === 0 || length > maxLength) return text;
-    const place = placeOf(text, length);
-    const known = texts[place];
+    const index = poolIndexOf(text, length);
+    const known = texts[index];
     if (known === text) return known;
-    texts[place] = text;
+    texts[index] = text;
     return text;
   };
 }
 
-/** Uses mainly the last characters, because similar names often differ only there. */
-function placeOf(text: string, length: number): number {
+/**
+ * Hashes a string to a pool index. Uses mainly the last characters, because similar names often
+ * differ only there.
+ */
+function poolIndexOf(text: string, length: number): number {
   const end = length - 1;
   let hash = length;
   hash = Math.imul(hash ^ text.charCodeAt(length >> 1), 0x9e3779b1);
@@ -274,14 +288,18 @@ function placeOf(text: string, length: number): number {
 }
 
 /**
- * Bytes of memory for the texts of an event that is not large. A social event with four names of 63
- * ASCII letters has about 280, and so has hearsay with two such names and their ids.
+ * An event counts as large if its strings take more bytes than this. The limit leaves a margin
+ * above ordinary events, which take about 280 bytes even with ASCII names of maximum length.
  */
 const maxUsualBytes = 400;
 
-/** Checkpoints never count as large, because they have their own limit (untrusted-limits.ts). */
+/**
+ * Returns whether an event's strings take unusually much memory. The ledger limits such events from
+ * untrusted naras. Checkpoints never count as large, because they have a separate limit
+ * (untrusted-limits.ts).
+ */
 export const isLarge = (event: SyncEvent): boolean =>
-  // Most events are so short that it is not necessary to look at their characters.
+  // Check a cheap upper bound first, so that most events need no scan of their characters.
   2 * sumOfTexts(event, lengthOf) > maxUsualBytes &&
   sumOfTexts(event, bytesOf) > maxUsualBytes &&
   event.kind !== "checkpoint";
@@ -300,23 +318,27 @@ function sumOfTexts(
 
 const lengthOf = (text: string): number => text.length;
 
-/** One character outside of ASCII can make the engine store the whole text with two bytes a unit. */
+/**
+ * Estimates the memory of a string. A single non-ASCII character can make the engine use two bytes
+ * per code unit.
+ */
 const bytesOf = (text: string): number => text.length * (/[^ -~]/.test(text) ? 2 : 1);
 
 /**
- * The events from which a sample is drawn, the oldest first. The importance of an event can be read without
- * touching the event, which would be a cache miss (docs/reference/protocol/events-and-ledger.md §6). The
- * pool of a ledger is only valid until the ledger changes.
+ * The events from which a random sample is drawn for a peer, oldest first
+ * (docs/reference/protocol/events-and-ledger.md §6). Importances are stored separately, so that
+ * reading one does not cause a cache miss on the event object. A pool that comes from a ledger is
+ * valid only until the ledger changes.
  */
 export interface SamplePool extends Iterable<SyncEvent> {
   readonly size: number;
   /** See {@link sampleImportance}. */
   importanceAt(index: number): number;
-  /** Undefined if the event may not be shared. Iteration skips such events. */
+  /** Returns undefined if the event may not be forwarded. Iteration skips such events. */
   eventAt(index: number): SyncEvent | undefined;
 }
 
-/** Returns a pool as it is, and sorts any other events into a new one. */
+/** Converts events to a sample pool. An existing pool is returned unchanged. */
 export function toSamplePool(events: Iterable<SyncEvent> | SamplePool): SamplePool {
   if ("importanceAt" in events) return events;
   const sorted = oldestFirst(events);
@@ -329,12 +351,15 @@ export function toSamplePool(events: Iterable<SyncEvent> | SamplePool): SamplePo
   };
 }
 
-/** 0 for events that are in every sample, else the factor of `importanceOf`. */
+/** Returns the sampling weight of an event, or the sentinel 0 if every sample must include it. */
 function sampleImportance(event: SyncEvent): number {
   return isAlwaysSampled(event) ? 0 : importanceOf(event);
 }
 
-/** The factor by which its importance makes an event more likely to be drawn (§6). */
+/**
+ * Returns the factor by which an event's importance raises its probability of being sampled
+ * (docs/reference/protocol/events-and-ledger.md §6).
+ */
 export function importanceOf(event: SyncEvent): number {
   if (event.kind !== "observation") return 1;
   const { importance } = event.payload;

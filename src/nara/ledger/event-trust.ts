@@ -1,47 +1,56 @@
-/** What a ledger knows about each of its events: that it has been checked, and why it is believed. */
+/**
+ * The provenance that a ledger records for each event: that it was validated, and who attests to
+ * it.
+ */
 import { isTrustedTier, type TierOf } from "../base/tiers.ts";
 import type { SyncEvent } from "../events/sync-event.ts";
 
 declare const checked: unique symbol;
 
 /**
- * An event that is well formed, not known to be wrong, and has the correct id.
+ * A branded type for an event that is well-formed, is not blocklisted, and has the correct id.
  *
- * The ledger accepts only this type. Checking the id needs a hash, which takes more time than everything
- * else that the ledger does with a new event, so the gate does it once.
+ * The ledger accepts only this type and does not validate again, because hashing the id would cost
+ * more than the rest of the insertion. The event verifier in trust/ performs the checks.
  */
 export type CheckedEvent = SyncEvent & { readonly [checked]: true };
 
-/** For events that the gate has checked, that were in the ledger before, or that this nara has made itself. */
+/**
+ * Casts an event to `CheckedEvent`. Use it only for events that were verified, were already in the
+ * ledger, or were created by this nara.
+ */
 export const alreadyChecked = (event: SyncEvent): CheckedEvent => event as CheckedEvent;
 
 /**
- * Why an event is believed.
+ * Who attests to an event (docs/reference/differences.md, Trust). An event is either proven or
+ * "hearsay". Hearsay has the `proof` value "vouched".
  *
- * | proof | meaning |
- * |---|---|
- * | proven | the author signed it, or enough known voters signed the checkpoint |
- * | vouched | hearsay: an unsigned observation in a list that a peer signed. A full ledger forgets it first, unless a trusted nara vouches for it. Then it is as important as a tease |
- * | vouched, without vouchers | hearsay: a checkpoint with too few trusted voters, which Go naras accept |
+ * | event | `proof` | `vouchers` |
+ * |---|---|---|
+ * | signed by its author | proven | none |
+ * | checkpoint signed by enough trusted voters | proven | none |
+ * | unsigned observation | vouched | the peers that sent it in a signed list |
+ * | checkpoint that Go naras accept, but with too few trusted voters | vouched | none |
  *
- * (docs/reference/differences.md, Trust)
+ * A full ledger evicts hearsay first. The exception is hearsay with a trusted voucher, which is
+ * retained like an ordinary event of medium priority.
  */
 export interface EventTrust {
   readonly proof: "proven" | "vouched";
   /**
-   * Names of the peers that vouched for it, in order of arrival, each once. Empty for proven
-   * events.
+   * The names of the peers that vouched for the event, in order of arrival and without duplicates.
+   * Empty for proven events.
    */
   readonly vouchers: readonly string[];
 }
 
-/** The vouchers of hearsay, or else the author. */
+/** Returns the naras that attest to an event: the vouchers of hearsay, or otherwise the signer. */
 export const reportersOf = (event: SyncEvent, trust: EventTrust): readonly string[] =>
   trust.proof === "vouched" ? trust.vouchers : [event.emitter];
 
 export const trustAll: TierOf = () => "trusted";
 
-/** Whether a trusted nara has signed the event, or vouches for it. */
+/** Returns whether a trusted nara has signed the event or vouches for it. */
 export const isTrusted = (event: SyncEvent, trust: EventTrust, tierOf: TierOf): boolean =>
   trust.proof === "vouched"
     ? trust.vouchers.some((name) => isTrustedTier(tierOf(name)))

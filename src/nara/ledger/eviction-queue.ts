@@ -1,77 +1,88 @@
 /**
- * The order in which a full ledger forgets events (docs/reference/protocol/events-and-ledger.md §5, Prune).
+ * Decides which event a full ledger evicts next (docs/reference/protocol/events-and-ledger.md §5,
+ * Prune). Keys are free to create, so the order is designed to keep Sybil identities from
+ * displacing other naras' events.
  *
- * 1. Hearsay about an unknown nara.
- * 2. Hearsay for which no trusted nara vouches.
- * 3. Signed events that name an unknown nara.
- * 4. Events that name a newcomer if there are too many (see below), otherwise all other events.
+ * Terms (docs/explanation/trust-and-life.md):
+ * - A nara is "unknown" if this nara does not have its key.
+ * - A "newcomer" is known but not yet trusted. After ten minutes online, it has "stayed".
+ * - "Hearsay" is an unsigned event for which a peer vouches. All observations by Go naras are
+ *   hearsay.
+ * - A checkpoint is "proven" if enough trusted voters signed it, and is hearsay otherwise.
  *
- * Within each group, the least important event goes first, and of those the oldest.
+ * Groups of events are evicted in this order:
  *
- * Keys cost nothing, so somebody could invent any number of naras, and sign any number of events
- * with each key. So newcomers, which are known but are not trusted (docs/explanation/trust-and-life.md),
- * get a quarter of the places. If they have more, one of their events is forgotten, otherwise one of
- * the others. Half of the quarter is for newcomers that have stayed (trust/trust.ts), so that
- * names that somebody has just invented cannot displace them.
+ * 1. Hearsay that mentions an unknown nara.
+ * 2. Hearsay for which no trusted nara vouches, except checkpoints.
+ * 3. Signed events that mention an unknown nara.
+ * 4. Events that mention a newcomer, while they exceed the newcomers' quota.
+ * 5. All other events.
  *
- * The newcomer that has most events loses one. An event belongs to its author, and if that is
- * trusted, to the newcomer that it names. So a flood of events displaces only itself. The last event
- * that is forgotten of a newcomer is its latest hey_there or chau. It contains the key, and shows
- * whether the newcomer has left. All reports of Go naras are hearsay. If a trusted nara vouches
- * for one, it is treated like a signed event, but is never more important than a tease. The same holds for an
- * unproven checkpoint, because there is at most one about each nara.
+ * Within a group, the least important event is evicted first, and the oldest among equals. Hearsay
+ * has at most medium importance, which is that of a tease.
  *
- * The reference stops at the first event of the highest importance. Here such events are skipped,
- * and the oldest of them is forgotten when there are no others. Events about unknown naras are
- * never protected, because somebody could invent any number of naras.
+ * The newcomers' quota is a quarter of the events. Half of it is reserved for newcomers that have
+ * stayed, so that freshly created identities cannot displace them. Each event is charged to one
+ * newcomer, its "owner". The owner is the author or, if the author is trusted, the newcomer that
+ * the event mentions. The owner with the most events loses an event first, so a flood displaces
+ * only itself. An owner's latest hey_there or chau is evicted last, because it contains the key and
+ * shows whether the nara has left.
+ *
+ * The Go implementation never evicts events of the highest importance, and stops at the first such
+ * event. This queue evicts them too, but last within their group.
  */
 import { isTrustedTier, type TierOf } from "../base/tiers.ts";
-import { bringsKey, mentionsOf, priorityOf, type SyncEvent } from "../events/sync-event.ts";
+import { embedsKey, mentionsOf, priorityOf, type SyncEvent } from "../events/sync-event.ts";
 import { type EventTrust, isTrusted, trustAll } from "./event-trust.ts";
 import { createColumn, createSlotOrder } from "./slots.ts";
 
-/** What the queue asks about the naras that an event names. By default, all are known and trusted. */
+/** Lookups for the naras that an event mentions. By default, all naras are known and trusted. */
 export interface KnownNaras {
-  /** Whether the key of this nara is known. */
+  /** Returns whether the named nara's key is known. */
   readonly isKnown?: ((name: string) => boolean) | undefined;
   readonly tierOf?: TierOf | undefined;
 }
 
 interface EvictionDeps extends KnownNaras {
-  /** Compares two slots by the time and the arrival of their events. */
+  /** Orders two slots by the timestamps of their events, then by arrival. */
   readonly isBefore: (left: number, right: number) => boolean;
   readonly eventAt: (slot: number) => SyncEvent;
   readonly trustAt: (slot: number) => EventTrust;
 }
 
-/** In each group there is one rank for each of the priorities 4 to 0. */
+/**
+ * A rank combines a group and a priority: each group has one rank for each priority from 4 down to
+ * 0.
+ */
 const ranksPerGroup = 5;
 
-// The groups of events.
+// The eviction groups.
 const hearsayAboutUnknown = 0;
 const untrustedHearsay = 1;
 const aboutUnknown = 2;
 const aboutNewcomers = 3;
-const aboutNewcomersThatStayed = 4;
+const aboutStayed = 4;
 const others = 5;
 
 const newcomersShare = 1 / 4;
-const notBelieved = [hearsayAboutUnknown, untrustedHearsay, aboutUnknown];
+const unverifiedGroups = [hearsayAboutUnknown, untrustedHearsay, aboutUnknown];
 
-// The orders in which the events of the groups can be forgotten.
-const newcomersFirst = [...notBelieved, aboutNewcomers, aboutNewcomersThatStayed, others];
-const thoseThatStayedFirst = [...notBelieved, aboutNewcomersThatStayed, aboutNewcomers, others];
-const othersFirst = [...notBelieved, others, aboutNewcomers, aboutNewcomersThatStayed];
+// The possible eviction orders of the groups. The order in use depends on the newcomers' quota.
+const newcomersFirst = [...unverifiedGroups, aboutNewcomers, aboutStayed, others];
+const stayedFirst = [...unverifiedGroups, aboutStayed, aboutNewcomers, others];
+const othersFirst = [...unverifiedGroups, others, aboutNewcomers, aboutStayed];
 
 const groupOfRank = (rank: number): number => Math.floor(rank / ranksPerGroup);
 
-const hasOwners = (index: number): boolean =>
-  index === aboutNewcomers || index === aboutNewcomersThatStayed;
+const hasOwners = (index: number): boolean => index === aboutNewcomers || index === aboutStayed;
 
 export function createEvictionQueue(deps: EvictionDeps) {
   const { isBefore, eventAt, trustAt, isKnown = () => true, tierOf = trustAll } = deps;
   const ranks = createColumn(Uint8Array);
-  /** The newcomer to which the event in each slot belongs. Slots of other groups have no entry. */
+  /**
+   * The newcomer that owns the event in each slot. Slots outside the two newcomer groups have no
+   * entry.
+   */
   const owners = new Map<number, string>();
   /** Number of events in each group. */
   const sizes = othersFirst.map(() => 0);
@@ -80,6 +91,7 @@ export function createEvictionQueue(deps: EvictionDeps) {
   );
 
   const sizeOf = (index: number): number => sizes[index] ?? 0;
+  /** Returns the owner of the event in a slot, or "" if it has none. */
   const ownerAt = (slot: number): string => owners.get(slot) ?? "";
 
   const isNewcomer = (name: string): boolean => !isTrustedTier(tierOf(name));
@@ -90,31 +102,33 @@ export function createEvictionQueue(deps: EvictionDeps) {
     return leftOwner === rightOwner ? isBefore(left, right) : leftOwner < rightOwner;
   };
 
-  /** The slots of each rank, sorted by owner and then by time, so that most are added at the end. */
+  /** The slots of each rank, sorted by owner (if the group has owners) and then by time. */
   const orders = Array.from({ length: sizes.length * ranksPerGroup }, (_, rank) =>
     createSlotOrder(hasOwners(groupOfRank(rank)) ? isBeforeByOwner : isBefore),
   );
 
-  const placeOf = (event: SyncEvent, trust: EventTrust) => {
+  /** Computes the rank and the owner of an event; the owner is "" outside the newcomer groups. */
+  const classify = (event: SyncEvent, trust: EventTrust) => {
     const isHearsay = trust.proof === "vouched";
     const names = mentionsOf(event);
-    /** The newcomer to which the event belongs. The author is the first one that the event names. */
+    /** The first newcomer that the event mentions, or "". The author is always mentioned first. */
     const newcomer = names.find(isNewcomer) ?? "";
     let ownGroup: number = others;
     const isCheckpoint = event.kind === "checkpoint";
-    // Trusted naras have signed a proven checkpoint, so its subject is not invented.
+    // A proven checkpoint has trusted voters, so its subject is a real nara even if its key is
+    // unknown.
     if ((isHearsay || !isCheckpoint) && !names.every(isKnown)) {
       ownGroup = isHearsay ? hearsayAboutUnknown : aboutUnknown;
     } else if (isHearsay && !isCheckpoint && !isTrusted(event, trust, tierOf)) {
       ownGroup = untrustedHearsay;
     } else if (newcomer !== "") {
-      ownGroup = tierOf(newcomer) === "stayed" ? aboutNewcomersThatStayed : aboutNewcomers;
+      ownGroup = tierOf(newcomer) === "stayed" ? aboutStayed : aboutNewcomers;
     }
     const isOfNewcomer = hasOwners(ownGroup);
     const ownPriority = isOfNewcomer
       ? priorityForNewcomer(event, names[0] !== newcomer)
       : priorityOf(event);
-    // 0 is most important, so hearsay is at most as important as a tease.
+    // Lower numbers are more important, so this caps hearsay at the importance of a tease.
     const priority = isHearsay ? Math.max(teasePriority, ownPriority) : ownPriority;
     return {
       rank: ownGroup * ranksPerGroup + ranksPerGroup - 1 - priority,
@@ -129,7 +143,7 @@ export function createEvictionQueue(deps: EvictionDeps) {
   };
 
   const add = (slot: number, event: SyncEvent, trust: EventTrust): void => {
-    const { rank, owner } = placeOf(event, trust);
+    const { rank, owner } = classify(event, trust);
     ranks.set(slot, rank);
     if (owner !== "") owners.set(slot, owner);
     orders[rank]?.add(slot);
@@ -144,14 +158,14 @@ export function createEvictionQueue(deps: EvictionDeps) {
 
   const groupOrder = (): readonly number[] => {
     const newcomers = sizeOf(aboutNewcomers);
-    const thoseThatStayed = sizeOf(aboutNewcomersThatStayed);
-    const places = newcomersShare * (newcomers + thoseThatStayed + sizeOf(others));
-    if (newcomers + thoseThatStayed <= places) return othersFirst;
-    return newcomers > places / 2 ? newcomersFirst : thoseThatStayedFirst;
+    const stayed = sizeOf(aboutStayed);
+    const quota = newcomersShare * (newcomers + stayed + sizeOf(others));
+    if (newcomers + stayed <= quota) return othersFirst;
+    return newcomers > quota / 2 ? newcomersFirst : stayedFirst;
   };
 
   const firstSlot = (): number | undefined => {
-    const index = groupOrder().find((one) => sizes[one] !== 0) ?? others;
+    const index = groupOrder().find((group) => sizes[group] !== 0) ?? others;
     const owner = countsByGroup[index]?.nameWithMost() ?? "";
     for (let rank = index * ranksPerGroup; groupOfRank(rank) === index; rank++) {
       const first = orders[rank]?.first(
@@ -163,13 +177,14 @@ export function createEvictionQueue(deps: EvictionDeps) {
   };
 
   /**
-   * Naras may have become known, or changed their tier, since their events were added, and
-   * hearsay may have new vouchers. So the place is computed again before an event is forgotten.
+   * Returns the slot to evict next. Since an event was added, the naras that it mentions may have
+   * become known or changed tier, and hearsay may have gained vouchers. So each candidate is
+   * reclassified lazily, and requeued if its rank or owner has changed.
    */
   const nextToEvict = (): number | undefined => {
     for (let slot = firstSlot(); slot !== undefined; slot = firstSlot()) {
       const event = eventAt(slot);
-      const { rank, owner } = placeOf(event, trustAt(slot));
+      const { rank, owner } = classify(event, trustAt(slot));
       if (rank === ranks.at(slot) && owner === ownerAt(slot)) return slot;
       remove(slot);
       add(slot, event, trustAt(slot));
@@ -180,18 +195,18 @@ export function createEvictionQueue(deps: EvictionDeps) {
   return {
     add,
     remove,
-    /** The slot whose event is forgotten next. */
     nextToEvict,
-    /** Whether this event would be forgotten before all others if it were added now. */
+    /** Returns whether the event would be the next one evicted if it were added now. */
     wouldBeEvictedFirst(event: SyncEvent, trust: EventTrust): boolean {
       const slot = nextToEvict();
       if (slot === undefined) return true;
-      const { rank, owner } = placeOf(event, trust);
+      const { rank, owner } = classify(event, trust);
       const firstRank = ranks.at(slot);
       const order = groupOrder();
       const difference =
         order.indexOf(groupOfRank(rank)) - order.indexOf(groupOfRank(firstRank)) ||
-        // Newcomers with fewer events always displace those of the one with most.
+        // Within a group, the next event to evict belongs to the owner with the most events. A new
+        // event of any other owner always displaces it.
         (owner === ownerAt(slot) ? rank - firstRank : 1);
       return difference === 0 ? event.tsNs < eventAt(slot).tsNs : difference < 0;
     },
@@ -203,21 +218,23 @@ const byOthersPriority = 1;
 const teasePriority = 2;
 
 /**
- * A newcomer's hey_theres and chaus are most important. Then come the reports and checkpoints about it
- * from trusted naras. Its own reports come after them, because they count for nothing.
+ * Returns the priority of an event among those that a newcomer owns. The newcomer's hey_there and
+ * chau events are the most important, followed by observations and checkpoints about it from
+ * trusted naras. Its own observations rank lower, because observations by untrusted naras are
+ * ignored.
  */
 function priorityForNewcomer(event: SyncEvent, isByOther: boolean): number {
-  if (bringsKey(event)) return keyPriority;
+  if (embedsKey(event)) return keyPriority;
   return Math.max(
     isByOther || event.kind === "checkpoint" ? byOthersPriority : teasePriority,
     priorityOf(event),
   );
 }
 
-/** Counts the events of each newcomer, and knows which newcomer has most. */
+/** Counts the events of each newcomer, and finds the newcomer with the most in constant time. */
 function createNewcomerCounts() {
   const counts = new Map<string, number>();
-  /** The names for each number of events. The last set is never empty. */
+  /** The names, bucketed by their event count. The last bucket is never empty. */
   const namesByCount: Set<string>[] = [new Set()];
 
   return {
@@ -232,7 +249,10 @@ function createNewcomerCounts() {
       }
       while (namesByCount.at(-1)?.size === 0) namesByCount.pop();
     },
-    /** Of several with the same number, the one that has had it for longest; undefined for none. */
+    /**
+     * Returns the newcomer with the most events, or undefined if there is none. In a tie, returns
+     * the one that reached this count first.
+     */
     nameWithMost: (): string | undefined => namesByCount.at(-1)?.values().next().value,
   };
 }

@@ -1,4 +1,8 @@
-/** Tests for the rows of docs/reference/differences.md, Ledger. */
+/**
+ * Tests the deviations from the Go implementation that are listed in docs/reference/differences.md,
+ * Ledger. "Hearsay" is an unsigned event for which a peer vouches, and a "pair" is an observer and
+ * a subject.
+ */
 
 import { expect, test } from "vitest";
 import type { TierOf } from "../base/tiers.ts";
@@ -50,17 +54,17 @@ test("a signed copy replaces an unsigned one, but not the other way round", () =
     value: { proof: "proven" },
   });
   expect(ledger.get(tease(1n).id)).toEqual(signed(tease(1n)));
-  expect(addEvent(ledger, tease(1n))).toMatchObject({ refusal: "duplicate" });
+  expect(addEvent(ledger, tease(1n))).toMatchObject({ error: "duplicate" });
   expect(addEvent(ledger, { ...signed(tease(1n)), sig: "b3RoZXI=" })).toMatchObject({
-    refusal: "duplicate",
+    error: "duplicate",
   });
-  expect(ledger.forgotten().social.replaced).toBe(1);
+  expect(ledger.removalCounts().social.replaced).toBe(1);
 });
 
-test("a refused observation displaces no other event", () => {
+test("a rejected observation displaces no other event", () => {
   const ledger = ledgerOf(100, ...times(maxObservationsPerPair, change));
-  expect(addEvent(ledger, change(1n))).toMatchObject({ refusal: "duplicate" });
-  expect(addEvent(ledger, change(99n), hearsay("carol"))).toMatchObject({ refusal: "outdated" });
+  expect(addEvent(ledger, change(1n))).toMatchObject({ error: "duplicate" });
+  expect(addEvent(ledger, change(99n), hearsay("carol"))).toMatchObject({ error: "outdated" });
   expect(ledger.count()).toBe(maxObservationsPerPair);
   expect(ledger.version()).toBe(0);
 });
@@ -70,24 +74,24 @@ test("in a full ledger observations displace less important events", () => {
   expect(ledger.events()).toEqual([change(3n), restart(4n)]);
 });
 
-test("important events are skipped when a full ledger forgets events", () => {
+test("eviction skips events of the highest importance", () => {
   const important = restart(1n);
   const ledger = ledgerOf(3, important, tease(2n), tease(3n), tease(4n));
   expect(ledger.events()).toEqual([important, tease(3n), tease(4n)]);
 });
 
-test("events about invented naras never displace events about known naras", () => {
+test("events about Sybil identities never displace events about known naras", () => {
   const isKnown = (name: string) => !name.startsWith("invented");
   const ledger = createLedger({ capacity: 3, isKnown, tierOf: trustedIf(isKnown) });
   const invented = (tsNs: bigint) => restart(tsNs, "alice", `invented-${tsNs}`);
   for (const event of [invented(1n), invented(2n), tease(3n), ping(4n), ping(5n)]) {
     expect(addEvent(ledger, event).ok).toBe(true);
   }
-  expect(addEvent(ledger, invented(9n))).toMatchObject({ refusal: "ledger_full" });
+  expect(addEvent(ledger, invented(9n))).toMatchObject({ error: "ledger_full" });
   expect(ledger.events()).toEqual([tease(3n), ping(4n), ping(5n)]);
 });
 
-test("events that name untrusted naras displace others until they are a quarter", () => {
+test("events that mention untrusted naras displace others only up to a quarter of the ledger", () => {
   const tierOf = trustedIf((name) => name !== "visitor");
   const ledger = createLedger({ capacity: 100, tierOf });
   const ofVisitor = (tsNs: bigint) => restart(tsNs, "alice", "visitor");
@@ -99,7 +103,7 @@ test("events that name untrusted naras displace others until they are a quarter"
   expect([countVisits(), ledger.count()]).toEqual([25, 100]);
 });
 
-test("reports about untrusted naras never keep out a hey_there", () => {
+test("observations about untrusted naras never block a hey_there", () => {
   const ledger = createLedger({ capacity: 3, tierOf: () => "new" });
   for (const event of times(3, restart)) addEvent(ledger, event);
   const heyThere = newSyncEvent("hey-there", 4n, { From: "visitor", PublicKey: "key" });
@@ -120,20 +124,20 @@ test("what a newcomer reports about others does not displace what trusted naras 
   expect(aboutVisitor.filter(({ id }) => ledger.has(id))).toEqual(aboutVisitor);
 });
 
-test("the newcomer that has most events loses one first, whatever their times", () => {
+test("the newcomer with the most events loses one first, regardless of timestamps", () => {
   const ledger = createLedger({ capacity: 4, tierOf: () => "new" });
   const heyThere = (tsNs: bigint, from: string) =>
     newSyncEvent("hey-there", tsNs, { From: from, PublicKey: "key" });
   const first = heyThere(1n, "visitor");
   addEvent(ledger, first);
   for (const event of times(20, (tsNs) => heyThere(tsNs + 100n, "flood"))) addEvent(ledger, event);
-  expect(addEvent(ledger, heyThere(99n, "flood"))).toMatchObject({ refusal: "ledger_full" });
+  expect(addEvent(ledger, heyThere(99n, "flood"))).toMatchObject({ error: "ledger_full" });
   const second = heyThere(2n, "another visitor");
   expect(addEvent(ledger, second)).toMatchObject({ ok: true });
   expect(ledger.has(first.id)).toBe(true);
 });
 
-test("naras that were invented a moment ago cannot displace newcomers that have stayed", () => {
+test("fresh Sybil identities cannot displace newcomers of the tier stayed", () => {
   const ledger = createLedger({
     capacity: 5,
     tierOf: (name) => (name === "visitor" ? "stayed" : "new"),
@@ -148,7 +152,7 @@ test("naras that were invented a moment ago cannot displace newcomers that have 
   expect(visit.filter(({ id }) => ledger.has(id))).toEqual(visit);
 });
 
-test("checkpoints about untrusted naras are a quarter of a full ledger", () => {
+test("checkpoints about untrusted naras take at most about a quarter of a full ledger", () => {
   const ledger = createLedger({
     capacity: 100,
     tierOf: trustedIf((name) => !name.startsWith("invented")),
@@ -160,26 +164,26 @@ test("checkpoints about untrusted naras are a quarter of a full ledger", () => {
   expect(ledger.ofKind("checkpoint").length).toBe(26);
 });
 
-test("when all events are important, the oldest is forgotten", () => {
+test("when all events are of the highest importance, the oldest is evicted", () => {
   const ledger = ledgerOf(2, restart(2n), restart(1n), restart(3n));
   expect(ledger.events()).toEqual([restart(2n), restart(3n)]);
 });
 
-test("an event that would be forgotten immediately is refused", () => {
+test("an event that would be evicted immediately is rejected", () => {
   const ledger = ledgerOf(2, restart(1n), tease(5n));
   let addedCount = 0;
   ledger.onAdd(() => addedCount++);
-  expect(addEvent(ledger, tease(4n))).toMatchObject({ refusal: "ledger_full" });
-  expect(addEvent(ledger, ping(6n))).toMatchObject({ refusal: "ledger_full" });
+  expect(addEvent(ledger, tease(4n))).toMatchObject({ error: "ledger_full" });
+  expect(addEvent(ledger, ping(6n))).toMatchObject({ error: "ledger_full" });
   expect(addedCount).toBe(0);
 });
 
-test("forgetting an event does not change the order of the others", () => {
+test("evicting an event does not change the order of the others", () => {
   const ledger = ledgerOf(3, tease(30n), tease(10n), tease(20n), tease(40n));
   expect(ledger.events()).toEqual([tease(30n), tease(20n), tease(40n)]);
 });
 
-test("a ledger without capacity keeps nothing", () => {
+test("a ledger without capacity stores nothing", () => {
   expect(ledgerOf(0, restart(1n), tease(1n)).count()).toBe(0);
   expect(ledgerOf(-4, restart(1n)).count()).toBe(0);
 });
@@ -218,11 +222,11 @@ test("new pings of one observer do not displace those of all others", () => {
 test("if all observers have one ping, a new ping must be newer than the one that it displaces", () => {
   const observers = ["alice", "carol", "dave", "erin", "frank"];
   const ledger = ledgerOf(100, ...observers.map((name, index) => ping(BigInt(index + 10), name)));
-  expect(addEvent(ledger, ping(9n, "grace"))).toMatchObject({ refusal: "outdated" });
-  expect(addEvent(ledger, ping(20n, "grace"))).toMatchObject({ value: { forgotten: ping(10n) } });
-  expect(addEvent(ledger, ping(12n, "frank"))).toMatchObject({ refusal: "outdated" });
+  expect(addEvent(ledger, ping(9n, "grace"))).toMatchObject({ error: "outdated" });
+  expect(addEvent(ledger, ping(20n, "grace"))).toMatchObject({ value: { removed: ping(10n) } });
+  expect(addEvent(ledger, ping(12n, "frank"))).toMatchObject({ error: "outdated" });
   expect(addEvent(ledger, ping(21n, "frank"))).toMatchObject({
-    value: { forgotten: ping(14n, "frank") },
+    value: { removed: ping(14n, "frank") },
   });
 });
 
@@ -232,22 +236,22 @@ test("removing the nara with the empty name removes nothing", () => {
   expect(ledger.count()).toBe(2);
 });
 
-test("hearsay of an untrusted nara is forgotten before all proven events", () => {
+test("hearsay from an untrusted nara is evicted before all proven events", () => {
   const ledger = createLedger({ capacity: 3, ...allButMallory });
   for (const event of [ping(1n), tease(2n)]) addEvent(ledger, event);
   addEvent(ledger, restart(9n), hearsay("mallory"));
   addEvent(ledger, ping(3n, "carol", "dave"));
   expect(ledger.events()).toEqual([ping(1n), tease(2n), ping(3n, "carol", "dave")]);
   expect(addEvent(ledger, restart(9n), hearsay("mallory"))).toMatchObject({
-    refusal: "ledger_full",
+    error: "ledger_full",
   });
 });
 
 test("trusted hearsay about a restart outlives pings, but no signed report", () => {
   const ledger = ledgerOf(2, ping(8n));
   addEvent(ledger, restart(5n), hearsay("carol"));
-  expect(addEvent(ledger, change(1n))).toMatchObject({ value: { forgotten: ping(8n) } });
-  expect(addEvent(ledger, change(2n))).toMatchObject({ value: { forgotten: restart(5n) } });
+  expect(addEvent(ledger, change(1n))).toMatchObject({ value: { removed: ping(8n) } });
+  expect(addEvent(ledger, change(2n))).toMatchObject({ value: { removed: restart(5n) } });
 });
 
 test("trusted hearsay displaces the untrusted hearsay of its pair first", () => {
@@ -256,11 +260,11 @@ test("trusted hearsay displaces the untrusted hearsay of its pair first", () => 
   for (const event of times(19, (tsNs) => change(tsNs + 10n)))
     addEvent(ledger, event, hearsay("mallory"));
   expect(addEvent(ledger, change(50n), hearsay("carol"))).toMatchObject({
-    value: { forgotten: change(11n) },
+    value: { removed: change(11n) },
   });
 });
 
-test("a flood of one key does not displace hearsay for which a trusted nara vouches", () => {
+test("a flood from one key does not displace hearsay for which a trusted nara vouches", () => {
   const ledger = createLedger({
     capacity: 12,
     tierOf: trustedIf((name) => name.startsWith("old")),
@@ -285,11 +289,11 @@ test("hearsay of an untrusted nara displaces no other hearsay of the same pair",
   const ledger = createLedger({ capacity: 100, ...allButMallory });
   const changes = times(maxObservationsPerPair, change);
   for (const event of changes) addEvent(ledger, event, hearsay("carol"));
-  expect(addEvent(ledger, change(50n), hearsay("mallory"))).toMatchObject({ refusal: "outdated" });
+  expect(addEvent(ledger, change(50n), hearsay("mallory"))).toMatchObject({ error: "outdated" });
   expect(ledger.events()).toEqual(changes);
 });
 
-test("of two reports with the same id, the one that a trusted nara tells is kept", () => {
+test("of two observations with the same id, the copy from a trusted nara wins", () => {
   const copy = { ...restart(1n, "mallory"), emitter: "mallory", sig: "c2ln" };
   const additions = [
     (ledger: Ledger) => addEvent(ledger, restart(1n), hearsay("carol")),
@@ -303,7 +307,7 @@ test("of two reports with the same id, the one that a trusted nara tells is kept
   }
 });
 
-test("a changed copy from an untrusted nara does not keep out the true report", () => {
+test("a tampered copy from an untrusted nara does not block the genuine observation", () => {
   const ledger = createLedger({ capacity: 10, tierOf: trustedIf((name) => name === "carol") });
   addEvent(ledger, restart(1n, "invented"), hearsay("mallory"));
   addEvent(ledger, restart(1n), hearsay("carol"));
@@ -315,7 +319,7 @@ test("a changed copy from an untrusted nara does not keep out the true report", 
 test("hearsay displaces no proven observation of its pair", () => {
   const changes = times(maxObservationsPerPair, change);
   const ledger = ledgerOf(100, ...changes);
-  expect(addEvent(ledger, change(50n), hearsay("carol"))).toMatchObject({ refusal: "outdated" });
+  expect(addEvent(ledger, change(50n), hearsay("carol"))).toMatchObject({ error: "outdated" });
   expect(ledger.events()).toEqual(changes);
 });
 
@@ -323,7 +327,7 @@ test("proven observations displace hearsay first, whatever its age", () => {
   const ledger = createLedger({ capacity: 100 });
   for (const event of times(20, (ts) => restart(ts + 50n)))
     addEvent(ledger, event, hearsay("carol"));
-  expect(addEvent(ledger, restart(1n))).toMatchObject({ value: { forgotten: restart(51n) } });
+  expect(addEvent(ledger, restart(1n))).toMatchObject({ value: { removed: restart(51n) } });
 });
 
 test("untrusted hearsay of a restart does not lift the limit of its pair", () => {
@@ -349,14 +353,14 @@ test("each voucher is listed once, and a proven copy has no vouchers", () => {
   });
   expect(ledger.vouchedCount()).toBe(1);
 
-  const forgotten: unknown[] = [];
-  ledger.onForget(({ event, reason, proof, vouchers }) =>
-    forgotten.push([event, reason, proof, vouchers]),
+  const removed: unknown[] = [];
+  ledger.onRemove(({ event, reason, proof, vouchers }) =>
+    removed.push([event, reason, proof, vouchers]),
   );
   expect(addEvent(ledger, signed(change(1n))).ok).toBe(true);
-  expect(forgotten).toEqual([[change(1n), "replaced", "vouched", ["carol", "dave"]]]);
+  expect(removed).toEqual([[change(1n), "replaced", "vouched", ["carol", "dave"]]]);
   expect(ledger.trustOf(change(1n).id)).toEqual({ proof: "proven", vouchers: [] });
-  expect(addEvent(ledger, change(1n), hearsay("erin"))).toMatchObject({ refusal: "duplicate" });
+  expect(addEvent(ledger, change(1n), hearsay("erin"))).toMatchObject({ error: "duplicate" });
   expect(ledger.vouchedCount()).toBe(0);
 });
 
@@ -366,7 +370,7 @@ test("at most 64 untrusted vouchers are listed for one event", () => {
   expect(ledger.trustOf(change(1n).id)?.vouchers).toHaveLength(64);
 });
 
-test("a trusted voucher is listed also after 64 others", () => {
+test("a trusted voucher is listed even after 64 others", () => {
   const ledger = createLedger({
     capacity: 1000,
     tierOf: trustedIf((name) => !name.startsWith("peer")),

@@ -29,17 +29,17 @@ test("an event is added only once", () => {
   const ledger = createLedger({ capacity: 10 });
   const event = tease(1n);
   expect(addEvent(ledger, event)).toMatchObject({ ok: true, value: { event, proof: "proven" } });
-  expect(addEvent(ledger, { ...event })).toEqual({ ok: false, refusal: "duplicate" });
+  expect(addEvent(ledger, { ...event })).toEqual({ ok: false, error: "duplicate" });
   expect(ledger.get(event.id)).toEqual(event);
   expect(ledger.count()).toBe(1);
 });
 
-test("a full ledger forgets the least important events first, and the oldest of them", () => {
-  const kept = [restart(1n), heyThere(2n, "carol"), tease(3n)];
-  const ledger = ledgerOf(5, ping(9n), ping(8n), ...kept);
-  expect(addEvent(ledger, tease(10n))).toMatchObject({ ok: true, value: { forgotten: ping(8n) } });
-  expect(addEvent(ledger, tease(11n))).toMatchObject({ ok: true, value: { forgotten: ping(9n) } });
-  expect(addEvent(ledger, tease(12n))).toMatchObject({ ok: true, value: { forgotten: tease(3n) } });
+test("a full ledger evicts the least important events first, and the oldest among equals", () => {
+  const stored = [restart(1n), heyThere(2n, "carol"), tease(3n)];
+  const ledger = ledgerOf(5, ping(9n), ping(8n), ...stored);
+  expect(addEvent(ledger, tease(10n))).toMatchObject({ ok: true, value: { removed: ping(8n) } });
+  expect(addEvent(ledger, tease(11n))).toMatchObject({ ok: true, value: { removed: ping(9n) } });
+  expect(addEvent(ledger, tease(12n))).toMatchObject({ ok: true, value: { removed: tease(3n) } });
   expect(ledger.count()).toBe(5);
 });
 
@@ -60,10 +60,10 @@ test("events are found by kind, by name and by time", () => {
   ]);
 });
 
-test("listeners are called with added and forgotten events until they are cancelled", () => {
+test("listeners receive added and evicted events until they are cancelled", () => {
   const ledger = createLedger({ capacity: 1 });
   const events: (SyncEvent | undefined)[] = [];
-  const cancel = ledger.onAdd(({ event, forgotten }) => events.push(event, forgotten));
+  const cancel = ledger.onAdd(({ event, removed }) => events.push(event, removed));
   addEvent(ledger, tease(1n));
   addEvent(ledger, tease(1n));
   addEvent(ledger, tease(2n));
@@ -79,7 +79,7 @@ const anyEvent = fc.oneof(
   fc.tuple(fc.bigInt(-3n, 9n), fc.constantFrom("a", "b")).map(([ts, name]) => heyThere(ts, name)),
 );
 
-test("it never exceeds its capacity, and its indexes are consistent", () => {
+test("the ledger never exceeds its capacity, and its indexes stay consistent", () => {
   fc.assert(
     fc.property(
       fc.integer({ min: 1, max: 8 }),
@@ -88,18 +88,20 @@ test("it never exceeds its capacity, and its indexes are consistent", () => {
         const ledger = createLedger({ capacity });
         for (const event of events) {
           const before = ledger.count();
-          const outcome = addEvent(ledger, event);
-          const isMore = outcome.ok && outcome.value.forgotten === undefined;
+          const result = addEvent(ledger, event);
+          const isMore = result.ok && result.value.removed === undefined;
           expect(ledger.count()).toBe(isMore ? before + 1 : before);
           expect(ledger.count()).toBeLessThanOrEqual(capacity);
           expect(addEvent(ledger, event).ok).toBe(false);
         }
-        const kept = ledger.events();
-        const byTime = kept.toSorted((left, right) => Number(left.tsNs - right.tsNs));
+        const stored = ledger.events();
+        const byTime = stored.toSorted((left, right) => Number(left.tsNs - right.tsNs));
         expect(ledger.since(-100n)).toEqual(byTime);
-        expect(ledger.criticalCount()).toBe(kept.filter((event) => priorityOf(event) === 0).length);
+        expect(ledger.criticalCount()).toBe(
+          stored.filter((event) => priorityOf(event) === 0).length,
+        );
         expect([...ledger.countsByKind().values()].reduce((sum, count) => sum + count, 0)).toBe(
-          kept.length,
+          stored.length,
         );
         for (const name of ["a", "b"]) {
           expect(ledger.about(name).every((event) => ledger.has(event.id))).toBe(true);
@@ -109,7 +111,7 @@ test("it never exceeds its capacity, and its indexes are consistent", () => {
   );
 });
 
-test("it forgets events by importance and age, whatever the order of arrival", () => {
+test("eviction depends on importance and age, not on the order of arrival", () => {
   const key = (event: SyncEvent) => [-priorityOf(event), Number(event.tsNs)] as const;
   fc.assert(
     fc.property(
@@ -129,7 +131,7 @@ test("it forgets events by importance and age, whatever the order of arrival", (
 });
 
 const anyVoucher = fc.option(fc.constantFrom("carol", "dave"), { nil: undefined });
-const take = (ledger: Ledger, [event, voucher]: readonly [SyncEvent, string | undefined]) =>
+const addEntry = (ledger: Ledger, [event, voucher]: readonly [SyncEvent, string | undefined]) =>
   addEvent(ledger, event, voucher === undefined ? {} : { proof: "vouched", voucher });
 
 test("with enough capacity, neither the order of arrival nor duplicates matter", () => {
@@ -156,15 +158,15 @@ test("with enough capacity, neither the order of arrival nor duplicates matter",
             .sort();
         const ordered = createLedger({ capacity: 1000 });
         const reordered = createLedger({ capacity: 1000 });
-        for (const entry of entries) take(ordered, entry);
-        for (const entry of shuffled) take(reordered, entry);
+        for (const entry of entries) addEntry(ordered, entry);
+        for (const entry of shuffled) addEntry(reordered, entry);
         expect(facts(reordered)).toEqual(facts(ordered));
       },
     ),
   );
 });
 
-test("it reports every forgotten event, whatever is added or removed", () => {
+test("listeners are notified of every removed event, for any sequence of operations", () => {
   fc.assert(
     fc.property(
       fc.array(
@@ -179,7 +181,7 @@ test("it reports every forgotten event, whatever is added or removed", () => {
         const ledger = createLedger({ capacity: 8 });
         const followed = new Map<string, SyncEvent>();
         let losses = 0;
-        ledger.onForget(({ event }) => {
+        ledger.onRemove(({ event }) => {
           losses++;
           expect(followed.delete(event.id)).toBe(true);
         });
@@ -187,14 +189,14 @@ test("it reports every forgotten event, whatever is added or removed", () => {
         for (const step of steps) {
           if (typeof step === "number") ledger.setCapacity(step);
           else if (typeof step === "string") ledger.removeNaras([step]);
-          else take(ledger, step);
+          else addEntry(ledger, step);
           expect(ledger.count()).toBeLessThanOrEqual(ledger.capacity);
-          const kept = ledger.events();
-          expect(new Set(kept)).toEqual(new Set(followed.values()));
-          const vouched = kept.filter(({ id }) => ledger.trustOf(id)?.proof === "vouched");
+          const stored = ledger.events();
+          expect(new Set(stored)).toEqual(new Set(followed.values()));
+          const vouched = stored.filter(({ id }) => ledger.trustOf(id)?.proof === "vouched");
           expect(ledger.vouchedCount()).toBe(vouched.length);
         }
-        const counted = Object.values(ledger.forgotten()).flatMap((counts) =>
+        const counted = Object.values(ledger.removalCounts()).flatMap((counts) =>
           Object.values(counts),
         );
         expect(counted.reduce((sum, count) => sum + count, 0)).toBe(losses);
@@ -203,12 +205,12 @@ test("it reports every forgotten event, whatever is added or removed", () => {
   );
 });
 
-test("it counts forgotten events by kind and reason", () => {
+test("removed events are counted by kind and reason", () => {
   const ledger = ledgerOf(8, ping(1n), ping(2n), ping(3n), ping(4n), ping(5n), ping(6n), tease(1n));
   addEvent(ledger, heyThere(7n, "carol"));
   ledger.removeNaras(["carol"]);
   ledger.setCapacity(2);
-  const { ping: pings, social, "hey-there": greetings } = ledger.forgotten();
+  const { ping: pings, social, "hey-there": greetings } = ledger.removalCounts();
   expect(pings).toMatchObject({ ping_retention: 1, capacity: 4 });
   expect(social.capacity).toBe(0);
   expect(greetings).toMatchObject({ removed: 1, capacity: 0 });
@@ -216,7 +218,7 @@ test("it counts forgotten events by kind and reason", () => {
   expect(ledger.capacity).toBe(2);
 });
 
-test("after its capacity was reduced and increased, it finds all remaining events", () => {
+test("all remaining events are found after the capacity was reduced and increased again", () => {
   const ledger = ledgerOf(
     100,
     ...Array.from({ length: 60 }, (_, index) => tease(BigInt(index + 1))),
@@ -229,7 +231,7 @@ test("after its capacity was reduced and increased, it finds all remaining event
   expect(ledger.since(0n)).toEqual(ledger.events());
 });
 
-test("a large ledger whose capacity is reduced forgets in steps, and does not grow meanwhile", async () => {
+test("a large ledger whose capacity is reduced is trimmed incrementally, and does not grow meanwhile", async () => {
   const ledger = createLedger({ capacity: 3000 });
   for (let index = 1n; index <= 3000n; index++)
     addEvent(ledger, index > 2990n ? restart(index) : tease(index));
@@ -254,7 +256,7 @@ test("a large ledger whose capacity is reduced forgets in steps, and does not gr
   expect(ledger.events().every(({ kind }) => kind === "observation")).toBe(true);
 });
 
-test("events are found and counted by the names in them while others are added and forgotten", () => {
+test("searching and counting by name stay correct while events are added and evicted", () => {
   const ledger = createLedger({ capacity: 4 });
   const names = ["ann", "annabel", "bob", "joanna", "zoe"];
   for (let index = 0; index < 40; index++) {
@@ -277,14 +279,14 @@ test("events are found and counted by the names in them while others are added a
   }
 });
 
-test("events that name unknown naras are forgotten first, until these become known", () => {
+test("events that mention unknown naras are evicted first, until those naras become known", () => {
   const known = new Set(["alice", "bob"]);
   const ledger = createLedger({ capacity: 2, isKnown: (name) => known.has(name) });
   const ofStranger = tease(5n, "alice", "stranger");
   const ofNewcomer = tease(6n, "alice", "newcomer");
   for (const event of [ofStranger, ofNewcomer, ping(1n)]) addEvent(ledger, event);
   expect(ledger.events()).toEqual([ofNewcomer, ping(1n)]);
-  expect(addEvent(ledger, ofStranger)).toMatchObject({ refusal: "ledger_full" });
+  expect(addEvent(ledger, ofStranger)).toMatchObject({ error: "ledger_full" });
   known.add("newcomer");
   addEvent(ledger, tease(8n));
   expect(ledger.events()).toEqual([ofNewcomer, tease(8n)]);

@@ -1,22 +1,25 @@
 /**
- * The ledger: all events that a nara remembers, in memory only, and at most `capacity` of them.
+ * The ledger: a nara's bounded, in-memory store of events.
  *
- * It takes only a `CheckedEvent`. When it is full, it forgets what it
- * trusts least, then the least important events, and among those the oldest
- * (docs/reference/protocol/events-and-ledger.md §5; differences from the reference: docs/reference/differences.md, Ledger).
+ * It accepts only validated events (`CheckedEvent`). When full, it evicts the least trusted events
+ * first, then the least important, then the oldest (docs/reference/protocol/events-and-ledger.md
+ * §5; for deviations from the Go implementation, see docs/reference/differences.md, Ledger).
  *
- * | file | |
+ * An event is either "proven" by signatures or is "hearsay": an unsigned event that is stored on
+ * the word of the peers that sent it, its "vouchers".
+ *
+ * | file | purpose |
  * |---|---|
- * | `event-store.ts` | stores events and finds them |
- * | `event-trust.ts` | says why an event is believed |
- * | `retention.ts`, `eviction-queue.ts` | decide which event is forgotten |
- * | `untrusted-limits.ts` | limits what untrusted naras can store |
- * | `queries.ts` | finds proven events and the latest checkpoint |
+ * | `event-store.ts` | storage and indexes |
+ * | `event-trust.ts` | who attests to an event |
+ * | `retention.ts`, `eviction-queue.ts` | eviction policy |
+ * | `untrusted-limits.ts` | quotas for untrusted naras |
+ * | `queries.ts` | queries for proven events and checkpoints |
  */
 
 import { createListeners, type ErrorLog } from "../base/listeners.ts";
-import { accept, type Outcome, refuse } from "../base/outcome.ts";
 import type { Clock } from "../base/ports.ts";
+import { err, ok, type Result } from "../base/result.ts";
 import { isTrustedTier } from "../base/tiers.ts";
 import {
   type EventKindName,
@@ -43,7 +46,7 @@ import {
   admitPing,
   admitted,
   type EventWithTrust,
-  fewestRivals,
+  minRivalsForLimit,
 } from "./retention.ts";
 import { noSlot } from "./slots.ts";
 import { createCheckpointLimit, createNameLimit, maxLargeEvents } from "./untrusted-limits.ts";
@@ -52,156 +55,170 @@ export type AddOptions =
   | { readonly proof?: "proven" }
   | {
       readonly proof: "vouched";
-      /** Name of the peer that sent it. An unproven checkpoint has none. */
+      /** The name of the peer that sent the event. Absent for an unproven checkpoint. */
       readonly voucher?: string;
     };
 
 export interface AddedEvent extends EventTrust {
   readonly event: SyncEvent;
-  /** The event that was forgotten to make room for it. */
-  readonly forgotten: SyncEvent | undefined;
+  /** The event that was evicted or replaced by this one, if any. */
+  readonly removed: SyncEvent | undefined;
 }
 
 /**
- * Why an event was forgotten:
+ * Why an event was removed from the ledger:
  *
  * | reason | meaning |
  * |---|---|
  * | capacity | the ledger was full, or its capacity was reduced |
- * | ping_retention | there was a newer ping to the same target |
- * | compaction | there were too many observations by the same observer about the same subject |
- * | removed | its nara was removed, or the name of its reporter got a key again |
- * | replaced | a more trusted or better proven copy with the same id arrived, or a checkpoint that supersedes an unproven one |
+ * | ping_retention | a newer ping to the same target displaced it |
+ * | compaction | its observer had too many observations about the same subject |
+ * | removed | a nara that it mentions was removed, or a new key was pinned for its signer or voucher |
+ * | replaced | a better-attested copy with the same id arrived, or a newer checkpoint superseded this unproven checkpoint |
  */
-export type ForgetReason = "capacity" | "ping_retention" | "compaction" | "removed" | "replaced";
+export type RemovalReason = "capacity" | "ping_retention" | "compaction" | "removed" | "replaced";
 
-export interface ForgottenEvent extends EventTrust {
+export interface RemovedEvent extends EventTrust {
   readonly event: SyncEvent;
-  readonly reason: ForgetReason;
+  readonly reason: RemovalReason;
 }
 
 /**
- * | refusal | meaning |
+ * Why the ledger rejected an event:
+ *
+ * | error | meaning |
  * |---|---|
- * | ledger_full | all events in the ledger are more important, or there is no place for another large event |
- * | outdated | there are newer pings to the same target, or better proven observations by the same observer about the same subject |
+ * | duplicate | the ledger already has an equal or better copy |
+ * | ledger_full | all stored events are more important, or the quota for large events is used up |
+ * | outdated | the ledger has newer pings to the same target, or better-attested observations by the same observer about the same subject |
  */
-export type AddRefusal = "duplicate" | "ledger_full" | "outdated";
-type AddOutcome = Outcome<AddedEvent, AddRefusal>;
+export type AddError = "duplicate" | "ledger_full" | "outdated";
+type AddResult = Result<AddedEvent, AddError>;
 
-/** Limits a search without looking at every event. */
+/** Filters that are answered from an index, without reading each event. */
 export interface NewestFilter {
-  /** Only events of this time or earlier. Unix nanoseconds. */
+  /** Matches events up to and including this time, in Unix nanoseconds. */
   readonly upToNs?: bigint | undefined;
   /**
-   * Only events whose actor, target or emitter has a name that fits. It is called once for each
-   * name.
+   * Matches events whose actor, target or emitter satisfies this predicate. The predicate is called
+   * once per distinct name.
    */
   readonly named?: ((name: string) => boolean) | undefined;
 }
 
 interface LedgerOptions extends KnownNaras {
-  /** Largest number of events. */
+  /** Maximum number of events. */
   readonly capacity: number;
-  /** Gets the exceptions of listeners. */
+  /** Receives exceptions thrown by listeners. */
   readonly log?: ErrorLog;
 }
 
-/**
- * Largest number of peers that are remembered as vouchers of one event. After that, only trusted
- * peers are added.
- */
+/** Maximum number of vouchers per event. Beyond it, only trusted vouchers are added. */
 const maxVouchers = 64;
 
 /**
- * Largest number of events that `trim` forgets in one call. With all listeners this takes a few
- * milliseconds.
+ * Maximum number of events that one call of `trim` evicts. Including the listeners, that takes a
+ * few milliseconds.
  */
 const maxTrimmedEvents = 250;
 
 export type Ledger = ReturnType<typeof createLedger>;
 
-/** Each query returns a new list, in order of arrival unless stated otherwise. */
+/**
+ * Creates an empty ledger. Each query returns a new array, in order of arrival unless stated
+ * otherwise.
+ */
 export function createLedger({ capacity: initialCapacity, log, ...naras }: LedgerOptions) {
   const store = createEventStore(naras);
   let capacity = initialCapacity;
   let version = 0;
-  /** The vouchers of all events, except the first one of each. */
+  /** The number of vouchers across all events, excluding each event's first voucher. */
   let extraVoucherCount = 0;
-  const forgottenCounts = perKind(noForgottenEvents);
-  const adds = createListeners<AddedEvent>(log);
-  const forgets = createListeners<ForgottenEvent>(log);
+  const removalCounts = perKind(zeroRemovalCounts);
+  const addListeners = createListeners<AddedEvent>(log);
+  const removeListeners = createListeners<RemovedEvent>(log);
   const { tierOf = trustAll } = naras;
   const isTrustedNara = (name: string): boolean => isTrustedTier(tierOf(name));
 
-  /** A trusted copy ranks above an untrusted one. If both are equally trusted, the better proof wins. */
+  /**
+   * Ranks copies of the same event. A trusted copy beats an untrusted one, and the stronger proof
+   * breaks ties.
+   */
   const rankOfCopy = (event: SyncEvent, trust: EventTrust): number =>
     (isTrusted(event, trust, tierOf) ? trustBonus : 0) + proofRankOf(event, trust);
 
-  const forgetAll = (slots: Iterable<number>, reason: ForgetReason): readonly ForgottenEvent[] => {
-    const forgotten: ForgottenEvent[] = [];
+  const removeAll = (slots: Iterable<number>, reason: RemovalReason): readonly RemovedEvent[] => {
+    const removed: RemovedEvent[] = [];
     for (const slot of slots) {
       const trust = store.trustAt(slot);
       const event = store.remove(slot);
-      forgottenCounts[event.kind][reason]++;
+      removalCounts[event.kind][reason]++;
       extraVoucherCount -= Math.max(0, trust.vouchers.length - 1);
-      forgotten.push({ event, reason, ...trust });
+      removed.push({ event, reason, ...trust });
     }
-    if (forgotten.length > 0) version++;
-    return forgotten;
+    if (removed.length > 0) version++;
+    return removed;
   };
 
-  const forgetAndNotify = (slots: Iterable<number>, reason: ForgetReason): number => {
-    const forgotten = forgetAll(slots, reason);
-    for (const one of forgotten) forgets.notify(one);
-    return forgotten.length;
+  const removeAndNotify = (slots: Iterable<number>, reason: RemovalReason): number => {
+    const removed = removeAll(slots, reason);
+    for (const removal of removed) removeListeners.notify(removal);
+    return removed.length;
   };
 
-  const forget = (slot: number, reason: ForgetReason): ForgottenEvent | undefined =>
-    forgetAll([slot], reason)[0];
+  const removeSlot = (slot: number, reason: RemovalReason): RemovedEvent | undefined =>
+    removeAll([slot], reason)[0];
 
-  const remember = (
+  const insert = (
     event: SyncEvent,
     trust: EventTrust,
-    forgotten: ForgottenEvent | undefined,
-  ): AddOutcome => {
+    removed: RemovedEvent | undefined,
+  ): AddResult => {
     store.add(event, trust);
     const { proof, vouchers } = trust;
-    const added = { event, forgotten: forgotten?.event, proof, vouchers };
-    if (forgotten !== undefined) forgets.notify(forgotten);
-    adds.notify(added);
-    return accept(added);
+    const added = { event, removed: removed?.event, proof, vouchers };
+    if (removed !== undefined) removeListeners.notify(removed);
+    addListeners.notify(added);
+    return ok(added);
   };
 
   const vouch = (slot: number, voucher: string): void => {
     const { vouchers } = store.trustAt(slot);
-    // A voucher needs almost as much memory as an event, so the total number is limited too.
-    const hasRoom = vouchers.length < maxVouchers && extraVoucherCount < capacity / 2;
-    if (vouchers.includes(voucher) || !(hasRoom || isTrustedNara(voucher))) return;
+    // Storing a voucher takes almost as much memory as storing an event, so the number of vouchers
+    // in the whole ledger is bounded too.
+    const hasCapacity = vouchers.length < maxVouchers && extraVoucherCount < capacity / 2;
+    if (vouchers.includes(voucher) || !(hasCapacity || isTrustedNara(voucher))) return;
     extraVoucherCount += 1;
     store.setVouchers(slot, [...vouchers, voucher]);
   };
 
   /**
-   * Handles an event whose id is already in the ledger. The better copy stays, and the vouchers of the
-   * other one are dropped. Anybody can make a copy that differs, because the id of a restart does not
-   * even contain the observer.
+   * Handles an event whose id is already in the ledger. The two copies can differ, because the id
+   * is a hash of only some fields. For example, two naras' observations of the same restart have
+   * the same id.
    *
-   * @param exceedsLargeLimit whether the new copy is too large to be kept
+   * If the new copy is better attested, it replaces the stored copy and its vouchers. Otherwise, if
+   * the stored copy is hearsay, the new copy's vouchers are added to it.
+   *
+   * @param exceedsLargeLimit whether the quota for large events forbids storing the new copy
    */
   const addCopy = (
     slot: number,
     event: SyncEvent,
     trust: EventTrust,
     exceedsLargeLimit: boolean,
-  ): AddOutcome => {
-    const keptTrust = store.trustAt(slot);
-    const keptRank = rankOfCopy(store.eventAt(slot), keptTrust);
-    if (!exceedsLargeLimit && keptRank < bestRankOfCopy && rankOfCopy(event, trust) > keptRank) {
-      return remember(event, trust, forget(slot, "replaced"));
+  ): AddResult => {
+    const storedTrust = store.trustAt(slot);
+    const storedRank = rankOfCopy(store.eventAt(slot), storedTrust);
+    if (
+      !exceedsLargeLimit &&
+      storedRank < bestRankOfCopy &&
+      rankOfCopy(event, trust) > storedRank
+    ) {
+      return insert(event, trust, removeSlot(slot, "replaced"));
     }
-    if (keptTrust.proof === "vouched") for (const voucher of trust.vouchers) vouch(slot, voucher);
-    return refuse("duplicate");
+    if (storedTrust.proof === "vouched") for (const voucher of trust.vouchers) vouch(slot, voucher);
+    return err("duplicate");
   };
 
   const withTrust = (event: SyncEvent, trust: EventTrust): EventWithTrust => ({
@@ -227,15 +244,18 @@ export function createLedger({ capacity: initialCapacity, log, ...naras }: Ledge
     );
   };
 
-  const isCheckpointOfStranger = ({ kind, payload }: SyncEvent): boolean =>
+  const isCheckpointAboutUntrusted = ({ kind, payload }: SyncEvent): boolean =>
     kind === "checkpoint" && !isTrustedNara(payload.subject);
   const checkpointLimitFor = (proof: EventTrust["proof"]) =>
     createCheckpointLimit(
       (checkpoint) =>
-        isCheckpointOfStranger(checkpoint) &&
+        isCheckpointAboutUntrusted(checkpoint) &&
         readById(checkpoint.id, store.trustAt)?.proof === proof,
     );
-  /** Separate limits, so that hearsay never displaces a proven checkpoint. */
+  /**
+   * Proven and unproven checkpoints have separate quotas, so that hearsay never displaces a proven
+   * checkpoint.
+   */
   const checkpointLimits = {
     proven: checkpointLimitFor("proven"),
     vouched: checkpointLimitFor("vouched"),
@@ -243,38 +263,38 @@ export function createLedger({ capacity: initialCapacity, log, ...naras }: Ledge
 
   const countAndPickSurplus = createNameLimit(store, naras);
 
-  const add = (event: CheckedEvent, options = noOptions): AddOutcome => {
-    if (event.kind === "checkpoint") forgetAndNotify(supersededHearsay(store, event), "replaced");
+  const add = (event: CheckedEvent, options = noOptions): AddResult => {
+    if (event.kind === "checkpoint") removeAndNotify(supersededHearsay(store, event), "replaced");
     const slot = store.find(event.id);
     const trust = trustFor(options);
     const isUntrusted = !isTrusted(event, trust, tierOf);
     const exceedsLargeLimit = isUntrusted && store.largeSize() >= maxLargeEvents && isLarge(event);
     if (slot !== noSlot) return addCopy(slot, event, trust, exceedsLargeLimit);
-    if (exceedsLargeLimit) return refuse("ledger_full");
-    if (isUntrusted) forgetAndNotify(countAndPickSurplus(event, capacity), "capacity");
-    const place = store.rivalCount(event) < fewestRivals ? admitted : admit(event, trust);
-    if (place === "outdated") return refuse("outdated");
-    const oldCheckpoint = isCheckpointOfStranger(event) && checkpointLimits[trust.proof](event);
-    let forgotten: ForgottenEvent | undefined;
+    if (exceedsLargeLimit) return err("ledger_full");
+    if (isUntrusted) removeAndNotify(countAndPickSurplus(event, capacity), "capacity");
+    const admission = store.rivalCount(event) < minRivalsForLimit ? admitted : admit(event, trust);
+    if (admission === "outdated") return err("outdated");
+    const oldCheckpoint = isCheckpointAboutUntrusted(event) && checkpointLimits[trust.proof](event);
+    let removed: RemovedEvent | undefined;
     if (oldCheckpoint) {
-      forgotten = forget(store.find(oldCheckpoint.id), "capacity");
-    } else if (place.displaced !== undefined) {
+      removed = removeSlot(store.find(oldCheckpoint.id), "capacity");
+    } else if (admission.displaced !== undefined) {
       const reason = event.kind === "ping" ? "ping_retention" : "compaction";
-      forgotten = forget(place.displaced.slot, reason);
+      removed = removeSlot(admission.displaced.slot, reason);
     } else if (store.size() >= capacity) {
       const evicted = store.wouldBeEvictedFirst(event, trust) ? undefined : store.nextToEvict();
-      if (evicted === undefined) return refuse("ledger_full");
-      forgotten = forget(evicted, "capacity");
+      if (evicted === undefined) return err("ledger_full");
+      removed = removeSlot(evicted, "capacity");
     }
-    return remember(event, trust, forgotten);
+    return insert(event, trust, removed);
   };
 
   const trim = (): boolean => {
-    forgetAndNotify(slotsToTrim(store, capacity), "capacity");
+    removeAndNotify(slotsToTrim(store, capacity), "capacity");
     return store.size() <= Math.max(0, capacity);
   };
 
-  const forgetOnNewKey = (name: string, publicKey: string): void => {
+  const purgeOnNewKey = (name: string, publicKey: string): void => {
     const slots = [...store.byActor(name)];
     const hadOtherKey = eventsAt(slots).some(
       (event) => (kindOf(event).embeddedKey?.(event.payload) ?? publicKey) !== publicKey,
@@ -283,10 +303,10 @@ export function createLedger({ capacity: initialCapacity, log, ...naras }: Ledge
       const { kind, emitter } = store.eventAt(slot);
       return emitter === name && (hadOtherKey || kind === "observation");
     });
-    for (const forgotten of forgetAll([...outdated, ...store.vouchedBy(name)], "removed")) {
-      forgets.notify(forgotten);
-      const event = alreadyChecked(forgotten.event);
-      for (const voucher of forgotten.vouchers)
+    for (const removed of removeAll([...outdated, ...store.vouchedBy(name)], "removed")) {
+      removeListeners.notify(removed);
+      const event = alreadyChecked(removed.event);
+      for (const voucher of removed.vouchers)
         if (voucher !== name) add(event, { proof: "vouched", voucher });
     }
   };
@@ -294,7 +314,9 @@ export function createLedger({ capacity: initialCapacity, log, ...naras }: Ledge
   const eventsAt = (slots: Iterable<number>): readonly SyncEvent[] =>
     Array.from(slots, store.eventAt);
 
-  /** Reads the slot of an id; undefined if the event is not in the ledger. */
+  /**
+   * Applies `read` to the slot of an event. Returns undefined if the event is not in the ledger.
+   */
   const readById = <Value>(id: string, read: (slot: number) => Value): Value | undefined => {
     const slot = store.find(id);
     return slot === noSlot ? undefined : read(slot);
@@ -304,71 +326,78 @@ export function createLedger({ capacity: initialCapacity, log, ...naras }: Ledge
 
   return {
     /**
-     * Largest number of events. After it was reduced, the ledger may contain more until it has been
-     * trimmed. New events never increase that number further.
+     * Maximum number of events. After a reduction, the ledger may exceed it until trimming has
+     * finished, but does not grow meanwhile.
      */
     get capacity() {
       return capacity;
     },
     /** Changes the capacity and calls `trim` once. */
-    setCapacity(wanted: number): void {
-      capacity = wanted;
+    setCapacity(newCapacity: number): void {
+      capacity = newCapacity;
       trim();
     },
     /**
-     * Forgets a few hundred events if there are more than the capacity allows. Returns whether all
-     * surplus events are gone. For a large ledger it must be called many times, so that other tasks
-     * can run in between ({@link trimInSteps}).
+     * Evicts up to a few hundred events if the ledger is over capacity, and returns whether it is
+     * now within capacity. The batch is small so that a large ledger does not block the event loop;
+     * see {@link trimInSteps}.
      */
     trim,
     /**
-     * Adds an event. All listeners have been called when it returns. Without options the event is
-     * `proven`. Never throws.
+     * Adds an event, as `proven` by default, and calls the listeners synchronously. Never throws.
      */
     add,
     /**
-     * Forgets all events that name one of these naras or that are signed with its name. Returns their
-     * number. It looks at each event once, however many names there are.
+     * Removes all events that mention or are signed by any of these naras, and returns the number
+     * removed. Makes a single pass over the ledger, regardless of the number of names.
      */
     removeNaras: (names: readonly string[]) =>
-      forgetAndNotify(slotsNaming(store, names), "removed"),
+      removeAndNotify(slotsNaming(store, names), "removed"),
     /**
-     * To be called when a name gets a key. Forgets all observations that it has signed or vouches for, and all its
-     * events if one of them contains another key. Hearsay with other vouchers is added again.
+     * Call this when a key is pinned for a name, so that the key's holder does not inherit the
+     * events of a previous holder. Removes:
+     *
+     * - All observations that were signed or vouched for under the name. Hearsay that has other
+     *   vouchers is added back.
+     * - All other events signed under the name, if any of them contains a different key.
      */
-    forgetOnNewKey,
+    purgeOnNewKey,
 
     has: (id: string) => store.find(id) !== noSlot,
     get: (id: string) => readById(id, store.eventAt),
     trustOf: (id: string) => readById(id, store.trustAt),
-    /** The vouchers of hearsay, or else the author. Empty if the event is not in the ledger. */
+    /**
+     * Returns the vouchers of hearsay, or otherwise the signer. Empty if the event is not in the
+     * ledger.
+     */
     reportersOf: (id: string) => readById(id, reportersAt) ?? [],
-    /** Whether the event is in the ledger, and one of its reporters is trusted. */
+    /** Returns whether the event is in the ledger and has a trusted signer or voucher. */
     isTrusted: (id: string) => readById(id, isTrustedAt) ?? false,
-    /** Whether an event of the ledger may be sent to others. */
+    /** Returns whether a stored event may be forwarded to peers. */
     mayShare: ({ id }: SyncEvent) => store.mayShareAt(store.find(id)),
     events: store.events,
-    /** All events that may be shared, for drawing a sample. */
+    /** Returns the events that may be forwarded to peers, as a pool to sample from. */
     sharedSamplePool: store.sharedSamplePool,
     ofKind: <Kind extends EventKindName>(kind: Kind) =>
       eventsAt(store.ofKind(kind)) as readonly SyncEventOf<Kind>[],
-    /** All events whose actor or target has this name. */
+    /** Returns all events whose actor or target has this name. */
     about: (name: string) => eventsAt(store.about(name)),
-    /** All events of one kind whose target has this name. */
+    /** Returns all events of one kind whose target has this name. */
     targeting: <Kind extends EventKindName>(kind: Kind, name: string) =>
-      // Checkpoints have their own index, because each incoming one needs this lookup before it is verified.
+      // Checkpoints have their own index, because every incoming checkpoint triggers this lookup
+      // even before it is verified.
       eventsAt(kind === "checkpoint" ? store.checkpointsOf(name) : store.targeting(name)).filter(
         (event) => event.kind === kind,
       ) as readonly SyncEvent[] as readonly SyncEventOf<Kind>[],
     /**
-     * At most `limit` events later than `tsNs` for which `wanted` returns true, the oldest first.
-     * Events of the same time are in order of arrival.
+     * Returns up to `limit` events later than `tsNs` that satisfy `wanted`, oldest first. Events
+     * with equal timestamps are in order of arrival.
      */
     since: (tsNs: bigint, limit = Number.POSITIVE_INFINITY, wanted?: EventPredicate) =>
       takeFirst(limit, store.since(tsNs), store.eventAt, wanted),
     /**
-     * At most `limit` events for which `wanted` returns true, the newest first. Of events with the
-     * same time the last one that arrived comes first.
+     * Returns up to `limit` events that satisfy `wanted`, newest first. Events with equal
+     * timestamps are in reverse order of arrival.
      */
     newest(limit: number, wanted?: EventPredicate, { upToNs, named }: NewestFilter = {}) {
       const isNamed = named && store.matchNames(named);
@@ -376,28 +405,29 @@ export function createLedger({ capacity: initialCapacity, log, ...naras }: Ledge
     },
 
     /**
-     * Number of events for which `wanted` returns true and whose actor, target or emitter has a name
-     * that fits.
+     * Counts the events that satisfy `wanted` and whose actor, target or emitter satisfies `named`.
      */
     countNaming: store.countNaming,
     count: store.size,
-    /** Number of events that are hearsay. */
+    /** Returns the number of hearsay events. */
     vouchedCount: store.vouchedSize,
-    /** Number of events by kind. Kinds without events are missing. */
+    /** Returns the number of events per kind, omitting kinds without events. */
     countsByKind: store.sizesByKind,
-    /** Number of events with priority 0: checkpoints, restarts and first sightings. */
+    /** Returns the number of events with priority 0: checkpoints, restarts and first sightings. */
     criticalCount: store.criticalSize,
-    /** A number that increases whenever events are forgotten, but not when events are added. */
-    version: () => version,
-    /** How many events were forgotten, by kind and reason, since the ledger was created. */
-    forgotten: () => perKind((kind) => ({ ...forgottenCounts[kind] })),
-    /** Calls `listener` for each added event, until cancelled. */
-    onAdd: adds.add,
     /**
-     * Calls `listener` for each forgotten event, until cancelled. If the event made room for a new
-     * one, this comes before `onAdd`.
+     * Returns a counter that increases whenever events are removed, but not when events are added.
      */
-    onForget: forgets.add,
+    version: () => version,
+    /** Returns the number of events removed since the ledger was created, by kind and reason. */
+    removalCounts: () => perKind((kind) => ({ ...removalCounts[kind] })),
+    /** Calls `listener` for each added event, until cancelled. */
+    onAdd: addListeners.add,
+    /**
+     * Calls `listener` for each removed event, until cancelled. If a new event displaced it, this
+     * is called before the `onAdd` listeners.
+     */
+    onRemove: removeListeners.add,
   };
 }
 
@@ -411,11 +441,14 @@ const trustFor = (options: AddOptions): EventTrust =>
     : provenTrust;
 
 const proofRank = { hearsay: 0, unsigned: 1, signed: 2 };
-/** More than the highest rank of a proof. */
+/** Exceeds every `proofRank`, so that trust always outweighs the kind of proof. */
 const trustBonus = 3;
 const bestRankOfCopy = trustBonus + proofRank.signed;
 
-/** A signed event contains its own proof, so other naras will believe it too. Voters sign checkpoints. */
+/**
+ * Ranks the proof of an event. Signed events rank highest, because peers can verify them too. A
+ * proven checkpoint counts as signed by its voters.
+ */
 function proofRankOf(event: SyncEvent, { proof }: EventTrust): number {
   if (proof === "vouched") return proofRank.hearsay;
   return event.kind === "checkpoint" || isSigned(event) ? proofRank.signed : proofRank.unsigned;
@@ -424,7 +457,10 @@ function proofRankOf(event: SyncEvent, { proof }: EventTrust): number {
 const hasCheckpoint = (store: EventStore, subject: string): boolean =>
   [...store.checkpointsOf(subject)].some((slot) => store.trustAt(slot).proof === "proven");
 
-/** Go naras read only the latest checkpoint about a nara, so one unproven checkpoint for each is enough. */
+/**
+ * Returns the slots of the unproven checkpoints that a new checkpoint supersedes. They are stored
+ * only for compatibility with Go naras, which read just the latest checkpoint about each nara.
+ */
 const supersededHearsay = (store: EventStore, { payload }: SyncEventOf<"checkpoint">) =>
   [...store.checkpointsOf(payload.subject)].filter(
     (slot) =>
@@ -433,8 +469,8 @@ const supersededHearsay = (store: EventStore, { payload }: SyncEventOf<"checkpoi
   );
 
 /**
- * The slots to forget while the ledger is above its capacity. Each slot must be removed before the
- * next one is requested.
+ * Yields the slots to evict while the ledger is over capacity. The caller must remove each slot
+ * before it requests the next.
  */
 function* slotsToTrim(store: EventStore, capacity: number): Iterable<number> {
   for (let left = maxTrimmedEvents; left > 0 && store.size() > capacity; left--) {
@@ -444,7 +480,7 @@ function* slotsToTrim(store: EventStore, capacity: number): Iterable<number> {
   }
 }
 
-/** All events that name one of these naras or that are signed with its name. */
+/** Returns the slots of all events that mention or are signed by any of these naras. */
 function slotsNaming(store: EventStore, names: readonly string[]): readonly number[] {
   const wanted = new Set(names.filter((name) => name !== ""));
   if (wanted.size === 0) return [];
@@ -471,15 +507,12 @@ function takeFirst(
   return found;
 }
 
-/**
- * Trims a ledger whose capacity was reduced, in small steps, so that other tasks can run in
- * between.
- */
+/** Trims a ledger to its capacity in small batches, yielding to the event loop between them. */
 export function trimInSteps(ledger: Pick<Ledger, "trim">, clock: Pick<Clock, "after">): void {
   if (!ledger.trim()) clock.after(0, () => trimInSteps(ledger, clock));
 }
 
-const noForgottenEvents = (): Record<ForgetReason, number> => ({
+const zeroRemovalCounts = (): Record<RemovalReason, number> => ({
   capacity: 0,
   ping_retention: 0,
   compaction: 0,

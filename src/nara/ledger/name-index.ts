@@ -1,16 +1,20 @@
-/** Finds the events of the ledger by the names in them. */
+/**
+ * Indexes the slots of the event store by the nara names in their events. A slot is the integer
+ * that identifies a stored event (slots.ts).
+ */
 import { actorOf, type SyncEvent, targetOf } from "../events/sync-event.ts";
 import { createColumn, createSlotLists, emptyList, type SlotList } from "./slots.ts";
 
 interface NameEntry {
+  /** A small integer that stands for this name in the per-slot columns. */
   readonly number: number;
-  /** Number of events that it signed, but of which it is neither actor nor target. */
+  /** The number of events that this nara signed without being their actor or target. */
   emittedCount: number;
   readonly asActor: SlotList;
   readonly asTarget: SlotList;
   readonly pings: SlotList;
   readonly checkpoints: SlotList;
-  /** Observations about it, by name of the observer. */
+  /** The observations about this nara, keyed by observer. */
   readonly observedBy: Map<string, SlotList>;
 }
 
@@ -19,14 +23,15 @@ export function createNameIndex() {
   const actorLinks = createSlotLists();
   const targetLinks = createSlotLists();
   /**
-   * Links for the lists of pings, checkpoints and observations. An event is in at most one of them.
+   * The links of the ping, checkpoint and observation lists. These lists can share links, because
+   * an event is in at most one of them.
    */
   const sameKindLinks = createSlotLists();
-  /** For each slot, the number of a name. */
+  /** For each slot, the `NameEntry.number` of the event's actor, target and emitter. */
   const actors = createColumn(Int32Array);
   const targets = createColumn(Int32Array);
   const emitters = createColumn(Int32Array);
-  /** Numbers of deleted entries, to be used again. */
+  /** A free list of the numbers of deleted entries. */
   const freeNumbers: number[] = [];
 
   const entryOf = (name: string): NameEntry => {
@@ -46,8 +51,8 @@ export function createNameIndex() {
   };
 
   /**
-   * The list of events of the same kind with the same target. For observations there is a list for
-   * each observer, which is created with its first event.
+   * Returns the per-target list for a ping, checkpoint or observation, and undefined for other
+   * kinds. Observations have one list per observer, which is created on demand.
    */
   const sameKindList = (event: SyncEvent, target: NameEntry): SlotList | undefined => {
     if (event.kind === "ping") return target.pings;
@@ -76,7 +81,7 @@ export function createNameIndex() {
       const target = entryOf(name);
       targetLinks.append(target.asTarget, slot);
       targets.set(slot, target.number);
-      actors.set(slot, nobody);
+      actors.set(slot, noName);
       if (actor !== "") {
         const known = entryOf(actor);
         actorLinks.append(known.asActor, slot);
@@ -86,13 +91,13 @@ export function createNameIndex() {
         const emitter = entryOf(event.emitter);
         emitter.emittedCount++;
         emitters.set(slot, emitter.number);
-      } else if (emitters.at(slot) !== nobody) {
-        emitters.set(slot, nobody);
+      } else if (emitters.at(slot) !== noName) {
+        emitters.set(slot, noName);
       }
       const list = sameKindList(event, target);
       if (list !== undefined) sameKindLinks.append(list, slot);
     },
-    /** The slot must have been added with this event. */
+    /** Removes a slot from the index. `event` must be the event with which the slot was added. */
     remove(slot: number, event: SyncEvent): void {
       const actor = actorOf(event);
       const name = targetOf(event);
@@ -110,42 +115,43 @@ export function createNameIndex() {
       deleteIfUnused(name);
     },
     /**
-     * Returns a function that tells whether the event in a slot has an actor, target or emitter whose
-     * name fits. `fits` is called once for each name, not for each slot. The function must be used
-     * before events are added or removed.
+     * Returns a predicate that tests whether the actor, target or emitter of a slot's event
+     * satisfies `matches`. `matches` is called once per name rather than once per slot. The
+     * predicate is valid only until an event is added or removed.
      */
-    matchNames(fits: (name: string) => boolean): (slot: number) => boolean {
+    matchNames(matches: (name: string) => boolean): (slot: number) => boolean {
       const isNamed = new Uint8Array(byName.size + freeNumbers.length + 1);
-      for (const [name, { number }] of byName) if (name !== "" && fits(name)) isNamed[number] = 1;
+      for (const [name, { number }] of byName)
+        if (name !== "" && matches(name)) isNamed[number] = 1;
       return (slot) =>
         isNamed[targets.at(slot)] === 1 ||
         isNamed[actors.at(slot)] === 1 ||
         isNamed[emitters.at(slot)] === 1;
     },
-    /** Slots of events whose actor has this name, in order of arrival. */
+    /** Iterates over the slots of events whose actor has this name, in order of arrival. */
     byActor: (name: string) => actorLinks.walk(byName.get(name)?.asActor),
-    /** Slots of events whose target has this name, in order of arrival. */
+    /** Iterates over the slots of events whose target has this name, in order of arrival. */
     targeting: (name: string) => targetLinks.walk(byName.get(name)?.asTarget),
-    /** Number of events whose actor has this name, plus the number of those whose target has it. */
+    /** Returns the number of events with this name as actor, plus the number with it as target. */
     countAbout(name: string): number {
       const entry = byName.get(name);
       return entry === undefined ? 0 : entry.asActor.size + entry.asTarget.size;
     },
     /**
-     * Slots of the events with which a new event competes for a place, in order of arrival: for a
-     * ping the pings to the same target, for an observation those by the same observer about the same
-     * subject. Other events have no rivals.
+     * Iterates over the slots of an event's "rivals", in order of arrival. Rivals are the events
+     * that count against the same retention limit (retention.ts): pings to the same target, or
+     * observations by the same observer about the same subject. Other kinds have no rivals.
      */
     rivalsOf: (event: SyncEvent) => sameKindLinks.walk(rivalsIn(byName, event)),
-    /** Slots of checkpoints about this nara, in order of arrival. */
+    /** Iterates over the slots of checkpoints about the named nara, in order of arrival. */
     checkpointsOf: (name: string) => sameKindLinks.walk(byName.get(name)?.checkpoints),
-    /** Number of rivals. */
+    /** Returns the number of slots that `rivalsOf` would yield. */
     rivalCount: (event: SyncEvent): number => rivalsIn(byName, event)?.size ?? 0,
   };
 }
 
-/** The number for "no name". */
-const nobody = 0;
+/** The sentinel name number for "no name". */
+const noName = 0;
 
 const isByOther = ({ emitter }: SyncEvent, actor: string, target: string): boolean =>
   emitter !== "" && emitter !== actor && emitter !== target;

@@ -1,14 +1,14 @@
 /**
- * Computes facts about a nara from its events, with the same rules as the reference
- * (docs/reference/protocol/events-and-ledger.md §5, Queries). Hearsay counts like all other events. To ignore
- * it, pass {@link provenOnly}.
+ * Queries on a ledger that follow the rules of the Go implementation
+ * (docs/reference/protocol/events-and-ledger.md §5, Queries). They include hearsay, which means
+ * events without sufficient signatures. To exclude it, wrap the ledger with {@link provenOnly}.
  */
 import type { EventKindName, SyncEvent, SyncEventOf } from "../events/sync-event.ts";
 import type { Ledger } from "./ledger.ts";
 
 export type FactReader = Pick<Ledger, "about" | "ofKind" | "newest" | "targeting">;
 
-/** A view of the ledger without hearsay. */
+/** Returns a view of the ledger that excludes hearsay. */
 export function provenOnly(ledger: FactReader & Pick<Ledger, "trustOf">): FactReader {
   const isProven = ({ id }: SyncEvent): boolean => ledger.trustOf(id)?.proof === "proven";
   const proven = <Kind extends EventKindName>(events: readonly SyncEventOf<Kind>[]) =>
@@ -22,7 +22,10 @@ export function provenOnly(ledger: FactReader & Pick<Ledger, "trustOf">): FactRe
   };
 }
 
-/** The events for a dump: all except unproven checkpoints, which an import into a Go nara would not verify. */
+/**
+ * Returns the events to export. Checkpoints without sufficient signatures are excluded, because a
+ * Go nara would import them without verification.
+ */
 export const exportableEvents = (
   ledger: Pick<Ledger, "events" | "mayShare">,
 ): readonly SyncEvent[] =>
@@ -34,7 +37,7 @@ export const latestCheckpointOf = (
 ): SyncEventOf<"checkpoint"> | undefined => latestCheckpoint(ledger.targeting("checkpoint", name));
 
 /**
- * Returns the checkpoint with the greatest positive as_of_time, and of equal ones the first
+ * Returns the checkpoint with the greatest positive `as_of_time`, or the first of them in a tie
  * (docs/reference/protocol/events-and-ledger.md §5, Queries).
  */
 export function latestCheckpoint(

@@ -1,32 +1,40 @@
 /**
- * Limits the number of similar events: pings to the same target, and observations by the same
- * observer about the same subject ("pair") (docs/reference/protocol/events-and-ledger.md §5, Ping retention
- * and Add, observation).
+ * Limits how many similar events the ledger retains. There is one limit for the pings to each
+ * target, and one for each "pair" of observer and subject of observations. A new event's "rivals"
+ * are the stored events that count against the same limit.
  *
- * There are some differences from the reference. Hearsay never displaces a signed observation of its
- * pair, and a trusted observation displaces hearsay before signed ones. The pings of one observer cannot
- * displace those of all others. Status changes do not displace the first-seen of their pair. The number
- * of restarts of a pair is limited even without a checkpoint.
+ * An event is "trusted" if a trusted nara has signed it or vouches for it. Independently of that,
+ * an observation is "hearsay" if its author has not signed it, so that it rests on the word of the
+ * peers that sent it.
+ *
+ * "§5" refers to docs/reference/protocol/events-and-ledger.md (Ping retention; Add, observation).
+ *
+ * Differences from the Go implementation:
+ * - Hearsay never displaces a signed observation of its pair.
+ * - A trusted observation displaces hearsay before it displaces signed observations.
+ * - One observer cannot displace the pings of all other observers.
+ * - Status changes do not displace the first-seen observation of their pair.
+ * - The number of restarts per pair is bounded even without a checkpoint.
  */
 import { actorOf, type SyncEvent } from "../events/sync-event.ts";
 
-/** Pings to one target by all observers together (§5). */
+/** Maximum number of pings to one target, across all observers (§5). */
 const maxPingsPerTarget = 5;
-/** With this number of observations of a pair, each new one displaces another (§5). */
+/** Once a pair has this many observations, a new one normally displaces an older one (§5). */
 export const maxObservationsPerPair = 20;
 /**
- * Restarts of a pair without a checkpoint. A nara that restarts daily reaches it after almost three
- * years.
+ * Maximum number of restart observations per pair if no checkpoint summarises them. A nara that
+ * restarts daily reaches this after almost three years.
  */
 export const maxRestartsPerPair = 1000;
 
-/** With fewer rivals an event is always added. */
-export const fewestRivals = Math.min(maxPingsPerTarget, maxObservationsPerPair);
+/** An event with fewer rivals than this is always admitted. */
+export const minRivalsForLimit = Math.min(maxPingsPerTarget, maxObservationsPerPair);
 
 export interface EventWithTrust {
   readonly event: SyncEvent;
   readonly isHearsay: boolean;
-  /** Whether a trusted nara has signed it, or vouches for it. */
+  /** Whether a trusted nara has signed the event or vouches for it. */
   readonly isTrusted: boolean;
 }
 
@@ -37,23 +45,26 @@ export interface Rival {
 
 type RivalWithTrust = Rival & EventWithTrust;
 
-export interface RoomForEvent {
-  /** The event that must be forgotten; undefined if there is room. */
+export interface Admission {
+  /** The event that must be evicted, or undefined if the limit has not been reached. */
   readonly displaced: Rival | undefined;
 }
 
-/** `outdated`: the event is not added, because its rivals are newer or better proven. */
-export type AdmissionVerdict = RoomForEvent | "outdated";
+/**
+ * The decision about a new event. `outdated` rejects it, because its rivals are newer or better
+ * attested.
+ */
+export type AdmissionVerdict = Admission | "outdated";
 
-export const admitted: RoomForEvent = { displaced: undefined };
+export const admitted: Admission = { displaced: undefined };
 
 /**
- * Decides whether a new ping is added. `rivals` are the pings to the same target, in order of arrival.
+ * Decides whether a new ping is admitted. `rivals` are the stored pings to the same target, in
+ * order of arrival.
  *
- * It displaces the oldest ping of the observer with the most pings, counting the new one. If
- * several observers have the most, it displaces the oldest ping of its own observer if that is one
- * of them, else the oldest of all of these. In both cases the new ping must be newer than the
- * displaced one.
+ * At the limit, the observer with the most pings (including the new ping) loses its oldest ping. In
+ * a tie, the observer of the new ping loses. A ping that would displace a ping of its own observer
+ * is admitted only if it is newer.
  */
 export function admitPing(event: SyncEvent, rivals: readonly Rival[]): AdmissionVerdict {
   if (rivals.length < maxPingsPerTarget) return admitted;
@@ -77,11 +88,11 @@ function pingsByObserver(pings: readonly SyncEvent[]): ReadonlyMap<string, numbe
 }
 
 /**
- * Decides whether a new observation is added. `pair` are those by the same observer about the same
- * subject, in order of arrival.
+ * Decides whether a new observation is admitted. `pair` holds the stored observations with the same
+ * observer and subject, in order of arrival.
  *
- * @param hasCheckpoint whether there is a proven checkpoint about the subject, which contains the
- * old restarts
+ * @param hasCheckpoint returns whether enough trusted voters have signed a checkpoint about the
+ *   subject. Such a checkpoint summarises old restarts, so they may be evicted
  */
 export function admitObservation(
   { isHearsay, isTrusted }: EventWithTrust,
@@ -89,8 +100,8 @@ export function admitObservation(
   hasCheckpoint: () => boolean,
 ): AdmissionVerdict {
   if (pair.length < maxObservationsPerPair) return admitted;
-  // A trusted observation displaces untrusted hearsay first, then other hearsay. Untrusted hearsay only
-  // displaces untrusted hearsay.
+  // A trusted observation displaces untrusted hearsay first, then other hearsay. Untrusted hearsay
+  // can displace only untrusted hearsay.
   const hearsay = pair.filter((rival) => rival.isHearsay);
   const untrusted = hearsay.filter((rival) => !rival.isTrusted);
   if (isTrusted && untrusted.length > 0) return { displaced: oldestOf(untrusted) };
@@ -110,17 +121,17 @@ function displaceLeastImportant(
   candidates: readonly Rival[],
   pair: readonly Rival[],
   hasCheckpoint: () => boolean,
-): RoomForEvent {
+): Admission {
   const displaced = oldestOf(candidates.filter(isStatusChange));
   if (displaced !== undefined) return { displaced };
-  const mayGo = pair.length >= maxRestartsPerPair || hasCheckpoint();
-  return mayGo ? { displaced: oldestOf(candidates) } : admitted;
+  const mayEvictRestart = pair.length >= maxRestartsPerPair || hasCheckpoint();
+  return mayEvictRestart ? { displaced: oldestOf(candidates) } : admitted;
 }
 
 const isStatusChange = ({ event }: Rival): boolean =>
   event.kind === "observation" && event.payload.type === "status-change";
 
-/** The oldest one, and of equally old ones the first. */
+/** Returns the oldest rival, or the first of them in a tie. */
 const oldestOf = (rivals: readonly Rival[]): Rival | undefined =>
   rivals.reduce<Rival | undefined>(
     (oldest, rival) =>

@@ -29,7 +29,7 @@ test("the sample pool of a ledger is the same as one made from its events", () =
   ]);
 });
 
-test("the sample pool contains no reports of untrusted naras", () => {
+test("the sample pool contains no observations by untrusted naras", () => {
   const ledger = createLedger({ capacity: 9, tierOf: () => "new" });
   for (const event of [change(1n, 2n), heyThere]) addEvent(ledger, event);
   expect([...ledger.sharedSamplePool()]).toEqual([heyThere]);

@@ -2,7 +2,7 @@ import fc from "fast-check";
 import { expect, test } from "vitest";
 import { createIdIndex, createSlotOrder, noSlot } from "./slots.ts";
 
-/** Orders slots by `keys`, and slots with equal keys by number. */
+/** Creates a slot order that sorts by `keys`, with ties broken by slot number. */
 function orderOf(keys: readonly number[]) {
   const key = (slot: number): number => keys[slot] ?? 0;
   const goesBefore = (left: number, right: number): boolean =>
@@ -37,7 +37,7 @@ test("the slots are always sorted, whatever the order of additions and removals"
   }
 });
 
-test("it can be emptied from the front and filled again", () => {
+test("a slot order can be emptied from the front and filled again", () => {
   const keys = Array.from({ length: 3000 }, (_, index) => (index * 7919) % 3000);
   const { order, sorted } = orderOf(keys);
   for (let round = 0; round < 2; round++) {
@@ -58,7 +58,7 @@ test("removing a slot that was not added changes nothing", () => {
   expect([...order.backwards()]).toEqual([2]);
 });
 
-test("it finds exactly the added ids, also when their hashes collide", () => {
+test("the id index finds exactly the added ids, even when their hashes collide", () => {
   const id = fc
     .tuple(fc.constantFrom("00000000", "000003ff", "ffffffff", "00000400"), fc.nat({ max: 40 }))
     .map(([head, tail]) => head + String(tail).padStart(24, "0"));
@@ -79,9 +79,9 @@ test("it finds exactly the added ids, also when their hashes collide", () => {
   );
 });
 
-test("it has room for thousands of ids", () => {
-  const ids = Array.from({ length: 5000 }, (_, at) =>
-    at.toString(16).padStart(8, "0").padEnd(32, "0"),
+test("the id index grows to thousands of ids", () => {
+  const ids = Array.from({ length: 5000 }, (_, index) =>
+    index.toString(16).padStart(8, "0").padEnd(32, "0"),
   );
   const index = createIdIndex((slot) => ids[slot] ?? "");
   for (const [slot, id] of ids.entries()) index.add(id, slot);

@@ -1,22 +1,22 @@
 /**
- * Compact data structures for the event store. Each event has a numbered slot, and these structures hold
- * slot numbers in typed arrays instead of objects: columns, linked lists, a sorted list and a hash table.
+ * Compact data structures for the event store. Each stored event is identified by an integer, its
+ * "slot". To save memory, these structures hold slots in typed arrays instead of objects: columns,
+ * linked lists, a sorted list and a hash table.
  */
 
 type Numbers = Int32Array | Float64Array | Uint8Array;
 
-const firstLength = 1024;
-/** Shorter columns grow by a half, longer ones by an eighth. */
+const initialLength = 1024;
+/** Columns below this length grow by a half, and longer ones by an eighth. */
 const longLength = 16_384;
 
 /**
- * Stores one number for each slot in a typed array.
- *
- * The column grows when a slot after its end is set. Copying it is fast, and long columns grow
- * little, so that they waste little memory.
+ * Creates a growable typed array that stores one number per slot. Setting a slot beyond the end
+ * grows the array. Long columns use a small growth factor, because copying is cheap and spare
+ * capacity wastes memory.
  */
 export function createColumn(Kind: new (length: number) => Numbers) {
-  let numbers = new Kind(firstLength);
+  let numbers = new Kind(initialLength);
   return {
     at: (slot: number): number => numbers[slot] ?? 0,
     set(slot: number, value: number): void {
@@ -38,15 +38,15 @@ export interface SlotList {
   size: number;
 }
 
-/** Used instead of a slot where there is none. */
+/** The sentinel for "no slot". Typed arrays cannot hold `undefined`. */
 export const noSlot = -1;
 
 export const emptyList = (): SlotList => ({ first: noSlot, last: noSlot, size: 0 });
 
 /**
- * Linked lists of slots in order of arrival. The links of all lists are stored in two columns,
- * which takes eight bytes for each slot. Any slot can be removed in constant time. A slot can be in
- * only one list of the same set.
+ * Creates a family of intrusive doubly linked lists of slots, in insertion order. All lists of a
+ * family share two columns of links, which take eight bytes per slot, so a slot can be in only one
+ * of them. Removal takes constant time.
  */
 export function createSlotLists() {
   const before = createColumn(Int32Array);
@@ -61,7 +61,7 @@ export function createSlotLists() {
       list.last = slot;
       list.size++;
     },
-    /** The slot must be in this list. */
+    /** Unlinks a slot, which must be in `list`. */
     remove(list: SlotList, slot: number): void {
       const previous = before.at(slot);
       const next = after.at(slot);
@@ -71,9 +71,9 @@ export function createSlotLists() {
       else before.set(next, previous);
       list.size--;
     },
-    /** The next slot in the list; {@link noSlot} at the end. */
+    /** Returns the next slot in the list, or {@link noSlot} at the end. */
     next: (slot: number): number => after.at(slot),
-    /** All slots of a list, in order of arrival. */
+    /** Iterates over the slots of a list, in insertion order. */
     *walk(list: SlotList | undefined): Iterable<number> {
       for (let slot = list?.first ?? noSlot; slot !== noSlot; slot = after.at(slot)) yield slot;
     },
@@ -85,26 +85,28 @@ interface SlotChunk {
   size: number;
 }
 
-/** With this length there are few chunks, and moving one takes little time. */
+/**
+ * Slots per chunk: a trade-off between the number of chunks and the cost of shifting within one.
+ */
 const chunkLength = 512;
 
 /**
- * A sorted list of slots, divided into chunks. Adding or removing a slot takes two binary searches
- * and moves at most one chunk, for any number of slots.
+ * Creates a sorted list of slots that is split into chunks. Adding or removing a slot needs at most
+ * two searches and shifts at most one chunk, regardless of the list's size.
  *
- * @param isBefore whether `left` comes before `right`, for any two different slots
+ * @param isBefore a strict total order on slots
  */
 export function createSlotOrder(isBefore: (left: number, right: number) => boolean) {
-  /** No chunk is empty. */
+  /** Invariant: no chunk is empty. */
   const chunks: SlotChunk[] = [];
 
-  /** Index of the last chunk that begins at or before the slot; 0 if all begin after it. */
+  /** Returns the index of the last chunk that begins at or before `slot`, or 0 if there is none. */
   const chunkFor = (slot: number): number => {
     const after = firstIndex(chunks.length, (index) => isBefore(slot, slotAt(chunks[index], 0)));
     return Math.max(0, after - 1);
   };
 
-  /** Most slots are added at the end. */
+  /** The fast path for the common case that a slot sorts last. */
   const append = (slot: number, last: SlotChunk | undefined): void => {
     const chunk = last === undefined || last.size === chunkLength ? emptyChunk() : last;
     if (chunk !== last) chunks.push(chunk);
@@ -119,9 +121,9 @@ export function createSlotOrder(isBefore: (left: number, right: number) => boole
     }
     const chunk = chunks[index];
     if (chunk === undefined) return;
-    const place = placeOf(chunk, (other) => isBefore(slot, other));
-    chunk.slots.copyWithin(place + 1, place, chunk.size);
-    chunk.slots[place] = slot;
+    const position = positionIn(chunk, (other) => isBefore(slot, other));
+    chunk.slots.copyWithin(position + 1, position, chunk.size);
+    chunk.slots[position] = slot;
     chunk.size++;
   };
 
@@ -136,7 +138,7 @@ export function createSlotOrder(isBefore: (left: number, right: number) => boole
     chunks.splice(index + 1, 0, upper);
   };
 
-  /** Joins a chunk with the next one if both together fill at most half a chunk. */
+  /** Merges a chunk with the next one if together they fill at most half a chunk. */
   const joinWithNext = (index: number): void => {
     const chunk = chunks[index];
     const next = chunks[index + 1];
@@ -153,56 +155,60 @@ export function createSlotOrder(isBefore: (left: number, right: number) => boole
       if (last === undefined || !isBefore(slot, slotAt(last, last.size - 1))) append(slot, last);
       else insert(slot);
     },
-    /** The slot must have been added, and its order must not have changed since. */
+    /** Removes a slot. Its sort key must not have changed since it was added. */
     remove(slot: number): void {
-      // A full ledger mostly removes the first slot.
+      // Fast path: a full ledger usually removes the first slot.
       const index = slot === slotAt(chunks[0], 0) ? 0 : chunkFor(slot);
       const chunk = chunks[index];
       if (chunk === undefined) return;
-      // A binary search would compare times, which allocates memory and so causes pauses.
-      const place = chunk.slots.indexOf(slot);
-      if (place < 0 || place >= chunk.size) return;
-      chunk.slots.copyWithin(place, place + 1, chunk.size);
+      // Use a linear search. A binary search would compare timestamps, which allocates and so
+      // causes GC pauses.
+      const position = chunk.slots.indexOf(slot);
+      if (position < 0 || position >= chunk.size) return;
+      chunk.slots.copyWithin(position, position + 1, chunk.size);
       chunk.size--;
       if (chunk.size === 0) chunks.splice(index, 1);
       else joinWithNext(index);
     },
-    /** @param isReached as in `from`. Without it, the result is the first slot of all. */
+    /**
+     * Returns the first slot that satisfies the monotonic predicate `isReached`, or the first slot
+     * overall if no predicate is given.
+     */
     first(isReached?: (slot: number) => boolean): number | undefined {
       if (isReached === undefined) return chunks[0]?.slots[0];
       const after = firstIndex(chunks.length, (index) => isReached(slotAt(chunks[index], 0)));
       const chunk = chunks[after - 1];
-      const place = chunk === undefined ? 0 : placeOf(chunk, isReached);
-      return chunk !== undefined && place < chunk.size
-        ? chunk.slots[place]
+      const position = chunk === undefined ? 0 : positionIn(chunk, isReached);
+      return chunk !== undefined && position < chunk.size
+        ? chunk.slots[position]
         : chunks[after]?.slots[0];
     },
     /**
-     * The slots from the first one for which `isReached` returns true. It must return true for all
-     * slots after that one, too.
+     * Iterates from the first slot that satisfies `isReached`. The predicate must be monotonic:
+     * once true, it is true for all later slots.
      */
     *from(isReached: (slot: number) => boolean): Iterable<number> {
       const after = firstIndex(chunks.length, (index) => isReached(slotAt(chunks[index], 0)));
       const begin = Math.max(0, after - 1);
       for (let index = begin; index < chunks.length; index++) {
         const chunk = chunks[index] ?? emptyChunk();
-        const place = index === begin ? placeOf(chunk, isReached) : 0;
-        yield* chunk.slots.subarray(place, chunk.size);
+        const position = index === begin ? positionIn(chunk, isReached) : 0;
+        yield* chunk.slots.subarray(position, chunk.size);
       }
     },
     /**
-     * The slots in reverse order, beginning with the last one for which `isBeyond` returns false. It
-     * must return true for all slots after that one.
+     * Iterates in reverse, starting at the last slot that does not satisfy `isBeyond`. The
+     * predicate must be monotonic.
      */
     *backwards(isBeyond: (slot: number) => boolean = () => false): Iterable<number> {
       const end = firstIndex(chunks.length, (index) => isBeyond(slotAt(chunks[index], 0)));
       for (let index = end - 1; index >= 0; index--) {
         const chunk = chunks[index] ?? emptyChunk();
-        const size = index === end - 1 ? placeOf(chunk, isBeyond) : chunk.size;
-        for (let place = size - 1; place >= 0; place--) yield slotAt(chunk, place);
+        const size = index === end - 1 ? positionIn(chunk, isBeyond) : chunk.size;
+        for (let position = size - 1; position >= 0; position--) yield slotAt(chunk, position);
       }
     },
-    /** A copy of all slots. */
+    /** Returns a sorted copy of all slots. */
     toArray(): Int32Array {
       const all = new Int32Array(chunks.reduce((sum, { size }) => sum + size, 0));
       let offset = 0;
@@ -217,14 +223,15 @@ export function createSlotOrder(isBefore: (left: number, right: number) => boole
 
 const emptyChunk = (): SlotChunk => ({ slots: new Int32Array(chunkLength), size: 0 });
 
-const slotAt = (chunk: SlotChunk | undefined, place: number): number => chunk?.slots[place] ?? -1;
+const slotAt = (chunk: SlotChunk | undefined, position: number): number =>
+  chunk?.slots[position] ?? -1;
 
-const placeOf = (chunk: SlotChunk, isReached: (slot: number) => boolean): number =>
-  firstIndex(chunk.size, (place) => isReached(slotAt(chunk, place)));
+const positionIn = (chunk: SlotChunk, isReached: (slot: number) => boolean): number =>
+  firstIndex(chunk.size, (position) => isReached(slotAt(chunk, position)));
 
 /**
- * The first index below `end` for which `isReached` returns true, else `end`. It must return true
- * for all indexes after that one, too.
+ * Binary search: returns the first index below `end` that satisfies `isReached`, or `end` if there
+ * is none. The predicate must be monotonic: once true, it is true for all later indexes.
  */
 export function firstIndex(end: number, isReached: (index: number) => boolean): number {
   let low = 0;
@@ -237,38 +244,37 @@ export function firstIndex(end: number, isReached: (index: number) => boolean): 
   return low;
 }
 
-const firstTableLength = 1024;
+const initialTableLength = 1024;
 
 /**
- * Finds the slot of an id. It is a hash table with open addressing. The ids are hashes themselves,
- * so their first digits are the key. It needs a few bytes for each event. A `Map` would rebuild
- * itself now and then while events are added and removed, and block the nara for that time.
+ * Creates an index from event id to slot, as a hash table with linear probing. Ids are hashes
+ * already, so their first digits serve as the hash. A `Map` would need more memory, and under
+ * constant insertion and removal it periodically rehashes, which blocks the event loop.
  *
- * @param idOf returns the id of a slot that was added
+ * @param idOf returns the event id of a slot in the index
  */
 export function createIdIndex(idOf: (slot: number) => string) {
-  let slots = new Int32Array(firstTableLength).fill(noSlot);
+  let slots = new Int32Array(initialTableLength).fill(noSlot);
   /**
-   * Hash of the id at the same index. Most different ids can be distinguished by it without calling
-   * `idOf`.
+   * The hash of each entry's id, which lets a probe skip most mismatches without calling `idOf`.
    */
-  let hashes = new Int32Array(firstTableLength);
+  let hashes = new Int32Array(initialTableLength);
   let size = 0;
 
-  /** The index of the id, or the free index at which it would be added. */
-  const placeOf = (id: string, hash: number): number => {
+  /** Returns the table position of the id, or the free position at which it would be inserted. */
+  const probe = (id: string, hash: number): number => {
     const mask = slots.length - 1;
-    let place = hash & mask;
-    for (let slot = slots[place]; slot !== noSlot; slot = slots[place]) {
-      if (slot !== undefined && hashes[place] === hash && idOf(slot) === id) return place;
-      place = (place + 1) & mask;
+    let position = hash & mask;
+    for (let slot = slots[position]; slot !== noSlot; slot = slots[position]) {
+      if (slot !== undefined && hashes[position] === hash && idOf(slot) === id) return position;
+      position = (position + 1) & mask;
     }
-    return place;
+    return position;
   };
 
-  const put = (place: number, slot: number, hash: number): void => {
-    slots[place] = slot;
-    hashes[place] = hash;
+  const put = (position: number, slot: number, hash: number): void => {
+    slots[position] = slot;
+    hashes[position] = hash;
   };
 
   const grow = (): void => {
@@ -280,35 +286,38 @@ export function createIdIndex(idOf: (slot: number) => string) {
       const slot = before.slots[index] ?? noSlot;
       if (slot === noSlot) continue;
       const hash = before.hashes[index] ?? 0;
-      let place = hash & mask;
-      while (slots[place] !== noSlot) place = (place + 1) & mask;
-      put(place, slot, hash);
+      let position = hash & mask;
+      while (slots[position] !== noSlot) position = (position + 1) & mask;
+      put(position, slot, hash);
     }
   };
 
   return {
-    /** {@link noSlot} if the id is unknown. */
-    find: (id: string): number => slots[placeOf(id, hashOf(id))] ?? noSlot,
-    /** The id must not have been added yet. */
+    /** Returns the slot of an id, or {@link noSlot} if the id is unknown. */
+    find: (id: string): number => slots[probe(id, hashOf(id))] ?? noSlot,
+    /** Adds an id, which must not be in the index yet. */
     add(id: string, slot: number): void {
       if (++size * 4 > slots.length * 3) grow();
       const hash = hashOf(id);
-      put(placeOf(id, hash), slot, hash);
+      put(probe(id, hash), slot, hash);
     },
-    /** The id must have been added. */
+    /**
+     * Removes an id, which must be in the index. Uses backward-shift deletion instead of
+     * tombstones.
+     */
     remove(id: string): void {
       const mask = slots.length - 1;
-      let gap = placeOf(id, hashOf(id));
-      let place = gap;
+      let gap = probe(id, hashOf(id));
+      let position = gap;
       for (;;) {
-        place = (place + 1) & mask;
-        const slot = slots[place] ?? noSlot;
+        position = (position + 1) & mask;
+        const slot = slots[position] ?? noSlot;
         if (slot === noSlot) break;
-        // Moves the entry into the gap, unless a search for it would begin after the gap.
-        const hash = hashes[place] ?? 0;
-        if (((place - (hash & mask)) & mask) >= ((place - gap) & mask)) {
+        // Shift the entry into the gap, unless its probe sequence starts after the gap.
+        const hash = hashes[position] ?? 0;
+        if (((position - (hash & mask)) & mask) >= ((position - gap) & mask)) {
           put(gap, slot, hash);
-          gap = place;
+          gap = position;
         }
       }
       slots[gap] = noSlot;
@@ -317,7 +326,7 @@ export function createIdIndex(idOf: (slot: number) => string) {
   };
 }
 
-/** The first eight hex digits as a number. */
+/** Parses the first eight hex digits of an id as a 32-bit integer. */
 function hashOf(id: string): number {
   let hash = 0;
   for (let index = 0; index < 8; index++) {

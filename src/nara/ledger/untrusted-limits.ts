@@ -1,12 +1,12 @@
 /**
- * The capacity of a ledger counts events. That is not enough against Sybil identities, so three further
- * limits apply to what untrusted naras can store:
+ * Quotas on what untrusted naras can store in a ledger. The ledger's capacity only counts events,
+ * which is not enough against Sybil identities, so three more limits apply:
  *
- * | limit | why |
+ * | limit | reason |
  * |---|---|
- * | large events | an event with the longest possible texts needs about five times the memory of a usual one |
- * | checkpoints | any key can request checkpoints about itself, and each needs the memory of up to eight usual events |
- * | events about one name | many functions read all events about a name, and a flood would make each call take milliseconds |
+ * | large events | an event with strings of maximum length takes about five times the memory of a typical one |
+ * | checkpoints | any key can request checkpoints about itself, and each takes the memory of up to eight typical events |
+ * | events about one name | many queries read all events about a name, so a flood would make each of them take milliseconds |
  */
 import { BoundedMap } from "../base/bounded-map.ts";
 import {
@@ -20,44 +20,74 @@ import type { EventStore } from "./event-store.ts";
 import { isTrusted, reportersOf, trustAll } from "./event-trust.ts";
 import type { KnownNaras } from "./eviction-queue.ts";
 
-/** With this number of large events, a ledger takes only trusted ones. They need about 1.3 MB. */
+/**
+ * Once a ledger holds this many large events (about 1.3 MB), it accepts more only from trusted
+ * naras.
+ */
 export const maxLargeEvents = 500;
 
-/** They need up to 4 MB. Proven and unproven ones are counted separately. */
-export const maxCheckpointsOfStrangers = 1000;
+/**
+ * Maximum number of checkpoints about untrusted naras (up to 4 MB). The limit applies separately to
+ * checkpoints with and without enough trusted voters.
+ */
+export const maxCheckpointsAboutUntrusted = 1000;
 
 /**
- * @param counts whether this checkpoint is still in the ledger, and its subject is still not trusted
- * @returns a function to call before such a checkpoint is added. If the limit is reached, it returns
- * the oldest checkpoint, which the caller must forget
+ * Creates the quota for checkpoints about untrusted naras.
+ *
+ * @param counts returns whether a checkpoint still counts against the quota: it is still in the
+ *   ledger, and its subject is still untrusted
+ * @returns a function to call before such a checkpoint is added. If the quota is exceeded, it
+ *   returns the oldest checkpoint, which the caller must evict
  */
 export function createCheckpointLimit(
   counts: (checkpoint: SyncEvent) => boolean,
 ): (added: SyncEvent) => SyncEvent | undefined {
-  let kept: SyncEvent[] = [];
+  let tracked: SyncEvent[] = [];
   return (added) => {
-    if (kept.length >= maxCheckpointsOfStrangers) {
-      // A checkpoint that was forgotten and added again is listed twice.
-      kept = oldestFirst([
-        ...new Map(kept.filter(counts).map((event) => [event.id, event])).values(),
+    if (tracked.length >= maxCheckpointsAboutUntrusted) {
+      // Deduplicate by id, because a checkpoint that was evicted and added again is listed twice.
+      tracked = oldestFirst([
+        ...new Map(tracked.filter(counts).map((event) => [event.id, event])).values(),
       ]);
     }
-    return kept.push(added) > maxCheckpointsOfStrangers ? kept.shift() : undefined;
+    return tracked.push(added) > maxCheckpointsAboutUntrusted ? tracked.shift() : undefined;
   };
 }
 
-/** The limit for one name. It is 1000 in a ledger of the default size. */
+/**
+ * Returns the maximum number of untrusted events about one name. The result is 1000 for a ledger of
+ * the default capacity.
+ */
 export const maxUntrustedAboutName = (capacity: number): number => Math.max(1000, capacity / 20);
-/** A check reads all events about the name. So it happens only after this many new ones. */
+/**
+ * Enforcing the per-name limit reads all events about the name, so it runs only once per this many
+ * new events.
+ */
 export const eventsPerCheck = 200;
-/** More than the number of names that can be above their limit together. */
+/**
+ * Maximum number of names for which new events are counted towards `eventsPerCheck`. Only names
+ * that are over their limit need a counter. There are at most 40 such names, because the limit is
+ * at least 1/20 of the ledger, and an event counts for up to two names.
+ */
 const maxCountedNames = 100;
-/** The newest events of a reporter, up to this number, are forgotten only after those of newcomers. */
-const keptFirst = { ofTheNameItself: 500, ofNaraThatStayed: 20 };
+/**
+ * When there are too many events about a name, the newest events of some reporters (signers or
+ * vouching peers) are protected: they are evicted last. These are the numbers of protected events
+ * per reporter:
+ *
+ * - `ofTheNameItself`: the reporter is the nara that the events are about.
+ * - `ofNaraThatStayed`: the reporter is not yet trusted, but has been online for ten minutes.
+ */
+const protectedCounts = { ofTheNameItself: 500, ofNaraThatStayed: 20 };
 
 /**
- * @returns a function to call before an untrusted event is added. It returns the slots to forget.
- * These are the oldest events of the reporters that have most, so a flood mostly displaces itself
+ * Creates the limit on untrusted events about one name. An event's reporter is its signer, or the
+ * first peer that vouched for it.
+ *
+ * @returns a function to call before an untrusted event is added. It returns the slots to evict:
+ *   the oldest events of the reporters with the most events, so that a flood mostly displaces
+ *   itself
  */
 export function createNameLimit(
   store: EventStore,
@@ -70,17 +100,20 @@ export function createNameLimit(
     return [...store.about(name)]
       .map((slot) => ({ slot, event: store.eventAt(slot), trust: store.trustAt(slot) }))
       .filter(({ event, trust }) => event.kind !== "checkpoint" && !isTrusted(event, trust, tierOf))
-      .sort((one, other) => compareTimes(other.event.tsNs, one.event.tsNs))
+      .sort((a, b) => compareTimes(b.event.tsNs, a.event.tsNs))
       .map(({ slot, event, trust }) => {
         const [reporter = ""] = reportersOf(event, trust);
-        const keptOfOther = tierOf(reporter) === "stayed" ? keptFirst.ofNaraThatStayed : 0;
-        const kept = reporter === name ? keptFirst.ofTheNameItself : keptOfOther;
-        // Low ranks are kept. The events of each reporter are counted from 0, or from below 0 if some are kept first.
-        const rank = counts.get(reporter) ?? -kept;
+        const protectedByTier =
+          tierOf(reporter) === "stayed" ? protectedCounts.ofNaraThatStayed : 0;
+        const protectedCount =
+          reporter === name ? protectedCounts.ofTheNameItself : protectedByTier;
+        // Rank each reporter's events from newest to oldest; the highest ranks are evicted.
+        // Protected events get negative ranks.
+        const rank = counts.get(reporter) ?? -protectedCount;
         counts.set(reporter, rank + 1);
         return { slot, rank };
       })
-      .sort((one, other) => one.rank - other.rank)
+      .sort((a, b) => a.rank - b.rank)
       .slice(max)
       .map(({ slot }) => slot);
   };

@@ -1,30 +1,34 @@
 import { expect, test } from "vitest";
 import {
-  type FoldTime,
+  type FoldContext,
   foldLife,
-  type ListeningGap,
-  type SignOfLife,
+  type LivenessEvidence,
+  type OfflineInterval,
   unknownLife,
 } from "./fold.ts";
 
 const minuteMs = 60_000;
-const patienceMs = 5.5 * minuteMs;
+const timeoutMs = 5.5 * minuteMs;
 
-type Signs = readonly (readonly [minute: number, kind: SignOfLife["kind"]])[];
+type Timeline = readonly (readonly [minute: number, kind: LivenessEvidence["kind"]])[];
 
-/** @param slept when the observer did not listen, in minutes */
+/**
+ * Folds evidence, and returns the life at `minute`. All times are in minutes.
+ *
+ * @param offline An offline interval of the observer.
+ */
 function lifeAt(
   minute: number,
-  signs: Signs,
-  slept?: readonly [number, number],
-  context: Partial<FoldTime> = {},
+  timeline: Timeline,
+  offline?: readonly [number, number],
+  overrides: Partial<FoldContext> = {},
 ) {
-  const evidence = signs.map(([at, kind]) => ({ kind, atMs: at * minuteMs, patienceMs, id: "" }));
-  const gaps: ListeningGap[] = slept
-    ? [{ fromMs: slept[0] * minuteMs, toMs: slept[1] * minuteMs }]
+  const evidence = timeline.map(([at, kind]) => ({ kind, atMs: at * minuteMs, timeoutMs, id: "" }));
+  const offlineIntervals: OfflineInterval[] = offline
+    ? [{ fromMs: offline[0] * minuteMs, toMs: offline[1] * minuteMs }]
     : [];
-  const time = { nowMs: minute * minuteMs, gaps, patienceMs, ...context };
-  const { summary, uptimeMs, changes } = foldLife(unknownLife, evidence, time);
+  const context = { nowMs: minute * minuteMs, offlineIntervals, timeoutMs, ...overrides };
+  const { summary, uptimeMs, changes } = foldLife(unknownLife, evidence, context);
   return {
     online: summary.online,
     start: summary.startMs / minuteMs,
@@ -36,7 +40,7 @@ function lifeAt(
 
 const born = [1, "hey-there"] as const;
 
-test("a life begins with its first hey_there, and goes on while evidence comes in time", () => {
+test("a life starts with its first hey_there, and continues while evidence arrives before the timeout", () => {
   const life = lifeAt(12, [born, [6, "event"], [10, "contact"]]);
   expect(life).toEqual({
     online: "ONLINE",
@@ -47,16 +51,16 @@ test("a life begins with its first hey_there, and goes on while evidence comes i
   });
 });
 
-test("other evidence does not say when a nara started", () => {
+test("evidence other than a hey_there does not set the start time", () => {
   expect(lifeAt(2, [[1, "event"]])).toMatchObject({ online: "ONLINE", start: 0 });
 });
 
-test("a silent nara is MISSING, and was up for five minutes after its last evidence", () => {
+test("a silent nara becomes MISSING, with a grace period of five minutes after its last evidence", () => {
   expect(lifeAt(6.5, [born]).online).toBe("ONLINE");
   expect(lifeAt(60, [born])).toMatchObject({ uptime: 5, changes: ["ONLINE 1", "MISSING 6"] });
 });
 
-test("a hey_there after a chau or after a silence is a restart", () => {
+test("a hey_there after a chau or a timeout counts as a restart", () => {
   expect(lifeAt(4, [born, [2, "chau"], [3, "hey-there"]])).toMatchObject({
     restarts: 1,
     uptime: 2,
@@ -64,16 +68,16 @@ test("a hey_there after a chau or after a silence is a restart", () => {
   expect(lifeAt(21, [born, [20, "hey-there"]])).toMatchObject({ restarts: 1, uptime: 6, start: 1 });
 });
 
-test("the hey_there of a nara that is online is only a new connection", () => {
+test("a hey_there from an online nara counts as a reconnect, not as a restart", () => {
   expect(lifeAt(4, [born, [3, "hey-there"]])).toMatchObject({ restarts: 0, uptime: 3 });
 });
 
-test("a nara that comes back with other evidence has slept, and has not restarted", () => {
+test("a nara that returns with other evidence before its hey_there has not restarted", () => {
   const life = lifeAt(21, [born, [20, "event"], [20.5, "hey-there"]]);
   expect(life).toMatchObject({ online: "ONLINE", restarts: 0, uptime: 6 });
 });
 
-test("after a chau, a signed event brings a nara back, and a contact does not", () => {
+test("after a chau, a signed event brings a nara back online, but a contact does not", () => {
   expect(lifeAt(4, [born, [2, "chau"], [3, "contact"]]).online).toBe("OFFLINE");
   expect(lifeAt(4, [born, [2, "chau"], [3, "event"]])).toMatchObject({
     online: "ONLINE",
@@ -81,22 +85,22 @@ test("after a chau, a signed event brings a nara back, and a contact does not", 
   });
 });
 
-test("a silence in which the observer slept proves neither an absence nor a restart", () => {
+test("silence during an offline interval proves neither an absence nor a restart", () => {
   expect(lifeAt(62, [born], [2, 60]).online).toBe("ONLINE");
   expect(lifeAt(62, [born, [61.45, "event"], [61.5, "hey-there"]], [2, 60]).restarts).toBe(0);
   expect(lifeAt(66, [born], [2, 60]).online).toBe("MISSING");
 });
 
-test("an observer that has just woken takes no hey_there of a MISSING nara for a restart", () => {
+test("an observer that has just reconnected does not count a MISSING nara's hey_there as a restart", () => {
   expect(lifeAt(62, [born, [60.1, "hey-there"]], [20, 60]).restarts).toBe(0);
   expect(lifeAt(62, [born, [60.8, "hey-there"]], [20, 60]).restarts).toBe(1);
 });
 
-test("after a gap, a hey_there without a heartbeat before it is a restart", () => {
+test("after an offline interval, a hey_there without a preceding heartbeat counts as a restart", () => {
   expect(lifeAt(62, [born, [60.8, "hey-there"]], [2, 60]).restarts).toBe(1);
 });
 
-test("a Go nara that is online before and after a gap was online during it, and has not restarted", () => {
+test("a Go nara that is online before and after an offline interval is presumed online throughout", () => {
   const goNara = { goNaraSinceMs: 0 };
   const returned = lifeAt(62, [born, [60.5, "hey-there"]], [2, 60], goNara);
   expect(returned).toMatchObject({ restarts: 0, uptime: 62 - born[0] });
@@ -106,13 +110,13 @@ test("a Go nara that is online before and after a gap was online during it, and 
   expect(lifeAt(70, [born], [2, 60], goNara)).toMatchObject({ online: "MISSING", uptime: 5 });
 });
 
-test("a reported absence ends the grace period, but not a run that later evidence shows", () => {
+test("a reported absence ends the grace period, but not a run that later evidence confirms", () => {
   const reported = { reportedAbsencesMs: [(born[0] + 2) * minuteMs] };
   expect(lifeAt(20, [born], undefined, reported)).toMatchObject({ online: "MISSING", uptime: 2 });
   expect(lifeAt(born[0] + 5, [born, [born[0] + 4, "event"]], undefined, reported).uptime).toBe(5);
 });
 
-test("what a witness says replaces the earlier evidence, and later evidence continues it", () => {
+test("a witness summary replaces earlier evidence, and later evidence is applied to it", () => {
   const summary = {
     ...unknownLife,
     online: "OFFLINE",
@@ -120,24 +124,28 @@ test("what a witness says replaces the earlier evidence, and later evidence cont
     restarts: 7,
     lastSeenMs: 2000,
   } as const;
-  const heyThere = (atMs: number) => ({ kind: "hey-there", atMs, patienceMs, id: "" }) as const;
+  const heyThere = (atMs: number) => ({ kind: "hey-there", atMs, timeoutMs, id: "" }) as const;
   const evidence = [
     heyThere(1000),
     { kind: "guides", atMs: 2000, summary } as const,
     heyThere(3000),
   ];
-  const life = foldLife(unknownLife, evidence, { nowMs: 4000, gaps: [], patienceMs });
+  const life = foldLife(unknownLife, evidence, { nowMs: 4000, offlineIntervals: [], timeoutMs });
   expect(life).toMatchObject({ summary: { startMs: 1, restarts: 8 }, uptimeMs: 1000 });
 });
 
-test("the five minutes after the last evidence count once, also if a witness has missed that evidence", () => {
-  const told = {
+test("the grace period counts only once, even if a witness missed the last evidence", () => {
+  const witnessed = {
     ...unknownLife,
     online: "MISSING",
     lastSeenMs: 10 * minuteMs,
     uptimeMs: 14 * minuteMs,
   } as const;
-  const missed = { kind: "event", atMs: 11 * minuteMs, patienceMs, id: "" } as const;
-  const { uptimeMs } = foldLife(told, [missed], { nowMs: 60 * minuteMs, gaps: [], patienceMs });
+  const missed = { kind: "event", atMs: 11 * minuteMs, timeoutMs, id: "" } as const;
+  const { uptimeMs } = foldLife(witnessed, [missed], {
+    nowMs: 60 * minuteMs,
+    offlineIntervals: [],
+    timeoutMs,
+  });
   expect(uptimeMs).toBe(15 * minuteMs);
 });

@@ -1,26 +1,38 @@
 /**
- * The life of a nara: whether it is online, when it started, how often it restarted, and how long it
- * was up. A summary supplies the past, and evidence the present (docs/explanation/trust-and-life.md).
+ * Computes a nara's life: its online state, start time, restarts and uptime. The computation is a
+ * pure fold. It starts from a summary of the past, and applies recent liveness evidence (anything
+ * that shows the nara online) in order of time. See docs/explanation/trust-and-life.md.
  *
- * - The time between two pieces of evidence is uptime, unless the silence times out. A chau ends a run.
- * - After a timeout, a grace period of five minutes counts. It ends early if anybody reports the nara as absent,
- *   because Go naras stop counting then.
- * - A nara is MISSING if the observer has listened until the timeout. A gap in listening is unknown time, not an absence.
- * - A hey_there after a chau or a timeout is a restart.
+ * The "observer" is the nara that computes the life, and a "run" lasts from a start to the next
+ * stop. A "report" is an observation or a checkpoint about the nara.
  *
- * Invariant: the result is the same if any first part of the evidence is folded into the summary before.
+ * - The time between two items of evidence counts as uptime, unless it exceeds the timeout. A chau
+ *   ends the run.
+ * - After a timeout, a grace period of five minutes from the last evidence still counts as uptime.
+ *   Any report that the nara is absent ends the grace period early, because naras of the Go
+ *   implementation stop counting at that point.
+ * - A timeout makes the nara MISSING only if the observer was connected throughout. Silence while
+ *   the observer was offline proves nothing.
+ * - A hey_there after a chau or a timeout counts as a restart.
+ *
+ * Invariant: folding any prefix of the evidence into the summary first does not change the result.
  */
-import type { OnlineState } from "../identity/looks.ts";
+import type { OnlineState } from "../identity/appearance.ts";
 
-/** A life until its last evidence. Times are Unix milliseconds; 0 means unknown or never. */
+/**
+ * A life up to its last evidence. Times are Unix milliseconds, and 0 means unknown or never.
+ * Summaries are stored and sent to other naras, so the field names must not change.
+ */
 export interface LifeSummary {
-  /** "" if it was last heard of long ago, and nobody knows what has happened since. */
+  /**
+   * The online state, or "" if the last evidence is old and nothing is known about the time since.
+   */
   readonly online: OnlineState;
-  /** When any nara saw it for the first time. */
+  /** When the nara was first seen by any observer. */
   readonly startMs: number;
   readonly restarts: number;
   readonly lastRestartMs: number;
-  /** Until `lastSeenMs`. If it is MISSING, the grace period is included. */
+  /** The uptime until `lastSeenMs`. For a MISSING nara, it includes the grace period. */
   readonly uptimeMs: number;
   readonly lastSeenMs: number;
 }
@@ -34,174 +46,233 @@ export const unknownLife: LifeSummary = {
   lastSeenMs: 0,
 };
 
-/** Something that shows that a nara was online. */
-export interface SignOfLife {
+/** An event or a contact that shows whether a nara was online at a certain time. */
+export interface LivenessEvidence {
   /**
-   * `event`: any other event that it has signed. `contact`: it has no date of its own, such as a
-   * newspaper or the answer to a ping, so it may be older than a chau that arrived before it.
+   * `event` is any event that the nara signed, other than a hey_there or a chau. `contact` is a
+   * message without a timestamp, such as a newspaper or a ping response. A contact may therefore
+   * have been sent before a chau that arrived earlier.
    */
   readonly kind: "hey-there" | "chau" | "event" | "contact";
   readonly atMs: number;
-  /** The longest silence before it that still counts as online. */
-  readonly patienceMs: number;
-  /** The id of its event; "" for a contact. */
+  /** The longest silence before this evidence that still counts as uptime. */
+  readonly timeoutMs: number;
+  /** The id of the event, or "" if the evidence does not come from an event. */
   readonly id: string;
-  /** How far its date was in the future when it arrived. */
+  /** How far the event's timestamp was in the future on arrival, which indicates clock skew. */
   readonly aheadMs?: number;
-  /** The uptime that a checkpoint of this time states. It replaces the observer's count, so errors do not accumulate. */
+  /**
+   * Set for a checkpoint: the uptime that its voters agreed on. The agreed uptime replaces the
+   * observer's own count, so that errors do not accumulate.
+   */
   readonly agreedUptimeMs?: number;
 }
 
-/** What a witness says about the time until `atMs`. It replaces all earlier evidence. */
-export interface WitnessedPast {
+/**
+ * A summary of the life until `atMs` that comes from other naras. It supersedes all earlier
+ * evidence.
+ */
+export interface WitnessSummary {
+  /**
+   * The source: bootstrap peers (trusted residents of the observer's server), or reports in the
+   * ledger. The page uses these values as translation keys.
+   */
   readonly kind: "guides" | "reports";
   readonly atMs: number;
   readonly summary: LifeSummary;
 }
 
-export type Evidence = SignOfLife | WitnessedPast;
+export type Evidence = LivenessEvidence | WitnessSummary;
 
-/** A time in which the observer could not receive messages, Unix ms. The ends may be infinite. */
-export interface ListeningGap {
+export const isLivenessEvidence = (evidence: Evidence): evidence is LivenessEvidence =>
+  !("summary" in evidence);
+
+/**
+ * A period in which the observer could not receive messages, in Unix milliseconds. An open start is
+ * -Infinity, and an open end is Infinity.
+ */
+export interface OfflineInterval {
   readonly fromMs: number;
   readonly toMs: number;
 }
 
-export interface FoldTime {
+export interface FoldContext {
   readonly nowMs: number;
-  /** The oldest first. */
-  readonly gaps: readonly ListeningGap[];
-  /** The longest silence until now that still counts as online. */
-  readonly patienceMs: number;
-  /** When anybody, trusted or not, has reported the nara as absent. Unix ms, the oldest first. */
+  /** The observer's offline intervals, oldest first. */
+  readonly offlineIntervals: readonly OfflineInterval[];
+  /** The longest silence since the last evidence for which the nara still counts as online. */
+  readonly timeoutMs: number;
+  /**
+   * The times of all reports, trusted or not, that the nara is absent. Unix milliseconds, oldest
+   * first.
+   */
   readonly reportedAbsencesMs?: readonly number[];
   /**
-   * Since when the observer knows it as a Go nara, Unix ms. Those stay online for each other without the plaza, so
-   * one that is online before and after a gap is presumed to have been online during it, unless it was reported absent.
+   * The time at which the observer classified the nara as a Go nara (the reference implementation),
+   * in Unix milliseconds. Go naras keep each other online through gossip while the plaza is down. A
+   * Go nara that is online before and after an offline interval is therefore presumed online
+   * throughout, unless it was reported absent.
    */
   readonly goNaraSinceMs?: number | undefined;
 }
 
-/** A nara came or left. */
+/** A transition between online states. */
 export interface LifeChange {
-  /** "" if its last evidence ran out during a gap in listening. */
+  /** The new state, or "" if the nara timed out during an offline interval of the observer. */
   readonly online: OnlineState;
   readonly atMs: number;
-  /** The number of this restart; 0 if it is none. */
+  /** The restart number if the transition is a restart, and otherwise 0. */
   readonly restart: number;
 }
 
 export interface FoldedLife {
-  /** To be used instead of the summary and the evidence from which it was made. */
+  /** The new summary, which can replace the input summary and evidence. */
   readonly summary: LifeSummary;
-  /** Until now. */
+  /** The uptime until `nowMs`. */
   readonly uptimeMs: number;
-  /** The oldest first. The first one is the state in the summary. */
+  /** The transitions, oldest first. The first entry is the state of the input summary, if known. */
   readonly changes: readonly LifeChange[];
 }
 
-/** How long evidence shows a nara online (docs/reference/protocol/presence-and-life.md §5). */
-export const provenOnlineMs = 300_000;
 /**
- * Time between two pieces of evidence. One may be lost, and 30 s are left for slow timers and
- * networks.
+ * How long liveness evidence shows a nara to be online. This is also the length of the grace period
+ * (docs/reference/protocol/presence-and-life.md §5).
  */
-export const evidencePeriodMs = 125_000;
-/** A running nara sends heartbeats up to 5 s before a hey_there. An observer that connected since has missed them. */
-const listenedBeforeRestartMs = 10_000;
+export const livenessTtlMs = 300_000;
+/**
+ * The mean time between two heartbeats. Even with jitter, two periods fit into `livenessTtlMs` with
+ * 30 s to spare, so a nara stays online if one heartbeat is lost.
+ */
+export const heartbeatPeriodMs = 125_000;
+/**
+ * A nara that merely reconnects sends heartbeats up to 5 s before its hey_there, whereas a nara
+ * that restarts does not. To tell the two cases apart, the observer must have been connected for at
+ * least this long.
+ */
+const minConnectedForRestartMs = 10_000;
 
-/** @param evidence the oldest first, and none of it before the summary's last */
+/**
+ * Applies evidence to a summary, and returns the life at `context.nowMs`.
+ *
+ * @param evidence Sorted oldest first. No item may be older than `summary.lastSeenMs`.
+ */
 export function foldLife(
   summary: LifeSummary,
   evidence: readonly Evidence[],
-  time: FoldTime,
+  context: FoldContext,
 ): FoldedLife {
   const changes: LifeChange[] = [];
   let life = unknownLife;
-  const become = (next: LifeSummary, restart = 0): void => {
+  const transitionTo = (next: LifeSummary, restart = 0): void => {
     const { online, lastSeenMs } = next;
-    const atMs = online === "MISSING" ? graceEndMs(next, time) : lastSeenMs;
+    const atMs = online === "MISSING" ? graceEndMs(next, context) : lastSeenMs;
     if (online !== "" && online !== changes.at(-1)?.online) changes.push({ online, atMs, restart });
     life = next;
   };
 
-  become(summary);
+  transitionTo(summary);
   for (const item of evidence) {
     if ("summary" in item) {
-      become(item.summary);
+      transitionTo(item.summary);
       continue;
     }
-    become(afterSilence(life, item.atMs, { ...time, patienceMs: item.patienceMs }));
-    const isPresumedOnline = isKnownGoNara(life, time) && nextAbsenceMs(life, time) > item.atMs;
-    const hasTimedOut = isSilent(life, item.atMs, item.patienceMs) && !isPresumedOnline;
-    if (hasTimedOut) changes.push({ online: "", atMs: graceEndMs(life, time), restart: 0 });
-    const next = afterSign(life, item, hasTimedOut, time);
-    become(next, next.restarts > life.restarts ? next.restarts : 0);
+    transitionTo(applySilence(life, item.atMs, { ...context, timeoutMs: item.timeoutMs }));
+    const isPresumedOnline =
+      isKnownGoNara(life, context) && nextAbsenceMs(life, context) > item.atMs;
+    const hasTimedOut = isSilent(life, item.atMs, item.timeoutMs) && !isPresumedOnline;
+    if (hasTimedOut) changes.push({ online: "", atMs: graceEndMs(life, context), restart: 0 });
+    const next = applyEvidence(life, item, hasTimedOut, context);
+    transitionTo(next, next.restarts > life.restarts ? next.restarts : 0);
   }
-  become(afterSilence(life, time.nowMs, time));
-  const hasTimedOut = isSilent(life, time.nowMs, time.patienceMs);
-  const uptimeMs = uptimeUntil(life, hasTimedOut ? graceEndMs(life, time) : time.nowMs);
+  transitionTo(applySilence(life, context.nowMs, context));
+  const hasTimedOut = isSilent(life, context.nowMs, context.timeoutMs);
+  const uptimeMs = uptimeUntil(life, hasTimedOut ? graceEndMs(life, context) : context.nowMs);
   return { summary: life, uptimeMs, changes };
 }
 
-function afterSilence(life: LifeSummary, untilMs: number, time: FoldTime): LifeSummary {
+/**
+ * Marks a running nara as MISSING if it has timed out by `untilMs` while the observer was
+ * connected.
+ */
+function applySilence(life: LifeSummary, untilMs: number, context: FoldContext): LifeSummary {
   if (!isRunning(life)) return life;
-  if (longestListeningMs(time.gaps, life.lastSeenMs, untilMs) <= time.patienceMs) return life;
-  return { ...life, online: "MISSING", uptimeMs: uptimeUntil(life, graceEndMs(life, time)) };
+  if (longestConnectedMs(context.offlineIntervals, life.lastSeenMs, untilMs) <= context.timeoutMs)
+    return life;
+  return { ...life, online: "MISSING", uptimeMs: uptimeUntil(life, graceEndMs(life, context)) };
 }
 
-/** @param hasTimedOut the silence before the sign is too long, but the observer has not listened through it */
-function afterSign(
+/**
+ * Returns the life after one item of liveness evidence.
+ *
+ * @param hasTimedOut Whether the nara timed out before this evidence, but was not marked MISSING.
+ *   That happens if the observer was offline for part of the silence.
+ */
+function applyEvidence(
   life: LifeSummary,
-  { kind, atMs, agreedUptimeMs }: SignOfLife,
+  { kind, atMs, agreedUptimeMs }: LivenessEvidence,
   hasTimedOut: boolean,
-  time: FoldTime,
+  context: FoldContext,
 ): LifeSummary {
-  // A witness may have missed this sign, and has then counted a grace period that reaches beyond it.
-  const aheadMs = life.online === "MISSING" ? Math.max(0, graceEndMs(life, time) - atMs) : 0;
-  const countedMs = uptimeUntil(life, hasTimedOut ? graceEndMs(life, time) : atMs) - aheadMs;
+  // The summary may come from another nara that missed this evidence and so counted the full grace
+  // period. Subtract the part of the grace period after this evidence, so that it is not counted
+  // twice.
+  const overlapMs = life.online === "MISSING" ? Math.max(0, graceEndMs(life, context) - atMs) : 0;
+  const countedMs = uptimeUntil(life, hasTimedOut ? graceEndMs(life, context) : atMs) - overlapMs;
   const seen = { ...life, lastSeenMs: atMs, uptimeMs: agreedUptimeMs ?? Math.max(0, countedMs) };
   if (kind === "chau") return { ...seen, online: "OFFLINE" };
   const online = { ...seen, online: "ONLINE" } as const;
-  // A relay may have published the chau of a nara that had only lost its tunnel.
+  // A signed event after a chau brings the nara back without a restart, because the chau may be a
+  // last will that the server published when the nara lost its connection. A contact after a chau
+  // is ignored, because it may have been sent before the chau.
   if (kind !== "hey-there") return life.online === "OFFLINE" && kind !== "event" ? life : online;
   if (life.lastSeenMs === 0 && !isAbsent(life)) return { ...online, startMs: life.startMs || atMs };
-  const hasJustListened = !time.gaps.some(
-    ({ fromMs, toMs }) => fromMs < atMs && toMs > atMs - listenedBeforeRestartMs,
+  const wasConnected = !context.offlineIntervals.some(
+    ({ fromMs, toMs }) => fromMs < atMs && toMs > atMs - minConnectedForRestartMs,
   );
   const isRestart =
-    life.online === "OFFLINE" || ((life.online === "MISSING" || hasTimedOut) && hasJustListened);
+    life.online === "OFFLINE" || ((life.online === "MISSING" || hasTimedOut) && wasConnected);
   return isRestart ? { ...online, restarts: life.restarts + 1, lastRestartMs: atMs } : online;
 }
 
-const isSilent = (life: LifeSummary, untilMs: number, patienceMs: number): boolean =>
-  isRunning(life) && untilMs - life.lastSeenMs > patienceMs;
+const isSilent = (life: LifeSummary, untilMs: number, timeoutMs: number): boolean =>
+  isRunning(life) && untilMs - life.lastSeenMs > timeoutMs;
 
 const uptimeUntil = (life: LifeSummary, untilMs: number): number =>
   life.uptimeMs + (isRunning(life) ? Math.max(0, untilMs - life.lastSeenMs) : 0);
 
-/** The presumed run of a Go nara lasts until the absence that others have reported during a gap. */
-function graceEndMs(life: LifeSummary, time: FoldTime): number {
-  const absenceMs = nextAbsenceMs(life, time);
-  const isPresumed =
-    isKnownGoNara(life, time) &&
-    time.gaps.some(({ fromMs, toMs }) => fromMs < absenceMs && absenceMs < toMs);
-  return isPresumed ? absenceMs : Math.min(life.lastSeenMs + provenOnlineMs, absenceMs);
+/**
+ * Returns the end of the grace period: five minutes after the last evidence, or at the next
+ * reported absence if that is earlier.
+ */
+function graceEndMs(life: LifeSummary, context: FoldContext): number {
+  const absenceMs = nextAbsenceMs(life, context);
+  // If a Go nara was reported absent while the observer was offline, it is presumed online until then.
+  const isPresumedOnline =
+    isKnownGoNara(life, context) &&
+    context.offlineIntervals.some(({ fromMs, toMs }) => fromMs < absenceMs && absenceMs < toMs);
+  return isPresumedOnline ? absenceMs : Math.min(life.lastSeenMs + livenessTtlMs, absenceMs);
 }
 
-const nextAbsenceMs = ({ lastSeenMs }: LifeSummary, time: FoldTime): number =>
-  time.reportedAbsencesMs?.find((atMs) => atMs > lastSeenMs) ?? Infinity;
+const nextAbsenceMs = ({ lastSeenMs }: LifeSummary, context: FoldContext): number =>
+  context.reportedAbsencesMs?.find((atMs) => atMs > lastSeenMs) ?? Infinity;
 
-const isKnownGoNara = ({ lastSeenMs }: LifeSummary, time: FoldTime): boolean =>
-  lastSeenMs >= (time.goNaraSinceMs ?? Infinity);
+const isKnownGoNara = ({ lastSeenMs }: LifeSummary, context: FoldContext): boolean =>
+  lastSeenMs >= (context.goNaraSinceMs ?? Infinity);
 
-/** The longest time between `fromMs` and `toMs` without a gap. */
-function longestListeningMs(gaps: readonly ListeningGap[], fromMs: number, toMs: number): number {
+/**
+ * Returns the longest uninterrupted time between `fromMs` and `toMs` for which the observer was
+ * connected.
+ */
+function longestConnectedMs(
+  offlineIntervals: readonly OfflineInterval[],
+  fromMs: number,
+  toMs: number,
+): number {
   let longestMs = 0;
   let sinceMs = fromMs;
-  for (const gap of gaps) {
-    longestMs = Math.max(longestMs, Math.min(gap.fromMs, toMs) - sinceMs);
-    sinceMs = Math.max(sinceMs, gap.toMs);
+  for (const interval of offlineIntervals) {
+    longestMs = Math.max(longestMs, Math.min(interval.fromMs, toMs) - sinceMs);
+    sinceMs = Math.max(sinceMs, interval.toMs);
   }
   return Math.max(longestMs, toMs - sinceMs);
 }
@@ -209,5 +280,7 @@ function longestListeningMs(gaps: readonly ListeningGap[], fromMs: number, toMs:
 export const isAbsent = ({ online }: { readonly online: OnlineState }): boolean =>
   online === "OFFLINE" || online === "MISSING";
 
-/** It was online at its last evidence, and no absence is known since. */
+/**
+ * Returns whether the nara was online at its last evidence, and is not known to be absent since.
+ */
 export const isRunning = (life: LifeSummary): boolean => life.lastSeenMs > 0 && !isAbsent(life);

@@ -14,42 +14,42 @@ const byBob = (kind: "hey-there" | "chau" | "social", atS: number): SyncEvent =>
 };
 const bobIn = (lives: Lives) => lives.lifeOf("bob");
 
-test("contacts that are dated back prove no more than five minutes online", () => {
+test("backdated contacts add at most five minutes of uptime", () => {
   const { lives } = createWatchedLives(startMs);
-  for (let agoS = 86_400; agoS >= 0; agoS -= 100) lives.takeContact("bob", startMs - agoS * 1000);
+  for (let agoS = 86_400; agoS >= 0; agoS -= 100) lives.recordContact("bob", startMs - agoS * 1000);
   expect(bobIn(lives).totalUptimeS).toBe(300);
 });
 
-test("with guides, an old hey_there of the nara itself adds no uptime", () => {
-  const { lives, ledger, passUntil } = createWatchedLives(startMs, { hasGuides: true });
+test("with bootstrap peers, a nara's own old hey_there adds no uptime", () => {
+  const { lives, ledger, passUntil } = createWatchedLives(startMs, { hasBootstrapPeers: true });
   for (const event of [byBob("hey-there", -598), byBob("hey-there", -299), byBob("social", 0)]) {
-    lives.takeEvent(event);
+    lives.recordEvent(event);
     ledger.add(alreadyChecked(event));
   }
   passUntil(startMs + 5000);
   expect(bobIn(lives).totalUptimeS).toBe(304);
 });
 
-test("an event from before a chau that arrives after it changes nothing, also if the nara's clock is ahead", () => {
+test("an event that predates a chau but arrives after it changes nothing, even if the author's clock is ahead", () => {
   const { lives, passUntil } = createWatchedLives(startMs);
-  lives.takeEvent(byBob("hey-there", 20));
+  lives.recordEvent(byBob("hey-there", 20));
   passUntil(startMs + 100_000);
-  lives.takeEvent(byBob("chau", 120));
+  lives.recordEvent(byBob("chau", 120));
   passUntil(startMs + 116_000);
-  lives.takeEvent(byBob("social", 115));
+  lives.recordEvent(byBob("social", 115));
   expect(bobIn(lives).online).toBe("OFFLINE");
 });
 
 const dayS = 86_400;
 
 test.each([
-  { livedDays: 0, keptDays: 7 },
-  { livedDays: 24, keptDays: 90 },
+  { livedDays: 0, retainedDays: 7 },
+  { livedDays: 24, retainedDays: 90 },
 ])(
-  "a nara that was seen for $livedDays days is kept for $keptDays more",
-  ({ livedDays, keptDays }) => {
+  "a nara that was seen for $livedDays days is retained for $retainedDays more",
+  ({ livedDays, retainedDays }) => {
     const life = { online: "OFFLINE", startTimeS: 1, lastSeenS: 1 + livedDays * dayS } as const;
-    expect(isForgettable(life, life.lastSeenS + keptDays * dayS)).toBe(false);
-    expect(isForgettable(life, life.lastSeenS + keptDays * dayS + 1)).toBe(true);
+    expect(isForgettable(life, life.lastSeenS + retainedDays * dayS)).toBe(false);
+    expect(isForgettable(life, life.lastSeenS + retainedDays * dayS + 1)).toBe(true);
   },
 );

@@ -1,42 +1,46 @@
 /**
- * The lives of all known naras, and of this one. For each of them it keeps a summary and the evidence of the
- * last minutes. Every figure is the result of `foldLife`. The summaries of witnesses are its input (past.ts).
+ * Tracks the life (online state, start time, restarts and uptime) of every known nara, including
+ * this one. Each nara has a summary of its past and a buffer of recent evidence, and all values are
+ * computed from these by `foldLife`. See docs/explanation/trust-and-life.md.
  *
- * - Evidence is an event that the nara has signed in the last five minutes, or a contact with it.
- * - Evidence is folded into the summary before it is forgotten.
- * - A witness can supply the past for ten minutes after the first meeting. Without guides it can also fill a
- *   gap in listening. Guides can correct a page at any time.
+ * Terms:
+ * - Liveness evidence is an event that a nara signed in the last five minutes, or a contact: a
+ *   message without a timestamp, such as a ping response.
+ * - Reports are observations and checkpoints about a nara.
+ * - Bootstrap peers are residents of this nara's server, which it trusts by configuration.
+ * - A Go nara runs the reference implementation, and sends no heartbeats.
+ *
+ * Invariants:
+ * - Evidence is folded into the summary before it leaves the buffer.
+ * - Reports can supply a nara's past only for ten minutes after the first meeting. Without
+ *   bootstrap peers, they can also fill an offline interval, for ten minutes after its end.
+ * - A summary from the bootstrap peers can correct a life at any time.
  */
 
 import { msOf } from "../base/nanoseconds.ts";
 import type { Clock } from "../base/ports.ts";
 import { createTieredStore, type TierOf } from "../base/tiers.ts";
-import { isEvidence } from "../events/social.ts";
-import {
-  bringsKey,
-  isSigned,
-  type SyncEvent,
-  type SyncEventOf,
-  targetOf,
-} from "../events/sync-event.ts";
-import type { OnlineState } from "../identity/looks.ts";
+import { isHeartbeat } from "../events/social.ts";
+import { embedsKey, type SyncEvent, type SyncEventOf, targetOf } from "../events/sync-event.ts";
+import type { OnlineState } from "../identity/appearance.ts";
 import type { Ledger } from "../ledger/ledger.ts";
+import { withAdoptedReports } from "./adopt-reports.ts";
 import {
   type Evidence,
+  type FoldContext,
   type FoldedLife,
-  type FoldTime,
   foldLife,
   isAbsent,
+  isLivenessEvidence,
   type LifeSummary,
-  provenOnlineMs,
-  type SignOfLife,
+  type LivenessEvidence,
+  livenessTtlMs,
   unknownLife,
 } from "./fold.ts";
-import type { Listening } from "./listening.ts";
-import { pastFromReports } from "./past.ts";
-import { absencesIn, reportedRestarts, reportsAbout } from "./reports.ts";
+import type { OfflineTracker } from "./offline-tracker.ts";
+import { absencesIn } from "./reports.ts";
 
-/** A life in the units of the protocol. Times are Unix seconds; 0 means unknown or never. */
+/** A life in the protocol's units. Times are Unix seconds, and 0 means unknown or never. */
 export interface Life {
   readonly online: OnlineState;
   readonly startTimeS: number;
@@ -46,48 +50,80 @@ export interface Life {
   readonly totalUptimeS: number;
 }
 
-/** Everything from which a life follows. */
+/** The arguments of `foldLife`. */
 export interface LifeInput {
   readonly summary: LifeSummary;
   readonly evidence: readonly Evidence[];
-  readonly time: FoldTime;
+  readonly context: FoldContext;
 }
 
 export interface Lives {
-  /** The life at this moment. All figures are 0 for an unknown nara. */
+  /** Returns a nara's current life. All numbers are 0 for an unknown nara. */
   lifeOf(name: string): Life;
-  /** The arguments of `foldLife` at this moment. */
+  /** Returns the input from which a nara's current life is computed. */
   inputOf(name: string): LifeInput;
-  /** The whole minutes of uptime when the life last changed. It is much faster than `lifeOf`. */
+  /**
+   * Returns a nara's uptime in whole minutes, as of the last change to its life. This reads a
+   * cached value, so it is much faster than `lifeOf`.
+   */
   onlineMinutesOf(name: string): number;
   has(name: string): boolean;
-  /** Whether it has never sent a heartbeat. Our own naras send their first one 35 s after their hey_there. */
-  isGoNara(name: string): boolean;
-  /** The Go naras that have been online for a minute, and are not known to be absent. */
-  runningGoNaras(): readonly string[];
-  /** In the order in which they became known. */
-  names(): readonly string[];
-  /** The nara's own events, and the reports about it that this nara believes. */
-  believedEventsAbout(name: string): readonly SyncEvent[];
-  /** @param event verified. It is evidence if it is recent, and an old hey_there or chau makes its author known */
-  takeEvent(event: SyncEvent): void;
-  /** The nara was reached at this time, Unix ms. It counts only if it is recent. */
-  takeContact(name: string, atMs: number): void;
-  /** What the guides say. It is ignored if later evidence is in the summary already. */
-  takeFromGuides(name: string, summary: LifeSummary): void;
-  /** A start that only a howdy names, Unix ms. It counts if nothing else does, and only at the first meeting. */
-  takeToldStart(name: string, startMs: number): void;
   /**
-   * Continues a life that was saved. To be called before any evidence of this nara arrives.
+   * Returns whether a nara is presumed to run the Go implementation. This only means that no
+   * heartbeat from it has been received so far. The result is therefore also true for an unknown
+   * nara, and for a nara of this implementation until its first heartbeat, 35 s after its
+   * hey_there.
+   */
+  isGoNara(name: string): boolean;
+  /**
+   * Returns the presumed Go naras (see `isGoNara`), except those known to be absent. A minute of
+   * uptime is required, because by then a nara of this implementation has sent its first heartbeat.
+   */
+  runningGoNaras(): readonly string[];
+  /** Returns the names of all tracked naras, in the order in which they became known. */
+  names(): readonly string[];
+  /**
+   * Returns a nara's own events, and the events and checkpoints about it that trusted naras attest.
+   */
+  trustedEventsAbout(name: string): readonly SyncEvent[];
+  /**
+   * Records a verified event. A recent event counts as liveness evidence for its author. An old
+   * hey_there or chau only makes its author known.
+   */
+  recordEvent(event: SyncEvent): void;
+  /**
+   * Records a contact with a nara at `atMs` (Unix milliseconds). Ignores contacts older than five
+   * minutes.
+   */
+  recordContact(name: string, atMs: number): void;
+  /**
+   * Adopts a summary from the bootstrap peers, unless the local summary already covers a later
+   * time.
+   */
+  adoptFromBootstrapPeers(name: string, summary: LifeSummary): void;
+  /**
+   * Records a nara's start time according to howdys, in Unix milliseconds. It is used only while
+   * reports can still be adopted, and only if no report has a start time.
+   */
+  recordHowdyStart(name: string, startMs: number): void;
+  /**
+   * Restores a persisted life. Call this before any evidence about that nara arrives.
    *
-   * @param stoppedByMs the nara is known to have stopped by this time, so its next hey_there is a restart. Unix ms
+   * @param stoppedByMs A time by which the nara is known to have stopped, in Unix milliseconds. If
+   *   given, its next hey_there counts as a restart.
    */
   restore(name: string, summary: LifeSummary, stoppedByMs?: number): void;
   forget(name: string): void;
-  /** Adopts new reports, notices silences, and folds old evidence. To be called every few seconds. */
+  /**
+   * Adopts new reports, detects timeouts, and folds old evidence into the summaries. Call this
+   * every few seconds.
+   */
   update(): void;
-  /** The names whose lives have begun, were forgotten, or have changed in more than their uptime since the last call. */
-  takeChanged(): readonly string[];
+  /**
+   * Returns and clears the names of the lives that were added, removed or changed since the last
+   * call. Uptime that merely grows with time does not count as a change.
+   */
+  drainChanged(): readonly string[];
 }
 
 export interface LivesDeps {
@@ -95,140 +131,180 @@ export interface LivesDeps {
   readonly me: string;
   readonly clock: Pick<Clock, "nowNs">;
   readonly ledger: Pick<Ledger, "about" | "isTrusted" | "onAdd" | "targeting" | "trustOf">;
-  readonly listening: Listening;
+  readonly offlineTracker: OfflineTracker;
   readonly tierOf: TierOf;
-  /** See `GuidePolicy` in trust/trust.ts. */
+  /**
+   * Returns whether this nara reconstructs missed periods from reports, instead of relying on
+   * bootstrap peers (see `BootstrapPolicy` in trust/trust.ts).
+   */
   reconstructsLives(): boolean;
-  /** Whether this nara can fetch reports. If not, it never concludes that nobody knows an earlier start. */
-  canAskOthers(): boolean;
-  /** The longest silence of this nara that still counts as online. */
-  patienceMsFor(name: string): number;
+  /**
+   * Returns whether this nara can fetch reports. Only then does a missing start time prove that
+   * another nara is new.
+   */
+  canFetchReports(): boolean;
+  /** Returns how long the named nara may be silent before it times out. */
+  timeoutMsFor(name: string): number;
 }
 
-interface Watched {
+interface TrackedLife {
+  /** The life before the first item of `evidence`. */
   summary: LifeSummary;
-  /** The oldest first. */
+  /** The buffered evidence, oldest first. */
   evidence: readonly Evidence[];
-  /** The latest result of the fold. */
+  /** The cached result of the latest fold. */
   folded: LifeSummary;
-  /** The life at its last evidence, and the gaps with which it was folded. It spares `lifeOf` most work. */
-  untilEvidence?: { readonly summary: LifeSummary; readonly gaps: FoldTime["gaps"] } | undefined;
-  /** Unix ms. */
+  /**
+   * Memoizes the fold up to the last evidence, which saves `lifeOf` most of its work. It is valid
+   * only for the offline intervals with which it was computed.
+   */
+  atLastEvidence?:
+    | { readonly summary: LifeSummary; readonly offlineIntervals: FoldContext["offlineIntervals"] }
+    | undefined;
+  /** When this nara first met the other, in Unix milliseconds. */
   readonly metAtMs: number;
-  toldStartMs: number;
+  /** The start time according to howdys, or 0 if unknown. */
+  howdyStartMs: number;
   reportedAbsencesMs: readonly number[];
+  /** Since when the nara has been presumed a Go nara. Undefined once it has sent a heartbeat. */
   goNaraSinceMs: number | undefined;
 }
 
-/** More than any current network has, and little enough for a phone. */
+/**
+ * The maximum number of tracked naras: more than any current network has, and few enough for a
+ * phone's memory.
+ */
 export const maxLives = 2_000;
-/** Evidence stays this long. Late evidence and witnesses can still change what follows from it. */
-const evidenceKeptMs = 600_000;
-/** A nara that comes and goes all the time has its evidence folded earlier. */
+/**
+ * How long evidence stays in the buffer. Until it is folded into the summary, late evidence and
+ * reports can still change its effect.
+ */
+const evidenceBufferMs = 600_000;
+/** Bounds the buffer of a flapping nara. Excess evidence is folded into the summary early. */
 const maxEvidence = 40;
-/** Of signs that follow each other closely, one in this time is enough. */
-const signSpacingMs = 60_000;
-/** A nara that reconnects sends its hey_there within this time after its first evidence. */
-const rejoinMs = 60_000;
+/** Routine evidence is thinned out to about one item per interval of this length. */
+const evidenceSpacingMs = 60_000;
 
 export function createLives(deps: LivesDeps): Lives {
-  const { me, clock, ledger, listening, patienceMsFor } = deps;
+  const { me, clock, ledger, offlineTracker, timeoutMsFor } = deps;
   const changed = new Set<string>();
-  const watched = createTieredStore<Watched>({
+  const tracked = createTieredStore<TrackedLife>({
     max: maxLives,
-    tierOf: (name) => (name === me ? "guide" : deps.tierOf(name)),
+    tierOf: (name) => (name === me ? "bootstrap" : deps.tierOf(name)),
     onlineMsOf: ({ folded }) => folded.uptimeMs,
     onEvicted: (name) => changed.add(name),
   });
-  /** The naras about which there are new reports, or new evidence after a gap. */
-  const withNews = new Set<string>();
+  /**
+   * The naras that the next `update` must re-evaluate. A nara is added when a report about it
+   * arrives, or when it reappears after a long silence.
+   */
+  const dirty = new Set<string>();
   const nowMs = (): number => msOf(clock.nowNs());
-  const isRecent = (atMs: number): boolean => nowMs() - atMs <= provenOnlineMs;
-  const timeFor = (name: string, one: Watched, atMs = nowMs()): FoldTime => ({
+  const isRecent = (atMs: number): boolean => nowMs() - atMs <= livenessTtlMs;
+  const contextFor = (name: string, entry: TrackedLife, atMs = nowMs()): FoldContext => ({
     nowMs: atMs,
-    gaps: listening.gaps(),
-    patienceMs: patienceMsFor(name),
-    reportedAbsencesMs: one.reportedAbsencesMs,
-    goNaraSinceMs: one.goNaraSinceMs,
+    offlineIntervals: offlineTracker.intervals(),
+    timeoutMs: timeoutMsFor(name),
+    reportedAbsencesMs: entry.reportedAbsencesMs,
+    goNaraSinceMs: entry.goNaraSinceMs,
   });
 
-  const watch = (name: string): Watched =>
-    watched.get(name) ?? {
+  /** Returns a nara's entry, or a new entry that is not stored until `refold` is called. */
+  const entryOf = (name: string): TrackedLife =>
+    tracked.get(name) ?? {
       summary: unknownLife,
       evidence: [],
       folded: unknownLife,
       metAtMs: nowMs(),
-      toldStartMs: 0,
+      howdyStartMs: 0,
       reportedAbsencesMs: [],
       goNaraSinceMs: name === me ? undefined : nowMs(),
     };
 
-  const foldNow = (name: string, one: Watched): FoldedLife => {
-    const time = timeFor(name, one);
-    const { gaps } = time;
-    if (one.untilEvidence?.gaps !== gaps) {
-      // At the time 0, no silence follows the evidence.
-      const { summary } = foldLife(one.summary, one.evidence, { ...time, nowMs: 0 });
-      one.untilEvidence = { summary, gaps };
+  const foldNow = (name: string, entry: TrackedLife): FoldedLife => {
+    const context = contextFor(name, entry);
+    const { offlineIntervals } = context;
+    if (entry.atLastEvidence?.offlineIntervals !== offlineIntervals) {
+      // Pass 0 as the current time, so that no timeout is applied after the last evidence.
+      const { summary } = foldLife(entry.summary, entry.evidence, { ...context, nowMs: 0 });
+      entry.atLastEvidence = { summary, offlineIntervals };
     }
-    return foldLife(one.untilEvidence.summary, [], time);
+    return foldLife(entry.atLastEvidence.summary, [], context);
   };
 
-  /** To be called after each change of the summary or the evidence. */
-  const refold = (name: string, one: Watched): void => {
-    const before = one.folded;
-    one.untilEvidence = undefined;
-    one.folded = foldNow(name, one).summary;
-    if (watched.get(name) === one && isSame(before, one.folded)) return;
-    watched.set(name, one);
+  /** Recomputes and stores an entry. Call this after every change to its summary or evidence. */
+  const refold = (name: string, entry: TrackedLife): void => {
+    const before = entry.folded;
+    entry.atLastEvidence = undefined;
+    entry.folded = foldNow(name, entry).summary;
+    if (tracked.get(name) === entry && isSame(before, entry.folded)) return;
+    tracked.set(name, entry);
     changed.add(name);
   };
 
-  /** Folds the evidence before this time into the summary. */
-  const settle = (name: string, one: Watched, beforeMs: number): void => {
-    const old = one.evidence.filter(({ atMs }) => atMs < beforeMs);
-    const { summary } = foldLife(one.summary, old, timeFor(name, one, beforeMs));
-    // Nobody has reported a start for ten minutes, so the nara is as old as the first sign of it.
-    const firstSeenMs = deps.canAskOthers() ? (old.find(isSign)?.atMs ?? 0) : 0;
-    one.summary = { ...summary, startMs: summary.startMs || firstSeenMs };
-    one.evidence = one.evidence.slice(old.length);
+  /**
+   * Moves the evidence from before `beforeMs` out of the buffer, by folding it into the summary.
+   */
+  const compact = (name: string, entry: TrackedLife, beforeMs: number): void => {
+    const old = entry.evidence.filter(({ atMs }) => atMs < beforeMs);
+    const { summary } = foldLife(entry.summary, old, contextFor(name, entry, beforeMs));
+    // If nobody has reported a start time by now, assume that the nara started with its first
+    // evidence.
+    const firstSeenMs = deps.canFetchReports() ? (old.find(isLivenessEvidence)?.atMs ?? 0) : 0;
+    entry.summary = { ...summary, startMs: summary.startMs || firstSeenMs };
+    entry.evidence = entry.evidence.slice(old.length);
   };
 
-  /** @param dated its time is on the clock of the nara, which may be ahead */
-  const addSign = (name: string, dated: Omit<SignOfLife, "patienceMs">): void => {
+  /**
+   * Adds liveness evidence to a nara's buffer, unless it is a duplicate or the summary already
+   * covers its time.
+   *
+   * @param dated The evidence with its original timestamp. The author's clock may be ahead.
+   */
+  const addEvidence = (name: string, dated: Omit<LivenessEvidence, "timeoutMs">): void => {
     const { kind, id, atMs: datedMs } = dated;
-    const one = watch(name);
-    const signs = one.evidence.filter(isSign);
-    // Its events keep their order if its clock is ahead. A chau says nothing about the clock: a relay's is dated ahead.
-    const clockAheadMs = id === "" ? 0 : Math.max(0, ...signs.map(({ aheadMs = 0 }) => aheadMs));
+    const entry = entryOf(name);
+    const liveness = entry.evidence.filter(isLivenessEvidence);
+    // If the author's clock is ahead, shift all its events by the same amount, so that they keep
+    // their order. Chaus are not used to measure the skew, because a last will (a chau that the
+    // server publishes on a nara's behalf) is deliberately dated in the future.
+    const clockAheadMs = id === "" ? 0 : Math.max(0, ...liveness.map(({ aheadMs = 0 }) => aheadMs));
     const atMs = Math.min(datedMs - clockAheadMs, nowMs());
-    const isKnown = id !== "" && signs.some((other) => other.id === id);
-    if (isKnown || atMs <= one.summary.lastSeenMs) return;
-    if (atMs - one.folded.lastSeenMs > provenOnlineMs) withNews.add(name);
-    const sign = { ...dated, atMs, patienceMs: patienceMsFor(name) };
+    const isKnown = id !== "" && liveness.some((item) => item.id === id);
+    if (isKnown || atMs <= entry.summary.lastSeenMs) return;
+    if (atMs - entry.folded.lastSeenMs > livenessTtlMs) dirty.add(name);
+    const item = { ...dated, atMs, timeoutMs: timeoutMsFor(name) };
     const aheadMs = kind === "chau" ? 0 : datedMs - nowMs();
-    one.evidence = withSign(one.evidence, aheadMs > 0 ? { ...sign, aheadMs } : sign);
-    const surplus = one.evidence.at(-maxEvidence);
-    if (surplus !== undefined) settle(name, one, surplus.atMs + 1);
-    refold(name, one);
+    entry.evidence = withEvidence(entry.evidence, aheadMs > 0 ? { ...item, aheadMs } : item);
+    const surplus = entry.evidence.at(-maxEvidence);
+    if (surplus !== undefined) compact(name, entry, surplus.atMs + 1);
+    refold(name, entry);
   };
 
-  /** Without the signature of its subject, anybody could have assembled it from two dissenting votes. */
-  const takeCheckpoint = ({ id, payload }: SyncEventOf<"checkpoint">): void => {
+  /**
+   * Records the agreed uptime of a recent checkpoint. The subject must be among the signers.
+   * Otherwise, anybody could assemble a checkpoint from two votes that disagreed with the subject's
+   * proposal.
+   */
+  const recordCheckpoint = ({ id, payload }: SyncEventOf<"checkpoint">): void => {
     const { subject, subject_id, voter_ids, as_of_time, observation } = payload;
-    if (!voter_ids?.includes(subject_id) || watched.get(subject) === undefined) return;
+    if (!voter_ids?.includes(subject_id) || tracked.get(subject) === undefined) return;
     const agreedUptimeMs = Number(observation.total_uptime) * 1000;
     const atMs = Number(as_of_time) * 1000;
-    if (isRecent(atMs)) addSign(subject, { kind: "contact", atMs, id, agreedUptimeMs });
+    if (isRecent(atMs)) addEvidence(subject, { kind: "contact", atMs, id, agreedUptimeMs });
   };
 
-  /** Go naras come and go while the plaza is down, so their hey_theres and chaus from a gap count at any age. */
-  const isMissedByGuide = (name: string, atMs: number): boolean =>
-    deps.tierOf(me) === "guide" &&
-    atMs > (watch(name).goNaraSinceMs ?? Infinity) &&
-    listening.gaps().some(({ fromMs, toMs }) => fromMs < atMs && atMs < toMs);
+  /**
+   * Returns whether this nara is a bootstrap peer that was offline when a Go nara's event happened.
+   * Go naras start and stop even while the plaza is down, so such hey_theres and chaus count as
+   * evidence at any age.
+   */
+  const wasMissedAsBootstrapPeer = (name: string, atMs: number): boolean =>
+    deps.tierOf(me) === "bootstrap" &&
+    atMs > (entryOf(name).goNaraSinceMs ?? Infinity) &&
+    offlineTracker.intervals().some(({ fromMs, toMs }) => fromMs < atMs && atMs < toMs);
 
-  const believedEventsAbout = (name: string): readonly SyncEvent[] =>
+  const trustedEventsAbout = (name: string): readonly SyncEvent[] =>
     ledger
       .about(name)
       .filter((event) =>
@@ -239,176 +315,152 @@ export function createLives(deps: LivesDeps): Lives {
             : event.emitter === name || ledger.isTrusted(event.id),
       );
 
-  const isOpenToWitnesses = ({ metAtMs }: Watched, atMs: number): boolean =>
-    atMs - Math.max(metAtMs, deps.reconstructsLives() ? listening.lastGap().toMs : 0) <
-    evidenceKeptMs;
+  /** Returns whether the ten minutes in which reports may change a life are still running. */
+  const isInAdoptionWindow = ({ metAtMs }: TrackedLife, atMs: number): boolean =>
+    atMs - Math.max(metAtMs, deps.reconstructsLives() ? offlineTracker.lastInterval().toMs : 0) <
+    evidenceBufferMs;
 
-  /** Fills the silence around the latest gap, or the time before the first meeting, from reports. */
-  const adoptReports = (name: string, one: Watched): void => {
-    const reconstructs = deps.reconstructsLives();
-    const isFromGuides = one.evidence.some(({ kind }) => kind === "guides");
-    if (!reconstructs && (isFromGuides || one.summary.lastSeenMs > 0)) return;
-    // A resident has stopped together with this one, so there is no gap to fill.
-    if (one.evidence.some((item) => item.kind === "chau" && item.id === "")) return;
-    const gapFromMs = reconstructs ? listening.lastGap().fromMs : -Infinity;
-    const isAfterGap = one.metAtMs >= gapFromMs;
-    const before = isAfterGap ? [] : one.evidence.filter(({ atMs }) => atMs <= gapFromMs);
-    const after = one.evidence.slice(before.length).filter(isSign);
-    const known = foldLife(one.summary, before, timeFor(name, one, gapFromMs)).summary;
-    const [next] = after;
-    const untilMs = next?.atMs ?? nowMs();
-    // Its own reports since then follow from the fold, so they must not feed back into it.
-    const isFeedback = ({ emitter, kind, tsNs }: SyncEvent): boolean =>
-      emitter === me && kind === "observation" && msOf(tsNs) >= untilMs;
-    // Guides have been listening, so they would have reported a true old arrival.
-    const isOwnWord = ({ emitter, kind }: SyncEvent): boolean =>
-      !reconstructs && emitter === name && name !== me && kind !== "chau" && kind !== "observation";
-    const events = believedEventsAbout(name).filter((one) => !isFeedback(one) && !isOwnWord(one));
-    // A nara that sends a hey_there after the gap was disconnected, too.
-    const rejoinedByMs = untilMs + (known.lastSeenMs > 0 ? rejoinMs : 0);
-    const isStillRunning =
-      next !== undefined &&
-      !after.some(({ kind, atMs }) => kind === "hey-there" && atMs <= rejoinedByMs);
-    const past = pastFromReports({ name, known, untilMs, isStillRunning }, events);
-    const heyTheres = reconstructs ? events.filter((one) => isHeyThereOf(name, one)) : [];
-    const firstMs = Math.min(...heyTheres.map(({ tsNs }) => msOf(tsNs)), untilMs);
-    // A nara repeats its hey_there after each reconnect, so one from after the first meeting is not its start.
-    const isStart = firstMs < untilMs && firstMs <= one.metAtMs;
-    const startMs = past.startMs || one.toldStartMs || (isStart ? firstMs : 0);
-    // This nara knows that a run has ended in which it signed something, also if nobody saw the end.
-    const hasStoppedBefore =
-      name === me &&
-      known.lastSeenMs === 0 &&
-      past.lastSeenMs > 0 &&
-      events.some(
-        ({ emitter, kind, tsNs }) =>
-          emitter === me && kind !== "observation" && msOf(tsNs) < untilMs,
-      );
-    const begun = { ...past, online: hasStoppedBefore ? "OFFLINE" : past.online, startMs };
-    // A hey_there right after the gap may be a restart that only others could recognise.
-    const seenRestarts =
-      foldLife(begun, after, timeFor(name, one)).summary.restarts - past.restarts;
-    const signed = reportedRestarts(reportsAbout(name, events.filter(isSigned)));
-    const summary = { ...begun, restarts: Math.max(past.restarts, signed.restarts - seenRestarts) };
-    const atMs = Math.max(summary.lastSeenMs, gapFromMs + 1);
-    // Go naras count from the reported start as soon as one of them backfills it, so the first run begins there.
-    const isFirstToReport =
-      isStart && past.startMs === 0 && past.online === "ONLINE" && deps.tierOf(name) === "trusted";
-    const started = { ...summary, lastSeenMs: startMs, uptimeMs: 0 };
-    one.evidence = [
-      ...before,
-      ...(isFirstToReport ? [{ kind: "reports", atMs: startMs, summary: started } as const] : []),
-      { kind: "reports", atMs: Math.min(atMs, untilMs), summary },
-      ...after,
-    ];
-    refold(name, one);
+  /** Fills the latest offline interval, or the time before the first meeting, from reports. */
+  const adoptReports = (name: string, entry: TrackedLife): void => {
+    const reconstructsLives = deps.reconstructsLives();
+    // With bootstrap peers, reports are only a fallback for a nara that has no summary yet.
+    const hasSummary =
+      entry.summary.lastSeenMs > 0 || entry.evidence.some(({ kind }) => kind === "guides");
+    if (!reconstructsLives && hasSummary) return;
+    // A chau without an id was added by `restore`. It means that the other nara was stopped while
+    // this nara was stopped, so there is no missed period to fill.
+    if (entry.evidence.some((item) => item.kind === "chau" && item.id === "")) return;
+    entry.evidence = withAdoptedReports({
+      me,
+      name,
+      summary: entry.summary,
+      evidence: entry.evidence,
+      context: contextFor(name, entry),
+      events: trustedEventsAbout(name),
+      metAtMs: entry.metAtMs,
+      howdyStartMs: entry.howdyStartMs,
+      isTrusted: deps.tierOf(name) === "trusted",
+      reconstructsLives,
+      offlineFromMs: reconstructsLives ? offlineTracker.lastInterval().fromMs : -Infinity,
+    });
+    refold(name, entry);
   };
 
   const inputOf = (name: string): LifeInput => {
-    const one = watch(name);
-    return { summary: one.summary, evidence: one.evidence, time: timeFor(name, one) };
+    const entry = entryOf(name);
+    return { summary: entry.summary, evidence: entry.evidence, context: contextFor(name, entry) };
   };
 
   ledger.onAdd(({ event }) => {
     const name = targetOf(event);
-    if (event.kind !== "social" && watched.get(name) !== undefined) withNews.add(name);
+    if (event.kind !== "social" && tracked.get(name) !== undefined) dirty.add(name);
   });
 
   return {
     inputOf,
-    believedEventsAbout,
-    lifeOf: (name) => lifeFrom(foldNow(name, watch(name))),
-    onlineMinutesOf: (name) => Math.floor((watched.get(name)?.folded.uptimeMs ?? 0) / 60_000),
-    has: (name) => watched.get(name) !== undefined,
-    isGoNara: (name) => watch(name).goNaraSinceMs !== undefined,
+    trustedEventsAbout,
+    lifeOf: (name) => lifeFrom(foldNow(name, entryOf(name))),
+    onlineMinutesOf: (name) => Math.floor((tracked.get(name)?.folded.uptimeMs ?? 0) / 60_000),
+    has: (name) => tracked.get(name) !== undefined,
+    isGoNara: (name) => entryOf(name).goNaraSinceMs !== undefined,
     runningGoNaras: () =>
-      [...watched.entries()].flatMap(([name, { goNaraSinceMs, folded }]) =>
+      [...tracked.entries()].flatMap(([name, { goNaraSinceMs, folded }]) =>
         goNaraSinceMs !== undefined && folded.uptimeMs >= 60_000 && !isAbsent(folded) ? name : [],
       ),
-    names: () => Array.from(watched.entries(), ([name]) => name),
-    takeEvent(event) {
+    names: () => Array.from(tracked.entries(), ([name]) => name),
+    recordEvent(event) {
       const { kind, emitter: name, id, tsNs, payload } = event;
-      // A report has the time of what it reports.
+      // An observation does not show that its author is online now, because it is dated at the time
+      // of the reported change.
       if (kind === "observation") return;
-      if (kind === "checkpoint") return takeCheckpoint(event);
+      if (kind === "checkpoint") return recordCheckpoint(event);
       const atMs = msOf(tsNs);
-      if (isRecent(atMs) || (bringsKey(event) && isMissedByGuide(name, atMs))) {
-        addSign(name, { kind: kind === "hey-there" || kind === "chau" ? kind : "event", atMs, id });
-      } else if (bringsKey(event) && watched.get(name) === undefined) {
-        refold(name, watch(name));
-        withNews.add(name);
+      if (isRecent(atMs) || (embedsKey(event) && wasMissedAsBootstrapPeer(name, atMs))) {
+        addEvidence(name, {
+          kind: kind === "hey-there" || kind === "chau" ? kind : "event",
+          atMs,
+          id,
+        });
+      } else if (embedsKey(event) && tracked.get(name) === undefined) {
+        refold(name, entryOf(name));
+        dirty.add(name);
       }
-      const one = watched.get(name);
-      if (one?.goNaraSinceMs === undefined || kind !== "social" || !isEvidence(payload)) return;
-      one.goNaraSinceMs = undefined;
-      refold(name, one);
+      const entry = tracked.get(name);
+      if (entry?.goNaraSinceMs === undefined || kind !== "social" || !isHeartbeat(payload)) return;
+      entry.goNaraSinceMs = undefined;
+      refold(name, entry);
     },
-    takeContact(name, atMs) {
-      if (isRecent(atMs)) addSign(name, { kind: "contact", atMs, id: "" });
+    recordContact(name, atMs) {
+      if (isRecent(atMs)) addEvidence(name, { kind: "contact", atMs, id: "" });
     },
-    takeFromGuides(name, summary) {
-      const one = watch(name);
+    adoptFromBootstrapPeers(name, summary) {
+      const entry = entryOf(name);
       const atMs = summary.lastSeenMs;
-      if (atMs < one.summary.lastSeenMs || atMs > nowMs() + signSpacingMs) return;
-      // A contact has no date, so it may be a copy. It does not outweigh guides that have seen a nara go.
-      const signs = one.evidence
-        .filter(isSign)
+      if (atMs < entry.summary.lastSeenMs || atMs > nowMs() + evidenceSpacingMs) return;
+      // A contact has no timestamp, so it may be a replay. Discard contacts if the bootstrap peers
+      // say that the nara is absent.
+      const liveness = entry.evidence
+        .filter(isLivenessEvidence)
         .filter(({ kind }) => kind !== "contact" || !isAbsent(summary));
-      one.evidence = [
-        ...signs.filter((sign) => sign.atMs <= atMs),
+      entry.evidence = [
+        ...liveness.filter((item) => item.atMs <= atMs),
         { kind: "guides", atMs, summary },
-        ...signs.filter((sign) => sign.atMs > atMs),
+        ...liveness.filter((item) => item.atMs > atMs),
       ];
-      refold(name, one);
+      refold(name, entry);
     },
-    takeToldStart(name, startMs) {
-      const one = watched.get(name);
-      if (one === undefined) return;
-      one.toldStartMs = startMs;
-      withNews.add(name);
+    recordHowdyStart(name, startMs) {
+      const entry = tracked.get(name);
+      if (entry === undefined) return;
+      entry.howdyStartMs = startMs;
+      dirty.add(name);
     },
     restore(name, summary, stoppedByMs) {
       const isStopping =
         stoppedByMs !== undefined && summary.lastSeenMs > 0 && summary.online !== "OFFLINE";
-      // As for all other observers, a crash ends the run when its last evidence times out.
-      const atMs = Math.min(stoppedByMs ?? 0, summary.lastSeenMs + provenOnlineMs + 1);
-      // It does not fold yet, because the timeout depends on addresses that are still unknown.
-      watched.set(name, {
-        ...watch(name),
+      // Record the stop as a synthetic chau. It is dated no later than the end of the grace period,
+      // which is when other observers end the run after a crash.
+      const atMs = Math.min(stoppedByMs ?? 0, summary.lastSeenMs + livenessTtlMs + 1);
+      // Do not fold yet, because the timeout depends on mesh addresses that are still unknown.
+      tracked.set(name, {
+        ...entryOf(name),
         summary,
-        evidence: isStopping ? [{ kind: "chau", atMs, patienceMs: provenOnlineMs, id: "" }] : [],
+        evidence: isStopping ? [{ kind: "chau", atMs, timeoutMs: livenessTtlMs, id: "" }] : [],
         folded: summary,
-        untilEvidence: undefined,
+        atLastEvidence: undefined,
         goNaraSinceMs: name === me || stoppedByMs !== undefined ? undefined : summary.lastSeenMs,
       });
       changed.add(name);
     },
     forget(name) {
-      if (watched.get(name) === undefined) return;
-      watched.delete(name);
+      if (tracked.get(name) === undefined) return;
+      tracked.delete(name);
       changed.add(name);
     },
     update() {
       const atMs = nowMs();
-      for (const [name, one] of watched.entries()) {
-        if (withNews.has(name)) {
-          one.reportedAbsencesMs = absencesIn(ledger.targeting("observation", name));
-          refold(name, one);
+      for (const [name, entry] of tracked.entries()) {
+        if (dirty.has(name)) {
+          entry.reportedAbsencesMs = absencesIn(ledger.targeting("observation", name));
+          refold(name, entry);
         }
-        if (isOpenToWitnesses(one, atMs)) {
-          if (withNews.has(name)) adoptReports(name, one);
-        } else if ((one.evidence[0]?.atMs ?? atMs) < atMs - evidenceKeptMs - signSpacingMs) {
-          settle(name, one, atMs - evidenceKeptMs);
-          refold(name, one);
+        if (isInAdoptionWindow(entry, atMs)) {
+          if (dirty.has(name)) adoptReports(name, entry);
+        } else if (
+          (entry.evidence[0]?.atMs ?? atMs) <
+          atMs - evidenceBufferMs - evidenceSpacingMs
+        ) {
+          compact(name, entry, atMs - evidenceBufferMs);
+          refold(name, entry);
         }
-        const { online, lastSeenMs } = one.folded;
+        const { online, lastSeenMs } = entry.folded;
         const isSilent =
-          (online === "ONLINE" || online === "") && atMs - lastSeenMs > provenOnlineMs;
-        if (isSilent) refold(name, one);
+          (online === "ONLINE" || online === "") && atMs - lastSeenMs > livenessTtlMs;
+        if (isSilent) refold(name, entry);
       }
-      withNews.clear();
+      dirty.clear();
     },
-    takeChanged() {
+    drainChanged() {
       const names = [...changed];
       changed.clear();
       return names;
@@ -416,8 +468,8 @@ export function createLives(deps: LivesDeps): Lives {
   };
 }
 
-export const foldInput = ({ summary, evidence, time }: LifeInput): FoldedLife =>
-  foldLife(summary, evidence, time);
+export const foldInput = ({ summary, evidence, context }: LifeInput): FoldedLife =>
+  foldLife(summary, evidence, context);
 
 export const lifeFrom = ({ summary, uptimeMs }: Omit<FoldedLife, "changes">): Life => ({
   online: summary.online,
@@ -428,41 +480,43 @@ export const lifeFrom = ({ summary, uptimeMs }: Omit<FoldedLife, "changes">): Li
   totalUptimeS: Math.floor(uptimeMs / 1000),
 });
 
-const isSign = (evidence: Evidence): evidence is SignOfLife => !("summary" in evidence);
+const isSame = (a: LifeSummary, b: LifeSummary): boolean =>
+  a.online === b.online &&
+  a.lastSeenMs === b.lastSeenMs &&
+  a.startMs === b.startMs &&
+  a.restarts === b.restarts &&
+  a.lastRestartMs === b.lastRestartMs;
 
-const isHeyThereOf = (name: string, { kind, emitter }: SyncEvent): boolean =>
-  kind === "hey-there" && emitter === name;
-
-const isSame = (one: LifeSummary, other: LifeSummary): boolean =>
-  one.online === other.online &&
-  one.lastSeenMs === other.lastSeenMs &&
-  one.startMs === other.startMs &&
-  one.restarts === other.restarts &&
-  one.lastRestartMs === other.lastRestartMs;
-
-/** Inserts the sign in order of time. The one before it is dropped if it adds nothing. */
-function withSign(evidence: readonly Evidence[], sign: SignOfLife): readonly Evidence[] {
-  const at = evidence.findLastIndex(({ atMs }) => atMs <= sign.atMs) + 1;
-  const [first, middle] = [evidence[at - 2], evidence[at - 1]];
+/**
+ * Inserts liveness evidence in order of time. To keep the buffer short, drops the preceding item if
+ * it is redundant. An item is redundant if it is a routine event or contact, its two neighbours are
+ * close in time, and the nara counts as online without it.
+ */
+function withEvidence(evidence: readonly Evidence[], item: LivenessEvidence): readonly Evidence[] {
+  const index = evidence.findLastIndex(({ atMs }) => atMs <= item.atMs) + 1;
+  const [first, middle] = [evidence[index - 2], evidence[index - 1]];
   const isOnlineAnyway =
     first?.kind === "event" || first?.kind === "hey-there" || first?.kind === middle?.kind;
-  const isNeedless =
+  const isRedundant =
     first !== undefined &&
     (middle?.kind === "contact" || middle?.kind === "event") &&
     middle.agreedUptimeMs === undefined &&
     isOnlineAnyway &&
-    sign.atMs - first.atMs <= signSpacingMs;
-  return evidence.toSpliced(isNeedless ? at - 1 : at, isNeedless ? 1 : 0, sign);
+    item.atMs - first.atMs <= evidenceSpacingMs;
+  return evidence.toSpliced(isRedundant ? index - 1 : index, isRedundant ? 1 : 0, item);
 }
 
-// ── Forgetting absent naras (docs/reference/protocol/presence-and-life.md §5, Prune) ─────────
+// ── Retention of absent naras (docs/reference/protocol/presence-and-life.md §5, Prune) ─────────
 
 type LastSeenLife = Pick<Life, "online" | "startTimeS" | "lastSeenS">;
 
 const dayS = 86_400;
 const weekS = 7 * dayS;
 
-/** Whether a nara has been absent for too long to be a neighbour. The older it is, the longer it stays one. */
+/**
+ * Returns whether a nara has been absent for too long to remain a neighbour. The limit is a day, or
+ * a week if the nara is at least two days old. There is no limit if it is at least 30 days old.
+ */
 export function isLongGone({ online, startTimeS, lastSeenS }: LastSeenLife, nowS: number): boolean {
   if (online === "ONLINE") return false;
   const ageS = startTimeS > 0 ? nowS - startTimeS : 0;
@@ -470,8 +524,10 @@ export function isLongGone({ online, startTimeS, lastSeenS }: LastSeenLife, nowS
 }
 
 /**
- * Its key, life and events stay for at least a week, so that it finds its name and its clout when it returns. Old
- * naras get three months. The reference keeps them for ever, but it has no limit that they could fill.
+ * Returns whether a nara's key, life and events may be deleted. They are retained for at least a
+ * week, so that a returning nara still has its name and its clout. For a nara that is at least 30
+ * days old, they are retained for 90 days. The reference retains such naras forever, but this
+ * implementation has a capacity limit.
  */
 export const isForgettable = (life: LastSeenLife, nowS: number): boolean =>
   nowS - life.lastSeenS > (isLongGone(life, nowS) ? weekS : 90 * dayS);

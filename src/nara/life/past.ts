@@ -1,6 +1,10 @@
 /**
- * Fills a time that the observer has not listened through with what others have reported: the whole past
- * of a nara at the first meeting, or a gap in listening. A start that is known stays, and restarts never fall.
+ * Reconstructs a nara's life (online state, start time, restarts and uptime) from events, for a
+ * period that the observing nara has missed. That period is either all time before the first
+ * meeting, or an offline interval of the observer. "Reports" are observations and checkpoints, and
+ * "Go naras" run the reference implementation.
+ *
+ * Invariants: a known start time never changes, and the restart count never decreases.
  */
 import { maxFutureNs } from "../base/limits.ts";
 import { msOf } from "../base/nanoseconds.ts";
@@ -10,7 +14,7 @@ import {
   type SyncEvent,
   type SyncEventOf,
 } from "../events/sync-event.ts";
-import { isRunning, type LifeSummary, provenOnlineMs } from "./fold.ts";
+import { isRunning, type LifeSummary, livenessTtlMs } from "./fold.ts";
 import {
   reportedPresence,
   reportedRestarts,
@@ -20,40 +24,53 @@ import {
   uptimeAt,
 } from "./reports.ts";
 
-export interface UnwatchedTime {
+export interface MissedPeriod {
+  /** The name of the nara whose life is reconstructed. */
   readonly name: string;
-  /** What the observer knew when that time began. */
+  /**
+   * The life at the start of the period. Its `lastSeenMs` is 0 if the observer had not met the
+   * nara.
+   */
   readonly known: LifeSummary;
-  /** When it ended, Unix ms. */
+  /** The end of the period, in Unix milliseconds. */
   readonly untilMs: number;
-  /** The nara was then heard in the middle of a run, so that run goes on until `untilMs`. */
+  /**
+   * Whether the nara was already running when the period ended, so that its uptime extends to
+   * `untilMs`.
+   */
   readonly isStillRunning: boolean;
 }
 
-/** @param events the nara's own events, and the reports about it that the observer believes */
+/**
+ * Returns the summary of a life at the end of a missed period.
+ *
+ * @param events The nara's own events, and the trusted reports about it.
+ */
 export function pastFromReports(
-  { name, known, untilMs, isStillRunning }: UnwatchedTime,
+  { name, known, untilMs, isStillRunning }: MissedPeriod,
   events: readonly SyncEvent[],
 ): LifeSummary {
   const heyTheresMs = events.flatMap(({ kind, emitter, tsNs }) =>
     kind === "hey-there" && emitter === name ? msOf(tsNs) : [],
   );
-  const unwatched = oldestFirst(events).filter(
+  const missed = oldestFirst(events).filter(
     (event) =>
       msOf(event.tsNs) > known.lastSeenMs &&
       msOf(event.tsNs) < untilMs &&
       arrivalMsOf(name, event, heyTheresMs) < untilMs,
   );
-  const reports = reportsAbout(name, unwatched);
-  const isGap = known.lastSeenMs > 0;
-  // Go naras do not sign their reports, and invent restarts. Their numbers must not change one that is known.
-  const signed = reports.observations.filter(({ emitter }) => !isGap || emitter !== "");
+  const reports = reportsAbout(name, missed);
+  const wasKnown = known.lastSeenMs > 0;
+  // Go naras do not sign their reports, and often count false restarts. Unsigned reports must
+  // therefore not change the restart count of a known nara.
+  const signed = reports.observations.filter(({ emitter }) => !wasKnown || emitter !== "");
   const { restarts, lastRestartS } = reportedRestarts({ ...reports, observations: signed });
-  const returnsMs = returnsIn(name, known, unwatched);
-  // Go naras date their reports of starts and restarts with the time at which they make them.
+  const restartsMs = restartTimesIn(name, known, missed);
+  // Only status changes can show the latest state. Go naras date their first-seen and restart
+  // reports when they create them, which may be long after the fact.
   const latest = reportedPresence(
     name,
-    unwatched.filter(({ kind, payload }) => kind !== "observation" || payload.online_state !== ""),
+    missed.filter(({ kind, payload }) => kind !== "observation" || payload.online_state !== ""),
   );
   const online = latest?.online ?? (isRunning(known) && isStillRunning ? "ONLINE" : known.online);
   const lastSeenMs =
@@ -61,55 +78,65 @@ export function pastFromReports(
       ? untilMs
       : latest === undefined
         ? known.lastSeenMs
-        : msOf(latest.event.tsNs) - (online === "MISSING" ? provenOnlineMs : 0);
-  // A backfill is dated later than the time that it is about.
+        : msOf(latest.event.tsNs) - (online === "MISSING" ? livenessTtlMs : 0);
+  // Use all events here, including those after the period. A Go nara may report a start time and
+  // restart count long after the time that they describe.
   const all = reportsAbout(name, events);
-  // Go naras report no changes. In a gap, the nara's own word can add no more than the length of the gap.
-  const ownChanges = isGap ? unwatched.flatMap((one) => asChange(name, one)) : [];
+  // Go naras report no status changes, so also use the nara's own hey_theres and chaus. The nara
+  // could lie in these. They are therefore used only for an offline interval, whose length bounds
+  // the uptime that a lie can add.
+  const ownChanges = wasKnown ? missed.flatMap((event) => toStatusChange(name, event)) : [];
   const observations = oldestFirst([...all.observations, ...ownChanges]);
   const counted = reportedUptime(
     { ...all, observations, checkpoint: reports.checkpoint },
-    // The fold counts the time after the summary.
-    lastSeenMs + (online === "MISSING" ? provenOnlineMs : 0),
+    // Stop at the end of the summary. `foldLife` (fold.ts) counts the time after it.
+    lastSeenMs + (online === "MISSING" ? livenessTtlMs : 0),
     { atMs: known.lastSeenMs, uptimeMs: known.uptimeMs, isUp: isRunning(known) },
   );
-  const isHeardOfLongAgo =
-    online === "ONLINE" && known.online !== "ONLINE" && untilMs - lastSeenMs > provenOnlineMs;
+  const isStale =
+    online === "ONLINE" && known.online !== "ONLINE" && untilMs - lastSeenMs > livenessTtlMs;
   return {
-    online: isHeardOfLongAgo ? "" : online,
+    online: isStale ? "" : online,
     startMs: known.startMs || reportedStartS(all) * 1000,
-    restarts: Math.max(restarts, known.restarts + returnsMs.length),
-    lastRestartMs: Math.max(known.lastRestartMs, lastRestartS * 1000, ...returnsMs.slice(-1)),
+    restarts: Math.max(restarts, known.restarts + restartsMs.length),
+    lastRestartMs: Math.max(known.lastRestartMs, lastRestartS * 1000, ...restartsMs.slice(-1)),
     uptimeMs: uptimeAt(counted, lastSeenMs),
     lastSeenMs,
   };
 }
 
 /**
- * The time of an event on the clock of the nara. Clocks differ, so an observer may date an arrival before its
- * hey_there. Such a report belongs to the nearest one.
+ * Returns the time of an event, corrected for clock skew. Another nara may date its ONLINE report
+ * earlier than the hey_there that caused it, so such a report gets the time of the nearest
+ * hey_there within the tolerated skew.
  */
 function arrivalMsOf(name: string, event: SyncEvent, heyTheresMs: readonly number[]): number {
   const atMs = msOf(event.tsNs);
   if (event.emitter === name || reportedPresence(name, [event])?.online !== "ONLINE") return atMs;
   const [nearestMs = atMs] = heyTheresMs
     .filter((ms) => Math.abs(ms - atMs) <= msOf(maxFutureNs))
-    .sort((one, other) => Math.abs(one - atMs) - Math.abs(other - atMs));
+    .sort((a, b) => Math.abs(a - atMs) - Math.abs(b - atMs));
   return nearestMs;
 }
 
-/** A hey_there or chau of the nara as a status change; nothing for other events. */
-function asChange(name: string, { kind, emitter, tsNs }: SyncEvent): SyncEventOf<"observation">[] {
+/**
+ * Converts the nara's own hey_there or chau to a status change. Returns an empty list for other
+ * events.
+ */
+function toStatusChange(
+  name: string,
+  { kind, emitter, tsNs }: SyncEvent,
+): SyncEventOf<"observation">[] {
   if (emitter !== name || (kind !== "hey-there" && kind !== "chau")) return [];
   const online_state = kind === "chau" ? "OFFLINE" : "ONLINE";
   return [newSyncEvent("observation", tsNs, { type: "status-change", online_state })];
 }
 
-/** The times of the hey_theres that follow a chau. */
-function returnsIn(name: string, known: LifeSummary, events: readonly SyncEvent[]): number[] {
+/** Returns the times of the nara's hey_theres that follow a chau. Each of them is a restart. */
+function restartTimesIn(name: string, known: LifeSummary, events: readonly SyncEvent[]): number[] {
   const own = events.filter(({ emitter, kind }) => emitter === name && kind !== "observation");
-  return own.flatMap(({ kind, tsNs }, at) => {
-    const hadLeft = at === 0 ? known.online === "OFFLINE" : own[at - 1]?.kind === "chau";
+  return own.flatMap(({ kind, tsNs }, index) => {
+    const hadLeft = index === 0 ? known.online === "OFFLINE" : own[index - 1]?.kind === "chau";
     return kind === "hey-there" && hadLeft ? msOf(tsNs) : [];
   });
 }

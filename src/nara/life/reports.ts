@@ -1,29 +1,38 @@
 /**
- * What a list of events says about the life of one nara, read as Go naras read it
- * (docs/reference/protocol/events-and-ledger.md §5, §8). It has two uses: it supplies the past of a nara
- * that the observer has not watched (past.ts), and it shows what Go naras have yet to be told (`MissingReport`).
+ * Interprets reports (observations and checkpoints) about a nara's life: its online state, start
+ * time, restarts and uptime. It follows the rules of Go naras, which run the reference
+ * implementation (docs/reference/protocol/events-and-ledger.md §5, §8). A "backfill" is a restart
+ * report in which a Go nara records the start time and restart count that it already knew.
+ *
+ * The module has two uses:
+ * - Reconstructing the periods of a life that this nara has missed (past.ts).
+ * - Finding the reports that Go naras still need to compute the same life as this nara
+ *   (`MissingReport`).
  */
 
 import { msOf, nsOfMs, secondsOf } from "../base/nanoseconds.ts";
 import type { ObservationPayload } from "../events/observation.ts";
 import { oldestFirst, type SyncEvent, type SyncEventOf } from "../events/sync-event.ts";
-import type { OnlineState } from "../identity/looks.ts";
+import type { OnlineState } from "../identity/appearance.ts";
 import type { Ledger } from "../ledger/ledger.ts";
 import { latestCheckpoint } from "../ledger/queries.ts";
-import type { FoldedLife, ListeningGap } from "./fold.ts";
+import type { FoldedLife, OfflineInterval } from "./fold.ts";
 
-/** What one event says about the presence of a nara. */
-export interface ShownPresence {
+/** An online state, and the event that shows it. */
+export interface ReportedPresence {
   readonly online: Exclude<OnlineState, "">;
   readonly event: SyncEvent;
 }
 
-/** The newest event that shows the presence of the nara decides, and of equally new ones the first (§8, Online). */
+/**
+ * Returns a nara's online state according to the newest event that shows one, or undefined if no
+ * event does. On a tie, the first event in the list wins (§8, Online).
+ */
 export function reportedPresence(
   name: string,
   events: readonly SyncEvent[],
-): ShownPresence | undefined {
-  let latest: ShownPresence | undefined;
+): ReportedPresence | undefined {
+  let latest: ReportedPresence | undefined;
   for (const event of events) {
     const online = presenceIn(name, event);
     if (online !== "" && (latest === undefined || event.tsNs > latest.event.tsNs))
@@ -53,27 +62,31 @@ function presenceIn(name: string, { kind, payload }: SyncEvent): OnlineState {
   }
 }
 
-/** "" for any other text. */
+/** Parses an online state. Returns "" for any unknown text. */
 export const onlineState = (text: string): OnlineState =>
   text === "ONLINE" || text === "OFFLINE" || text === "MISSING" ? text : "";
 
 /** The reports about one nara. */
 export interface Reports {
-  /** The latest one. */
+  /** The latest checkpoint. */
   readonly checkpoint: SyncEventOf<"checkpoint"> | undefined;
-  /** The start in the backfill that arrived first, Unix seconds; 0 if there is none. */
+  /** The start time in the first backfill that arrived, in Unix seconds, or 0 if there is none. */
   readonly backfillStartS: number;
-  /** The oldest first. */
+  /** The observations, oldest first. */
   readonly observations: readonly SyncEventOf<"observation">[];
 }
 
-/** @param events in the order of their arrival */
+/**
+ * Selects the reports about a nara.
+ *
+ * @param events In order of arrival.
+ */
 export function reportsAbout(name: string, events: readonly SyncEvent[]): Reports {
-  const checkpoints = events.flatMap((one) =>
-    one.kind === "checkpoint" && one.payload.subject === name ? one : [],
+  const checkpoints = events.flatMap((event) =>
+    event.kind === "checkpoint" && event.payload.subject === name ? event : [],
   );
-  const observations = events.flatMap((one) =>
-    one.kind === "observation" && one.payload.subject === name ? one : [],
+  const observations = events.flatMap((event) =>
+    event.kind === "observation" && event.payload.subject === name ? event : [],
   );
   const backfill = observations.find(({ payload }) => payload.is_backfill)?.payload;
   return {
@@ -84,9 +97,10 @@ export function reportsAbout(name: string, events: readonly SyncEvent[]): Report
 }
 
 /**
- * What a Go nara with the events of this ledger goes by. It believes all of them, whoever has made them.
+ * Returns the reports that a Go nara with the same ledger would use. Go naras accept every report,
+ * so the result includes untrusted ones.
  *
- * @param untilMs later checkpoints are ignored
+ * @param untilMs Checkpoints after this Unix time in milliseconds are ignored.
  */
 export const reportsInLedger = (
   ledger: Pick<Ledger, "targeting">,
@@ -100,16 +114,19 @@ export const reportsInLedger = (
       .filter(({ payload }) => Number(payload.as_of_time) * 1000 <= untilMs),
   ]);
 
-/** The times at which these reports stop a Go nara's count of an uptime. Unix ms, the oldest first. */
+/**
+ * Returns the times of the status changes to OFFLINE or MISSING, at which Go naras stop counting
+ * uptime. Unix milliseconds, oldest first.
+ */
 export const absencesIn = (
   observations: readonly SyncEventOf<"observation">[],
 ): readonly number[] =>
   observations
     .filter(({ payload }) => payload.type === "status-change" && payload.online_state !== "ONLINE")
     .map(({ tsNs }) => msOf(tsNs))
-    .sort((left, right) => left - right);
+    .sort((a, b) => a - b);
 
-/** An uptime at one moment. */
+/** The state of an uptime counter at the time `atMs`. */
 export interface CountedUptime {
   /** Unix milliseconds. */
   readonly atMs: number;
@@ -120,11 +137,12 @@ export interface CountedUptime {
 const nothingCounted: CountedUptime = { atMs: 0, uptimeMs: 0, isUp: false };
 
 /**
- * Adds up the status changes after `known`, or after the checkpoint if that is later (§5, Uptime). After a
- * checkpoint, a nara counts as up only from the next change. Without both, a backfill says since when it is up.
+ * Accumulates uptime from status changes (§5, Uptime). The count starts at `known` or at the
+ * checkpoint, whichever is later. Without either, it starts at the backfill's start time. After a
+ * checkpoint, the nara counts as down until its next change to ONLINE.
  *
- * @param untilMs later changes are ignored
- * @returns the count at the last change
+ * @param untilMs Status changes after this Unix time in milliseconds are ignored.
+ * @returns The counter at the last change.
  */
 export function reportedUptime(
   { checkpoint, backfillStartS, observations }: Reports,
@@ -132,7 +150,8 @@ export function reportedUptime(
   known = nothingCounted,
 ): CountedUptime {
   let count = known;
-  // A checkpoint contains the whole second of its time.
+  // A checkpoint's time has a resolution of one second, and the checkpoint covers that whole
+  // second.
   const checkpointMs = checkpoint ? Number(checkpoint.payload.as_of_time) * 1000 + 999 : 0;
   if (checkpoint !== undefined && checkpointMs > known.atMs) {
     const uptimeMs = Number(checkpoint.payload.observation.total_uptime) * 1000;
@@ -150,15 +169,16 @@ export function reportedUptime(
   return count;
 }
 
-/** Go naras count whole seconds. */
+/** Returns the counter's uptime at `untilMs`. Counts whole seconds, as Go naras do. */
 export const uptimeAt = ({ atMs, uptimeMs, isUp }: CountedUptime, untilMs: number): number =>
   uptimeMs + (isUp ? Math.max(0, Math.floor(untilMs / 1000) - Math.floor(atMs / 1000)) * 1000 : 0);
 
 /**
- * The start in the checkpoint, or else the median of the observers. Of each observer the earliest time
- * counts, because a Go nara that has restarted may report an old nara as new.
+ * Returns the start time from the checkpoint, or else the median over all observers. Only each
+ * observer's earliest value counts, because a Go nara that has restarted may report an old nara as
+ * new.
  *
- * @returns Unix seconds; 0 if there is none
+ * @returns Unix seconds, or 0 if no report has a start time.
  */
 export function reportedStartS({ checkpoint, observations }: Reports): number {
   const earliest = new Map<string, number>();
@@ -172,13 +192,14 @@ export function reportedStartS({ checkpoint, observations }: Reports): number {
 
 export interface CountedRestarts {
   readonly restarts: number;
-  /** Unix seconds; 0 if unknown. */
+  /** Unix seconds, or 0 if unknown. */
   readonly lastRestartS: number;
 }
 
 /**
- * The highest number that a checkpoint or a signed report has. Go naras do not sign, and often count a
- * restart twice, so of their latest numbers only the median counts.
+ * Returns the highest restart count in the checkpoint or in any signed report. Unsigned reports
+ * come from Go naras, which often count a restart twice, so they contribute only the median of each
+ * observer's latest count.
  */
 export function reportedRestarts({ checkpoint, observations }: Reports): CountedRestarts {
   let restarts = Number(checkpoint?.payload.observation.restarts ?? 0n);
@@ -194,9 +215,9 @@ export function reportedRestarts({ checkpoint, observations }: Reports): Counted
   return { restarts, lastRestartS: restarts > 0 ? lastRestartS : 0 };
 }
 
-/** Of an even number of values, the lower one in the middle; 0 for none. */
+/** Returns the lower median, or 0 for an empty list. */
 const median = (values: readonly number[]): number =>
-  values.toSorted((one, other) => one - other)[(values.length - 1) >> 1] ?? 0;
+  values.toSorted((a, b) => a - b)[(values.length - 1) >> 1] ?? 0;
 
 export interface UptimePeriod {
   readonly isOnline: boolean;
@@ -207,10 +228,11 @@ export interface UptimePeriod {
 }
 
 /**
- * When a nara was online and offline, as far as the ledger remembers it. This is for charts. The figures of a
- * life come from the fold, which also knows the periods whose events are forgotten.
+ * Returns a nara's online and offline periods, oldest first, for use in charts. Do not derive
+ * uptime from them, because they cover only the events that are still in the ledger. Use `foldLife`
+ * instead.
  *
- * @param events that the observer believes. @returns the oldest period first
+ * @param events The nara's own events, and the trusted reports about it.
  */
 export function uptimePeriods(name: string, events: readonly SyncEvent[]): readonly UptimePeriod[] {
   const starts: Omit<UptimePeriod, "endS">[] = [];
@@ -220,7 +242,7 @@ export function uptimePeriods(name: string, events: readonly SyncEvent[]): reado
     if (shown !== undefined && isOnline !== starts.at(-1)?.isOnline)
       starts.push({ isOnline, startS: secondsOf(event.tsNs) });
   }
-  return starts.map((period, at) => ({ ...period, endS: starts[at + 1]?.startS }));
+  return starts.map((period, index) => ({ ...period, endS: starts[index + 1]?.startS }));
 }
 
 const isChange = ({ kind, payload }: SyncEvent): boolean =>
@@ -229,46 +251,54 @@ const isChange = ({ kind, payload }: SyncEvent): boolean =>
     : kind === "hey-there" || kind === "chau";
 
 /**
- * The reports that follow from a life, and that the ledger lacks. They are output only: no nara that has
- * watched a life reads them. Go naras need them, because they compute uptimes from status changes alone, and
- * send none themselves (docs/reference/protocol/events-and-ledger.md §5, Uptime).
+ * A report that follows from a life, but is not in the ledger yet. Go naras need such reports,
+ * because they compute uptime from status changes alone and send none themselves (§5, Uptime).
+ * Naras of this implementation need them only for periods that they missed.
  *
- * Go naras take each report except OFFLINE and MISSING as proof that the nara was online at its time. So a
- * report has the time of what it reports, and not the time at which it is made.
+ * Go naras treat every report other than OFFLINE and MISSING as proof that its subject was online
+ * at the report's timestamp. The timestamp is therefore the time of the reported change, and not
+ * the time of signing.
  */
 export interface MissingReport {
   readonly atNs: bigint;
   readonly fields: Partial<ObservationPayload>;
 }
 
-/** The last evidence may be a contact that was on its way while the nara left. This much earlier, it was online. */
+/**
+ * A nara was certainly online this long before its last message arrived. The margin is needed
+ * because that message may have been in transit when the nara left.
+ */
 const certainlyOnlineMs = 60_000;
 
 /**
- * The oldest status change that is missing. Ask again when it is in the ledger.
+ * Returns the oldest status change that the reports lack, or undefined if they match the life. Call
+ * this function again once that change is in the ledger.
  *
- * @param isGuide a guide's gap in listening is the downtime of its plaza, so it reports the naras that timed out in it
- * @param unknownTimes past gaps in which the nara may have been online or not. No absence in them is reported or refuted
+ * @param isBootstrapPeer Whether this nara is a resident of the server that runs the plaza. Such a
+ *   nara is offline only when the plaza is down, so it also reports naras that timed out meanwhile.
+ * @param unknownTimes Past offline intervals in which the subject's state is unknown. The result
+ *   neither reports nor contradicts an absence within them.
  */
 export function missingChange(
   { summary, changes }: FoldedLife,
   reports: Reports,
-  isGuide: boolean,
-  unknownTimes: readonly ListeningGap[] = [],
+  isBootstrapPeer: boolean,
+  unknownTimes: readonly OfflineInterval[] = [],
 ): MissingReport | undefined {
   const knownFromMs = (atMs: number): number =>
     unknownTimes.find(({ fromMs, toMs }) => fromMs < atMs && atMs < toMs)?.toMs ?? atMs;
   const countedFromMs = reportedUptime({ ...reports, backfillStartS: 0, observations: [] }).atMs;
   for (const { online, atMs: changedAtMs } of changes) {
     const atMs = online === "MISSING" ? knownFromMs(changedAtMs) : changedAtMs;
-    if ((online === "" && !isGuide) || atMs <= countedFromMs) continue;
+    if ((online === "" && !isBootstrapPeer) || atMs <= countedFromMs) continue;
     if (reportedUptime(reports, atMs).isUp !== (online === "ONLINE"))
       return statusChange(online, atMs);
   }
-  // A checkpoint or false reports have stopped the count during the present run.
+  // A checkpoint or a false report of absence stops the uptime count, even if the nara is still
+  // running. An ONLINE report resumes the count.
   const { isUp, atMs: stoppedAtMs } = reportedUptime(reports);
-  const hasGoneOn = stoppedAtMs === countedFromMs || stoppedAtMs < summary.lastSeenMs;
-  if (summary.online !== "ONLINE" || isUp || !hasGoneOn) return undefined;
+  const isStillRunning = stoppedAtMs === countedFromMs || stoppedAtMs < summary.lastSeenMs;
+  if (summary.online !== "ONLINE" || isUp || !isStillRunning) return undefined;
   const refutedMs = absencesIn(reports.observations).findLast(
     (atMs) => atMs < Math.min(summary.lastSeenMs, stoppedAtMs + goReportSpreadMs),
   );
@@ -278,10 +308,10 @@ export function missingChange(
   );
 }
 
-/** Go naras report an absence within this time of each other, so one correction answers all of them. */
+/** Go naras report an absence within this time of each other, so one correction covers them all. */
 const goReportSpreadMs = 15_000;
 
-/** Go naras sort status changes by whole seconds. */
+/** Rounds up to the next second, because Go naras order status changes by whole seconds. */
 const nextWholeSecondMs = (ms: number): number => (Math.floor(ms / 1000) + 1) * 1000;
 
 const statusChange = (online: OnlineState, atMs: number): MissingReport => ({
@@ -289,7 +319,11 @@ const statusChange = (online: OnlineState, atMs: number): MissingReport => ({
   fields: { type: "status-change", importance: 2n, online_state: online || "MISSING" },
 });
 
-/** Only restarts that the observer has seen. Its signature must not confirm a number that it was only told. */
+/**
+ * Returns a report of the latest restart, unless a signed report already covers it. Only restarts
+ * that this nara observed directly qualify, because its signature must not confirm a second-hand
+ * count.
+ */
 export function missingRestart(
   { summary, changes }: FoldedLife,
   { observations }: Reports,
@@ -310,11 +344,12 @@ export function missingRestart(
   return { atNs: nsOfMs(last.atMs), fields };
 }
 
-/** Undefined if the start is reported, or unknown. */
+/** Returns a first-seen report, or undefined if the start time is unknown or already reported. */
 export function missingStart({ summary }: FoldedLife, reports: Reports): MissingReport | undefined {
   const { startMs, lastSeenMs, online } = summary;
   if (startMs === 0 || reportedStartS(reports) > 0) return undefined;
-  // Go naras pass on only the events of the last five minutes.
+  // Give the report a recent timestamp if possible, because Go naras gossip only the events of the
+  // last five minutes.
   const atMs = online === "ONLINE" ? Math.max(startMs, lastSeenMs - certainlyOnlineMs) : startMs;
   const fields = { type: "first-seen", importance: 3n, start_time: wholeSeconds(startMs) };
   return { atNs: nsOfMs(atMs), fields };

@@ -1,7 +1,7 @@
 import { beforeEach, describe, expect, test } from "vitest";
 import { createNobleCrypto } from "../../adapters/crypto/noble-crypto.ts";
-import { accept, refuse } from "../base/outcome.ts";
 import { type MeshTransport, noMesh } from "../base/ports.ts";
+import { err, ok } from "../base/result.ts";
 import { encodeBase64 } from "../codec/base64.ts";
 import { utf8 } from "../codec/utf8.ts";
 import { newSyncEvent, type SyncEvent, signSyncEvent } from "../events/sync-event.ts";
@@ -13,7 +13,7 @@ import {
   createMeshNara,
   type MeshNara,
   type MeshNaraSettings,
-  personNamed,
+  testIdentityNamed,
 } from "../testing/mesh-nara.ts";
 import { createVirtualClock, type VirtualClock } from "../testing/virtual-clock.ts";
 import { createMeshClient, type MeshClient } from "./client.ts";
@@ -21,14 +21,14 @@ import { createPeerRegistry, maxPeers, type PeerRegistry } from "./peers.ts";
 import { createKeyResolver } from "./resolve-key.ts";
 import { signResponse } from "./wire/auth.ts";
 
-const alice = personNamed("alice");
-const bob = personNamed("bob");
-const carol = personNamed("carol");
+const alice = testIdentityNamed("alice");
+const bob = testIdentityNamed("bob");
+const carol = testIdentityNamed("carol");
 const everybody = [alice, bob, carol];
 const bobsIp = "100.64.0.2";
 const carolsIp = "100.64.0.3:9000";
 const noble = createNobleCrypto();
-type Person = typeof alice;
+type Peer = typeof alice;
 
 let clock: VirtualClock;
 let mesh: InMemoryMesh;
@@ -36,9 +36,9 @@ let peers: PeerRegistry;
 let client: MeshClient;
 let skews: [string, number][];
 let naraBob: MeshNara;
-let bobsDoor: MeshTransport;
+let bobsTransport: MeshTransport;
 
-const naraOf = (me: Person, more: Partial<MeshNaraSettings> = {}): MeshNara =>
+const naraOf = (me: Peer, more: Partial<MeshNaraSettings> = {}): MeshNara =>
   createMeshNara({ me, keyPair: me.keyPair, clock, known: everybody, ...more });
 
 beforeEach(() => {
@@ -46,9 +46,9 @@ beforeEach(() => {
   mesh = createInMemoryMesh({ clock, latencyMs: 10 });
   peers = createPeerRegistry();
   skews = [];
-  bobsDoor = mesh.join(bobsIp);
+  bobsTransport = mesh.join(bobsIp);
   naraBob = naraOf(bob, { meshIp: bobsIp, coordinates: { x: 1, y: 2, height: 0.5, error: 1 } });
-  bobsDoor.serve(naraBob.ask);
+  bobsTransport.serve(naraBob.handle);
   peers.addHint("bob", bobsIp);
   client = createMeshClient({
     transport: mesh.join("100.64.0.1"),
@@ -61,28 +61,28 @@ beforeEach(() => {
   });
 });
 
-/** The result after at most a minute. */
-async function soon<Value>(promise: Promise<Value>): Promise<Value> {
+/** Advances the clock by a minute, and returns the result of the promise. */
+async function afterOneMinute<Value>(promise: Promise<Value>): Promise<Value> {
   await clock.advance(60_000);
   return promise;
 }
 
-const tease = (person: Person, tsNs = clock.nowNs(), target = "carol"): SyncEvent =>
+const tease = (author: Peer, tsNs = clock.nowNs(), target = "carol"): SyncEvent =>
   signSyncEvent(
     newSyncEvent("social", tsNs, {
       type: "tease",
-      actor: person.name,
+      actor: author.name,
       target,
       reason: "high-restarts",
     }),
-    person.name,
-    person.keyPair,
+    author.name,
+    author.keyPair,
   );
 
-/** Makes bob's address answer with this, signed by `signer`. */
-const bobSays = (text: string, by: Person = bob, signedAtNs = clock.nowNs()): void => {
+/** Makes bob's address respond with `text`, signed by `by`. */
+const respondAsBob = (text: string, by: Peer = bob, signedAtNs = clock.nowNs()): void => {
   const body = utf8(text);
-  bobsDoor.serve(async () => ({
+  bobsTransport.serve(async () => ({
     status: 200,
     headers: new Map(signResponse(by, signedAtNs, body)),
     body,
@@ -90,13 +90,13 @@ const bobSays = (text: string, by: Person = bob, signedAtNs = clock.nowNs()): vo
 };
 
 describe("requests of alice to bob", () => {
-  test("alice gets the round trip, the key and the coordinates", async () => {
-    expect(await soon(client.ping("bob"))).toEqual({
+  test("alice gets the round-trip time, the key and the coordinates", async () => {
+    expect(await afterOneMinute(client.ping("bob"))).toEqual({
       ok: true,
       value: { rttMs: 20, publicKey: bob.publicKey, meshIp: bobsIp },
     });
     expect(mesh.traffic[0]?.request.headers.get("x-nara-from")).toBe("alice");
-    expect(await soon(client.fetchCoordinates("bob"))).toEqual({
+    expect(await afterOneMinute(client.fetchCoordinates("bob"))).toEqual({
       ok: true,
       value: { x: 1, y: 2, height: 0.5, error: 1 },
     });
@@ -106,7 +106,7 @@ describe("requests of alice to bob", () => {
   test("zines are exchanged, and both are signed", async () => {
     const [hers, his] = [tease(alice), tease(bob)];
     addEvent(naraBob.ledger, his);
-    const zine = await soon(client.exchangeZine("bob", [toPrintedEvent(hers)]));
+    const zine = await afterOneMinute(client.exchangeZine("bob", [toPrintedEvent(hers)]));
     expect(zine.ok && zine.value.events.map(({ id }) => id).sort()).toEqual(
       [his.id, hers.id].sort(),
     );
@@ -114,188 +114,205 @@ describe("requests of alice to bob", () => {
   });
 
   test("all events of bob are fetched, page by page", async () => {
-    const said = Array.from({ length: 10 }, (_, index) =>
+    const events = Array.from({ length: 10 }, (_, index) =>
       tease(bob, clock.nowNs() - BigInt(1000 - index)),
     );
-    for (const event of said) addEvent(naraBob.ledger, event);
-    const walked: string[] = [];
+    for (const event of events) addEvent(naraBob.ledger, event);
+    const fetchedIds: string[] = [];
     let cursorNs: bigint | undefined = 0n;
     for (let pages = 0; cursorNs !== undefined && pages < 9; pages++) {
-      const page = await soon(client.fetchEvents("bob", { mode: "page", pageSize: 4, cursorNs }));
-      if (!page.ok) throw new Error(page.refusal.why);
-      walked.push(...page.value.events.map(({ id }) => id));
+      const page = await afterOneMinute(
+        client.fetchEvents("bob", { mode: "page", pageSize: 4, cursorNs }),
+      );
+      if (!page.ok) throw new Error(page.error.message);
+      fetchedIds.push(...page.value.events.map(({ id }) => id));
       cursorNs = cursorAfter(page.value, cursorNs);
     }
-    expect(walked).toEqual(said.map(({ id }) => id));
+    expect(fetchedIds).toEqual(events.map(({ id }) => id));
   });
 
-  test("the answer to an event says whether bob keeps it", async () => {
+  test("the response to an event says whether bob has stored it", async () => {
     const event = tease(alice);
-    expect(await soon(client.sendEvent("bob", event))).toEqual({ ok: true, value: true });
-    expect(await soon(client.sendEvent("bob", event))).toEqual({ ok: true, value: false });
-    expect(await soon(client.sendEvent("bob", tease(carol)))).toEqual({
+    expect(await afterOneMinute(client.sendEvent("bob", event))).toEqual({ ok: true, value: true });
+    expect(await afterOneMinute(client.sendEvent("bob", event))).toEqual({
+      ok: true,
+      value: false,
+    });
+    expect(await afterOneMinute(client.sendEvent("bob", tease(carol)))).toEqual({
       ok: false,
-      refusal: { type: "refused", status: 403, why: "server returned 403: from is not the sender" },
+      error: {
+        type: "rejected",
+        status: 403,
+        message: "server returned 403: from is not the sender",
+      },
     });
   });
 
-  test("a runtime message is sent by the name of its receiver, whatever its id is", async () => {
-    const heard: string[] = [];
-    const receiveMessage = async (text: string) => void heard.push(text);
-    bobsDoor.serve(naraOf(bob, { more: { receiveMessage } }).ask);
+  test("a runtime message is routed by the name of its recipient, not by its id", async () => {
+    const received: string[] = [];
+    const receiveMessage = async (text: string) => void received.push(text);
+    bobsTransport.serve(naraOf(bob, { more: { receiveMessage } }).handle);
     const message = '{"from":"alice"}';
-    expect(await soon(client.sendMessage(alice.id, message, "bob"))).toBeUndefined();
-    expect(heard).toEqual([message]);
-    expect(await soon(client.sendMessage("nobody", "{}", ""))).toBe("peer not registered: nobody");
+    expect(await afterOneMinute(client.sendMessage(alice.id, message, "bob"))).toBeUndefined();
+    expect(received).toEqual([message]);
+    expect(await afterOneMinute(client.sendMessage("nobody", "{}", ""))).toBe(
+      "peer not registered: nobody",
+    );
   });
 
-  test("a refused postcard comes with bob's own reason", async () => {
+  test("the error for a rejected postcard contains bob's reason", async () => {
     const card = { id: "AAAAAAAAAAAAAAAAAAAAAA==", message: "hi", originator: "alice", hops: null };
     const cards: unknown[] = [];
-    const serve = (carry: Parameters<typeof naraOf>[1]) => bobsDoor.serve(naraOf(bob, carry).ask);
+    const serve = (carry: Parameters<typeof naraOf>[1]) =>
+      bobsTransport.serve(naraOf(bob, carry).handle);
     serve({
       more: {
         carryPostcard: async (carried, sender) => {
           cards.push([carried, sender]);
-          return accept(undefined);
+          return ok(undefined);
         },
       },
     });
-    expect(await soon(client.relayPostcard("bob", card))).toEqual({ ok: true, value: undefined });
+    expect(await afterOneMinute(client.relayPostcard("bob", card))).toEqual({
+      ok: true,
+      value: undefined,
+    });
     expect(cards).toEqual([[{ ...card, hops: [] }, "alice"]]);
     serve({
-      more: { carryPostcard: async () => refuse("journey stuck - no next nara available") },
+      more: { carryPostcard: async () => err("journey stuck - no next nara available") },
     });
-    expect(await soon(client.relayPostcard("bob", card))).toMatchObject({
+    expect(await afterOneMinute(client.relayPostcard("bob", card))).toMatchObject({
       ok: false,
-      refusal: { why: "server returned 400: journey stuck - no next nara available" },
+      error: { message: "server returned 400: journey stuck - no next nara available" },
     });
   });
 });
 
-describe("answers that alice refuses", () => {
-  const refusalOf = async (asked: Promise<unknown>): Promise<unknown> => {
-    const outcome = (await soon(asked)) as { readonly refusal?: { type: string; why: string } };
-    return outcome.refusal;
+describe("responses that alice rejects", () => {
+  const errorOf = async (pending: Promise<unknown>): Promise<unknown> => {
+    const result = (await afterOneMinute(pending)) as {
+      readonly error?: { type: string; message: string };
+    };
+    return result.error;
   };
-  const askSync = () => refusalOf(client.fetchEvents("bob", { mode: "sample" }));
+  const syncError = () => errorOf(client.fetchEvents("bob", { mode: "sample" }));
 
-  test("an answer that was changed on its way", async () => {
-    mesh.tamper((answer) => ({ ...answer, body: utf8("{}") }));
-    expect(await askSync()).toEqual({
+  test("a response that was modified in transit", async () => {
+    mesh.tamper((response) => ({ ...response, body: utf8("{}") }));
+    expect(await syncError()).toEqual({
       type: "untrusted",
-      why: "response signature verification failed",
+      message: "response signature verification failed",
     });
     expect(peers.isProven("bob")).toBe(false);
   });
 
-  test("an answer that repeats its list of events is refused", async () => {
+  test("a response that repeats its list of events", async () => {
     const body = utf8(`{${Array(11).fill(`"events":[${Array(10_000).fill("{}")}]`)}}`);
-    mesh.tamper((answer) => ({ ...answer, body }));
-    expect(await askSync()).toMatchObject({
+    mesh.tamper((response) => ({ ...response, body }));
+    expect(await syncError()).toMatchObject({
       type: "untrusted",
     });
   });
 
-  test("an unsigned answer", async () => {
+  test("an unsigned response", async () => {
     mesh.tamper(({ status, body }) => ({ status, headers: new Map(), body }));
-    expect(await askSync()).toMatchObject({ why: "missing auth headers in response" });
+    expect(await syncError()).toMatchObject({ message: "missing auth headers in response" });
   });
 
-  test("an answer with a valid signature of another nara", async () => {
-    bobSays('{"from":"carol","success":true}', carol);
-    expect(await refusalOf(client.sendEvent("bob", tease(alice)))).toMatchObject({
+  test("a response with a valid signature of another nara", async () => {
+    respondAsBob('{"from":"carol","success":true}', carol);
+    expect(await errorOf(client.sendEvent("bob", tease(alice)))).toMatchObject({
       type: "untrusted",
-      why: "carol answers in place of bob",
+      message: "carol responded instead of bob",
     });
     expect(peers.addressesOf("bob")).toEqual([]);
   });
 
-  test("an answer with a wrong time, which also shows how far the clocks differ", async () => {
-    bobSays('{"from":"bob","success":true}', bob, clock.nowNs() - 45_000_000_000n);
-    expect(await refusalOf(client.sendEvent("bob", tease(alice)))).toMatchObject({
+  test("a response with a stale timestamp, which also reports the clock skew", async () => {
+    respondAsBob('{"from":"bob","success":true}', bob, clock.nowNs() - 45_000_000_000n);
+    expect(await errorOf(client.sendEvent("bob", tease(alice)))).toMatchObject({
       type: "untrusted",
-      why: "the clock of bob differs too much from the clock of this nara",
+      message: "clock skew with bob is too large",
     });
     expect(skews).toEqual([["bob", 45_020]]);
   });
 
   test("a list of events that is unsigned or from another nara", async () => {
-    bobSays('{"from":"carol","events":null,"ts":1700000000,"sig":""}');
-    expect(await askSync()).toMatchObject({ why: "the list of events is from carol" });
+    respondAsBob('{"from":"carol","events":null,"ts":1700000000,"sig":""}');
+    expect(await syncError()).toMatchObject({ message: "the list of events is from carol" });
     peers.addHint("bob", bobsIp);
-    bobSays(
+    respondAsBob(
       `{"from":"bob","events":null,"ts":1700000000,"sig":"${encodeBase64(new Uint8Array(64))}"}`,
     );
-    expect(await askSync()).toMatchObject({
-      why: "the signature of the list of events is invalid",
+    expect(await syncError()).toMatchObject({
+      message: "the signature of the list of events is invalid",
     });
   });
 
   test("an old zine, although its author has signed it", async () => {
-    bobSays(zineText([], bob, clock.nowNs() - 86_400_000_000_000n));
-    expect(await refusalOf(client.exchangeZine("bob", []))).toMatchObject({
-      why: "the zine is stale",
+    respondAsBob(zineText([], bob, clock.nowNs() - 86_400_000_000_000n));
+    expect(await errorOf(client.exchangeZine("bob", []))).toMatchObject({
+      message: "the zine is stale",
     });
   });
 
-  test("a ping with another name or key in its answer", async () => {
-    bobSays('{"from":"carol","public_key":"","mesh_ip":"","t":1}');
-    expect(await refusalOf(client.ping("bob"))).toMatchObject({
-      why: "carol answers in place of bob",
+  test("a ping response with another name or key", async () => {
+    respondAsBob('{"from":"carol","public_key":"","mesh_ip":"","t":1}');
+    expect(await errorOf(client.ping("bob"))).toMatchObject({
+      message: "carol responded instead of bob",
     });
-    bobSays(`{"from":"bob","public_key":"${carol.publicKey}","mesh_ip":"","t":1}`);
-    expect(await refusalOf(client.ping("bob"))).toMatchObject({
-      why: "bob answers with another key",
+    respondAsBob(`{"from":"bob","public_key":"${carol.publicKey}","mesh_ip":"","t":1}`);
+    expect(await errorOf(client.ping("bob"))).toMatchObject({
+      message: "bob responded with another key",
     });
   });
 
-  test("an answer that is not JSON", async () => {
-    bobSays("no JSON");
-    expect(await askSync()).toMatchObject({ why: "unreadable answer: malformed" });
+  test("a response that is not JSON", async () => {
+    respondAsBob("no JSON");
+    expect(await syncError()).toMatchObject({ message: "invalid response: malformed" });
   });
 });
 
 describe("addresses that alice uses", () => {
-  test("a ping that shows who is online goes only to a proven address", async () => {
-    expect(await soon(client.pingProvenAddress("bob"))).toMatchObject({
-      refusal: { type: "no_address" },
+  test("a liveness ping goes only to a proven address", async () => {
+    expect(await afterOneMinute(client.pingProvenAddress("bob"))).toMatchObject({
+      error: { type: "no_address" },
     });
     peers.setProven("bob", "100.64.0.99");
     peers.addHint("bob", bobsIp);
-    expect(await soon(client.pingProvenAddress("bob"))).toMatchObject({
-      refusal: { type: "unreachable" },
+    expect(await afterOneMinute(client.pingProvenAddress("bob"))).toMatchObject({
+      error: { type: "unreachable" },
     });
-    expect(await soon(client.ping("bob"))).toMatchObject({ ok: true });
+    expect(await afterOneMinute(client.ping("bob"))).toMatchObject({ ok: true });
   });
 
   test("without an address, no request is sent", async () => {
-    expect(await soon(client.ping("carol"))).toMatchObject({
+    expect(await afterOneMinute(client.ping("carol"))).toMatchObject({
       ok: false,
-      refusal: { type: "no_address", why: "no address of carol is known" },
+      error: { type: "no_address", message: "no address of carol is known" },
     });
   });
 
   test("the proven address is tried first, then the hint, which stays a hint", async () => {
     peers.setProven("bob", "100.64.0.20");
     peers.addHint("bob", bobsIp);
-    expect((await soon(client.sendEvent("bob", tease(alice)))).ok).toBe(true);
+    expect((await afterOneMinute(client.sendEvent("bob", tease(alice)))).ok).toBe(true);
     expect(peers.addressesOf("bob")).toEqual(["100.64.0.20", bobsIp]);
   });
 
   test("a hint that leads to another nara is deleted, and the proven address stays", async () => {
-    mesh.join(carolsIp).serve(naraOf(carol).ask);
+    mesh.join(carolsIp).serve(naraOf(carol).handle);
     peers.setProven("bob", bobsIp);
     mesh.cut(bobsIp);
     peers.addHint("bob", carolsIp);
-    expect(await soon(client.sendEvent("bob", tease(alice)))).toMatchObject({
-      refusal: { type: "untrusted", why: "carol answers in place of bob" },
+    expect(await afterOneMinute(client.sendEvent("bob", tease(alice)))).toMatchObject({
+      error: { type: "untrusted", message: "carol responded instead of bob" },
     });
     expect(peers.addressesOf("bob")).toEqual([bobsIp]);
   });
 
-  test("a request without an answer ends after its deadline", async () => {
-    const deaf = createMeshClient({
+  test("a request without a response times out", async () => {
+    const stalled = createMeshClient({
       transport: { ...noMesh, send: () => new Promise(() => {}) },
       me: alice,
       keyring: naraOf(alice).keyring,
@@ -303,36 +320,39 @@ describe("addresses that alice uses", () => {
       crypto: noble,
       peers,
     });
-    expect(await soon(deaf.ping("bob"))).toMatchObject({ refusal: { type: "timeout" } });
-    const asked = Array.from({ length: 65 }, () => deaf.ping("bob"));
-    expect(await asked[64]).toMatchObject({ refusal: { type: "busy" } });
-    expect(await soon(asked[63]!)).toMatchObject({ refusal: { type: "timeout" } });
-    const next = deaf.ping("bob");
-    expect(await soon(next)).toMatchObject({ refusal: { type: "timeout" } });
+    expect(await afterOneMinute(stalled.ping("bob"))).toMatchObject({ error: { type: "timeout" } });
+    const requests = Array.from({ length: 65 }, () => stalled.ping("bob"));
+    expect(await requests[64]).toMatchObject({ error: { type: "busy" } });
+    expect(await afterOneMinute(requests[63]!)).toMatchObject({ error: { type: "timeout" } });
+    const next = stalled.ping("bob");
+    expect(await afterOneMinute(next)).toMatchObject({ error: { type: "timeout" } });
   });
 });
 
 describe("a nara that alice does not know", () => {
-  const dave = personNamed("dave");
-  /** Asks bob. Nobody confirms a key, so only the search is tested. */
-  const resolverWith = (askAboutPeer: MeshClient["askAboutPeer"]) =>
+  const dave = testIdentityNamed("dave");
+  /**
+   * Creates a resolver that starts at bob. Every ping fails, so no key is pinned and only the
+   * lookup is tested.
+   */
+  const resolverWith = (queryPeer: MeshClient["queryPeer"]) =>
     createKeyResolver({
       me: "alice",
       clock,
       peers,
       keyring: naraOf(alice).keyring,
-      client: { askAboutPeer, ping: async () => refuse({ type: "timeout", why: "dave is away" }) },
+      client: { queryPeer, ping: async () => err({ type: "timeout", message: "dave is away" }) },
       hints: async () => [],
       neighbours: () => ["bob"],
     });
 
-  test("is searched from one neighbour to the next", async () => {
+  test("is looked up by following redirects from one neighbour to the next", async () => {
     const carolIsThere = { name: "carol", meshIp: carolsIp, isOnline: true };
-    bobsDoor.serve(naraOf(bob, { neighbours: [carolIsThere] }).ask);
+    bobsTransport.serve(naraOf(bob, { neighbours: [carolIsThere] }).handle);
     peers.addHint("carol", carolsIp);
     const daveIsThere = { name: "dave", meshIp: "100.64.0.4", isOnline: false };
-    mesh.join(carolsIp).serve(naraOf(carol, { known: [dave], neighbours: [daveIsThere] }).ask);
-    await soon(resolverWith(client.askAboutPeer)("dave"));
+    mesh.join(carolsIp).serve(naraOf(carol, { known: [dave], neighbours: [daveIsThere] }).handle);
+    await afterOneMinute(resolverWith(client.queryPeer)("dave"));
     expect(peers.addressesOf("dave")).toEqual(["100.64.0.4"]);
     expect(mesh.traffic.map(({ request }) => request.target)).toEqual([
       "/peer/query?target=dave&asked=alice,bob",
@@ -340,31 +360,31 @@ describe("a nara that alice does not know", () => {
     ]);
   });
 
-  test("is given up after nine neighbours, and searched again after ten minutes", async () => {
-    let asked = 0;
-    const resolveKey = resolverWith(async () => accept({ type: "ask", name: `n${++asked}` }));
+  test("is looked up at nine neighbours at most, and again after ten minutes", async () => {
+    let queries = 0;
+    const resolveKey = resolverWith(async () => ok({ type: "redirect", name: `n${++queries}` }));
     expect(await resolveKey("dave")).toBe(false);
-    expect(asked).toBe(9);
+    expect(queries).toBe(9);
     await clock.advance(599_999);
     expect(await resolveKey("dave")).toBe(false);
-    expect(asked).toBe(9);
+    expect(queries).toBe(9);
     await clock.advance(1);
     await resolveKey("dave");
-    expect(asked).toBe(18);
+    expect(queries).toBe(18);
   });
 
-  test("stays unknown if the answer contains no valid key", async () => {
-    bobsDoor.serve(async () => ({
+  test("stays unknown if the response contains no valid key", async () => {
+    bobsTransport.serve(async () => ({
       status: 200,
       headers: new Map(),
       body: utf8('{"target":"dave","public_key":"AAAA","mesh_ip":"100.64.0.4"}'),
     }));
-    expect(await soon(resolverWith(client.askAboutPeer)("dave"))).toBe(false);
+    expect(await afterOneMinute(resolverWith(client.queryPeer)("dave"))).toBe(false);
     expect(peers.addressesOf("dave")).toEqual([]);
   });
 });
 
-test("the number of peers is limited, and hints about new naras displace no established peer", () => {
+test("the registry is bounded, and hints about new naras evict no established peer", () => {
   const peers = createPeerRegistry((name) => (name.startsWith("hinted") ? "new" : "stayed"));
   for (const name of ["one", "two"]) peers.setProven(name, "100.64.0.1");
   for (let count = 0; count < 2 * maxPeers; count++) peers.addHint(`hinted-${count}`, "100.64.0.9");

@@ -1,29 +1,33 @@
 /**
- * Sends signed requests to peers by name, and verifies their responses with the key that is pinned for that name
- * (docs/reference/protocol/mesh-runtime-checkpoints.md §1; events-and-ledger.md §6, §7).
+ * The mesh client: sends signed HTTP requests to peers by name, and verifies each response with the
+ * public key that is pinned for that name (docs/reference/protocol/mesh-runtime-checkpoints.md §1;
+ * events-and-ledger.md §6, §7).
+ *
+ * A peer has up to two addresses: a proven address, which the peer has signed, and a hint, which a
+ * third party has reported (peers.ts).
  */
 
 import type { DropReason } from "../base/drops.ts";
 import { maxBatchBytes, maxFrameBytes } from "../base/limits.ts";
 import { nsPerS } from "../base/nanoseconds.ts";
-import { accept, type Outcome, refuse } from "../base/outcome.ts";
 import type {
   Clock,
   Crypto,
-  ListQuestion,
-  MeshBounds,
+  ListRequestHooks,
   MeshFailure,
   MeshRequest,
+  MeshRequestLimits,
   MeshResponse,
   MeshSend,
   MeshTransport,
 } from "../base/ports.ts";
+import { err, ok, type Result } from "../base/result.ts";
 import { bool, decodeGoStream, encodeGo, type GoType, struct, text } from "../codec/go-types.ts";
-import type { JsonRefusal } from "../codec/json-reader.ts";
+import type { JsonError } from "../codec/json-reader.ts";
 import { fromUtf8, utf8 } from "../codec/utf8.ts";
 import { encodeSyncEvent, type SyncEvent } from "../events/sync-event.ts";
 import type { Coordinate } from "../identity/barrio.ts";
-import { type Author, type InSteps, runInTurns } from "../sync/event-list.ts";
+import { type Author, type Coroutine, runCoroutine } from "../sync/event-list.ts";
 import { syncRequest } from "../sync/sync-request.ts";
 import { readSyncResponse, type SyncResponse, syncResponseClaim } from "../sync/sync-response.ts";
 import {
@@ -36,9 +40,9 @@ import {
 } from "../sync/zine.ts";
 import { type Keyring, verifyListAndConfirmName } from "../trust/keyring.ts";
 import {
-  coordinatesAnswer,
-  peerAnswer,
-  pingAnswer,
+  coordinatesResponse,
+  peerQueryResponse,
+  pingResponse,
   redirectHeader,
 } from "./endpoints/peer-info.ts";
 import type { PeerRegistry } from "./peers.ts";
@@ -46,27 +50,27 @@ import { dropReasons, isFresh, signatureHeader, signRequest, verifyResponse } fr
 import { type MeshPath, meshUrl, type PathOf, type Postcard, postcard } from "./wire/protocol.ts";
 
 export interface PingResult {
-  /** Duration of the request and its answer. */
+  /** The round-trip time. */
   readonly rttMs: number;
-  /** Base64. Nobody signed it. */
+  /** Base64. Unauthenticated, because ping responses are not signed. */
   readonly publicKey: string;
   readonly meshIp: string;
 }
 
-/** What a peer knows about another nara. Nobody signed it. */
+/** A peer's response to a query about another nara. It is not signed, so it is only a hint. */
 export type PeerHint =
   | { readonly type: "known"; readonly publicKey: string; readonly meshIp: string }
-  /** Another nara may know it. */
-  | { readonly type: "ask"; readonly name: string }
+  /** The peer does not know the nara, and redirects the query to the nara `name`. */
+  | { readonly type: "redirect"; readonly name: string }
   | { readonly type: "unknown" };
 
-/** The fields of a request for events, without `from`. See events-and-ledger §6. */
-export interface SyncQuestion {
+/** The fields of an `/events/sync` request, except `from` (events-and-ledger.md §6). */
+export interface SyncOptions {
   readonly kinds?: readonly string[] | null;
   readonly subjects?: readonly string[] | null;
   readonly mode?: "sample" | "page" | "recent" | "";
   readonly sampleSize?: number;
-  /** Unix nanoseconds. The default is the beginning. */
+  /** Fetches events after this time, in Unix nanoseconds. Default: from the oldest event. */
   readonly cursorNs?: bigint;
   readonly pageSize?: number;
   readonly limit?: number;
@@ -77,65 +81,67 @@ export interface SyncQuestion {
 }
 
 /**
+ * The reason why a request to a peer failed.
+ *
  * | type | meaning |
  * |---|---|
- * | read_only | this nara is in read-only mode, and asks nobody |
+ * | read_only | this nara is in read-only mode, and sends no requests |
  * | no_address | no address of the peer is known |
- * | unreachable, timeout, too_large | see `MeshFailure` |
- * | busy | too many requests are waiting for an answer already; or see `MeshFailure` |
- * | untrusted | the answer is not from this peer, too old, or invalid |
- * | refused | the peer refused the request |
+ * | unreachable, timeout, too_large | a transport error (see `MeshFailure`) |
+ * | busy | too many requests are in flight, or the transport is overloaded |
+ * | untrusted | the response is not from this peer, is stale, or is invalid |
+ * | rejected | the peer responded with an error status |
  */
-export interface AskRefusal {
-  readonly type: "read_only" | "no_address" | MeshFailure["type"] | "untrusted" | "refused";
-  /** A short sentence for a person. */
-  readonly why: string;
-  /** HTTP status of a refusal. */
+export interface PeerRequestError {
+  readonly type: "read_only" | "no_address" | MeshFailure["type"] | "untrusted" | "rejected";
+  /** A short, human-readable description. */
+  readonly message: string;
+  /** The HTTP status. Only set for the type `rejected`. */
   readonly status?: number;
 }
 
-/** Whether a peer that refused with this status may answer later. */
+/** Returns whether an HTTP status indicates a temporary failure, so that a retry may succeed. */
 export const isOverloaded = (status: number | undefined): boolean =>
   status === 429 || (status !== undefined && status >= 500);
 
-interface PeerRequest extends MeshBounds, ListQuestion {
+interface PeerRequest extends MeshRequestLimits, ListRequestHooks {
   readonly method: "GET" | "POST";
   readonly path: MeshPath;
-  /** Without the question mark. */
+  /** The query string, without the leading `?`. */
   readonly query?: string | undefined;
   /** JSON. */
   readonly body?: string;
   readonly headers?: readonly (readonly [string, string])[];
-  /** Whether request and response are signed. An unsigned response is only a hint. */
+  /** Whether the request is signed, and the response must be signed too. */
   readonly isAuthenticated: boolean;
-  /** The default is all known addresses of the peer. */
+  /** The addresses to try, in order. Default: all known addresses of the peer. */
   readonly addresses?: readonly string[];
-  /** The default is 200 only. */
+  /** The HTTP statuses that count as success. Default: only 200. */
   readonly expectedStatuses?: readonly number[];
   readonly ignoresReadOnly?: boolean;
 }
 
-type PeerReply<Value> = Promise<Outcome<Value, AskRefusal>>;
+type PeerResult<Value> = Promise<Result<Value, PeerRequestError>>;
 
 export type MeshClient = ReturnType<typeof createMeshClient>;
 
-/** For the whole request (§1). */
-const questionTimeoutMs = 5000;
-/** For zines, events and postcards. The reference intends the same (§1, "nominal"). */
+/** The timeout of a GET request, including its response body (§1). */
+const queryTimeoutMs = 5000;
+/** The timeout for zines, events and postcards. It matches the reference's nominal timeout (§1). */
 const deliveryTimeoutMs = 15_000;
-const brief = { deadlineMs: questionTimeoutMs, maxBodyBytes: maxFrameBytes };
-const delivery = { deadlineMs: deliveryTimeoutMs, maxBodyBytes: maxFrameBytes };
-const batch = { deadlineMs: deliveryTimeoutMs, maxBodyBytes: maxBatchBytes };
+const queryLimits = { deadlineMs: queryTimeoutMs, maxBodyBytes: maxFrameBytes };
+const deliveryLimits = { deadlineMs: deliveryTimeoutMs, maxBodyBytes: maxFrameBytes };
+const eventListLimits = { deadlineMs: deliveryTimeoutMs, maxBodyBytes: maxBatchBytes };
 
-/** Each open request uses a connection, and memory for its response. */
+/** The limit on requests in flight, each of which holds a connection and a response buffer. */
 const maxOpenRequests = 64;
-/** The text of an error response is truncated to this length. */
+/** The body of an error response is truncated to this length. */
 const maxReasonLength = 200;
 
-const success = struct({ from: text, success: bool });
+const successBody = struct({ from: text, success: bool });
 
 export interface MeshClientDeps {
-  readonly transport: Pick<MeshTransport, "send" | "address" | "askForList">;
+  readonly transport: Pick<MeshTransport, "send" | "address" | "withListRequest">;
   readonly me: Author;
   readonly keyring: Pick<Keyring, "keyOf" | "confirm">;
   readonly clock: Clock;
@@ -143,77 +149,83 @@ export interface MeshClientDeps {
   readonly peers: PeerRegistry;
   /** In read-only mode, the nara sends no requests. */
   isReadOnly?(): boolean;
-  /** A response was dropped for this reason. */
+  /** Counts a response that was dropped. */
   countDrop?(reason: DropReason): void;
-  /** @param aheadMs how far this clock is ahead of the peer's clock, by a response that the peer signed */
+  /**
+   * Records the clock skew that a signed response shows.
+   * @param aheadMs how far the local clock is ahead of the peer's clock
+   */
   noteSkew?(name: string, aheadMs: number): void;
 }
 
 export function createMeshClient(deps: MeshClientDeps) {
   const { transport, me, keyring, clock, crypto, peers } = deps;
   let openRequests = 0;
-  const askForList = transport.askForList ?? ((askNow) => askNow({}));
+  const withListRequest = transport.withListRequest ?? ((requestNow) => requestNow({}));
 
-  const untrusted = (reason: DropReason, why: string) => {
+  const untrusted = (reason: DropReason, message: string) => {
     deps.countDrop?.(reason);
-    return refuse<AskRefusal>({ type: "untrusted", why });
+    return err<PeerRequestError>({ type: "untrusted", message });
   };
-  const unreadable = (what: string, reason: JsonRefusal) =>
-    untrusted(reason, `unreadable ${what}: ${reason}`);
+  const unreadable = (what: string, reason: JsonError) =>
+    untrusted(reason, `invalid ${what}: ${reason}`);
 
-  /** Checks that the peer has signed this response within the last seconds. */
-  const authenticate = async (name: string, response: MeshResponse): PeerReply<MeshResponse> => {
+  /** Verifies that the named peer has signed the response, and that the signature is fresh. */
+  const authenticate = async (name: string, response: MeshResponse): PeerResult<MeshResponse> => {
     const signed = await verifyResponse(response, { keyOf: keyring.keyOf, crypto });
-    if (!signed.ok) return untrusted(dropReasons[signed.refusal.type], signed.refusal.text);
+    if (!signed.ok) return untrusted(dropReasons[signed.error.type], signed.error.text);
     if (signed.value.name !== name)
-      return untrusted("not_its_author", `${signed.value.name} answers in place of ${name}`);
+      return untrusted("not_its_author", `${signed.value.name} responded instead of ${name}`);
     const nowNs = clock.nowNs();
     const aheadMs = Number(nowNs / 1_000_000n - signed.value.atMs);
     deps.noteSkew?.(name, aheadMs);
-    if (isFresh(signed.value, nowNs)) return accept(response);
-    const why = `the clock of ${name} differs too much from the clock of this nara`;
-    return untrusted(aheadMs > 0 ? "stale" : "future", why);
+    if (isFresh(signed.value, nowNs)) return ok(response);
+    const message = `clock skew with ${name} is too large`;
+    return untrusted(aheadMs > 0 ? "stale" : "future", message);
   };
 
   const sendTo = async (
     name: string,
     address: string,
     request: PeerRequest,
-  ): PeerReply<MeshResponse> => {
+  ): PeerResult<MeshResponse> => {
     const send = request.send ?? transport.send;
     const sending = send(meshUrl(address), toMeshRequest(request, me, clock.nowNs()), request);
     const sent = await withDeadline(clock, request, sending);
     if (!sent.ok) {
-      if (sent.refusal.type === "too_large") deps.countDrop?.("too_large");
+      if (sent.error.type === "too_large") deps.countDrop?.("too_large");
       return sent;
     }
-    // Errors such as 429 are not signed.
+    // Errors such as 429 are not signed, so only a successful response must have a signature.
     const needsProof = sent.value.status === 200 || sent.value.headers.has(signatureHeader);
     return request.isAuthenticated && needsProof ? authenticate(name, sent.value) : sent;
   };
 
-  /** Tries the next address only if the peer is not at this one. */
-  const sendToPeer = async (name: string, request: PeerRequest): PeerReply<MeshResponse> => {
-    let result: Outcome<MeshResponse, AskRefusal> | undefined;
+  /**
+   * Tries the peer's addresses in order. Fails over to the next address only if the current one is
+   * unreachable or its response cannot be authenticated.
+   */
+  const sendToPeer = async (name: string, request: PeerRequest): PeerResult<MeshResponse> => {
+    let result: Result<MeshResponse, PeerRequestError> | undefined;
     for (const address of request.addresses ?? peers.addressesOf(name)) {
       result = await sendTo(name, address, request);
       if (result.ok) break;
-      if (result.refusal.type === "untrusted") peers.removeHint(name, address);
-      else if (result.refusal.type !== "unreachable") break;
-      // If this nara itself has no connection, a missing response says nothing about the peer.
+      if (result.error.type === "untrusted") peers.removeHint(name, address);
+      else if (result.error.type !== "unreachable") break;
+      // Count the failure against the address only while this nara is itself connected to the mesh.
       else if (transport.address() !== "") peers.countMiss(name, address);
     }
-    return result ?? refuse({ type: "no_address", why: `no address of ${name} is known` });
+    return result ?? err({ type: "no_address", message: `no address of ${name} is known` });
   };
 
-  const ask = async (
+  const requestText = async (
     name: string,
     request: PeerRequest,
-  ): PeerReply<MeshResponse & { readonly text: string }> => {
+  ): PeerResult<MeshResponse & { readonly text: string }> => {
     if (deps.isReadOnly?.() && !request.ignoresReadOnly)
-      return refuse({ type: "read_only", why: "this nara is in read-only mode" });
+      return err({ type: "read_only", message: "this nara is in read-only mode" });
     if (openRequests >= maxOpenRequests)
-      return refuse({ type: "busy", why: "this nara waits for too many answers already" });
+      return err({ type: "busy", message: "too many requests in flight" });
     openRequests++;
     try {
       const response = await sendToPeer(name, request);
@@ -222,15 +234,15 @@ export function createMeshClient(deps: MeshClientDeps) {
       const { status, body } = response.value;
       const { expectedStatuses = [200] } = request;
       const text = fromUtf8(body);
-      if (expectedStatuses.includes(status)) return accept({ ...response.value, text });
-      const why = `server returned ${status}: ${text.trim().slice(0, maxReasonLength)}`;
-      return refuse({ type: "refused", why, status });
+      if (expectedStatuses.includes(status)) return ok({ ...response.value, text });
+      const message = `server returned ${status}: ${text.trim().slice(0, maxReasonLength)}`;
+      return err({ type: "rejected", message, status });
     } finally {
       openRequests--;
     }
   };
 
-  /** The same zine is sent to several naras, so it is written only once. */
+  /** Caches the last encoded zine, because the same zine is sent to several peers. */
   let lastZine: { mine: readonly PrintedEvent[]; atS: bigint; text: string } | undefined;
   const zineOf = (mine: readonly PrintedEvent[]): string => {
     const nowNs = clock.nowNs();
@@ -241,96 +253,99 @@ export function createMeshClient(deps: MeshClientDeps) {
     return lastZine.text;
   };
 
-  const askJson = async <Value>(
+  const requestJson = async <Value>(
     name: string,
     type: GoType<Value>,
-    question: PeerRequest,
-  ): PeerReply<Value> => {
-    const answer = await ask(name, question);
-    if (!answer.ok) return answer;
-    const read = decodeGoStream(type, answer.value.text);
-    return read.ok ? read : unreadable("answer", read.refusal);
+    request: PeerRequest,
+  ): PeerResult<Value> => {
+    const response = await requestText(name, request);
+    if (!response.ok) return response;
+    const read = decodeGoStream(type, response.value.text);
+    return read.ok ? read : unreadable("response", read.error);
   };
 
-  /** Asks for a list of events, and decodes it with `read`. Call it inside `askForList`. */
-  const askAndRead = async <Value>(
+  /**
+   * Requests a list of events, and decodes the response with `read`. Must be called inside
+   * `withListRequest`, with which a process that runs many naras limits how many lists are in
+   * memory at once.
+   */
+  const requestList = async <Value>(
     name: string,
-    question: PeerRequest,
-    read: (text: string) => InSteps<Outcome<Value, JsonRefusal>>,
-    what = "answer",
-  ): PeerReply<Value> => {
-    const answer = await ask(name, { ...question, ...batch });
-    if (!answer.ok) return answer;
-    const list = await runInTurns(read(answer.value.text), clock);
-    return list.ok ? list : unreadable(what, list.refusal);
+    request: PeerRequest,
+    read: (text: string) => Coroutine<Result<Value, JsonError>>,
+    what = "response",
+  ): PeerResult<Value> => {
+    const response = await requestText(name, { ...request, ...eventListLimits });
+    if (!response.ok) return response;
+    const list = await runCoroutine(read(response.value.text), clock);
+    return list.ok ? list : unreadable(what, list.error);
   };
 
-  const ping = async (name: string, addresses: readonly string[]): PeerReply<PingResult> => {
+  const ping = async (name: string, addresses: readonly string[]): PeerResult<PingResult> => {
     const sentMs = clock.monotonicMs();
     const headers = [["x-nara-from", me.name]] as const;
-    const answer = await askJson(name, pingAnswer, { ...get("/ping"), headers, addresses });
-    if (!answer.ok) return answer;
+    const response = await requestJson(name, pingResponse, { ...get("/ping"), headers, addresses });
+    if (!response.ok) return response;
     const rttMs = clock.monotonicMs() - sentMs;
-    const { from, public_key: publicKey, mesh_ip: meshIp } = answer.value;
+    const { from, public_key: publicKey, mesh_ip: meshIp } = response.value;
     const pinned = keyring.keyOf(name);
-    if (from !== name) return untrusted("not_its_author", `${from} answers in place of ${name}`);
+    if (from !== name) return untrusted("not_its_author", `${from} responded instead of ${name}`);
     if (pinned !== undefined && pinned !== publicKey) {
-      return untrusted("key_conflict", `${name} answers with another key`);
+      return untrusted("key_conflict", `${name} responded with another key`);
     }
-    return accept({ rttMs, publicKey, meshIp });
+    return ok({ rttMs, publicKey, meshIp });
   };
 
   return {
-    ping: (name: string): PeerReply<PingResult> => ping(name, peers.addressesOf(name)),
+    ping: (name: string): PeerResult<PingResult> => ping(name, peers.addressesOf(name)),
     /**
-     * Pings a peer only at its proven address. Nobody signs the answer, so an answer from elsewhere
-     * does not show that the peer is online.
+     * Pings a peer only at its proven address. Ping responses are not signed, so a response from a
+     * hinted address would not show that the peer is online.
      */
-    pingProvenAddress: (name: string): PeerReply<PingResult> =>
+    pingProvenAddress: (name: string): PeerResult<PingResult> =>
       ping(name, peers.isProven(name) ? peers.addressesOf(name).slice(0, 1) : []),
 
-    /** Undefined if the peer has no coordinates. */
-    async fetchCoordinates(name: string): PeerReply<Coordinate | undefined> {
-      const answer = await askJson(name, coordinatesAnswer, get("/coordinates"));
-      return answer.ok ? accept(answer.value.coordinates) : answer;
+    /** Fetches the peer's network coordinates. The value is undefined if the peer has none. */
+    async fetchCoordinates(name: string): PeerResult<Coordinate | undefined> {
+      const response = await requestJson(name, coordinatesResponse, get("/coordinates"));
+      return response.ok ? ok(response.value.coordinates) : response;
     },
 
     /**
-     * Asks `name` for the key and address of `target`.
+     * Queries the peer `name` for the public key and address of `target`.
      *
-     * @param asked the naras that were asked before, this one included
+     * @param asked the naras that have been queried so far, including this nara
      */
-    async askAboutPeer(
-      name: string,
-      target: string,
-      asked: readonly string[],
-    ): PeerReply<PeerHint> {
+    async queryPeer(name: string, target: string, asked: readonly string[]): PeerResult<PeerHint> {
       const names = asked.map(encodeURIComponent).join(",");
       const query = `target=${encodeURIComponent(target)}&asked=${names}`;
-      const answer = await ask(name, {
+      const response = await requestText(name, {
         ...get("/peer/query"),
         query,
         expectedStatuses: [200, 307, 404],
       });
-      if (!answer.ok) return answer;
-      if (answer.value.status === 307) {
-        const next = answer.value.headers.get(redirectHeader) ?? "";
-        return accept(next === "" ? { type: "unknown" } : { type: "ask", name: next });
+      if (!response.ok) return response;
+      if (response.value.status === 307) {
+        const next = response.value.headers.get(redirectHeader) ?? "";
+        return ok(next === "" ? { type: "unknown" } : { type: "redirect", name: next });
       }
-      if (answer.value.status !== 200) return accept({ type: "unknown" });
-      const read = decodeGoStream(peerAnswer, answer.value.text);
-      if (!read.ok) return unreadable("answer", read.refusal);
+      if (response.value.status !== 200) return ok({ type: "unknown" });
+      const read = decodeGoStream(peerQueryResponse, response.value.text);
+      if (!read.ok) return unreadable("response", read.error);
       const { target: about, public_key: publicKey, mesh_ip: meshIp } = read.value;
-      if (about !== target || publicKey === "") return accept({ type: "unknown" });
-      return accept({ type: "known", publicKey, meshIp });
+      if (about !== target || publicKey === "") return ok({ type: "unknown" });
+      return ok({ type: "known", publicKey, meshIp });
     },
 
-    /** Fetches events. The peer has signed the list as a whole. Each event must still be verified. */
-    fetchEvents: (name: string, question: SyncQuestion): PeerReply<SyncResponse> =>
-      askForList(async (hostHooks) => {
-        const body = encodeGo(syncRequest, toSyncRequest(me.name, question));
+    /**
+     * Fetches events from a peer, and verifies the peer's signature of the list. The caller must
+     * still verify each event.
+     */
+    fetchEvents: (name: string, query: SyncOptions): PeerResult<SyncResponse> =>
+      withListRequest(async (hostHooks) => {
+        const body = encodeGo(syncRequest, toSyncRequest(me.name, query));
         const request = { ...post("/events/sync", body), ...hostHooks };
-        const read = await askAndRead(name, request, readSyncResponse);
+        const read = await requestList(name, request, readSyncResponse);
         if (!read.ok) return read;
         if (read.value.from !== name) {
           return untrusted("not_its_author", `the list of events is from ${read.value.from}`);
@@ -344,67 +359,86 @@ export function createMeshClient(deps: MeshClientDeps) {
       }),
 
     /**
-     * Sends a zine with these events, and returns the zine that the peer sends back. It is signed and
-     * recent.
+     * Sends a zine with the given events, and returns the peer's zine after verifying its signature
+     * and age.
      */
-    exchangeZine: (name: string, mine: readonly PrintedEvent[]): PeerReply<Zine> =>
-      askForList(async (hostHooks) => {
+    exchangeZine: (name: string, mine: readonly PrintedEvent[]): PeerResult<Zine> =>
+      withListRequest(async (hostHooks) => {
         const request = { ...post("/gossip/zine", zineOf(mine)), ...hostHooks };
-        const read = await askAndRead(name, request, readZine, "zine");
+        const read = await requestList(name, request, readZine, "zine");
         if (!read.ok) return read;
-        const verdict = checkZine(read.value, name, clock.nowNs());
-        if (!verdict.ok) return untrusted(verdict.refusal, `the zine is ${verdict.refusal}`);
+        const checked = checkZine(read.value, name, clock.nowNs());
+        if (!checked.ok) return untrusted(checked.error, `the zine is ${checked.error}`);
         if (!(await verifyListAndConfirmName(deps, name, (key) => zineClaim(read.value, key)))) {
           return untrusted("invalid_signature", "the signature of the zine is invalid");
         }
         return read;
       }),
 
-    /** Sends one event. Returns false if the peer knows it already or is not interested in it. */
-    async sendEvent(name: string, event: SyncEvent): PeerReply<boolean> {
-      const question = post("/dm", encodeSyncEvent(event));
-      const answer = await askJson(name, success, question);
-      return answer.ok ? accept(answer.value.success) : answer;
+    /**
+     * Sends one event. The value is false if the peer has not stored it, for example because it is
+     * a duplicate.
+     */
+    async sendEvent(name: string, event: SyncEvent): PeerResult<boolean> {
+      const request = post("/dm", encodeSyncEvent(event));
+      const response = await requestJson(name, successBody, request);
+      return response.ok ? ok(response.value.success) : response;
     },
 
-    /** Sends a postcard to its next carrier. A refusal contains the reason that the peer gives. */
-    async relayPostcard(name: string, card: Postcard): PeerReply<void> {
-      // The reference cannot read a list that is null (docs/reference/differences.md, Postcards and places).
+    /**
+     * Forwards a postcard to its next hop. If the peer rejects it, the error contains the peer's
+     * reason.
+     */
+    async relayPostcard(name: string, card: Postcard): PeerResult<void> {
+      // Send an empty list of hops instead of null, which the reference cannot read
+      // (docs/reference/differences.md, Postcards and places).
       const body = encodeGo(postcard, { ...card, hops: card.hops ?? [] });
-      const answer = await askJson(name, success, post("/world/relay", body));
-      if (!answer.ok) return answer;
-      return answer.value.success
-        ? accept(undefined)
-        : untrusted("invalid", "the answer does not report success");
+      const response = await requestJson(name, successBody, post("/world/relay", body));
+      if (!response.ok) return response;
+      return response.value.success
+        ? ok(undefined)
+        : untrusted("invalid", "the response does not report success");
     },
 
-    /** Sends a runtime message. Resolves with the reason if it could not be sent, else with undefined. */
+    /**
+     * Sends an encoded message from a service of this nara to `/mesh/message`. Resolves with an
+     * error message, or with undefined on success.
+     */
     async sendMessage(toId: string, message: string, name: string): Promise<string | undefined> {
       if (name === "") return `peer not registered: ${toId}`;
-      // `emit` has decided already whether this message may be sent.
-      const answer = await ask(name, { ...post("/mesh/message", message), ignoresReadOnly: true });
-      return answer.ok ? undefined : answer.refusal.why;
+      // Skip the check for read-only mode, because runtime/emitter.ts has already made it. That
+      // check allows replies to the requests of peers, which are sent here too.
+      const response = await requestText(name, {
+        ...post("/mesh/message", message),
+        ignoresReadOnly: true,
+      });
+      return response.ok ? undefined : response.error.message;
     },
 
-    /** Asks a guide what it knows about others (`/acquaintances`) or thinks of them (`/clout`). Go naras do not answer this. */
-    askGuide: <Value>(
+    /**
+     * Queries a resident of this nara's own server for the naras that the resident knows
+     * (`/acquaintances`), or for the resident's clout scores (`/clout`). The reference has neither
+     * endpoint.
+     */
+    queryBootstrapPeer: <Value>(
       name: string,
       path: "/acquaintances" | "/clout",
-      answer: GoType<Value>,
+      responseType: GoType<Value>,
       query?: string,
-    ): PeerReply<Value> => askJson(name, answer, { ...get(path), query, isAuthenticated: true }),
+    ): PeerResult<Value> =>
+      requestJson(name, responseType, { ...get(path), query, isAuthenticated: true }),
   };
 }
 
 const get = (path: PathOf<"GET">): PeerRequest => ({
-  ...brief,
+  ...queryLimits,
   method: "GET",
   path,
   isAuthenticated: false,
 });
 
 const post = (path: PathOf<"POST">, body: string): PeerRequest => ({
-  ...delivery,
+  ...deliveryLimits,
   method: "POST",
   path,
   body,
@@ -423,35 +457,35 @@ function toMeshRequest(request: PeerRequest, me: Author, nowNs: bigint): MeshReq
   };
 }
 
-/** Limits the waiting time, also if the transport does not. */
+/** Enforces the request's deadline even if the transport ignores it. Never rejects. */
 export const withDeadline = (
   clock: Pick<Clock, "after">,
-  { deadlineMs }: MeshBounds,
+  { deadlineMs }: MeshRequestLimits,
   sent: ReturnType<MeshSend>,
 ): ReturnType<MeshSend> =>
   new Promise((resolve) => {
     const cancel = clock.after(deadlineMs, () =>
-      resolve(refuse({ type: "timeout", why: `no answer within ${deadlineMs} ms` })),
+      resolve(err({ type: "timeout", message: `timeout after ${deadlineMs} ms` })),
     );
     void sent
-      .catch(() => refuse({ type: "unreachable" as const, why: "the connection broke" }))
-      .then((outcome) => {
+      .catch(() => err({ type: "unreachable" as const, message: "connection lost" }))
+      .then((result) => {
         cancel();
-        resolve(outcome);
+        resolve(result);
       });
   });
 
-const toSyncRequest = (from: string, question: SyncQuestion) => ({
+const toSyncRequest = (from: string, query: SyncOptions) => ({
   from,
-  services: question.kinds ?? null,
-  subjects: question.subjects ?? null,
-  mode: question.mode ?? "",
-  sample_size: BigInt(question.sampleSize ?? 0),
-  cursor: question.cursorNs === undefined ? "" : String(question.cursorNs),
-  page_size: BigInt(question.pageSize ?? 0),
-  limit: BigInt(question.limit ?? 0),
-  since_time: question.sinceNs ?? 0n,
-  slice_index: BigInt(question.sliceIndex ?? 0),
-  slice_total: BigInt(question.sliceTotal ?? 0),
-  max_events: BigInt(question.maxEvents ?? 0),
+  services: query.kinds ?? null,
+  subjects: query.subjects ?? null,
+  mode: query.mode ?? "",
+  sample_size: BigInt(query.sampleSize ?? 0),
+  cursor: query.cursorNs === undefined ? "" : String(query.cursorNs),
+  page_size: BigInt(query.pageSize ?? 0),
+  limit: BigInt(query.limit ?? 0),
+  since_time: query.sinceNs ?? 0n,
+  slice_index: BigInt(query.sliceIndex ?? 0),
+  slice_total: BigInt(query.sliceTotal ?? 0),
+  max_events: BigInt(query.maxEvents ?? 0),
 });

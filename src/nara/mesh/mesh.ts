@@ -1,6 +1,9 @@
 /**
- * What services use of the mesh: requests to peers, the addresses of peers, and the address of this
- * nara.
+ * The mesh API for services: the client for requests to peers, the peers' addresses, and this
+ * nara's own address.
+ *
+ * A browser cannot accept connections, so it gets its address from the server's relay, which
+ * forwards HTTP through a WebSocket.
  */
 import { type ErrorLog, isolated } from "../base/listeners.ts";
 import type { MeshHint, MeshHints, MeshTransport } from "../base/ports.ts";
@@ -38,19 +41,22 @@ export function createMesh(deps: MeshDeps) {
     peers,
     resolveKey: async (name: string, candidate?: MeshHint) =>
       !deps.isReadOnly?.() && resolveKey(name, candidate),
-    /** The naras that the relay knows. Without a relay, the list is empty. */
+    /** Looks up peers in the relay's directory. Without a relay, the result is empty. */
     hints,
-    guides: transport.guides ?? (() => []),
+    bootstrapPeers: transport.bootstrapPeers ?? (() => []),
     /** See `MeshTransport`. */
-    leaveChau: transport.leaveChau,
+    setLastWill: transport.setLastWill,
     findOwners: transport.findOwners,
-    /** The number of its village; 1 where there are no others. */
+    /** Returns the number of this nara's village on its server; 1 if there is no relay. */
     village: transport.village ?? (() => 1),
-    /** The address at which others reach this nara (`MeshIP`); "" for none. */
+    /** Returns the address at which peers reach this nara (`MeshIP`); "" if it has none. */
     address: transport.address,
-    /** Why this nara cannot be called at the moment, for people; "" if it can be called. */
-    trouble: transport.trouble,
-    /** Calls `listener` when `address`, `trouble` or `guides` has changed. */
+    /** Returns a human-readable reason why peers cannot reach this nara; "" if they can. */
+    unreachableReason: transport.unreachableReason,
+    /**
+     * Calls `listener` whenever the state of the transport changes, such as this nara's address or
+     * reachability.
+     */
     onChange: (listener: () => void) => transport.onChange(isolated(listener, deps.log)),
   };
 }

@@ -1,34 +1,43 @@
 /**
- * The addresses of peers. An address is proven if the nara has signed it, or if the relay names it for a guide.
- * A signed answer proves no address, because anybody can pass it on. What others say is a hint,
- * which is only used after the proven address.
- * (docs/reference/protocol/mesh-runtime-checkpoints.md §1 "Client, discovery, resolution"; Weaknesses 4)
+ * The registry of the peers' mesh addresses. Each peer has up to two:
+ *
+ * - A proven address, which the peer has signed, or which this nara's own server has given for one
+ *   of its residents.
+ * - A hint, which a third party has reported. It is tried only after the proven address.
+ *
+ * A signed response does not prove an address, because anybody can proxy requests to the real peer
+ * (docs/reference/protocol/mesh-runtime-checkpoints.md §1 "Client, discovery, resolution";
+ * Weaknesses 4).
  */
 import { maxFieldBytes } from "../base/limits.ts";
 import { createTieredStore, type TierOf } from "../base/tiers.ts";
 
 export type PeerRegistry = ReturnType<typeof createPeerRegistry>;
 
-/** Room for all 2000 neighbours, and for the naras that this one has only heard of. */
+/**
+ * The capacity of the registry: the maximum of 2000 neighbours, plus naras that are known only from
+ * hints.
+ */
 export const maxPeers = 2500;
 
 /**
- * A relay that restarts is back by then. Hints are rarely repeated, so they are not deleted
- * earlier.
+ * A hint is deleted after this many consecutive failures. A deleted hint is rarely reported again,
+ * so a hint must survive a short outage, such as a server restart.
  */
 const maxMisses = 3;
 
+/** The addresses of one peer. An absent address is "". */
 interface Peer {
   readonly proven: string;
   readonly hinted: string;
-  /** Failures in a row at the hinted address. */
+  /** The number of consecutive failures at the hinted address. */
   readonly misses: number;
 }
 
 export function createPeerRegistry(tierOf: TierOf = () => "new") {
   const peers = createTieredStore<Peer>({ max: maxPeers, tierOf });
 
-  const keep = (name: string, peer: Peer): void => {
+  const store = (name: string, peer: Peer): void => {
     if (peer.proven === "" && peer.hinted === "") peers.delete(name);
     else peers.set(name, peer);
   };
@@ -36,36 +45,41 @@ export function createPeerRegistry(tierOf: TierOf = () => "new") {
   const peerOf = (name: string): Peer => peers.get(name) ?? { proven: "", hinted: "", misses: 0 };
 
   return {
-    /** The nara has signed this address, or it is a guide and the relay names it. "" means that it has no address. */
+    /** Sets the proven address of a peer. An empty `meshIp` removes it. */
     setProven(name: string, meshIp: string): void {
       if (meshIp.length > maxFieldBytes) return;
       const { hinted, misses } = peerOf(name);
-      keep(name, { proven: meshIp, hinted: hinted === meshIp ? "" : hinted, misses });
+      store(name, { proven: meshIp, hinted: hinted === meshIp ? "" : hinted, misses });
     },
-    /** Another nara has named this address. */
+    /** Records an address that a third party has reported, replacing any earlier hint. */
     addHint(name: string, meshIp: string): void {
       const { proven } = peerOf(name);
       if (meshIp === "" || meshIp.length > maxFieldBytes || meshIp === proven) return;
-      keep(name, { proven, hinted: meshIp, misses: 0 });
+      store(name, { proven, hinted: meshIp, misses: 0 });
     },
-    /** Another nara has answered at this address, so the hint is deleted. */
+    /**
+     * Deletes the hint if it equals `meshIp`. Call it when a different nara has responded at that
+     * address.
+     */
     removeHint(name: string, meshIp: string): void {
       const peer = peerOf(name);
-      if (peer.hinted === meshIp) keep(name, { ...peer, hinted: "" });
+      if (peer.hinted === meshIp) store(name, { ...peer, hinted: "" });
     },
-    /** Nobody answered at this address. After three failures in a row, the hint is deleted. */
+    /**
+     * Records that `meshIp` was unreachable. A hint is deleted after three consecutive failures.
+     */
     countMiss(name: string, meshIp: string): void {
       const peer = peerOf(name);
       if (peer.hinted !== meshIp) return;
       const misses = peer.misses + 1;
-      keep(name, misses < maxMisses ? { ...peer, misses } : { ...peer, hinted: "" });
+      store(name, misses < maxMisses ? { ...peer, misses } : { ...peer, hinted: "" });
     },
-    /** The addresses to try, the proven one first. */
+    /** Returns the addresses to try, the proven address first. */
     addressesOf(name: string): readonly string[] {
       const { proven, hinted } = peerOf(name);
       return [proven, hinted].filter((address) => address !== "");
     },
-    /** Number of peers with a proven address. */
+    /** Returns the number of peers with a proven address. */
     provenCount(): number {
       let count = 0;
       for (const [, { proven }] of peers.entries()) if (proven !== "") count++;

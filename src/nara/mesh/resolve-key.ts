@@ -1,10 +1,11 @@
 /**
- * Finds the key of an unknown nara, so that its next message can be verified
+ * Looks up the public key of an unknown nara, so that its next message can be verified
  * (docs/reference/protocol/mesh-runtime-checkpoints.md §1, Resolution).
  *
- * The relay is asked first, then the neighbours. What they say is hearsay, so the key is only pinned if the nara
- * answers a ping at that address with that key. A ping is not signed, so the name stays unproven, and the address
- * stays a hint.
+ * The resolver first queries the server's directory of connected naras, and then the neighbours.
+ * Their responses are not signed, so the key is pinned only if a ping to the reported address
+ * returns the same key. The ping is not signed either, so both the key and the address remain
+ * provisional until their owner signs them.
  */
 import { BoundedMap } from "../base/bounded-map.ts";
 import type { Clock, MeshHint, MeshHints } from "../base/ports.ts";
@@ -16,9 +17,10 @@ import type { MeshClient } from "./client.ts";
 import type { PeerRegistry } from "./peers.ts";
 
 /**
- * Resolves with true if the key has become known, and with false if it was known already or was not found.
+ * Resolves with true if the lookup has pinned the key, and with false if the key was already known
+ * or was not found.
  *
- * @param candidate the key and address to check. With it, nobody else is asked
+ * @param candidate a key and address to confirm by ping. If given, no other source is queried
  */
 type ResolveKey = (name: string, candidate?: MeshHint) => Promise<boolean>;
 
@@ -27,18 +29,24 @@ interface KeyResolverDeps {
   readonly me: string;
   readonly clock: Pick<Clock, "monotonicMs">;
   readonly keyring: Pick<Keyring, "keyOf" | "pin">;
-  readonly client: Pick<MeshClient, "ping" | "askAboutPeer">;
+  readonly client: Pick<MeshClient, "ping" | "queryPeer">;
   readonly peers: Pick<PeerRegistry, "addHint">;
   readonly hints: MeshHints;
-  /** Names of the neighbours that can be asked. */
+  /** Returns the names of the reachable neighbours. */
   neighbours(): readonly string[];
 }
 
-/** Anybody can invent names, and each lookup sends up to nine requests. */
+/**
+ * Lookups are rate limited, because an attacker can invent names, and each lookup sends up to nine
+ * requests.
+ */
 const lookupRate = perMinute(6);
-/** Naras that are asked about one name, this one included (§1). */
+/**
+ * The maximum length of a query's `asked` list, which names this nara and the peers that it has
+ * already queried (§1).
+ */
 const maxAsked = 10;
-/** Time before neighbours are asked about the same name again (§1). */
+/** The minimum time before neighbours are queried for the same name again (§1). */
 const retryDelayMs = 600_000;
 const maxRememberedNames = 1000;
 
@@ -56,7 +64,7 @@ export function createKeyResolver(deps: KeyResolverDeps): ResolveKey {
     return pin === "pinned" || pin === "known";
   };
 
-  /** Each neighbour may name another nara to ask. The first one that knows a key ends the search. */
+  /** Queries the neighbours in turn, following their redirects, until a neighbour reports a key. */
   const queryNeighbours = async (name: string): Promise<boolean> => {
     const queue = [...deps.neighbours()];
     const nowMs = clock.monotonicMs();
@@ -68,10 +76,10 @@ export function createKeyResolver(deps: KeyResolverDeps): ResolveKey {
       if (asked.size === maxAsked) break;
       if (asked.has(peer) || peer === name) continue;
       asked.add(peer);
-      const response = await client.askAboutPeer(peer, name, [...asked]);
+      const response = await client.queryPeer(peer, name, [...asked]);
       if (!response.ok) continue;
       const hint = response.value;
-      if (hint.type === "ask") queue.push(hint.name);
+      if (hint.type === "redirect") queue.push(hint.name);
       if (hint.type === "known" && decodeBase64(hint.publicKey)?.length === 32) {
         return hint.meshIp !== "" && pinIfConfirmed({ ...hint, name });
       }

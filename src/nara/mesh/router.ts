@@ -1,6 +1,7 @@
 /**
- * Answers the requests of peers: finds the endpoint, verifies the sender, checks the work budget,
- * and signs the answer (docs/reference/protocol/mesh-runtime-checkpoints.md §1).
+ * The server side of the mesh. For each request from a peer, the router finds the endpoint,
+ * authenticates the sender, detects replays, applies the rate limit on CPU time (the work budget),
+ * and signs the response (docs/reference/protocol/mesh-runtime-checkpoints.md §1).
  */
 
 import { sha256 } from "#sha256";
@@ -32,19 +33,19 @@ import {
   verifyRequest,
 } from "./wire/auth.ts";
 import {
+  anonymousCaller,
   bodyTooLarge,
   type Caller,
   cleanPath,
-  emptyAnswer,
+  emptyResponse,
   notFound,
   parseTarget,
   type Target,
-  textAnswer,
-  tooBusy,
-  unnamedCaller,
+  textResponse,
+  tooManyRequests,
 } from "./wire/http.ts";
 
-/** @returns a function that answers all requests of the mesh protocol */
+/** Returns the handler for all requests of the mesh protocol. */
 export function createMeshRouter(deps: EndpointDeps): MeshHandler {
   const endpoints = new Map<string, Endpoint>(
     endpointsOf(deps).map((endpoint) => [endpoint.path, endpoint]),
@@ -54,7 +55,7 @@ export function createMeshRouter(deps: EndpointDeps): MeshHandler {
   const auth = { keyOf: keyring.keyOf, crypto };
 
   const runEndpoint = async (
-    { cost, maxBodyBytes, answer }: Endpoint,
+    { cost, maxBodyBytes, handle }: Endpoint,
     request: MeshRequest,
     { rawQuery }: Target,
     sender: string,
@@ -66,24 +67,25 @@ export function createMeshRouter(deps: EndpointDeps): MeshHandler {
       credit.workMs = cost(request.body.length);
       workBudget.spend(payer, credit.workMs);
     }
-    // If the measured time exceeds the estimate, the sender also pays the difference.
+    // The estimate is charged in advance. If the measured time exceeds it, the difference is
+    // charged too.
     const measure: EndpointRequest["measure"] = (work) =>
       cost === "free" ? work() : workBudget.measure(payer, work, credit);
     try {
       return await measure(() => {
         const body = maxBodyBytes > 0 ? fromUtf8(request.body) : "";
-        return answer({ ...request, rawQuery, body, sender, isReplay, payer, measure });
+        return handle({ ...request, rawQuery, body, sender, isReplay, payer, measure });
       });
     } catch {
-      return textAnswer(500, "Internal Server Error");
+      return textResponse(500, "Internal Server Error");
     }
   };
 
   /**
-   * Undefined if the caller may get an answer now. The refusal is not signed, because signing takes
-   * time, too.
+   * Returns a 429 response if the caller's work budget is exhausted, and otherwise undefined. The
+   * 429 is not signed, because signing costs CPU time too.
    */
-  const refusalFor = (
+  const checkRateLimit = (
     caller: Caller,
     { cost }: Endpoint,
     body: Uint8Array,
@@ -93,81 +95,83 @@ export function createMeshRouter(deps: EndpointDeps): MeshHandler {
     const retryAfterS = workBudget.retryAfterS(caller, expectedMs);
     if (retryAfterS === undefined) return undefined;
     countDrop("rate_limited");
-    return tooBusy(retryAfterS);
+    return tooManyRequests(retryAfterS);
   };
 
-  /** If the key of the caller is unknown, it is looked up first. */
+  /**
+   * Verifies the signature of a request. If the caller's key is unknown, looks it up and tries
+   * again.
+   */
   const verifyCaller = async (
     { method, headers }: MeshRequest,
     { path }: Target,
   ): ReturnType<typeof verifyRequest> => {
     const verify = () => verifyRequest({ headers, method, path }, clock.nowNs(), auth);
     const proof = await verify();
-    if (proof.ok || proof.refusal.type !== "unknown") return proof;
+    if (proof.ok || proof.error.type !== "unknown") return proof;
     await awaitKeys(deps, [headers.get(nameHeader) ?? ""]);
     return verify();
   };
 
-  const answerAuthenticated = async (
+  const handleAuthenticated = async (
     endpoint: Endpoint,
     request: MeshRequest,
     target: Target,
   ): Promise<MeshResponse> => {
     const { method, headers, body } = request;
     const claimed = headers.get(nameHeader) ?? "";
-    const { source } = unnamedCaller(headers);
-    // Check the budget before verifying the signature, which takes time.
+    const { clientIp } = anonymousCaller(headers);
+    // Check the rate limit first, because verifying the signature is expensive.
     const isKnown = keyring.keyOf(claimed) !== undefined;
-    const earlyRefusal = isKnown
-      ? refusalFor({ name: claimed, source }, endpoint, body)
+    const earlyRejection = isKnown
+      ? checkRateLimit({ name: claimed, clientIp }, endpoint, body)
       : undefined;
-    if (earlyRefusal !== undefined) return earlyRefusal;
+    if (earlyRejection !== undefined) return earlyRejection;
     const proof = await verifyCaller(request, target);
     if (!proof.ok) {
-      countDrop(dropReasons[proof.refusal.type]);
-      return unauthorised(proof.refusal.text);
+      countDrop(dropReasons[proof.error.type]);
+      return unauthorised(proof.error.text);
     }
     const sender = proof.value.name;
-    const noted = endpoint.onlyReads ? undefined : body;
-    const use = replays.recordUse(proof.value, `${method} ${target.path}`, noted);
-    if (use === "refused") {
+    const bodyWithEffects = endpoint.onlyReads ? undefined : body;
+    const use = replays.recordUse(proof.value, `${method} ${target.path}`, bodyWithEffects);
+    if (use === "rejected") {
       countDrop("duplicate");
       return unauthorised("request was used before");
     }
-    // Somebody else may have sent the same headers again, so the sender only pays for the first
-    // use.
+    // A third party may have replayed the headers, so only the first use is charged to the sender.
     const isReplay = use !== "first";
-    const payer = { name: isReplay ? "" : sender, source };
+    const payer = { name: isReplay ? "" : sender, clientIp };
     if (readsList(endpoint)) await request.waitForReadPermit?.();
-    // Otherwise all answers would be made in one turn of the event loop, and block everything else.
+    // Yield, so that a burst of requests does not block the event loop.
     await clock.yieldToEventLoop();
-    const refusal = refusalFor(payer, endpoint, body);
-    if (refusal !== undefined) return refusal;
-    const answer = isTooLarge(endpoint, body)
+    const error = checkRateLimit(payer, endpoint, body);
+    if (error !== undefined) return error;
+    const response = isTooLarge(endpoint, body)
       ? bodyTooLarge()
       : await runEndpoint(endpoint, request, target, sender, payer, isReplay);
     const signed = workBudget.measure(payer, () =>
-      signResponse({ name: me.name, keyPair }, clock.nowNs(), answer.body),
+      signResponse({ name: me.name, keyPair }, clock.nowNs(), response.body),
     );
-    return { ...answer, headers: new Map([...answer.headers, ...signed]) };
+    return { ...response, headers: new Map([...response.headers, ...signed]) };
   };
 
   return async (request) => {
     const target = parseTarget(request.target);
-    if (target === undefined) return textAnswer(400, "400 Bad Request");
+    if (target === undefined) return textResponse(400, "400 Bad Request");
     const clean = cleanPath(target.rawPath);
     if (clean !== target.rawPath) return redirected(clean, target.rawQuery);
-    const endpoint = endpoints.get(`/${target.parts.join("/")}`);
-    if (endpoint === undefined || target.parts.some((part) => part.includes("/"))) {
+    const endpoint = endpoints.get(`/${target.segments.join("/")}`);
+    if (endpoint === undefined || target.segments.some((part) => part.includes("/"))) {
       return notFound();
     }
-    if (endpoint.isAuthenticated) return answerAuthenticated(endpoint, request, target);
+    if (endpoint.isAuthenticated) return handleAuthenticated(endpoint, request, target);
     if (isTooLarge(endpoint, request.body)) return bodyTooLarge();
     if (readsList(endpoint)) await request.waitForReadPermit?.();
     if (endpoint.cost !== "free") await clock.yieldToEventLoop();
-    const payer = unnamedCaller(request.headers);
-    const refusal = refusalFor(payer, endpoint, request.body);
-    if (refusal !== undefined) return refusal;
+    const payer = anonymousCaller(request.headers);
+    const error = checkRateLimit(payer, endpoint, request.body);
+    if (error !== undefined) return error;
     return runEndpoint(endpoint, request, target, "", payer);
   };
 }
@@ -186,90 +190,106 @@ const endpointsOf = (deps: EndpointDeps): readonly Endpoint[] => [
   ...(deps.extraEndpoints ?? []).map((create) => create(deps)),
 ];
 
-const unauthorised = (why: string): MeshResponse =>
-  textAnswer(401, `Authentication failed: ${why}`);
+const unauthorised = (reason: string): MeshResponse =>
+  textResponse(401, `Authentication failed: ${reason}`);
 
-/** Only lists of events may be larger than a message. */
+/**
+ * Returns whether the endpoint accepts a list of events, which is the only kind of body that may
+ * exceed `maxFrameBytes`.
+ */
 const readsList = ({ maxBodyBytes }: Endpoint): boolean => maxBodyBytes > maxFrameBytes;
 
-/** A body that is not used may have any size. The transport has its own limit. */
+/**
+ * Returns whether a body exceeds the endpoint's limit. If the endpoint ignores the body, only the
+ * transport's limit applies.
+ */
 const isTooLarge = ({ maxBodyBytes }: Endpoint, body: Uint8Array): boolean =>
   maxBodyBytes > 0 && body.length > maxBodyBytes;
 
 /**
- * Go's server does the same, but adds an HTML page. Browsers would show it under the host name of
- * the relay.
+ * Redirects to the normalised path, as Go's net/http does, but without Go's HTML body. A nara in a
+ * browser cannot accept HTTP connections, so the web app's server proxies requests to it. HTML in a
+ * response would be rendered under the web app's origin.
  */
 function redirected(path: string, rawQuery: string): MeshResponse {
   const location = rawQuery === "" ? path : `${path}?${rawQuery}`;
-  return emptyAnswer(307, [["location", location]]);
+  return emptyResponse(307, [["location", location]]);
 }
 
-/** Whether a signature was used for the first time, again for another request, or too often. */
-export type SignatureUse = "first" | "again" | "refused";
-
-/** A signature is valid for 30 s before and after its time. */
-const keptMs = 60_000;
 /**
- * Length of the beginning and the end of a long body that are compared. The end contains the
- * signature of lists and events.
+ * The result of the replay check: the first use of a signature, a permitted reuse, or a reuse that
+ * must be rejected.
  */
+export type SignatureUse = "first" | "again" | "rejected";
+
+/**
+ * The TTL of the replay cache. A signature is valid from 30 s before until 30 s after its
+ * timestamp.
+ */
+const replayTtlMs = 60_000;
+/** The number of bytes that are hashed at each end of a long body. */
 const endBytes = 1024;
 /**
- * Number of remembered signatures. The oldest are deleted first. Honest naras send fewer in a
- * minute.
+ * The capacity of the replay cache, which evicts the oldest entries first. Legitimate traffic has
+ * fewer requests than this within `replayTtlMs`.
  */
 const maxSignatures = 20_000;
-/** The reference requests 16 samples when it starts (docs/reference/protocol/events-and-ledger.md §6). */
+/**
+ * The limit on requests with the same signature. When the reference starts, it sends 16 sync
+ * requests at once, which may share a timestamp and therefore a signature
+ * (docs/reference/protocol/events-and-ledger.md §6).
+ */
 const maxUses = 16;
 
 interface SignatureUses {
   readonly atMs: number;
-  /** Digest of the body of each request; "" for one that only reads. */
+  /** The digest of each request's body; "" for a request without side effects. */
   readonly bodies: string[];
 }
 
 /**
- * Detects repeated requests. The signature of a request covers the name, time, method and path, but
- * neither the receiver nor the body. So a nara that gets a request from alice can send her headers
- * to others, with another body. But two honest requests within one millisecond have the same
- * signature, too.
+ * Creates a cache that detects replay attacks.
  *
- * So one signature is valid for a few requests. Only the first of them is paid by alice's work
- * budget (router.ts). A request that changes something is accepted only once. (docs/reference/differences.md,
- * HTTP between naras)
+ * A request signature covers the sender's name, the time, the method and the path, but neither the
+ * recipient nor the body. So any recipient can replay the headers to other naras, with a different
+ * body. Rejecting every reuse is not possible, because two legitimate requests within one
+ * millisecond also have the same signature.
+ *
+ * A signature is therefore accepted up to `maxUses` times, but only the first use is charged to the
+ * sender's work budget. A request with side effects is accepted only once per body
+ * (docs/reference/differences.md, HTTP between naras).
  */
 export function createReplayGuard(clock: Pick<Clock, "monotonicMs">) {
-  /** By name, time, method and path; oldest first. */
+  /** Keyed by name, time, method and path; oldest first. */
   const uses = new BoundedMap<string, SignatureUses>(maxSignatures);
 
-  const forgetOld = (nowMs: number): void => {
+  const evictExpired = (nowMs: number): void => {
     for (const [key, { atMs }] of uses) {
-      if (nowMs - atMs <= keptMs) return;
+      if (nowMs - atMs <= replayTtlMs) return;
       uses.delete(key);
     }
   };
 
   return {
     /**
-     * Records a request whose signature was verified. Other spellings of the signature and the time
-     * make no difference.
+     * Records a request whose signature has been verified. The cache key uses parsed values, so
+     * re-encoding the signature or the timestamp does not evade the check.
      *
-     * @param path method and path
-     * @param body of a request that changes something; undefined for one that only reads
+     * @param path the method and the path
+     * @param body the body if the request has side effects; otherwise undefined
      */
     recordUse({ name, atMs }: SignedBy, path: string, body: Uint8Array | undefined): SignatureUse {
       const key = `${name} ${atMs} ${path}`;
       const nowMs = clock.monotonicMs();
-      forgetOld(nowMs);
+      evictExpired(nowMs);
       const used = uses.get(key);
-      if (used !== undefined && used.bodies.length >= maxUses) return "refused";
+      if (used !== undefined && used.bodies.length >= maxUses) return "rejected";
       const digest = body === undefined ? "" : digestOf(body);
       if (used === undefined) {
         uses.set(key, { atMs: nowMs, bodies: [digest] });
         return "first";
       }
-      if (body !== undefined && used.bodies.includes(digest)) return "refused";
+      if (body !== undefined && used.bodies.includes(digest)) return "rejected";
       used.bodies.push(digest);
       return "again";
     },
@@ -280,8 +300,9 @@ export function createReplayGuard(clock: Pick<Clock, "monotonicMs">) {
 }
 
 /**
- * Identifies a body. For a long one, its length and its ends are enough: a list of events ends with
- * a signature of the whole list. Hashing megabytes would block everything else.
+ * Returns a fingerprint of a body. Hashing megabytes would block the event loop, so a long body is
+ * identified by its length and its two ends. That suffices, because a list of events ends with a
+ * signature of the whole list.
  */
 function digestOf(body: Uint8Array): string {
   if (body.length <= 2 * endBytes) return encodeBase64(sha256(body));

@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
 import { createTransport } from "./transport-mode.ts";
 
-function stage(first: string) {
-  let address = first;
+function setUp(initialAddress: string) {
+  let address = initialAddress;
   let addressChanged = (): void => {};
   const transport = createTransport({
     chosen: "auto",
@@ -12,33 +12,33 @@ function stage(first: string) {
       return () => {};
     },
   });
-  const told: string[] = [];
-  transport.onChange(() => told.push(transport.mode()));
+  const modes: string[] = [];
+  transport.onChange(() => modes.push(transport.mode()));
   const move = (to: string): void => {
     address = to;
     addressChanged();
   };
-  return { transport, told, move };
+  return { transport, modes, move };
 }
 
 test("the mode auto means hybrid with an address, and mqtt without one", () => {
-  const { transport, told, move } = stage("");
+  const { transport, modes, move } = setUp("");
   expect(transport.mode()).toBe("mqtt");
   move("100.64.0.1");
   move("100.64.0.2");
   expect(transport.mode()).toBe("hybrid");
   move("");
-  expect(told).toEqual(["hybrid", "mqtt"]);
+  expect(modes).toEqual(["hybrid", "mqtt"]);
 });
 
 test("a chosen mode does not depend on the address, and listeners only get changes", () => {
-  const { transport, told, move } = stage("100.64.0.1");
+  const { transport, modes, move } = setUp("100.64.0.1");
   transport.choose("hybrid");
   move("");
-  expect(told).toEqual([]);
+  expect(modes).toEqual([]);
   transport.choose("gossip");
   transport.choose("gossip");
   transport.choose("auto");
-  expect(told).toEqual(["gossip", "mqtt"]);
+  expect(modes).toEqual(["gossip", "mqtt"]);
   expect(transport.chosen()).toBe("auto");
 });

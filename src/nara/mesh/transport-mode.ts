@@ -1,19 +1,20 @@
 /**
- * The transport mode that results from the owner's choice.
+ * Derives the effective transport mode from the user's choice and from whether this nara has a mesh
+ * address.
  *
- * | mode | plaza | sends zines | sends requests to peers |
+ * | mode | connects to the plaza | sends zines | sends requests to peers |
  * |---|---|---|---|
  * | mqtt | yes | no | yes, if there is a mesh |
- * | gossip | never connected | yes | yes |
+ * | gossip | no | yes | yes |
  * | hybrid | yes | yes | yes |
  *
- * A nara answers the requests of others in all modes. (docs/reference/protocol/presence-and-life.md §1 Modes;
- * docs/reference/protocol/events-and-ledger.md §7 Round)
+ * A nara serves incoming requests in every mode (docs/reference/protocol/presence-and-life.md §1
+ * Modes; docs/reference/protocol/events-and-ledger.md §7 Round).
  */
 import { createListeners, type ErrorLog } from "../base/listeners.ts";
 import type { Cancel } from "../base/ports.ts";
 
-/** `auto` means hybrid while others can call this nara, and mqtt while they cannot. */
+/** `auto` means `hybrid` while this nara has a mesh address, and `mqtt` otherwise. */
 export const transportChoices = ["auto", "hybrid", "mqtt", "gossip"] as const;
 export type TransportChoice = (typeof transportChoices)[number];
 
@@ -21,7 +22,7 @@ export type TransportMode = Exclude<TransportChoice, "auto">;
 
 interface TransportOptions {
   readonly chosen: TransportChoice;
-  /** The address at which others reach this nara; "" for none. */
+  /** Returns the address at which peers reach this nara; "" if it has none. */
   address(): string;
   onAddressChange(listener: () => void): Cancel;
 }
@@ -50,7 +51,9 @@ export function createTransport(options: TransportOptions, log?: ErrorLog) {
       chosen = choice;
       notifyIfChanged();
     },
-    /** Calls `listener` when the mode has changed, because of another choice or another address. */
+    /**
+     * Calls a listener when the effective mode changes, because of a new choice or a new address.
+     */
     onChange: changes.add,
   };
 }

@@ -35,8 +35,8 @@ test("the published value is an integer of at most 182", () => {
     online: fc.constantFrom("ONLINE" as const, "MISSING" as const),
   });
   fc.assert(
-    fc.property(fc.nat(182), fc.nat(182), fc.array(peer), (count, published, peers) => {
-      const value = publishedBuzz(count, published, peers);
+    fc.property(fc.nat(182), fc.nat(182), fc.array(peer), (ownBuzz, published, peers) => {
+      const value = publishedBuzz(ownBuzz, published, peers);
       expect(Number.isInteger(value)).toBe(true);
       expect(value).toBeLessThanOrEqual(182);
     }),

@@ -1,18 +1,23 @@
 /**
- * Buzz is how excited a nara is. Events increase it, and it decreases with time. The published value
- * also depends on the buzz of others. It determines the chattiness, which determines how often the nara
- * publishes its newspaper (docs/reference/protocol/presence-and-life.md §4).
+ * Computes buzz, which measures how excited a nara is. Activity raises it, and it decays over time.
+ *
+ * The published buzz blends the nara's own buzz with that of its peers. It determines the
+ * chattiness (0–100), which in turn sets how often the nara publishes its newspaper
+ * (docs/reference/protocol/presence-and-life.md §4).
  */
-import type { OnlineState } from "../identity/looks.ts";
+import type { OnlineState } from "../identity/appearance.ts";
 
 /** The buzz of a nara when it starts. */
 export const startingBuzz = 100;
 export const lowestBuzz = 0;
 export const highestBuzz = 182;
-/** After each such period buzz decreases and is published. */
+/** Buzz decays and its published value is recomputed once per period. */
 export const buzzPeriodS = 10;
 
-/** How much each thing that happens adds (§2, §4). An arrival is a first meeting or a restart. */
+/**
+ * The buzz that each kind of activity adds (§2, §4). `arrival` applies when a peer is first seen or
+ * has restarted.
+ */
 export const buzzOf = {
   ownHeyThere: 2,
   heyThere: 1,
@@ -32,41 +37,47 @@ export interface BuzzPeer {
   readonly online: OnlineState;
 }
 
-/** Increases the buzz. */
-export function raiseBuzz(count: number, by: number): number {
-  return Math.min(highestBuzz, count + by);
-}
-
-/** Decreases the buzz after one or more periods. After a sleep there may be many. */
-export function coolBuzz(count: number, periods: number): number {
-  return Math.max(lowestBuzz, count - periods * coolingPerPeriod);
+/** Returns the buzz increased by `by`, capped at the maximum. */
+export function raiseBuzz(ownBuzz: number, by: number): number {
+  return Math.min(highestBuzz, ownBuzz + by);
 }
 
 /**
- * Computes the value to publish.
+ * Returns the buzz after `periods` periods of decay. Many periods may have elapsed if the machine
+ * was suspended.
+ */
+export function coolBuzz(ownBuzz: number, periods: number): number {
+  return Math.max(lowestBuzz, ownBuzz - periods * coolingPerPeriod);
+}
+
+/**
+ * Computes the buzz to publish, which is the sum of 50 % of this nara's own buzz, 20 % of the
+ * peers' average, and 30 % of the highest value that any nara has published.
  *
- * @param published the last published value
- * @param peers all other naras; only those that are ONLINE count, with their values unchanged
+ * @param published the value that this nara published last
+ * @param peers all other naras. Only ONLINE peers count, and their values are not clamped
  */
 export function publishedBuzz(
-  count: number,
+  ownBuzz: number,
   published: number,
   peers: readonly BuzzPeer[],
 ): number {
-  const around = peers.filter((peer) => peer.online === "ONLINE").map((peer) => peer.buzz);
-  const total = around.reduce((sum, buzz) => sum + buzz, 0);
-  const average = around.length === 0 ? 0 : Math.trunc(total / around.length);
-  const highest = around.reduce((most, buzz) => Math.max(most, buzz), published);
-  const mixed = Math.trunc(count * 0.5) + Math.trunc(average * 0.2) + Math.trunc(highest * 0.3);
+  const peerBuzz = peers.filter((peer) => peer.online === "ONLINE").map((peer) => peer.buzz);
+  const total = peerBuzz.reduce((sum, buzz) => sum + buzz, 0);
+  const average = peerBuzz.length === 0 ? 0 : Math.trunc(total / peerBuzz.length);
+  const highest = peerBuzz.reduce((max, buzz) => Math.max(max, buzz), published);
+  const mixed = Math.trunc(ownBuzz * 0.5) + Math.trunc(average * 0.2) + Math.trunc(highest * 0.3);
   return Math.min(highestBuzz, mixed);
 }
 
 /** The highest chattiness (docs/reference/protocol/presence-and-life.md §4). */
 export const maxChattiness = 100;
-/** What an idle machine adds to chattiness (docs/reference/protocol/presence-and-life.md §4). */
+/**
+ * The chattiness that a fully idle machine adds (docs/reference/protocol/presence-and-life.md §4).
+ */
 const idleBonus = 20;
 /**
- * Shortest and longest time between two newspapers, seconds (docs/reference/protocol/presence-and-life.md
+ * The bounds of the interval between two newspapers (docs/reference/protocol/presence-and-life.md
  * §2).
  */
 const shortestIntervalS = 30;
@@ -88,7 +99,8 @@ export function chattiness(state: {
 }
 
 /**
- * Seconds between two newspapers, without the random part (docs/reference/protocol/presence-and-life.md §2).
+ * Returns the interval between two newspapers in seconds, before jitter
+ * (docs/reference/protocol/presence-and-life.md §2).
  *
  * @param chattiness 0–100
  */

@@ -4,15 +4,15 @@ import { encodeLifeRecord, type LifeRecord, lifeRecordType, noLife } from "./lif
 
 const decodeLifeRecord = (json: string) => decodeGo(lifeRecordType, json);
 
-const remembered = (parts: Partial<LifeRecord>): LifeRecord => ({ ...noLife, ...parts });
+const recordWith = (fields: Partial<LifeRecord>): LifeRecord => ({ ...noLife, ...fields });
 
 test("an empty life record is an empty object on the wire", () => {
   expect(encodeLifeRecord(noLife)).toBe("{}");
   expect(decodeLifeRecord("{}")).toEqual({ ok: true, value: noLife });
 });
 
-test("a life record reads back as it was sent, whatever the case of its keys", () => {
-  const life = remembered({ restarts: 3, online: "ONLINE", avgPingRttMs: 1.5 });
+test("a life record survives a round trip, and its keys are case-insensitive", () => {
+  const life = recordWith({ restarts: 3, online: "ONLINE", avgPingRttMs: 1.5 });
   const wire = '{"restarts":3,"online":"ONLINE","avg_ping_rtt":1.5}';
   expect(encodeLifeRecord(life)).toBe(wire);
   expect(decodeLifeRecord(wire.replace("restarts", "Restarts"))).toEqual({
@@ -26,6 +26,6 @@ test("an unknown state becomes an empty one", () => {
   expect(decoded.ok && decoded.value.online).toBe("");
 });
 
-test("a count with a fraction is refused", () => {
+test("a count with a fraction is rejected", () => {
   expect(decodeLifeRecord('{"restarts":5.0}').ok).toBe(false);
 });

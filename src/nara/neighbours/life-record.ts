@@ -1,6 +1,7 @@
 /**
- * A life as howdys, newspapers and the web API send it
- * (docs/reference/protocol/presence-and-life.md, notation; identity.md §8).
+ * The wire format of a nara's life: its online state, first start, restarts and uptime. Howdys,
+ * newspapers and the web API use it (docs/reference/protocol/presence-and-life.md, notation;
+ * identity.md §8).
  */
 
 import {
@@ -13,19 +14,20 @@ import {
   struct,
   text,
 } from "../codec/go-types.ts";
-import type { OnlineState } from "../identity/looks.ts";
+import type { OnlineState } from "../identity/appearance.ts";
 import { onlineState } from "../life/reports.ts";
 
 /**
- * The protocol calls this record an observation, like an event kind (docs/reference/glossary.md). Times are
- * Unix seconds; 0 means never.
+ * What an observer knows about one nara. The protocol calls this record an observation, but it is
+ * unrelated to the event kind of that name (docs/reference/glossary.md). Times are Unix seconds,
+ * and 0 means never.
  */
 export interface LifeRecord {
   readonly restarts: number;
   readonly totalUptimeS: number;
-  /** When any nara saw it for the first time. */
+  /** When the nara was first seen by any observer. */
   readonly startTimeS: number;
-  /** "" if it was never seen. */
+  /** "" if the nara has never been seen. */
   readonly online: OnlineState;
   readonly lastSeenS: number;
   readonly lastRestartS: number;
@@ -57,12 +59,18 @@ export interface RoundTrip {
   readonly measuredAtS: number;
 }
 
-/** Weight of a new round trip in the average (docs/reference/protocol/presence-and-life.md §6). */
-const newShare = 0.3;
+/**
+ * The weight of a new sample in the moving average of the round-trip time
+ * (docs/reference/protocol/presence-and-life.md §6).
+ */
+const smoothingFactor = 0.3;
 
-/** @param before the average so far; 0 if there is none */
+/**
+ * Updates the exponentially weighted moving average of the round-trip time.
+ * @param before the previous average; 0 if there is none
+ */
 export const averageRtt = (before: number, rttMs: number): number =>
-  before === 0 ? rttMs : newShare * rttMs + (1 - newShare) * before;
+  before === 0 ? rttMs : smoothingFactor * rttMs + (1 - smoothingFactor) * before;
 
 export const lifeRecordOf = (life: Partial<LifeRecord>, roundTrip?: RoundTrip): LifeRecord => ({
   ...noLife,
@@ -73,7 +81,7 @@ export const lifeRecordOf = (life: Partial<LifeRecord>, roundTrip?: RoundTrip): 
 });
 
 /**
- * The order of the fields, and which are left out, is the same as in the reference
+ * The JSON codec. Field order and omitted fields match the reference
  * (docs/reference/protocol/identity.md §8).
  */
 export const lifeRecordType: GoType<LifeRecord> = convertedType(
@@ -103,18 +111,18 @@ export const lifeRecordType: GoType<LifeRecord> = convertedType(
     avgPingRttMs: wire.avg_ping_rtt,
     lastPingTimeS: wire.last_ping_time,
   }),
-  (ours) => ({
-    restarts: ours.restarts,
-    total_uptime: ours.totalUptimeS,
-    start_time: ours.startTimeS,
-    online: ours.online,
-    last_seen: ours.lastSeenS,
-    last_restart: ours.lastRestartS,
-    cluster_name: ours.clusterName,
-    cluster_emoji: ours.clusterEmoji,
-    last_ping_rtt: ours.lastPingRttMs,
-    avg_ping_rtt: ours.avgPingRttMs,
-    last_ping_time: ours.lastPingTimeS,
+  (record) => ({
+    restarts: record.restarts,
+    total_uptime: record.totalUptimeS,
+    start_time: record.startTimeS,
+    online: record.online,
+    last_seen: record.lastSeenS,
+    last_restart: record.lastRestartS,
+    cluster_name: record.clusterName,
+    cluster_emoji: record.clusterEmoji,
+    last_ping_rtt: record.lastPingRttMs,
+    avg_ping_rtt: record.avgPingRttMs,
+    last_ping_time: record.lastPingTimeS,
   }),
 );
 

@@ -1,4 +1,7 @@
-/** What a nara knows about another one, and whether it can call it. Presence maintains these records. */
+/**
+ * The record that a nara has of each neighbour, and predicates on it, such as reachability over the
+ * mesh. The presence service maintains the records.
+ */
 
 import { browserBadge } from "../identity/flair.ts";
 import type { Life } from "../life/lives.ts";
@@ -8,50 +11,65 @@ import type { NaraStatus } from "./status.ts";
 
 export interface Neighbour {
   readonly name: string;
-  /** What it has published about itself, without `observations`. `publicKey` is the pinned key. */
+  /**
+   * The Status (the self-description in howdys and newspapers) that the neighbour has published,
+   * without `observations`. `publicKey` is the key that is pinned for the neighbour's name.
+   */
   readonly status: NaraStatus;
-  /** A copy of `Lives.lifeOf` from its last change. The uptime changes each second, so it is left out. */
+  /**
+   * The neighbour's online state, start time and restarts, as of their last change. The uptime is
+   * omitted, because it changes every second.
+   */
   readonly life: Omit<Life, "totalUptimeS">;
-  /** Undefined until this nara has timed a request to it. */
+  /** Undefined until this nara has measured the round-trip time to the neighbour. */
   readonly roundTrip?: RoundTrip;
-  /** It answered a hey_there of this nara. */
+  /** Whether the neighbour has responded to a hey_there of this nara. */
   readonly greetedMe: boolean;
 }
 
 export const isOnline = ({ life }: Pick<Neighbour, "life">): boolean => life.online === "ONLINE";
 
-/** Whether it has sent its Status in a howdy or newspaper. Every Status contains a version. */
-export const hasToldStatus = ({ status }: Neighbour): boolean => status.version !== "";
+/**
+ * Returns whether the neighbour has sent its Status in a howdy or newspaper. Every real Status has
+ * a version, so an empty version means that none has arrived.
+ */
+export const hasSentStatus = ({ status }: Neighbour): boolean => status.version !== "";
 
 /**
- * Whether restarts and absence may be held against a nara. A browser nara stops whenever its user closes
- * the page, so they never are. A nara whose flair is not known yet may be a browser nara.
- * (docs/reference/differences.md, Social life)
+ * Returns whether restarts and downtime should count against a neighbour. They do not count against
+ * a nara in a browser, which stops whenever its user closes the page. Such a nara has a browser
+ * badge among the emoji in its Status (`flair`). A neighbour without a Status might be in a
+ * browser, so it is excused too (docs/reference/differences.md, Social life).
  */
 export const isExpectedToStayOnline = (neighbour: Neighbour | undefined): boolean =>
   neighbour !== undefined &&
-  hasToldStatus(neighbour) &&
+  hasSentStatus(neighbour) &&
   !neighbour.status.flair.includes(browserBadge);
 
-/** Reads the neighbours that the presence service knows. */
+/** Read access to the neighbours that the presence service knows. */
 export interface Neighbours {
   neighbours(): readonly Neighbour[];
   neighbour(name: string): Neighbour | undefined;
 }
 
-/**
- * What is needed to decide whether a nara can be called. The context of a service has all of it.
- */
+/** The dependencies of `canReach`. A service's context satisfies this type. */
 interface ReachabilityDeps {
   readonly keyring: Pick<Keyring, "keyOf">;
   readonly mesh: { readonly peers: { addressesOf(name: string): readonly string[] } };
 }
 
-export const canCall = ({ keyring, mesh }: ReachabilityDeps, name: string): boolean =>
+/**
+ * Returns whether both the key and an address of a nara are known, so that a mesh request can be
+ * sent.
+ */
+export const canReach = ({ keyring, mesh }: ReachabilityDeps, name: string): boolean =>
   keyring.keyOf(name) !== undefined && mesh.peers.addressesOf(name).length > 0;
 
-/** Neighbours that are online and can be called, in the order in which they became known. */
+/**
+ * Returns the neighbours that are online and reachable over the mesh, in the order in which they
+ * became known.
+ */
 export const reachableNeighbours = (
   deps: ReachabilityDeps,
   { neighbours }: Pick<Neighbours, "neighbours">,
-) => neighbours().filter((neighbour) => isOnline(neighbour) && canCall(deps, neighbour.name));
+) => neighbours().filter((neighbour) => isOnline(neighbour) && canReach(deps, neighbour.name));

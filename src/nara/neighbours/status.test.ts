@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import * as spanish from "../../locales/es/nara.ts";
 import { english } from "../base/texts.ts";
-import { trendNameOf } from "../identity/looks.ts";
+import { trendNameOf } from "../identity/appearance.ts";
 import { trendNote } from "../services/trends.ts";
 import { noLife } from "./life-record.ts";
 import {
@@ -16,15 +16,15 @@ import {
   zeroStatus,
 } from "./status.ts";
 
-const statusWith = (parts: Partial<NaraStatus>): NaraStatus => ({ ...zeroStatus, ...parts });
+const statusWith = (fields: Partial<NaraStatus>): NaraStatus => ({ ...zeroStatus, ...fields });
 
 const readStatus = (json: string): NaraStatus => {
   const decoded = decodeStatus(json);
-  if (!decoded.ok) throw new Error(decoded.refusal);
+  if (!decoded.ok) throw new Error(decoded.error);
   return decoded.value;
 };
 
-test("a Status is printed with the same bytes after reading", () => {
+test("a Status survives a round trip byte for byte", () => {
   const wire = encodeStatus(
     statusWith({
       flair: "🍀<&>",
@@ -53,7 +53,7 @@ test("impossible coordinates are removed", () => {
   expect(readStatus(negative).coordinates).toBeUndefined();
 });
 
-test("buzz, chattiness, uptime and personality are limited to possible values", () => {
+test("buzz, chattiness, uptime and personality are clamped to their ranges", () => {
   const status = readStatus(
     '{"Buzz":-5,"Chattiness":1000,"HostStats":{"Uptime":18446744073709551615},' +
       '"Personality":{"Agreeableness":101,"Sociability":-1,"Chill":50}}',
@@ -78,12 +78,12 @@ test("a field of the wrong type makes the whole Status invalid", () => {
   expect(decodeStatus("[]").ok).toBe(false);
 });
 
-test("a very long flair is refused", () => {
+test("a very long flair is rejected", () => {
   const wire = encodeStatus(statusWith({ flair: "🍀".repeat(100) }));
-  expect(decodeStatus(wire)).toEqual({ ok: false, refusal: "too_long" });
+  expect(decodeStatus(wire)).toEqual({ ok: false, error: "too_long" });
 });
 
-test("an empty value replaces a mood, but not a fact", () => {
+test("merging an empty value resets volatile fields, but not stable ones", () => {
   const old = statusWith({ trend: "t-style", buzz: 20, flair: "🍀", id: "ID1", stashStored: 1 });
   const merged = mergeStatus(old, statusWith({ stashStored: 7 }));
   expect(merged).toEqual(statusWith({ flair: "🍀", id: "ID1", stashStored: 1 }));
@@ -91,7 +91,7 @@ test("an empty value replaces a mood, but not a fact", () => {
 
 test("observations are merged by name, also into an empty Status", () => {
   const observations = new Map([["x", { ...noLife, restarts: 2 }]]);
-  const merged = mergeStatus(zeroStatus, statusWith({ observations: observations }));
+  const merged = mergeStatus(zeroStatus, statusWith({ observations }));
   expect(merged.observations).toEqual(observations);
   expect(mergeStatus(merged, zeroStatus).observations).toEqual(observations);
 });
@@ -112,8 +112,8 @@ test("all own emojis are valid", () => {
 });
 
 test("a Status with a valid trend, or without one, is not changed", () => {
-  const sound = wearing("bob-style", "🎷");
-  expect(withoutBadTrend(sound)).toBe(sound);
+  const valid = wearing("bob-style", "🎷");
+  expect(withoutBadTrend(valid)).toBe(valid);
   expect(withoutBadTrend(zeroStatus)).toBe(zeroStatus);
 });
 

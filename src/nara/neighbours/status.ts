@@ -1,10 +1,11 @@
 /**
- * The Status: what a nara publishes about itself in howdys and newspapers. Order, types and omitted
- * fields on the wire: docs/reference/protocol/identity.md §8.
+ * The Status, which a nara publishes about itself in howdys and newspapers: its type, JSON codec,
+ * validation and merging. For field order, types and omitted fields on the wire, see
+ * docs/reference/protocol/identity.md §8.
  */
 import type { DropReason } from "../base/drops.ts";
 import { maxCoordinateMs, maxFieldBytes } from "../base/limits.ts";
-import { type Outcome, refuse } from "../base/outcome.ts";
+import { err, type Result } from "../base/result.ts";
 import {
   bool,
   convertedType,
@@ -22,21 +23,21 @@ import {
 } from "../codec/go-types.ts";
 import { utf8Length } from "../codec/utf8.ts";
 import { cleanNickname } from "../codec/written-text.ts";
+import { type Aura, founderOf, type Personality } from "../identity/appearance.ts";
 import type { Coordinate } from "../identity/barrio.ts";
-import { type Aura, founderOf, type Personality } from "../identity/looks.ts";
 import { isValidPeerName } from "../identity/names.ts";
 import { highestBuzz, lowestBuzz, maxChattiness } from "./buzz.ts";
 import { type LifeRecord, lifeRecordType } from "./life-record.ts";
 
-/** What a nara publishes about its stash. */
-export interface StashFigures {
+/** The statistics that a nara publishes about its stash. */
+export interface StashStats {
   readonly stored: number;
   readonly bytes: number;
   readonly confidants: number;
 }
 
 export interface HostStats {
-  /** Uptime of the host, seconds. */
+  /** The uptime of the machine, in seconds. */
   readonly uptimeS: number;
   /** Load per core in the last minute. */
   readonly loadAvg: number;
@@ -57,7 +58,7 @@ export interface NaraStatus {
   readonly chattiness: number;
   /** 0–182 */
   readonly buzz: number;
-  /** What it remembers about others, by name. Null in newspapers, never null in howdys. */
+  /** The author's records of other naras, by name. Null in newspapers, and never null in howdys. */
   readonly observations: ReadonlyMap<string, LifeRecord> | null;
   readonly trend: string;
   readonly trendEmoji: string;
@@ -82,7 +83,8 @@ export interface NaraStatus {
   readonly stashBytes: number;
   readonly stashConfidants: number;
   /**
-   * "" for none. The reference does not know this field. It ignores it, and does not pass it on.
+   * "" if there is none. This field is an extension, which the reference ignores and does not
+   * forward.
    */
   readonly nickname: string;
 }
@@ -90,26 +92,25 @@ export interface NaraStatus {
 /** A hundred years in seconds. */
 const maxUptimeS = 3_200_000_000;
 
-/**
- * An integer of the reference as a JavaScript number. Values outside the limits are replaced by the
- * nearest one.
- */
-const within = (type: GoType<bigint>, least: number, most: number): GoType<number> =>
+/** Returns a codec that decodes a Go integer as a JavaScript number, clamped to the given range. */
+const clampedInt = (type: GoType<bigint>, min: number, max: number): GoType<number> =>
   convertedType(
     type,
-    (value) => Math.min(most, Math.max(least, Number(value))),
+    (value) => Math.min(max, Math.max(min, Number(value))),
     (value) => BigInt(Math.trunc(value)),
   );
-const amount = within(uint64, 0, Number.MAX_SAFE_INTEGER);
-const signedAmount = within(int64, Number.MIN_SAFE_INTEGER, Number.MAX_SAFE_INTEGER);
-const percentage = within(int64, 0, 100);
+const amount = clampedInt(uint64, 0, Number.MAX_SAFE_INTEGER);
+const signedAmount = clampedInt(int64, Number.MIN_SAFE_INTEGER, Number.MAX_SAFE_INTEGER);
+const percentage = clampedInt(int64, 0, 100);
 
 const colour = convertedType(
   text,
   (value) => (/^#[0-9A-Fa-f]{6}$/.test(value) ? value : ""),
   (value) => value,
 );
-/** Coordinates as they are sent. They may be impossible. */
+/**
+ * The codec for coordinates, without validation. Check decoded values with `isPossibleCoordinate`.
+ */
 export const coordinatesOnWire = pointer(
   struct({ x: float64, y: float64, height: float64, error: float64 }),
 );
@@ -123,7 +124,7 @@ const wireType = struct({
   LicensePlate: text,
   Flair: text,
   HostStats: struct({
-    Uptime: within(uint64, 0, maxUptimeS),
+    Uptime: clampedInt(uint64, 0, maxUptimeS),
     LoadAvg: float64,
     MemAllocMB: amount,
     MemSysMB: amount,
@@ -133,8 +134,8 @@ const wireType = struct({
     NumGC: amount,
     ProcCPUPercent: float64,
   }),
-  Chattiness: within(int64, 0, maxChattiness),
-  Buzz: within(int64, lowestBuzz, highestBuzz),
+  Chattiness: clampedInt(int64, 0, maxChattiness),
+  Buzz: clampedInt(int64, lowestBuzz, highestBuzz),
   Observations: map(lifeRecordType),
   Trend: text,
   TrendEmoji: text,
@@ -161,8 +162,8 @@ const wireType = struct({
 });
 
 /**
- * Numbers outside their limits are replaced by the nearest allowed value. Impossible coordinates
- * and colours are removed.
+ * The JSON codec of a Status. Decoding clamps numbers to their ranges, and removes invalid
+ * coordinates and colours.
  */
 export const statusType: GoType<NaraStatus> = convertedType(
   wireType,
@@ -210,83 +211,94 @@ export const statusType: GoType<NaraStatus> = convertedType(
     stashConfidants: wire.stash_confidants,
     nickname: cleanNickname(wire.nickname),
   }),
-  (ours) => ({
-    LicensePlate: ours.licensePlate,
-    Flair: ours.flair,
+  (status) => ({
+    LicensePlate: status.licensePlate,
+    Flair: status.flair,
     HostStats: {
-      Uptime: ours.hostStats.uptimeS,
-      LoadAvg: ours.hostStats.loadAvg,
-      MemAllocMB: ours.hostStats.memAllocMb,
-      MemSysMB: ours.hostStats.memSysMb,
-      MemHeapMB: ours.hostStats.memHeapMb,
-      MemStackMB: ours.hostStats.memStackMb,
-      NumGoroutines: ours.hostStats.numGoroutines,
-      NumGC: ours.hostStats.numGc,
-      ProcCPUPercent: ours.hostStats.procCpuPercent,
+      Uptime: status.hostStats.uptimeS,
+      LoadAvg: status.hostStats.loadAvg,
+      MemAllocMB: status.hostStats.memAllocMb,
+      MemSysMB: status.hostStats.memSysMb,
+      MemHeapMB: status.hostStats.memHeapMb,
+      MemStackMB: status.hostStats.memStackMb,
+      NumGoroutines: status.hostStats.numGoroutines,
+      NumGC: status.hostStats.numGc,
+      ProcCPUPercent: status.hostStats.procCpuPercent,
     },
-    Chattiness: ours.chattiness,
-    Buzz: ours.buzz,
-    Observations: ours.observations,
-    Trend: ours.trend,
-    TrendEmoji: ours.trendEmoji,
+    Chattiness: status.chattiness,
+    Buzz: status.buzz,
+    Observations: status.observations,
+    Trend: status.trend,
+    TrendEmoji: status.trendEmoji,
     Personality: {
-      Agreeableness: ours.personality.agreeableness,
-      Sociability: ours.personality.sociability,
-      Chill: ours.personality.chill,
+      Agreeableness: status.personality.agreeableness,
+      Sociability: status.personality.sociability,
+      Chill: status.personality.chill,
     },
-    Aura: ours.aura,
-    Version: ours.version,
-    PublicUrl: ours.publicUrl,
-    PublicKey: ours.publicKey,
-    ID: ours.id,
-    MeshEnabled: ours.meshEnabled,
-    MeshIP: ours.meshIp,
-    coordinates: ours.coordinates,
-    transport_mode: ours.transportMode,
-    event_store_total: ours.eventStoreTotal,
-    event_store_by_service: ours.eventStoreByKind,
-    event_store_critical: ours.eventStoreCritical,
-    memory_mode: ours.memoryMode,
-    memory_budget_mb: ours.memoryBudgetMb,
-    memory_max_events: ours.memoryMaxEvents,
-    stash_stored: ours.stashStored,
-    stash_bytes: ours.stashBytes,
-    stash_confidants: ours.stashConfidants,
-    nickname: ours.nickname,
+    Aura: status.aura,
+    Version: status.version,
+    PublicUrl: status.publicUrl,
+    PublicKey: status.publicKey,
+    ID: status.id,
+    MeshEnabled: status.meshEnabled,
+    MeshIP: status.meshIp,
+    coordinates: status.coordinates,
+    transport_mode: status.transportMode,
+    event_store_total: status.eventStoreTotal,
+    event_store_by_service: status.eventStoreByKind,
+    event_store_critical: status.eventStoreCritical,
+    memory_mode: status.memoryMode,
+    memory_budget_mb: status.memoryBudgetMb,
+    memory_max_events: status.memoryMaxEvents,
+    stash_stored: status.stashStored,
+    stash_bytes: status.stashBytes,
+    stash_confidants: status.stashConfidants,
+    nickname: status.nickname,
   }),
 );
 
 export const zeroStatus: NaraStatus = statusType.zero();
 
 /**
- * Prints the same bytes as the reference.
+ * Serialises a Status to the same bytes as the reference.
  *
  * @throws RangeError for numbers that JSON cannot represent
  */
 export const encodeStatus = (status: NaraStatus): string => encodeGo(statusType, status);
 
-/** Reads a Status. Refuses malformed ones, and those with longer texts than naras send. */
-export function decodeStatus(json: string): Outcome<NaraStatus, DropReason> {
+/** Parses and validates a Status. Fails if the JSON is malformed or a text field is too long. */
+export function decodeStatus(json: string): Result<NaraStatus, DropReason> {
   const decoded = decodeGo(statusType, json);
   if (!decoded.ok) return decoded;
-  const refusal = refuseStatus(decoded.value);
-  return refusal === undefined ? decoded : refuse(refusal);
+  const error = validateStatus(decoded.value);
+  return error === undefined ? decoded : err(error);
 }
 
-/** Why a readable Status is refused; undefined if it is accepted. */
-export function refuseStatus(status: NaraStatus): DropReason | undefined {
+/** Returns the reason to drop a decoded Status, or undefined if it is valid. */
+export function validateStatus(status: NaraStatus): DropReason | undefined {
   const texts = [
-    ...[status.licensePlate, status.flair, status.trend, status.trendEmoji, status.version],
-    ...[status.publicKey, status.id, status.meshIp, status.transportMode, status.memoryMode],
+    status.licensePlate,
+    status.flair,
+    status.trend,
+    status.trendEmoji,
+    status.version,
+    status.publicKey,
+    status.id,
+    status.meshIp,
+    status.transportMode,
+    status.memoryMode,
     status.publicUrl,
   ];
   return texts.some((value) => utf8Length(value) > maxFieldBytes) ? "too_long" : undefined;
 }
 
 /**
- * Looks and moods are always replaced. Facts are only replaced if the new Status contains them.
- * Observations are combined by name. Every field is listed, so that the compiler finds a missing one.
- * (docs/reference/protocol/presence-and-life.md §2, "Updating a Status")
+ * Merges a received Status into the stored Status (docs/reference/protocol/presence-and-life.md §2,
+ * "Updating a Status").
+ *
+ * Volatile fields, such as the trend and the buzz, are always replaced. Stable fields, such as the
+ * version and the key, are replaced only by a non-empty value. Observations are merged by name.
+ * Every field is listed explicitly, so that the compiler reports a missing field.
  */
 export function mergeStatus(old: NaraStatus, received: NaraStatus): NaraStatus {
   return {
@@ -299,7 +311,7 @@ export function mergeStatus(old: NaraStatus, received: NaraStatus): NaraStatus {
     meshEnabled: received.meshEnabled,
     meshIp: received.meshIp,
     flair: received.flair || old.flair,
-    hostStats: hasFigures(received.hostStats) ? received.hostStats : old.hostStats,
+    hostStats: hasValues(received.hostStats) ? received.hostStats : old.hostStats,
     version: received.version || old.version,
     aura: received.aura.primary === "" ? old.aura : received.aura,
     publicUrl: received.publicUrl || old.publicUrl,
@@ -314,31 +326,38 @@ export function mergeStatus(old: NaraStatus, received: NaraStatus): NaraStatus {
       received.observations === null || received.observations.size === 0
         ? old.observations
         : new Map([...(old.observations ?? []), ...received.observations]),
-    // Figures about the event store and the stash are never taken over.
+    // The statistics of the event store and the stash are never merged.
     eventStoreTotal: old.eventStoreTotal,
     eventStoreByKind: old.eventStoreByKind,
     eventStoreCritical: old.eventStoreCritical,
     stashStored: old.stashStored,
     stashBytes: old.stashBytes,
     stashConfidants: old.stashConfidants,
-    // Only the nara itself can say it, in a newspaper.
+    // Keep the old nickname, because a nara's nickname is accepted only from that nara's own
+    // newspaper.
     nickname: old.nickname,
   };
 }
 
-function hasFigures(stats: HostStats): boolean {
+function hasValues(stats: HostStats): boolean {
   return Object.values(stats).some((value) => value !== 0);
 }
 
-/** Whether all numbers are in the range that measured round trips can cause. */
+/**
+ * Returns whether all components of a coordinate are in the range that real round-trip times can
+ * produce.
+ */
 export function isPossibleCoordinate({ x, y, height, error }: Coordinate): boolean {
   const lengths = [Math.abs(x), Math.abs(y), height, error];
   return lengths.every((length) => length >= 0 && length <= maxCoordinateMs);
 }
 
-/** docs/reference/protocol/tables/trends.json; identity.md §8. */
+/**
+ * A fashion that one nara starts and others join (docs/reference/protocol/tables/trends.json;
+ * identity.md §8).
+ */
 export interface Trend {
-  /** "" for none. */
+  /** "" if the nara follows no trend. */
   readonly name: string;
   readonly emoji: string;
 }
@@ -346,23 +365,39 @@ export interface Trend {
 export const noTrend: Trend = { name: "", emoji: "" };
 
 export const trendEmojis = [
-  ...["✨", "🌈", "🔥", "💎", "🍄", "☄️", "🎨", "🎭", "🧶"],
-  ...["🎬", "🎤", "🎧", "🎹", "🎷", "🎸", "🎻", "🎺", "🥁"],
+  "✨",
+  "🌈",
+  "🔥",
+  "💎",
+  "🍄",
+  "☄️",
+  "🎨",
+  "🎭",
+  "🧶",
+  "🎬",
+  "🎤",
+  "🎧",
+  "🎹",
+  "🎷",
+  "🎸",
+  "🎻",
+  "🎺",
+  "🥁",
 ] as const;
 const fallbackEmoji = "🕶️";
-/** Length of the longest emoji with joiners, in UTF-16 units. */
+/** The maximum length of an emoji, including zero-width joiners, in UTF-16 code units. */
 const longestEmoji = 16;
 
 /**
- * Whether this can be the name of a trend. It begins with the name of its founder, which must be an
- * allowed name.
+ * Returns whether a text is a valid trend name: the valid name of the nara that started the trend,
+ * followed by `-style`.
  */
 export const isValidTrend = (trend: string): boolean =>
   hasStyleSuffix(trend) && isValidPeerName(founderOf(trend));
 
 const hasStyleSuffix = (trend: string): boolean => trend !== founderOf(trend);
 
-/** The emoji in a Status, or the default one if it is invalid. */
+/** Returns the emoji if it is valid, and otherwise the default emoji. */
 export const validEmoji = (emoji: string): string => (isEmoji(emoji) ? emoji : fallbackEmoji);
 
 const isEmoji = (emoji: string): boolean =>
@@ -370,7 +405,10 @@ const isEmoji = (emoji: string): boolean =>
   /^\p{Extended_Pictographic}/u.test(emoji) &&
   !/[\p{L}<>&"'\s]/u.test(emoji);
 
-/** Removes an invalid trend from a Status. */
+/**
+ * Returns the Status with an invalid trend removed, and an invalid trend emoji replaced by the
+ * default.
+ */
 export function withoutBadTrend(status: NaraStatus): NaraStatus {
   if (status.trend === "") return status.trendEmoji === "" ? status : { ...status, trendEmoji: "" };
   if (!isValidTrend(status.trend)) return { ...status, trend: "", trendEmoji: "" };

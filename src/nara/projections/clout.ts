@@ -1,32 +1,32 @@
 /**
- * How much one nara, the giver of clout, thinks of each other nara (docs/reference/protocol/events-and-ledger.md §8,
- * Clout).
+ * The clout projection: how highly one nara, the "giver", regards each other nara
+ * (docs/reference/protocol/events-and-ledger.md §8, Clout).
  *
- * What an event adds to a nara's clout depends only on the event's weight, its factor and its time.
- * For one giver, there are a few dozen pairs of weight and factor ("weight classes"). So for each
- * nara and weight class only a sorted list of times is kept. The sum over all lists is computed on
- * demand, and kept until the second or the lists change.
+ * An event's contribution is its weight, decayed by its age, times a factor. For one giver there
+ * are only a few dozen distinct pairs of weight and factor ("weight classes"). So the projection
+ * stores just a sorted list of timestamps per nara and weight class. A score is summed on demand,
+ * and cached until the lists or the current second change.
  */
 
 import { createTextHasher } from "#sha256";
 import { secondsOf } from "../base/nanoseconds.ts";
 import type { SocialPayload } from "../events/social.ts";
 import type { SyncEvent } from "../events/sync-event.ts";
-import type { Personality } from "../identity/looks.ts";
+import type { Personality } from "../identity/appearance.ts";
 import { createSortedList, type SortedList } from "./sorted-list.ts";
 
 export type Clout = ReturnType<typeof createClout>;
 
-/** A weight and a factor that some events have in common. */
+/** A combination of weight and factor that many events share. */
 interface WeightClass {
   readonly weight: number;
   readonly factor: number;
 }
 
-/** The times of the events that change one nara's clout, and their sum. */
+/** The timestamps of the events that affect one nara's clout, and its cached score. */
 interface NaraTally {
   readonly secondsByClass: Map<WeightClass, SortedList>;
-  /** The clout at `atS`; undefined if events were added or removed since. */
+  /** The cached score at `atS`, or undefined if events have been added or removed since. */
   sum: number | undefined;
   atS: number;
 }
@@ -93,7 +93,7 @@ export function createClout(giver: CloutGiver) {
       seconds.add(secondsOf(event.tsNs));
       tally.sum = undefined;
     },
-    /** Removes an event that the ledger has forgotten. */
+    /** Removes the contribution of an event that has left the ledger. */
     remove(event: SyncEvent): void {
       const change = changeBy(event);
       if (change === undefined) return;
@@ -105,15 +105,18 @@ export function createClout(giver: CloutGiver) {
       if (seconds.size === 0) tally.secondsByClass.delete(change.weightClass);
       if (tally.secondsByClass.size === 0) tallies.delete(change.name);
     },
-    /** The clout of all naras that have any, by name. @param nowS Unix seconds. */
+    /** Returns the score of every nara that has one, by name. `nowS` is in Unix seconds. */
     scores: (nowS: number): ReadonlyMap<string, number> =>
       new Map([...tallies].map(([name, tally]) => [name, sumOf(tally, nowS)])),
-    /** 0 if no event changed it. */
+    /** Returns the score of one nara, or 0 if no event affects it. */
     scoreOf(name: string, nowS: number): number {
       const tally = tallies.get(name);
       return tally === undefined ? 0 : sumOf(tally, nowS);
     },
-    /** What this event adds, and to whom; undefined if it changes no clout. */
+    /**
+     * Returns the points that an event contributes and their recipient, or undefined if the event
+     * does not affect clout.
+     */
     contributionOf(
       event: SyncEvent,
       nowS: number,
@@ -129,8 +132,8 @@ export function createClout(giver: CloutGiver) {
 }
 
 /**
- * Makes one object for each pair of weight and factor, so that it can be a key. There are few,
- * because most reasons have the same weight.
+ * Interns weight classes, so that they can be used as map keys. There are few classes, because most
+ * reasons have the same weight.
  */
 function createWeightClasses() {
   const known = new Map<number, Map<number, WeightClass>>();
@@ -147,18 +150,21 @@ function createWeightClasses() {
       }
       return weightClass;
     },
-    /** Always in the same order, so that equal lists have exactly equal sums. */
+    /**
+     * Returns the classes in a fixed order, so that floating-point sums do not depend on the order
+     * of arrival.
+     */
     all: () => sorted,
   };
 }
 
 /**
- * What other naras probably think of each other. Whether a nara likes a certain tease depends on its
- * soul, which is secret, so each tease counts with the chance that it is liked.
+ * Estimates the clout that another nara gives to its peers. Whether a nara likes a tease depends on
+ * its secret soul, so each tease contributes its expected value.
  *
- * @param events of any kind, in any order
- * @param giver the personality of the nara whose view this is
- * @param nowS Unix seconds
+ * @param events events of any kind, in any order
+ * @param giver the personality of the nara whose opinion is estimated
+ * @param nowS the current time, in Unix seconds
  * @returns the expected clout by name
  */
 export function expectedClout(
@@ -183,16 +189,19 @@ export function expectedClout(
   return scores;
 }
 
-/** The nara whose clout for the others is computed. The weights depend on its soul and personality. */
+/**
+ * The nara from whose point of view clout is computed. Its soul and personality determine the
+ * weights.
+ */
 export interface CloutGiver {
-  /** Secret. */
+  /** The soul in base58. Secret. */
   readonly soulText: string;
   readonly personality: Personality;
 }
 
 /**
- * Returns a function that tells whether the giver likes the tease or observation with a given id
- * ("resonance" in the protocol).
+ * Returns a predicate that decides, from an event's id, whether the giver likes that tease or
+ * observation. The protocol calls this "resonance".
  */
 export function createResonance({ soulText, personality }: CloutGiver): (id: string) => boolean {
   const hasher = createTextHasher();
@@ -200,7 +209,7 @@ export function createResonance({ soulText, personality }: CloutGiver): (id: str
   return (id) => modulo100(hasher.digest(id + soulText)) < chance;
 }
 
-/** How many of a hundred teases a giver with this personality likes. */
+/** Returns the percentage of teases that a giver with this personality likes. */
 function chanceOf({ agreeableness, sociability, chill }: Personality): number {
   const chance =
     50 + Math.trunc(sociability / 5) - Math.trunc(chill / 10) - Math.trunc(agreeableness / 20);
@@ -208,8 +217,8 @@ function chanceOf({ agreeableness, sociability, chill }: Personality): number {
 }
 
 /**
- * The first 8 bytes as a big-endian number, modulo 100. It avoids bigints, because it runs for
- * every tease.
+ * Returns the first 8 bytes of the digest as a big-endian integer, modulo 100. Avoids bigints,
+ * because this runs for every tease.
  */
 function modulo100(digest: Uint8Array): number {
   let rest = 0;
@@ -217,7 +226,7 @@ function modulo100(digest: Uint8Array): number {
   return rest;
 }
 
-/** Weight of a new event of this type and reason. */
+/** Returns the weight of an event before decay. */
 export function freshWeight(
   { type, reason }: Pick<SocialPayload, "type" | "reason">,
   personality: Personality,
@@ -259,30 +268,33 @@ function reasonFactor(reason: string, { agreeableness, sociability, chill }: Per
   }
 }
 
-/** The weight of very old events. */
+/** The floor below which a weight does not decay. */
 const leastWeight = 0.1;
-/** An event from the future counts as if it had this age, s. */
+/** An event that is dated in the future is treated as one week old. */
 const futureAgeS = 604_800;
 const dayS = 86_400;
 
-/** The age in seconds at which an event has half of its weight. */
+/** Returns the age, in seconds, at which an event's weight has halved. */
 export const halfLifeS = ({ chill, sociability }: Personality): number =>
   dayS * (1 + (50 - chill) / 100) * (1 + sociability / 333);
 
-/** The weight of an event after `ageS` seconds. */
+/** Returns the weight of an event after `ageS` seconds of hyperbolic decay. */
 export function agedWeight(fresh: number, ageS: number, halfLife: number): number {
   const age = ageS < 0 ? futureAgeS : ageS;
   const weight = age > 0 ? fresh / (1 + age / halfLife) : fresh;
   return Math.max(weight, leastWeight);
 }
 
-/** Whose clout an event changes, and by how many times its weight. */
+/** Whose clout an event changes, and the factor that is applied to its weight. */
 export interface CloutEffect {
   readonly recipient: "actor" | "target";
   readonly factor: number;
 }
 
-/** @param resonates only used for types that `dependsOnResonance` */
+/**
+ * Returns the effect of a social event on clout, if any. `resonates` matters only if {@link
+ * dependsOnResonance} is true for the type.
+ */
 function effectOf(
   { type, reason }: Pick<SocialPayload, "type" | "reason">,
   resonates: boolean,
@@ -297,7 +309,7 @@ function effectOf(
     case "service":
       return { recipient: "actor", factor: reason === "stash-stored" ? 2 : 0.5 };
     case "observation": {
-      const factor = observationTimes.get(reason);
+      const factor = observationFactors.get(reason);
       return factor === undefined ? undefined : { recipient: "target", factor };
     }
     default:
@@ -305,11 +317,13 @@ function effectOf(
   }
 }
 
-/** Whether the effect of a type depends on resonance. */
+/**
+ * Returns whether the effect of this type of social event depends on whether the giver likes it.
+ */
 export const dependsOnResonance = (type: string): boolean =>
   type === "tease" || type === "observed";
 
-const observationTimes: ReadonlyMap<string, number> = new Map([
+const observationFactors: ReadonlyMap<string, number> = new Map([
   ["online", 0.1],
   ["offline", -0.05],
   ["journey-pass", 0.2],

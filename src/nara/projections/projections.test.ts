@@ -41,33 +41,33 @@ const anyStep = fc.record({
   voucher: fc.option(anyName, { nil: undefined, freq: 2 }),
 });
 
-const take = (ledger: Ledger, event: SyncEvent, voucher?: string) =>
+const addWithVoucher = (ledger: Ledger, event: SyncEvent, voucher?: string) =>
   addEvent(ledger, event, voucher === undefined ? {} : { proof: "vouched", voucher });
 
-const beliefs = ({ clout, teases, roundTrips }: Projections) => ({
-  friends: names.map(teases.friendsOf),
+const snapshot = ({ clout, teases, roundTrips }: Projections) => ({
+  partners: names.map(teases.topPartnersOf),
   clout: clout.scores(nowS),
   teases: teases.givenByName(),
   gridMs: roundTrips.gridMs(),
 });
 
-test("after any history, the projections are the same as if the remaining events were added anew", () => {
+test("after any history, incrementally updated projections equal a rebuild from the remaining events", () => {
   const history = fc.array(anyStep, { maxLength: 60 });
   fc.assert(
     fc.property(history, fc.integer({ min: 1, max: 30 }), anyName, (steps, capacity, left) => {
       const ledger = createLedger({ capacity });
       const incremental = createProjections(ledger, giver);
       for (const [index, { event, voucher }] of steps.entries()) {
-        take(ledger, event, voucher);
-        if (index % 7 === 6) beliefs(incremental);
+        addWithVoucher(ledger, event, voucher);
+        if (index % 7 === 6) snapshot(incremental);
         if (index % 20 === 19) ledger.removeNaras([left]);
       }
       ledger.setCapacity(Math.ceil(capacity / 2));
       const replayed = createProjections(ledger, giver);
-      expect(beliefs(incremental)).toEqual(beliefs(replayed));
+      expect(snapshot(incremental)).toEqual(snapshot(replayed));
       for (const name of names) ledger.removeNaras([name]);
       const empty = createProjections(createLedger({ capacity }), giver);
-      expect(beliefs(incremental)).toEqual(beliefs(empty));
+      expect(snapshot(incremental)).toEqual(snapshot(empty));
     }),
     { numRuns: 300 },
   );
@@ -76,7 +76,7 @@ test("after any history, the projections are the same as if the remaining events
 const tease = (tsNs: bigint, actor = "alice", target = "bob") =>
   newSyncEvent("social", tsNs, { type: "tease", actor, target });
 
-test("the projections change immediately when the ledger adds or forgets an event", () => {
+test("the projections update as soon as the ledger adds or removes an event", () => {
   const ledger = createLedger({ capacity: 10 });
   const { teases } = createProjections(ledger, giver);
   addEvent(ledger, tease(nowNs));
@@ -85,7 +85,7 @@ test("the projections change immediately when the ledger adds or forgets an even
   expect(teases.givenByName().has("alice")).toBe(false);
 });
 
-test("events that were in the ledger before count too", () => {
+test("events that were already in the ledger are included", () => {
   const ledger = createLedger({ capacity: 10 });
   addEvent(ledger, tease(nowNs));
   expect(createProjections(ledger, giver).teases.givenByName().get("alice")).toBe(1);

@@ -1,9 +1,10 @@
 /**
- * What a nara concludes from the social events and pings in its ledger. Lives are not among them (life/lives.ts).
+ * The projections of a ledger's social events and pings: clout, tease counts and round-trip times.
+ * Online state and uptime are computed elsewhere (life/lives.ts).
  *
- * Each projection adds an event when the ledger does, and removes it when the ledger forgets it.
- * Both take the same time in a small and in a large ledger. The result is always the same as if all
- * remaining events had been added anew (docs/reference/protocol/events-and-ledger.md §8).
+ * Each projection is updated incrementally when the ledger adds or removes an event, at a cost that
+ * does not depend on the ledger's size. The result always equals a rebuild from the remaining
+ * events (docs/reference/protocol/events-and-ledger.md §8).
  */
 
 import type { SyncEvent } from "../events/sync-event.ts";
@@ -14,16 +15,19 @@ import { createSortedList } from "./sorted-list.ts";
 
 type Read<Projection> = Omit<Projection, "add" | "remove">;
 
-/** All projections, for reading. */
+/** Read-only access to all projections. */
 export interface Projections {
   readonly clout: Read<Clout>;
   readonly teases: Read<Teases>;
   readonly roundTrips: Read<RoundTrips>;
 }
 
-/** @param giver the nara whose view of the others `clout` shows */
+/**
+ * Builds the projections of a ledger and keeps them up to date. `giver` is the nara from whose
+ * point of view clout is computed.
+ */
 export function createProjections(
-  ledger: Pick<Ledger, "events" | "onAdd" | "onForget">,
+  ledger: Pick<Ledger, "events" | "onAdd" | "onRemove">,
   giver: CloutGiver,
 ): Projections {
   const projections = {
@@ -38,7 +42,7 @@ export function createProjections(
 
   for (const event of ledger.events()) add(event);
   ledger.onAdd(({ event }) => add(event));
-  ledger.onForget(({ event }) => {
+  ledger.onRemove(({ event }) => {
     for (const projection of all) projection.remove(event);
   });
   return projections;
@@ -46,7 +50,10 @@ export function createProjections(
 
 export type RoundTrips = ReturnType<typeof createRoundTrips>;
 
-/** The usual round trip between naras, which is the side of a barrio (docs/reference/protocol/identity.md §6). */
+/**
+ * Tracks the median round-trip time between naras, which is the cell size of the barrio grid
+ * (docs/reference/protocol/identity.md §6).
+ */
 export function createRoundTrips() {
   const rttsMs = createSortedList();
   let gridMs: number | undefined;
@@ -56,13 +63,12 @@ export function createRoundTrips() {
       rttsMs.add(event.payload.rtt);
       gridMs = undefined;
     },
-    /** Removes an event that the ledger has forgotten. */
     remove(event: SyncEvent): void {
       if (event.kind !== "ping") return;
       rttsMs.remove(event.payload.rtt);
       gridMs = undefined;
     },
-    /** Side of a cell in the barrio grid, from the median of the round trips, ms. */
+    /** Returns the cell size of the barrio grid, in milliseconds. */
     gridMs(): number {
       gridMs ??= gridSize(rttsMs.items());
       return gridMs;
@@ -70,17 +76,18 @@ export function createRoundTrips() {
   };
 }
 
-export interface TeasingFriend {
+export interface TeasePartner {
   readonly name: string;
-  /** Teases in the direction that `Friends` describes. */
+  /** The number of teases from or to this partner. */
   readonly count: number;
 }
 
-export interface Friends {
-  /** The nara that teases it most; undefined if there is none. */
-  readonly from: TeasingFriend | undefined;
-  /** The nara that it teases most; undefined if there is none. */
-  readonly to: TeasingFriend | undefined;
+/** The naras with which one nara exchanges the most teases. */
+export interface TeasePartners {
+  /** The nara from which it receives the most teases, if any. */
+  readonly from: TeasePartner | undefined;
+  /** The nara to which it sends the most teases, if any. */
+  readonly to: TeasePartner | undefined;
 }
 
 export type Teases = ReturnType<typeof createTeases>;
@@ -91,7 +98,10 @@ interface GivenTeases {
   total: number;
 }
 
-/** Counts who teases whom (docs/reference/protocol/ui-and-api.md, profile: best friends; /social/teases). */
+/**
+ * Counts who teases whom (docs/reference/protocol/ui-and-api.md: the profile's "best friends", and
+ * /social/teases).
+ */
 export function createTeases() {
   const teasers = new Map<string, GivenTeases>();
   const received = new Map<string, number>();
@@ -107,50 +117,54 @@ export function createTeases() {
     if (teaser.targets.size === 0) teasers.delete(actor);
   };
 
-  const friendsBy = (
-    choose: (ranked: readonly TeasingFriend[]) => TeasingFriend | undefined,
+  const partnersBy = (
+    choose: (ranked: readonly TeasePartner[]) => TeasePartner | undefined,
     name: string,
-  ): Friends => {
-    const teasing = [...teasers].map(([actor, { targets }]): TeasingFriend => {
+  ): TeasePartners => {
+    const teasing = [...teasers].map(([actor, { targets }]): TeasePartner => {
       return { name: actor, count: targets.get(name) ?? 0 };
     });
     const teased = [...(teasers.get(name)?.targets ?? [])].map(
-      ([target, count]): TeasingFriend => ({ name: target, count }),
+      ([target, count]): TeasePartner => ({ name: target, count }),
     );
     return { from: choose(rank(teasing, name)), to: choose(rank(teased, name)) };
   };
 
   return {
     add: (event: SyncEvent): void => count(event, 1),
-    /** Removes an event that the ledger has forgotten. */
     remove: (event: SyncEvent): void => count(event, -1),
-    /** Number of received teases by name of the nara. */
+    /** Returns the number of teases that each nara has received, by name. */
     receivedByName: (): ReadonlyMap<string, number> => received,
-    /** Number of given teases by name of the nara. */
+    /** Returns the number of teases that each nara has sent, by name. */
     givenByName: (): ReadonlyMap<string, number> =>
       new Map([...teasers].map(([name, { total }]) => [name, total])),
-    /** As in the reference: one tease is enough, and of equal naras the first by name counts. */
-    friendsOf: (name: string): Friends => friendsBy(([first]) => first, name),
-    /** Only friends with at least two teases, and more than any other nara. */
-    clearFriendsOf: (name: string): Friends => friendsBy(clearLeader, name),
+    /**
+     * Returns a nara's top partners as the Go implementation does: one tease is enough, and ties
+     * are broken by name.
+     */
+    topPartnersOf: (name: string): TeasePartners => partnersBy(([first]) => first, name),
+    /** Returns a nara's top partners, but only those with at least two teases and no tie. */
+    clearTopPartnersOf: (name: string): TeasePartners => partnersBy(clearLeader, name),
   };
 }
 
-/** Deletes entries that become 0. */
+/** Adjusts a counter, and deletes it when it reaches 0. */
 function change(counts: Map<string, number>, name: string, by: 1 | -1): void {
   const count = (counts.get(name) ?? 0) + by;
   if (count === 0) counts.delete(name);
   else counts.set(name, count);
 }
 
-/** The most teases first; equal ones by name. A nara is not its own friend. */
-function rank(friends: readonly TeasingFriend[], self: string): readonly TeasingFriend[] {
-  return friends
+/**
+ * Sorts partners by descending tease count, then by name. Excludes `self` and naras without teases.
+ */
+function rank(partners: readonly TeasePartner[], self: string): readonly TeasePartner[] {
+  return partners
     .filter(({ name, count }) => name !== self && count > 0)
-    .sort((one, other) => other.count - one.count || (one.name < other.name ? -1 : 1));
+    .sort((a, b) => b.count - a.count || (a.name < b.name ? -1 : 1));
 }
 
-function clearLeader([first, second]: readonly TeasingFriend[]): TeasingFriend | undefined {
+function clearLeader([first, second]: readonly TeasePartner[]): TeasePartner | undefined {
   const isTieOrSingleTease = first?.count === (second?.count ?? 1);
   return isTieOrSingleTease ? undefined : first;
 }

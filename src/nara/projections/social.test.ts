@@ -44,7 +44,7 @@ test("removed events no longer count for clout", () => {
   expect(clout.scores(86_400)).toEqual(new Map());
 });
 
-test("a nara's best friends are those that tease it most and that it teases most, never itself", () => {
+test("a nara's top partners are those that tease it most and that it teases most, never itself", () => {
   const teases = createTeases();
   const events = [
     tease(1n, "bob", "alice"),
@@ -57,25 +57,25 @@ test("a nara's best friends are those that tease it most and that it teases most
   ];
   for (const event of events) teases.add(event);
   teases.add(journey(8n, "alice", "pass"));
-  expect(teases.friendsOf("alice")).toEqual({
+  expect(teases.topPartnersOf("alice")).toEqual({
     from: { name: "bob", count: 2 },
     to: { name: "carol", count: 1 },
   });
   expect([teases.givenByName().get("alice"), teases.receivedByName().get("alice")]).toEqual([4, 5]);
   for (const event of events) teases.remove(event);
-  expect(teases.friendsOf("alice")).toEqual({ from: undefined, to: undefined });
+  expect(teases.topPartnersOf("alice")).toEqual({ from: undefined, to: undefined });
   expect(teases.givenByName()).toEqual(new Map());
 });
 
-test("of equally close friends the first by name is the best friend", () => {
+test("a tie between tease partners is broken by name", () => {
   const teases = createTeases();
   for (const [index, actor] of ["dave", "bob", "carol"].entries()) {
     teases.add(tease(BigInt(index + 1), actor, "alice"));
   }
-  expect(teases.friendsOf("alice").from).toEqual({ name: "bob", count: 1 });
+  expect(teases.topPartnersOf("alice").from).toEqual({ name: "bob", count: 1 });
 });
 
-test("the side of a barrio is the median of the remembered round trips", () => {
+test("the barrio cell size is the median of the stored round-trip times", () => {
   const ping = (tsNs: bigint, rtt: number) =>
     newSyncEvent("ping", tsNs, { observer: "alice", target: "bob", rtt });
   const trips = createRoundTrips();

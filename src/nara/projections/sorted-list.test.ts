@@ -8,8 +8,8 @@ test("the list stays sorted after any additions and removals", () => {
     fc.property(steps, (history) => {
       const list = createSortedList();
       let expected: number[] = [];
-      for (const [comes, value] of history) {
-        if (comes) {
+      for (const [isAddition, value] of history) {
+        if (isAddition) {
           list.add(value);
           expected = [...expected, value].sort((left, right) => left - right);
         } else {

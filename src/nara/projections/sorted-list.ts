@@ -1,12 +1,12 @@
 /**
- * A list of numbers that is always sorted. Adding at the end and removing at the front take constant time,
- * which is what a full ledger mostly does. Other positions are found by binary search.
+ * A sorted list of numbers. A full ledger mostly appends items and removes the first item, so both
+ * operations take amortised constant time. Other positions are found by binary search.
  */
 import { firstIndex } from "../ledger/slots.ts";
 
 export type SortedList = ReturnType<typeof createSortedList>;
 
-/** Removed items at the front are cut off when they are this part of the array. */
+/** The array is compacted when removed items at its front exceed this fraction of its length. */
 const wastedShare = 1 / 2;
 
 export function createSortedList() {
@@ -27,7 +27,7 @@ export function createSortedList() {
       if (item >= (list.at(-1) ?? item)) list.push(item);
       else list.splice(indexFor(item), 0, item);
     },
-    /** Removes one occurrence. Returns false if there is none. */
+    /** Removes one occurrence of `item`. Returns false if there is none. */
     remove(item: number): boolean {
       const index = list[front] === item ? front : indexFor(item);
       if (list[index] !== item) return false;
@@ -35,7 +35,7 @@ export function createSortedList() {
       else if (++front > list.length * wastedShare) compact();
       return true;
     },
-    /** Callers must neither store nor change the array. */
+    /** Returns the internal array, which callers must neither retain nor modify. */
     items(): readonly number[] {
       if (front > 0) compact();
       return list;

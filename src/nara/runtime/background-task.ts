@@ -4,16 +4,19 @@
  * backoff and jitter.
  */
 import pLimit from "p-limit";
-import { errorMessage } from "../base/outcome.ts";
 import type { Cancel } from "../base/ports.ts";
+import { errorMessage } from "../base/result.ts";
 import { backoffMs } from "../base/retry.ts";
 import type { ServiceContext } from "./service.ts";
 
 const backoff = { firstMs: 1000, maxMs: 30_000 };
 
 /**
- * @param task resolves with false to be retried
- * @param intervalMs the delay after a successful run; undefined to wait for the next request
+ * Creates a background task. It first runs when `run` is called.
+ *
+ * @param task resolves with true on success. If it resolves with false or rejects, it is retried
+ * @param intervalMs returns the delay after a successful run, or undefined to wait for the next
+ *   request
  */
 export function createBackgroundTask(
   nara: Pick<ServiceContext, "after" | "random" | "log">,
@@ -46,7 +49,10 @@ export function createBackgroundTask(
   };
 
   return {
-    /** Resolves when a run that started after this call has ended, with whether it succeeded. */
+    /**
+     * Requests a run. Resolves when a run that started after this call has ended, with true if that
+     * run succeeded.
+     */
     run,
     /** Prevents further runs. */
     stop() {

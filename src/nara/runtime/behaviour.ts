@@ -1,16 +1,20 @@
 /**
- * A behaviour declares one kind of message: its payload, its envelope, its topic
- * on the plaza, and the stages that it passes when it is sent and received. Services only add their
- * decisions. Events have a shorter declaration (`EventBehaviour`).
+ * The types for behaviours, and their registry. A behaviour declares one kind of message: its
+ * payload, its envelope (wire encoding and signed bytes), its topic on the plaza, and the stages of
+ * its two pipelines. Services add only the handlers. Events, which are stored in the ledger, have a
+ * shorter declaration (`EventBehaviour`).
  *
  * | pipeline | stages |
  * |---|---|
  * | emit (emitter.ts) | id → sign → transport |
  * | receive (receiver.ts) | decode → verify → deduplicate → rate limit → dispatch |
+ *
+ * A "runtime message" is a message in the protocol's generic envelope (message-patterns.ts). Howdys
+ * and newspapers have envelopes of their own.
  */
-import type { DropReason, Refusal } from "../base/drops.ts";
-import type { Outcome } from "../base/outcome.ts";
+import type { DropError, DropReason } from "../base/drops.ts";
 import type { Clock, KeyPair, PlazaQos, SignatureClaim } from "../base/ports.ts";
+import type { Result } from "../base/result.ts";
 import type { EventKind } from "../events/event-kind.ts";
 import type { EventKindName, Payloads } from "../events/sync-event.ts";
 import type { Keyring } from "../trust/keyring.ts";
@@ -24,31 +28,37 @@ export interface Message<Payload = unknown> {
   readonly kind: string;
   /** This nara sends and handles only version 1. */
   readonly version: number;
-  /**
-   * Computed from the content by the envelope. The same content at the same time has the same id.
-   */
+  /** A hash that the envelope computes from the content and the time. */
   readonly id: string;
-  /** The reference gives equal keys to messages with the same meaning. This nara sends "". */
+  /**
+   * The reference's key for deduplicating messages with the same meaning. This nara always sends
+   * "".
+   */
   readonly contentKey: string;
   /**
-   * When its author sent it, in Unix nanoseconds. If the envelope contains no time, it is the time
-   * of arrival.
+   * When the author sent the message, in Unix nanoseconds. If the envelope has no timestamp, this
+   * is the time of arrival.
    */
   readonly tsNs: bigint;
   /** Name of the author. */
   readonly from: string;
-  /** The id that the author claims; "" if the envelope contains none. Several naras may claim one id. */
+  /**
+   * The id that the author claims; "" if the envelope has none. Ids are not unique, because any
+   * nara can claim any id.
+   */
   readonly fromId: string;
   readonly to: string;
   readonly toId: string;
-  /** Id of the message that it answers; "" for none. */
+  /** In a response, the id of the request; otherwise "". */
   readonly inReplyTo: string;
   readonly payload: Payload;
-  /** Base64 of the Ed25519 signature; "" if it is not signed yet. */
+  /** The Ed25519 signature in base64; "" until the message is signed. */
   readonly signature: string;
 }
 
-/** Values of the fields that only runtime messages have, for all other messages. */
+/**
+ * Defaults for the fields that only runtime messages have. Other envelopes use them when decoding.
+ */
 export const onlyInRuntimeMessages = {
   version: 1,
   contentKey: "",
@@ -63,33 +73,39 @@ export type Arrival =
   | { readonly path: "plaza"; readonly topic: string; readonly retained: boolean }
   | { readonly path: "mesh" };
 
-/** A message without id and signature. */
+/** A message before it gets its id and signature. */
 export type Draft<Payload = unknown> = Omit<Message<Payload>, "id" | "contentKey" | "signature">;
 
 /**
- * Freezes a value and everything in it, so that no handler can change what was signed. Bytes cannot
- * be frozen, so handlers must copy them before changing them.
+ * Deep-freezes a value, so that no handler can change what was signed. A `Uint8Array` cannot be
+ * frozen, so handlers must copy bytes before modifying them.
  */
 export function frozen<Value>(value: Value): Value {
   if (typeof value !== "object" || value === null || Object.isFrozen(value)) return value;
   if (value instanceof Uint8Array) return value;
   if (value instanceof Map) {
     for (const entry of value.values()) frozen(entry);
-    return Object.freeze(Object.defineProperties(value, unchangeable));
+    return Object.freeze(Object.defineProperties(value, disabledMutators));
   }
   for (const entry of Object.values(value)) frozen(entry);
   return Object.freeze(value);
 }
 
-/** The methods of a frozen Map can still change it, so they are replaced. */
-const refuseChange = {
+/**
+ * A property descriptor for a method that throws. It replaces the mutating methods of a Map,
+ * because `Object.freeze` does not protect a Map's entries.
+ */
+const throwingMethod = {
   value: () => {
     throw new TypeError("messages are immutable");
   },
 };
-const unchangeable = { set: refuseChange, delete: refuseChange, clear: refuseChange };
+const disabledMutators = { set: throwingMethod, delete: throwingMethod, clear: throwingMethod };
 
-/** Marks a `toId` that is a name (docs/reference/differences.md, Runtime messages). */
+/**
+ * Marks a `toId` that contains the recipient's name instead of the recipient's id
+ * (docs/reference/differences.md, Runtime messages).
+ */
 export const namePrefix = "@";
 
 /** The result of decoding a received text. */
@@ -99,17 +115,20 @@ export interface Decoded<Payload = unknown> {
   readonly signedBytes: Uint8Array;
 }
 
-/** Converts a message to text and back. It also defines the id and the signed bytes. */
+/**
+ * The wire format of a message: how it is encoded and decoded, how its id is computed, and which
+ * bytes are signed.
+ */
 export interface Envelope<Payload = unknown> {
   id(draft: Draft<Payload>): string;
   signedBytes(message: Message<Payload>): Uint8Array;
   encode(message: Message<Payload>): string;
-  decode(text: string, arrival: TextArrival): Outcome<Decoded<Payload>, DropReason>;
+  decode(text: string, arrival: TextArrival): Result<Decoded<Payload>, DropReason>;
 }
 
 /** Where and when a text was received. */
 export interface TextArrival {
-  /** MQTT topic; "" if it did not come from the plaza. */
+  /** The MQTT topic; "" if the text did not come from the plaza. */
   readonly topic: string;
   readonly atNs: bigint;
 }
@@ -129,25 +148,24 @@ export interface Behaviour<Payload = unknown> {
   readonly plaza: PlazaTopic<Payload> | undefined;
   readonly emit: readonly EmitStage[];
   readonly receive: readonly ReceiveStage[];
-  /** If a peer is unreachable, the message is retried with exponential backoff. */
+  /** Whether a failed delivery to a peer is retried with exponential backoff. */
   readonly isRetried: boolean;
-  /** If a peer has no address, messages of this kind go to it over the plaza. */
+  /** Whether the message falls back to the plaza if its recipient has no mesh address. */
   readonly alsoOverPlaza: boolean;
-  /** The kind of message with which the receiver answers. */
-  readonly answer?: Behaviour;
+  /** The behaviour of the response, if this message is a request. */
+  readonly response?: Behaviour;
 }
 
-export interface BehaviourWithAnswer<Payload = unknown, Answer = unknown>
-  extends Behaviour<Payload> {
-  readonly answer: Behaviour<Answer>;
+export interface RequestBehaviour<Payload = unknown, Reply = unknown> extends Behaviour<Payload> {
+  readonly response: Behaviour<Reply>;
 }
 
-export type CallRefusal =
+export type RequestError =
   | { readonly type: "timed-out" }
-  | { readonly type: "not-sent"; readonly why: string }
+  | { readonly type: "not-sent"; readonly message: string }
   | { readonly type: "stopped" };
 
-export type CallOutcome<Answer = unknown> = Outcome<Message<Answer>, CallRefusal>;
+export type RequestResult<Reply = unknown> = Result<Message<Reply>, RequestError>;
 
 export function behaviour<Payload>(
   kind: string,
@@ -164,18 +182,19 @@ export function behaviour<Payload>(
   };
 }
 
-// ── Stages: the steps of a behaviour's way out and in ─────────────────────────────────────────
+// ── Pipeline stages ──────────────────────────────────────────────────────────────────────────
 
 /**
- * The result of a receive stage: undefined to continue, or why the message is dropped. A drop is counted, and is
- * no error. If there is a `missingId`, the inbox may postpone the message and check it again later.
+ * The result of a receive stage: undefined to continue, or the reason to drop the message. Drops
+ * are counted, but not logged as errors. If `missingId` is set, the message may be retried once
+ * that nara id becomes known.
  */
-export type StageResult = Refusal | undefined;
+export type StageResult = DropError | undefined;
 
 export const proceed: StageResult = undefined;
-export const drop = (reason: DropReason, missingId?: string): Refusal => ({ reason, missingId });
+export const drop = (reason: DropReason, missingId?: string): DropError => ({ reason, missingId });
 
-/** The identity of this nara for stages and services, without its secret seed. */
+/** The public identity of this nara. Stages and services get it instead of the secret seed. */
 export interface Self {
   readonly name: string;
   readonly id: string;
@@ -183,71 +202,81 @@ export interface Self {
   readonly publicKey: string;
 }
 
-/** What the receiver gives to receive stages. */
-export interface StageTools {
+/** The dependencies of receive stages. */
+export interface ReceiveStageDeps {
   readonly me: Self;
   readonly clock: Pick<Clock, "nowNs">;
   readonly keyring: Keyring;
-  /** Ids of the messages that were verified and accepted before. */
+  /** The ids of recently verified messages, for deduplication. */
   readonly verifiedIds: Map<string, true>;
-  /** @param aheadMs time of arrival by this clock, minus the time at which the author sent it */
+  /**
+   * Records the clock skew that a message shows.
+   * @param aheadMs the local time of arrival minus the author's timestamp
+   */
   noteSkew(author: string, aheadMs: number): void;
   /**
-   * Verifies one signature. All signatures that are requested in one turn of the event loop are
-   * verified together.
+   * Verifies one signature. Signatures that are submitted in the same tick are verified as a batch.
    */
   verify(claim: SignatureClaim): Promise<boolean>;
   /**
-   * Counts a message for `key`. Returns false if there are more than `perMinute` in a minute. Anybody
-   * can publish old messages again, so those have a limit of their own.
+   * Counts a message against the rate limit for `key`. Returns false if the limit of `perMinute` is
+   * exceeded. Messages older than a minute have a separate counter, so that an attacker cannot use
+   * up an author's limit by replaying old messages.
    *
-   * @param sentNs when its author sent it, Unix nanoseconds. Default: now
+   * @param sentNs when the author sent the message, in Unix nanoseconds. Default: now
    */
   isWithinRate(key: string, perMinute: number, sentNs?: bigint): boolean;
 }
 
-/** What the emitter gives to emit stages. */
-export interface EmitTools {
+/** The dependencies of emit stages. */
+export interface EmitStageDeps {
   readonly keyPair: KeyPair;
-  /** Returns false if the plaza is not open. The message is lost then, as in the reference. */
+  /**
+   * Publishes on the plaza. Returns false if the nara is not connected. The message is then lost,
+   * as in the reference.
+   */
   publish(topic: string, text: string, qos: PlazaQos): boolean;
   /**
-   * Sends a runtime message to a peer over the mesh, or over the plaza if the peer has no address and
-   * the behaviour allows it. If that fails, the call that it belongs to fails, too.
+   * Sends a runtime message to a peer over the mesh. If the peer has no address and the behaviour
+   * has `alsoOverPlaza`, uses the plaza instead. If the message is a request and cannot be sent,
+   * the pending request fails.
    */
   sendToPeer(message: Message, behaviour: Behaviour): void;
 }
 
 export interface ReceiveContext {
   readonly message: Message;
-  readonly tools: StageTools;
+  readonly tools: ReceiveStageDeps;
   readonly arrival: Arrival;
   /** The bytes that the signature covers. */
   readonly signedBytes: Uint8Array;
-  /** The verification, which may still be running. */
+  /** The signature verification that a stage has started. It may still be pending. */
   verification?: { readonly publicKey: string; readonly valid: Promise<boolean> };
 }
 
 export interface EmitStage {
   readonly name: string;
-  /** Returns the message for the next stage. @throws if it cannot be sent */
-  run(context: { message: Message; behaviour: Behaviour; tools: EmitTools }): Message;
+  /**
+   * Returns the message for the next stage.
+   * @throws if the message cannot be sent
+   */
+  run(context: { message: Message; behaviour: Behaviour; tools: EmitStageDeps }): Message;
 }
 
 export interface ReceiveStage {
   readonly name: string;
   /**
-   * Runs for all messages of a batch before `run` is called for any of them. It does cheap checks
-   * and starts the verification, so that the signatures of a batch are verified in parallel.
+   * Runs for every message of a batch before `run` is called for any of them. Use it for cheap
+   * checks and to start verification, so that the signatures of a batch are verified in parallel.
    */
   prepare?(context: ReceiveContext): StageResult;
-  /** Runs in the order in which the messages arrived. */
+  /** Runs for one message at a time, in order of arrival. */
   run?(context: ReceiveContext): StageResult | Promise<StageResult>;
 }
 
 /**
- * What the runtime must know of a kind of event to send and receive it. All events are checked by
- * the same intake (trust/intake.ts).
+ * The part of an event kind's declaration that is needed for routing. Events have no stages of
+ * their own, because all events pass the same checks on their way into the ledger.
  */
 export type EventBehaviour<Kind extends EventKindName = EventKindName> = Pick<
   EventKind<Payloads[Kind], Kind>,
@@ -261,27 +290,30 @@ export type AnyBehaviour = Behaviour | EventBehaviour;
 export type Registry = ReturnType<typeof createRegistry>;
 
 /**
- * Finds behaviours by kind or by topic.
+ * Creates a registry that finds behaviours by kind or by topic.
  *
- * @throws Error if a kind or a topic is declared twice, which is a mistake in the program
+ * @throws Error if a kind or a topic is declared twice, which is a programming error
  */
 export function createRegistry(behaviours: readonly AnyBehaviour[]) {
   const kinds = new Map<string, AnyBehaviour>();
   const byTopic = new Map<string, AnyBehaviour>();
   const byPrefix = new Map<string, AnyBehaviour>();
   const filters: string[] = [];
-  /** Adds a behaviour and its answer, unless they are known. One service may send what another one answers. */
+  /**
+   * Registers a behaviour and the behaviour of its response. Idempotent, because two services may
+   * declare the same behaviour.
+   */
   const add = (behaviour: AnyBehaviour): void => {
     if (kinds.get(behaviour.kind) === behaviour) return;
-    if (behaviour.type === "message" && behaviour.answer) add(behaviour.answer);
+    if (behaviour.type === "message" && behaviour.response) add(behaviour.response);
     if (kinds.has(behaviour.kind)) throw new Error(`${behaviour.kind} is declared twice`);
     kinds.set(behaviour.kind, behaviour);
     const filter = behaviour.plaza?.filter;
     if (filter === undefined) return;
-    const places = filter.endsWith("/#") ? byPrefix : byTopic;
-    const place = filter.endsWith("/#") ? filter.slice(0, -1) : filter;
-    if (places.has(place)) throw new Error(`two kinds have the topic ${filter}`);
-    places.set(place, behaviour);
+    const routes = filter.endsWith("/#") ? byPrefix : byTopic;
+    const route = filter.endsWith("/#") ? filter.slice(0, -1) : filter;
+    if (routes.has(route)) throw new Error(`two kinds have the topic ${filter}`);
+    routes.set(route, behaviour);
     filters.push(filter);
   };
   behaviours.forEach(add);

@@ -1,7 +1,10 @@
-/** Signs and sends the events and messages of this nara. */
+/**
+ * The send path: signs and sends this nara's events and messages, and matches responses to pending
+ * requests.
+ */
 
-import { accept, errorMessage, type Outcome, refuse } from "../base/outcome.ts";
 import type { Cancel, Clock, KeyPair, Logger } from "../base/ports.ts";
+import { err, errorMessage, ok, type Result } from "../base/result.ts";
 import { retry } from "../base/retry.ts";
 import { utf8 } from "../codec/utf8.ts";
 import {
@@ -12,27 +15,27 @@ import {
   type SyncEvent,
   type SyncEventOf,
   signSyncEvent,
-  whyInvalid,
+  validateEvent,
 } from "../events/sync-event.ts";
-import type { Personality } from "../identity/looks.ts";
+import type { Personality } from "../identity/appearance.ts";
 import { alreadyChecked } from "../ledger/event-trust.ts";
 import type { Mesh } from "../mesh/mesh.ts";
-import { remembers } from "../trust/personality-filter.ts";
+import { storesEvent } from "../trust/personality-filter.ts";
 import {
   type AnyBehaviour,
   type Behaviour,
-  type CallOutcome,
-  type CallRefusal,
   type Draft,
-  type EmitTools,
+  type EmitStageDeps,
   type EventBehaviour,
   frozen,
   type Message,
   namePrefix,
   type Registry,
+  type RequestError,
+  type RequestResult,
   type Self,
 } from "./behaviour.ts";
-import type { Memory } from "./memory.ts";
+import type { NetworkState } from "./network-state.ts";
 import { type PlazaConnection, peerTopic } from "./plaza-connection.ts";
 import type { Addressee, EmitEventOptions, EmitOptions, ServiceContext } from "./service.ts";
 
@@ -40,56 +43,63 @@ export interface EmitterDeps {
   readonly me: Self;
   readonly keyPair: KeyPair;
   readonly clock: Pick<Clock, "nowNs" | "after">;
-  /** Decides which of its own events the nara remembers. */
+  /** Determines which of the nara's own events are stored in its ledger. */
   readonly personality: Personality;
-  readonly memory: Memory;
+  readonly networkState: NetworkState;
   readonly registry: Registry;
-  readonly calls: Calls;
+  readonly requests: PendingRequests;
   readonly connection: Pick<PlazaConnection, "publish">;
   readonly mesh: Pick<Mesh, "peers" | "client">;
   readonly log: Logger;
-  /** In read-only mode, a nara only sends answers. */
+  /** Returns whether the nara is in read-only mode, in which it sends nothing but responses. */
   isReadOnly(): boolean;
-  /** A nara that stops says chau. A later event would show others that it is online again. */
+  /**
+   * Returns whether the nara is stopping. It then emits no event except its chau, because a later
+   * event would make it appear online again.
+   */
   isStopping(): boolean;
 }
 
-export type Emitter = Pick<ServiceContext, "emit" | "sign" | "publish" | "call">;
+export type Emitter = Pick<ServiceContext, "emit" | "sign" | "publish" | "request">;
 
 /**
- * A refused message is retried for 37.5 s. In this time, a nara that has just started receives
- * the howdys and newspapers that contain the keys of others.
+ * Retries a failed delivery for 37.5 s in total. A peer that has just started rejects senders whose
+ * keys it does not know yet. That time is enough for the peer to learn the keys from howdys and
+ * newspapers.
  */
 const sendBackoff = { firstMs: 2500, maxRetries: 4 };
 
 export function createEmitter(deps: EmitterDeps): Emitter {
-  const { me, keyPair, clock, registry, calls, connection, mesh, log, isReadOnly } = deps;
-  const { keyring, ledger, lives, ignoredTeases, drops } = deps.memory;
+  const { me, keyPair, clock, registry, requests, connection, mesh, log, isReadOnly } = deps;
+  const { keyring, ledger, lives, ignoredTeases, drops } = deps.networkState;
 
-  const tools: EmitTools = {
+  const tools: EmitStageDeps = {
     keyPair,
     publish: (topic, text, qos) => connection.publish(topic, utf8(text), qos),
     sendToPeer(message, { envelope, isRetried, alsoOverPlaza }) {
       const text = envelope.encode(message);
       const hasNoAddress = alsoOverPlaza && mesh.peers.addressesOf(message.to).length === 0;
       if (hasNoAddress && tools.publish(peerTopic(message.to), text, 0)) return;
-      let why: string | undefined;
+      let sendError: string | undefined;
       const send = async (): Promise<boolean> => {
-        why = await mesh.client.sendMessage(message.toId, text, message.to);
-        return why === undefined;
+        sendError = await mesh.client.sendMessage(message.toId, text, message.to);
+        return sendError === undefined;
       };
       void (isRetried ? retry(send, { ...sendBackoff, clock }) : send()).then(() => {
-        if (why === undefined) return;
-        if (isRetried) log.warn(`${message.kind} did not reach ${message.to}: ${why}`);
-        calls.cancel(callId(message.id, message.to), { type: "not-sent", why });
+        if (sendError === undefined) return;
+        if (isRetried) log.warn(`Failed to deliver ${message.kind} to ${message.to}: ${sendError}`);
+        requests.cancel(requestKey(message.id, message.to), {
+          type: "not-sent",
+          message: sendError,
+        });
       });
     },
   };
 
-  const refusalToEmit = (behaviour: AnyBehaviour, isAnswer: boolean): string | undefined => {
+  const validateEmit = (behaviour: AnyBehaviour, isResponse: boolean): string | undefined => {
     if (registry.ofKind(behaviour.kind) !== behaviour)
       return `no service declares ${behaviour.kind}`;
-    return !isAnswer && isReadOnly() ? "this nara is in read-only mode" : undefined;
+    return !isResponse && isReadOnly() ? "this nara is in read-only mode" : undefined;
   };
 
   const publish: Emitter["publish"] = ({ plaza }, event) => {
@@ -99,28 +109,28 @@ export function createEmitter(deps: EmitterDeps): Emitter {
 
   const sign: Emitter["sign"] = (behaviour, payload, { atNs = clock.nowNs() } = {}) => {
     const draft = newSyncEvent(behaviour.kind, atNs, payload) as SyncEvent;
-    const refusal = refusalToEmit(behaviour, false) ?? whyInvalid(draft);
-    if (refusal !== undefined) return refuse(refusal);
-    return accept(signSyncEvent(draft, me.name, keyPair) as SyncEventOf<typeof behaviour.kind>);
+    const error = validateEmit(behaviour, false) ?? validateEvent(draft);
+    if (error !== undefined) return err(error);
+    return ok(signSyncEvent(draft, me.name, keyPair) as SyncEventOf<typeof behaviour.kind>);
   };
 
   const emitEvent = <Kind extends EventKindName>(
     behaviour: EventBehaviour<Kind>,
     payload: Partial<Payloads[Kind]>,
     options: EmitEventOptions,
-  ): Outcome<SyncEventOf<Kind>> => {
-    if (deps.isStopping() && behaviour.kind !== "chau") return refuse("this nara is stopping");
+  ): Result<SyncEventOf<Kind>> => {
+    if (deps.isStopping() && behaviour.kind !== "chau") return err("this nara is stopping");
     const signed = sign(behaviour, payload, options);
     if (!signed.ok) return signed;
     const event = signed.value as SyncEvent;
-    lives.takeEvent(event);
-    if (remembers(deps.personality, event)) {
+    lives.recordEvent(event);
+    if (storesEvent(deps.personality, event)) {
       const added = ledger.add(alreadyChecked(event));
       if (!added.ok) {
-        drops.count(added.refusal);
+        drops.count(added.error);
         return added;
       }
-      deps.memory.eventListeners.notify(event);
+      deps.networkState.eventListeners.notify(event);
     } else if (ignoredTeases.isWanted(event)) {
       ignoredTeases.add(event);
     }
@@ -130,8 +140,14 @@ export function createEmitter(deps: EmitterDeps): Emitter {
     return signed;
   };
 
-  /** The value of `toId`. It must not point to another nara, which would accept a forwarded copy. */
-  const signedReceiver = ({ name, id }: Addressee): string =>
+  /**
+   * Returns the value of the signed field `toId`: normally the recipient's id, but the recipient's
+   * name if that id is known to belong to a different nara.
+   *
+   * Ids are public, so a malicious recipient can announce a victim's id as its own. If the message
+   * were addressed to that id, the recipient could forward it to the victim, which would accept it.
+   */
+  const recipientIdOf = ({ name, id }: Addressee): string =>
     id.startsWith(namePrefix) || (keyring.nameOfId(id) ?? name) !== name ? namePrefix + name : id;
 
   const draftOf = <Payload>(
@@ -145,7 +161,7 @@ export function createEmitter(deps: EmitterDeps): Emitter {
     from: me.name,
     fromId: me.id,
     to: to?.name ?? "",
-    toId: to === undefined ? "" : signedReceiver(to),
+    toId: to === undefined ? "" : recipientIdOf(to),
     inReplyTo: inReplyTo ?? "",
     payload,
   });
@@ -153,20 +169,20 @@ export function createEmitter(deps: EmitterDeps): Emitter {
   const emitMessage = <Payload>(
     behaviour: Behaviour<Payload>,
     draft: Draft<Payload>,
-  ): Outcome<Message<Payload>> => {
-    const why = refusalToEmit(behaviour, draft.inReplyTo !== "");
-    if (why !== undefined) return refuse(why);
+  ): Result<Message<Payload>> => {
+    const emitError = validateEmit(behaviour, draft.inReplyTo !== "");
+    if (emitError !== undefined) return err(emitError);
     const id = behaviour.envelope.id(draft);
     let message: Message = frozen({ ...draft, id, contentKey: "", signature: "" });
     try {
       for (const stage of behaviour.emit)
         message = frozen(stage.run({ message, behaviour, tools }));
     } catch (error) {
-      log.warn(`${behaviour.kind} was not sent: ${errorMessage(error)}`);
-      return refuse(errorMessage(error));
+      log.warn(`Failed to send ${behaviour.kind}: ${errorMessage(error)}`);
+      return err(errorMessage(error));
     }
-    // A stage only replaces a message by a more complete copy, so its payload keeps its type.
-    return accept(message as Message<Payload>);
+    // The cast is safe, because stages only add fields to a message and never change its payload.
+    return ok(message as Message<Payload>);
   };
 
   const emit = (
@@ -175,7 +191,8 @@ export function createEmitter(deps: EmitterDeps): Emitter {
     options: EmitOptions & EmitEventOptions = {},
   ) =>
     behaviour.type === "event"
-      ? // `ServiceContext.emit` pairs each behaviour with its payload.
+      ? // The cast is safe, because the overloads of `emit` pair each behaviour with its payload
+        // type.
         emitEvent(behaviour, payload as never, options)
       : emitMessage(behaviour, draftOf(behaviour, payload, options));
 
@@ -183,65 +200,74 @@ export function createEmitter(deps: EmitterDeps): Emitter {
     emit: emit as Emitter["emit"],
     sign,
     publish,
-    call(behaviour, payload, { to, timeoutMs }) {
+    request(behaviour, payload, { to, timeoutMs }) {
       const draft = draftOf(behaviour, payload, { to });
-      const id = callId(behaviour.envelope.id(draft), to.name);
-      // Register the call before sending. Within one process, the answer may arrive while the
-      // message is being sent.
-      const answer = calls.expect(id, behaviour.answer.kind, timeoutMs);
+      const id = requestKey(behaviour.envelope.id(draft), to.name);
+      // Register the request before sending it, because a peer in the same process may respond
+      // synchronously.
+      const pendingResponse = requests.expect(id, behaviour.response.kind, timeoutMs);
       const sent = emitMessage(behaviour, draft);
-      if (!sent.ok) calls.cancel(id, { type: "not-sent", why: sent.refusal });
-      // Only a message of the expected kind ends the call, so its payload has the type of that kind.
-      return answer as Promise<CallOutcome<never>>;
+      if (!sent.ok) requests.cancel(id, { type: "not-sent", message: sent.error });
+      // The cast is safe, because only a response of the declared kind resolves the request.
+      return pendingResponse as Promise<RequestResult<never>>;
     },
   };
 }
 
-/** The id of a message does not cover its receiver, so equal calls to two peers can have the same one. */
-const callId = (messageId: string, peerName: string): string => `${messageId} ${peerName}`;
+/**
+ * Returns the key of a pending request. It includes the peer's name, because identical requests to
+ * two peers can have the same message id.
+ */
+const requestKey = (messageId: string, peerName: string): string => `${messageId} ${peerName}`;
 
 /**
- * A call is a message to one peer that expects an answer. The answer must come from this peer and
- * have the declared kind. The reference accepts answers from anybody
+ * Tracks the requests that await a response. A response must come from the peer that received the
+ * request, and must have the declared kind. The reference accepts a response from anybody
  * (docs/reference/differences.md, Runtime messages).
  */
-export type Calls = ReturnType<typeof createCalls>;
+export type PendingRequests = ReturnType<typeof createPendingRequests>;
 
 interface Pending {
   readonly kind: string;
-  readonly settle: (outcome: CallOutcome) => void;
+  readonly settle: (result: RequestResult) => void;
   readonly stopTimer: Cancel;
 }
 
-export function createCalls(clock: Pick<Clock, "after">) {
+export function createPendingRequests(clock: Pick<Clock, "after">) {
   const pending = new Map<string, Pending>();
 
-  const settle = (id: string, outcome: CallOutcome): void => {
-    const call = pending.get(id);
-    if (call === undefined) return;
+  const settle = (id: string, result: RequestResult): void => {
+    const request = pending.get(id);
+    if (request === undefined) return;
     pending.delete(id);
-    call.stopTimer();
-    call.settle(outcome);
+    request.stopTimer();
+    request.settle(result);
   };
 
   return {
-    /** Waits for an answer of this kind to the call `id`. Must be called before the message is sent. */
+    /**
+     * Waits for a response of the given kind to the request `id`. Must be called before the request
+     * is sent.
+     */
     expect: (id: string, kind: string, timeoutMs: number) =>
-      new Promise<CallOutcome>((resolve) => {
-        const stopTimer = clock.after(timeoutMs, () => settle(id, refuse({ type: "timed-out" })));
+      new Promise<RequestResult>((resolve) => {
+        const stopTimer = clock.after(timeoutMs, () => settle(id, err({ type: "timed-out" })));
         pending.set(id, { kind, settle: resolve, stopTimer });
       }),
-    /** Passes a verified answer to the call that waits for it. Returns false if there is none. */
-    answer(message: Message): boolean {
-      const id = callId(message.inReplyTo, message.from);
+    /**
+     * Resolves the pending request that a verified response belongs to. Returns false if there is
+     * no such request.
+     */
+    resolve(message: Message): boolean {
+      const id = requestKey(message.inReplyTo, message.from);
       if (pending.get(id)?.kind !== message.kind) return false;
-      settle(id, accept(message));
+      settle(id, ok(message));
       return true;
     },
-    cancel: (id: string, refusal: CallRefusal) => settle(id, refuse(refusal)),
-    /** Ends all calls that wait for an answer. */
+    cancel: (id: string, error: RequestError) => settle(id, err(error)),
+    /** Fails all pending requests. */
     cancelAll() {
-      for (const id of [...pending.keys()]) settle(id, refuse({ type: "stopped" }));
+      for (const id of [...pending.keys()]) settle(id, err({ type: "stopped" }));
     },
   };
 }

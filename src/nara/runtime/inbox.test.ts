@@ -9,35 +9,38 @@ const plaza = on("nara/plaza/howdy");
 const howdy = (from: string, to: string, length = 0) =>
   JSON.stringify({ From: from, To: to, Observations: { alice: {} } }).padEnd(length);
 
-/** Alice's inbox. Bob has stayed, and all others are new. It accepts whatever it opens. */
+/**
+ * Creates alice's inbox, which accepts every message that it processes. Bob is in the trust tier
+ * `stayed`, and all others are `new`.
+ */
 const inboxOfAlice = (changes: Partial<InboxOptions> = {}) =>
   createInbox({
     clock: { monotonicMs: createVirtualClock().monotonicMs, yieldToEventLoop: async () => {} },
     keyring: { keyOf: () => undefined, keyOfId: () => undefined },
     tierOf: (name) => (name === "bob" ? "stayed" : "new"),
     myName: "alice",
-    isNeedless: ({ text }) => text.includes("needless"),
+    isRedundant: ({ text }) => text.includes("needless"),
     open: () => ({ type: "opened", from: "", finish: async () => ({ type: "accepted" }) }),
-    onRefused: () => {},
+    onRejected: () => {},
     ...changes,
   });
 
-/** Whether a message is accepted although it arrives in the middle of a flood. */
+/** Returns whether a message that arrives in the middle of a flood is accepted. */
 async function survives(text: string, flood: string, arrival = plaza): Promise<boolean> {
   const inbox = inboxOfAlice();
   const count = Math.min(inboxLimits.messages, inboxLimits.characters / flood.length);
   const send = () => Array.from({ length: count }, () => inbox.add(social, flood, plaza));
   send();
-  const verdict = inbox.add(social, text, arrival);
+  const result = inbox.add(social, text, arrival);
   send();
-  return (await verdict).type === "accepted";
+  return (await result).type === "accepted";
 }
 
 test("redundant messages displace no others", async () => {
   expect(await survives(howdy("eve", "zed"), howdy("bob", "needless"))).toBe(true);
 });
 
-test("new naras cannot displace the messages of a nara that has stayed", async () => {
+test("new naras cannot displace the messages of a nara in a higher tier", async () => {
   for (const flood of ["no author", howdy("eve", "zed"), howdy("eve", "alice", 28_000)])
     expect(await survives(howdy("bob", "zed"), flood)).toBe(true);
   expect(await survives(howdy("eve", "zed"), howdy("bob", "zed"))).toBe(false);

@@ -1,26 +1,28 @@
 /**
- * The bounded queue in front of the receiver. It opens messages in batches, so that their signatures
- * are verified in parallel, and then finishes them one by one in order of arrival.
+ * The bounded queue for incoming messages. It processes them in two phases: a batch is opened
+ * (decoded, with all signatures verified in parallel), and then each message is finished (handled)
+ * in order of arrival.
  *
- * - If it is full, it sheds the least useful messages (`rankOf`).
- * - A message from the plaza that names an unknown id is postponed until a newspaper brings the id.
- * - An exception fails the message that caused it, and no other.
+ * - When the queue is full, the least useful messages are shed (`rankOf`).
+ * - A message from the plaza that refers to an unknown nara id is postponed until a newspaper
+ *   reveals the owner of that id.
+ * - An exception fails only the message that caused it.
  */
-import type { DropReason, Refusal } from "../base/drops.ts";
+import type { DropError, DropReason } from "../base/drops.ts";
 import { maxFrameBytes, maxPostponed, maxPostponedUnits, newspaperWaitMs } from "../base/limits.ts";
-import { errorMessage } from "../base/outcome.ts";
 import type { Clock } from "../base/ports.ts";
+import { errorMessage } from "../base/result.ts";
 import type { TierOf } from "../base/tiers.ts";
 import type { Keyring } from "../trust/keyring.ts";
 import type { AnyBehaviour, Arrival } from "./behaviour.ts";
 
-/** What happened to a received message. */
-export type Verdict = { readonly type: "accepted" } | Refused;
-export type Refused =
-  | ({ readonly type: "dropped" } & Refusal)
+/** The result of processing a received message. */
+export type ReceiveResult = { readonly type: "accepted" } | Rejection;
+export type Rejection =
+  | ({ readonly type: "dropped" } & DropError)
   | { readonly type: "failed"; readonly error: string };
 
-export const dropped = (reason: DropReason, missingId?: string): Refused => ({
+export const dropped = (reason: DropReason, missingId?: string): Rejection => ({
   type: "dropped",
   reason,
   missingId,
@@ -35,10 +37,10 @@ export interface ReceivedText {
 /** A decoded message whose signatures are being verified. */
 export interface OpenedText {
   readonly type: "opened";
-  /** The name of its author, which is not verified yet. */
+  /** The claimed name of the author, which is not verified yet. */
   readonly from: string;
-  /** Waits for the verification, and then handles or refuses the message. */
-  finish(): Promise<Verdict>;
+  /** Waits for the verification, and then handles or drops the message. */
+  finish(): Promise<ReceiveResult>;
 }
 
 export interface InboxOptions {
@@ -46,44 +48,51 @@ export interface InboxOptions {
   readonly keyring: Pick<Keyring, "keyOf" | "keyOfId">;
   readonly tierOf: TierOf;
   readonly myName: string;
-  /** Whether a message contains nothing new. */
-  isNeedless(received: ReceivedText): boolean;
+  /** Returns whether a message is redundant, so that it can be dropped without being decoded. */
+  isRedundant(received: ReceivedText): boolean;
   /** Decodes a text and starts its verification. */
-  open(received: ReceivedText): OpenedText | Refused;
-  /** Must not throw. */
-  onRefused(verdict: Refused, kind: string): void;
+  open(received: ReceivedText): OpenedText | Rejection;
+  /** Called for each message that is dropped or fails. Must not throw. */
+  onRejected(result: Rejection, kind: string): void;
 }
 
 /**
- * Several connections may send 2000 messages at the same time (src/server/base/limits.ts), and a message
- * may have 256 KB. One process may have two hundred naras, each with its own inbox.
+ * The capacity of the inbox. The count allows for several clients that each send a burst of 2000
+ * messages (src/server/base/limits.ts). The total size is limited too, because a message may be 256
+ * KB long, and a server process may run two hundred naras, each with its own inbox.
  */
 export const inboxLimits = { messages: 5_000, characters: 4 * maxFrameBytes };
-/** Shedding empties the inbox to this share of its limits, so that the next message causes no more of it. */
+/**
+ * The low watermark: shedding reduces the inbox to this share of its capacity, so that the next
+ * message does not trigger it again.
+ */
 const shareAfterShedding = 3 / 4;
-/** Usual events and our own howdys are shorter than this. */
+/**
+ * Messages above this length are shed earlier (`rankOf`). Typical events, and the howdys of this
+ * implementation, are shorter.
+ */
 const shortCharacters = 4096;
 const batchSize = 64;
 /**
- * A batch ends after this many characters. Decoding them takes several milliseconds, and the result can
- * need twenty times their memory until it is handled.
+ * The size limit of a batch. Decoding this many characters takes several milliseconds, and the
+ * decoded messages can take twenty times as much memory as their text.
  */
 const batchCharacters = 32_000;
 
 interface Waiting extends ReceivedText {
-  /** Messages are numbered in order of arrival. */
+  /** The sequence number, in order of arrival. */
   readonly number: number;
-  /** Monotonic. */
+  /** By the monotonic clock. */
   readonly arrivedAtMs: number;
-  readonly settle: (verdict: Verdict) => void;
+  readonly settle: (result: ReceiveResult) => void;
 }
 
 interface Postponed {
   readonly entry: Waiting;
   readonly from: string;
   readonly missingId: string;
-  /** The verdict if the id does not become known in time. */
-  readonly verdict: Refused;
+  /** The result to report if the id does not become known in time. */
+  readonly result: Rejection;
 }
 
 export function createInbox(deps: InboxOptions) {
@@ -126,43 +135,49 @@ export function createInbox(deps: InboxOptions) {
     return waiting.splice(0, count);
   };
 
-  const open = (entry: Waiting): OpenedText | Refused => {
+  const open = (entry: Waiting): OpenedText | Rejection => {
     try {
-      return deps.isNeedless(entry) ? dropped("needless") : deps.open(entry);
+      return deps.isRedundant(entry) ? dropped("needless") : deps.open(entry);
     } catch (error) {
       return failed(error);
     }
   };
 
-  const settle = (entry: Waiting, verdict: Verdict): void => {
-    if (verdict.type !== "accepted") deps.onRefused(verdict, entry.behaviour.kind);
-    entry.settle(verdict);
+  const settle = (entry: Waiting, result: ReceiveResult): void => {
+    if (result.type !== "accepted") deps.onRejected(result, entry.behaviour.kind);
+    entry.settle(result);
   };
 
-  /** Anybody can send messages with unknown ids, so their number, length and waiting time are limited. */
-  const settleOrPostpone = (entry: Waiting, from: string, verdict: Verdict): void => {
+  /**
+   * Settles a message, or postpones it if it was dropped only for an unknown id. Anybody can send
+   * such messages, so their number, size and waiting time are bounded.
+   */
+  const settleOrPostpone = (entry: Waiting, from: string, result: ReceiveResult): void => {
     const mayWait =
-      verdict.type === "dropped" &&
-      // A sender on the mesh waits for the response.
+      result.type === "dropped" &&
+      // Never postpone a mesh message, because its sender is waiting for the HTTP response.
       entry.arrival.path === "plaza" &&
       entry.text.length <= maxPostponedUnits;
-    if (!mayWait || !verdict.missingId || postponed.some((old) => old.entry.text === entry.text)) {
-      settle(entry, verdict);
+    if (!mayWait || !result.missingId || postponed.some((old) => old.entry.text === entry.text)) {
+      settle(entry, result);
       return;
     }
-    postponed = [...postponed, { entry, from, missingId: verdict.missingId, verdict }];
+    postponed = [...postponed, { entry, from, missingId: result.missingId, result }];
     if (postponed.length <= maxPostponed) return;
     const evicted = postponed.find((old) => keyring.keyOf(old.from) === undefined) ?? postponed[0];
     postponed = postponed.filter((old) => old !== evicted);
-    if (evicted !== undefined) settle(evicted.entry, evicted.verdict);
+    if (evicted !== undefined) settle(evicted.entry, evicted.result);
   };
 
-  /** A message whose id has become known is queued again, and passes all checks again. */
+  /**
+   * Drops postponed messages that have expired, and requeues those whose id has become known. A
+   * requeued message passes all checks again.
+   */
   const releasePostponed = (): void => {
     if (postponed.length === 0) return;
     const nowMs = clock.monotonicMs();
-    postponed = postponed.filter(({ entry, missingId, verdict }) => {
-      if (nowMs - entry.arrivedAtMs > newspaperWaitMs) settle(entry, verdict);
+    postponed = postponed.filter(({ entry, missingId, result }) => {
+      if (nowMs - entry.arrivedAtMs > newspaperWaitMs) settle(entry, result);
       else if (keyring.keyOfId(missingId) !== undefined) enqueue(entry);
       else return true;
       return false;
@@ -175,11 +190,12 @@ export function createInbox(deps: InboxOptions) {
   };
 
   /**
-   * Low ranks are shed first: redundant messages, then long ones for other naras, then those of new naras.
-   * So Sybil identities cannot displace the liveness evidence of naras that have stayed.
+   * Ranks a message for load shedding. The lowest ranks are shed first: redundant messages, then
+   * long messages for other naras, then messages from new, untrusted naras. So Sybil identities
+   * cannot displace the heartbeats of established naras.
    */
   const rankOf = (entry: Waiting): number => {
-    if (deps.isNeedless(entry)) return 0;
+    if (deps.isRedundant(entry)) return 0;
     if (entry.text.length > shortCharacters && !isAddressedTo(deps.myName, entry)) return 1;
     const author = claimedAuthorOf(entry.text);
     return author === undefined || deps.tierOf(author) === "new" ? 2 : 3;
@@ -188,53 +204,56 @@ export function createInbox(deps: InboxOptions) {
   const exceeds = (count: number, share: number): boolean =>
     count > inboxLimits.messages * share || characters > inboxLimits.characters * share;
 
-  /** Within a rank, the newest messages are shed first. */
+  /** Sheds messages down to the low watermark. Within a rank, the newest are shed first. */
   const shed = (): void => {
     const ranked = waiting.map((entry) => ({ entry, rank: rankOf(entry) })).reverse();
-    const kept = new Set(waiting);
-    for (const { entry } of ranked.sort((left, right) => left.rank - right.rank)) {
-      if (!exceeds(kept.size, shareAfterShedding)) break;
-      kept.delete(entry);
+    const remaining = new Set(waiting);
+    for (const { entry } of ranked.sort((a, b) => a.rank - b.rank)) {
+      if (!exceeds(remaining.size, shareAfterShedding)) break;
+      remaining.delete(entry);
       characters -= entry.text.length;
       settle(entry, dropped("inbox_full"));
     }
-    waiting = [...kept];
+    waiting = [...remaining];
   };
 
   return {
-    /** Resolves when the message was accepted or refused. */
+    /** Enqueues a message. Resolves when it has been accepted or dropped. */
     add: (behaviour: AnyBehaviour, text: string, arrival: Arrival) =>
-      new Promise<Verdict>((resolve) => {
+      new Promise<ReceiveResult>((resolve) => {
         const number = ++receivedCount;
         const arrivedAtMs = clock.monotonicMs();
         enqueue({ behaviour, text, arrival, number, arrivedAtMs, settle: resolve });
         if (exceeds(waiting.length, 1)) shed();
         processing ??= Promise.resolve().then(processAll);
       }),
-    /** Resolves when all messages that have arrived until now were accepted or refused. */
+    /** Resolves when all messages that have arrived so far have been processed. */
     handled: () =>
       new Promise<void>((resolve) => {
         if (processing === undefined) resolve();
         else waiters.push({ number: receivedCount, resolve });
       }),
-    /** Resolves when no message is waiting. Postponed ones do not count. */
+    /** Resolves when the queue is empty. Postponed messages do not count. */
     async settled(): Promise<void> {
       while (processing !== undefined) await processing;
     },
   };
 }
 
-const failed = (error: unknown): Refused => ({ type: "failed", error: errorMessage(error) });
+const failed = (error: unknown): Rejection => ({ type: "failed", error: errorMessage(error) });
 
-/** Whether a message came over the mesh, on a topic of this nara, or is a howdy to it. */
+/**
+ * Returns whether a message is addressed to the given nara. That is true of all mesh messages, of
+ * messages on that nara's private topics, and of howdys to that nara.
+ */
 const isAddressedTo = (name: string, { text, arrival }: ReceivedText): boolean =>
   arrival.path === "mesh" ||
   /^nara\/(?:peer|ledger)\/([^/]+)/.exec(arrival.topic)?.[1] === name ||
   text.includes(`"To":${JSON.stringify(name)}`);
 
 /**
- * The unverified name in a message. Howdys and newspapers begin with `From`, events have an `emitter`,
- * and runtime messages have a `from`.
+ * Extracts the unverified author's name without parsing the JSON. The field is `From` in howdys and
+ * newspapers, `emitter` in events, and `from` in runtime messages.
  */
 const claimedAuthorOf = (text: string): string | undefined =>
   /"(?:From|emitter|from)":"([^"\\]{1,252})"/.exec(text)?.[1];

@@ -10,14 +10,14 @@ const crypto = createNobleCrypto();
 const words = struct({ words: text });
 const hello = { words: "hello" };
 
-test("a service that lists a request can send its answer", async () => {
-  const answer = meshRequest("echo", words, { perMinute: 1 });
-  const shout = meshRequest("shout", words, { perMinute: 1, answer });
+test("a service that declares a request can send its response", async () => {
+  const echo = meshRequest("echo", words, { perMinute: 1 });
+  const shout = meshRequest("shout", words, { perMinute: 1, response: echo });
   const cave = builtInService({
     name: "cave",
     messages: [shout],
     setup(nara) {
-      nara.answer(shout, ({ payload }) => payload);
+      nara.onRequest(shout, ({ payload }) => payload);
       return {};
     },
   });
@@ -50,7 +50,7 @@ test.for([
   },
 );
 
-/** A nara that has one kind of message for the plaza, and one for the mesh. */
+/** Starts a nara that handles one kind of plaza message and one kind of mesh message. */
 async function startListener() {
   const rumour = ephemeral("rumour", words, { topic: "nara/plaza/rumour", perMinute: 10 });
   const thought = meshRequest("thought", words, { perMinute: 10 });
@@ -59,7 +59,8 @@ async function startListener() {
     name: "listener",
     messages: [rumour, thought],
     setup(nara) {
-      for (const each of [rumour, thought]) nara.on(each, ({ kind }) => void heard.push(kind));
+      for (const behaviour of [rumour, thought])
+        nara.on(behaviour, ({ kind }) => void heard.push(kind));
       return {};
     },
   });
@@ -69,11 +70,11 @@ async function startListener() {
   return { mock, rumour, thought, heard };
 }
 
-test("a message on the topic of another kind is refused", async () => {
+test("a message on the topic of another kind is dropped", async () => {
   const { mock, rumour, thought, heard } = await startListener();
   const bob = mock.peer("bob");
-  for (const each of [rumour, thought])
-    mock.plaza.inject("nara/plaza/rumour", utf8(bob.say(each, hello)));
+  for (const behaviour of [rumour, thought])
+    mock.plaza.inject("nara/plaza/rumour", utf8(bob.say(behaviour, hello)));
   await mock.clock.advance(1000);
   expect(heard).toEqual(["rumour"]);
   expect(mock.runtime.drops.of("wrong_topic")).toBe(1);
@@ -85,23 +86,23 @@ const wire = (time: string, fields: string): string => {
   const id = messageId("x", "a", time, "{}");
   return `{"id":"${id}","kind":"x","version":1,"from_id":"a",${fields},"payload":{}}`;
 };
-const heard = (text: string) => {
+const decode = (text: string) => {
   const decoded = envelope.decode(text, { topic: "", atNs: 0n });
-  return decoded.ok ? decoded.value.message : decoded.refusal;
+  return decoded.ok ? decoded.value.message : decoded.error;
 };
 
-test("a message whose signature is not base64 is refused", () => {
-  expect(heard(wire(zeroTime, '"signature":"AQID"'))).toMatchObject({ signature: "AQID" });
-  expect(heard(wire(zeroTime, '"signature":"A\\nQID"'))).toMatchObject({ signature: "AQID" });
-  expect(heard(wire(zeroTime, '"signature":null'))).toMatchObject({ signature: "" });
-  expect(heard(wire(zeroTime, '"signature":"?"'))).toBe("mistyped");
+test("a message whose signature is not base64 is rejected", () => {
+  expect(decode(wire(zeroTime, '"signature":"AQID"'))).toMatchObject({ signature: "AQID" });
+  expect(decode(wire(zeroTime, '"signature":"A\\nQID"'))).toMatchObject({ signature: "AQID" });
+  expect(decode(wire(zeroTime, '"signature":null'))).toMatchObject({ signature: "" });
+  expect(decode(wire(zeroTime, '"signature":"?"'))).toBe("mistyped");
 });
 
 test("a time must be RFC 3339 without escapes, and a missing one is the zero time", () => {
   const time = "2026-01-02T03:04:05.5Z";
-  expect(heard(wire(time, `"timestamp":"${time}"`))).toMatchObject({ fromId: "a" });
-  expect(heard(wire(zeroTime, '"timestamp":null'))).toMatchObject({ fromId: "a" });
-  expect(heard(wire(time, `"timestamp":"${time.replace("T", "\\u0054")}"`))).toBe("malformed");
-  expect(heard(wire(zeroTime, '"timestamp":""'))).toBe("malformed");
-  expect(heard(wire(zeroTime, '"timestamp":5'))).toBe("malformed");
+  expect(decode(wire(time, `"timestamp":"${time}"`))).toMatchObject({ fromId: "a" });
+  expect(decode(wire(zeroTime, '"timestamp":null'))).toMatchObject({ fromId: "a" });
+  expect(decode(wire(time, `"timestamp":"${time.replace("T", "\\u0054")}"`))).toBe("malformed");
+  expect(decode(wire(zeroTime, '"timestamp":""'))).toBe("malformed");
+  expect(decode(wire(zeroTime, '"timestamp":5'))).toBe("malformed");
 });

@@ -1,19 +1,21 @@
 /**
- * Short declarations for the usual kinds of messages. The runtime signs and checks them, so that a
- * service only has to name the payload. Unusual kinds list their stages themselves (behaviour.ts).
+ * Factories for the common kinds of behaviours. They include the standard stages for signing and
+ * verification, so that a service declares only the payload. Other behaviours list their stages
+ * explicitly (behaviour.ts).
  *
- * | declaration | the message |
+ * | factory | the message is |
  * |---|---|
- * | `meshRequest` | is sent to one nara over the mesh. With `alsoOverPlaza`, naras without a mesh get it, too |
- * | `ephemeral` | is published on the plaza, and nobody remembers it |
+ * | `meshRequest` | sent to one nara over the mesh, or with `alsoOverPlaza` over the plaza if that nara has no mesh address |
+ * | `ephemeral` | broadcast on the plaza, and not stored |
  *
- * Messages that naras remember are events. `storedEvent` declares them (events/event-kind.ts).
+ * Messages that are stored in the ledger are events, which are declared with `storedEvent`
+ * (events/event-kind.ts).
  */
 
 import { base58 } from "@scure/base";
 import { sha256 } from "#sha256";
 import type { DropReason } from "../base/drops.ts";
-import { accept, type Outcome, refuse } from "../base/outcome.ts";
+import { err, ok, type Result } from "../base/result.ts";
 import { decodeBase64, encodeBase64 } from "../codec/base64.ts";
 import { goString } from "../codec/go-format.ts";
 import { formatRfc3339, parseRfc3339 } from "../codec/go-time.ts";
@@ -23,13 +25,13 @@ import { utf8 } from "../codec/utf8.ts";
 import { readWireMessage, wireMessage } from "../mesh/wire/protocol.ts";
 import {
   type Behaviour,
-  type BehaviourWithAnswer,
   behaviour,
   type Decoded,
   type Draft,
   type Envelope,
   type Message,
   type ReceiveStage,
+  type RequestBehaviour,
 } from "./behaviour.ts";
 import {
   byName,
@@ -48,14 +50,14 @@ import {
 } from "./stages.ts";
 
 interface CheckOptions {
-  /** Messages of one author that are accepted in a minute. */
+  /** The rate limit: the number of messages accepted per author and minute. */
   readonly perMinute: number;
   /** Older messages are dropped. Default: no limit. */
   readonly maxAgeMs?: number;
 }
 
 interface MeshOptions extends CheckOptions {
-  /** Only for payloads that are larger than usual. */
+  /** Overrides the JSON parsing limits, for payloads that are larger than usual. */
   readonly limits?: JsonLimits;
   readonly isRetried?: boolean;
   readonly alsoOverPlaza?: boolean;
@@ -76,12 +78,15 @@ const checks = ({
   notOlderThan(maxAgeMs),
 ];
 
-/** With an `answer`, services send the message with `nara.call`, and receive it with `nara.answer`. */
-export function meshRequest<Payload, Answer>(
+/**
+ * Declares a message to a single peer. If `options.response` is set, the message is a request: send
+ * it with `nara.request`, and handle it with `nara.onRequest`.
+ */
+export function meshRequest<Payload, Reply>(
   kind: string,
   payload: GoType<Payload>,
-  options: MeshOptions & { readonly answer: Behaviour<Answer> },
-): BehaviourWithAnswer<Payload, Answer>;
+  options: MeshOptions & { readonly response: Behaviour<Reply> },
+): RequestBehaviour<Payload, Reply>;
 export function meshRequest<Payload>(
   kind: string,
   payload: GoType<Payload>,
@@ -90,7 +95,7 @@ export function meshRequest<Payload>(
 export function meshRequest<Payload>(
   kind: string,
   payload: GoType<Payload>,
-  options: MeshOptions & { readonly answer?: Behaviour },
+  options: MeshOptions & { readonly response?: Behaviour },
 ) {
   return behaviour(kind, {
     ...options,
@@ -100,7 +105,11 @@ export function meshRequest<Payload>(
   });
 }
 
-/** @param options `first`: a cheap check that comes before all others */
+/**
+ * Declares a message that is broadcast on the plaza and not stored.
+ *
+ * @param options `first` is an optional cheap stage that runs before all others
+ */
 export const ephemeral = <Payload>(
   kind: string,
   payload: GoType<Payload>,
@@ -119,25 +128,28 @@ const idLength = 16;
 export type PayloadTypes<Payload> = Readonly<Record<number, GoType<Payload>>>;
 
 /**
- * The envelope of runtime messages, which one nara sends to another.
- * (docs/reference/protocol/mesh-runtime-checkpoints.md §3 "Message")
+ * Creates the envelope of a runtime message, which is the protocol's generic format for messages
+ * between services (docs/reference/protocol/mesh-runtime-checkpoints.md §3 "Message").
  *
- * | | |
+ * | part | content |
  * |---|---|
  * | id | first 16 characters of base58(SHA-256(kind ‖ from_id ‖ timestamp ‖ payload)) |
  * | signed | id, kind, from_id, to_id?, timestamp, payload, as JSON |
  * | not signed | version, content_key, from, to, in_reply_to |
  *
- * Like the reference, this program prints the payload and the time again before it hashes or
- * verifies them. So unknown fields are not covered by the signature.
+ * As in the reference, the payload and the timestamp are re-serialised before they are hashed or
+ * verified. So the signature does not cover unknown fields.
  *
- * @param limits of the payload. The other fields have the usual limits
+ * @param limits the JSON parsing limits for the payload. The other fields have the default limits
  */
 export function runtimeMessage<Payload>(
   payloads: PayloadTypes<Payload>,
   limits: JsonLimits = plazaLimits,
 ): Envelope<Payload> {
-  /** A text without a version is read as version 1 (§3 "Receive"), although no handler gets it. */
+  /**
+   * Returns the payload codec for a version. A message without a version is decoded as version 1
+   * (§3 "Receive"), but is not dispatched to handlers.
+   */
   const typeOf = (version: number): GoType<Payload> | undefined => payloads[version || 1];
   const print = (message: Draft<Payload>): string => {
     const type = typeOf(message.version);
@@ -164,13 +176,13 @@ export function runtimeMessage<Payload>(
         signature: decodeBase64(message.signature) ?? null,
         in_reply_to: message.inReplyTo,
       }),
-    decode(source): Outcome<Decoded<Payload>, DropReason> {
+    decode(source): Result<Decoded<Payload>, DropReason> {
       const read = readWireMessage(source);
       if (!read.ok) return read;
       const fields = read.value;
       const type = typeOf(fields.version);
-      if (type === undefined) return refuse("unsupported_version");
-      if (fields.payload === "") return refuse("malformed");
+      if (type === undefined) return err("unsupported_version");
+      if (fields.payload === "") return err("malformed");
       const payload = decodeGo(type, fields.payload, limits);
       if (!payload.ok) return payload;
       const { timestamp } = fields;
@@ -189,17 +201,21 @@ export function runtimeMessage<Payload>(
         payload: payload.value,
         signature: encodeBase64(fields.signature ?? new Uint8Array()),
       };
-      // In a call, the reference computes the id before it sets `from_id` (§3 "Message").
+      // Also accept an id that was computed without `from_id`. For requests, the reference computes
+      // the id before it sets that field (§3 "Message").
       const ids = [message.fromId, ""].map((from) =>
         messageId(message.kind, from, timestamp, printed),
       );
-      if (!ids.includes(message.id)) return refuse("id_mismatch");
-      return accept({ message, signedBytes: signedText(message, timestamp, printed) });
+      if (!ids.includes(message.id)) return err("id_mismatch");
+      return ok({ message, signedBytes: signedText(message, timestamp, printed) });
     },
   };
 }
 
-/** @param payload as printed. `null` is hashed as an empty text */
+/**
+ * Computes the id of a runtime message.
+ * @param payload the serialised payload. JSON `null` is hashed as an empty string
+ */
 export function messageId(kind: string, fromId: string, time: string, payload: string): string {
   const hashedPayload = payload === "null" ? "" : payload;
   return base58.encode(sha256(kind + fromId + time + hashedPayload)).slice(0, idLength);
@@ -218,7 +234,10 @@ function signedText(
   );
 }
 
-/** @throws RangeError outside the years 0–9999, which the reference cannot print either */
+/**
+ * Formats a time as RFC 3339.
+ * @throws RangeError outside the years 0–9999, which the reference cannot serialise either
+ */
 function timeText(tsNs: bigint): string {
   const time = formatRfc3339(tsNs);
   if (time === undefined) throw new RangeError(`${tsNs} ns is not a valid time`);

@@ -11,7 +11,7 @@ function alice(filters: readonly string[] = ["nara/plaza/howdy", "nara/newspaper
   const broker = createInMemoryPlaza({ clock });
   const states: PlazaView[] = [];
   const frames: PlazaFrame[] = [];
-  const refused: string[] = [];
+  const rejected: string[] = [];
   let opened = 0;
   const connection = createPlazaConnection({
     plaza: broker.plaza,
@@ -20,14 +20,14 @@ function alice(filters: readonly string[] = ["nara/plaza/howdy", "nara/newspaper
     clientId: "alice",
     filters,
     onFrame: (frame) => void frames.push(frame),
-    onSubscribeRefused: (filter) => void refused.push(filter),
+    onSubscribeRejected: (filter) => void rejected.push(filter),
   });
   connection.onOpen(() => opened++);
   connection.onChange((state) => states.push(state));
-  return { clock, broker, connection, states, frames, refused, opened: () => opened };
+  return { clock, broker, connection, states, frames, rejected, opened: () => opened };
 }
 
-test("it connects under the nara's name, subscribes, and then is open", async () => {
+test("connects with the nara's name as client id, and is open once it has subscribed", async () => {
   const { clock, broker, connection, states, frames, opened } = alice();
   connection.start();
   await clock.advance(10);
@@ -40,7 +40,7 @@ test("it connects under the nara's name, subscribes, and then is open", async ()
   expect(frames.map(({ topic }) => topic)).toEqual(["nara/newspaper/bob"]);
 });
 
-test("while the broker is unreachable, it connects again and again, and remembers since when", async () => {
+test("keeps reconnecting while the broker is unreachable, and reports when the outage began", async () => {
   const { clock, broker, connection, states } = alice();
   connection.start();
   await clock.advance(10);
@@ -69,7 +69,7 @@ test("publishing returns false while the plaza is closed", async () => {
   expect(broker.traffic).toHaveLength(1);
 });
 
-test("after `stop` it does not connect again", async () => {
+test("does not reconnect after `stop`", async () => {
   const { clock, broker, connection } = alice();
   connection.start();
   await clock.advance(10);
@@ -80,7 +80,7 @@ test("after `stop` it does not connect again", async () => {
   expect(broker.clients()).toEqual([]);
 });
 
-test("`stop` also cancels a planned attempt", async () => {
+test("`stop` also cancels a scheduled reconnect", async () => {
   const { clock, broker, connection, states } = alice();
   broker.down();
   connection.start();
@@ -91,7 +91,7 @@ test("`stop` also cancels a planned attempt", async () => {
   expect(states).toHaveLength(before);
 });
 
-test("it disconnects with `leave`, and connects again with `start`", async () => {
+test("disconnects on `leave`, and reconnects on `start`", async () => {
   const { clock, broker, connection, states, opened } = alice();
   connection.start();
   await clock.advance(10);
@@ -99,7 +99,9 @@ test("it disconnects with `leave`, and connects again with `start`", async () =>
   await clock.pass({ hours: 1 });
   expect(broker.clients()).toEqual([]);
   expect(states.at(-1)).toMatchObject({
-    ...{ state: "offline", reason: "enough of crowds", nextTryAtMs: 0 },
+    state: "offline",
+    reason: "enough of crowds",
+    nextTryAtMs: 0,
   });
   expect(connection.publish("nara/plaza/chau", utf8("{}"), 0)).toBe(false);
   connection.start();

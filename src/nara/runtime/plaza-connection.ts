@@ -1,7 +1,7 @@
 /**
- * Connects a nara to the plaza and subscribes to its topics. When the connection is lost, it waits
- * 5 to 34 s and connects again, without end. (docs/reference/protocol/presence-and-life.md §1; seed
- * plaza-mqtt, "MQTT Reconnect Loop")
+ * Manages a nara's MQTT connection to the plaza and its subscriptions. After a disconnect, it
+ * reconnects indefinitely with a random delay of 5 to 34 s
+ * (docs/reference/protocol/presence-and-life.md §1).
  */
 import { createListeners, type ErrorLog } from "../base/listeners.ts";
 import { msOf } from "../base/nanoseconds.ts";
@@ -24,13 +24,19 @@ export type PlazaView =
       readonly state: "offline";
       readonly address: string;
       readonly sinceMs: number;
-      /** 0 if the nara does not want to be on the plaza (`MeshView.mode` "gossip"). */
+      /**
+       * The Unix time of the next connection attempt; 0 if the nara has left the plaza
+       * deliberately.
+       */
       readonly nextTryAtMs: number;
     });
 
-/** Pause before a new connection: a whole number of seconds from 5 to 34 (presence-and-life §1). */
-const reconnectPauseS = { least: 5, choices: 30 };
-/** A subscription is given up after three failures (presence-and-life §1). */
+/**
+ * The reconnect delay with jitter: a random whole number of seconds from 5 to 34
+ * (presence-and-life.md §1).
+ */
+const reconnectDelayS = { min: 5, choices: 30 };
+/** A subscription is attempted up to three times (presence-and-life.md §1). */
 const subscribeBackoff = { firstMs: 1000, maxRetries: 2 };
 
 export type PlazaConnection = ReturnType<typeof createPlazaConnection>;
@@ -43,7 +49,7 @@ export interface PlazaConnectionDeps {
   readonly filters: readonly string[];
   onFrame(frame: PlazaFrame): void;
   readonly log?: ErrorLog;
-  onSubscribeRefused(filter: string): void;
+  onSubscribeRejected(filter: string): void;
 }
 
 export function createPlazaConnection(deps: PlazaConnectionDeps) {
@@ -54,9 +60,12 @@ export function createPlazaConnection(deps: PlazaConnectionDeps) {
   let attempt = 0;
   let stopped = false;
   let state: PlazaView = { state: "connecting", address, attempt: 1 };
-  /** When the connection was lost. Failed attempts do not change it. */
+  /** When the connection was lost. Failed reconnect attempts do not change this time. */
   let lostAtMs: number | undefined;
-  /** Increased with each connection, so that timers and callbacks of an old one can be ignored. */
+  /**
+   * Incremented for each connection, so that timers and callbacks of a previous connection can be
+   * ignored.
+   */
   let generation = 0;
 
   const openings = createListeners<void>(deps.log);
@@ -76,7 +85,7 @@ export function createPlazaConnection(deps: PlazaConnectionDeps) {
     const isCancelled = (): boolean => generation !== ownGeneration;
     const options = { ...subscribeBackoff, clock, isCancelled };
     const isSubscribed = await retry(() => current.subscribe(filter), options);
-    if (!isSubscribed && !isCancelled()) deps.onSubscribeRefused(filter);
+    if (!isSubscribed && !isCancelled()) deps.onSubscribeRejected(filter);
   };
 
   const connect = (): void => {
@@ -85,13 +94,13 @@ export function createPlazaConnection(deps: PlazaConnectionDeps) {
     const ownGeneration = generation;
     cancelRetry = undefined;
     setState({ state: "connecting", address, attempt });
-    // The link may open or close before `connect` returns it.
+    // `plaza.connect` may invoke its callbacks synchronously, before it has returned the link.
     let current: PlazaLink | undefined;
     let openedEarly = false;
-    const finishOpening = async (on: PlazaLink): Promise<void> => {
-      // All at the same time. Otherwise the hey_there would have to wait for a dozen answers of the
-      // broker.
-      await Promise.all(deps.filters.map((filter) => subscribe(on, ownGeneration, filter)));
+    const finishOpening = async (openLink: PlazaLink): Promise<void> => {
+      // Subscribe in parallel, so that the hey_there does not have to wait for a dozen round trips
+      // to the broker.
+      await Promise.all(deps.filters.map((filter) => subscribe(openLink, ownGeneration, filter)));
       if (generation !== ownGeneration || stopped) return;
       attempt = 0;
       lostAtMs = undefined;
@@ -113,12 +122,12 @@ export function createPlazaConnection(deps: PlazaConnectionDeps) {
         generation += 1;
         link = undefined;
         if (stopped) return;
-        const pauseMs =
-          1000 * (reconnectPauseS.least + Math.floor(random.fraction() * reconnectPauseS.choices));
+        const delayMs =
+          1000 * (reconnectDelayS.min + Math.floor(random.fraction() * reconnectDelayS.choices));
         lostAtMs ??= wallMs();
-        const nextTryAtMs = wallMs() + pauseMs;
+        const nextTryAtMs = wallMs() + delayMs;
         setState({ state: "offline", address, sinceMs: lostAtMs, ...closed, nextTryAtMs });
-        cancelRetry = clock.after(pauseMs, connect);
+        cancelRetry = clock.after(delayMs, connect);
       },
     });
     if (generation === ownGeneration) link = current;
@@ -137,7 +146,11 @@ export function createPlazaConnection(deps: PlazaConnectionDeps) {
       cancelRetry();
       connect();
     },
-    /** Disconnects until `start` is called. @param reason for people, in their present language */
+    /**
+     * Disconnects until `start` is called again.
+     * @param reason returns the text to show to the user. It is a function so that it follows
+     *   language changes
+     */
     leave(reason: () => string): void {
       if (stopped) return;
       cancelRetry?.();
@@ -157,7 +170,7 @@ export function createPlazaConnection(deps: PlazaConnectionDeps) {
       });
       void leaving?.close();
     },
-    /** Sends what is still waiting, and disconnects for ever. */
+    /** Flushes pending messages and disconnects permanently. */
     async stop(): Promise<void> {
       stopped = true;
       cancelRetry?.();
@@ -166,21 +179,27 @@ export function createPlazaConnection(deps: PlazaConnectionDeps) {
       await leaving?.close();
       generation += 1;
     },
-    /** Returns false while the plaza is not open. The message is lost then, as in the reference. */
+    /**
+     * Publishes a message. Returns false while the connection is not open. The message is then
+     * lost, as in the reference.
+     */
     publish(topic: string, payload: Uint8Array, qos: PlazaQos): boolean {
       return state.state === "open" && link !== undefined && link.publish(topic, payload, qos);
     },
     state: (): PlazaView => state,
     isOpen: (): boolean => state.state === "open",
-    /** The listener is called each time the plaza has opened and all subscriptions are done. */
+    /**
+     * Calls a listener each time the connection has opened and all subscriptions have completed.
+     */
     onOpen: openings.add,
     onChange: changes.add,
   };
 }
 
 /**
- * The topic of messages to one nara that has no mesh, such as a guest on a website, and of its echoes. Only this nara
- * subscribes to it. The reference does not know it.
+ * Returns a nara's private topic, to which only that nara subscribes. The topic carries the nara's
+ * own loopback probes (`createEchoes`). If the nara has no mesh address, the topic also carries
+ * direct messages to it. The reference has no such topic.
  */
 export const peerTopic = (name: string): string => `nara/peer/${name}`;
 
@@ -188,11 +207,13 @@ const echoIntervalMs = 10_000;
 const echoForm = /^{"echo":(\d{1,15})}$/;
 
 /**
- * An echo is a probe that a nara publishes to itself. Like all other messages, it passes the broker,
- * the socket and the inbox. If it is lost or late, they are too (life/listening.ts).
+ * Creates a loopback probe that detects message loss. An echo is a message that a nara publishes to
+ * its own topic, so it passes through the broker, the socket and the inbox (the receive queue) like
+ * any other message. If an echo is lost or late, the messages of peers probably are too. The
+ * silence of peers must then not count as downtime.
  *
- * @param inboxHandled resolves when the inbox has handled what is waiting now
- * @param onLost an echo has not come back before the next one
+ * @param inboxHandled resolves when the inbox has processed all messages that are currently queued
+ * @param onLost called if an echo has not returned by the time that the next echo is sent
  */
 export function createEchoes(
   clock: Pick<Clock, "monotonicMs">,
@@ -208,9 +229,11 @@ export function createEchoes(
 
   return {
     /**
-     * Sends an echo, unless the last one is too recent. Call it every few seconds while it matters.
+     * Sends an echo, throttled to one per `echoIntervalMs`. Call it every few seconds while loss
+     * detection is needed.
      *
-     * @param publish publishes on this nara's `peerTopic`. If it returns false, only the inbox is probed
+     * @param publish publishes on this nara's `peerTopic`. If it returns false, only the inbox is
+     *   probed
      */
     send(publish: (text: string) => boolean): void {
       if (clock.monotonicMs() - last.sentAtMs < echoIntervalMs) return;
@@ -219,7 +242,9 @@ export function createEchoes(
       last = { number, sentAtMs: clock.monotonicMs(), isBack: false };
       if (!publish(JSON.stringify({ echo: number }))) void passInbox(number);
     },
-    /** Takes a message on this nara's `peerTopic`. @returns false if it is no echo */
+    /**
+     * Handles a message on this nara's `peerTopic`. Returns false if the message is not an echo.
+     */
     receive(text: string): boolean {
       const [, number] = echoForm.exec(text) ?? [];
       if (number !== undefined) void passInbox(Number(number));

@@ -1,18 +1,19 @@
 /**
- * The receive path. Everything from the plaza, and each runtime message from the mesh, is routed to its
- * behaviour, waits in the inbox, and then passes these steps in order:
+ * The receive path. Every message from the plaza, and every service message from the mesh, is
+ * routed to its behaviour and queued in the inbox. It then passes these steps in order:
  *
  * | step | event (`openEvent`) | other message (`openMessage`) |
  * |---|---|---|
  * | decode | `decodeSyncEvent` | the behaviour's envelope |
- * | pre-check | own echoes, known ids, unwanted events | the `prepare` step of each stage |
- * | verify | trust/gate.ts | the stage `verified` |
- * | limit and deduplicate | a rate limit per author, then the id again | the stages `once` and `rateLimited` |
- * | store | trust/intake.ts: keyring, lives and ledger | only a key, in the stage `pinsKey` |
- * | dispatch | the handlers of its kind | the call that waits for it, or the handlers |
+ * | pre-check | drops own, duplicate and unwanted events | the `prepare` step of each stage |
+ * | verify | trust/event-verifier.ts | the stage `verified` |
+ * | rate limit and deduplicate | a limit per author, then the id again | the stages `once` and `rateLimited` |
+ * | store | trust/ingestion.ts | only the author's key, in the stage `pinsKey` |
+ * | dispatch | the handlers of its kind | the pending request, or the handlers of its kind |
  *
- * The id of an event is checked twice, because a copy may be accepted while the event is being verified.
- * Lists of events, such as zines, are decoded by the mesh and join this path at the intake.
+ * An event is deduplicated twice, because a copy may be accepted while the event is being verified.
+ * Lists of events, such as zines, bypass the inbox: the mesh decodes them and passes them directly
+ * to the ingestion.
  */
 import { BoundedMap } from "../base/bounded-map.ts";
 import type { DropReason } from "../base/drops.ts";
@@ -29,10 +30,10 @@ import {
 import { createRateLimit } from "../base/token-bucket.ts";
 import { fromUtf8 } from "../codec/utf8.ts";
 import { actorOf, decodeSyncEvent, type SyncEvent, targetOf } from "../events/sync-event.ts";
-import type { Personality } from "../identity/looks.ts";
+import type { Personality } from "../identity/appearance.ts";
 import { readWireMessage } from "../mesh/wire/protocol.ts";
-import { createEventGate } from "../trust/gate.ts";
-import { createIntake, type TakenEvent } from "../trust/intake.ts";
+import { createEventVerifier } from "../trust/event-verifier.ts";
+import { createIngestion, type IngestedEvent } from "../trust/ingestion.ts";
 import {
   type AnyBehaviour,
   type Arrival,
@@ -42,13 +43,19 @@ import {
   type Message,
   type ReceiveContext,
   type ReceiveStage,
+  type ReceiveStageDeps,
   type Registry,
   type Self,
-  type StageTools,
 } from "./behaviour.ts";
-import type { Calls } from "./emitter.ts";
-import { createInbox, dropped, type OpenedText, type Refused, type Verdict } from "./inbox.ts";
-import type { Memory } from "./memory.ts";
+import type { PendingRequests } from "./emitter.ts";
+import {
+  createInbox,
+  dropped,
+  type OpenedText,
+  type ReceiveResult,
+  type Rejection,
+} from "./inbox.ts";
+import type { NetworkState } from "./network-state.ts";
 import { createEchoes, peerTopic } from "./plaza-connection.ts";
 import type { EventArrival, Preview } from "./service.ts";
 
@@ -56,29 +63,32 @@ export interface ReceiverDeps {
   readonly me: Self;
   readonly ports: Pick<Ports, "clock" | "crypto" | "sharing" | "erasures">;
   readonly personality: Personality;
-  readonly memory: Memory;
+  readonly networkState: NetworkState;
   readonly registry: Registry;
-  readonly calls: Pick<Calls, "answer">;
+  readonly requests: Pick<PendingRequests, "resolve">;
   readonly log: Logger;
-  /** An event has arrived over the mesh, and the key of its author is unknown. */
+  /** Called when an event arrives over the mesh and the key of its author is unknown. */
   readonly onMissingKey?: ((name: string) => void) | undefined;
 }
 
 export type HandlerArguments = [SyncEvent, EventArrival] | [Message];
 
-/** Verified ids that are remembered to detect duplicates, besides those in the ledger. */
+/** The capacity of the deduplication cache, which supplements the ids in the ledger. */
 const maxVerifiedIds = 30_000;
-/** Authors whose rate is limited at the same time. */
+/** The maximum number of rate-limit counters. There is one per author and kind. */
 const maxRateKeys = 5000;
-/** Length of the part that a `Preview` gets. It contains two names of 252 bytes each. */
+/**
+ * The length of the message prefix from which a `Preview` decides whether the message is redundant.
+ * It fits two names of 252 bytes each.
+ */
 const previewBytes = 1024;
 
 export function createReceiver(deps: ReceiverDeps) {
-  const { me, memory, registry, calls, log } = deps;
+  const { me, networkState, registry, requests, log } = deps;
   const { clock, crypto, erasures, sharing = noSharing } = deps.ports;
-  const { keyring, drops } = memory;
-  const { tierOf } = memory.trust;
-  const noteSkew = memory.clockSkew.note;
+  const { keyring, drops } = networkState;
+  const { tierOf } = networkState.trust;
+  const noteSkew = networkState.clockSkew.note;
   /** The handlers of each kind of event or message. */
   const handlers = new Map<string, Listeners<HandlerArguments>>();
   const previews = new Map<string, Preview>();
@@ -86,7 +96,11 @@ export function createReceiver(deps: ReceiverDeps) {
   const countMessage = createRateLimit(clock, maxRateKeys);
   const verifier = createBatchVerifier(crypto);
 
-  const isWithinRate: StageTools["isWithinRate"] = (key, perMinute, sentNs = clock.nowNs()) => {
+  const isWithinRate: ReceiveStageDeps["isWithinRate"] = (
+    key,
+    perMinute,
+    sentNs = clock.nowNs(),
+  ) => {
     const isOld = clock.nowNs() - sentNs > 60_000_000_000n;
     return countMessage(isOld ? `old ${key}` : key, perMinute);
   };
@@ -94,7 +108,8 @@ export function createReceiver(deps: ReceiverDeps) {
   // ── Route ───────────────────────────────────────────────────────────────────────────────────
 
   const receiveFrame = ({ topic, payload, retained }: PlazaFrame): void => {
-    // All naras that get these bytes get the same object, by which they share what they decode.
+    // Naras in one process decode each payload only once. They share one `Arrival` object per
+    // payload, which serves as the cache key for the decoded message.
     const arrival = sharing.once<Arrival>("arrival", payload, () => ({
       path: "plaza",
       topic,
@@ -104,7 +119,7 @@ export function createReceiver(deps: ReceiverDeps) {
     if (payload.length > maxFrameBytes) drops.count("too_large");
     else if (topic === peerTopic(me.name)) receiveOnPeerTopic(fromUtf8(payload), arrival);
     else if (behaviour === undefined) drops.count("wrong_topic");
-    else if (isNeedlessByBeginning(behaviour, payload)) drops.count("needless");
+    else if (isRedundantByPrefix(behaviour, payload)) drops.count("needless");
     else void inbox.add(behaviour, fromUtf8(payload), arrival);
   };
 
@@ -112,33 +127,40 @@ export function createReceiver(deps: ReceiverDeps) {
     if (!echoes.receive(text)) void receiveRuntimeMessage(text, arrival);
   };
 
-  /** A runtime message has no topic of its own, so it is routed by its `kind`. */
-  const receiveRuntimeMessage = async (text: string, arrival: Arrival): Promise<Verdict> => {
-    const drop = (reason: DropReason): Verdict => {
+  /**
+   * Routes a message in the generic envelope by its `kind` field, because such a message has no
+   * topic of its own.
+   */
+  const receiveRuntimeMessage = async (text: string, arrival: Arrival): Promise<ReceiveResult> => {
+    const drop = (reason: DropReason): ReceiveResult => {
       drops.count(reason);
       return dropped(reason);
     };
     const read = readWireMessage(text);
-    if (!read.ok) return drop(read.refusal);
+    if (!read.ok) return drop(read.error);
     const behaviour = registry.ofKind(read.value.kind);
     if (behaviour?.type !== "message") return drop("unknown_kind");
     if (arrival.path === "plaza" && !behaviour.alsoOverPlaza) return drop("wrong_topic");
     return inbox.add(behaviour, text, arrival);
   };
 
-  /** A fast path that avoids converting a long message to text. */
-  const isNeedlessByBeginning = ({ kind }: AnyBehaviour, payload: Uint8Array): boolean => {
+  /**
+   * Checks only the prefix of a message for redundancy, which avoids decoding a long payload as
+   * UTF-8.
+   */
+  const isRedundantByPrefix = ({ kind }: AnyBehaviour, payload: Uint8Array): boolean => {
     const preview = previews.get(kind);
     if (preview === undefined) return false;
-    const beginning = fromUtf8(payload.subarray(0, previewBytes));
-    preview.onArrival(beginning);
-    return preview.isNeedless(beginning);
+    const prefix = fromUtf8(payload.subarray(0, previewBytes));
+    preview.onArrival(prefix);
+    return preview.isRedundant(prefix);
   };
 
   // ── Queue ───────────────────────────────────────────────────────────────────────────────────
 
-  const noteLoss = (): void => {
-    if (!memory.trust.policy().judgesUnderLoad) memory.listening.noteLoss();
+  const recordLoss = (): void => {
+    if (!networkState.trust.policy().timesOutPeersUnderLoad)
+      networkState.offlineTracker.recordLoss();
   };
 
   const inbox = createInbox({
@@ -146,18 +168,18 @@ export function createReceiver(deps: ReceiverDeps) {
     keyring,
     tierOf,
     myName: me.name,
-    isNeedless: ({ behaviour, text }) => previews.get(behaviour.kind)?.isNeedless(text) === true,
+    isRedundant: ({ behaviour, text }) => previews.get(behaviour.kind)?.isRedundant(text) === true,
     open: ({ behaviour, text, arrival }) =>
       behaviour.type === "event"
         ? openEvent(behaviour, text, arrival)
         : openMessage(behaviour, text, arrival),
-    onRefused(verdict, kind) {
-      if (verdict.type === "failed") return log.error(`${kind}: ${verdict.error}`);
-      if (verdict.reason === "inbox_full") noteLoss();
-      drops.count(verdict.reason);
+    onRejected(result, kind) {
+      if (result.type === "failed") return log.error(`${kind}: ${result.error}`);
+      if (result.reason === "inbox_full") recordLoss();
+      drops.count(result.reason);
     },
   });
-  const echoes = createEchoes(clock, inbox.handled, noteLoss);
+  const echoes = createEchoes(clock, inbox.handled, recordLoss);
 
   // ── Events: decode, pre-check, verify, limit, store, dispatch ───────────────────────────────
 
@@ -165,20 +187,21 @@ export function createReceiver(deps: ReceiverDeps) {
     { kind, plaza }: EventBehaviour,
     text: string,
     arrival: Arrival,
-  ): OpenedText | Refused => {
+  ): OpenedText | Rejection => {
     const decoded = sharing.once("event", arrival, () => decodeSyncEvent(text));
-    if (!decoded.ok) return dropped(decoded.refusal);
+    if (!decoded.ok) return dropped(decoded.error);
     const event = decoded.value;
     if (event.kind !== kind || plaza === undefined) return dropped("wrong_topic");
     if (arrival.path === "plaza" && arrival.retained) return dropped("retained");
     const author = authorOf(event);
-    // These checks are cheaper than a verification, and can only refuse.
+    // Run the checks that are cheaper than signature verification first. The event is still
+    // unverified, so they must not change any state.
     const reason =
       (author === me.name && isOwnEcho(event) ? "own_echo" : undefined) ??
       (verifiedIds.has(event.id) ? "duplicate" : undefined) ??
-      // The kind was compared above, so this is the payload that belongs to it.
-      plaza.whyRefused?.(event.payload as never) ??
-      intake.whyNotWanted(event);
+      // The cast is safe, because the event's kind was checked above.
+      plaza.dropReason?.(event.payload as never) ??
+      ingestion.unwantedReason(event);
     if (reason !== undefined) return dropped(reason);
 
     const admitVerified = (): DropReason | undefined => {
@@ -188,25 +211,29 @@ export function createReceiver(deps: ReceiverDeps) {
       return undefined;
     };
     // Verification starts now. The remaining steps run in order of arrival, when the inbox calls `finish`.
-    const storeAndDispatch = intake.begin(event, { path: "plaza" }, admitVerified);
+    const storeAndDispatch = ingestion.begin(event, { path: "plaza" }, admitVerified);
     return {
       type: "opened",
       from: author,
       async finish() {
-        const refusal = await storeAndDispatch();
-        return refusal === undefined ? accepted : dropped(refusal.reason, refusal.missingId);
+        const error = await storeAndDispatch();
+        return error === undefined ? accepted : dropped(error.reason, error.missingId);
       },
     };
   };
 
-  /** Others sign checkpoints about this nara, and a relay may publish its chau. So those may be news. */
+  /**
+   * Given an event that names this nara as its author, returns whether the broker is merely echoing
+   * it back. Checkpoints and chaus may not be echoes: peers vote on checkpoints about this nara,
+   * and the server may publish this nara's chau as an MQTT-style last will.
+   */
   const isOwnEcho = (event: SyncEvent): boolean =>
     (event.kind !== "checkpoint" && event.kind !== "chau") ||
-    intake.whyNotWanted(event) !== undefined;
+    ingestion.unwantedReason(event) !== undefined;
 
-  const intake = createIntake({
-    ...memory,
-    gate: createEventGate({
+  const ingestion = createIngestion({
+    ...networkState,
+    verifier: createEventVerifier({
       me: me.name,
       clock,
       crypto: verifier,
@@ -222,17 +249,17 @@ export function createReceiver(deps: ReceiverDeps) {
     erasures,
     tierOf,
     countDrop: drops.count,
-    onTaken: (taken) => dispatchEvent(taken),
+    onIngested: (ingested) => dispatchEvent(ingested),
   });
 
-  const dispatchEvent = ({ event, source, claimedId }: TakenEvent): void => {
-    memory.eventListeners.notify(event);
+  const dispatchEvent = ({ event, source, claimedId }: IngestedEvent): void => {
+    networkState.eventListeners.notify(event);
     handlers.get(event.kind)?.notify([event, { source, claimedId }]);
   };
 
   // ── Other messages: decode, run the stages, dispatch ────────────────────────────────────────
 
-  const tools: StageTools = {
+  const tools: ReceiveStageDeps = {
     me,
     clock,
     keyring,
@@ -246,12 +273,12 @@ export function createReceiver(deps: ReceiverDeps) {
     { kind, envelope, receive: stages }: Behaviour,
     text: string,
     arrival: Arrival,
-  ): OpenedText | Refused => {
+  ): OpenedText | Rejection => {
     const topic = arrival.path === "plaza" ? arrival.topic : "";
     const decoded = sharing.once(kind, arrival, () =>
       envelope.decode(text, { topic, atNs: clock.nowNs() }),
     );
-    if (!decoded.ok) return dropped(decoded.refusal);
+    if (!decoded.ok) return dropped(decoded.error);
     const { message, signedBytes } = decoded.value;
     if (message.kind !== kind) return dropped("wrong_topic");
     const context: ReceiveContext = { message: frozen(message), signedBytes, arrival, tools };
@@ -264,9 +291,9 @@ export function createReceiver(deps: ReceiverDeps) {
     );
   };
 
-  const dispatchMessage = (message: Message): Verdict => {
+  const dispatchMessage = (message: Message): ReceiveResult => {
     const isResponse = message.inReplyTo !== "";
-    if (isResponse && calls.answer(message)) return accepted;
+    if (isResponse && requests.resolve(message)) return accepted;
     const handlersOfKind = handlers.get(message.kind);
     if (message.version !== 1 || handlersOfKind === undefined)
       return dropped(isResponse ? "stale" : "no_handler");
@@ -275,7 +302,7 @@ export function createReceiver(deps: ReceiverDeps) {
   };
 
   return {
-    intake,
+    ingestion,
     verifier,
     receiveFrame,
     /** Registers a handler for one kind of event or message. */
@@ -284,7 +311,7 @@ export function createReceiver(deps: ReceiverDeps) {
       handlersOfKind.add((args) => handler(...args));
       handlers.set(kind, handlersOfKind);
     },
-    /** Handles a runtime message that was received over the mesh. */
+    /** Handles a service message that was received over the mesh. */
     receiveFromPeer: (text: string) => receiveRuntimeMessage(text, { path: "mesh" }),
     preview: ({ kind }: AnyBehaviour, preview: Preview) => void previews.set(kind, preview),
     sendEcho: echoes.send,
@@ -293,23 +320,27 @@ export function createReceiver(deps: ReceiverDeps) {
   };
 }
 
-const accepted: Verdict = { type: "accepted" };
+const accepted: ReceiveResult = { type: "accepted" };
 
-/** Nobody signs a checkpoint as a whole. Its subject counts as its author. */
+/**
+ * Returns the author of an event. A checkpoint has no single signer, so its subject counts as its
+ * author.
+ */
 const authorOf = (event: SyncEvent): string => event.emitter || actorOf(event) || targetOf(event);
 
 function prepareStages(
   stages: readonly ReceiveStage[],
   context: ReceiveContext,
-): Refused | undefined {
+): Rejection | undefined {
   try {
     for (const stage of stages) {
-      const refusal = stage.prepare?.(context);
-      if (refusal !== undefined) return dropped(refusal.reason, refusal.missingId);
+      const error = stage.prepare?.(context);
+      if (error !== undefined) return dropped(error.reason, error.missingId);
     }
     return undefined;
   } catch {
-    // The message is not verified yet, so an exception is the sender's fault, and must not fill the log.
+    // Drop the message instead of logging the exception. The message is not verified yet, so
+    // anybody could otherwise flood the log.
     return dropped("malformed");
   }
 }
@@ -317,30 +348,33 @@ function prepareStages(
 async function runStages(
   stages: readonly ReceiveStage[],
   context: ReceiveContext,
-): Promise<Refused | undefined> {
+): Promise<Rejection | undefined> {
   for (const stage of stages) {
-    const refusal = await stage.run?.(context);
-    if (refusal !== undefined) return dropped(refusal.reason, refusal.missingId);
+    const error = await stage.run?.(context);
+    if (error !== undefined) return dropped(error.reason, error.missingId);
   }
   return undefined;
 }
 
-/** Collects the signatures that are requested in one turn of the event loop, and verifies them together. */
+/**
+ * Creates a verifier that collects the signatures submitted in one tick, and verifies them as a
+ * batch.
+ */
 function createBatchVerifier(crypto: Pick<Crypto, "verify">): Pick<Crypto, "verify"> {
   let batch: SignatureClaim[] = [];
-  let verdicts: Promise<readonly boolean[]> | undefined;
+  let results: Promise<readonly boolean[]> | undefined;
 
   return {
     async verify(claims) {
       const start = batch.length;
       for (const claim of claims) batch.push(claim);
-      verdicts ??= Promise.resolve().then(() => {
+      results ??= Promise.resolve().then(() => {
         const all = batch;
         batch = [];
-        verdicts = undefined;
+        results = undefined;
         return crypto.verify(all);
       });
-      return (await verdicts).slice(start, start + claims.length);
+      return (await results).slice(start, start + claims.length);
     },
   };
 }

@@ -19,8 +19,8 @@ test("a store message is handled, and its sender gets an acknowledgement", async
   const stash = sampleStash();
   const mock = createMockRuntime({ services: [stash.service], crypto });
   const bob = mock.peer("bob");
-  const verdict = await mock.deliver(bob, stashStore, store);
-  expect(verdict.type).toBe("accepted");
+  const result = await mock.deliver(bob, stashStore, store);
+  expect(result.type).toBe("accepted");
   expect(stash.kept.get(bob.id)?.ciphertext).toEqual(Uint8Array.of(1, 2, 3));
   expect(mock.sent).toHaveLength(1);
   expect(mock.sent[0]?.toId).toBe(bob.id);
@@ -57,7 +57,7 @@ test("what a nara signs verifies under its key, and nothing else does", async ()
   });
 });
 
-test("a message is refused if its author gets another key during the verification", async () => {
+test("a message is dropped if its author's key changes during verification", async () => {
   const replacingKey: Crypto = {
     ...crypto,
     verify(claims) {
@@ -71,7 +71,7 @@ test("a message is refused if its author gets another key during the verificatio
   expect(await mock.deliver(bob, stashStore, store)).toMatchObject({ reason: "key_conflict" });
 });
 
-test("a stranger, a repetition, an unknown kind and a newer version are refused and counted", async () => {
+test("an unknown sender, a duplicate, an unknown kind and a newer version are dropped and counted", async () => {
   const mock = createMockRuntime({ services: [sampleStash().service], crypto });
   const bob = mock.peer("bob");
   const reasons = [];
@@ -83,8 +83,8 @@ test("a stranger, a repetition, an unknown kind and a newer version are refused 
     bob.say(stashStore, store).replace('"version":1', '"version":2'),
     "{",
   ]) {
-    const verdict = await mock.runtime.receiveFromPeer(text);
-    reasons.push(verdict.type === "dropped" ? verdict.reason : verdict.type);
+    const result = await mock.runtime.receiveFromPeer(text);
+    reasons.push(result.type === "dropped" ? result.reason : result.type);
   }
   expect(reasons).toEqual([
     "unknown_sender",
@@ -98,53 +98,55 @@ test("a stranger, a repetition, an unknown kind and a newer version are refused 
   expect(mock.runtime.drops.total).toBe(5);
 });
 
-/** Alice calls bob, and waits for a stash:ack. */
-function callBob() {
+/** Sends a request from alice to bob, which expects a `stash:ack`. */
+function sendRequestToBob() {
   const caller = builtInService({
     name: "caller",
     messages: [stashStore, stashAck],
-    setup: ({ call }) => ({ call }),
+    setup: ({ request }) => ({ request }),
   });
   const mock = createMockRuntime({ services: [caller], crypto });
   const bob = mock.peer("bob");
-  const answer = mock.runtime.apiOf(caller).call(stashStore, store, { to: bob, timeoutMs: 30_000 });
+  const response = mock.runtime
+    .apiOf(caller)
+    .request(stashStore, store, { to: bob, timeoutMs: 30_000 });
   const inReplyTo: string = JSON.parse(mock.sent[0]?.text ?? "{}").id;
   const ack = { owner_id: bob.id, stored_at: 1, success: true, reason: "" };
-  return { mock, bob, answer, inReplyTo, ack };
+  return { mock, bob, response, inReplyTo, ack };
 }
 
-test("a call is answered only by the peer that was asked", async () => {
-  const { mock, bob, answer, inReplyTo, ack } = callBob();
+test("a request is resolved only by a response from its recipient", async () => {
+  const { mock, bob, response, inReplyTo, ack } = sendRequestToBob();
   await mock.deliver(mock.peer("carol"), stashAck, ack, { inReplyTo });
   await mock.deliver(bob, stashAck, ack, { inReplyTo });
-  expect(await answer).toMatchObject({ ok: true, value: { from: "bob", inReplyTo } });
+  expect(await response).toMatchObject({ ok: true, value: { from: "bob", inReplyTo } });
 });
 
-test("a call is answered only by a message of the declared kind", async () => {
-  const { mock, bob, answer, inReplyTo, ack } = callBob();
+test("a request is resolved only by a response of the declared kind", async () => {
+  const { mock, bob, response, inReplyTo, ack } = sendRequestToBob();
   await mock.deliver(bob, stashStore, store, { inReplyTo });
   await mock.deliver(bob, stashAck, ack, { inReplyTo });
-  expect(await answer).toMatchObject({ ok: true, value: { kind: "stash:ack", payload: ack } });
+  expect(await response).toMatchObject({ ok: true, value: { kind: "stash:ack", payload: ack } });
 });
 
-test("an answer that arrives too late is counted as stale", async () => {
-  const { mock, bob, inReplyTo, ack } = callBob();
+test("a response that arrives too late is counted as stale", async () => {
+  const { mock, bob, inReplyTo, ack } = sendRequestToBob();
   await mock.clock.advance(30_000);
   await mock.deliver(bob, stashAck, ack, { inReplyTo });
   expect(mock.runtime.drops.of("stale")).toBe(1);
 });
 
-test("a call without an answer times out, and one that cannot be sent contains the reason", async () => {
-  const asked: Promise<unknown>[] = [];
-  const calling = (mesh?: { send(): Promise<string | undefined> }) => {
-    let ask = (): void => {};
+test("a request without a response times out, and one that cannot be sent fails with the reason", async () => {
+  const results: Promise<unknown>[] = [];
+  const startRequest = (mesh?: { send(): Promise<string | undefined> }) => {
+    let sendRequest = (): void => {};
     const caller = builtInService({
       name: "caller",
       messages: [stashStore],
       setup(nara) {
-        ask = () =>
-          void asked.push(
-            nara.call(stashStore, store, {
+        sendRequest = () =>
+          void results.push(
+            nara.request(stashStore, store, {
               to: { name: "bob", id: "bob-id-0000" },
               timeoutMs: 30_000,
             }),
@@ -154,34 +156,37 @@ test("a call without an answer times out, and one that cannot be sent contains t
     });
     const mock = createMockRuntime({ services: [caller], crypto, ...(mesh ? { mesh } : {}) });
     mock.peer("bob");
-    ask();
+    sendRequest();
     return mock;
   };
-  await calling().clock.advance(30_000);
-  calling({ send: async () => "no address" });
-  expect(await asked[0]).toEqual({ ok: false, refusal: { type: "timed-out" } });
-  expect(await asked[1]).toEqual({ ok: false, refusal: { type: "not-sent", why: "no address" } });
+  await startRequest().clock.advance(30_000);
+  startRequest({ send: async () => "no address" });
+  expect(await results[0]).toEqual({ ok: false, error: { type: "timed-out" } });
+  expect(await results[1]).toEqual({
+    ok: false,
+    error: { type: "not-sent", message: "no address" },
+  });
 });
 
 test("when one service cannot start, those before it are stopped, in reverse", async () => {
-  const diary: string[] = [];
+  const calls: string[] = [];
   const named = (name: string, starts: boolean): Service =>
     builtInService({
       name,
       setup: () => ({
         start() {
-          diary.push(`${name} starts`);
+          calls.push(`${name} starts`);
           if (!starts) throw new Error("no coffee");
         },
-        stop: () => void diary.push(`${name} stops`),
+        stop: () => void calls.push(`${name} stops`),
       }),
     });
   const { runtime } = createMockRuntime({
     services: [named("one", true), named("two", true), named("three", false), named("four", true)],
     crypto,
   });
-  expect(await runtime.start()).toEqual({ ok: false, refusal: "three could not start: no coffee" });
-  expect(diary).toEqual(["one starts", "two starts", "three starts", "two stops", "one stops"]);
+  expect(await runtime.start()).toEqual({ ok: false, error: "three failed to start: no coffee" });
+  expect(calls).toEqual(["one starts", "two starts", "three starts", "two stops", "one stops"]);
 });
 
 test("an exception in a handler is logged with the name of its service, and other handlers still run", async () => {
@@ -202,18 +207,18 @@ test("an exception in a handler is logged with the name of its service, and othe
   ]);
 });
 
-test("a message without a receiver is refused with the reason", () => {
-  let outcome: unknown;
+test("emitting a direct message without a recipient fails with the reason", () => {
+  let result: unknown;
   const lost = builtInService({
     name: "lost",
     messages: [stashStore],
     setup(nara) {
-      outcome = nara.emit(stashStore, store);
+      result = nara.emit(stashStore, store);
       return {};
     },
   });
   createMockRuntime({ services: [lost], crypto });
-  expect(outcome).toMatchObject({ ok: false, refusal: expect.stringContaining("toId is empty") });
+  expect(result).toMatchObject({ ok: false, error: expect.stringContaining("toId is empty") });
 });
 
 test("signatures on the wire are base64 of 64 bytes", () => {

@@ -1,11 +1,13 @@
 /**
- * Assembles the runtime, which connects the services with the plaza and the mesh, and starts and stops
- * it. Messages do not pass through this file: receiver.ts reads them, and emitter.ts sends them.
- * The runtime knows no single service and no view. They subscribe to its events.
+ * Assembles, starts and stops the runtime, which connects a nara's services (one per feature) to
+ * the plaza and the mesh.
+ *
+ * This module contains only wiring: receiver.ts handles incoming messages, and emitter.ts sends
+ * outgoing messages. The runtime does not depend on any particular service or on the view (the
+ * state that the UI shows). Services and the view subscribe to the runtime instead.
  */
 
 import { createListeners, isolated } from "../base/listeners.ts";
-import type { Outcome } from "../base/outcome.ts";
 import {
   type Cancel,
   createLogger,
@@ -13,6 +15,7 @@ import {
   type KeyPair,
   type Ports,
 } from "../base/ports.ts";
+import type { Result } from "../base/result.ts";
 import { noServer } from "../base/server-api.ts";
 import { alwaysEnglish, type CurrentTexts } from "../base/texts.ts";
 import { utf8 } from "../codec/utf8.ts";
@@ -21,12 +24,12 @@ import type { Identity } from "../identity/identity.ts";
 import type { Vault } from "../identity/seal.ts";
 import { createMesh } from "../mesh/mesh.ts";
 import { createUserData } from "../user-data/user-data.ts";
-import { createAirmail } from "./airmail.ts";
 import { createRegistry, type Self } from "./behaviour.ts";
-import { createCalls, createEmitter } from "./emitter.ts";
-import { createMemory } from "./memory.ts";
+import { createEmitter, createPendingRequests } from "./emitter.ts";
+import { createNetworkState } from "./network-state.ts";
 import { createPlazaConnection, peerTopic } from "./plaza-connection.ts";
 import { createReceiver } from "./receiver.ts";
+import { createSealedBox } from "./sealed-box.ts";
 import type { Service, TimelineNote } from "./service.ts";
 import { checkedCommands, scopeCommands } from "./service-api.ts";
 import { createServiceHost, type ViewChange } from "./service-host.ts";
@@ -42,7 +45,7 @@ export interface RuntimeDeps {
   readonly texts?: CurrentTexts;
   readonly settings: NaraSettings;
   readonly services: readonly Service[];
-  /** See `ServiceHostDeps`. */
+  /** For tests: APIs that replace services (see `ServiceHostDeps`). */
   readonly stubs?: ReadonlyMap<Service, object>;
 }
 
@@ -52,13 +55,13 @@ export function createRuntime(deps: RuntimeDeps) {
   const { me, identity, keyPair, vault, ports, settings, texts = alwaysEnglish } = deps;
   const { clock, random, crypto } = ports;
   const { personality } = identity;
-  const isReadOnly = (): boolean => settings.manners.readOnly;
+  const isReadOnly = (): boolean => settings.preferences.readOnly;
   const log = createLogger(ports.log, "runtime");
-  const memory = createMemory(deps, log);
-  const { keyring, neighbourStore, drops, clockSkew } = memory;
+  const networkState = createNetworkState(deps, log);
+  const { keyring, neighbourStore, drops, clockSkew } = networkState;
   const mesh = createMesh({
     transport: ports.mesh,
-    peers: memory.peers,
+    peers: networkState.peers,
     neighbours: neighbourStore.all,
     me: { name: me.name, keyPair },
     keyring,
@@ -70,9 +73,11 @@ export function createRuntime(deps: RuntimeDeps) {
     noteSkew: clockSkew.note,
   });
   const registry = createRegistry(Object.values(eventKinds));
-  /** Complete when the services have registered their messages. */
+  /**
+   * Returns the topic filters. Evaluated lazily, because services register their messages later.
+   */
   const plazaFilters = () => [...registry.filters, peerTopic(me.name)];
-  const calls = createCalls(clock);
+  const requests = createPendingRequests(clock);
   const contacts = createListeners<string>(log);
   const viewChanges = createListeners<ViewChange>(log);
   const notes = createListeners<TimelineNote>(log);
@@ -81,13 +86,13 @@ export function createRuntime(deps: RuntimeDeps) {
   let isPlazaEnabled = true;
   let stopForgetting: Cancel | undefined;
 
-  const pathDeps = { me, personality, memory, registry, calls, log };
+  const pathDeps = { me, personality, networkState, registry, requests, log };
   const receiver = createReceiver({
     ...pathDeps,
     ports,
     onMissingKey: (name) => void mesh.resolveKey(name),
   });
-  const { intake } = receiver;
+  const { ingestion } = receiver;
   const connection = createPlazaConnection({
     plaza: ports.plaza,
     clock,
@@ -98,7 +103,7 @@ export function createRuntime(deps: RuntimeDeps) {
     },
     onFrame: isolated(receiver.receiveFrame, log, "Routing a message"),
     log,
-    onSubscribeRefused: (filter) => log.warn(`The plaza refuses the subscription to ${filter}.`),
+    onSubscribeRejected: (filter) => log.warn(`The broker rejected the subscription to ${filter}.`),
   });
   const emitter = createEmitter({
     ...pathDeps,
@@ -109,10 +114,13 @@ export function createRuntime(deps: RuntimeDeps) {
     isReadOnly,
     isStopping: () => hasStopped,
   });
-  /** A nara that has left the plaza on purpose hears of others in zines. */
-  const updateListening = (): void =>
-    memory.setListening(hasStarted && (!isPlazaEnabled || connection.isOpen()));
-  connection.onChange(updateListening);
+  /**
+   * Records whether this nara can receive messages. A nara that has left the plaza deliberately
+   * counts as connected, because it still receives zines.
+   */
+  const updateConnected = (): void =>
+    networkState.setConnected(hasStarted && (!isPlazaEnabled || connection.isOpen()));
+  connection.onChange(updateConnected);
   const publishEcho = (text: string): boolean =>
     !isReadOnly() && connection.publish(peerTopic(me.name), utf8(text), 0);
 
@@ -124,17 +132,17 @@ export function createRuntime(deps: RuntimeDeps) {
     warn: log.warn,
   });
 
-  /** What both the services and the owner of the runtime use. */
+  /** The members that are exposed both to the services and to the caller of `createRuntime`. */
   const state = {
     me,
     keyring,
     neighbourStore,
-    trust: memory.trust,
-    lives: memory.lives,
-    listening: memory.listening,
-    ledger: memory.ledger,
-    projections: memory.projections,
-    ignoredTeases: memory.ignoredTeases,
+    trust: networkState.trust,
+    lives: networkState.lives,
+    offlineTracker: networkState.offlineTracker,
+    ledger: networkState.ledger,
+    projections: networkState.projections,
+    ignoredTeases: networkState.ignoredTeases,
     drops,
     mesh,
     userData,
@@ -160,22 +168,23 @@ export function createRuntime(deps: RuntimeDeps) {
       server: ports.server ?? noServer,
       seal: vault.seal,
       open: vault.open,
-      airmail: createAirmail(keyPair, vault, receiver.verifier),
+      sealedBox: createSealedBox(keyPair, vault, receiver.verifier),
       neighbours: neighbourStore.all,
       isQuiet: settings.isQuiet,
       contact(name) {
         contacts.notify(name);
-        // The claimed id is used until the neighbour has signed one.
+        // Until the neighbour has signed an id, fall back to the unverified id from its howdy or
+        // newspaper.
         const id = keyring.idOf(name) || neighbourStore.get(name)?.status.id;
         return id && id !== me.id ? { name, id } : undefined;
       },
       onContact: contacts.add,
-      intake: {
-        ...intake,
-        take(events, source) {
-          const taken = intake.take(events, source);
-          ports.mesh.keepMemoryUntil?.(taken);
-          return taken;
+      ingestion: {
+        ...ingestion,
+        ingest(events, source) {
+          const ingested = ingestion.ingest(events, source);
+          ports.mesh.holdReadPermitUntil?.(ingested);
+          return ingested;
         },
       },
       plaza: connection,
@@ -186,8 +195,8 @@ export function createRuntime(deps: RuntimeDeps) {
       },
       inboxHandled: receiver.handled,
       sendEcho: () => receiver.sendEcho(publishEcho),
-      onErased: memory.onErased,
-      onEvent: memory.eventListeners.add,
+      onErased: networkState.onErased,
+      onEvent: networkState.eventListeners.add,
       addNote: notes.notify,
       onNote: notes.add,
       clockSkewMs: clockSkew.medianMs,
@@ -202,51 +211,52 @@ export function createRuntime(deps: RuntimeDeps) {
 
   return {
     ...state,
-    intake,
+    ingestion,
     /** The topic filters of all events and messages. */
     plazaFilters: plazaFilters(),
-    /** What each service offers to the owner. */
+    /** The API of each service, as returned by its `setup`. */
     apis: services.apis,
     apiOf: services.apiOf,
     commands: commands.all,
     /**
-     * Starts the services in order, and then connects to the plaza. If one service cannot start,
-     * those before it are stopped.
+     * Starts the services in order, and then connects to the plaza. If a service fails to start,
+     * the services that have already started are stopped.
      */
-    async start(): Promise<Outcome<void>> {
-      stopForgetting = memory.followErasures();
-      const outcome = await services.start();
-      hasStarted = outcome.ok;
-      updateListening();
+    async start(): Promise<Result<void>> {
+      stopForgetting = networkState.followErasures();
+      const result = await services.start();
+      hasStarted = result.ok;
+      updateConnected();
       if (hasStopped) await services.stop();
       else if (hasStarted && isPlazaEnabled) connection.start();
-      return outcome;
+      return result;
     },
     /**
-     * Stops the services in reverse order, and then leaves the plaza. The last service has stopped
-     * when this function returns its promise.
+     * Stops the services in reverse order, and then disconnects from the plaza. The last service
+     * publishes the chau. Its `stop` is called synchronously, so that the chau is published before
+     * this function returns.
      */
     async stop(): Promise<void> {
       hasStopped = true;
       stopForgetting?.();
       await services.stop();
       commands.cancelAll();
-      calls.cancelAll();
+      requests.cancelAll();
       await connection.stop();
     },
     plaza: connection.state,
     reconnectPlazaNow: connection.reconnectNow,
-    /** Connects to the plaza, or stays away from it. */
-    setPlazaEnabled(isWanted: boolean): void {
-      isPlazaEnabled = isWanted;
-      updateListening();
-      if (!isWanted) connection.leave(() => texts().unreachable.offPlaza);
+    /** Connects to the plaza, or disconnects until the plaza is enabled again. */
+    setPlazaEnabled(isEnabled: boolean): void {
+      isPlazaEnabled = isEnabled;
+      updateConnected();
+      if (!isEnabled) connection.leave(() => texts().unreachable.offPlaza);
       else if (hasStarted && !hasStopped) connection.start();
     },
     receiveFromPeer: receiver.receiveFromPeer,
-    /** Resolves when no message is waiting. For tests. */
+    /** For tests: resolves when the inbox is empty. */
     settled: receiver.settled,
-    /** One of the `views` of this service has changed. */
+    /** Calls a listener when a service reports a change of its `views`. */
     onViewChange: viewChanges.add,
   };
 }

@@ -1,9 +1,9 @@
 import * as v from "valibot";
 import { expect, expectTypeOf, test } from "vitest";
 import type { LibraryNara } from "../../index.ts";
-import { accept, type Outcome, refuse } from "../base/outcome.ts";
+import { err, ok, type Result } from "../base/result.ts";
 import { english } from "../base/texts.ts";
-import { openManners } from "../identity/manners.ts";
+import { defaultPreferences } from "../identity/preferences.ts";
 import { createIdleNara } from "../testing/idle-nara.ts";
 import { createMockRuntime, stub } from "../testing/mock-runtime.ts";
 import { createSimulatedCrypto } from "../testing/simulated-crypto.ts";
@@ -20,7 +20,7 @@ const createCounter = () =>
       const add = (amount: number) => {
         count += amount;
         nara.viewChanged();
-        return accept(count);
+        return ok(count);
       };
       return {
         views: { count: () => count },
@@ -41,16 +41,16 @@ function naraWithCounter() {
 
 test("the commands of a service are methods of its nara, and its views are parts of the view", async () => {
   const { nara } = naraWithCounter();
-  expect(await nara.add(2)).toEqual(accept(2));
+  expect(await nara.add(2)).toEqual(ok(2));
   expect(nara.view()).toMatchObject({ count: 2, games: { won: 0 } });
 });
 
 test("the library knows the types of the views and commands of a given service", () => {
   type Mine = LibraryNara<Counter>;
-  expectTypeOf<Mine["add"]>().toEqualTypeOf<(amount: number) => Promise<Outcome<number>>>();
+  expectTypeOf<Mine["add"]>().toEqualTypeOf<(amount: number) => Promise<Result<number>>>();
   expectTypeOf<ReturnType<Mine["view"]>["count"]>().toEqualTypeOf<number>();
-  // @ts-expect-error The schema does not fit the parameter.
-  command({ takes: [v.string()], sends: false, run: (amount: number) => accept(amount) });
+  // @ts-expect-error The schema does not match the parameter type.
+  command({ takes: [v.string()], sends: false, run: (amount: number) => ok(amount) });
 });
 
 test.each([[["2"]], [[]], [{ amount: 2 }], [null]])(
@@ -62,11 +62,11 @@ test.each([[["2"]], [[]], [{ amount: 2 }], [null]])(
   },
 );
 
-test("in read-only mode, only commands that send are refused", async () => {
+test("in read-only mode, only commands that send are rejected", async () => {
   const { nara } = naraWithCounter();
-  await nara.setPreferences({ ...openManners, readOnly: true });
-  expect(await nara.addAloud(1)).toEqual(refuse(english.refusals.readOnly));
-  expect(await nara.add(1)).toEqual(accept(1));
+  await nara.setPreferences({ ...defaultPreferences, readOnly: true });
+  expect(await nara.addAloud(1)).toEqual(err(english.commandErrors.readOnly));
+  expect(await nara.add(1)).toEqual(ok(1));
 });
 
 test("a change of a view is sent at once, and later changes together after half a second", async () => {
@@ -85,7 +85,7 @@ test("a change of a view is sent at once, and later changes together after half 
 });
 
 test.each(["play", "stop"])("a service cannot take the name %s for a command", (name) => {
-  const taking = command({ takes: [], sends: false, run: () => accept(null) });
+  const taking = command({ takes: [], sends: false, run: () => ok(null) });
   const rude = service({ name: "rude", setup: () => ({ commands: { [name]: taking } }) });
   expect(() => createIdleNara([rude])).toThrow(name);
 });
@@ -121,7 +121,7 @@ test("the context of a service has no internals, also at run time", () => {
   const curious = service({ name: "curious", setup: (nara) => ({ nara }) });
   const { nara } = createIdleNara([curious]).runtime.apiOf(curious);
   expect(Object.keys(nara).sort().join(" ")).toBe(
-    "after answer call clock contact emit every isQuiet log me neighbours on open random seal texts userData viewChanged",
+    "after clock contact emit every isQuiet log me neighbours on onRequest open random request seal texts userData viewChanged",
   );
   expect(Object.keys(nara.clock)).toEqual(["nowNs", "monotonicMs"]);
 });

@@ -1,31 +1,41 @@
 /**
- * What a service offers to the owner of its nara: parts of the view, and commands. `setup` returns
- * them. The methods of a nara, the page protocol and all their types follow from that.
+ * The API that a service exposes to the UI or to a library user: views (named parts of the nara's
+ * visible state) and commands. A service returns both from `setup`. The nara's methods, the
+ * protocol between page and worker, and their types are all derived from this API.
  *
- * - Each name of a part or a command exists once in a nara.
- * - A command runs only with arguments that its schemas have parsed, whoever calls it.
- * - Parts, arguments and results are plain data, because they are copied between threads.
+ * Invariants:
+ * - View names and command names are unique within a nara.
+ * - A command runs only with arguments that have passed its schemas, whoever calls it.
+ * - Views, arguments and results are plain data, because they are cloned between threads.
  */
 import * as v from "valibot";
 import { maxStringBytes } from "../base/limits.ts";
-import { accept, type Outcome, refuse } from "../base/outcome.ts";
+import { err, ok, type Result } from "../base/result.ts";
 import { type CurrentTexts, withDetail } from "../base/texts.ts";
 
 export interface ServiceApi {
-  /** A function for each part. Call `nara.viewChanged` when one would return something new. */
+  /**
+   * A getter for each part of the view. Call `nara.viewChanged` when the value of a getter changes.
+   */
   readonly views?: Readonly<Record<string, () => NonNullable<unknown> | null>>;
   readonly commands?: Readonly<Record<string, ServiceCommand<never, unknown>>>;
 }
 
-export interface ServiceCommand<Args extends readonly unknown[], Result> {
+export interface ServiceCommand<Args extends readonly unknown[], Output> {
   /** One schema for each parameter of `run`. */
   readonly takes: readonly v.GenericSchema[];
-  /** It sends something now. It is refused in read-only mode, and in a page without a connection. */
+  /**
+   * Whether the command needs the network immediately. If so, it is rejected in read-only mode, and
+   * in a page that is offline.
+   */
   readonly sends: boolean;
-  /** It changes nothing and waits for no timer, so it still works after the nara has stopped. */
+  /**
+   * Whether the command has no side effects and uses no timers. If so, it still works after the
+   * nara has stopped.
+   */
   readonly onlyReads?: boolean;
-  /** A refusal is a sentence for people. */
-  readonly run: (...args: Args) => Outcome<Result> | Promise<Outcome<Result>>;
+  /** Runs the command. An error is a message for the user. */
+  readonly run: (...args: Args) => Result<Output> | Promise<Result<Output>>;
 }
 
 /** One schema for each parameter. */
@@ -33,23 +43,23 @@ export type SchemasOf<Args> = NoInfer<{
   readonly [At in keyof Args]-?: v.GenericSchema<unknown, Args[At]>;
 }>;
 
-/** Declares a command. The compiler checks that the schemas fit the parameters of `run`. */
-export const command = <Args extends readonly unknown[], Result>(
-  declared: Omit<ServiceCommand<Args, Result>, "takes"> & {
+/** Declares a command. The compiler checks that the schemas match the parameters of `run`. */
+export const command = <Args extends readonly unknown[], Output>(
+  declared: Omit<ServiceCommand<Args, Output>, "takes"> & {
     readonly takes: SchemasOf<Args>;
   },
-): ServiceCommand<Args, Result> => declared;
+): ServiceCommand<Args, Output> => declared;
 
-/** Declares a command that only reads the state of the nara, synchronously. It cannot be refused. */
-export const query = <Args extends readonly unknown[], Result>(
+/** Declares a synchronous, read-only command that cannot fail. */
+export const query = <Args extends readonly unknown[], Output>(
   takes: SchemasOf<Args>,
-  read: (...args: Args) => Result,
+  read: (...args: Args) => Output,
 ) =>
-  command<Args, Readonly<Result>>({
+  command<Args, Readonly<Output>>({
     takes,
     sends: false,
     onlyReads: true,
-    run: (...args) => accept(read(...args)),
+    run: (...args) => ok(read(...args)),
   });
 
 /** The schema of a name, an id or a short message. */
@@ -58,7 +68,7 @@ export const shortText = v.pipe(
   v.maxLength(maxStringBytes, `a text can have at most ${maxStringBytes} characters`),
 );
 
-/** The parts of the view of a union of services. */
+/** The combined view type of a union of services. */
 export type ViewsOf<Services> = {
   readonly [Name in keyof Offered<Services, "views">]: Offered<
     Services,
@@ -73,12 +83,15 @@ export type CommandsOf<Services> = {
   readonly [Name in keyof Offered<Services, "commands">]: Offered<
     Services,
     "commands"
-  >[Name] extends ServiceCommand<infer Args, infer Result>
-    ? (...args: Args) => Promise<Outcome<Result>>
+  >[Name] extends ServiceCommand<infer Args, infer Output>
+    ? (...args: Args) => Promise<Result<Output>>
     : never;
 };
 
-/** The views or commands of all services in one type. Inferring a parameter turns their union into an intersection. */
+/**
+ * The views or commands of all services as one type. Inference in a parameter position converts the
+ * union to an intersection.
+ */
 type Offered<Services, Kind extends keyof ServiceApi> = (
   Services extends { setup(...args: never): Record<Kind, infer Table> }
     ? (table: Table) => void
@@ -87,14 +100,17 @@ type Offered<Services, Kind extends keyof ServiceApi> = (
   ? All
   : never;
 
-/** A command that can be called with anything. */
+/** A command that validates its arguments at run time, so it accepts untrusted input. */
 export interface CheckedCommand {
   readonly sends: boolean;
   readonly onlyReads: boolean;
-  run(args: unknown): Promise<Outcome<unknown>>;
+  run(args: unknown): Promise<Result<unknown>>;
 }
 
-/** The commands of all services by name. */
+/**
+ * Returns the commands of all services by name, wrapped with argument validation and the check for
+ * read-only mode.
+ */
 export function checkedCommands(
   apis: readonly ServiceApi[],
   texts: CurrentTexts,
@@ -109,11 +125,11 @@ export function checkedCommands(
     sends,
     onlyReads,
     async run(args) {
-      if (sends && isReadOnly()) return refuse(texts().refusals.readOnly);
+      if (sends && isReadOnly()) return err(texts().commandErrors.readOnly);
       const parsed = v.safeParse(v.tuple(takes), args);
-      // `command` has checked that the schemas fit the parameters.
+      // The cast is safe, because `command` has checked that the schemas match the parameters.
       if (parsed.success) return run(...(parsed.output as never));
-      return refuse(withDetail(texts(), texts().host.invalidInput, parsed.issues[0].message));
+      return err(withDetail(texts(), texts().host.invalidInput, parsed.issues[0].message));
     },
   });
   const all = joinTables(apis.map(({ commands = {} }) => commands));
@@ -121,16 +137,17 @@ export function checkedCommands(
 }
 
 /**
- * Ties commands to the lifetime of their nara. A stopped nara has no timers and no connection, so a
- * command would hang or only seem to succeed. Those that only read are not affected.
+ * Ties commands to the lifetime of their nara. After the nara has stopped, commands fail with an
+ * error, because without timers and a connection they would hang or only appear to succeed.
+ * Read-only commands are not affected.
  */
 export function scopeCommands(
   commands: ReadonlyMap<string, CheckedCommand>,
   texts: CurrentTexts,
   hasStopped: () => boolean,
 ) {
-  const pending = new Set<(outcome: Outcome<unknown>) => void>();
-  const stopped = () => refuse(texts().refusals.stopped);
+  const pending = new Set<(result: Result<unknown>) => void>();
+  const stopped = () => err(texts().commandErrors.stopped);
   const scoped = (inner: CheckedCommand): CheckedCommand => ({
     ...inner,
     run: (args) =>
@@ -148,7 +165,7 @@ export function scopeCommands(
   );
   return {
     all,
-    /** Settles the commands that are still running with a refusal. */
+    /** Resolves all pending commands with an error. */
     cancelAll(): void {
       for (const resolve of pending) resolve(stopped());
       pending.clear();
@@ -161,19 +178,22 @@ export const asMethods = (commands: ReadonlyMap<string, CheckedCommand>): object
     [...commands].map(([name, { run }]) => [name, (...args: unknown[]) => run(args)]),
   );
 
-/** The present values of the parts of one service. */
+/** Returns the current value of each view of a service. */
 export const readViews = ({ views = {} }: ServiceApi): Record<string, unknown> =>
   Object.fromEntries(Object.entries(views).map(([name, read]) => [name, read()]));
 
-/** Adds the members of the other tables to the first one. @throws if a name is used twice */
+/**
+ * Copies the members of `tables` into `target`, and returns `target`.
+ * @throws if a name is used twice
+ */
 export function joinTables<Table extends object>(
   tables: readonly Table[],
-  first = {} as Table,
+  target = {} as Table,
 ): Table {
   for (const table of tables) {
-    const taken = Object.keys(table).find((name) => name in first);
+    const taken = Object.keys(table).find((name) => name in target);
     if (taken !== undefined) throw new Error(`a service uses the name “${taken}”, which is taken`);
-    Object.assign(first, table);
+    Object.assign(target, table);
   }
-  return first;
+  return target;
 }

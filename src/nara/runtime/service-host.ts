@@ -1,17 +1,21 @@
 /**
- * Gives each service its context, starts the services in order, and stops them in reverse order. If one
- * cannot start, all others are stopped.
+ * Manages the lifecycle of services: gives each service its context, starts the services in order,
+ * and stops them in reverse order. If a service fails to start, the services that have already
+ * started are stopped.
  */
 import { isolated } from "../base/listeners.ts";
-import { accept, errorMessage, type Outcome, refuse } from "../base/outcome.ts";
 import { createLogger, type Logger, type Ports } from "../base/ports.ts";
+import { err, errorMessage, ok, type Result } from "../base/result.ts";
 import type { AnyBehaviour, Message } from "./behaviour.ts";
 import type { HandlerArguments } from "./receiver.ts";
 import type { Service, ServiceContext, ServiceLifecycle } from "./service.ts";
 import type { ServiceApi } from "./service-api.ts";
 import { createTimers, type Timers } from "./timers.ts";
 
-/** A service has called `viewChanged`, or `patchView` with this argument. */
+/**
+ * A notification that a service's views (the state that it exposes to the UI) have changed.
+ * `createPatch` is set if the service called `patchView` instead of `viewChanged`.
+ */
 export interface ViewChange {
   readonly service: Service;
   readonly createPatch?: () => object | undefined;
@@ -25,7 +29,7 @@ export interface ServiceHostDeps {
   /** The members of the context that are the same for all services. */
   readonly shared: Omit<
     ServiceContext,
-    "log" | "after" | "every" | "on" | "answer" | "viewChanged" | "patchView"
+    "log" | "after" | "every" | "on" | "onRequest" | "viewChanged" | "patchView"
   >;
   addHandler(behaviour: AnyBehaviour, handler: (...args: HandlerArguments) => void): void;
   onViewChange(change: ViewChange): void;
@@ -38,7 +42,10 @@ interface HostedService {
   readonly timers: Timers;
 }
 
-/** Sets up each service after those that it needs. They start in the order of the list, unlisted ones first. */
+/**
+ * Sets up all services, each after its dependencies. Services start in the order of
+ * `deps.services`. Dependencies that are not in that list start first.
+ */
 export function createServiceHost(deps: ServiceHostDeps) {
   const apis = new Map<Service, ServiceApi>(deps.stubs);
   const entries: HostedService[] = [];
@@ -60,7 +67,10 @@ export function createServiceHost(deps: ServiceHostDeps) {
   entries.sort((a, b) => deps.services.indexOf(a.service) - deps.services.indexOf(b.service));
   let started: typeof entries = [];
 
-  /** The last service has stopped when this function returns its promise. */
+  /**
+   * Stops the services in reverse order. The `stop` of the last service is called synchronously,
+   * before the first `await`.
+   */
   const stop = async (): Promise<void> => {
     const stopping = started.reverse();
     started = [];
@@ -69,32 +79,35 @@ export function createServiceHost(deps: ServiceHostDeps) {
       try {
         await lifecycle.stop?.();
       } catch (error) {
-        log.error(`The service could not stop: ${errorMessage(error)}`);
+        log.error(`Failed to stop the service: ${errorMessage(error)}`);
       }
     }
   };
 
   return {
     apis: apis as ReadonlyMap<Service, ServiceApi>,
-    /** What the `setup` of a service has returned. @throws if the nara does not have the service */
+    /**
+     * Returns the API that the `setup` of a service has returned.
+     * @throws if the nara does not have the service
+     */
     apiOf<Api extends object>(service: Service<Api>) {
       const api = apis.get(service);
       if (api === undefined) throw new Error(`the nara has no service ${service.name}`);
       return api as Api;
     },
     stop,
-    async start(): Promise<Outcome<void>> {
+    async start(): Promise<Result<void>> {
       for (const entry of entries) {
         try {
           await entry.lifecycle.start?.();
         } catch (error) {
           entry.timers.cancelAll();
           await stop();
-          return refuse(`${entry.service.name} could not start: ${errorMessage(error)}`);
+          return err(`${entry.service.name} failed to start: ${errorMessage(error)}`);
         }
         started.push(entry);
       }
-      return accept(undefined);
+      return ok(undefined);
     },
   };
 }
@@ -106,7 +119,8 @@ function createContext(
   { after, every }: Timers,
 ): ServiceContext {
   const on = (behaviour: AnyBehaviour, handler: (...args: never) => unknown): void => {
-    // A handler only gets events or messages of its behaviour, so its type is correct.
+    // The cast is safe, because a handler receives only the events or messages of its own
+    // behaviour.
     const untyped = handler as (...args: HandlerArguments) => unknown;
     addHandler(behaviour, isolated(untyped, log, `The handler of ${behaviour.kind}`));
   };
@@ -116,12 +130,12 @@ function createContext(
     after,
     every,
     on,
-    answer(behaviour, handler) {
+    onRequest(behaviour, handler) {
       on(behaviour, (message: Message<never>) => {
         const to = { name: message.from, id: message.fromId };
         const send = (payload: unknown): void => {
           if (payload !== undefined)
-            shared.emit(behaviour.answer, payload as never, { to, inReplyTo: message.id });
+            shared.emit(behaviour.response, payload as never, { to, inReplyTo: message.id });
         };
         const result = handler(message);
         return result instanceof Promise ? result.then(send) : send(result);

@@ -1,46 +1,50 @@
 /**
- * A service is one thing that a nara does. It contains only decisions. The runtime has the keys,
- * connections and timers, and reads and writes JSON.
+ * The types for declaring a service, and the context that a service receives. A service implements
+ * one feature of a nara. It contains only logic: keys, connections, timers and serialisation belong
+ * to the runtime, which is the framework that runs the services.
  *
- * A declaration has no state, so all naras of a process share it. Each nara calls `setup` once, and
- * the closure holds the state. What `setup` returns is the API of the service, and all types are inferred from it:
+ * A declaration is stateless, so all naras of a process share it. Each nara calls `setup` once, and
+ * the closure holds the state. The return value of `setup` is the service's API, from which all
+ * types are inferred:
  *
- * - `views` and `commands` are for the owner of the nara (service-api.ts).
+ * - `views` (getters for visible state) and `commands` are for the UI or the library user
+ *   (service-api.ts).
  * - `start` and `stop` are for the runtime.
- * - Everything else is for the services that name this one in their `needs`.
+ * - All other members are for other services, which declare the dependency in their `needs`.
  *
- * Dependencies have no cycles. A service informs those that depend on it through listeners, such as
+ * Dependencies must be acyclic. A service notifies its dependants through listeners, such as
  * `presence.onNeighbourChange`.
  */
-import type { Outcome } from "../base/outcome.ts";
+
 import type { Cancel, Clock, Crypto, KeyPair, Logger, Random } from "../base/ports.ts";
+import type { Result } from "../base/result.ts";
 import type { ServerApi } from "../base/server-api.ts";
 import type { CurrentTexts, Wording, Words } from "../base/texts.ts";
 import type { EventKindName, Payloads, SyncEvent, SyncEventOf } from "../events/sync-event.ts";
+import type { Personality } from "../identity/appearance.ts";
 import type { Identity } from "../identity/identity.ts";
-import type { Personality } from "../identity/looks.ts";
 import type { Vault } from "../identity/seal.ts";
 import type { Mesh } from "../mesh/mesh.ts";
 import type { Neighbour } from "../neighbours/neighbour.ts";
-import type { IntakeSource } from "../trust/gate.ts";
-import type { Intake } from "../trust/intake.ts";
+import type { EventOrigin } from "../trust/event-verifier.ts";
+import type { Ingestion } from "../trust/ingestion.ts";
 import type { UserData } from "../user-data/user-data.ts";
-import type { Airmail } from "./airmail.ts";
 import type {
   AnyBehaviour,
   Behaviour,
-  BehaviourWithAnswer,
-  CallOutcome,
   EventBehaviour,
   Message,
+  RequestBehaviour,
+  RequestResult,
   Self,
 } from "./behaviour.ts";
-import type { Memory } from "./memory.ts";
+import type { NetworkState } from "./network-state.ts";
 import type { PlazaConnection } from "./plaza-connection.ts";
+import type { SealedBox } from "./sealed-box.ts";
 import type { ServiceApi } from "./service-api.ts";
 import type { NaraSettings } from "./settings.ts";
 
-/** The receiver of a message. */
+/** The recipient of a message. */
 export interface Addressee {
   readonly name: string;
   readonly id: string;
@@ -52,31 +56,38 @@ export interface EmitOptions {
 }
 
 export interface EmitEventOptions {
-  /** When it happened, Unix nanoseconds. Default: now. */
+  /** The event's timestamp, in Unix nanoseconds. Default: now. */
   readonly atNs?: bigint;
 }
 
-export interface CallOptions {
+export interface RequestOptions {
   readonly to: Addressee;
   readonly timeoutMs: number;
 }
 
-/** An exception in a handler is logged. What the handler did before it remains. */
+/**
+ * Handles a verified message. An exception is logged, and the handler's earlier changes are not
+ * rolled back.
+ */
 export type Handler<Payload> = (message: Message<Payload>) => void | Promise<void>;
 
 /**
- * Checks the beginning of a message that is neither read nor verified yet, so anybody may have
- * written it. Reading and verifying a message takes much longer.
+ * Inspects the prefix of a message, to avoid the much higher cost of parsing and verifying a
+ * redundant message. The prefix is untrusted input.
  */
 export interface Preview {
-  /** A message has arrived. It may wait for seconds before it is read. */
-  onArrival(beginning: string): void;
-  /** Whether the message contains nothing new. It is then dropped without reading it. */
-  isNeedless(beginning: string): boolean;
+  /**
+   * Called as soon as a message arrives. The message may then be queued for seconds before it is
+   * parsed.
+   */
+  onArrival(prefix: string): void;
+  /** Returns whether the message is redundant. If so, it is dropped without being parsed. */
+  isRedundant(prefix: string): boolean;
 }
 
 /**
- * Gets each event that was added to the ledger, whether it came from the plaza or over the mesh.
+ * Handles an event that has been added to the ledger, whether it came from the plaza or over the
+ * mesh.
  */
 export type EventHandler<Kind extends EventKindName> = (
   event: SyncEventOf<Kind>,
@@ -84,45 +95,51 @@ export type EventHandler<Kind extends EventKindName> = (
 ) => void;
 
 export interface EventArrival {
-  readonly source: IntakeSource;
-  /** An id in a hey_there or chau that the signature does not cover; "" for none. */
+  readonly source: EventOrigin;
+  /** The unsigned nara id in a hey_there or chau; "" if there is none. */
   readonly claimedId: string;
 }
 
-/** A line of the timeline that does not come from an event in the ledger. */
+/** An entry in the user's timeline that does not come from an event in the ledger. */
 export interface TimelineNote {
   readonly kind: "howdy" | "howdy-sent" | "met" | "trend" | "game" | "checkpoint";
-  /** The name of the nara that the line is about; "" for none. */
+  /** The name of the nara that the entry is about; "" if there is none. */
   readonly about: string;
   readonly icon: string;
-  /** Chooses one of the texts in src/locales/en/nara.ts. */
+  /** Selects the localised text of the entry (src/locales/en/nara.ts). */
   readonly words: Wording<Words>;
-  /** What happened exactly: the result of a game, or what this nara does with a trend. */
+  /**
+   * A detail of the entry: the result of a game, or whether this nara has started, joined or left a
+   * trend.
+   */
   readonly action?: string;
-  /** Only games have it: this nara has begun the game. */
+  /** For games only: whether this nara started the game. */
   readonly isChallenger?: boolean;
 }
 
 /**
- * What every service can use. In services, this object is called `nara`. `seal` and `open` encrypt and
- * decrypt data that others keep for this nara.
+ * The context that every service receives, conventionally named `nara`. `seal` and `open` encrypt
+ * and decrypt data that other naras store on this nara's behalf.
  */
 export interface PublicContext extends Pick<Vault, "seal" | "open"> {
   readonly me: Self;
   readonly clock: Pick<Clock, "nowNs" | "monotonicMs">;
   readonly random: Random;
   readonly log: Logger;
-  /** For the owner of the nara. Logs and answers to other naras do not use them. */
+  /** Returns the localised texts for the user. Do not use them in logs or in responses to peers. */
   readonly texts: CurrentTexts;
-  /** What the user has made. It is persisted on the device, and synced. */
+  /** The user's records, which are persisted on the device and synced between devices. */
   readonly userData: UserData;
-  /** All known naras, in the order in which they became known. */
+  /** Returns all known naras, in the order in which they became known. */
   neighbours(): readonly Neighbour[];
-  /** Whether the nara has its quiet hours or is read-only. It should then begin nothing by itself. */
+  /**
+   * Returns whether the nara is in its quiet hours or in read-only mode. A service should then not
+   * initiate anything.
+   */
   isQuiet(): boolean;
   /**
-   * Registers a handler for the events of others. They are verified and remembered before it is
-   * called.
+   * Registers a handler for one kind of event from other naras. Events are verified and stored
+   * before the handler is called.
    */
   on<Kind extends EventKindName>(
     behaviour: EventBehaviour<Kind>,
@@ -131,121 +148,148 @@ export interface PublicContext extends Pick<Vault, "seal" | "open"> {
   /** Registers a handler for a kind of message. */
   on<Payload>(behaviour: Behaviour<Payload>, handler: Handler<Payload>): void;
   /**
-   * Signs an event and publishes it if the behaviour says so. The ledger keeps it if the nara's
-   * personality is interested in it. Refused if the ledger already contains the same.
+   * Signs an event, and publishes it if its behaviour has a topic. The event is also stored in the
+   * ledger, unless the nara's personality filters it out. Fails if the ledger already contains the
+   * event.
    */
   emit<Kind extends EventKindName>(
     behaviour: EventBehaviour<Kind>,
     payload: Partial<Payloads[Kind]>,
     options?: EmitEventOptions,
-  ): Outcome<SyncEventOf<Kind>>;
+  ): Result<SyncEventOf<Kind>>;
   /** Sends a message through the emit pipeline. */
   emit<Payload>(
     behaviour: Behaviour<Payload>,
     payload: Payload,
     options?: EmitOptions,
-  ): Outcome<Message<Payload>>;
+  ): Result<Message<Payload>>;
   /**
-   * Call it before sending to a neighbour. It makes sure that the neighbour can verify the message.
-   * Undefined for this nara, and for one whose id is unknown.
+   * Returns the `Addressee` for a neighbour, and makes sure that the neighbour learns this nara's
+   * key. Call it before sending a direct message. Returns undefined for this nara itself, and for a
+   * neighbour whose id is unknown.
    */
   contact(name: string): Addressee | undefined;
-  /** Sends a message to one peer and waits for its answer. */
-  call<Payload, Answer>(
-    behaviour: BehaviourWithAnswer<Payload, Answer>,
+  /** Sends a request to one peer, and resolves with the response or an error. Never rejects. */
+  request<Payload, Reply>(
+    behaviour: RequestBehaviour<Payload, Reply>,
     payload: Payload,
-    options: CallOptions,
-  ): Promise<CallOutcome<Answer>>;
-  /** Registers a handler for calls. It returns the payload of the answer, or undefined for no answer. */
-  answer<Payload, Answer>(
-    behaviour: BehaviourWithAnswer<Payload, Answer>,
+    options: RequestOptions,
+  ): Promise<RequestResult<Reply>>;
+  /**
+   * Registers a handler for requests. The handler returns the payload of the response, or undefined
+   * to send no response.
+   */
+  onRequest<Payload, Reply>(
+    behaviour: RequestBehaviour<Payload, Reply>,
     handler: (
       message: Message<Payload>,
-    ) => NoInfer<Answer> | undefined | Promise<NoInfer<Answer> | undefined>,
+    ) => NoInfer<Reply> | undefined | Promise<NoInfer<Reply> | undefined>,
   ): void;
-  /** Runs a task after a delay, unless the service stops before. */
+  /** Runs a task after a delay, unless the service stops first. */
   after(delayMs: number, task: () => void): Cancel;
   /** Runs a task repeatedly until the service stops. `periodMs` is called before each period. */
   every(periodMs: () => number, task: () => void): Cancel;
-  /** One of the `views` of this service has changed. */
+  /** Notifies the runtime that one of this service's `views` has changed. */
   viewChanged(): void;
 }
 
-/** What services use of the nara's memory (memory.ts). */
-type SharedMemory = Pick<
-  Memory,
+/** The parts of the nara's network state that built-in services can access (network-state.ts). */
+type SharedNetworkState = Pick<
+  NetworkState,
   | "ledger"
   | "projections"
   | "keyring"
   | "trust"
   | "lives"
   | "neighbourStore"
-  | "listening"
+  | "offlineTracker"
   | "drops"
   | "onErased"
 >;
 
-/** The internals that built-in services get in addition. They may change in any release. */
-export interface ServiceContext extends PublicContext, SharedMemory {
+/**
+ * The context of built-in services, which also exposes internals. The internals may change in any
+ * release.
+ */
+export interface ServiceContext extends PublicContext, SharedNetworkState {
   readonly identity: Identity;
   readonly keyPair: KeyPair;
   readonly crypto: Crypto;
   readonly settings: NaraSettings;
   readonly personality: Personality;
-  /** Signs and seals texts for one other nara. */
-  readonly airmail: Airmail;
+  /** Signs and encrypts texts for a single recipient. */
+  readonly sealedBox: SealedBox;
   /** The API of the nara's own server. */
   readonly server: ServerApi;
   /** Sends requests to single peers. */
   readonly mesh: Mesh;
-  /** Checks events that others have sent, and adds them to the ledger. */
-  readonly intake: Pick<Intake, "take" | "isSecondHand" | "arrivalOf" | "refuseFalse">;
-  readonly ignoredTeases: Pick<Memory["ignoredTeases"], "get" | "all">;
+  /** Verifies events from other naras, and adds them to the ledger. */
+  readonly ingestion: Pick<Ingestion, "ingest" | "isSecondHand" | "arrivalOf" | "setValidator">;
+  readonly ignoredTeases: Pick<NetworkState["ignoredTeases"], "get" | "all">;
   readonly plaza: Pick<PlazaConnection, "state" | "isOpen" | "onOpen" | "onChange">;
   /** Registers a preview for one kind of message on the plaza. */
   preview(behaviour: Pick<AnyBehaviour, "kind">, preview: Preview): void;
-  /** Resolves when all messages that have arrived until now have been handled. */
+  /** Resolves when all messages that have arrived so far have been handled. */
   inboxHandled(): Promise<void>;
-  /** Tests whether this nara keeps up with the plaza. See `Echoes.send`. */
+  /**
+   * Sends a loopback probe through the plaza, to detect whether this nara is losing messages (see
+   * `createEchoes`).
+   */
   sendEcho(): void;
-  /** Signs an event, but neither remembers nor publishes it. */
+  /** Signs an event without storing or publishing it. */
   sign<Kind extends EventKindName>(
     behaviour: EventBehaviour<Kind>,
     payload: Partial<Payloads[Kind]>,
     options?: EmitEventOptions,
-  ): Outcome<SyncEventOf<Kind>>;
-  /** Publishes an existing event. It is lost if the plaza is closed. */
+  ): Result<SyncEventOf<Kind>>;
+  /**
+   * Publishes an event that is already signed. The event is lost if the nara is not connected to
+   * the plaza.
+   */
   publish<Kind extends EventKindName>(
     behaviour: EventBehaviour<Kind>,
     event: SyncEventOf<Kind>,
   ): void;
-  /** A service is about to send to this nara (`contact`). */
+  /**
+   * Calls `listener` with a neighbour's name whenever a service calls `contact` for that neighbour.
+   */
   onContact(listener: (name: string) => void): void;
-  /** The listener gets each stored event of any kind, including own events and ignored teases. */
+  /**
+   * Calls `listener` with each stored event of any kind, including this nara's own events. Teases
+   * from or to this nara are always passed to `listener`, even if the nara's personality keeps them
+   * out of the ledger.
+   */
   onEvent(listener: (event: SyncEvent) => void): void;
-  /** Adds a line to the timeline. */
+  /** Adds an entry to the timeline. */
   addNote(note: TimelineNote): void;
   onNote(listener: (note: TimelineNote) => void): void;
   /**
-   * Like `viewChanged`, but sends only a patch (view/view-parts.ts), and at once. `createPatch` is only
-   * called while a page watches. It returns undefined if nothing has changed.
+   * Sends an incremental update of the view immediately (view/view-parts.ts), as an alternative to
+   * `viewChanged`. `createPatch` is called only while the view has a watcher, and returns undefined
+   * if nothing has changed.
    */
   patchView(createPatch: () => object | undefined): void;
-  /** See `createClockSkew`. */
+  /** Returns how far the local clock is ahead of the neighbours' clocks; null if unknown. */
   clockSkewMs(): number | null;
-  /** Adds a kind of message whose stages depend on the state of the service. Call it in `setup`. */
+  /** Registers a behaviour whose stages depend on the state of the service. Call it in `setup`. */
   register<Registered extends Behaviour>(behaviour: Registered): Registered;
 }
 
-/** For a function that only reads the nara: its name, and these members of the context. */
+/**
+ * The dependencies of a function that only reads a nara's state: the nara's name, and the given
+ * members of the context.
+ */
 export type ReaderDeps<Member extends keyof ServiceContext> = Pick<ServiceContext, Member> & {
   readonly me: Pick<Self, "name">;
 };
 
-/** What the runtime uses of the result of `setup`. If `start` throws, all services are stopped. */
+/**
+ * The members of a service's API that the runtime uses. If `start` throws, all services are
+ * stopped.
+ */
 export interface ServiceLifecycle extends ServiceApi {
   start?(): void | Promise<void>;
-  /** Called once, also if a later service could not start. */
+  /** Called once, when the nara stops or when a later service fails to start. */
   stop?(): void | Promise<void>;
 }
 
@@ -253,11 +297,20 @@ type Needs = Readonly<Record<string, Service>>;
 
 export interface ServiceDeclaration<Api, Needed extends Needs, Context> {
   readonly name: string;
-  /** The services that it uses. They are set up first, and `setup` gets their APIs under the same keys. */
+  /**
+   * The service's dependencies. They are set up first, and `setup` receives their APIs under the
+   * same keys.
+   */
   readonly needs?: Needed;
-  /** The kinds of messages that it sends or receives. Their answers and all events are known anyway. */
+  /**
+   * The kinds of messages that the service sends or receives. There is no need to list responses or
+   * events, which are registered automatically.
+   */
   readonly messages?: readonly Behaviour[];
-  /** The shortest time between two updates of its views. The default is 50 ms. With 0, each one is sent synchronously. */
+  /**
+   * The throttle interval for view updates. Default: 50 ms. With 0, each update is sent
+   * synchronously.
+   */
   readonly viewIntervalMs?: number;
   setup(
     nara: Context,
@@ -270,7 +323,7 @@ export interface Service<Api extends object = object>
   setup(nara: ServiceContext, needed: never): Api;
 }
 
-/** What the `setup` of a service returns. */
+/** The return type of a service's `setup`. */
 export type ApiOf<Declared> = Declared extends Service<infer Api> ? Api : never;
 
 /**
@@ -295,10 +348,10 @@ export const service = <Api extends object, Needed extends Needs>(
   setup: (nara, needed) => declared.setup(withoutInternals(nara), needed),
 });
 
-/** Plain JavaScript ignores types, so the internals must be absent at run time too. */
+/** Removes the internals from a context. Types alone would not hide them from plain JavaScript. */
 function withoutInternals(nara: ServiceContext): PublicContext {
   const { me, clock, random, log, texts, userData, neighbours, isQuiet, seal, open } = nara;
-  const { on, emit, contact, call, answer, after, every, viewChanged } = nara;
+  const { on, emit, contact, request, onRequest, after, every, viewChanged } = nara;
   return {
     me,
     clock: { nowNs: clock.nowNs, monotonicMs: clock.monotonicMs },
@@ -313,8 +366,8 @@ function withoutInternals(nara: ServiceContext): PublicContext {
     on,
     emit,
     contact,
-    call,
-    answer,
+    request,
+    onRequest,
     after,
     every,
     viewChanged,

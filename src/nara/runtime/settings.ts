@@ -1,49 +1,70 @@
-/** What a host decides about its nara. Built-in services read it from `nara.settings`. */
+/**
+ * The configuration that a program passes to the nara that it runs. Built-in services read the
+ * configuration from `nara.settings`.
+ */
 import { createListeners } from "../base/listeners.ts";
 import { createLogger, type Ports } from "../base/ports.ts";
 import { type HostInfo, type MemoryProfile, memoryProfile, unknownHost } from "../identity/host.ts";
 import type { Identity } from "../identity/identity.ts";
-import { isQuiet, type Manners, openManners } from "../identity/manners.ts";
+import { defaultPreferences, isQuiet, type NaraPreferences } from "../identity/preferences.ts";
 import type { Life } from "../life/lives.ts";
 import { createTransport, type TransportChoice } from "../mesh/transport-mode.ts";
 
 /**
- * When a nara proposes without being asked. `daily`: a day after its last checkpoint, or else after its start.
- * `early`: the same, but without a checkpoint it begins after five minutes.
+ * When a nara proposes a checkpoint about itself.
+ *
+ * - `daily`: a day after its last checkpoint, or a day after its start if it has none.
+ * - `early`: like `daily`, but five minutes after its start if it has no checkpoint.
+ * - `when-asked`: never automatically.
  */
 export type CheckpointSchedule = "daily" | "early" | "when-asked";
 
-/** What a nara knows about its own life when it starts again, for example on another device. */
+/**
+ * The start time, restarts and uptime that a nara carries over from the last time that it ran, for
+ * example on another device.
+ */
 export type EarlierLife = Pick<Life, "startTimeS" | "restarts" | "lastRestartS" | "totalUptimeS">;
 
 export interface SettingsOptions {
-  /** How much the nara remembers at first. The default is `short`, which suits a page. */
+  /**
+   * The initial memory profile, which sets the capacity of the ledger. Default: `short`, which
+   * suits a browser.
+   */
   readonly memory?: MemoryProfile;
-  /** The machine on which the nara runs. Without it, the Status says nothing about the machine. */
+  /** The machine on which the nara runs. If omitted, the nara publishes no machine statistics. */
   readonly host?: HostInfo;
-  /** The preferences until the user changes them. By default, the nara sends messages and publishes everything. */
-  readonly manners?: Manners;
-  /** The transport mode at first. The default is `auto`. */
+  /**
+   * The preferences that apply until the user changes them. By default, the nara sends messages,
+   * and publishes all details about itself.
+   */
+  readonly preferences?: NaraPreferences;
+  /** The initial transport mode. Default: `auto`. */
   readonly transport?: TransportChoice;
   /** When the nara proposes checkpoints about itself. The default is `daily`. */
   readonly checkpointSchedule?: CheckpointSchedule;
   /**
-   * Whether other naras may keep a note for this one (services/stash/stash.ts). By default, this is
-   * true unless its soul is new.
+   * Whether confidants may already hold a stashed note for this nara (services/stash/stash.ts).
+   * Default: true, unless the soul was just generated.
    */
   readonly mayHaveNote?: boolean;
-  /** Whether the server hides strangers. The nara then neither sends nor accepts friend requests. */
+  /**
+   * Returns whether the server is configured to hide each user from other users who are not
+   * friends. If so, the nara neither sends nor accepts friend requests.
+   */
   readonly hidesStrangers?: () => boolean;
-  /** From `Nara.life` of the same nara, if it lived elsewhere or was stopped for a while. */
+  /** The result of `Nara.life` from a previous run of the same nara. */
   readonly earlierLife?: EarlierLife | undefined;
   /**
-   * Another device has opened the same soul later, so this nara must `stopWithoutChau`. Without
-   * this function, the nara ignores other devices.
+   * Called when another device has opened the same soul more recently. The callback must make the
+   * nara stop with `stopWithoutChau`. If omitted, the nara ignores other devices.
    */
   readonly onReplaced?: () => void;
 }
 
-/** `memory`, `manners` and the mode of `transport` change while the nara runs, so read them at each use. */
+/**
+ * The settings of a running nara. Do not cache `memory`, `preferences` or the mode of `transport`,
+ * because they can change.
+ */
 export type NaraSettings = ReturnType<typeof createSettings>;
 
 export function createSettings(
@@ -59,7 +80,7 @@ export function createSettings(
       memoryChanges.notify(memory);
     },
     onMemoryChange: memoryChanges.add,
-    manners: options.manners ?? openManners,
+    preferences: options.preferences ?? defaultPreferences,
     transport: createTransport(
       {
         chosen: options.transport ?? "auto",
@@ -74,9 +95,9 @@ export function createSettings(
     hidesStrangers: options.hidesStrangers ?? (() => false),
     earlierLife: options.earlierLife,
     onReplaced: options.onReplaced,
-    /** Whether the nara is read-only or has its quiet hours. */
+    /** Returns whether the nara is in read-only mode or in its quiet hours. */
     isQuiet: (): boolean =>
-      settings.manners.readOnly || isQuiet(settings.manners, settings.host.minuteOfDay()),
+      settings.preferences.readOnly || isQuiet(settings.preferences, settings.host.minuteOfDay()),
   };
   return settings;
 }

@@ -1,6 +1,8 @@
 /**
- * The standard stages. A behaviour lists the stages that its messages pass (behaviour.ts). A
- * service only adds stages for its own rules.
+ * The standard stages of the emit and receive pipelines. Each behaviour lists the stages that its
+ * messages pass (behaviour.ts), and may add stages of its own.
+ *
+ * Keys and ids are trusted on first use: the keyring pins them to the author's name.
  */
 
 import type { DropReason } from "../base/drops.ts";
@@ -29,7 +31,10 @@ export const signed: EmitStage = {
   },
 };
 
-/** Publishes the message on the plaza. It is lost if the plaza is closed, as in the reference. */
+/**
+ * Publishes the message on the plaza. As in the reference, the message is lost if the nara is not
+ * connected.
+ */
 export const toPlaza: EmitStage = {
   name: "transport: plaza",
   run({ message, behaviour, tools }) {
@@ -40,7 +45,7 @@ export const toPlaza: EmitStage = {
   },
 };
 
-/** Sends the message to its receiver (`EmitTools.sendToPeer`). */
+/** Sends the message to its recipient (`EmitStageDeps.sendToPeer`). */
 export const toPeer: EmitStage = {
   name: "transport: peer",
   run({ message, behaviour, tools }) {
@@ -54,20 +59,23 @@ export const toPeer: EmitStage = {
 
 // ── Receive ─────────────────────────────────────────────────────────────────────────────────
 
-/** Refuses messages that the broker has stored. Naras never ask brokers to store messages. */
+/** Drops retained MQTT messages. Naras never publish with the retain flag. */
 export const notRetained: ReceiveStage = {
   name: "live",
   prepare: ({ arrival }) =>
     arrival.path === "plaza" && arrival.retained ? drop("retained") : proceed,
 };
 
-/** Refuses messages of this nara, which the plaza sends back. */
+/** Drops this nara's own messages, which the broker echoes back. */
 export const notMyOwn: ReceiveStage = {
   name: "from another",
   prepare: ({ message, tools }) => (message.from === tools.me.name ? drop("own_echo") : proceed),
 };
 
-/** Refuses messages to other naras. The signature covers `toId`. */
+/**
+ * Drops messages that are addressed to another nara. It checks `toId`, because the signature does
+ * not cover `to`.
+ */
 export const forMe: ReceiveStage = {
   name: "for me",
   prepare: ({ message, tools: { me } }) =>
@@ -75,8 +83,8 @@ export const forMe: ReceiveStage = {
 };
 
 /**
- * Refuses messages whose time is more than 60 s in the future (docs/reference/differences.md, Trust). It must
- * come after `verified`, because it also records how far the clocks differ.
+ * Drops messages whose timestamp is more than 60 s in the future (docs/reference/differences.md,
+ * Trust). Must come after `verified`, because this stage also records the author's clock skew.
  */
 export const notFromFuture: ReceiveStage = {
   name: "in time",
@@ -87,7 +95,7 @@ export const notFromFuture: ReceiveStage = {
   },
 };
 
-/** Refuses old messages, which somebody else may have recorded and sent again. */
+/** Drops messages that are older than `maxAgeMs`, to limit replay attacks. */
 export const notOlderThan = (maxAgeMs: number): ReceiveStage => ({
   name: "recent",
   run: ({ message, tools }) =>
@@ -95,8 +103,8 @@ export const notOlderThan = (maxAgeMs: number): ReceiveStage => ({
 });
 
 /**
- * Refuses repeated messages. Only verified ids are remembered, so it must come after `verified`.
- * Otherwise a forged message could block the real one.
+ * Drops duplicates. Must come after `verified`, because a forged message could otherwise occupy the
+ * id of the real message.
  */
 export const once: ReceiveStage = {
   name: "dedupe",
@@ -109,7 +117,9 @@ export const once: ReceiveStage = {
   },
 };
 
-/** Finds the base64 key that must have signed a message, or the reason why there is none. */
+/**
+ * Returns the base64 public key with which to verify a message, or the reason why there is none.
+ */
 export type KeyFinder = (
   message: Message,
   keyring: Keyring,
@@ -126,7 +136,8 @@ export function verified(keyFor: KeyFinder): Required<ReceiveStage> {
     const publicKey = decodeBase64(found.publicKey);
     const signature = decodeBase64(message.signature);
     if (publicKey?.length !== 32 || signature?.length !== 64) return "invalid_signature";
-    // Keys are compared as text, and some base64 texts with different characters mean the same key.
+    // Reject non-canonical base64, because keys are compared as strings, and several strings can
+    // decode to the same key.
     if (encodeBase64(publicKey) !== found.publicKey) return "invalid_signature";
     const valid = tools.verify({ publicKey, signature, message: context.signedBytes });
     context.verification = { publicKey: found.publicKey, valid };
@@ -134,7 +145,8 @@ export function verified(keyFor: KeyFinder): Required<ReceiveStage> {
   };
   return {
     name: "verify",
-    // An earlier message of the same batch may contain the key. Then `run` finds it.
+    // Do not drop a message from an unknown sender yet. An earlier message of the same batch may
+    // pin the sender's key, so `run` looks the key up again.
     prepare(context) {
       const reason = begin(context);
       return reason === undefined || reason === "unknown_sender" ? proceed : drop(reason);
@@ -145,7 +157,7 @@ export function verified(keyFor: KeyFinder): Required<ReceiveStage> {
       const { verification, message, tools } = context;
       if (verification === undefined || !(await verification.valid))
         return drop("invalid_signature");
-      // The name or the id may have got another key during the verification.
+      // Check again, because another key may have been pinned for the author during verification.
       const found = keyFor(message, tools.keyring);
       const hasSameKey = "publicKey" in found && found.publicKey === verification.publicKey;
       return hasSameKey ? proceed : drop("key_conflict");
@@ -153,21 +165,25 @@ export function verified(keyFor: KeyFinder): Required<ReceiveStage> {
   };
 }
 
-/** The key pinned for the author's id. */
+/** Finds the key that is pinned for the author's id. */
 export const byId: KeyFinder = (message, keyring) => {
   const publicKey = keyring.keyOfId(message.fromId);
   return publicKey === undefined ? { reason: "unknown_sender" } : { publicKey };
 };
 
-/** The key pinned for the author's name. The name is not signed, so `pinsId` must follow. */
+/**
+ * Finds the key that is pinned for the author's name. The signature covers the author's id, but not
+ * the name. So the stage `pinsId` must follow, to bind that id to the name.
+ */
 export const byName: KeyFinder = ({ from, fromId }, keyring) => {
   const publicKey = keyring.keyOf(from);
   return publicKey === undefined || fromId === "" ? { reason: "unknown_sender" } : { publicKey };
 };
 
 /**
- * Pins the author's id. Refuses the message if another id is pinned for the author. If another nara has taken
- * the id, the author must have proved its name. It must come after `verified`.
+ * Pins the author's id, and drops the message if a different id is already pinned for the author.
+ * An id that belongs to another nara cannot be pinned. In that case, the message passes only if the
+ * author's name was covered by the signature of an earlier message. Must come after `verified`.
  */
 export const pinsId: ReceiveStage = {
   name: "id",
@@ -180,51 +196,52 @@ export const pinsId: ReceiveStage = {
   },
 };
 
-/** What a message says about its author. */
+/** The identity that a message claims for its author. */
 export interface AuthorClaims {
   readonly name: string;
-  /** Whether the signature covers the name. Otherwise anybody could have written the name. */
+  /** Whether the signature covers the name. If not, anybody could have changed the name. */
   readonly nameIsSigned: boolean;
-  /** The signed id; "" if it contains none. */
+  /** The signed id; "" if the message has none. */
   readonly id: string;
   /** Base64. */
   readonly publicKey: string;
 }
 
 /**
- * Refuses a message if its name is known with another key, or its key with another name. The page
- * shows the conflict. It must come after `verified`. (docs/reference/differences.md, Trust)
+ * Returns a stage that drops a message if the author's name is pinned to another key, or if the
+ * author's key is pinned to another name. The conflict is recorded and shown to the user. Must come
+ * after `verified` (docs/reference/differences.md, Trust).
  */
-function matchesKnownKey(introduction: (message: Message) => AuthorClaims): ReceiveStage {
+function matchesKnownKey(claimsOf: (message: Message) => AuthorClaims): ReceiveStage {
   return {
     name: "key",
     run({ message, tools }) {
-      const { name, id, publicKey, nameIsSigned } = introduction(message);
-      const judged = tools.keyring.judge(name, id, publicKey, nameIsSigned);
-      if (judged === "pinned" || judged === "known") return proceed;
-      // This refuses the key too, and records the conflict.
+      const { name, id, publicKey, nameIsSigned } = claimsOf(message);
+      const result = tools.keyring.checkPin(name, id, publicKey, nameIsSigned);
+      if (result === "pinned" || result === "known") return proceed;
+      // `pin` fails with the same result. It is called only to record the conflict.
       tools.keyring.pin(name, id, publicKey, nameIsSigned);
-      return drop(judged);
+      return drop(result);
     },
   };
 }
 
 /**
- * Pins the key that has verified a message. It must be the last stage, so that refused messages
- * leave no keys behind.
+ * Returns a stage that pins the key with which a message was verified. Must be the last stage, so
+ * that a dropped message pins no key.
  */
-export function pinsKey(introduction: (message: Message) => AuthorClaims): ReceiveStage {
+export function pinsKey(claimsOf: (message: Message) => AuthorClaims): ReceiveStage {
   return {
     name: "pin",
     run({ message, tools }) {
-      const { name, id, publicKey, nameIsSigned } = introduction(message);
-      const verdict = tools.keyring.pin(name, id, publicKey, nameIsSigned);
-      return verdict === "pinned" || verdict === "known" ? proceed : drop(verdict);
+      const { name, id, publicKey, nameIsSigned } = claimsOf(message);
+      const result = tools.keyring.pin(name, id, publicKey, nameIsSigned);
+      return result === "pinned" || result === "known" ? proceed : drop(result);
     },
   };
 }
 
-/** Accepts at most `perMinute` messages of this kind from one author. */
+/** Returns a stage that accepts at most `perMinute` messages of one kind per author. */
 export function rateLimited(perMinute: number): ReceiveStage {
   return {
     name: "rate limit",
@@ -236,17 +253,16 @@ export function rateLimited(perMinute: number): ReceiveStage {
 }
 
 /**
- * Stages for a message that contains the key of its author: they verify it with this key, compare
- * the key with the known one, and pin it at the end.
+ * Returns the stages for a self-signed message, which contains its author's public key. `verify`
+ * checks the signature with the contained key, `key` compares that key with the pinned key, and
+ * `pin` pins the contained key.
  */
-export function stagesWithOwnKey<Payload>(
-  introduction: (message: Message<Payload>) => AuthorClaims,
-) {
-  // Stages see messages of their own behaviour only, so the payload is the one declared here.
-  const introduce = introduction as (message: Message) => AuthorClaims;
+export function stagesWithOwnKey<Payload>(claimsOf: (message: Message<Payload>) => AuthorClaims) {
+  // The cast is safe, because a stage sees only the messages of its own behaviour.
+  const claimsOfAny = claimsOf as (message: Message) => AuthorClaims;
   return {
-    verify: verified((message) => ({ publicKey: introduce(message).publicKey })),
-    key: matchesKnownKey(introduce),
-    pin: pinsKey(introduce),
+    verify: verified((message) => ({ publicKey: claimsOfAny(message).publicKey })),
+    key: matchesKnownKey(claimsOfAny),
+    pin: pinsKey(claimsOfAny),
   };
 }

@@ -1,13 +1,15 @@
 /**
- * A scope of timers that end together. Exceptions in their tasks are logged. The whole nara has one scope
- * (`scopeClock`), and each service has its own within it.
+ * Timer scopes: groups of timers that are cancelled together. Exceptions in their tasks are logged.
+ * The nara has one scope (`scopeClock`), and each service has a nested scope of its own.
  */
 import { type ErrorLog, isolated } from "../base/listeners.ts";
 import type { Cancel, Clock } from "../base/ports.ts";
 
 export interface Timers {
   after(delayMs: number, task: () => void): Cancel;
-  /** Runs the task after each period. `periodMs` is called before each one. */
+  /**
+   * Runs the task repeatedly. `periodMs` is called before each period, so the interval can vary.
+   */
   every(periodMs: () => number, task: () => void): Cancel;
   cancelAll(): void;
 }
@@ -47,7 +49,10 @@ export function createTimers(clock: Pick<Clock, "after">, log: ErrorLog): Timers
   };
 }
 
-/** A clock for one nara. `close` cancels its timers and ignores later ones, so that a Node process can exit. */
+/**
+ * Wraps a clock in a timer scope. `close` cancels all pending timers and ignores new ones, so that
+ * a Node process can exit.
+ */
 export function scopeClock(clock: Clock, log: ErrorLog): Clock & { close(): void } {
   const timers = createTimers(clock, log);
   let isClosed = false;

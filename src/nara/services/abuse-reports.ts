@@ -1,7 +1,10 @@
-/** Reports a letter, a postcard or a profile to the operator of the nara's own server, which verifies the signature. */
+/**
+ * Sends abuse reports to the operator of the nara's server. A report is about a letter, a postcard
+ * or a profile. Letters and postcards include their author's signature, which the server verifies.
+ */
 
 import * as v from "valibot";
-import { accept, refuse } from "../base/outcome.ts";
+import { err, ok } from "../base/result.ts";
 import { tokenSchema } from "../base/schemas.ts";
 import { type ApiParams, apiMethods } from "../base/server-api.ts";
 import { builtInService, type ServiceContext } from "../runtime/service.ts";
@@ -15,7 +18,7 @@ const { reported: reportedSchema, comment: commentSchema } =
 
 const selectionSchema = v.variant("type", [
   v.object({ type: v.literal("letter"), id: tokenSchema }),
-  /** See `CarriedPostcard.signedCard`. */
+  /** `signedCard` is the value of `CarriedPostcard.signedCard`. */
   v.object({ type: v.literal("postcard"), signedCard: v.string() }),
   v.object({ type: v.literal("profile") }),
 ]);
@@ -31,13 +34,14 @@ export const abuseReportsService = builtInService({
     ) => {
       const texts = nara.texts().friends.reportErrors;
       const item = findItem(nara, reported.key, selection);
-      if (item === undefined) return refuse(texts.invalid);
+      if (item === undefined) return err(texts.invalid);
       const response = await nara.server.request("report.send", { reported, item, comment });
-      return response.ok ? accept(undefined) : refuse(texts[response.refusal]);
+      return response.ok ? ok(undefined) : err(texts[response.error]);
     };
     return {
       commands: {
-        // `sends` is false, so that it also works in read-only mode.
+        // `sends: true` would disable the command in read-only mode, where the user must still be
+        // able to report abuse.
         report: command({
           takes: [reportedSchema, selectionSchema, commentSchema],
           sends: false,
@@ -48,6 +52,10 @@ export const abuseReportsService = builtInService({
   },
 });
 
+/**
+ * Returns the content to attach to the report, or undefined if the selected letter does not exist
+ * or was written by the user. `key` is the public key of the reported nara.
+ */
 function findItem(
   nara: ServiceContext,
   key: string,

@@ -1,7 +1,10 @@
-/** Exports and imports all user data, for backup files. Also migrates the formats of version 0.2. */
+/**
+ * Exports all user data for a backup file, and imports it again. Also registers the migrations for
+ * the storage formats of version 0.2.
+ */
 
 import * as v from "valibot";
-import { accept, type Outcome, refuse } from "../base/outcome.ts";
+import { err, ok, type Result } from "../base/result.ts";
 import { parseJsonAs } from "../base/schemas.ts";
 import type { Texts } from "../base/texts.ts";
 import { builtInService } from "../runtime/service.ts";
@@ -13,24 +16,27 @@ import { migrateNotes } from "./stash/note.ts";
 
 const snapshotSchema = v.union([
   v.object({ owner: v.string(), records: v.array(recordSchema) }),
-  // Version 0.2.
+  // The export format of version 0.2.
   v.object({ sealedNote: v.string(), friends: v.string() }),
 ]);
 
 const dryRun: Transaction = { set() {}, delete() {}, setLocal() {} };
 
-/** Validates an export for the nara with this public key. It needs no running nara. */
+/**
+ * Parses an export, and checks that it belongs to the nara with `publicKey`. Does not need a
+ * running nara. The error is a localised message for the user.
+ */
 export function parseSnapshot(
   json: string,
   publicKey: string,
   texts: Texts,
-): Outcome<v.InferOutput<typeof snapshotSchema>> {
+): Result<v.InferOutput<typeof snapshotSchema>> {
   const { damagedBackup, foreignBackup } = texts.userData;
   const snapshot = parseJsonAs(snapshotSchema, json);
-  if (snapshot === undefined) return refuse(damagedBackup);
+  if (snapshot === undefined) return err(damagedBackup);
   if ("records" in snapshot)
-    return snapshot.owner === publicKey ? accept(snapshot) : refuse(foreignBackup);
-  return migrateFriends(snapshot.friends, dryRun) ? accept(snapshot) : refuse(damagedBackup);
+    return snapshot.owner === publicKey ? ok(snapshot) : err(foreignBackup);
+  return migrateFriends(snapshot.friends, dryRun) ? ok(snapshot) : err(damagedBackup);
 }
 
 export const backupService = builtInService({
@@ -43,7 +49,7 @@ export const backupService = builtInService({
     const exportUserData = () =>
       userData.transact(() => {
         const records = [...userData.records.values()].sort((a, b) => (a.key < b.key ? -1 : 1));
-        return accept(JSON.stringify({ owner: me.publicKey, records }));
+        return ok(JSON.stringify({ owner: me.publicKey, records }));
       });
 
     const importUserData = (json: string) => {
@@ -59,9 +65,15 @@ export const backupService = builtInService({
 
     return {
       commands: {
-        /** Returns one line of unencrypted JSON, without the soul. Equal data gives equal text. */
+        /**
+         * Returns the user data as one line of unencrypted JSON, without the soul. The output is
+         * deterministic.
+         */
         exportUserData: command({ takes: [], sends: false, onlyReads: true, run: exportUserData }),
-        /** Merges an export, so an old one never undoes a later change. */
+        /**
+         * Merges an export into the user data. The newer record wins, so an old export never undoes
+         * a later change.
+         */
         importUserData: command({ takes: [v.string()], sends: false, run: importUserData }),
       },
     };

@@ -1,41 +1,50 @@
-/** Shows how this nara is connected with others over the mesh, and what it cannot do at the moment. */
+/**
+ * Provides the `mesh` view: the state of this nara's mesh connection, and which features are
+ * currently unavailable.
+ */
 
 import type { TransportChoice, TransportMode } from "../mesh/transport-mode.ts";
 import { builtInService } from "../runtime/service.ts";
 import { gossipService, type ZineCounts } from "./gossip/gossip.ts";
 import { historyService, type RecoveryView } from "./history/history.ts";
 
-/** The connection with other naras over the mesh. */
+/** The state of the mesh connection. */
 export interface MeshView {
-  /** The address of this nara, as in its hey_there; "" for none. */
+  /** This nara's mesh address, as announced in its hey_there, or "" if it has none. */
   readonly address: string;
-  /** The number of its village on its server. It is 1 until the nara has had an address. */
+  /**
+   * The number of this nara's village on its server. It is 1 until the nara first gets an address.
+   */
   readonly village: number;
-  /** A sentence for people that says why this nara cannot be called; "" if it can. */
-  readonly trouble: string;
+  /** A localised message that explains why other naras cannot reach this one, or "" if they can. */
+  readonly error: string;
   readonly chosen: TransportChoice;
-  /** The mode that results from the choice. */
+  /**
+   * The transport mode that results from `chosen`: whether the nara uses the plaza, zines or both.
+   */
   readonly mode: TransportMode;
-  /** Whether the web API is on. It shows everybody what this nara knows. */
+  /** Whether the web API is enabled. It exposes this nara's knowledge without authentication. */
   readonly isWebApiOn: boolean;
-  /** What is not possible at the moment, because of the mode or a missing address. */
+  /** The features that are unavailable because of the transport mode or a missing address. */
   readonly missing: readonly MeshAbility[];
-  /** Number of neighbours with a proven address. */
+  /** The number of neighbours with a verified mesh address. */
   readonly peers: number;
   readonly zines: ZineCounts;
-  /** The events that are being fetched from neighbours; null if none are. */
+  /** The progress of fetching missed events from neighbours, or null if no recovery is running. */
   readonly recoveryProgress: RecoveryView | null;
-  /** The result of the last recovery; null until it has ended. */
+  /** The result of the last recovery, or null until one has finished. */
   readonly lastRecovery: RecoveryView | null;
 }
 
 /**
- * | ability | without it |
+ * A feature that depends on the mesh address or on the transport mode.
+ *
+ * | feature | effect when it is unavailable |
  * |---|---|
- * | calls | other naras cannot call this one |
+ * | calls | other naras cannot send requests to this nara |
  * | zines | no zines are sent or received |
- * | memories | missed events are only fetched over the plaza, which brings few of them |
- * | messages | no messages can be sent directly to one nara |
+ * | memories | missed events can only be fetched over the plaza, which yields few of them |
+ * | messages | no direct messages can be sent to other naras |
  * | plaza | nothing is sent or received on the plaza |
  */
 export type MeshAbility = "calls" | "zines" | "memories" | "messages" | "plaza";
@@ -57,7 +66,7 @@ export const connectivityService = builtInService({
     const view = (): MeshView => ({
       address: mesh.address(),
       village: mesh.village(),
-      trouble: mesh.trouble() && nara.texts().unreachable.noMesh(mesh.trouble()),
+      error: mesh.unreachableReason() && nara.texts().unreachable.noMesh(mesh.unreachableReason()),
       chosen: transport.chosen(),
       mode: transport.mode(),
       missing: findMissingAbilities(mesh.address(), transport.mode()),
@@ -73,7 +82,7 @@ export const connectivityService = builtInService({
         transport.choose(choice);
         nara.viewChanged();
       },
-      showWebApi(isOn: boolean): void {
+      setWebApiEnabled(isOn: boolean): void {
         isWebApiOn = isOn;
         nara.viewChanged();
       },

@@ -1,12 +1,12 @@
 /**
- * Tells the server what it needs for push notifications (docs/explanation/notifications.md): this
- * device's subscription, the user's quiet hours, and whether the user is looking at the nara. The last
- * two affect all devices, so a device without a subscription reports them too.
+ * Sends the server what it needs for push notifications (docs/explanation/notifications.md): this
+ * device's subscription, the user's quiet hours, and whether a page has focus. Quiet hours and
+ * focus affect all of the user's devices, so a device without a subscription reports them too.
  */
 
 import * as v from "valibot";
-import { accept, type Outcome } from "../base/outcome.ts";
 import type { Cancel } from "../base/ports.ts";
+import { ok, type Result } from "../base/result.ts";
 import { waitAtMost } from "../base/retry.ts";
 import { parseJsonAs } from "../base/schemas.ts";
 import { apiLimits, type PushDevice, pushDeviceSchema } from "../base/server-api.ts";
@@ -19,16 +19,16 @@ export interface NotificationsView {
   /** The endpoint of this device's subscription. Undefined while notifications are off. */
   readonly endpoint: string | undefined;
   /**
-   * Why the subscription does not work. `gone`: the push service has dropped it, so the page must
-   * replace it. `quota`: the server cannot store it now, and it is sent again later.
+   * Why the subscription does not work. `gone`: the push service has expired it, so the page must
+   * renew it. `quota`: the server has no capacity for it, and it is resent later.
    */
   readonly error: "gone" | "quota" | undefined;
-  /** The VAPID key that browsers subscribe with. Undefined until the server has responded. */
+  /** The server's public VAPID key (RFC 8292). Undefined until the server has responded. */
   readonly serverKey: string | undefined;
   readonly isFocused: boolean;
 }
 
-const localName = "push";
+const deviceKey = "push";
 const quotaRetryMs = 3_600_000;
 /** How long a command waits for the server. The update then continues in the background. */
 const commandTimeoutMs = 3000;
@@ -37,9 +37,13 @@ export const notificationsService = builtInService({
   name: "notifications",
   setup(nara) {
     const { userData, server } = nara;
-    const storedDevice = () => parseJsonAs(pushDeviceSchema, userData.local.get(localName));
+    const storedDevice = () => parseJsonAs(pushDeviceSchema, userData.local.get(deviceKey));
     const storedEndpoint = () => storedDevice()?.subscription.endpoint;
-    /** Not persisted: the browser unsubscribes too, so the server would get a 410 for these. */
+    /**
+     * Endpoints to remove from the server. The set need not be persisted: the browser also
+     * unsubscribes, so the next push to such an endpoint fails with HTTP 410, and the server then
+     * removes it.
+     */
     const obsoleteEndpoints = new Set<string>();
     let error: NotificationsView["error"];
     let serverKey: string | undefined;
@@ -51,10 +55,11 @@ export const notificationsService = builtInService({
       if (!(await userData.load()).ok) return false;
       const subscribe = storedDevice();
       const unsubscribe = [...obsoleteEndpoints].slice(-apiLimits.pushDevices);
-      // Undefined leaves the server's value alone, because a new device may not have synced yet.
+      // Undefined leaves the server's value unchanged, which matters on a new device that has not
+      // synced yet.
       const quietHours = userData.get(preferences, "quietHours")?.quietHours;
       const response = await server.request("push.update", { subscribe, unsubscribe, quietHours });
-      if (!response.ok) return response.refusal !== "unavailable";
+      if (!response.ok) return response.error !== "unavailable";
       for (const endpoint of unsubscribe) obsoleteEndpoints.delete(endpoint);
       serverKey = response.value.serverKey;
       if (subscribe?.subscription.endpoint === storedEndpoint()) error = response.value.error;
@@ -65,12 +70,17 @@ export const notificationsService = builtInService({
       error === "quota" ? quotaRetryMs : undefined,
     );
 
-    /** @param choose runs inside the transaction, so it sees all earlier commands */
-    const setDevice = async (choose: () => PushDevice | undefined): Promise<Outcome<void>> => {
+    /**
+     * Stores this device's subscription, and updates the server.
+     *
+     * @param choose Returns the new subscription. It runs inside the transaction, so it sees the
+     *   effects of all earlier commands.
+     */
+    const setDevice = async (choose: () => PushDevice | undefined): Promise<Result<void>> => {
       const saved = await userData.transact(({ setLocal }) => {
         const device = choose();
-        setLocal(localName, device && JSON.stringify(device));
-        return accept(storedEndpoint());
+        setLocal(deviceKey, device && JSON.stringify(device));
+        return ok(storedEndpoint());
       });
       if (!saved.ok) return saved;
       const previous = saved.value;
@@ -80,7 +90,7 @@ export const notificationsService = builtInService({
       }
       nara.viewChanged();
       await waitAtMost(nara, commandTimeoutMs, task.run());
-      return accept(undefined);
+      return ok(undefined);
     };
 
     return {
@@ -90,7 +100,7 @@ export const notificationsService = builtInService({
         });
         stopListening = server.onStateChange(task.run);
         void task.run();
-        // The stored subscription has been loaded by now.
+        // Refresh the view, because the stored subscription has been loaded by now.
         nara.viewChanged();
       },
       stop() {
@@ -112,19 +122,24 @@ export const notificationsService = builtInService({
           sends: false,
           run: (device: PushDevice) => setDevice(() => device),
         }),
-        /** Replaces the subscription, unless the user has turned notifications off meanwhile. */
+        /**
+         * Replaces the subscription, unless the user has turned notifications off in the meantime.
+         */
         renewPush: command({
           takes: [pushDeviceSchema],
           sends: false,
           run: (device: PushDevice) => setDevice(() => storedDevice() && device),
         }),
-        /** Removes this device's subscription, here and at the server. Also succeeds offline. */
+        /** Removes this device's subscription locally and on the server. Also succeeds offline. */
         unsubscribePush: command({
           takes: [],
           sends: false,
           run: () => setDevice(() => undefined),
         }),
-        /** While the user is looking at the nara, no device is notified. */
+        /**
+         * Reports whether a page has focus. While one does, the server notifies none of the user's
+         * devices.
+         */
         setFocused: command({
           takes: [v.boolean()],
           sends: false,
@@ -132,7 +147,7 @@ export const notificationsService = builtInService({
             isFocused = focused;
             server.setFocused(focused);
             nara.viewChanged();
-            return accept(undefined);
+            return ok(undefined);
           },
         }),
       },

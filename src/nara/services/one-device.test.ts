@@ -3,8 +3,8 @@ import { createNetwork, onlineStates } from "../../../tests/support/network.ts";
 import { fromUtf8, utf8 } from "../codec/utf8.ts";
 import type { Nara } from "../nara.ts";
 
-/** A plaza on which alice can open her soul on several devices, and bob watches. */
-function stage() {
+/** Creates a plaza on which alice can run her soul on several devices, while bob observes. */
+function setUp() {
   const network = createNetwork();
   const { broker, join } = network;
   onTestFinished(() => expect(network.errors).toEqual([]));
@@ -24,8 +24,8 @@ function stage() {
   return { ...network, replaced, open, openings };
 }
 
-test("the device that opened a soul last gets it, and nobody notices the change", async () => {
-  const { clock, join, open, replaced, published } = stage();
+test("the device that opened a soul last takes over, and neighbours see no restart", async () => {
+  const { clock, join, open, replaced, published } = setUp();
   const bob = join("bob");
   open("laptop");
   await clock.pass({ minutes: 2 });
@@ -44,8 +44,8 @@ test("the device that opened a soul last gets it, and nobody notices the change"
   expect(bob.view().neighbours[0]?.restarts).toBe(0);
 });
 
-test("a nara that goes on elsewhere keeps its start time, and has a calm first two minutes", async () => {
-  const { clock, join, open } = stage();
+test("a nara that moves to another device keeps its start time, and does not announce its neighbours as new", async () => {
+  const { clock, join, open } = setUp();
   join("bob");
   const laptop = open("laptop");
   await clock.pass({ minutes: 10 });
@@ -60,20 +60,20 @@ test("a nara that goes on elsewhere keeps its start time, and has a calm first t
   expect(phone.view().me).toMatchObject({ lastStartAtMs, booting: false });
 });
 
-test("a nara that goes on elsewhere still knows who has left before", async () => {
-  const { clock, join, open } = stage();
+test("a nara that moves to another device still knows who went offline earlier", async () => {
+  const { clock, join, open } = setUp();
   join("bob");
   const carol = join("carol");
   const laptop = open("laptop");
   await clock.pass({ minutes: 3 });
   await Promise.all([carol.stop(), clock.pass({ minutes: 1 })]);
   const phone = open("phone", { earlierLife: laptop.life() });
-  await Promise.all([phone.remember(laptop.memories()), clock.pass({ seconds: 30 })]);
+  await Promise.all([phone.restoreEvents(laptop.dumpEvents()), clock.pass({ seconds: 30 })]);
   expect(onlineStates(phone)).toEqual({ bob: "ONLINE", carol: "OFFLINE" });
 });
 
-test("a device without a connection stops when it is back, if another one was opened in the meantime", async () => {
-  const { clock, open, replaced, broker } = stage();
+test("a disconnected device stops on reconnect if another device has taken over", async () => {
+  const { clock, open, replaced, broker } = setUp();
   open("laptop");
   await clock.pass({ minutes: 1 });
   broker.cut("laptop");
@@ -83,8 +83,8 @@ test("a device without a connection stops when it is back, if another one was op
   expect(replaced).toEqual(["laptop"]);
 });
 
-test("old messages that somebody sends again stop no device", async () => {
-  const { clock, open, openings, broker, replaced } = stage();
+test("replayed messages stop no device", async () => {
+  const { clock, open, openings, broker, replaced } = setUp();
   open("laptop");
   await clock.pass({ minutes: 1 });
   open("phone");
@@ -99,8 +99,8 @@ test("old messages that somebody sends again stop no device", async () => {
   expect(replaced).toEqual(["laptop", "phone"]);
 });
 
-test("only the soul's own signature counts", async () => {
-  const { clock, open, openings, broker, replaced } = stage();
+test("messages without the soul's signature are dropped", async () => {
+  const { clock, open, openings, broker, replaced } = setUp();
   const laptop = open("laptop");
   await clock.pass({ seconds: 10 });
   const [own] = openings();
@@ -114,16 +114,16 @@ test("only the soul's own signature counts", async () => {
   expect(laptop.runtime.drops.of("unsigned")).toBe(1);
 });
 
-test("of two devices that opened the soul in the same moment, one stays", async () => {
-  const { clock, open, replaced } = stage();
+test("if two devices open the soul simultaneously, exactly one keeps running", async () => {
+  const { clock, open, replaced } = setUp();
   open("laptop");
   open("phone");
   await clock.pass({ minutes: 5 });
   expect(replaced).toHaveLength(1);
 });
 
-test("a user who switches devices every second gets the nara each time", async () => {
-  const { clock, open, replaced } = stage();
+test("with a device switch every second, the latest device always takes over", async () => {
+  const { clock, open, replaced } = setUp();
   for (const device of ["a", "b", "c", "d", "e"]) {
     open(device);
     await clock.pass({ seconds: 1 });

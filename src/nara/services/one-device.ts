@@ -1,18 +1,20 @@
 /**
- * A nara runs on one device at a time: the one that opened it last. All others must stop
- * (docs/explanation/devices.md).
+ * Ensures that a soul runs on only one device: the device that opened it last. All others must stop
+ * (docs/explanation/devices.md). An opening is one start of the soul on a device. Each device
+ * announces its opening on the plaza.
  *
  * | received message | what this device does |
  * |---|---|
- * | an opening before its own | tells that device to stop |
- * | a later opening | says when it opened the soul itself, so that the later device notices it |
- * | the order to stop | stops |
+ * | an opening earlier than its own | orders the sender to stop |
+ * | an opening later than its own | announces its own opening, so that the sender can order it to stop |
+ * | an order to stop | stops |
  *
- * Devices compare how long ago they opened the soul, because their clocks may be wrong.
+ * Devices compare the ages of their openings, and not timestamps, because their clocks may be
+ * skewed.
  */
 import { bytesToHex } from "@noble/hashes/utils.js";
 import { msOf } from "../base/nanoseconds.ts";
-import { accept } from "../base/outcome.ts";
+import { ok } from "../base/result.ts";
 import { decodeGo, safeInt, struct, text, type ValueOf } from "../codec/go-types.ts";
 import { hashId } from "../codec/hash-id.ts";
 import { utf8 } from "../codec/utf8.ts";
@@ -26,12 +28,14 @@ import {
 import { builtInService } from "../runtime/service.ts";
 import { notRetained, once, signed, toPlaza, verified } from "../runtime/stages.ts";
 
-/** A message may be lost, so it is repeated. */
+/** The announcement is repeated at this interval, because messages can be lost. */
 const repeatEveryMs = 120_000;
 /**
- * A message is a little older than it says when it arrives. With this tolerance, the later device
- * always recognises the earlier one. If both opened the soul within this time, both may tell the other
- * one to stop. Then the larger opening stays. It starts with a timestamp, so that is usually the later one.
+ * The tolerance for comparing ages. A received age is too small by the message's transit time, and
+ * the tolerance ensures that the later device still recognises the other opening as earlier.
+ *
+ * If two devices opened the soul within the tolerance, each may order the other to stop. The
+ * greater opening id then wins. Ids start with a timestamp, so that is usually the later opening.
  */
 const toleranceMs = 2000;
 
@@ -46,13 +50,16 @@ export const oneDeviceService = builtInService({
     const opening =
       msOf(openedNs).toString(16).padStart(12, "0") + bytesToHex(nara.random.bytes(10));
     const openedMs = clock.monotonicMs();
-    /** Monotonic time stands still while some machines sleep, and the wall clock may be set back. */
+    /**
+     * Returns the age of this opening. Uses the larger of two measurements, because the monotonic
+     * clock stops while some machines sleep, and the wall clock can be set back.
+     */
     const ageMs = (): number =>
       Math.round(Math.max(clock.monotonicMs() - openedMs, msOf(clock.nowNs() - openedNs)));
-    /** The last opening that this device replaced. */
+    /** The id of the last opening that this device ordered to stop, or "". */
     let replaced = "";
 
-    const tell = (replaces: string, inReplyTo: string): void => {
+    const announce = (replaces: string, inReplyTo: string): void => {
       nara.emit(message, { opening, ageMs: ageMs(), replaces }, { inReplyTo });
     };
 
@@ -66,14 +73,14 @@ export const oneDeviceService = builtInService({
         if (!winsTie || hasOrderedStop) return;
       }
       if (isEarlier) replaced = other.opening;
-      tell(isEarlier ? other.opening : "", other.opening);
+      announce(isEarlier ? other.opening : "", other.opening);
     });
-    nara.plaza.onOpen(() => tell("", ""));
+    nara.plaza.onOpen(() => announce("", ""));
     return {
       start() {
         nara.every(
           () => repeatEveryMs,
-          () => tell("", ""),
+          () => announce("", ""),
         );
       },
     };
@@ -81,23 +88,23 @@ export const oneDeviceService = builtInService({
 });
 
 const openingFields = {
-  /** A unique id for each time that a device opens the soul. */
+  /** A unique id for each start of the soul on a device. */
   opening: text,
-  /** How long ago that was, when the message was sent. */
+  /** The age of the opening when the message was sent. */
   ageMs: safeInt,
-  /** The earlier opening whose device must stop; "" for none. */
+  /** The id of the opening whose device must stop, or "" for none. */
   replaces: text,
 };
 const signedOpening = struct({ ...openingFields, signature: text });
 export type Opening = Omit<ValueOf<typeof signedOpening>, "signature">;
 
-/** @param publicKey base64 */
+/** Returns the topic on which the devices of one soul communicate. `publicKey` is base64. */
 export const openingTopic = (publicKey: string): string => `nara/opening/${hashId(publicKey)}`;
 
 /**
- * The message with which a device says when it opened a soul. Only devices with the same soul read
- * it. Its topic contains a hash of the soul's public key, so other naras never receive it. The
- * reference does not know it.
+ * Declares the message that announces an opening. Its topic contains a hash of the soul's public
+ * key, so only devices with the same soul subscribe to it. The Go reference implementation has no
+ * such message.
  */
 function openingMessage(me: Pick<Self, "name" | "publicKey">): Behaviour<Opening> {
   const topic = openingTopic(me.publicKey);
@@ -106,9 +113,9 @@ function openingMessage(me: Pick<Self, "name" | "publicKey">): Behaviour<Opening
     signedBytes: ({ payload }) => utf8(signedText(payload)),
     encode: ({ payload, signature }) => signedOpening.print({ ...payload, signature }),
     decode(source, { atNs }) {
-      const read = decodeGo(signedOpening, source);
-      if (!read.ok) return read;
-      const { signature, ...payload } = read.value;
+      const decoded = decodeGo(signedOpening, source);
+      if (!decoded.ok) return decoded;
+      const { signature, ...payload } = decoded.value;
       const message = {
         ...onlyInRuntimeMessages,
         kind: "opening",
@@ -118,7 +125,7 @@ function openingMessage(me: Pick<Self, "name" | "publicKey">): Behaviour<Opening
         payload,
         signature,
       };
-      return accept({ message, signedBytes: utf8(signedText(payload)) });
+      return ok({ message, signedBytes: utf8(signedText(payload)) });
     },
   };
   return behaviour<Opening>("opening", {

@@ -1,4 +1,7 @@
-/** All services of a nara. A new one is one more line in this list. Pages import only its types. */
+/**
+ * The registry of all built-in services. To add a service, add it to `builtInServices`. Pages
+ * import only types from this module.
+ */
 
 import { builtInService, type Service } from "../runtime/service.ts";
 import type { CommandsOf, ViewsOf } from "../runtime/service-api.ts";
@@ -29,18 +32,24 @@ import { preferencesService } from "./user-data/preferences.ts";
 import { recoveryKeysService } from "./user-data/recovery-keys.ts";
 import { syncService } from "./user-data/sync.ts";
 
-/** Informs presence about the stash. The specification requires that the stash itself needs no other service. */
+/**
+ * Connects the stash to the presence service. This is a separate service because the nara
+ * protocol's specification requires that the stash depend on no other service.
+ */
 const stashStatusService = builtInService({
   name: "stash-status",
   needs: { stash: stashService, presence: presenceService },
   setup(_nara, { stash, presence }) {
-    presence.contributeToStatus({ stash: stash.figures });
-    presence.retain(stash.keepsNoteOf);
+    presence.contributeToStatus({ stash: stash.stats });
+    presence.retain(stash.hasNoteOf);
     return {};
   },
 });
 
-/** They start in this order, and stop in reverse order. The order of `setup` follows from their `needs`. */
+/**
+ * Services start in this order, and stop in reverse order. The order of their `setup` calls follows
+ * from their `needs`.
+ */
 const builtInServices = [
   oneDeviceService,
   gossipService,
@@ -70,7 +79,10 @@ const builtInServices = [
   rockPaperScissorsService,
 ] as const;
 
-/** Presence is the last one, so that `stop` sends its chau before it waits for anything. */
+/**
+ * Returns all services in start order. Presence is last, so it stops first, and its chau goes out
+ * before any other service can delay shutdown.
+ */
 export const listServices = (extraServices: readonly Service[]): readonly Service[] => [
   ...builtInServices,
   ...extraServices,

@@ -1,11 +1,12 @@
 /**
- * Follows trends: every 30 s, a nara decides whether it joins the trend of others, leaves its own,
- * or starts a new one. The result is shown in its Status and flair. There is no event for it.
- * (docs/reference/protocol/presence-and-life.md §7, Trends)
+ * The trends service. A trend is a fashion that naras follow together. Every 30 s, a nara decides
+ * whether to join an existing trend, leave its current one, or start a new one. The trend appears
+ * in the nara's published status, and causes no event (docs/reference/protocol/presence-and-life.md
+ * §7, Trends).
  */
 import { shuffled } from "../base/random.ts";
+import { founderOf, type Personality, trendNameOf } from "../identity/appearance.ts";
 import { monthAt, vibeOf } from "../identity/barrio.ts";
-import { founderOf, type Personality, trendNameOf } from "../identity/looks.ts";
 import { isOnline, type Neighbour } from "../neighbours/neighbour.ts";
 import {
   isValidTrend,
@@ -19,7 +20,7 @@ import { presenceService } from "./presence/presence.ts";
 
 type TrendStep = "join" | "start" | "leave";
 
-/** Time between two decisions (§7). */
+/** The interval between decisions (§7). */
 const decidePeriodMs = 30_000;
 
 export const trendsService = builtInService({
@@ -54,8 +55,8 @@ export const trendsService = builtInService({
     };
 
     const decide = (): void => {
-      // A nara that follows a trend must still be able to leave it.
-      const mayChange = settings.manners.followsTrends || ownTrend.name !== "";
+      // Even with trends turned off, a nara must be able to leave its current trend.
+      const mayChange = settings.preferences.followsTrends || ownTrend.name !== "";
       if (!mayChange || !presence.maySocialise()) return;
       const onlineNaras = online();
       const followers = followersOf(onlineNaras);
@@ -66,7 +67,7 @@ export const trendsService = builtInService({
       }
       if (join(followers)) return;
       const sizes = [...followers.values()].map(({ length }) => length);
-      // Plus one, because this nara is online, too.
+      // Add one to count this nara as well.
       if (roll(trendSides.start) >= startsBelow(personality, sizes, onlineNaras.length + 1)) return;
       const emoji = trendEmojis[roll(trendEmojis.length)] ?? "";
       step("start", { name: trendNameOf(me), emoji });
@@ -94,26 +95,37 @@ function followersOf(onlineNaras: readonly Neighbour[]): ReadonlyMap<string, rea
 }
 
 /**
- * Each decision draws a random number below its number of sides. `joinsBelow`, `leavesBelow` and
- * `startsBelow` return the limit below which the answer is yes.
+ * The size of the die for each decision. A decision is positive if the roll is below the threshold
+ * from `joinsBelow`, `leavesBelow` or `startsBelow`.
  */
 export const trendSides = { join: 150, leave: 500, start: 100 } as const;
-/** How much a decision adds to the buzz (presence-and-life.md §4). */
+/** The buzz gained by each decision (presence-and-life.md §4). */
 export const trendBuzz = { join: 3, leave: 2, start: 5 } as const;
 
-/** @param sameVibe number of followers with the same monthly vibe as this nara */
+/**
+ * Returns the threshold for joining a trend.
+ *
+ * @param sameVibe The number of followers that share this nara's vibe, a hash of its name and the
+ *   month.
+ */
 export const joinsBelow = (
   { agreeableness }: Pick<Personality, "agreeableness">,
   sameVibe: number,
 ): number => agreeableness + 20 * sameVibe;
 
-/** @param others number of other online naras that follow the trend */
+/**
+ * Returns the threshold for leaving a trend.
+ *
+ * @param others The number of other online naras that follow the trend.
+ */
 export const leavesBelow = ({ chill }: Pick<Personality, "chill">, others: number): number =>
   100 - chill + (others === 0 ? 30 : 0);
 
 /**
- * @param followers number of online followers of each trend
- * @param online number of online naras
+ * Returns the threshold for starting a trend.
+ *
+ * @param followers The number of online followers of each trend.
+ * @param online The number of online naras.
  */
 export function startsBelow(
   { agreeableness, sociability }: Pick<Personality, "agreeableness" | "sociability">,
@@ -128,7 +140,7 @@ export function startsBelow(
   return Math.max(0, Math.trunc(chance + rebellion / trendCount));
 }
 
-/** The line of the timeline when this nara joins, starts or leaves a trend. */
+/** Builds the timeline entry for joining, starting or leaving a trend. */
 export const trendNote = (
   step: TrendStep,
   { name, emoji }: Trend,

@@ -1,8 +1,8 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { newSyncEvent, type SyncEvent } from "../events/sync-event.ts";
-import type { IntakeResult } from "../trust/intake.ts";
-import { createDumpReader, dumpLines, restoreMemories } from "./dump.ts";
+import type { IngestionResult } from "../trust/ingestion.ts";
+import { createDumpReader, dumpLines, restoreDump } from "./dump.ts";
 
 const tease = (index: number, reason = "random") =>
   newSyncEvent("social", BigInt(index + 1), {
@@ -13,14 +13,14 @@ const tease = (index: number, reason = "random") =>
   });
 const textOf = (events: readonly SyncEvent[]) => [...dumpLines(events)].join("");
 
-function readAll(...pieces: readonly string[]) {
+function readAll(...chunks: readonly string[]) {
   const reader = createDumpReader();
-  const events = pieces.flatMap((piece) => [...reader.push(piece)]);
+  const events = chunks.flatMap((chunk) => [...reader.push(chunk)]);
   events.push(...reader.end());
   return { ...reader.report(), count: reader.report().events, events };
 }
 
-test("a dump has one event per line, and reads back as it was written", () => {
+test("a dump has one event per line, and survives a round trip", () => {
   const events = [tease(0, "<3"), tease(1), tease(2, "line\nbreak")];
   const text = textOf(events);
   expect(text.split("\n")).toHaveLength(4);
@@ -28,15 +28,17 @@ test("a dump has one event per line, and reads back as it was written", () => {
   expect(readAll(text)).toMatchObject({ events, lines: 3, count: 3, bad: {}, firstBad: [] });
 });
 
-test("the result does not depend on how a dump is divided into pieces", () => {
+test("the result does not depend on how a dump is split into chunks", () => {
   const events = [tease(0), tease(1, "日本語 🦊"), tease(2)];
   const text = `${textOf(events)}not an event\n\n${textOf([tease(3)])}`;
   const whole = readAll(text);
   fc.assert(
     fc.property(fc.array(fc.nat(text.length)), (cuts) => {
-      const places = [0, ...cuts.toSorted((a, b) => a - b), text.length];
-      const pieces = places.map((place, index) => text.slice(place, places[index + 1] ?? place));
-      expect(readAll(...pieces)).toEqual(whole);
+      const offsets = [0, ...cuts.toSorted((a, b) => a - b), text.length];
+      const chunks = offsets.map((offset, index) =>
+        text.slice(offset, offsets[index + 1] ?? offset),
+      );
+      expect(readAll(...chunks)).toEqual(whole);
     }),
   );
 });
@@ -66,7 +68,7 @@ test("a byte order mark, carriage returns and a missing last line feed are allow
 
 test("a very long line is not stored, and does not affect the others", () => {
   const reader = createDumpReader();
-  for (let piece = 0; piece < 50; piece++) reader.push("x".repeat(100_000));
+  for (let chunk = 0; chunk < 50; chunk++) reader.push("x".repeat(100_000));
   expect(reader.push(`\n${textOf([tease(0)])}`)).toEqual([tease(0)]);
   expect(reader.report()).toMatchObject({ lines: 2, bad: { too_large: 1 } });
   reader.push("y".repeat(300_000));
@@ -85,8 +87,8 @@ test("all bad lines are counted, and the first ones are reported", () => {
 
 test("the reader never throws, whatever a file contains", () => {
   fc.assert(
-    fc.property(fc.array(fc.string({ unit: "binary" })), (pieces) => {
-      expect(readAll(...pieces).count).toBe(0);
+    fc.property(fc.array(fc.string({ unit: "binary" })), (chunks) => {
+      expect(readAll(...chunks).count).toBe(0);
     }),
   );
 });
@@ -95,25 +97,25 @@ const heyThere = (from: string) =>
   newSyncEvent("hey-there", 9n, { From: from, PublicKey: `key of ${from}` });
 const chau = newSyncEvent("chau", 10n, { From: "carol", PublicKey: "key of carol" });
 
-const pieces = (...texts: readonly string[]) =>
+const chunksOf = (...texts: readonly string[]) =>
   async function* () {
     yield* texts;
   };
-const dumpOf = (events: readonly SyncEvent[]) => pieces(...dumpLines(events));
+const dumpOf = (events: readonly SyncEvent[]) => chunksOf(...dumpLines(events));
 
-/** Accepts all events, and records each batch. */
-function createTestGate() {
+/** Creates a fake ingestion that records each batch, and reports one duplicate in each. */
+function createFakeIngestion() {
   const batches: (readonly SyncEvent[])[] = [];
-  const take = async (events: readonly SyncEvent[]): Promise<IntakeResult> => {
+  const ingest = async (events: readonly SyncEvent[]): Promise<IngestionResult> => {
     batches.push(events);
     return { added: events.length - 1, dropped: new Map([["duplicate" as const, 1]]) };
   };
-  return { batches, take };
+  return { batches, ingest };
 }
 
 test("events that contain keys come first, whatever the order in the file", async () => {
-  const { batches, take } = createTestGate();
-  const report = await restoreMemories(dumpOf([tease(0), heyThere("alice"), tease(1), chau]), take);
+  const { batches, ingest } = createFakeIngestion();
+  const report = await restoreDump(dumpOf([tease(0), heyThere("alice"), tease(1), chau]), ingest);
   expect(batches).toEqual([
     [heyThere("alice"), chau],
     [tease(0), tease(1)],
@@ -123,34 +125,34 @@ test("events that contain keys come first, whatever the order in the file", asyn
     events: 4,
     bad: {},
     firstBad: [],
-    remembered: 2,
-    refused: { duplicate: 2 },
+    stored: 2,
+    dropped: { duplicate: 2 },
   });
 });
 
-test("a long dump is passed to the gate in batches", async () => {
-  const { batches, take } = createTestGate();
+test("a long dump is ingested in batches", async () => {
+  const { batches, ingest } = createFakeIngestion();
   const events = Array.from({ length: 4500 }, (_, index) => tease(index));
-  await restoreMemories(dumpOf(events), take);
+  await restoreDump(dumpOf(events), ingest);
   expect(batches.map(({ length }) => length)).toEqual([2000, 2000, 500]);
 });
 
 test("bad lines are reported once, and an empty dump adds nothing", async () => {
-  const { batches, take } = createTestGate();
-  expect(await restoreMemories(pieces("?\n"), take)).toMatchObject({
+  const { batches, ingest } = createFakeIngestion();
+  expect(await restoreDump(chunksOf("?\n"), ingest)).toMatchObject({
     lines: 1,
     bad: { malformed: 1 },
   });
-  expect(await restoreMemories(pieces(), take)).toMatchObject({ lines: 0, remembered: 0 });
+  expect(await restoreDump(chunksOf(), ingest)).toMatchObject({ lines: 0, stored: 0 });
   expect(batches).toEqual([]);
 });
 
-test("if reading fails, the events before that are kept", async () => {
-  const { batches, take } = createTestGate();
+test("if reading fails, the batches before the failure stay ingested", async () => {
+  const { batches, ingest } = createFakeIngestion();
   const broken = async function* () {
     for (let index = 0; index < 2000; index++) yield* dumpLines([heyThere(`n${index}`)]);
     throw new Error("the disk is gone");
   };
-  await expect(restoreMemories(broken, take)).rejects.toThrow("the disk is gone");
+  await expect(restoreDump(broken, ingest)).rejects.toThrow("the disk is gone");
   expect(batches).toHaveLength(1);
 });

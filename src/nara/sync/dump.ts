@@ -1,62 +1,62 @@
 /**
- * Writes and restores a dump: a text with one event per line, as in the reference's backup tool
- * (docs/reference/protocol/ui-and-api.md §c, Backup tool).
+ * Writes and restores a dump of the ledger. The format is JSON Lines with one event per line, as in
+ * the reference's backup tool (docs/reference/protocol/ui-and-api.md §c, Backup tool).
  */
 
 import type { DropReason } from "../base/drops.ts";
 import { maxFrameBytes } from "../base/limits.ts";
-import { refuse } from "../base/outcome.ts";
+import { err } from "../base/result.ts";
 import {
-  bringsKey,
   decodeSyncEvent,
+  embedsKey,
   encodeSyncEvent,
   type SyncEvent,
 } from "../events/sync-event.ts";
-import type { IntakeResult } from "../trust/intake.ts";
+import type { IngestionResult } from "../trust/ingestion.ts";
 
-/** Returns the lines, each with a line feed at its end. */
+/** Yields one line per event, each ending with a line feed. */
 export function* dumpLines(events: Iterable<SyncEvent>): Generator<string, void> {
   for (const event of events) yield `${encodeSyncEvent(event)}\n`;
 }
 
-/** The functions of a nara that are used for saving and restoring. */
-export interface MemoryOwner {
-  /** All events in its ledger, in order of arrival. */
-  memories(): readonly SyncEvent[];
-  /** Adds its own saved events through the gate. Never rejects. */
-  remember(events: readonly SyncEvent[]): Promise<IntakeResult>;
+/** The methods of a nara that are used to dump and restore its ledger. */
+export interface EventArchive {
+  /** Returns the events in the ledger, in order of arrival. */
+  dumpEvents(): readonly SyncEvent[];
+  /** Verifies previously exported events, and adds them to the ledger. Never rejects. */
+  restoreEvents(events: readonly SyncEvent[]): Promise<IngestionResult>;
 }
 
 export interface RestoreReport extends DumpReport {
   /** Number of events that were added to the ledger. */
-  readonly remembered: number;
-  /** Number of other events by reason, including those that are already known. */
-  readonly refused: Readonly<Partial<Record<DropReason, number>>>;
+  readonly stored: number;
+  /** The number of dropped events by reason, including duplicates. */
+  readonly dropped: Readonly<Partial<Record<DropReason, number>>>;
 }
 
-/** Number of events that are passed to the gate together. */
+/** The number of events that are imported in one batch. */
 const eventsPerBatch = 2000;
 
 /**
- * Restores events from a dump. They pass the same gate as all events from outside.
+ * Restores events from a dump. They are verified like any other incoming events.
  *
- * The dump is read twice: first for hey_there and chau events, because they contain the keys with
- * which all others are verified.
+ * The dump is read twice. The first pass imports the hey_there and chau events, because they
+ * contain the keys that are needed to verify all others.
  *
- * @param open returns the text of the dump in pieces, and is called twice; if it throws, all events
- * before that are kept
+ * @param open returns the text of the dump in chunks, and is called once per pass. If reading
+ *   throws, the batches that were already imported remain in the ledger
  */
-export async function restoreMemories(
+export async function restoreDump(
   open: () => AsyncIterable<string>,
-  take: MemoryOwner["remember"],
+  importBatch: EventArchive["restoreEvents"],
 ): Promise<RestoreReport> {
-  let remembered = 0;
-  const refused: Partial<Record<DropReason, number>> = {};
+  let stored = 0;
+  const dropped: Partial<Record<DropReason, number>> = {};
 
-  const takeBatch = async (events: readonly SyncEvent[]): Promise<void> => {
-    const { added, dropped } = await take(events);
-    remembered += added;
-    for (const [reason, count] of dropped) refused[reason] = (refused[reason] ?? 0) + count;
+  const flush = async (events: readonly SyncEvent[]): Promise<void> => {
+    const result = await importBatch(events);
+    stored += result.added;
+    for (const [reason, count] of result.dropped) dropped[reason] = (dropped[reason] ?? 0) + count;
   };
 
   const read = async (isWanted: (event: SyncEvent) => boolean): Promise<DumpReport> => {
@@ -64,43 +64,46 @@ export async function restoreMemories(
     const waiting: SyncEvent[] = [];
     const collect = async (events: readonly SyncEvent[]): Promise<void> => {
       for (const event of events) if (isWanted(event)) waiting.push(event);
-      while (waiting.length >= eventsPerBatch) await takeBatch(waiting.splice(0, eventsPerBatch));
+      while (waiting.length >= eventsPerBatch) await flush(waiting.splice(0, eventsPerBatch));
     };
-    for await (const piece of open()) await collect(reader.push(piece));
+    for await (const chunk of open()) await collect(reader.push(chunk));
     await collect(reader.end());
-    if (waiting.length > 0) await takeBatch(waiting);
+    if (waiting.length > 0) await flush(waiting);
     return reader.report();
   };
 
-  await read(bringsKey);
-  const report = await read((event) => !bringsKey(event));
-  return { ...report, remembered, refused };
+  await read(embedsKey);
+  const report = await read((event) => !embedsKey(event));
+  return { ...report, stored, dropped };
 }
 
 export interface DumpReport {
-  /** Number of lines that are not empty. */
+  /** The number of non-empty lines. */
   readonly lines: number;
   /** Number of lines that contain an event. */
   readonly events: number;
-  /** Number of other lines by reason. */
+  /** The number of invalid lines by reason. */
   readonly bad: Readonly<Partial<Record<DropReason, number>>>;
-  /** The first of these lines. */
+  /** The first few invalid lines. */
   readonly firstBad: readonly BadLine[];
 }
 
 export interface BadLine {
-  /** Number of the line, from 1, including empty lines. */
+  /** The 1-based line number. Empty lines count too. */
   readonly line: number;
   readonly reason: DropReason;
 }
 
-/** Longest line in UTF-16 units. Events are never longer than a plaza message. */
+/**
+ * The maximum length of a line, in UTF-16 code units. An event is never longer than a plaza
+ * message.
+ */
 const maxLine = maxFrameBytes;
 const maxFirstBad = 20;
 
 /**
- * Reads a file of saved events in pieces of any length. Lines that are not events are counted and
- * reported, and do not affect the others.
+ * Creates a streaming parser for a dump, which accepts chunks of any length. Invalid lines are
+ * counted and skipped.
  */
 export function createDumpReader() {
   let unfinished = "";
@@ -111,7 +114,9 @@ export function createDumpReader() {
   const bad: Partial<Record<DropReason, number>> = {};
   const firstBad: BadLine[] = [];
 
-  /** Reads the current line and begins the next one. Returns its event, if it has one. */
+  /**
+   * Parses and resets the line buffer. Returns the line's event, or an empty array if it has none.
+   */
   const finishLine = (): SyncEvent[] => {
     // `trim` also removes a byte order mark.
     const line = isTooLong ? undefined : unfinished.trim();
@@ -120,36 +125,39 @@ export function createDumpReader() {
     lineNumber++;
     if (line === "") return [];
     lines++;
-    const event = line === undefined ? refuse("too_large" as const) : decodeSyncEvent(line);
+    const event = line === undefined ? err("too_large" as const) : decodeSyncEvent(line);
     if (event.ok) {
       events++;
       return [event.value];
     }
-    const reason = event.refusal;
+    const reason = event.error;
     bad[reason] = (bad[reason] ?? 0) + 1;
     if (firstBad.length < maxFirstBad) firstBad.push({ line: lineNumber, reason });
     return [];
   };
 
-  /** Adds text to the current line, but forgets lines that are too long. */
-  const append = (piece: string): void => {
-    if (unfinished.length + piece.length > maxLine) {
+  /**
+   * Appends text to the line buffer. An overlong line is discarded, so that the buffer stays
+   * bounded.
+   */
+  const append = (chunk: string): void => {
+    if (unfinished.length + chunk.length > maxLine) {
       isTooLong = true;
       unfinished = "";
     } else if (!isTooLong) {
-      unfinished += piece;
+      unfinished += chunk;
     }
   };
 
   return {
-    /** Adds a piece of text. Returns the events of all lines that it completes. */
+    /** Adds a chunk of text, and returns the events of all lines that the chunk completes. */
     push: (text: string): readonly SyncEvent[] =>
       text.split("\n").flatMap((part, index) => {
         const completed = index > 0 ? finishLine() : [];
         append(part);
         return completed;
       }),
-    /** Returns the event in the last line, if that has no line feed. */
+    /** Ends the input, and returns the event of a final line that has no line feed. */
     end: finishLine,
     report: (): DumpReport => ({ lines, events, bad: { ...bad }, firstBad: [...firstBad] }),
   };

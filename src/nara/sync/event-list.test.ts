@@ -5,7 +5,7 @@ import { decodeGoStream, int64, text } from "../codec/go-types.ts";
 import { plazaLimits } from "../codec/json-reader.ts";
 import { encodeSyncEvent, newSyncEvent } from "../events/sync-event.ts";
 import { runAtOnce, zineType as wireZine } from "../testing/event-lists.ts";
-import { readListMessage, runInTurns } from "./event-list.ts";
+import { readListMessage, runCoroutine } from "./event-list.ts";
 
 const batchLimits = { ...plazaLimits, size: maxBatchBytes, entries: maxBatchEvents };
 const zineType = { from: text, created_at: int64, signature: text };
@@ -16,7 +16,7 @@ const event = (index: number): string =>
   );
 const many = (count: number): string[] => Array.from({ length: count }, (_, index) => event(index));
 
-test("reading in steps gives the same result as in Go", () => {
+test("incremental parsing gives the same result as Go", () => {
   const bits = fc.constantFrom(
     ...['"from":"bob"', '"FROM":"x"', '"created_at":5', '"created_at":"5"', '"events":null'],
     ...['"events":[]', '"events":{}', `"events":[${event(1)}]`, `"Events":[${event(2)},null]`],
@@ -41,13 +41,13 @@ test("reading in steps gives the same result as in Go", () => {
   );
 });
 
-test("a long message is read in steps, with the same result", async () => {
+test("a long message is parsed in several steps, with the same result", async () => {
   const events = many(maxBatchEvents);
   const filler = `"more":${JSON.stringify(Array(2200).fill("x".repeat(100)))}`;
   const source = `{"created_at":7,"events":[${events.join(" , ")}],${filler},"from":"bob"} and more`;
   expect(source.length).toBeGreaterThan(1_400_000);
   let steps = 0;
-  const found = await runInTurns(readListMessage(source, zineType), {
+  const found = await runCoroutine(readListMessage(source, zineType), {
     yieldToEventLoop: async () => {
       steps++;
     },
@@ -69,7 +69,7 @@ test("events beyond the limit are counted, but not read", () => {
   expect(found.ok && found.value.events?.length).toBe(maxBatchEvents);
   expect(found.ok && found.value.ids.length).toBe(100_000);
   const tooMany = `{"events":[${Array(100_001).fill("{}").join(",")}]}`;
-  expect(read(tooMany)).toEqual({ ok: false, refusal: "too_many_entries" });
+  expect(read(tooMany)).toEqual({ ok: false, error: "too_many_entries" });
 });
 
 test("the limits for events apply to all repetitions of their key together", () => {
@@ -80,23 +80,23 @@ test("the limits for events apply to all repetitions of their key together", () 
   expect(read(lists(11)).ok).toBe(false);
 });
 
-test("a value that is longer than a piece is refused", () => {
+test("a value that is longer than a chunk is rejected", () => {
   const long = `{"id":"${"x".repeat(4000)}","social":{"a":[${Array(400_000).fill("1").join(",")}]}}`;
   for (const source of [`{"events":[${long}]}`, `{"from":"bob","more":[${long},${long}]}`]) {
-    expect(read(source)).toEqual({ ok: false, refusal: "too_large" });
+    expect(read(source)).toEqual({ ok: false, error: "too_large" });
   }
   expect(read(`{"from":"bob"${" ".repeat(2_000_000)}}`)).toEqual({
     ok: false,
-    refusal: "too_large",
+    error: "too_large",
   });
 });
 
-test("other tasks run often while ten megabytes are read", async () => {
+test("the parser yields often while it reads ten megabytes", async () => {
   const escaped = `{"id":"x","ts":1,"svc":"social","social":{"type":"tease","reason":"${"\\u0041".repeat(680)}"}}`;
   const source = `{"events":[${Array(2400).fill(escaped).join(",")}]}`;
   expect(source.length).toBeGreaterThan(9_900_000);
   let steps = 0;
-  const found = await runInTurns(readListMessage(source, zineType), {
+  const found = await runCoroutine(readListMessage(source, zineType), {
     yieldToEventLoop: async () => {
       steps++;
     },

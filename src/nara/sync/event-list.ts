@@ -1,20 +1,22 @@
 /**
- * Signed lists of events, which are the body of zines, sync responses and imports: how they are signed,
- * and how they are read without blocking other tasks.
+ * Signs and parses lists of events, which form the body of zines, sync responses and imports. A
+ * list can be several megabytes long, so it is parsed incrementally, without blocking the event
+ * loop.
  */
 
 import { sha256 } from "#sha256";
 import type { DropReason } from "../base/drops.ts";
 import { maxBatchBytes, maxBatchEvents, maxCountedEvents, maxFrameBytes } from "../base/limits.ts";
-import { accept, type Outcome, refuse } from "../base/outcome.ts";
 import type { Clock, KeyPair, SignatureClaim } from "../base/ports.ts";
+import { err, ok, type Result } from "../base/result.ts";
 import { decodeBase64, encodeBase64 } from "../codec/base64.ts";
 import { type GoType, readInto, struct, text } from "../codec/go-types.ts";
 import {
+  failJson,
   foldKey,
+  type JsonError,
   type JsonLimits,
   type JsonReader,
-  type JsonRefusal,
   jsonKindOf,
   jsonReader,
   nextElement,
@@ -23,37 +25,43 @@ import {
   plazaLimits,
   readKey,
   readNull,
-  refuseJson,
   skipValue,
 } from "../codec/json-reader.ts";
 import { fromWire, type SyncEvent, type WireEvent, wireEvent } from "../events/sync-event.ts";
 
-/** A list of events from another nara, divided into readable and unreadable events. */
+/** A parsed list of events from another nara. */
 export interface EventList {
-  /** The ids of all events in the list, in order. The signature of the list covers them. */
+  /**
+   * The ids of all events in the list, in order, including those that were dropped. The signature
+   * of the list covers them.
+   */
   readonly ids: readonly string[];
-  /** The readable events, in order. They are not verified yet. */
+  /** The well-formed events, in order. They are not verified yet. */
   readonly events: readonly SyncEvent[];
-  /** Number of unreadable events by reason. */
+  /** The number of dropped events by reason. */
   readonly drops: ReadonlyMap<DropReason, number>;
 }
 
-/** Converts events from a wire form, and counts the unreadable ones, which do not affect the others. */
+/** Converts events from a wire format. Events that fail to convert are counted and skipped. */
 export function convertEvents<Wire, Event>(
   wireEvents: readonly Wire[] | null,
-  convert: (wire: Wire) => Outcome<Event, DropReason>,
+  convert: (wire: Wire) => Result<Event, DropReason>,
 ) {
   const events: Event[] = [];
   const drops = new Map<DropReason, number>();
   for (const wire of wireEvents ?? []) {
     const event = convert(wire);
     if (event.ok) events.push(event.value);
-    else drops.set(event.refusal, (drops.get(event.refusal) ?? 0) + 1);
+    else drops.set(event.error, (drops.get(event.error) ?? 0) + 1);
   }
   return { events, drops };
 }
 
-/** @param ids the ids of all events that were sent. They may be more than those in `wire` */
+/**
+ * Builds an `EventList` from parsed wire events.
+ * @param ids the ids of all events that were sent. There are more ids than events if the parser
+ *   reached its limit
+ */
 export function readEventList(
   wire: readonly WireEvent[] | null,
   ids: readonly string[],
@@ -67,38 +75,40 @@ export function readEventList(
 export const idsOf = (events: readonly SyncEvent[]): readonly string[] =>
   events.map(({ id }) => id);
 
-/** The nara that signs. */
+/** The signer of a list of events or of a mesh request. */
 export interface Author {
-  /** Name. */
   readonly name: string;
   readonly keyPair: Pick<KeyPair, "sign">;
 }
 
-/** Ids that are hashed in one call: a few thousand bytes. */
+/** The number of ids that are passed to the hash function at once, which is a few kilobytes. */
 const idsPerHash = 256;
 
 /**
- * Signs lists of events: Ed25519 over SHA-256(`head` ‖ all ids), base64. Only the ids are signed,
- * so each event must still be checked against its id (docs/reference/protocol/events-and-ledger.md §6, §7;
+ * Returns the 32-byte digest that the signature of a list covers: SHA-256(`head` ‖ all ids). Only
+ * the ids are signed, so each event must still be checked against its id
+ * (docs/reference/protocol/events-and-ledger.md §6, §7;
  * docs/reference/protocol/mesh-runtime-checkpoints.md §1).
- *
- * @returns the 32 bytes that are signed
  */
 export function listDigest(head: string, ids: readonly string[]): Uint8Array {
-  const pieces = [head];
+  const chunks = [head];
   for (let start = 0; start < ids.length; start += idsPerHash) {
-    pieces.push(ids.slice(start, start + idsPerHash).join(""));
+    chunks.push(ids.slice(start, start + idsPerHash).join(""));
   }
-  return sha256(...pieces);
+  return sha256(...chunks);
 }
 
+/** Returns the Ed25519 signature of a list, in base64. */
 export const signList = (
   head: string,
   ids: readonly string[],
   keyPair: Pick<KeyPair, "sign">,
 ): string => encodeBase64(keyPair.sign(listDigest(head, ids)));
 
-/** The signature to verify; undefined if there is no possible one. */
+/**
+ * Returns the key, digest and signature to verify for a list; undefined if the key or the signature
+ * is malformed.
+ */
 export function listClaim(
   head: string,
   ids: readonly string[],
@@ -112,41 +122,48 @@ export function listClaim(
 
 export interface ListMessage<Head> {
   readonly head: Head;
-  /** The first {@link maxBatchEvents} events; null if the list is null. */
+  /** The first {@link maxBatchEvents} events; null if the JSON value is null or missing. */
   readonly events: readonly WireEvent[] | null;
   /** The ids of all events in the message. */
   readonly ids: readonly string[];
 }
 
-/** A task that is done in steps. It stops after each step, and returns its result at the end. */
-export type InSteps<Value> = Generator<void, Value, void>;
+/**
+ * A cooperative task: a generator that yields after each step of work, and returns its result. Run
+ * it with {@link runCoroutine}.
+ */
+export type Coroutine<Value> = Generator<void, Value, void>;
 
-/** UTF-16 units of a piece. This is the longest allowed value, and a few ms of work. */
-const pieceUnits = 2 * maxFrameBytes;
+/**
+ * The size of a chunk, in UTF-16 code units. A chunk takes a few milliseconds to parse. No single
+ * JSON value may be longer than a chunk.
+ */
+const chunkUnits = 2 * maxFrameBytes;
 
-/** Elements that are read in one step, which takes about half a ms. */
-const pieceElements = 256;
+/**
+ * The number of list elements that are parsed in one step, which takes about half a millisecond.
+ */
+const elementsPerStep = 256;
 
 const limits: JsonLimits = { ...plazaLimits, size: maxBatchBytes, entries: maxCountedEvents };
 
 const idOnly = struct({ id: text });
 
 /**
- * Reads messages that contain a list of events, such as zines. Long messages are read in steps, so
- * that they do not block other tasks. Each step reads a piece of the text, and no single value may
- * be longer than a piece. The result is the same as that of codec/go-types.ts.
+ * Incrementally parses a JSON object with an `events` list, such as a zine. Each step parses at
+ * most one chunk of the text, and no single value may be longer than a chunk. Otherwise the result
+ * is the same as that of codec/go-types.ts. As in the reference, any text after the first JSON
+ * value is ignored.
  *
- * Reads the first value in a text. Anything may follow, as in the reference.
- *
- * @param headFields the types of all fields except `events`
+ * @param headFields the codecs of all fields except `events`
  */
 export function* readListMessage<Head>(
   source: string,
   headFields: { readonly [Key in keyof Head]: GoType<Head[Key]> },
-): InSteps<Outcome<ListMessage<Head>, JsonRefusal>> {
-  if (source.length > limits.size) return refuse("too_large");
-  const pieces = createPieces(source);
-  const { reader } = pieces;
+): Coroutine<Result<ListMessage<Head>, JsonError>> {
+  if (source.length > limits.size) return err("too_large");
+  const chunks = createChunks(source);
+  const { reader } = chunks;
   const members = new Map<string, readonly [string, GoType<unknown>]>();
   const head: Record<string, unknown> = {};
   for (const [key, type] of Object.entries<GoType<unknown>>(headFields)) {
@@ -155,12 +172,15 @@ export function* readListMessage<Head>(
   }
   let events: WireEvent[] | null = null;
   let ids: string[] = [];
-  /** A message may repeat the key of the list, so the limits apply to all its lists together. */
+  /**
+   * The total number of events in the message. It is not reset for a repeated `events` key, so that
+   * repeating the key cannot bypass the limits.
+   */
   let count = 0;
 
   const isNull = readNull(reader);
   if (!isNull && jsonKindOf(peek(reader)) !== "object") {
-    return refuse(jsonKindOf(peek(reader)) === "none" ? "malformed" : "mistyped");
+    return err(jsonKindOf(peek(reader)) === "none" ? "malformed" : "mistyped");
   }
   for (let index = 0; !isNull && nextMember(reader, index); index++) {
     const key = foldKey(readKey(reader));
@@ -170,20 +190,20 @@ export function* readListMessage<Head>(
       events = null;
       ids = [];
       if (!readNull(reader)) {
-        if (jsonKindOf(peek(reader)) !== "array") refuseJson(reader, "mistyped");
+        if (jsonKindOf(peek(reader)) !== "array") failJson(reader, "mistyped");
         events = [];
-        for (let at = 0; nextElement(reader, at); at++) {
-          if (++count > maxCountedEvents) refuseJson(reader, "too_many_entries");
+        for (let position = 0; nextElement(reader, position); position++) {
+          if (++count > maxCountedEvents) failJson(reader, "too_many_entries");
           if (count <= maxBatchEvents) {
-            const event = readInto(wireEvent, reader, previous?.[at] ?? wireEvent.zero());
+            const event = readInto(wireEvent, reader, previous?.[position] ?? wireEvent.zero());
             events.push(event);
             ids.push(event.id);
           } else {
             ids.push(readInto(idOnly, reader, idOnly.zero()).id);
           }
-          if (pieces.isDone(count)) {
+          if (chunks.isDone(count)) {
             yield;
-            pieces.next();
+            chunks.next();
           }
         }
       }
@@ -193,58 +213,59 @@ export function* readListMessage<Head>(
       const [name, type] = member;
       head[name] = readInto(type, reader, head[name]);
     }
-    if (pieces.isDone(0)) {
+    if (chunks.isDone(0)) {
       yield;
-      pieces.next();
+      chunks.next();
     }
   }
-  if (reader.refusal === undefined) return accept({ head: head as Head, events, ids });
-  // A value that is longer than its piece seems to end too early.
-  return refuse(pieces.isLast() ? reader.refusal : "too_large");
+  if (reader.error === undefined) return ok({ head: head as Head, events, ids });
+  // A value that is longer than its chunk looks truncated to the parser, so report it as too large.
+  return err(chunks.isLast() ? reader.error : "too_large");
 }
 
 /**
- * Does one step after the other, and lets other tasks run in between.
+ * Runs a coroutine to completion, yielding to the event loop before each step.
  *
- * @param measure runs a step and counts its time
+ * @param measure wraps each step, so that the caller can measure its CPU time
  */
-export async function runInTurns<Value>(
-  pieces: InSteps<Value>,
+export async function runCoroutine<Value>(
+  coroutine: Coroutine<Value>,
   clock: Pick<Clock, "yieldToEventLoop">,
-  measure = <Result>(step: () => Result): Result => step(),
+  measure = <Output>(step: () => Output): Output => step(),
 ): Promise<Value> {
   for (;;) {
     await clock.yieldToEventLoop();
-    const step = measure(() => pieces.next());
+    const step = measure(() => coroutine.next());
     if (step.done === true) return step.value;
   }
 }
 
-function createPieces(source: string) {
+/** Creates a sliding window over `source`, so that the JSON reader sees one chunk at a time. */
+function createChunks(source: string) {
   let start = 0;
-  const pieceAt = (position: number): string =>
-    source.length <= pieceUnits ? source : source.slice(position, position + pieceUnits);
-  const reader: JsonReader & { text: string } = jsonReader(pieceAt(0), limits);
+  const chunkAt = (position: number): string =>
+    source.length <= chunkUnits ? source : source.slice(position, position + chunkUnits);
+  const reader: JsonReader & { text: string } = jsonReader(chunkAt(0), limits);
   const isLast = (): boolean => start + reader.text.length >= source.length;
   return {
-    /** Reads the current piece. */
+    /** The JSON reader for the current chunk. */
     reader,
     /**
-     * Whether the current step should end.
+     * Returns whether the current step should end.
      *
-     * @param elements number of elements that were read
+     * @param elements the number of list elements that have been parsed so far
      */
     isDone: (elements: number): boolean =>
-      reader.refusal === undefined &&
+      reader.error === undefined &&
       reader.position < reader.text.length &&
-      (elements % pieceElements === pieceElements - 1 ||
-        (!isLast() && reader.position > pieceUnits / 2)),
+      (elements % elementsPerStep === elementsPerStep - 1 ||
+        (!isLast() && reader.position > chunkUnits / 2)),
     isLast,
-    /** Continues with a new piece at the reader's position. */
+    /** Starts a new chunk at the reader's position. */
     next(): void {
-      if (source.length <= pieceUnits) return;
+      if (source.length <= chunkUnits) return;
       start += reader.position;
-      reader.text = pieceAt(start);
+      reader.text = chunkAt(start);
       reader.position = 0;
     },
   };

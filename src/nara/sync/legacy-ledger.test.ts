@@ -6,14 +6,14 @@ import { newSyncEvent, type SyncEvent, signSyncEvent } from "../events/sync-even
 import { createLedger } from "../ledger/ledger.ts";
 import { addEvent } from "../testing/add-event.ts";
 import {
-  answerLedgerRequest,
   fromLegacy,
   legacyId,
-  maxAnswerBytes,
+  maxResponseBytes,
   readLedgerRequest,
   readLedgerResponse,
   toLegacy,
   writeLedgerRequest,
+  writeLedgerResponse,
 } from "./legacy-ledger.ts";
 
 const crypto = createNobleCrypto();
@@ -25,31 +25,31 @@ const about = (...subjects: readonly string[]) => ({ from: "carol", subjects });
 
 function eventsIn(text: string): readonly SyncEvent[] {
   const response = readLedgerResponse(text);
-  if (!response.ok) throw new Error(response.refusal);
+  if (!response.ok) throw new Error(response.error);
   return response.value.events;
 }
 
-test("a request reads back as it was written, and without subjects no event matches", () => {
+test("a request survives a round trip, and without subjects no event matches", () => {
   const request = about("alice", "bob");
   expect(readLedgerRequest(writeLedgerRequest(request))).toEqual({ ok: true, value: request });
   expect(readLedgerRequest('{"From":"carol","Subjects":null}')).toMatchObject({
     value: { subjects: [] },
   });
-  expect(eventsIn(answerLedgerRequest(about(), [tease(1n)], "me"))).toEqual([]);
+  expect(eventsIn(writeLedgerResponse(about(), [tease(1n)], "me"))).toEqual([]);
 });
 
-test("a request is refused if the name cannot be part of a topic", () => {
+test("a request is rejected if the name cannot be part of a topic", () => {
   for (const from of ["", "a/b", "#", "+", "a b"]) {
     expect(readLedgerRequest(writeLedgerRequest({ from, subjects: [] }))).toEqual({
       ok: false,
-      refusal: "bad_name",
+      error: "bad_name",
     });
   }
 });
 
 test("the signature of the actor is sent and still valid", async () => {
   const event = signed(tease(5n));
-  const [received] = eventsIn(answerLedgerRequest(about("bob"), [event], "me"));
+  const [received] = eventsIn(writeLedgerResponse(about("bob"), [event], "me"));
   expect(received).toEqual(event);
   const claim = received && signatureClaim(received, keyPair.publicKey);
   expect(await crypto.verify(claim ? [claim] : [])).toEqual([true]);
@@ -62,7 +62,7 @@ test("the signature of another nara is not sent", () => {
 
 test("an unsigned copy does not prevent the signed original from being added", () => {
   const original = signed(tease(5n));
-  const [copy] = eventsIn(answerLedgerRequest(about("bob"), [tease(5n)], "me"));
+  const [copy] = eventsIn(writeLedgerResponse(about("bob"), [tease(5n)], "me"));
   expect(copy).toEqual(tease(5n));
   const ledger = createLedger({ capacity: 9 });
   if (copy !== undefined) addEvent(ledger, copy, { proof: "vouched", voucher: "me" });
@@ -70,13 +70,13 @@ test("an unsigned copy does not prevent the signed original from being added", (
   expect(ledger.get(original.id)).toEqual(original);
 });
 
-test("an event needs its correct id, or its old one", () => {
+test("an event must have its correct id, in the current or the legacy format", () => {
   const sent = toLegacy(tease(5n));
   expect(fromLegacy({ ...sent, ID: legacyId(sent) }).ok).toBe(true);
   for (const ID of ["", "00", tease(6n).id]) {
-    expect(fromLegacy({ ...sent, ID })).toEqual({ ok: false, refusal: "id_mismatch" });
+    expect(fromLegacy({ ...sent, ID })).toEqual({ ok: false, error: "id_mismatch" });
   }
-  expect(fromLegacy({ ...sent, Type: "roast" })).toEqual({ ok: false, refusal: "invalid" });
+  expect(fromLegacy({ ...sent, Type: "roast" })).toEqual({ ok: false, error: "invalid" });
 });
 
 test("invalid events are counted and do not affect the others", () => {
@@ -92,11 +92,11 @@ test("invalid events are counted and do not affect the others", () => {
   ]);
 });
 
-test("an answer has at most 16 KB and contains the last events", () => {
+test("a response has at most 16 KB, and contains the last events", () => {
   const events = Array.from({ length: 2000 }, (_, index) => tease(BigInt(index + 1), "日本語"));
-  const answer = answerLedgerRequest(about("日本語"), events, "me");
-  expect(utf8Length(answer)).toBeLessThanOrEqual(maxAnswerBytes);
-  expect(utf8Length(answer)).toBeGreaterThan(maxAnswerBytes - 300);
-  const received = eventsIn(answer);
+  const response = writeLedgerResponse(about("日本語"), events, "me");
+  expect(utf8Length(response)).toBeLessThanOrEqual(maxResponseBytes);
+  expect(utf8Length(response)).toBeGreaterThan(maxResponseBytes - 300);
+  const received = eventsIn(response);
   expect(received).toEqual(events.slice(-received.length));
 });

@@ -1,37 +1,37 @@
 /**
- * The old way to ask for events over the plaza. It can transfer only social events, in their old
- * form (docs/reference/protocol/events-and-ledger.md §6).
+ * The legacy protocol for requesting events over the plaza. It transfers only social events, in a
+ * legacy format (docs/reference/protocol/events-and-ledger.md §6).
  *
  * | topic | content |
  * |---|---|
- * | `nara/ledger/{peer}/request` | the name of the asking nara, and the names about which it asks |
- * | `nara/ledger/{asker}/response` | the events that name them |
+ * | `nara/ledger/{peer}/request` | the requester's name, and the names of the subjects that it is interested in |
+ * | `nara/ledger/{requester}/response` | the events that mention these subjects |
  *
- * The reference always sends an empty `Signature` and ignores it when reading. This project sends
- * the event's signature if its actor signed it, so that the event can be verified. A copy without a
- * signature is an unsigned event. It never prevents the signed original from being added.
+ * The reference always sends an empty `Signature`, and ignores the field when reading. This
+ * implementation sends the actor's signature if there is one, so that the event can be verified. An
+ * unsigned copy of an event never prevents the signed original from being stored.
  */
 
 import type { DropReason } from "../base/drops.ts";
 import { maxEntries } from "../base/limits.ts";
-import { accept, type Outcome, refuse } from "../base/outcome.ts";
+import { err, ok, type Result } from "../base/result.ts";
 import { decodeGo, encodeGo, int64, list, struct, text, type ValueOf } from "../codec/go-types.ts";
 import { hashId } from "../codec/hash-id.ts";
-import type { JsonRefusal } from "../codec/json-reader.ts";
+import type { JsonError } from "../codec/json-reader.ts";
 import { utf8Length } from "../codec/utf8.ts";
 import {
   newSyncEvent,
   type SyncEvent,
   type SyncEventOf,
-  whyInvalid,
+  validateEvent,
 } from "../events/sync-event.ts";
 import { isValidPeerName } from "../identity/names.ts";
 import { convertEvents } from "./event-list.ts";
 
-/** Topic on the plaza: `nara/ledger/{peer}/request`. */
+/** The payload on the topic `nara/ledger/{peer}/request`. */
 export const ledgerRequest = struct({ From: text, Subjects: list(text) });
 
-/** A social event in such a response. It has another form than other events. */
+/** A social event in the legacy format, as used in a ledger response. */
 export const legacyEvent = struct({
   ID: text,
   /** Nanoseconds. */
@@ -44,56 +44,59 @@ export const legacyEvent = struct({
   Signature: text,
 });
 
-/** Topic on the plaza: `nara/ledger/{From}/response`. */
+/** The payload on the topic `nara/ledger/{requester}/response`. */
 export const ledgerResponse = struct({ From: text, Events: list(legacyEvent) });
 
 export type LegacyEvent = ValueOf<typeof legacyEvent>;
 
 /**
- * Size of an answer. Anybody can request one with a short message, and everything that a nara
- * publishes must pass through the plaza one after the other. So a long answer would delay its howdys.
+ * The maximum size of a response. Anybody can trigger a response with a short request, and a nara
+ * publishes all messages over one connection. So a large response would delay the nara's howdys
+ * (head-of-line blocking).
  */
-export const maxAnswerBytes = 16 * 1024;
+export const maxResponseBytes = 16 * 1024;
 
 export interface LegacyRequest {
-  /** Name of the nara that asks. */
+  /** The name of the requester. */
   readonly from: string;
-  /** Names about which it asks. If there are none, no event matches. */
+  /** The names of the naras whose events are requested. An empty list matches no event. */
   readonly subjects: readonly string[];
 }
 
 export interface LegacyResponse {
-  /** Name of the nara that answers. It is not signed. */
+  /** The name of the responder. It is not authenticated. */
   readonly from: string;
-  /** Events that their actor signed, and unsigned ones. They are not verified yet. */
+  /** The events, with or without their actor's signature. They are not verified yet. */
   readonly events: readonly SyncEventOf<"social">[];
-  /** Number of refused events by reason. */
+  /** The number of dropped events by reason. */
   readonly drops: ReadonlyMap<DropReason, number>;
 }
 
 export const ledgerRequestTopic = (peer: string): string => `nara/ledger/${peer}/request`;
-export const ledgerResponseTopic = (asker: string): string => `nara/ledger/${asker}/response`;
+export const ledgerResponseTopic = (requester: string): string =>
+  `nara/ledger/${requester}/response`;
 
 export const writeLedgerRequest = ({ from, subjects }: LegacyRequest): string =>
   encodeGo(ledgerRequest, { From: from, Subjects: subjects });
 
-/** Refuses names that cannot be part of a topic with `bad_name`. */
-export function readLedgerRequest(
-  source: string,
-): Outcome<LegacyRequest, JsonRefusal | "bad_name"> {
+/**
+ * Parses a request. Fails with `bad_name` if the requester's name is not valid in an MQTT topic.
+ */
+export function readLedgerRequest(source: string): Result<LegacyRequest, JsonError | "bad_name"> {
   const wire = decodeGo(ledgerRequest, source);
   if (!wire.ok) return wire;
   const { From: from, Subjects: subjects } = wire.value;
-  return isValidPeerName(from) ? accept({ from, subjects: subjects ?? [] }) : refuse("bad_name");
+  return isValidPeerName(from) ? ok({ from, subjects: subjects ?? [] }) : err("bad_name");
 }
 
 /**
- * Writes the response: all social events that name a subject, in the given order. If they do not
- * fit into {@link maxAnswerBytes}, it contains the last ones.
+ * Encodes the response to a request: all social events whose actor or target is among the subjects,
+ * in the given order. If the events exceed {@link maxResponseBytes}, only the last events are
+ * included.
  *
- * @param me name of the nara that answers
+ * @param me the name of the responder
  */
-export function answerLedgerRequest(
+export function writeLedgerResponse(
   { subjects }: LegacyRequest,
   events: Iterable<SyncEvent>,
   me: string,
@@ -105,17 +108,23 @@ export function answerLedgerRequest(
     const { actor, target } = event.payload;
     if (names.has(actor) || names.has(target)) legacyEvents.push(toLegacy(event));
   }
-  const fittingEvents = lastThatFit(legacyEvents, maxAnswerBytes - utf8Length(writeAnswer(me, [])));
-  return writeAnswer(me, fittingEvents);
+  const fittingEvents = lastThatFit(
+    legacyEvents,
+    maxResponseBytes - utf8Length(encodeResponse(me, [])),
+  );
+  return encodeResponse(me, fittingEvents);
 }
 
-export function readLedgerResponse(source: string): Outcome<LegacyResponse, JsonRefusal> {
+export function readLedgerResponse(source: string): Result<LegacyResponse, JsonError> {
   const wire = decodeGo(ledgerResponse, source);
   if (!wire.ok) return wire;
-  return accept({ from: wire.value.From, ...convertEvents(wire.value.Events, fromLegacy) });
+  return ok({ from: wire.value.From, ...convertEvents(wire.value.Events, fromLegacy) });
 }
 
-/** Converts an event to the old form. It keeps its id, and its signature if the actor signed it. */
+/**
+ * Converts an event to the legacy format. The id is preserved. The signature is preserved only if
+ * the event's actor has made it.
+ */
 export const toLegacy = ({
   id,
   tsNs,
@@ -134,31 +143,31 @@ export const toLegacy = ({
 });
 
 /**
- * Converts an event from the old form. Its id must be the correct one, or the correct one of the
- * old form.
+ * Converts an event from the legacy format. Its id must match its content, in either the current or
+ * the legacy id scheme.
  */
 export function fromLegacy(
-  oldEvent: LegacyEvent,
-): Outcome<SyncEventOf<"social">, "invalid" | "id_mismatch"> {
-  // Otherwise a list of thousands of empty events would cost a hash for each.
-  if (oldEvent.Actor === "") return refuse("invalid");
-  const event = newSyncEvent("social", oldEvent.Timestamp, {
-    type: oldEvent.Type,
-    actor: oldEvent.Actor,
-    target: oldEvent.Target,
-    reason: oldEvent.Reason,
-    witness: oldEvent.Witness,
+  legacy: LegacyEvent,
+): Result<SyncEventOf<"social">, "invalid" | "id_mismatch"> {
+  // Reject early, so that a list of thousands of empty events does not cost one hash each.
+  if (legacy.Actor === "") return err("invalid");
+  const event = newSyncEvent("social", legacy.Timestamp, {
+    type: legacy.Type,
+    actor: legacy.Actor,
+    target: legacy.Target,
+    reason: legacy.Reason,
+    witness: legacy.Witness,
   });
-  if (whyInvalid(event) !== undefined) return refuse("invalid");
-  if (oldEvent.ID !== event.id && oldEvent.ID !== legacyId(oldEvent)) return refuse("id_mismatch");
-  if (oldEvent.Signature === "") return accept(event);
-  return accept({ ...event, emitter: oldEvent.Actor, sig: oldEvent.Signature });
+  if (validateEvent(event) !== undefined) return err("invalid");
+  if (legacy.ID !== event.id && legacy.ID !== legacyId(legacy)) return err("id_mismatch");
+  if (legacy.Signature === "") return ok(event);
+  return ok({ ...event, emitter: legacy.Actor, sig: legacy.Signature });
 }
 
-/** The id of an event in the old form: 32 hex digits. */
+/** Computes the legacy id of an event: 32 hex digits. */
 export const legacyId = (event: LegacyEvent): string => hashId(legacyText(event));
 
-/** The text from which the old id and signature are computed. */
+/** Returns the text from which the legacy id and signature are computed. */
 export const legacyText = ({
   Timestamp,
   Type,
@@ -168,42 +177,41 @@ export const legacyText = ({
   Witness,
 }: LegacyEvent): string => `${Timestamp}:${Type}:${Actor}:${Target}:${Reason}:${Witness}`;
 
-const writeAnswer = (me: string, events: readonly LegacyEvent[]): string =>
+const encodeResponse = (me: string, events: readonly LegacyEvent[]): string =>
   encodeGo(ledgerResponse, { From: me, Events: events.length === 0 ? null : events });
 
 function lastThatFit(events: readonly LegacyEvent[], bytes: number): readonly LegacyEvent[] {
-  let left = bytes;
+  let remainingBytes = bytes;
   let first = events.length;
   for (const event of events.toReversed()) {
-    left -= utf8Length(encodeGo(legacyEvent, event)) + 1;
-    if (left < 0 || events.length - first >= maxEntries) break;
+    remainingBytes -= utf8Length(encodeGo(legacyEvent, event)) + 1;
+    if (remainingBytes < 0 || events.length - first >= maxEntries) break;
     first--;
   }
   return events.slice(first);
 }
 
 /**
- * Distributes names among neighbours, so that each is asked about a part of them
- * (docs/reference/protocol/events-and-ledger.md §6).
+ * Partitions names by hash, so that each neighbour can be queried for one partition. The hash is
+ * the same in all naras (docs/reference/protocol/events-and-ledger.md §6).
  *
- * Divides names into parts by their hash. All naras divide them in the same way.
- *
- * @param parts wanted number of parts; there is at least one, but never more than names
+ * @param partitionCount the desired number of partitions. It is raised to 1, and capped at the
+ *   number of names
  */
 export function partitionSubjects(
   subjects: readonly string[],
-  parts: number,
+  partitionCount: number,
 ): readonly (readonly string[])[] {
-  const count = Math.min(Math.max(parts, 1), subjects.length);
+  const count = Math.min(Math.max(partitionCount, 1), subjects.length);
   const partitions: string[][] = Array.from({ length: count }, () => []);
-  for (const subject of subjects) partitions[partOf(subject, count)]?.push(subject);
+  for (const subject of subjects) partitions[partitionOf(subject, count)]?.push(subject);
   return partitions;
 }
 
-function partOf(subject: string, parts: number): number {
-  let part = 0;
+function partitionOf(subject: string, partitionCount: number): number {
+  let partition = 0;
   for (const character of subject) {
-    part = (part * 31 + (character.codePointAt(0) ?? 0)) % parts;
+    partition = (partition * 31 + (character.codePointAt(0) ?? 0)) % partitionCount;
   }
-  return part;
+  return partition;
 }

@@ -1,45 +1,51 @@
 /**
- * Draws a sample of events for a nara that boots. It contains all important events. Of the others,
- * recent events are more likely than old ones (docs/reference/protocol/events-and-ledger.md §6).
+ * Draws a weighted random sample of the ledger for a peer that is starting up. Critical events
+ * (importance 0) are always included. Among the others, recent events are more likely than old ones
+ * (docs/reference/protocol/events-and-ledger.md §6).
  *
- * This is weighted reservoir sampling with exponential jumps (Efraimidis and Spirakis, A-ExpJ). Each event has
- * the key E / weight, where E is exponentially distributed, and the smallest keys are drawn. The reference
- * draws the largest U^(1 / weight), which has the same distribution.
+ * The algorithm is weighted reservoir sampling with exponential jumps (Efraimidis and Spirakis,
+ * A-ExpJ). Each event gets the key E / weight, where E is exponentially distributed, and the
+ * smallest keys are drawn. The reference draws the largest U^(1 / weight), which has the same
+ * distribution.
  *
- * Most events cannot enter the reservoir. They are skipped by an upper bound of their weight, without a random
- * number and without being read. So the time depends mainly on the size of the sample, not of the ledger.
+ * Most events cannot enter the reservoir. An upper bound on their weight lets the algorithm skip
+ * them without drawing a random number or loading the event. So the running time depends mainly on
+ * the size of the sample, not on the size of the ledger.
  */
 import type { Random } from "../base/ports.ts";
 import { actorOf, type SyncEvent, targetOf } from "../events/sync-event.ts";
 import { type SamplePool, toSamplePool } from "../ledger/event-store.ts";
 
 export interface Sampler {
-  /** Name of the nara that answers. */
+  /** The name of the nara that draws the sample. */
   readonly me: string;
   readonly nowNs: bigint;
   readonly random: Pick<Random, "bytes">;
 }
 
-/** How fast the weight of events decreases: 720 h × 0.693 (§6), a half-life of 14.4 days. */
-const fadingHours = 498.96;
 /**
- * Replaces weights of 0, which very old events have because a double cannot represent smaller ones
- * (§6).
+ * The time constant of the exponential decay of weights: 720 h × 0.693 (§6), which gives a
+ * half-life of 14.4 days.
  */
-const leastWeight = 0.001;
-/** Longest age in ns, as in Go's durations (§6). */
-const longestAge = 2 ** 63;
+const decayHours = 498.96;
+/** The weight of events that are so old that their weight underflows to 0 (§6). */
+const fallbackWeight = 0.001;
+/** The maximum age in nanoseconds, at which Go's `time.Duration` saturates (§6). */
+const maxAgeNs = 2 ** 63;
 const nsPerHour = 3.6e12;
-/** A nara gives its own events this factor (§6). */
+/** The weight multiplier for events that involve the sampling nara (§6). */
 const ownFactor = 2;
-/** Events that are read to estimate the total weight. */
+/** The number of events that are read to estimate the total weight. */
 const probeCount = 500;
-/** The first pass expects this many times the wanted events, so a second one is rarely needed. */
+/**
+ * The oversampling factor of the first pass in `drawIndexes`. With this margin, a second pass is
+ * rarely necessary.
+ */
 const keyMargin = 1.2;
 
 /**
- * Returns at most `size` events, the oldest first. Events that belong to every sample come before
- * all others. If there are too many of them, the oldest are returned.
+ * Returns a sample of at most `size` events, oldest first. Critical events take precedence over all
+ * others. If there are more than `size` critical events, the oldest are returned.
  */
 export function sampleEvents(
   events: Iterable<SyncEvent>,
@@ -52,24 +58,26 @@ export function sampleEvents(
     const event = pool.eventAt(index);
     return event !== undefined && matches(event) ? event : undefined;
   };
-  const always: number[] = [];
-  for (let index = 0; index < pool.size && always.length < size; index++) {
-    if (pool.importanceAt(index) === 0 && eventAt(index) !== undefined) always.push(index);
+  const critical: number[] = [];
+  for (let index = 0; index < pool.size && critical.length < size; index++) {
+    if (pool.importanceAt(index) === 0 && eventAt(index) !== undefined) critical.push(index);
   }
-  const drawn = drawIndexes({ ...pool, eventAt }, size - always.length, sampler);
-  const indexes = Int32Array.from([...always, ...drawn]).sort();
+  const drawn = drawIndexes({ ...pool, eventAt }, size - critical.length, sampler);
+  const indexes = Int32Array.from([...critical, ...drawn]).sort();
   return Array.from(indexes, pool.eventAt).filter((event) => event !== undefined);
 }
 
 /**
- * Draws at most `count` of the events that are not in every sample.
+ * Draws the indexes of at most `count` non-critical events.
  *
- * The first pass accepts only keys below an estimate, so that it reads few events that are displaced later. If that
- * gives too few, a second pass draws the rest. Keys are memoryless, so the estimate does not affect the distribution.
+ * The first pass accepts only keys below an estimated threshold, so that it loads few events that
+ * would later be displaced. If it yields too few, a second pass draws the rest. The exponential
+ * distribution is memoryless, so the threshold does not bias the sample.
  */
 function drawIndexes(pool: SamplePool, count: number, sampler: Sampler): readonly number[] {
   if (count === 0) return [];
-  // Extreme times can make the total 0, infinite or NaN.
+  // Extreme timestamps can make the total weight 0, infinite or NaN. In those cases, use no
+  // threshold.
   const maxKey = (keyMargin * count) / estimateTotalWeight(pool, sampler) || Infinity;
   const first = fillReservoir(pool, count, maxKey, sampler);
   if (first.length === count) return first;
@@ -79,7 +87,7 @@ function drawIndexes(pool: SamplePool, count: number, sampler: Sampler): readonl
   return [...first, ...rest];
 }
 
-/** Extrapolates from evenly spaced events. */
+/** Estimates the total weight of the pool from evenly spaced events. */
 function estimateTotalWeight(pool: SamplePool, sampler: Sampler): number {
   const { weightOf } = createWeights(sampler);
   const stride = Math.ceil(pool.size / probeCount);
@@ -91,24 +99,30 @@ function estimateTotalWeight(pool: SamplePool, sampler: Sampler): number {
   return total;
 }
 
-/** The indexes of at most `count` events with the smallest keys below `maxKey`. */
+/** Returns the indexes of at most `count` events with the smallest keys below `maxKey`. */
 function fillReservoir(
   pool: SamplePool,
   count: number,
   maxKey: number,
   sampler: Sampler,
 ): readonly number[] {
-  const { youthOf, weightOf } = createWeights(sampler);
+  const { recencyOf, weightOf } = createWeights(sampler);
   const nextRandom = createRandomNumbers(sampler.random);
   const reservoir = createReservoir(count, maxKey);
-  /** The loop goes back in time, so no remaining event is younger than the last one that was read. */
-  let maxYouth = Number.POSITIVE_INFINITY;
-  /** E of the current event. The distribution is memoryless, so what a skipped event leaves of it is the next E. */
+  /**
+   * An upper bound on the recency (the decay factor) of all remaining events. The bound holds
+   * because the loop runs from newest to oldest.
+   */
+  let maxRecency = Number.POSITIVE_INFINITY;
+  /**
+   * The exponentially distributed value E for the current event. The distribution is memoryless, so
+   * the remainder after a skipped event serves as the next E.
+   */
   let jump = -Math.log(nextRandom());
   for (let index = pool.size - 1; index >= 0; index--) {
     const importance = pool.importanceAt(index);
     if (importance === 0) continue;
-    const maxWeight = Math.max(maxYouth * importance * ownFactor, leastWeight);
+    const maxWeight = Math.max(maxRecency * importance * ownFactor, fallbackWeight);
     const bound = maxWeight * reservoir.largestKey();
     if (jump >= bound) {
       jump -= bound;
@@ -117,27 +131,33 @@ function fillReservoir(
     const event = pool.eventAt(index);
     if (event !== undefined) {
       const timeNs = Number(event.tsNs);
-      maxYouth = youthOf(timeNs);
-      reservoir.offer(index, jump / (weightOf(event, timeNs, importance) || leastWeight));
+      maxRecency = recencyOf(timeNs);
+      reservoir.offer(index, jump / (weightOf(event, timeNs, importance) || fallbackWeight));
     }
     jump = -Math.log(nextRandom());
   }
   return reservoir.indexes();
 }
 
-/** Times are Unix nanoseconds, rounded to a double. */
+/** Creates the weight functions. They take times as Unix nanoseconds, rounded to a double. */
 export function createWeights({ me, nowNs }: Pick<Sampler, "me" | "nowNs">) {
   const now = Number(nowNs);
-  /** 1 for a new event, and less for an older one; Infinity for one that is centuries in the future. */
-  const youthOf = (timeNs: number): number => {
-    const age = Math.max(-longestAge, Math.min(longestAge, now - timeNs));
-    return Math.exp(-age / nsPerHour / fadingHours);
+  /**
+   * Returns the decay factor: 1 for a new event, and less for an older one. It overflows to
+   * Infinity for an event that is centuries in the future.
+   */
+  const recencyOf = (timeNs: number): number => {
+    const age = Math.max(-maxAgeNs, Math.min(maxAgeNs, now - timeNs));
+    return Math.exp(-age / nsPerHour / decayHours);
   };
   return {
-    youthOf,
-    /** @param importance see `importanceOf` */
+    recencyOf,
+    /**
+     * Returns the sampling weight of an event.
+     * @param importance the weight factor of the event's kind (see `importanceOf`)
+     */
     weightOf: (event: SyncEvent, timeNs: number, importance: number): number =>
-      youthOf(timeNs) * importance * (involves(event, me) ? ownFactor : 1),
+      recencyOf(timeNs) * importance * (involves(event, me) ? ownFactor : 1),
   };
 }
 
@@ -145,8 +165,8 @@ const involves = (event: SyncEvent, me: string): boolean =>
   event.emitter === me || actorOf(event) === me || targetOf(event) === me;
 
 /**
- * Returns random numbers in (0, 1) with 32 bits. Many are requested together, because each request
- * takes time.
+ * Returns a generator of 32-bit uniform random numbers in (0, 1). Random bytes are fetched in
+ * blocks, because each call to the source is slow.
  */
 function createRandomNumbers(random: Pick<Random, "bytes">): () => number {
   const maxWords = 4096;
@@ -162,7 +182,10 @@ function createRandomNumbers(random: Pick<Random, "bytes">): () => number {
   };
 }
 
-/** Holds the indexes with the smallest keys, in a binary max-heap. An empty slot has `maxKey`. */
+/**
+ * Creates a binary max-heap that holds the indexes with the smallest keys. An empty slot has the
+ * key `maxKey`.
+ */
 function createReservoir(size: number, maxKey: number) {
   const keys = new Float64Array(size).fill(maxKey);
   const indexes = new Int32Array(size);
@@ -170,7 +193,7 @@ function createReservoir(size: number, maxKey: number) {
   return {
     largestKey: () => keyAt(0),
     offer(index: number, offered: number): void {
-      // A tiny weight gives an infinite key, which must still fill an empty slot.
+      // Clamp the key, because a tiny weight yields Infinity, which could not fill an empty slot.
       const key = Math.min(offered, Number.MAX_VALUE);
       if (key >= keyAt(0)) return;
       let slot = 0;

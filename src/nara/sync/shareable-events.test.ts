@@ -1,22 +1,22 @@
 import { expect, test } from "vitest";
-import { evidencePayload } from "../events/social.ts";
+import { heartbeatPayload } from "../events/social.ts";
 import {
   encodeSyncEvent,
   newSyncEvent,
   type SyncEvent,
   signSyncEvent,
 } from "../events/sync-event.ts";
-import type { OnlineState } from "../identity/looks.ts";
+import type { OnlineState } from "../identity/appearance.ts";
 import { createLedger } from "../ledger/ledger.ts";
 import { addEvent } from "../testing/add-event.ts";
 import { toPrintedEvent } from "../testing/event-lists.ts";
-import { personNamed } from "../testing/mesh-nara.ts";
+import { testIdentityNamed } from "../testing/mesh-nara.ts";
 import { createSeededRandom } from "../testing/seeded-random.ts";
-import { eventsForRequest, syncRequest, writeSyncAnswer } from "./sync-request.ts";
+import { eventsForRequest, respondToSync, syncRequest } from "./sync-request.ts";
 import { createZineContents, maxZineEvents, type ZineAuthor } from "./zine.ts";
 
 const nowNs = 1_700_000_000_000_000_000n;
-const [alice, bob] = [personNamed("alice"), personNamed("bob")];
+const [alice, bob] = [testIdentityNamed("alice"), testIdentityNamed("bob")];
 
 const pinged = (by: typeof alice, agoMs: number): SyncEvent => {
   const payload = { observer: by.name, target: `t${by.name}${agoMs}`, rtt: 9 };
@@ -24,7 +24,7 @@ const pinged = (by: typeof alice, agoMs: number): SyncEvent => {
   return signSyncEvent(event, by.name, by.keyPair);
 };
 
-/** Alice, who knows that everybody is online. */
+/** Alice as the author of a zine. She considers every nara online. */
 const author: ZineAuthor = {
   me: alice.name,
   isSecondHand: () => false,
@@ -38,7 +38,7 @@ function ledgerWith(events: readonly SyncEvent[]) {
   return ledger;
 }
 
-test("a zine contains the events of the last five minutes, without those that came from other naras than their authors", () => {
+test("a zine contains the events of the last five minutes, except those received second-hand", () => {
   const [old, first, second, hearsay] = [310_000, 290_000, 10_000, 5_000].map((agoMs) =>
     pinged(bob, agoMs),
   ) as [SyncEvent, SyncEvent, SyncEvent, SyncEvent];
@@ -56,16 +56,19 @@ test("the next zine contains all new and recent events", () => {
     SyncEvent,
   ];
   const ledger = ledgerWith([first, second]);
-  const newsAt = createZineContents(ledger, author);
-  expect(newsAt(nowNs)).toEqual([first, second].map(toPrintedEvent));
+  const contentsAt = createZineContents(ledger, author);
+  expect(contentsAt(nowNs)).toEqual([first, second].map(toPrintedEvent));
   addEvent(ledger, third);
-  expect(newsAt(nowNs + 20_000_000_000n)).toEqual([second, third].map(toPrintedEvent));
+  expect(contentsAt(nowNs + 20_000_000_000n)).toEqual([second, third].map(toPrintedEvent));
 });
 
 test("a zine contains only the chau of a nara that has left, and nothing of one that may have", () => {
   const chau = signSyncEvent(
     newSyncEvent("chau", nowNs - 5_000_000_000n, {
-      ...{ From: bob.name, PublicKey: bob.publicKey, ID: bob.id, Signature: "" },
+      From: bob.name,
+      PublicKey: bob.publicKey,
+      ID: bob.id,
+      Signature: "",
     }),
     bob.name,
     bob.keyPair,
@@ -81,7 +84,9 @@ test("a zine contains only the chau of a nara that has left, and nothing of one 
 
 test("a zine contains checkpoints, whoever is online, because they have no author", () => {
   const checkpoint = newSyncEvent("checkpoint", nowNs - 5_000_000_000n, {
-    ...{ subject: bob.name, subject_id: bob.id, as_of_time: nowNs / 1_000_000_000n },
+    subject: bob.name,
+    subject_id: bob.id,
+    as_of_time: nowNs / 1_000_000_000n,
   });
   const contentsAt = createZineContents(ledgerWith([checkpoint]), {
     ...author,
@@ -90,14 +95,18 @@ test("a zine contains checkpoints, whoever is online, because they have no autho
   expect(contentsAt(nowNs)).toEqual([checkpoint].map(toPrintedEvent));
 });
 
-test("a zine contains only the latest evidence of each nara", () => {
-  const here = (by: typeof alice, agoMs: number): SyncEvent => {
-    const payload = { ...evidencePayload(by.name), actor_id: "", target_id: "" };
+test("a zine contains only the latest heartbeat of each nara", () => {
+  const heartbeat = (by: typeof alice, agoMs: number): SyncEvent => {
+    const payload = { ...heartbeatPayload(by.name), actor_id: "", target_id: "" };
     const event = newSyncEvent("social", nowNs - BigInt(agoMs) * 1_000_000n, payload);
     return signSyncEvent(event, by.name, by.keyPair);
   };
-  const [bobBefore, ping, bobNow] = [here(bob, 200_000), pinged(bob, 150_000), here(bob, 80_000)];
-  const [aliceBefore, aliceLater] = [here(alice, 190_000), pinged(alice, 50_000)];
+  const [bobBefore, ping, bobNow] = [
+    heartbeat(bob, 200_000),
+    pinged(bob, 150_000),
+    heartbeat(bob, 80_000),
+  ];
+  const [aliceBefore, aliceLater] = [heartbeat(alice, 190_000), pinged(alice, 50_000)];
   const ledger = ledgerWith([bobBefore, aliceBefore, ping, bobNow, aliceLater]);
   const zine = createZineContents(ledger, author)(nowNs);
   expect(zine.map(({ event }) => event)).toEqual([ping, bobNow, aliceLater]);
@@ -114,26 +123,29 @@ test("with too many events a zine contains the own ones and the newest", () => {
   expect(zineEvents).not.toContainEqual(reported.at(-1));
 });
 
-test("an answer from a part of the ledger is the same as one from all events", () => {
+test("a response from the preselected events equals one from the whole ledger", () => {
   const random = createSeededRandom("parts");
-  const randomBelow = (most: number): number => Math.floor(random.fraction() * most);
+  const randomBelow = (limit: number): number => Math.floor(random.fraction() * limit);
   const ledger = createLedger({ capacity: 5000 });
   for (let count = 0; count < 600; count++) {
-    // Many events have the same time, and they arrive in another order.
+    // Many events share a timestamp, and their order of arrival differs from their order in time.
     const tsNs = nowNs + BigInt(randomBelow(60));
     const payload = { observer: `o${randomBelow(5)}`, target: `t${count}`, rtt: 1 };
     const event =
       randomBelow(3) === 0
         ? newSyncEvent("ping", tsNs, payload)
         : newSyncEvent("observation", tsNs, {
-            ...{ observer: payload.observer, subject: payload.target },
-            ...{ type: "status-change", importance: 2n, online_state: "ONLINE" },
+            observer: payload.observer,
+            subject: payload.target,
+            type: "status-change",
+            importance: 2n,
+            online_state: "ONLINE",
           });
     const isHearsay = event.kind === "observation" && randomBelow(3) === 0;
     addEvent(ledger, event, isHearsay ? { proof: "vouched", voucher: "carol" } : {});
   }
   const proven = ledger.events().filter(({ id }) => ledger.trustOf(id)?.proof === "proven");
-  const answerer = { printEvent: encodeSyncEvent, ...bob, nowNs, random };
+  const responder = { printEvent: encodeSyncEvent, ...bob, nowNs, random };
 
   for (const mode of ["page", "recent", ""]) {
     for (let round = 0; round < 50; round++) {
@@ -149,8 +161,8 @@ test("an answer from a part of the ledger is the same as one from all events", (
         slice_total: BigInt(randomBelow(4)),
         max_events: BigInt(randomBelow(100)),
       };
-      const answer = writeSyncAnswer(request, eventsForRequest(request, ledger), answerer);
-      expect(answer).toBe(writeSyncAnswer(request, proven, answerer));
+      const response = respondToSync(request, eventsForRequest(request, ledger), responder);
+      expect(response).toBe(respondToSync(request, proven, responder));
     }
   }
 });

@@ -28,7 +28,7 @@ test("the pages together contain every event exactly once, whatever its time", (
   );
 });
 
-test("a page contains more events of its last time, but not without limit", () => {
+test("a page is extended by a bounded number of events that share its last timestamp", () => {
   const events = Array.from({ length: maxSyncEvents + 9 }, (_, index) => at(5n, `n${index}`));
   expect(eventPage(events, "", 2).events).toHaveLength(maxSyncEvents + 2);
 });

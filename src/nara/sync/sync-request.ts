@@ -1,18 +1,18 @@
 /**
- * `POST /events/sync`: reads a request, selects the events and signs the answer
- * (docs/reference/protocol/events-and-ledger.md §6).
+ * The server side of `POST /events/sync`: parses a request, selects the events, and encodes the
+ * signed response (docs/reference/protocol/events-and-ledger.md §6).
  *
- * | mode | events in the answer |
+ * | mode | events in the response |
  * |---|---|
- * | `sample` | a random sample (sample.ts) |
- * | `page` | all, page by page |
- * | `recent` | the latest |
- * | anything else | every n-th |
+ * | `sample` | a weighted random sample (sample.ts) |
+ * | `page` | all events, with cursor pagination |
+ * | `recent` | the latest events |
+ * | anything else (legacy) | every n-th event |
  */
 
 import { maxBatchEvents, maxSyncEvents } from "../base/limits.ts";
-import { type Outcome, refuse } from "../base/outcome.ts";
 import type { Random } from "../base/ports.ts";
+import { err, type Result } from "../base/result.ts";
 import {
   decodeGoStream,
   int64,
@@ -22,7 +22,7 @@ import {
   text,
   type ValueOf,
 } from "../codec/go-types.ts";
-import { isEvidence } from "../events/social.ts";
+import { isHeartbeat } from "../events/social.ts";
 import {
   actorOf,
   newestFirst,
@@ -40,7 +40,7 @@ export const syncRequest = struct({
   from: text,
   services: list(text),
   subjects: list(text),
-  /** "sample", "page" or "recent". Anything else means the old mode. */
+  /** "sample", "page" or "recent". Any other value selects the legacy mode. */
   mode: omitEmpty(text),
   sample_size: omitEmpty(int64),
   /** Decimal nanoseconds. */
@@ -54,55 +54,55 @@ export const syncRequest = struct({
   max_events: omitEmpty(int64),
 });
 
-export interface SyncAnswerer extends Author {
+export interface SyncResponder extends Author {
   readonly nowNs: bigint;
   readonly random: Pick<Random, "bytes">;
-  /** Prints an event. It may remember the texts. */
+  /** Serialises an event. The function may cache its results. */
   readonly printEvent: PrintEvent;
 }
 
-/** Number of events in an answer to `recent` if the request contains no valid number (§6). */
+/** The default number of events in `recent` mode, used if the request has no valid limit (§6). */
 const defaultRecentEvents = 100;
 
 export type SyncRequest = ValueOf<typeof syncRequest>;
 
 /** The filter of a request. On the wire, kinds of events are called services. */
 export interface EventFilter {
-  /** Null or empty means all. */
+  /** The kinds of events to include. Null or empty means all. */
   readonly services: readonly string[] | null;
-  /** Names of actor or target. Null or empty means all. */
+  /** The names to match against an event's actor or target. Null or empty means all. */
   readonly subjects: readonly string[] | null;
 }
 
 const noFilter: EventFilter = { services: null, subjects: null };
 
 /**
- * Among the kinds, it leaves out evidence, which most social events are. For Go naras it is a kind without events,
- * so they send evidence too.
+ * A pseudo-kind for `services` that excludes heartbeats, which make up most social events. The
+ * reference does not know this pseudo-kind, and so still sends heartbeats.
  */
-export const withoutEvidence = "without-evidence";
+export const withoutHeartbeats = "without-evidence";
 
-/** Returns a function that tells whether an event matches the filter. */
+/** Returns a predicate for the events that match the filter. */
 export function matcherOf({ services, subjects }: EventFilter): (event: SyncEvent) => boolean {
   const kinds = new Set<string>(services);
   const names = new Set(subjects);
   if (kinds.size === 0 && names.size === 0) return () => true;
   return (event) =>
     (kinds.size === 0 || kinds.has(event.kind)) &&
-    !(event.kind === "social" && kinds.has(withoutEvidence) && isEvidence(event.payload)) &&
+    !(event.kind === "social" && kinds.has(withoutHeartbeats) && isHeartbeat(event.payload)) &&
     (names.size === 0 || names.has(actorOf(event)) || names.has(targetOf(event)));
 }
 
-/** Reads the body of a request. The refusal is the text of the answer with status 400. */
-export function readSyncRequest(body: string): Outcome<SyncRequest> {
+/** Parses the body of a request. The error is the body of the 400 response. */
+export function readSyncRequest(body: string): Result<SyncRequest> {
   const request = decodeGoStream(syncRequest, body);
-  if (!request.ok) return refuse("Invalid JSON");
-  return request.value.from === "" ? refuse("from is required") : request;
+  if (!request.ok) return err("Invalid JSON");
+  return request.value.from === "" ? err("from is required") : request;
 }
 
 /**
- * Returns the shareable events from which a sync request can be answered. In a large ledger it
- * reads only the part that the request is about.
+ * Returns the shareable events that are candidates for the response. Where possible, only the
+ * relevant part of the ledger is read.
  */
 export function eventsForRequest(
   request: SyncRequest,
@@ -110,7 +110,8 @@ export function eventsForRequest(
 ): Iterable<SyncEvent> {
   const matches = matcherOf(request);
   const isIncluded = (event: SyncEvent): boolean => matches(event) && ledger.mayShare(event);
-  // Naras that start ask for all checkpoints. There are few of them.
+  // Fast path: every nara requests all checkpoints at startup, and they are only a small part of
+  // the ledger.
   if (request.services?.length === 1 && request.services[0] === "checkpoint") {
     return ledger.ofKind("checkpoint").filter(isIncluded);
   }
@@ -121,8 +122,8 @@ export function eventsForRequest(
       return ledger.since(parseCursor(request.cursor), maxBatchEvents, isIncluded);
     case "recent": {
       const last = ledger.newest(recentSize(request), isIncluded).at(-1);
-      // Of several events with the time of the last one, the answer contains those that arrived
-      // first.
+      // Return all events that share the cut-off timestamp, because the response breaks such ties
+      // by order of arrival.
       return last === undefined ? [] : ledger.since(last.tsNs - 1n, undefined, isIncluded);
     }
     default:
@@ -133,23 +134,23 @@ export function eventsForRequest(
 }
 
 /**
- * Writes the answer to a request.
+ * Selects the events for a request, and returns the signed response as JSON.
  *
- * @param events all events that may be shared, or at least those that this request needs
+ * @param events all shareable events, or the candidates from `eventsForRequest`
  */
-export function writeSyncAnswer(
+export function respondToSync(
   request: SyncRequest,
   events: Iterable<SyncEvent>,
-  answerer: SyncAnswerer,
+  responder: SyncResponder,
 ): string {
-  const page = selectEvents(request, events, answerer);
-  return writeSyncResponse(page, answerer, answerer.nowNs, answerer.printEvent);
+  const page = selectEvents(request, events, responder);
+  return writeSyncResponse(page, responder, responder.nowNs, responder.printEvent);
 }
 
 function selectEvents(
   request: SyncRequest,
   events: Iterable<SyncEvent>,
-  { name: me, nowNs, random }: SyncAnswerer,
+  { name: me, nowNs, random }: SyncResponder,
 ): EventPage {
   switch (request.mode) {
     case "sample": {
@@ -168,24 +169,25 @@ function selectEvents(
   }
 }
 
-/** Largest number of events in an answer to `recent`. */
+/** Returns the maximum number of events in a `recent` response. */
 const recentSize = ({ limit }: Pick<SyncRequest, "limit">): number =>
   sizeOf(limit, defaultRecentEvents);
 
-/** Returns the default for numbers outside 1 to 5000. */
-const sizeOf = (request: bigint, defaultSize: number): number =>
-  request <= 0n || request > BigInt(maxSyncEvents) ? defaultSize : Number(request);
+/** Returns the requested size, or `defaultSize` if it is outside the range 1 to 5000. */
+const sizeOf = (requested: bigint, defaultSize: number): number =>
+  requested <= 0n || requested > BigInt(maxSyncEvents) ? defaultSize : Number(requested);
 
 const singlePage = (events: readonly SyncEvent[]): EventPage => ({ events, nextCursor: "" });
 
 /**
- * Returns all events page by page, the oldest first, for naras that need all of them: for backups
+ * Returns one page of events, oldest first. Peers use pagination to fetch all events for backups
  * and checkpoints (docs/reference/protocol/events-and-ledger.md §6).
  *
- * Returns the oldest `size` events after the cursor. A cursor is a time. So the page also contains
- * all other events with the same time as its last one, but at most another {@link maxSyncEvents}.
+ * The page contains the oldest `size` events after the cursor. Because a cursor is a timestamp, the
+ * page is extended by all events that share its last timestamp, up to another {@link
+ * maxSyncEvents}.
  *
- * @param cursor decimal nanoseconds, as received; invalid texts count as 0
+ * @param cursor decimal nanoseconds, as received. An invalid cursor counts as 0
  */
 export function eventPage(
   events: Iterable<SyncEvent>,
@@ -204,7 +206,8 @@ export function eventPage(
 }
 
 /**
- * Reads a cursor as Go does: an optional sign and digits, within an int64. Anything else gives 0.
+ * Parses a cursor as Go parses an int64: an optional sign followed by digits. Returns 0 for any
+ * other text.
  */
 export function parseCursor(text: string): bigint {
   if (!/^[+-]?\d{1,40}$/.test(text)) return 0n;
@@ -224,19 +227,18 @@ export function recentEvents(
 export interface EventSlice {
   /** Only later events are included; 0 or less means all. */
   readonly sinceNs: bigint;
-  /** Number of the slice, from 0. Invalid numbers mean the first slice. */
+  /** The 0-based index of the slice. An index out of range selects the first slice. */
   readonly index: bigint;
   /** Number of slices, at least 1. */
   readonly total: bigint;
-  /** Largest number of events. If there are more, the newest are returned. */
+  /** The maximum number of events. If there are more, the newest are returned. */
   readonly maxEvents: number;
 }
 
 /**
- * The old way to distribute the work among neighbours: each sends every n-th event
- * (docs/reference/protocol/events-and-ledger.md §6, legacy mode).
- *
- * Returns every `total`-th event, beginning with number `index`, the oldest first.
+ * Returns every `total`-th event, starting at `index`, oldest first. The legacy mode uses such
+ * slices to spread one sync across several neighbours (docs/reference/protocol/events-and-ledger.md
+ * §6, legacy mode).
  */
 export function eventSlice(
   events: Iterable<SyncEvent>,
@@ -249,6 +251,6 @@ export function eventSlice(
   );
   const step = Number(total < 1n ? 1n : total);
   const first = index < 0n || index >= total ? 0 : Number(index);
-  const slice = oldestFirst(chosen).filter((_, at) => at % step === first);
+  const slice = oldestFirst(chosen).filter((_, position) => position % step === first);
   return slice.slice(Math.max(0, slice.length - maxEvents));
 }

@@ -3,7 +3,7 @@ import { createNobleCrypto } from "../../adapters/crypto/noble-crypto.ts";
 import { encodeSyncEvent, newSyncEvent, type SyncEvent } from "../events/sync-event.ts";
 import { runAtOnce } from "../testing/event-lists.ts";
 import { createSeededRandom } from "../testing/seeded-random.ts";
-import { readSyncRequest, writeSyncAnswer } from "./sync-request.ts";
+import { readSyncRequest, respondToSync } from "./sync-request.ts";
 import {
   createEventPrinter,
   cursorAfter,
@@ -18,20 +18,23 @@ const events = [1n, 2n, 3n, 4n, 5n].map((ago) =>
   newSyncEvent("ping", nowNs - ago, { observer: "a", target: "b", rtt: 1 }),
 );
 
-function answered(body: string): SyncResponse {
+function responseTo(body: string): SyncResponse {
   const request = readSyncRequest(body);
-  if (!request.ok) throw new Error(request.refusal);
-  const answer = writeSyncAnswer(request.value, events, {
-    ...{ name: "alice", keyPair, nowNs, random: createSeededRandom("a") },
+  if (!request.ok) throw new Error(request.error);
+  const json = respondToSync(request.value, events, {
+    name: "alice",
+    keyPair,
+    nowNs,
+    random: createSeededRandom("a"),
     printEvent: encodeSyncEvent,
   });
-  const response = runAtOnce(readSyncResponse(answer));
-  if (!response.ok) throw new Error(response.refusal);
+  const response = runAtOnce(readSyncResponse(json));
+  if (!response.ok) throw new Error(response.error);
   return response.value;
 }
 
 test("each mode selects different events", () => {
-  const choice = (mode: string) => answered(`{"from":"bob",${mode}}`).events.length;
+  const choice = (mode: string) => responseTo(`{"from":"bob",${mode}}`).events.length;
   expect(choice('"mode":"sample","sample_size":3')).toBe(3);
   expect(choice('"mode":"page","page_size":2')).toBe(2);
   expect(choice('"mode":"recent","limit":4')).toBe(4);
@@ -39,24 +42,24 @@ test("each mode selects different events", () => {
 });
 
 test("errors have the same texts as in the reference", () => {
-  expect(readSyncRequest("nonsense")).toEqual({ ok: false, refusal: "Invalid JSON" });
-  expect(readSyncRequest("{}")).toEqual({ ok: false, refusal: "from is required" });
+  expect(readSyncRequest("nonsense")).toEqual({ ok: false, error: "Invalid JSON" });
+  expect(readSyncRequest("{}")).toEqual({ ok: false, error: "from is required" });
 });
 
-test("a very long request is refused", () => {
+test("a very long request is rejected", () => {
   const subjects = `"subjects":[${Array(5001).fill('"x"').join(",")}]`;
   expect(readSyncRequest(`{"from":"bob",${subjects}}`).ok).toBe(false);
 });
 
-test("an answer without a signature cannot be verified", () => {
-  const response = answered('{"from":"bob"}');
+test("a response without a signature cannot be verified", () => {
+  const response = responseTo('{"from":"bob"}');
   expect(syncResponseClaim(response, keyPair.publicKey)).toBeDefined();
   expect(syncResponseClaim({ ...response, signature: "" }, keyPair.publicKey)).toBeUndefined();
   expect(syncResponseClaim(response, new Uint8Array())).toBeUndefined();
 });
 
 test("the next cursor is the time of the last event, not the unsigned one", () => {
-  const page = answered('{"from":"bob","mode":"page","page_size":2}');
+  const page = responseTo('{"from":"bob","mode":"page","page_size":2}');
   const lastNs = nowNs - 4n;
   expect(page.nextCursor).toBe(String(lastNs));
   expect(cursorAfter(page, 0n)).toBe(lastNs);
@@ -65,12 +68,12 @@ test("the next cursor is the time of the last event, not the unsigned one", () =
 });
 
 test("a page without later events is the last one", () => {
-  const page = answered('{"from":"bob","mode":"page","page_size":2}');
+  const page = responseTo('{"from":"bob","mode":"page","page_size":2}');
   expect(cursorAfter(page, nowNs)).toBeUndefined();
   expect(cursorAfter({ ...page, events: [] }, 0n)).toBeUndefined();
 });
 
-test("an event is printed once, and again after too many others", () => {
+test("a serialised event is cached until the cache overflows", () => {
   const tease = (target: string) =>
     newSyncEvent("social", 1n, { type: "tease", actor: "alice", target });
   let reads = 0;

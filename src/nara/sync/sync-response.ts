@@ -1,17 +1,18 @@
 /**
- * The answer to a sync request: a signed list of events (docs/reference/protocol/events-and-ledger.md §6).
+ * Encodes and parses the response to a sync request, which is a signed list of events
+ * (docs/reference/protocol/events-and-ledger.md §6).
  */
 
 import { nsPerS } from "../base/nanoseconds.ts";
-import { accept, type Outcome } from "../base/outcome.ts";
 import { noSharing, type SignatureClaim } from "../base/ports.ts";
+import { ok, type Result } from "../base/result.ts";
 import { encodeGo, int64, list, omitEmpty, raw, struct, text } from "../codec/go-types.ts";
-import type { JsonRefusal } from "../codec/json-reader.ts";
+import type { JsonError } from "../codec/json-reader.ts";
 import { encodeSyncEvent, hasIdField, type SyncEvent, withKnownId } from "../events/sync-event.ts";
 import {
   type Author,
+  type Coroutine,
   type EventList,
-  type InSteps,
   idsOf,
   listClaim,
   readEventList,
@@ -19,7 +20,7 @@ import {
   signList,
 } from "./event-list.ts";
 
-/** The wire format. Its events are already printed as JSON. */
+/** The wire format. Its events are already serialised as JSON. */
 export const syncResponse = struct({
   from: text,
   events: list(raw),
@@ -37,9 +38,9 @@ export interface EventPage {
 }
 
 export interface SyncResponse extends EventList {
-  /** Name of the nara that answers. */
+  /** The name of the responder. */
   readonly from: string;
-  /** As received. It is not signed, so use {@link cursorAfter}. */
+  /** The cursor as received. It is not signed, so use {@link cursorAfter} instead. */
   readonly nextCursor: string;
   /** Unix seconds. */
   readonly atS: bigint;
@@ -48,10 +49,10 @@ export interface SyncResponse extends EventList {
 }
 
 /**
- * Writes the response. If the events are too large for one answer, it contains the first ones and
- * always a cursor.
+ * Encodes and signs a response. If the events exceed the size limit, the response contains the
+ * first events and a cursor for the rest.
  *
- * @param printEvent prints one event; it may remember the texts
+ * @param printEvent serialises one event, and may cache its results
  */
 export function writeSyncResponse(
   { events, nextCursor }: EventPage,
@@ -62,7 +63,8 @@ export function writeSyncResponse(
   const atS = nowNs / nsPerS;
   const texts = printFirstThatFit(events, printEvent);
   const leftOutNs = events[texts.length]?.tsNs;
-  // A cursor is a time, so events of the same time stay together, unless they alone are too large.
+  // A cursor is a timestamp, so events with the same timestamp must be on the same page. Split them
+  // only if they alone exceed the size limit.
   const end = events.findIndex(({ tsNs }) => tsNs === leftOutNs);
   const sent = events.slice(0, end > 0 ? end : texts.length);
   return encodeGo(syncResponse, {
@@ -74,8 +76,11 @@ export function writeSyncResponse(
   });
 }
 
-/** Reads the first value in a text. Anything may follow, as in the reference. */
-export function* readSyncResponse(source: string): InSteps<Outcome<SyncResponse, JsonRefusal>> {
+/**
+ * Parses a response incrementally. As in the reference, any text after the first JSON value is
+ * ignored.
+ */
+export function* readSyncResponse(source: string): Coroutine<Result<SyncResponse, JsonError>> {
   const wire = yield* readListMessage(source, {
     from: text,
     next_cursor: text,
@@ -85,30 +90,33 @@ export function* readSyncResponse(source: string): InSteps<Outcome<SyncResponse,
   if (!wire.ok) return wire;
   const { head, events, ids } = wire.value;
   const { from, next_cursor: nextCursor, ts: atS, sig: signature } = head;
-  return accept({ ...readEventList(events, ids), from, nextCursor, atS, signature });
+  return ok({ ...readEventList(events, ids), from, nextCursor, atS, signature });
 }
 
-/** The signature to verify with the key of the nara that answered; undefined if there is none. */
+/**
+ * Returns the digest and signature to verify with the responder's key; undefined if the key or the
+ * signature is malformed.
+ */
 export const syncResponseClaim = (
   { from, atS, ids, signature }: SyncResponse,
   publicKey: Uint8Array,
 ): SignatureClaim | undefined => listClaim(headOf(from, atS), ids, signature, publicKey);
 
 /**
- * The cursor for the next page; undefined if this was the last one. It is the time of the last
- * event, because the cursor in the response is not signed. If the page contains no later event, it
- * is the last one.
+ * Returns the cursor for the next page, or undefined if this page is the last. The cursor in the
+ * response is not signed, so the timestamp of the latest event is used instead. A page that does
+ * not advance the cursor counts as the last.
  *
- * @param asked cursor of the request, Unix nanoseconds
+ * @param requestCursorNs the cursor of the request, in Unix nanoseconds
  */
 export function cursorAfter(
   { events, nextCursor }: SyncResponse,
-  asked: bigint,
+  requestCursorNs: bigint,
 ): bigint | undefined {
   if (nextCursor === "") return undefined;
-  let lastNs = asked;
+  let lastNs = requestCursorNs;
   for (const { tsNs } of events) if (tsNs > lastNs) lastNs = tsNs;
-  return lastNs > asked ? lastNs : undefined;
+  return lastNs > requestCursorNs ? lastNs : undefined;
 }
 
 const headOf = (from: string, atS: bigint): string => `${from}:${atS}:`;
@@ -116,12 +124,15 @@ const headOf = (from: string, atS: bigint): string => `${from}:${atS}:`;
 export type PrintEvent = (event: SyncEvent) => string;
 
 /**
- * UTF-16 units of the events in one answer. A page of 5000 usual events has 2.5 million. A unit has
- * three bytes at most, so an answer always fits into `maxBatchBytes`.
+ * The maximum size of the events in one response, in UTF-16 code units. A page of 5000 typical
+ * events has 2.5 million units. A code unit takes at most three bytes in UTF-8, so a response
+ * always fits into `maxBatchBytes`.
  */
 export const maxListUnits = 4 * 1024 * 1024;
 
-/** Prints the first events, as many as fit into {@link maxListUnits} with their commas. */
+/**
+ * Serialises as many of the leading events as fit into {@link maxListUnits}, including separators.
+ */
 export function printFirstThatFit(
   events: readonly SyncEvent[],
   printEvent: PrintEvent = encodeSyncEvent,
@@ -138,14 +149,14 @@ export function printFirstThatFit(
 }
 
 /**
- * Remembers the JSON of recently sent events. Printing takes most of the time of a sync answer, and
- * the next answer contains many of the same events.
+ * Creates a memoized event serialiser. Serialisation dominates the cost of a sync response, and
+ * consecutive responses share many events.
  *
- * When the memory is full, all texts are forgotten. Finding the oldest ones would take longer than
- * printing them.
+ * A full cache is cleared entirely, because evicting only the oldest entries would cost more than
+ * serialising them again.
  *
- * @param maxUnits largest number of UTF-16 units to remember
- * @param idOf see `withKnownId`
+ * @param maxUnits the capacity of the cache, in UTF-16 code units
+ * @param idOf returns the known id of a nara, which is filled into its hey_there and chau events
  */
 export function createEventPrinter(
   maxUnits: number,
@@ -153,19 +164,20 @@ export function createEventPrinter(
   sharing = noSharing,
 ): PrintEvent {
   const print = sharing.once(`printer of ${maxUnits}`, encodeSyncEvent, () =>
-    rememberTexts(maxUnits),
+    createCachingPrinter(maxUnits),
   );
-  // Not remembered, because the id may become known later.
+  // Do not cache hey_there and chau events, because their author's id may become known later, which
+  // changes their JSON.
   return (event) => (hasIdField(event) ? encodeSyncEvent(withKnownId(event, idOf)) : print(event));
 }
 
-function rememberTexts(maxUnits: number): PrintEvent {
+function createCachingPrinter(maxUnits: number): PrintEvent {
   const texts = new Map<SyncEvent, string>();
   let units = 0;
 
   return (event) => {
-    const known = texts.get(event);
-    if (known !== undefined) return known;
+    const cached = texts.get(event);
+    if (cached !== undefined) return cached;
     const text = flattened(encodeSyncEvent(event));
     if (units + text.length > maxUnits) {
       texts.clear();
@@ -178,9 +190,8 @@ function rememberTexts(maxUnits: number): PrintEvent {
 }
 
 /**
- * Returns the same text, but makes V8 store it in one piece. V8 stores a concatenated text as a
- * tree of its parts until somebody reads a character. For an event the tree takes 1800 bytes, the
- * text 500.
+ * Forces V8 to flatten a string. V8 represents a concatenated string as a rope until a character is
+ * read. For a typical event, the rope takes 1800 bytes, and the flat string 500.
  */
 function flattened(text: string): string {
   text.charCodeAt(0);

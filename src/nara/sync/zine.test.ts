@@ -15,7 +15,7 @@ const tease = (tsNs: bigint, target = "bob"): SyncEvent =>
 
 function read(text: string): Zine {
   const zine = runAtOnce(readZine(text));
-  if (!zine.ok) throw new Error(zine.refusal);
+  if (!zine.ok) throw new Error(zine.error);
   return zine.value;
 }
 
@@ -24,7 +24,7 @@ const hasValidSignature = async (zine: Zine): Promise<boolean> => {
   return claim !== undefined && (await crypto.verify([claim]))[0] === true;
 };
 
-test("a zine reads back as it was written, and its signature is valid", async () => {
+test("a zine survives a round trip, and its signature is valid", async () => {
   const events = [tease(nowNs), tease(nowNs - 9n)];
   const zine = read(zineText(events, alice, nowNs));
   expect(zine).toMatchObject({ from: "alice", createdAtS: nowS, events });
@@ -34,25 +34,25 @@ test("a zine reads back as it was written, and its signature is valid", async ()
   expect(zineClaim({ ...zine, signature: "" }, keyPair.publicKey)).toBeUndefined();
 });
 
-test("of a very long list of voters, only enough to refuse the checkpoint stays in memory", () => {
+test("an overlong list of voters is truncated to just over the limit", () => {
   const ids = JSON.stringify(Array(545).fill("abc"));
   const event = `{"svc":"checkpoint","checkpoint":{"voter_ids":${ids},"signatures":${ids}}}`;
-  const kept = Array(maxVoters + 1).fill("abc");
+  const truncated = Array(maxVoters + 1).fill("abc");
   expect(read(`{"events":[${event}]}`).events).toMatchObject([
-    { payload: { voter_ids: kept, signatures: kept } },
+    { payload: { voter_ids: truncated, signatures: truncated } },
   ]);
 });
 
-test("an answer without events is a signed empty zine", async () => {
+test("a response without events is a signed empty zine", async () => {
   const text = zineText([], alice, nowNs);
   expect(text).toContain('"events":[]');
   expect(await hasValidSignature(read(text))).toBe(true);
 });
 
-test("a zine contains events of the last five minutes, and none that others would refuse as future", () => {
-  const kept = [tease(nowNs - 300_000_000_000n), tease(nowNs + 60_000_000_000n)];
-  const left = [tease(nowNs - 300_000_000_001n), tease(nowNs + 60_000_000_001n)];
-  expect(zineEvents([...left, ...kept], nowNs)).toEqual(kept);
+test("a zine contains events of the last five minutes, and none that peers would drop as future", () => {
+  const included = [tease(nowNs - 300_000_000_000n), tease(nowNs + 60_000_000_000n)];
+  const excluded = [tease(nowNs - 300_000_000_001n), tease(nowNs + 60_000_000_001n)];
+  expect(zineEvents([...excluded, ...included], nowNs)).toEqual(included);
 });
 
 test("with too many events a zine contains the last ones", () => {
@@ -70,11 +70,11 @@ test("an unreadable event does not affect the others, and the signature is still
   expect(read(text.replace('"social":{', '"gossip":{')).drops.get("invalid")).toBe(1);
 });
 
-test("texts that are not a zine, and more than a hundred thousand events, are refused", () => {
+test("texts that are not a zine, and more than a hundred thousand events, are rejected", () => {
   const most = `{"events":[${Array(maxBatchEvents).fill("{}").join(",")}]}`;
   expect(read(most).drops).toEqual(new Map([["unknown_kind", maxBatchEvents]]));
   const more = `{"events":[${Array(100_001).fill("{}").join(",")}]}`;
-  expect(runAtOnce(readZine(more))).toEqual({ ok: false, refusal: "too_many_entries" });
+  expect(runAtOnce(readZine(more))).toEqual({ ok: false, error: "too_many_entries" });
   expect(runAtOnce(readZine(`{"from":"${"x".repeat(17 * 1024 * 1024)}"}`))).toMatchObject({
     ok: false,
   });
@@ -82,12 +82,12 @@ test("texts that are not a zine, and more than a hundred thousand events, are re
 });
 
 test("a zine must be recent and made by its sender", () => {
-  const judge = (from: string, ageS: bigint) =>
+  const check = (from: string, ageS: bigint) =>
     checkZine({ from, createdAtS: nowS - ageS }, "alice", nowNs);
-  expect(judge("alice", 0n).ok).toBe(true);
-  expect(judge("alice", 299n).ok).toBe(true);
-  expect(judge("mallory", 0n)).toEqual({ ok: false, refusal: "not_its_author" });
-  expect(judge("alice", 301n)).toEqual({ ok: false, refusal: "stale" });
-  expect(judge("alice", -60n).ok).toBe(true);
-  expect(judge("alice", -61n)).toEqual({ ok: false, refusal: "future" });
+  expect(check("alice", 0n).ok).toBe(true);
+  expect(check("alice", 299n).ok).toBe(true);
+  expect(check("mallory", 0n)).toEqual({ ok: false, error: "not_its_author" });
+  expect(check("alice", 301n)).toEqual({ ok: false, error: "stale" });
+  expect(check("alice", -60n).ok).toBe(true);
+  expect(check("alice", -61n)).toEqual({ ok: false, error: "future" });
 });

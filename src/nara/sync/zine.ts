@@ -1,24 +1,24 @@
 /**
- * A zine: a signed list of events of the last five minutes, which naras exchange
- * (docs/reference/protocol/events-and-ledger.md §7).
+ * Builds, parses and checks zines. A zine is a signed list of the events of the last five minutes,
+ * which naras exchange as gossip (docs/reference/protocol/events-and-ledger.md §7).
  */
 
 import type { DropReason } from "../base/drops.ts";
 import { maxFutureNs, maxSyncEvents } from "../base/limits.ts";
 import { nsOfS, nsPerS } from "../base/nanoseconds.ts";
-import { accept, type Outcome, refuse } from "../base/outcome.ts";
 import type { SignatureClaim } from "../base/ports.ts";
+import { err, ok, type Result } from "../base/result.ts";
 import { encodeGo, int64, list, raw, struct, text } from "../codec/go-types.ts";
-import type { JsonRefusal } from "../codec/json-reader.ts";
-import { isEvidence } from "../events/social.ts";
+import type { JsonError } from "../codec/json-reader.ts";
+import { isHeartbeat } from "../events/social.ts";
 import { encodeSyncEvent, oldestFirst, type SyncEvent } from "../events/sync-event.ts";
-import type { OnlineState } from "../identity/looks.ts";
+import type { OnlineState } from "../identity/appearance.ts";
 import type { Ledger } from "../ledger/ledger.ts";
-import type { Intake } from "../trust/intake.ts";
+import type { Ingestion } from "../trust/ingestion.ts";
 import {
   type Author,
+  type Coroutine,
   type EventList,
-  type InSteps,
   idsOf,
   listClaim,
   readEventList,
@@ -26,7 +26,7 @@ import {
   signList,
 } from "./event-list.ts";
 
-/** The wire format. Its events are already printed as JSON. */
+/** The wire format. Its events are already serialised as JSON. */
 export const zine = struct({
   from: text,
   /** Unix seconds. */
@@ -36,7 +36,7 @@ export const zine = struct({
 });
 
 export interface Zine extends EventList {
-  /** Name of the nara that made it. */
+  /** The name of the zine's author. */
   readonly from: string;
   /** Unix seconds. */
   readonly createdAtS: bigint;
@@ -45,71 +45,78 @@ export interface Zine extends EventList {
 }
 
 /**
- * The age of the oldest event in a new zine (§7), and the age of the oldest zine that is accepted.
+ * The maximum age of an event in an outgoing zine (§7), and the maximum age of an incoming zine.
  */
 export const zineSpanNs = 300_000_000_000n;
 
 /**
- * Selects the events for a zine, and keeps their order. It leaves out events that are so far in the
- * future that others would refuse them. If there are more than 5000, the last ones are returned.
+ * Returns the events that are within a zine's time window, in their given order. The window ends
+ * shortly after `nowNs`, because peers drop events from further in the future. At most the last
+ * 5000 events are returned.
  */
 export const zineEvents = (events: readonly SyncEvent[], nowNs: bigint): readonly SyncEvent[] =>
   events
     .filter(({ tsNs }) => tsNs >= nowNs - zineSpanNs && tsNs <= nowNs + maxFutureNs)
     .slice(-maxSyncEvents);
 
-/** An event and its JSON, which is printed once for all zines. */
+/** An event together with its JSON, which is serialised once and reused across zines. */
 export interface PrintedEvent {
   readonly event: SyncEvent;
   readonly text: string;
 }
 
-/** The nara that makes the zine. */
+/** The state of the nara that builds a zine. */
 export interface ZineAuthor {
-  /** Name of the nara. */
+  /** The nara's name. */
   readonly me: string;
-  /** Whether the event came from another nara than its author. */
+  /** Returns whether an event was received from a nara other than its author. */
   isSecondHand(id: string): boolean;
-  /** What it knows for certain about the presence of another nara at this moment. */
+  /** Returns the current online state of another nara, or "" if that state is uncertain. */
   certainPresenceOf(name: string): OnlineState;
-  /** The reports that it has signed in the last five minutes. They are included also if their times are earlier. */
+  /**
+   * Returns the observations that the nara has signed in the last five minutes. An observation can
+   * describe a much earlier time, but belongs in the zine regardless of its timestamp.
+   */
   recentReports(): readonly SyncEvent[];
 }
 
-/** Events in one zine: five minutes of a busy network with 500 naras. */
+/**
+ * The maximum number of events in a zine. It covers five minutes of a busy network with 500 naras.
+ */
 export const maxZineEvents = 1000;
 /**
- * UTF-16 units of all events in one zine. A phone can send this in the 5 s that the reference waits
- * (§7).
+ * The maximum size of the events in a zine, in UTF-16 code units. A phone can upload this much
+ * within the reference's timeout of 5 s (§7).
  */
 const maxZineUnits = 512 * 1024;
 
 /**
- * Returns a function that selects the events for a zine at a given time (Unix nanoseconds), the
- * oldest first.
+ * Returns a function that selects the events for a zine at a given time (Unix nanoseconds), oldest
+ * first.
  *
- * A zine contains events of the last five minutes that this nara signed or received from their
- * authors. Events that came from other naras are missing, because those naras send them themselves.
+ * A zine contains the events of the last five minutes that this nara has signed or has received
+ * directly from their authors. Second-hand events are omitted, because the naras that forwarded
+ * them already gossip them.
  *
- * Go naras take the authors of all events in a zine as online, unless it contains their chau
- * (docs/reference/protocol/events-and-ledger.md §4, Batch order). So the events of another nara are only
- * included while it is certainly online. Of a nara that has left, only the chau is included.
+ * The reference considers the author of every event in a zine online, unless the zine contains that
+ * author's chau (docs/reference/protocol/events-and-ledger.md §4, Batch order). So another nara's
+ * events are included only while that nara is certainly online. Once it has left, only its chau is
+ * included.
  *
- * Of each nara's evidence only the latest piece is included. If there are too many events, those of
- * this nara come first, then the newest. Most events were in the previous zine, so their JSON is
- * used again.
+ * A heartbeat is omitted if the zine has a later event by the same author. If the zine is full,
+ * this nara's own events take precedence, followed by the newest.
  */
 export function createZineContents(
   ledger: Pick<Ledger, "since" | "mayShare">,
   { me, isSecondHand, certainPresenceOf, recentReports }: ZineAuthor,
 ): (nowNs: bigint) => readonly PrintedEvent[] {
-  /** The JSON of the events in the previous zine. */
+  /** Caches the JSON of the previous zine's events, most of which are in the next zine too. */
   let printed = new Map<SyncEvent, string>();
   const isOwn = ({ emitter }: SyncEvent): boolean => emitter === me;
   const isIncluded = (event: SyncEvent): boolean => {
     if (isOwn(event)) return true;
     if (isSecondHand(event.id) || !ledger.mayShare(event)) return false;
-    // Checkpoints have no author, so they show nobody online.
+    // A checkpoint has no author, so it cannot make any nara appear online.
     if (event.emitter === "") return true;
     const presence = certainPresenceOf(event.emitter);
     return presence === "ONLINE" || (presence === "OFFLINE" && event.kind === "chau");
@@ -118,7 +125,7 @@ export function createZineContents(
   return (nowNs) => {
     const late = oldestFirst(recentReports().filter(({ tsNs }) => tsNs < nowNs - zineSpanNs));
     const recent = [...late, ...zineEvents(ledger.since(nowNs - zineSpanNs - 1n), nowNs)];
-    const newest = withoutOldEvidence(recent.filter(isIncluded).reverse());
+    const newest = withoutRedundantHeartbeats(recent.filter(isIncluded).reverse());
     const texts = new Map<SyncEvent, string>();
     let units = 0;
     for (const event of [...newest.filter(isOwn), ...newest.filter((event) => !isOwn(event))]) {
@@ -136,21 +143,22 @@ export function createZineContents(
 }
 
 /**
- * Removes evidence of naras that sent a later event, because that shows the same.
+ * Removes each heartbeat whose author has a later event, because any event shows that its author is
+ * online.
  *
- * @param newest events, the newest first
+ * @param newest the events, newest first
  */
-function withoutOldEvidence(newest: readonly SyncEvent[]): readonly SyncEvent[] {
+function withoutRedundantHeartbeats(newest: readonly SyncEvent[]): readonly SyncEvent[] {
   const naras = new Set<string>();
   return newest.filter((event) => {
     const isOutdated =
-      naras.has(event.emitter) && event.kind === "social" && isEvidence(event.payload);
+      naras.has(event.emitter) && event.kind === "social" && isHeartbeat(event.payload);
     naras.add(event.emitter);
     return !isOutdated;
   });
 }
 
-/** Writes a zine. Without events it is the answer of a nara that has nothing new. */
+/** Encodes and signs a zine. A nara that has no news responds with an empty zine. */
 export function writeZine(events: readonly PrintedEvent[], author: Author, nowNs: bigint): string {
   const createdAtS = nowNs / nsPerS;
   const ids = idsOf(events.map(({ event }) => event));
@@ -162,17 +170,20 @@ export function writeZine(events: readonly PrintedEvent[], author: Author, nowNs
   });
 }
 
-/** Reads the first value in a text. Anything may follow, as in the reference. */
-export function* readZine(source: string): InSteps<Outcome<Zine, JsonRefusal>> {
+/**
+ * Parses a zine incrementally. As in the reference, any text after the first JSON value is ignored.
+ */
+export function* readZine(source: string): Coroutine<Result<Zine, JsonError>> {
   const wire = yield* readListMessage(source, { from: text, created_at: int64, signature: text });
   if (!wire.ok) return wire;
   const { head, events, ids } = wire.value;
   const { from, created_at: createdAtS, signature } = head;
-  return accept({ ...readEventList(events, ids), from, createdAtS, signature });
+  return ok({ ...readEventList(events, ids), from, createdAtS, signature });
 }
 
 /**
- * The signature to verify with the key of the nara that made the zine; undefined if there is none.
+ * Returns the digest and signature to verify with the key of the zine's author; undefined if the
+ * key or the signature is malformed.
  */
 export const zineClaim = (
   { from, createdAtS, ids, signature }: Zine,
@@ -180,24 +191,24 @@ export const zineClaim = (
 ): SignatureClaim | undefined => listClaim(headOf(from, createdAtS), ids, signature, publicKey);
 
 /**
- * Checks that the sender made the zine itself, and that it is recent. The signature proves neither:
- * anybody could send a copy of an old zine.
+ * Checks that a zine is recent and that its sender is its author. A valid signature is not enough,
+ * because anybody could replay an old zine.
  *
- * @param sender name that the connection has proved
+ * @param sender the authenticated name of the peer that sent the zine
  */
 export function checkZine(
   zine: Pick<Zine, "from" | "createdAtS">,
   sender: string,
   nowNs: bigint,
-): Outcome<void, "not_its_author" | "future" | "stale"> {
+): Result<void, "not_its_author" | "future" | "stale"> {
   const createdAtNs = nsOfS(zine.createdAtS);
-  if (zine.from !== sender) return refuse("not_its_author");
-  if (createdAtNs > nowNs + maxFutureNs) return refuse("future");
-  return createdAtNs < nowNs - zineSpanNs ? refuse("stale") : accept(undefined);
+  if (zine.from !== sender) return err("not_its_author");
+  if (createdAtNs > nowNs + maxFutureNs) return err("future");
+  return createdAtNs < nowNs - zineSpanNs ? err("stale") : ok(undefined);
 }
 
 /**
- * Whether the zine contains the chau of its author. Such a zine does not show that the nara is
+ * Returns whether a zine contains its author's chau. Such a zine does not show that the author is
  * online.
  */
 export const saysChau = ({ from, events }: Pick<Zine, "from" | "events">): boolean =>
@@ -206,19 +217,23 @@ export const saysChau = ({ from, events }: Pick<Zine, "from" | "events">): boole
 const headOf = (from: string, createdAtS: bigint): string => `${from}:${createdAtS}:`;
 
 export interface ZineReceiver {
-  readonly take: Intake["take"];
+  readonly ingest: Ingestion["ingest"];
   countDrop(reason: DropReason, count: number): void;
-  /** @param atS when the zine was made, Unix seconds */
-  signOfLife(name: string, atS: number): void;
+  /**
+   * Reports that the author of a zine is online.
+   * @param atS when the zine was created, in Unix seconds
+   */
+  onLivenessEvidence(name: string, atS: number): void;
 }
 
 /**
- * Remembers what another nara says in a zine (docs/reference/protocol/events-and-ledger.md §7).
+ * Ingests the events of a peer's zine, and records that the peer is online
+ * (docs/reference/protocol/events-and-ledger.md §7).
  *
- * @param zine its signature must be verified. The events in it are verified here
+ * @param zine a zine whose signature the caller has verified. The events in it are verified here
  */
-export async function takeZine(zine: Zine, receiver: ZineReceiver): Promise<void> {
+export async function ingestZine(zine: Zine, receiver: ZineReceiver): Promise<void> {
   for (const [reason, count] of zine.drops) receiver.countDrop(reason, count);
-  await receiver.take(zine.events, { path: "zine", from: zine.from });
-  if (!saysChau(zine)) receiver.signOfLife(zine.from, Number(zine.createdAtS));
+  await receiver.ingest(zine.events, { path: "zine", from: zine.from });
+  if (!saysChau(zine)) receiver.onLivenessEvidence(zine.from, Number(zine.createdAtS));
 }

@@ -19,7 +19,9 @@ test("the clock waits for each verification, and for those that follow from it",
   expect(seen.toSorted()).toEqual(["alice at 10", "bob at 10", "carol at 10"]);
 });
 
-/** Takes a few turns of the event loop, as an engine does. */
+/**
+ * Returns a fake `Crypto` whose verification takes several event loop iterations, like WebCrypto.
+ */
 function slowCrypto(): Crypto {
   return {
     keyPair: () => ({ publicKey: new Uint8Array(32), sign: () => new Uint8Array(64) }),

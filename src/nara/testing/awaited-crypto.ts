@@ -1,17 +1,20 @@
-/** Makes a virtual clock wait for all verifications, so that tests need not wait for them. */
+/**
+ * Makes a virtual clock wait for pending signature verifications, so that tests do not have to
+ * await them.
+ */
 import type { Crypto } from "../base/ports.ts";
 import type { VirtualClock } from "./virtual-clock.ts";
 
-/** @returns crypto with the same results. `clock` only advances when all of them are available */
+/** Wraps `crypto` so that `clock` does not advance while a verification is pending. */
 export function createAwaitedCrypto(crypto: Crypto, clock: VirtualClock): Crypto {
-  const underWay = new Set<Promise<unknown>>();
-  clock.beforeNext(() => (underWay.size === 0 ? undefined : Promise.all(underWay)));
+  const pending = new Set<Promise<unknown>>();
+  clock.beforeNext(() => (pending.size === 0 ? undefined : Promise.all(pending)));
   return {
     keyPair: crypto.keyPair,
     verify(claims) {
       const verdicts = crypto.verify(claims);
-      underWay.add(verdicts);
-      void verdicts.finally(() => underWay.delete(verdicts));
+      pending.add(verdicts);
+      void verdicts.finally(() => pending.delete(verdicts));
       return verdicts;
     },
   };

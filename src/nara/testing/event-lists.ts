@@ -1,6 +1,6 @@
 /**
- * Reads and writes lists of events as tests need them: whole texts in one step, and what other
- * programs send to a nara.
+ * Test helpers that encode and decode event lists in one step, including the formats that only
+ * other implementations send.
  */
 import type { KeyPair } from "../base/ports.ts";
 import { encodeGo, int64, list, omitEmpty, struct, text } from "../codec/go-types.ts";
@@ -11,18 +11,18 @@ import {
   type WireEvent,
   wireEvent,
 } from "../events/sync-event.ts";
-import { type Author, type InSteps, idsOf, signList } from "../sync/event-list.ts";
+import { type Author, type Coroutine, idsOf, signList } from "../sync/event-list.ts";
 import { type PrintedEvent, writeZine } from "../sync/zine.ts";
 
-/** Does all steps together. */
-export function runAtOnce<Value>(steps: InSteps<Value>): Value {
+/** Runs an incremental computation to completion, and returns its result. */
+export function runAtOnce<Value>(steps: Coroutine<Value>): Value {
   for (;;) {
     const step = steps.next();
     if (step.done === true) return step.value;
   }
 }
 
-/** The text of a zine with these events. */
+/** Returns the JSON of a signed zine that contains `events`. */
 export const zineText = (events: readonly SyncEvent[], author: Author, nowNs: bigint): string =>
   writeZine(events.map(toPrintedEvent), author, nowNs);
 
@@ -31,7 +31,7 @@ export const toPrintedEvent = (event: SyncEvent): PrintedEvent => ({
   text: encodeSyncEvent(event),
 });
 
-/** Writes a request to restore events, as the reference's backup tool does. */
+/** Returns the JSON of a signed import request, as the Go implementation's backup tool sends it. */
 export function writeImportRequest(
   events: readonly SyncEvent[],
   keyPair: Pick<KeyPair, "sign">,
@@ -42,7 +42,7 @@ export function writeImportRequest(
   return encodeGo(importRequestType, { events: events.map(toWire), ts, sig });
 }
 
-/** How Go reads and prints a whole zine (docs/reference/protocol/events-and-ledger.md §7). */
+/** The Go codec for a whole zine (docs/reference/protocol/events-and-ledger.md §7). */
 export const zineType = struct({
   from: text,
   created_at: int64,
@@ -50,7 +50,7 @@ export const zineType = struct({
   signature: text,
 });
 
-/** How Go reads and prints a whole sync response (docs/reference/protocol/events-and-ledger.md §6). */
+/** The Go codec for a whole sync response (docs/reference/protocol/events-and-ledger.md §6). */
 export const syncResponseType = struct({
   from: text,
   events: list(wireEvent),
@@ -59,7 +59,10 @@ export const syncResponseType = struct({
   sig: omitEmpty(text),
 });
 
-/** `POST /api/events/import` (docs/reference/protocol/mesh-runtime-checkpoints.md §1). */
+/**
+ * The Go codec for the body of `POST /api/events/import`
+ * (docs/reference/protocol/mesh-runtime-checkpoints.md §1).
+ */
 export const importRequestType = struct({ events: list(wireEvent), ts: int64, sig: text });
 
 function toWire(event: SyncEvent): WireEvent {

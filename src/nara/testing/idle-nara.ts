@@ -1,4 +1,7 @@
-/** A real nara that is alone and not started. It shows which views and commands the services have. */
+/**
+ * Creates a real nara that has no peers and is not started, for tests that inspect the views and
+ * commands of its services.
+ */
 import { createNobleCrypto } from "../../adapters/crypto/noble-crypto.ts";
 import { noMesh } from "../base/ports.ts";
 import { mintIdentity } from "../identity/identity.ts";

@@ -1,20 +1,23 @@
-/** A mesh in memory. Requests are function calls, and tests can cause failures. */
+/**
+ * An in-memory mesh for tests, with fault injection. Requests are function calls. It also simulates
+ * the relay, the server that gives naras their mesh addresses.
+ */
 import { createListeners } from "../base/listeners.ts";
-import { accept, type Outcome, refuse } from "../base/outcome.ts";
 import type {
   Clock,
-  MeshBounds,
   MeshFailure,
   MeshHandler,
   MeshHint,
   MeshRequest,
+  MeshRequestLimits,
   MeshResponse,
   MeshTransport,
 } from "../base/ports.ts";
+import { err, ok, type Result } from "../base/result.ts";
 import { meshUrl } from "../mesh/wire/protocol.ts";
 import type { DeliveryDelays } from "./network-conditions.ts";
 
-/** A request and its answer. */
+/** A request and its response. */
 export interface MeshTraffic {
   /** The address of the sender. */
   readonly from: string;
@@ -24,35 +27,35 @@ export interface MeshTraffic {
 }
 
 export interface InMemoryMesh {
-  /** @param meshIp the address of the new nara, as in its hey_there */
+  /** Returns the transport for a new nara at the mesh address `meshIp`. */
   join(meshIp: string): MeshTransport;
-  /** All requests that were answered, the oldest first. */
+  /** All completed requests, oldest first. */
   readonly traffic: readonly MeshTraffic[];
   /** Makes this address unreachable until `restore`. */
   cut(meshIp: string): void;
   restore(meshIp: string): void;
   /**
-   * Disconnects a nara from its relay until `plugIn`. It has no address, cannot send requests, and
-   * knows it.
+   * Disconnects a nara from the relay until `plugIn`. Unlike with `cut`, the nara notices: it loses
+   * its address and cannot send requests.
    */
   unplug(meshIp: string): void;
   plugIn(meshIp: string): void;
-  /** Adds a nara to the ones that the relay knows. */
+  /** Adds a nara to the relay's directory, which `hints` searches. */
   list(hint: MeshHint): void;
-  /** Changes all answers on their way; undefined ends it. */
+  /** Applies `change` to all responses in transit. Pass undefined to stop. */
   tamper(change: ((response: MeshResponse) => MeshResponse) | undefined): void;
 }
 
 export interface InMemoryMeshSettings {
   readonly clock: Pick<Clock, "after">;
-  /** In each direction. */
+  /** One-way latency. */
   readonly latencyMs?: number;
   /**
-   * Delays of requests and answers between two addresses (`MeshIP`), instead of `latencyMs`. If a
-   * request arrives twice, the first answer counts.
+   * Per-message delays between two mesh addresses; overrides `latencyMs`. If a request is delivered
+   * twice, the first response wins.
    */
   readonly deliveryDelaysMs?: DeliveryDelays;
-  /** Gets all traffic. Then `traffic` stays empty. */
+  /** Receives each completed request. If set, `traffic` stays empty. */
   readonly onTraffic?: (exchange: MeshTraffic) => void;
 }
 
@@ -71,7 +74,10 @@ export function createInMemoryMesh(settings: InMemoryMeshSettings): InMemoryMesh
 
   const isCut = (baseUrl: string): boolean => cut.has(baseUrl) || unplugged.has(baseUrl);
 
-  /** One promise for each copy that arrives. There is none if the message is lost. */
+  /**
+   * Returns one promise per delivered copy of a message, which resolves on arrival. A lost message
+   * has no copies.
+   */
   const travel = (from: string, to: string): Promise<void>[] =>
     deliveryDelaysMs(from, to).map(
       (ms) =>
@@ -85,29 +91,29 @@ export function createInMemoryMesh(settings: InMemoryMeshSettings): InMemoryMesh
     from: string,
     baseUrl: string,
     request: MeshRequest,
-    { maxBodyBytes }: MeshBounds,
-  ): Promise<Outcome<MeshResponse, MeshFailure>> => {
+    { maxBodyBytes }: MeshRequestLimits,
+  ): Promise<Result<MeshResponse, MeshFailure>> => {
     const to = addresses.get(baseUrl) ?? "";
-    const ask = async (arrived: Promise<void>): Promise<Outcome<MeshResponse, MeshFailure>> => {
+    const deliver = async (arrived: Promise<void>): Promise<Result<MeshResponse, MeshFailure>> => {
       await arrived;
       const handler = handlers.get(baseUrl);
       if (handler === undefined || isCut(baseUrl)) {
-        return refuse({ type: "unreachable", why: `nobody listens at ${baseUrl}` });
+        return err({ type: "unreachable", message: `nothing listens at ${baseUrl}` });
       }
-      // Both sides get the same bytes, which nobody may change.
-      const answer = await handler({ ...request, headers: new Map(request.headers) });
+      // The body is shared rather than copied, so neither side may modify it.
+      const original = await handler({ ...request, headers: new Map(request.headers) });
       await first(travel(to, from));
-      if (isCut(baseUrl)) return refuse({ type: "unreachable", why: "the connection broke" });
-      const response = change(answer);
+      if (isCut(baseUrl)) return err({ type: "unreachable", message: "the connection broke" });
+      const response = change(original);
       if (response.body.length > maxBodyBytes) {
-        return refuse({ type: "too_large", why: `more than ${maxBodyBytes} bytes` });
+        return err({ type: "too_large", message: `more than ${maxBodyBytes} bytes` });
       }
       const exchanged = { from, baseUrl, request, response };
       if (settings.onTraffic === undefined) traffic.push(exchanged);
       else settings.onTraffic(exchanged);
-      return accept(response);
+      return ok(response);
     };
-    return first(travel(from, to).map(ask));
+    return first(travel(from, to).map(deliver));
   };
 
   return {
@@ -128,11 +134,11 @@ export function createInMemoryMesh(settings: InMemoryMeshSettings): InMemoryMesh
     },
     join: (meshIp) => ({
       address: () => (unplugged.has(meshUrl(meshIp)) ? "" : meshIp),
-      trouble: () => (unplugged.has(meshUrl(meshIp)) ? "the relay is out of reach" : ""),
+      unreachableReason: () => (unplugged.has(meshUrl(meshIp)) ? "the relay is out of reach" : ""),
       onChange: changes.add,
       hints: async (name) =>
         [...listed.values()].filter(
-          (one) => one.meshIp !== meshIp && (name === undefined || one.name === name),
+          (hint) => hint.meshIp !== meshIp && (name === undefined || hint.name === name),
         ),
       serve(handler) {
         addresses.set(meshUrl(meshIp), meshIp);
@@ -141,25 +147,27 @@ export function createInMemoryMesh(settings: InMemoryMeshSettings): InMemoryMesh
           if (handlers.get(meshUrl(meshIp)) === handler) handlers.delete(meshUrl(meshIp));
         };
       },
-      send: (baseUrl, request, bounds) =>
+      send: (baseUrl, request, limits) =>
         new Promise((resolve) => {
-          const cancel = clock.after(bounds.deadlineMs, () =>
-            resolve(refuse({ type: "timeout", why: `no answer within ${bounds.deadlineMs} ms` })),
+          const cancel = clock.after(limits.deadlineMs, () =>
+            resolve(
+              err({ type: "timeout", message: `no response within ${limits.deadlineMs} ms` }),
+            ),
           );
           const isOff = (): boolean => unplugged.has(meshUrl(meshIp));
-          const off = () => refuse({ type: "unreachable" as const, why: "the relay is gone" });
+          const off = () => err({ type: "unreachable" as const, message: "the relay is gone" });
           const sent = isOff()
             ? Promise.resolve(off())
-            : exchange(meshIp, baseUrl, request, bounds);
-          void sent.then((outcome) => {
+            : exchange(meshIp, baseUrl, request, limits);
+          void sent.then((result) => {
             cancel();
-            resolve(isOff() ? off() : outcome);
+            resolve(isOff() ? off() : result);
           });
         }),
     }),
   };
 }
 
-/** The first result. Without any promise, the result never resolves. */
+/** Resolves like `Promise.race`: to the first result, or never if `promises` is empty. */
 const first = <Value>(promises: readonly Promise<Value>[]): Promise<Value> =>
   promises.length === 1 && promises[0] !== undefined ? promises[0] : Promise.race(promises);

@@ -7,12 +7,12 @@ plazaAcceptance("a plaza in memory", async () => {
   const memory = createInMemoryPlaza();
   const deserted = createInMemoryPlaza();
   deserted.down();
-  const refusing = createInMemoryPlaza();
-  refusing.refuseWith("wrong username or password");
+  const rejecting = createInMemoryPlaza();
+  rejecting.rejectWith("wrong username or password");
   return {
     plaza: memory.plaza,
-    deserted: deserted.plaza,
-    refusing: refusing.plaza,
+    unreachable: deserted.plaza,
+    rejecting: rejecting.plaza,
     seen: () =>
       memory.traffic.map(({ from, topic, payload, qos }) => ({
         clientId: from,
@@ -21,14 +21,14 @@ plazaAcceptance("a plaza in memory", async () => {
         qos,
         retain: false,
       })),
-    keepsSession: (clientId) => (memory.clients().includes(clientId) ? false : undefined),
+    hasPersistentSession: (clientId) => (memory.clients().includes(clientId) ? false : undefined),
     retain: async (topic, payload) => memory.inject(topic, payload, { retained: true }),
     cut: (clientId) => memory.cut(clientId),
     stop: async () => memory.down(),
   };
 });
 
-test("filters match as MQTT says", () => {
+test("topic filters match as MQTT specifies", () => {
   const matches: readonly (readonly [string, string, boolean])[] = [
     ["nara/plaza/howdy", "nara/plaza/howdy", true],
     ["nara/plaza/howdy", "nara/plaza/howdy/x", false],
@@ -46,7 +46,7 @@ test("filters match as MQTT says", () => {
   }
 });
 
-test("latency runs on the clock it was given", async () => {
+test("latency is simulated on the injected clock", async () => {
   const tasks: { delayMs: number; task: () => void }[] = [];
   const clock: Clock = {
     nowNs: () => 0n,
@@ -58,25 +58,25 @@ test("latency runs on the clock it was given", async () => {
     yieldToEventLoop: async () => {},
   };
   const memory = createInMemoryPlaza({ clock, latencyMs: 40 });
-  const heard: string[] = [];
+  const received: string[] = [];
   const link = memory.plaza.connect({
     clientId: "alice",
-    onOpen: () => heard.push("open"),
-    onFrame: (frame) => heard.push(frame.topic),
-    onClosed: () => heard.push("closed"),
+    onOpen: () => received.push("open"),
+    onFrame: (frame) => received.push(frame.topic),
+    onClosed: () => received.push("closed"),
   });
   const run = (): number[] =>
     tasks.splice(0).map(({ delayMs, task }) => {
       task();
       return delayMs;
     });
-  expect(heard).toEqual([]);
+  expect(received).toEqual([]);
   expect(run()).toEqual([40]);
-  expect(heard).toEqual(["open"]);
+  expect(received).toEqual(["open"]);
   await link.subscribe("nara/#");
   run();
   memory.inject("nara/plaza/howdy", new Uint8Array([1]));
-  expect(heard).toEqual(["open"]);
+  expect(received).toEqual(["open"]);
   expect(run()).toEqual([40]);
-  expect(heard).toEqual(["open", "nara/plaza/howdy"]);
+  expect(received).toEqual(["open", "nara/plaza/howdy"]);
 });

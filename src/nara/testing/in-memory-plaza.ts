@@ -1,13 +1,13 @@
 /**
- * An MQTT broker in memory. It supports topic filters and one connection for each client id, and
- * tests can cause failures.
+ * An in-memory MQTT broker for tests, with fault injection. It supports topic filters and retained
+ * messages, and allows one connection per client id.
  */
 import type { Clock, Plaza, PlazaAttempt, PlazaLink, PlazaQos } from "../base/ports.ts";
 import type { DeliveryDelays } from "./network-conditions.ts";
 
 /** A message that the broker has received. */
 export interface PlazaTraffic {
-  /** Client id of the sender; "" for injected messages. */
+  /** The sender's client id. Defaults to "" for injected messages. */
   readonly from: string;
   readonly topic: string;
   readonly payload: Uint8Array;
@@ -18,18 +18,18 @@ export interface InMemoryPlaza {
   readonly plaza: Plaza;
   /** Everything published and injected so far, oldest first. */
   readonly traffic: readonly PlazaTraffic[];
-  /** Client ids of the open connections. */
+  /** Returns the client ids of the open connections. */
   clients(): readonly string[];
-  /** Closes all connections. New ones fail until `up`. */
+  /** Closes all connections, and makes new ones fail until `up` is called. */
   down(reason?: string): void;
   up(): void;
-  /** Refuses all new connections with this reason; undefined accepts them again. */
-  refuseWith(reason: string | undefined): void;
+  /** Rejects all new connections with this reason. Pass undefined to accept them again. */
+  rejectWith(reason: string | undefined): void;
   /** Closes the connection of one client, as if its network had failed. */
   cut(clientId: string, reason?: string): void;
   /**
-   * Publishes a message from outside. `retained` marks the message and stores it for later
-   * subscribers, as brokers do. `from` is the name of the sender in the traffic.
+   * Publishes a message without a client. With `retained`, the message has the RETAIN flag and is
+   * stored for later subscribers. `from` sets the sender that is recorded in `traffic`.
    */
   inject(
     topic: string,
@@ -41,13 +41,13 @@ export interface InMemoryPlaza {
 export interface InMemoryPlazaSettings {
   /** The clock for deliveries. Without one, messages are delivered in a microtask. */
   readonly clock?: Clock;
-  /** Milliseconds from publishing to delivery. Needs the clock. */
+  /** The delay from publishing to delivery. Requires `clock`. */
   readonly latencyMs?: number;
-  /** Delays of each message to each client, instead of `latencyMs`. Needs the clock. */
+  /** Per-message delays to each client; overrides `latencyMs`. Requires `clock`. */
   readonly deliveryDelaysMs?: DeliveryDelays;
-  /** Gets all traffic. Then `traffic` stays empty. */
+  /** Receives each published message. If set, `traffic` stays empty. */
   readonly onTraffic?: (sent: PlazaTraffic) => void;
-  /** Called before a client gets a message. */
+  /** Called before each delivery to a client. */
   readonly onDelivery?: (to: string, sent: PlazaTraffic) => void;
 }
 
@@ -59,10 +59,10 @@ interface Member {
 
 export function createInMemoryPlaza(settings: InMemoryPlazaSettings = {}): InMemoryPlaza {
   const members = new Map<string, Member>();
-  const kept = new Map<string, Uint8Array>();
+  const retainedMessages = new Map<string, Uint8Array>();
   const traffic: PlazaTraffic[] = [];
   let isUp = true;
-  let refusal: string | undefined;
+  let error: string | undefined;
 
   const soon = (task: () => void, delayMs = 0): void => {
     if (settings.clock === undefined) void Promise.resolve().then(task);
@@ -78,7 +78,7 @@ export function createInMemoryPlaza(settings: InMemoryPlazaSettings = {}): InMem
     member.attempt.onClosed({ reason });
   };
 
-  /** All clients get the same bytes, which nobody may change. */
+  /** Delivers a message to one client. All clients share the payload, so none may modify it. */
   const deliverTo = (
     member: Member,
     topic: string,
@@ -113,7 +113,7 @@ export function createInMemoryPlaza(settings: InMemoryPlazaSettings = {}): InMem
 
   const admit = (member: Member): void => {
     if (member.life !== "opening") return;
-    const obstacle = isUp ? refusal : "no response from the plaza in memory";
+    const obstacle = isUp ? error : "no response from the plaza in memory";
     if (obstacle !== undefined) {
       end(member, obstacle);
       return;
@@ -131,7 +131,7 @@ export function createInMemoryPlaza(settings: InMemoryPlazaSettings = {}): InMem
       if (member.life !== "open") return false;
       member.filters.add(filter);
       soon(() => {
-        for (const [topic, payload] of kept) {
+        for (const [topic, payload] of retainedMessages) {
           if (topicMatches(filter, topic)) deliverTo(member, topic, payload, true);
         }
       });
@@ -169,8 +169,8 @@ export function createInMemoryPlaza(settings: InMemoryPlazaSettings = {}): InMem
     up: () => {
       isUp = true;
     },
-    refuseWith: (reason) => {
-      refusal = reason;
+    rejectWith: (reason) => {
+      error = reason;
     },
     cut: (clientId, reason = "the connection to the plaza was lost") => {
       const member = members.get(clientId);
@@ -179,15 +179,15 @@ export function createInMemoryPlaza(settings: InMemoryPlazaSettings = {}): InMem
     inject: (topic, payload, options = {}) => {
       const retained = options.retained === true;
       const copy = payload.slice();
-      if (retained) kept.set(topic, copy);
+      if (retained) retainedMessages.set(topic, copy);
       route({ from: options.from ?? "", topic, payload: copy, qos: 0 }, retained);
     },
   };
 }
 
 /**
- * Finds out whether a client subscribes to a topic. Each filter is compared only once, because most
- * clients have the same filters.
+ * Returns a predicate that tests whether a client subscribes to `topic`. Filter matches are
+ * memoized, because most clients use the same filters.
  */
 function subscribersOf(topic: string): (member: Member) => boolean {
   const compared = new Map<string, boolean>();
@@ -202,7 +202,10 @@ function subscribersOf(topic: string): (member: Member) => boolean {
   };
 }
 
-/** MQTT 3.1.1 §4.7: `+` is one level, a last `#` is the level above and all below. */
+/**
+ * Matches a topic against a filter (MQTT 3.1.1 §4.7). `+` matches one level, and a trailing `#`
+ * matches the parent level and everything below it.
+ */
 export function topicMatches(filter: string, topic: string): boolean {
   const wanted = filter.split("/");
   const levels = topic.split("/");

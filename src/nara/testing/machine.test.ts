@@ -46,7 +46,7 @@ test("the plaza closes the connection of a frozen machine, which notices it when
   expect(heard).toEqual(["open", "the connection to the plaza was lost"]);
 });
 
-test("on a dead machine nothing happens any more", async () => {
+test("a dead machine runs no timers and receives no messages", async () => {
   const { clock, memory, machine, heard } = await aliceOnThePlaza();
   machine.clock.after(500, () => void heard.push("timer"));
   machine.die();

@@ -1,37 +1,40 @@
 /**
- * Simulates the machine of one nara: its clock, which may be wrong, and its connections to the
- * plaza and the mesh. It can freeze like a hidden tab, and die like a machine without power.
+ * Simulates the machine on which one nara runs: a clock that may be skewed, and connections to the
+ * plaza and the mesh. The machine can freeze like a background tab, or die as in a power failure.
  *
- * While it is frozen, no timer runs and no message is received, but time passes. Received messages
- * wait, until the plaza closes the connection. Requests over the mesh get no answer. When it thaws,
- * the waiting messages are handled in order of arrival, and then the timers that are due.
+ * While it is frozen, time passes but no timers fire and no mesh requests are handled. Incoming
+ * messages are queued until the broker times out the connection. When it thaws, the queued messages
+ * and overdue timers run in the order in which they became due.
  */
 import { createYieldToEventLoop } from "../../adapters/clock.ts";
 import type { Cancel, Clock, MeshTransport, Plaza } from "../base/ports.ts";
 
 export interface Machine {
   readonly clock: Clock;
-  /** The same plaza, but over the connection of this machine. */
+  /** Wraps a plaza so that its callbacks are subject to this machine's state. */
   plaza(plaza: Plaza): Plaza;
   mesh(mesh: MeshTransport): MeshTransport;
   state(): "running" | "frozen" | "dead";
-  /** Changes the wall clock by so many milliseconds. Monotonic time is not changed. */
+  /** Offsets the wall clock from the true time by `byMs`. Monotonic time is unaffected. */
   skew(byMs: number): void;
   freeze(): void;
   thaw(): void;
-  /** Stops the machine without any goodbye. */
+  /** Stops the machine abruptly, so that its nara cannot send a chau. */
   die(): void;
 }
 
 /**
- * A broker closes a connection after one and a half times the keep-alive without a message (MQTT
+ * A broker closes a connection that has been silent for 1.5 times the keep-alive interval (MQTT
  * 3.1.1 §3.1.2.10).
  */
 export const plazaTimeoutMs = 45_000;
 
 export interface MachineOptions {
   readonly clock: Clock;
-  /** Closes the connections of this machine at the plaza. A frozen machine does not notice it. */
+  /**
+   * Closes this machine's connections on the broker's side. A frozen machine notices only when it
+   * thaws.
+   */
   cutFromPlaza(): void;
 }
 
@@ -40,10 +43,13 @@ export function createMachine({ clock, cutFromPlaza }: MachineOptions): Machine 
   const timers = new Set<Cancel>();
   let state: "running" | "frozen" | "dead" = "running";
   let skewNs = 0n;
-  let giveUp: Cancel = () => {};
+  let cancelPlazaTimeout: Cancel = () => {};
   let stopServing: Cancel = () => {};
 
-  /** Runs a task now, or when the machine thaws. On a dead machine, it never runs. */
+  /**
+   * Runs a task immediately, or defers it while the machine is frozen. A dead machine discards the
+   * task.
+   */
   const runWhenAwake = (task: () => void): void => {
     if (state === "running") task();
     else if (state === "frozen") waiting.push(task);
@@ -53,17 +59,17 @@ export function createMachine({ clock, cutFromPlaza }: MachineOptions): Machine 
   const after: Clock["after"] = (delayMs, task) => {
     if (state === "dead") return () => {};
     let isCancelled = false;
-    const forget = clock.after(delayMs, () => {
-      timers.delete(forget);
+    const cancelTimer = clock.after(delayMs, () => {
+      timers.delete(cancelTimer);
       runWhenAwake(() => {
         if (!isCancelled) task();
       });
     });
-    timers.add(forget);
+    timers.add(cancelTimer);
     return () => {
       isCancelled = true;
-      timers.delete(forget);
-      forget();
+      timers.delete(cancelTimer);
+      cancelTimer();
     };
   };
 
@@ -97,10 +103,10 @@ export function createMachine({ clock, cutFromPlaza }: MachineOptions): Machine 
         });
         return stopServing;
       },
-      async send(baseUrl, request, bounds) {
-        const outcome = await mesh.send(baseUrl, request, bounds);
+      async send(baseUrl, request, limits) {
+        const result = await mesh.send(baseUrl, request, limits);
         await arrival();
-        return outcome;
+        return result;
       },
     }),
     state: () => state,
@@ -110,18 +116,18 @@ export function createMachine({ clock, cutFromPlaza }: MachineOptions): Machine 
     freeze() {
       if (state !== "running") return;
       state = "frozen";
-      giveUp = clock.after(plazaTimeoutMs, cutFromPlaza);
+      cancelPlazaTimeout = clock.after(plazaTimeoutMs, cutFromPlaza);
     },
     thaw() {
       if (state !== "frozen") return;
       state = "running";
-      giveUp();
+      cancelPlazaTimeout();
       for (const task of waiting.splice(0)) clock.after(0, () => runWhenAwake(task));
     },
     die() {
       if (state === "dead") return;
       state = "dead";
-      giveUp();
+      cancelPlazaTimeout();
       waiting.length = 0;
       for (const cancel of timers) cancel();
       timers.clear();

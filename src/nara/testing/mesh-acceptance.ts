@@ -1,9 +1,9 @@
-/** Tests that every implementation of `MeshTransport` must pass. */
+/** The contract tests that every implementation of `MeshTransport` must pass. */
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import type {
-  MeshBounds,
   MeshHandler,
   MeshRequest,
+  MeshRequestLimits,
   MeshResponse,
   MeshTransport,
 } from "../base/ports.ts";
@@ -17,9 +17,9 @@ export interface MeshPair {
   stop(): Promise<void>;
 }
 
-/** Enough time on a busy machine. */
-const longBounds: MeshBounds = { deadlineMs: 20_000, maxBodyBytes: 4 * 1024 * 1024 };
-const shortBounds: MeshBounds = { ...longBounds, deadlineMs: 50 };
+/** The timeout is generous, so that the tests pass on a loaded machine. */
+const longLimits: MeshRequestLimits = { deadlineMs: 20_000, maxBodyBytes: 4 * 1024 * 1024 };
+const shortLimits: MeshRequestLimits = { ...longLimits, deadlineMs: 50 };
 
 export function meshAcceptance(name: string, open: () => Promise<MeshPair>): void {
   describe(`${name} as a mesh`, () => {
@@ -29,15 +29,15 @@ export function meshAcceptance(name: string, open: () => Promise<MeshPair>): voi
     });
     afterAll(() => pair.stop());
 
-    const askBob = async (
+    const requestFromBob = async (
       handler: MeshHandler,
       request: Partial<MeshRequest>,
-      bounds = longBounds,
+      limits = longLimits,
     ) => {
       const cancel = pair.bob.serve(handler);
-      const outcome = await pair.alice.send(bobsUrl(), { ...plainRequest, ...request }, bounds);
+      const result = await pair.alice.send(bobsUrl(), { ...plainRequest, ...request }, limits);
       cancel();
-      return outcome;
+      return result;
     };
     const bobsUrl = (): string => meshUrl(pair.bob.address());
 
@@ -48,7 +48,7 @@ export function meshAcceptance(name: string, open: () => Promise<MeshPair>): voi
         ["x-nara-timestamp", "1700000000000"],
         ["x-nara-signature", "AAAA+/=="],
       ] as const;
-      await askBob(
+      await requestFromBob(
         async (request) => {
           received.push(request);
           return responseWith(200);
@@ -69,107 +69,118 @@ export function meshAcceptance(name: string, open: () => Promise<MeshPair>): voi
       expect(Buffer.compare(received[0]?.body ?? new Uint8Array(), allBytes)).toBe(0);
     });
 
-    test("alice gets bob's answer unchanged: status, headers, bytes", async () => {
+    test("alice gets bob's response unchanged: status, headers, bytes", async () => {
       const headers = [
         ["content-type", "application/json; charset=utf-8"],
         ["x-nara-name", "zoë-日本"],
         ["x-nara-signature", "BBBB+/=="],
       ] as const;
-      const outcome = await askBob(async () => responseWith(403, allBytes, headers), {});
-      expect(outcome.ok && outcome.value.status).toBe(403);
+      const result = await requestFromBob(async () => responseWith(403, allBytes, headers), {});
+      expect(result.ok && result.value.status).toBe(403);
       for (const [name, value] of headers) {
-        expect(outcome.ok && outcome.value.headers.get(name)).toBe(value);
+        expect(result.ok && result.value.headers.get(name)).toBe(value);
       }
-      expect(outcome.ok && Buffer.compare(outcome.value.body, allBytes)).toBe(0);
+      expect(result.ok && Buffer.compare(result.value.body, allBytes)).toBe(0);
     });
 
     test("a redirect is returned and not followed", async () => {
       const targets: string[] = [];
-      const outcome = await askBob(
+      const result = await requestFromBob(
         async ({ target }) => {
           targets.push(target);
           return responseWith(307, new Uint8Array(), [["location", "/elsewhere"]]);
         },
         { target: "//ping" },
       );
-      expect(outcome).toMatchObject({ ok: true, value: { status: 307 } });
-      expect(outcome.ok && outcome.value.headers.get("location")).toBe("/elsewhere");
+      expect(result).toMatchObject({ ok: true, value: { status: 307 } });
+      expect(result.ok && result.value.headers.get("location")).toBe("/elsewhere");
       expect(targets).toEqual(["//ping"]);
     });
 
     test("bodies of several megabytes arrive in both directions", async () => {
       const large = new Uint8Array(2 * 1024 * 1024).map((_, index) => index % 251);
-      const outcome = await askBob(async ({ body }) => responseWith(200, body), {
+      const result = await requestFromBob(async ({ body }) => responseWith(200, body), {
         method: "POST",
         body: large,
       });
-      expect(outcome.ok && Buffer.compare(outcome.value.body, large)).toBe(0);
+      expect(result.ok && Buffer.compare(result.value.body, large)).toBe(0);
     });
 
     test("many long bodies can be sent one after the other", async () => {
       const large = new Uint8Array(1024 * 1024).fill(7);
       for (let round = 0; round < 4; round++) {
-        const outcomes = await Promise.all(
+        const results = await Promise.all(
           [0, 1, 2].map(() =>
-            askBob(async ({ body }) => responseWith(200, body), { method: "POST", body: large }),
+            requestFromBob(async ({ body }) => responseWith(200, body), {
+              method: "POST",
+              body: large,
+            }),
           ),
         );
-        expect(outcomes.map((response) => response.ok && response.value.body.length)).toEqual(
-          outcomes.map(() => large.length),
+        expect(results.map((response) => response.ok && response.value.body.length)).toEqual(
+          results.map(() => large.length),
         );
       }
     });
 
-    test("of many requests at the same time, each gets its own answer, in any order", async () => {
+    test("each of many concurrent requests gets its own response, in any order", async () => {
       const waiting: (() => void)[] = [];
       const cancel = pair.bob.serve(
         ({ target }) =>
           new Promise((resolve) => {
             waiting.push(() => resolve(responseWith(200, Buffer.from(target))));
-            if (waiting.length === 20) for (const answer of waiting.reverse()) answer();
+            if (waiting.length === 20) for (const respond of waiting.reverse()) respond();
           }),
       );
       const targets = Array.from({ length: 20 }, (_, index) => `/n?i=${index}`);
-      const answers = await Promise.all(
+      const responses = await Promise.all(
         targets.map((target) =>
-          pair.alice.send(bobsUrl(), { ...plainRequest, target }, longBounds),
+          pair.alice.send(bobsUrl(), { ...plainRequest, target }, longLimits),
         ),
       );
       cancel();
       expect(
-        answers.map((response) => response.ok && Buffer.from(response.value.body).toString()),
+        responses.map((response) => response.ok && Buffer.from(response.value.body).toString()),
       ).toEqual(targets);
     });
 
-    test("a nara can send a request back before it answers", async () => {
+    test("a nara can send a request back before it responds", async () => {
       const stopAlice = pair.alice.serve(async () => responseWith(200, Buffer.from("yes, alice")));
-      const outcome = await askBob(async () => {
-        const back = await pair.bob.send(meshUrl(pair.alice.address()), plainRequest, longBounds);
+      const result = await requestFromBob(async () => {
+        const back = await pair.bob.send(meshUrl(pair.alice.address()), plainRequest, longLimits);
         return back.ok ? back.value : responseWith(500);
       }, {});
       stopAlice();
-      expect(outcome.ok && Buffer.from(outcome.value.body).toString()).toBe("yes, alice");
+      expect(result.ok && Buffer.from(result.value.body).toString()).toBe("yes, alice");
     });
 
     test("a URL without a server and an invalid URL are unreachable", async () => {
       for (const url of [pair.unusedUrl, "http://fd7a::1", "nowhere"]) {
-        const outcome = await pair.alice.send(url, plainRequest, longBounds);
-        expect(outcome, url).toMatchObject({ ok: false, refusal: { type: "unreachable" } });
+        const result = await pair.alice.send(url, plainRequest, longLimits);
+        expect(result, url).toMatchObject({ ok: false, error: { type: "unreachable" } });
       }
     });
 
-    test("an answer that is too large is refused, and the next answer arrives", async () => {
-      const bounds = { ...longBounds, maxBodyBytes: 1000 };
-      const tooMuch = await askBob(async () => responseWith(200, new Uint8Array(1001)), {}, bounds);
-      expect(tooMuch).toMatchObject({ ok: false, refusal: { type: "too_large" } });
-      const enough = await askBob(async () => responseWith(200, new Uint8Array(1000)), {}, bounds);
+    test("an oversized response is rejected, and the next request succeeds", async () => {
+      const limits = { ...longLimits, maxBodyBytes: 1000 };
+      const tooMuch = await requestFromBob(
+        async () => responseWith(200, new Uint8Array(1001)),
+        {},
+        limits,
+      );
+      expect(tooMuch).toMatchObject({ ok: false, error: { type: "too_large" } });
+      const enough = await requestFromBob(
+        async () => responseWith(200, new Uint8Array(1000)),
+        {},
+        limits,
+      );
       expect(enough).toMatchObject({ ok: true, value: { status: 200 } });
     });
 
-    test("a nara that never answers causes a timeout, and the next request is answered", async () => {
-      const never = askBob(() => new Promise<MeshResponse>(() => {}), {}, shortBounds);
-      expect(await never).toMatchObject({ ok: false, refusal: { type: "timeout" } });
-      expect(await askBob(async () => responseWith(200), {})).toMatchObject({ ok: true });
+    test("a request without a response times out, and the next request succeeds", async () => {
+      const never = requestFromBob(() => new Promise<MeshResponse>(() => {}), {}, shortLimits);
+      expect(await never).toMatchObject({ ok: false, error: { type: "timeout" } });
+      expect(await requestFromBob(async () => responseWith(200), {})).toMatchObject({ ok: true });
     });
   });
 }

@@ -1,6 +1,6 @@
 /**
- * A nara for tests that only has its mesh: keyring, ledger, gate and endpoints are real, but there
- * are no services.
+ * A partial nara for tests of the mesh endpoints. Its keyring, ledger, event verification and
+ * endpoints are real, but it runs no services.
  */
 import { createNobleCrypto } from "../../adapters/crypto/noble-crypto.ts";
 import type { DropReason } from "../base/drops.ts";
@@ -14,9 +14,9 @@ import type {
 } from "../base/ports.ts";
 import { encodeBase64 } from "../codec/base64.ts";
 import { utf8 } from "../codec/utf8.ts";
+import type { Personality } from "../identity/appearance.ts";
 import type { Coordinate } from "../identity/barrio.ts";
 import { createIdentity } from "../identity/identity.ts";
-import type { Personality } from "../identity/looks.ts";
 import { trustAll } from "../ledger/event-trust.ts";
 import { createLedger, type Ledger } from "../ledger/ledger.ts";
 import type { EndpointDeps, MeshNeighbour } from "../mesh/endpoints/endpoint.ts";
@@ -24,13 +24,13 @@ import { residentEndpoints } from "../mesh/endpoints/resident-endpoints.ts";
 import { createWorkBudget } from "../mesh/endpoints/work-budget.ts";
 import { createMeshRouter } from "../mesh/router.ts";
 import { createZineContents } from "../sync/zine.ts";
-import { createEventGate } from "../trust/gate.ts";
-import { createIntake, type Intake } from "../trust/intake.ts";
+import { createEventVerifier } from "../trust/event-verifier.ts";
+import { createIngestion, type Ingestion } from "../trust/ingestion.ts";
 import { createKeyring, type Keyring } from "../trust/keyring.ts";
 import { mintSoul } from "./mint-soul.ts";
 import { createSeededRandom } from "./seeded-random.ts";
 
-export interface MeshPerson {
+export interface MeshIdentity {
   readonly name: string;
   readonly id: string;
   /** Base64. */
@@ -38,13 +38,13 @@ export interface MeshPerson {
 }
 
 export interface MeshNaraSettings {
-  readonly me: MeshPerson;
+  readonly me: MeshIdentity;
   readonly keyPair: KeyPair;
   readonly clock: Clock;
-  /** Verifies signatures. The default is noble. */
+  /** Verifies signatures. Defaults to the real Ed25519 implementation (@noble). */
   readonly crypto?: Crypto;
   /** The naras whose keys are known. */
-  readonly known: readonly MeshPerson[];
+  readonly known: readonly MeshIdentity[];
   readonly neighbours?: readonly MeshNeighbour[];
   readonly meshIp?: string;
   readonly coordinates?: Coordinate | undefined;
@@ -57,10 +57,10 @@ export interface MeshNara {
   readonly ledger: Ledger;
   readonly keyring: Keyring;
   readonly drops: readonly DropReason[];
-  /** `name atS` for each sign of life. */
+  /** One `"name atS"` entry for each time that a request showed a peer to be online. */
   readonly heardFrom: readonly string[];
-  readonly ask: MeshHandler;
-  readonly intake: Intake;
+  readonly handle: MeshHandler;
+  readonly ingestion: Ingestion;
 }
 
 const averagePersonality: Personality = { chill: 50, sociability: 50, agreeableness: 50 };
@@ -78,10 +78,10 @@ export function createMeshNara(settings: MeshNaraSettings): MeshNara {
   const heardFrom: string[] = [];
   const countDrop = (reason: DropReason, count = 1): void =>
     void drops.push(...Array<DropReason>(count).fill(reason));
-  const gate = createEventGate({ clock, crypto, keyring, tierOf, me: me.name });
+  const verifier = createEventVerifier({ clock, crypto, keyring, tierOf, me: me.name });
   const personality = settings.personality ?? averagePersonality;
-  const intake = createIntake({
-    gate,
+  const ingestion = createIngestion({
+    verifier,
     ledger,
     me: me.name,
     keyring,
@@ -96,7 +96,7 @@ export function createMeshNara(settings: MeshNaraSettings): MeshNara {
     certainPresenceOf: () => "ONLINE",
     recentReports: () => [],
   });
-  const ask = createMeshRouter({
+  const handle = createMeshRouter({
     me,
     keyPair,
     clock,
@@ -104,40 +104,40 @@ export function createMeshNara(settings: MeshNaraSettings): MeshNara {
     crypto,
     keyring,
     ledger,
-    intake,
+    ingestion,
     workBudget: createWorkBudget({ clock, tierOf: () => "new" }),
     meshIp: () => settings.meshIp ?? "",
     coordinates: () => settings.coordinates,
-    neighbour: (name) => neighbours.find((one) => one.name === name),
+    neighbour: (name) => neighbours.find((neighbour) => neighbour.name === name),
     neighbours: () => neighbours,
     acquaintances: () => [],
     clout: { scores: () => new Map() },
     extraEndpoints: residentEndpoints,
     zineContents: () => zineContentsAt(clock.nowNs()),
     resolveKey: async () => {},
-    onSignOfLife: (name, atS) => void heardFrom.push(`${name} ${atS}`),
+    onLivenessEvidence: (name, atS) => void heardFrom.push(`${name} ${atS}`),
     countDrop,
     ...settings.more,
   });
-  return { ledger, keyring, drops, heardFrom, ask, intake };
+  return { ledger, keyring, drops, heardFrom, handle, ingestion };
 }
 
 /**
- * Creates a person whose soul is derived from the name.
+ * Creates a test identity whose soul is derived from `name`.
  *
- * @param crypto tests with many signatures are much faster with simulated ones
+ * @param crypto pass simulated crypto to speed up tests with many signatures
  */
-export function personNamed(
+export function testIdentityNamed(
   name: string,
   crypto: Pick<Crypto, "keyPair"> = noble,
-): MeshPerson & { readonly keyPair: KeyPair } {
+): MeshIdentity & { readonly keyPair: KeyPair } {
   const fingerprint = utf8(name.padEnd(32, ".")).slice(0, 32);
   const identity = createIdentity(mintSoul(fingerprint, name), name);
   const keyPair = crypto.keyPair(identity.soul.seed);
   return { name, id: identity.id, publicKey: encodeBase64(keyPair.publicKey), keyPair };
 }
 
-/** Headers as an adapter passes them, with names in lower case. */
+/** Converts headers to the form that an adapter passes to a nara, with lower-case names. */
 export const meshHeaders = (headers: { readonly [name: string]: string }): MeshHeaders =>
   new Map(Object.entries(headers).map(([name, value]) => [name.toLowerCase(), value]));
 

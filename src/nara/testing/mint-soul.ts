@@ -4,8 +4,9 @@ import { utf8 } from "../codec/utf8.ts";
 import { bindSoul, type Soul } from "../identity/soul.ts";
 
 /**
- * Makes the soul that the reference gives to a nara with a chosen name. Another name gives another
- * seed (docs/reference/protocol/identity.md §1). Naras of this project start with a generated name.
+ * Derives the soul that the Go implementation gives to a nara with a user-chosen name. The seed
+ * depends on the name (docs/reference/protocol/identity.md §1). Only tests need this, because this
+ * implementation always starts with a generated name.
  *
  * @param fingerprint 32 bytes
  */

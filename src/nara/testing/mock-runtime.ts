@@ -1,11 +1,11 @@
 /**
- * A runtime for tests of services. Pipelines, envelopes and signatures are real. Only the plaza and
- * the mesh are simulated. Peers have identities and can sign, so their messages pass all stages, as
- * if they came from the network.
+ * A runtime for testing services. Pipelines, envelopes and signatures are real; only the plaza and
+ * the mesh are simulated. Mock peers have identities and can sign, so their messages pass through
+ * all receive stages as if they came from the network.
  */
 import { bytesToHex, hexToBytes } from "@noble/hashes/utils.js";
-import { accept, refuse } from "../base/outcome.ts";
 import type { Crypto, KeyPair, LogLine, MeshTransport, Ports } from "../base/ports.ts";
+import { err, ok } from "../base/result.ts";
 import { encodeBase64 } from "../codec/base64.ts";
 import { fromUtf8, utf8 } from "../codec/utf8.ts";
 import {
@@ -16,12 +16,12 @@ import {
   type SyncEvent,
   signSyncEvent,
 } from "../events/sync-event.ts";
+import type { Personality } from "../identity/appearance.ts";
 import { type Identity, mintIdentity } from "../identity/identity.ts";
-import type { Personality } from "../identity/looks.ts";
 import { createVault, type Vault } from "../identity/seal.ts";
 import { signResponse } from "../mesh/wire/auth.ts";
 import type { AnyBehaviour, Behaviour, Draft, EventBehaviour, Self } from "../runtime/behaviour.ts";
-import type { Verdict } from "../runtime/inbox.ts";
+import type { ReceiveResult } from "../runtime/inbox.ts";
 import { createRuntime, type Runtime } from "../runtime/runtime.ts";
 import type { Service } from "../runtime/service.ts";
 import { asMethods, type CommandsOf, readViews, type ViewsOf } from "../runtime/service-api.ts";
@@ -33,41 +33,41 @@ import { createVirtualClock, type VirtualClock } from "./virtual-clock.ts";
 /** Another nara that can send messages to the nara under test. */
 export interface MockPeer extends Self {
   readonly keyPair: KeyPair;
-  /** A signed event of this peer, as text. */
+  /** Returns the JSON of an event signed by this peer. */
   say<Kind extends EventKindName>(
     behaviour: EventBehaviour<Kind>,
     payload: Partial<Payloads[Kind]>,
   ): string;
-  /** A signed message of this peer, as text. */
+  /** Returns the JSON of a message signed by this peer. */
   say<Payload>(behaviour: Behaviour<Payload>, payload: Payload, changes?: Partial<Draft>): string;
 }
 
 export interface MockRuntime {
-  commandsOf<One extends Service>(service: One): CommandsOf<One>;
-  viewOf<One extends Service>(service: One): ViewsOf<One>;
+  commandsOf<Target extends Service>(service: Target): CommandsOf<Target>;
+  viewOf<Target extends Service>(service: Target): ViewsOf<Target>;
   readonly runtime: Runtime;
   readonly clock: VirtualClock;
   readonly plaza: InMemoryPlaza;
   readonly me: Self;
-  /** The messages that were sent over the mesh, the oldest first. */
+  /** The messages that the nara under test sent over the mesh, oldest first. */
   readonly sent: readonly { readonly toId: string; readonly text: string }[];
   readonly log: readonly LogLine[];
-  /** A peer whose key the nara under test knows. */
+  /** Creates a peer whose key the nara under test knows. */
   peer(name: string): MockPeer;
-  /** A peer whose key the nara under test does not know. */
+  /** Creates a peer whose key the nara under test does not know. */
   stranger(name: string): MockPeer;
-  /** Passes a message of a peer through the real receive stages. */
+  /** Passes a peer's message through the real receive stages. */
   deliver<Payload>(
     from: MockPeer,
     behaviour: Behaviour<Payload>,
     payload: Payload,
     changes?: Partial<Draft>,
-  ): Promise<Verdict>;
+  ): Promise<ReceiveResult>;
 }
 
 export interface MockRuntimeOptions {
   readonly services: readonly Service[];
-  /** Replacements for the services that they need. See {@link stub}. */
+  /** Stubs for the dependencies of `services`. See {@link stub}. */
   readonly stubs?: readonly (readonly [Service, object])[];
   readonly settings?: SettingsOptions;
   readonly crypto: Crypto;
@@ -75,30 +75,30 @@ export interface MockRuntimeOptions {
   /** An identity to use instead of one that is derived from the name. */
   readonly me?: Self;
   readonly keyPair?: KeyPair;
-  /** Encrypts what others keep for the nara under test. Default: a key of zeros. */
+  /** Encrypts the nara's stash. Defaults to a vault with an all-zero seed. */
   readonly vault?: Vault;
   readonly personality?: Personality;
   /**
-   * Gets each message that is sent over the mesh. Returns the reason if the message cannot be
-   * delivered, else undefined.
+   * Intercepts each message that is sent over the mesh. `send` resolves to an error message to
+   * simulate a failure, or to undefined for success.
    */
   readonly mesh?: { send(toId: string, text: string): Promise<string | undefined> };
-  /** A mesh to use instead of the simulated one. */
+  /** A mesh transport to use instead of the simulated one. */
   readonly transport?: MeshTransport;
-  /** The time at the start, in Unix nanoseconds. */
+  /** The initial time of the virtual clock, in Unix nanoseconds. */
   readonly startNs?: bigint;
 }
 
 /**
- * The address of a peer. The host name contains the bytes of its name, because names may contain
- * any characters.
+ * Returns the mesh address of a mock peer. The name is hex-encoded, because names may contain
+ * characters that host names cannot.
  */
 export const mockAddressOf = (name: string): string => `peer-${bytesToHex(utf8(name))}`;
 
 const nameAt = (hostName: string): string =>
   fromUtf8(hexToBytes(hostName.slice(mockAddressOf("").length)));
 
-/** Replaces a service with those of its functions that the test needs. */
+/** Declares a stub for a service, which implements only the functions that the test needs. */
 export const stub = <Api extends object>(service: Service<Api>, api: NoInfer<Partial<Api>>) =>
   [service, api] as const;
 
@@ -127,21 +127,21 @@ export function createMockRuntime(options: MockRuntimeOptions): MockRuntime {
     publicKey: encodeBase64(keyPairOf(name).publicKey),
   });
   const me = options.me ?? selfOf(options.name ?? "alice");
-  /** All peers answer each message with an empty, signed response. */
+  /** A transport on which every peer replies with an empty, signed response. */
   const transport: MeshTransport = {
     async send(baseUrl, { body }) {
       const name = nameAt(new URL(baseUrl).hostname);
       const [toId, text] = [selfOf(name).id, fromUtf8(body)];
       sent.push({ toId, text });
-      const why = await options.mesh?.send(toId, text);
-      if (why !== undefined) return refuse({ type: "unreachable", why });
+      const failure = await options.mesh?.send(toId, text);
+      if (failure !== undefined) return err({ type: "unreachable", message: failure });
       const emptyBody = new Uint8Array();
       const headers = signResponse({ name, keyPair: keyPairOf(name) }, clock.nowNs(), emptyBody);
-      return accept({ status: 200, headers: new Map(headers), body: emptyBody });
+      return ok({ status: 200, headers: new Map(headers), body: emptyBody });
     },
     serve: () => () => {},
     address: () => "",
-    trouble: () => "",
+    unreachableReason: () => "",
     onChange: () => () => {},
   };
   const identity = mockIdentity(me, options.personality);

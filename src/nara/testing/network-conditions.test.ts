@@ -9,7 +9,7 @@ test("perfect links deliver every message once and immediately", () => {
   );
 });
 
-test("bad links lose, duplicate and reorder messages in the configured shares", () => {
+test("lossy links drop, duplicate and reorder messages at the configured rates", () => {
   const network = createNetworkConditions(createSeededRandom(2));
   network.setQuality({ loss: 0.2, duplicates: 0.1, latencyMs: { least: 20, most: 120 } });
   const delays = Array.from({ length: 10_000 }, () => network.deliveryDelaysMs("alice", "bob"));
@@ -21,10 +21,10 @@ test("bad links lose, duplicate and reorder messages in the configured shares", 
   const delaysMs = delays.flat();
   expect(Math.min(...delaysMs)).toBeGreaterThanOrEqual(20);
   expect(Math.max(...delaysMs)).toBeLessThan(120);
-  expect(delaysMs.some((delayMs, at) => delayMs > (delaysMs[at + 1] ?? delayMs))).toBe(true);
+  expect(delaysMs.some((delayMs, index) => delayMs > (delaysMs[index + 1] ?? delayMs))).toBe(true);
 });
 
-test("no message passes between separated groups until they are joined again", () => {
+test("no message crosses a partition until it is healed", () => {
   const network = createNetworkConditions(createSeededRandom(3));
   network.split([["alice", "bob"], ["carol"]]);
   const passes = () => [

@@ -1,30 +1,33 @@
 /**
- * Simulates an unreliable network between naras: latency, lost messages, duplicates and partitions.
- * The latency differs from message to message, so a later message can arrive first.
+ * Simulates an unreliable network between naras: latency, loss, duplication and partitions. Latency
+ * varies per message, so messages can be reordered.
  */
 import type { Random } from "../base/ports.ts";
 
 export interface LinkQuality {
-  /** In each direction, ms. Every value between the two is equally likely. */
+  /** The range of the one-way latency, which is uniformly distributed. */
   readonly latencyMs: { readonly least: number; readonly most: number };
-  /** Share of messages that never arrive, 0–1. */
+  /** The probability that a message is lost, from 0 to 1. */
   readonly loss: number;
-  /** Share of those that arrive twice, 0–1. */
+  /** The probability that a delivered message arrives twice, from 0 to 1. */
   readonly duplicates: number;
 }
 
-/** The delay in ms of each copy of a message. A lost message has no copies. */
+/**
+ * Returns the delay in milliseconds of each delivered copy of a message. A lost message has no
+ * copies.
+ */
 export type DeliveryDelays = (from: string, to: string) => readonly number[];
 
 export interface NetworkConditions {
   readonly deliveryDelaysMs: DeliveryDelays;
   /** Changes the quality of all links from now on. */
   setQuality(conditions: Partial<LinkQuality>): void;
-  /** Separates the groups. Naras that are in no group form one more group. */
+  /** Partitions the network into groups. Naras that are not listed form one additional group. */
   split(groups: readonly (readonly string[])[]): void;
   heal(): void;
-  /** Whether the two are in different groups. */
-  areSeparated(one: string, other: string): boolean;
+  /** Returns whether two naras are in different partitions. */
+  areSeparated(a: string, b: string): boolean;
 }
 
 export const perfectLinks: LinkQuality = {
@@ -45,8 +48,7 @@ export function createNetworkConditions(
     return least === most ? least : least + random.fraction() * (most - least);
   };
   const isDrawn = (share: number): boolean => share > 0 && random.fraction() < share;
-  const areSeparated = (one: string, other: string): boolean =>
-    groupOf.get(one) !== groupOf.get(other);
+  const areSeparated = (a: string, b: string): boolean => groupOf.get(a) !== groupOf.get(b);
 
   return {
     areSeparated,

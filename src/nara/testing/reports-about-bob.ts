@@ -1,10 +1,12 @@
-/** Events about the life of bob. All times are Unix seconds. */
+/**
+ * Test events about the restarts and online state of a nara named bob. All times are Unix seconds.
+ */
 import { nsOfS } from "../base/nanoseconds.ts";
 import { naraObservation } from "../events/checkpoint.ts";
 import type { ObservationPayload } from "../events/observation.ts";
 import { newSyncEvent, type SyncEvent } from "../events/sync-event.ts";
 
-/** A report that counts as signed by its observer, who is carol by default. */
+/** Returns an observation about bob whose emitter is its observer, carol by default. */
 export const reportAt = (atS: number, fields: Partial<ObservationPayload>): SyncEvent => {
   const payload = { observer: "carol", subject: "bob", importance: 3n, ...fields };
   return { ...newSyncEvent("observation", nsOfS(BigInt(atS)), payload), emitter: payload.observer };
@@ -15,8 +17,11 @@ export const changeAt = (atS: number, online_state: string): SyncEvent =>
 
 export const restartAt = (atS: number, restart: number, observer = "carol"): SyncEvent =>
   reportAt(atS, {
-    ...{ observer, type: "restart", start_time: 100n },
-    ...{ restart_num: BigInt(restart), last_restart: BigInt(atS) },
+    observer,
+    type: "restart",
+    start_time: 100n,
+    restart_num: BigInt(restart),
+    last_restart: BigInt(atS),
   });
 
 export const saidAt = (atS: number, kind: "hey-there" | "chau"): SyncEvent => ({
@@ -30,6 +35,8 @@ export const checkpointAt = (atS: number, uptimeS: number, restarts: number): Sy
     as_of_time: BigInt(atS),
     observation: {
       ...naraObservation.zero(),
-      ...{ start_time: 50n, total_uptime: BigInt(uptimeS), restarts: BigInt(restarts) },
+      start_time: 50n,
+      total_uptime: BigInt(uptimeS),
+      restarts: BigInt(restarts),
     },
   });

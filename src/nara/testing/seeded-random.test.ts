@@ -2,14 +2,14 @@ import { bytesToHex } from "@noble/hashes/utils.js";
 import { expect, test } from "vitest";
 import { createSeededRandom } from "./seeded-random.ts";
 
-test("the same seed gives the same numbers, and another seed others", () => {
-  const story = (seed: number | string) => {
+test("the same seed gives the same sequence, and different seeds give different ones", () => {
+  const sequence = (seed: number | string) => {
     const random = createSeededRandom(seed);
     return [bytesToHex(random.bytes(32)), random.fraction(), bytesToHex(random.bytes(5))];
   };
-  expect(story(7)).toEqual(story(7));
-  expect(story("summer")).toEqual(story("summer"));
-  expect(new Set([7, 8, 78, "summer", "Summer", ""].map((seed) => story(seed)[0])).size).toBe(6);
+  expect(sequence(7)).toEqual(sequence(7));
+  expect(sequence("summer")).toEqual(sequence("summer"));
+  expect(new Set([7, 8, 78, "summer", "Summer", ""].map((seed) => sequence(seed)[0])).size).toBe(6);
 });
 
 test("a fork does not depend on earlier numbers or on other forks", () => {

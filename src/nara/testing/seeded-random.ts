@@ -1,13 +1,13 @@
 /**
- * Random numbers that only depend on a seed, for reproducible tests. They must not be used for real
- * souls.
+ * A seeded pseudorandom generator for reproducible tests. It is not cryptographically secure, so
+ * never use it for real souls.
  */
 import type { Random } from "../base/ports.ts";
 
 export interface SeededRandom extends Random {
   /**
-   * Creates an independent generator. It only depends on the seed and the name, and not on the
-   * numbers that were drawn before. So the numbers of one nara do not depend on those of another.
+   * Creates an independent generator from the seed and `name`. Earlier draws do not affect it, so
+   * each simulated nara can have its own reproducible sequence.
    */
   fork(name: string): SeededRandom;
 }
@@ -21,7 +21,7 @@ export function createSeededRandom(seed: number | string): SeededRandom {
   };
 }
 
-/** The 32-bit numbers of xoshiro128** (Blackman and Vigna, prng.di.unimi.it). */
+/** Returns a xoshiro128** generator of 32-bit words (Blackman and Vigna, prng.di.unimi.it). */
 function xoshiro(seed: string): () => number {
   let [a, b, c, d] = seedWords(seed);
   return () => {

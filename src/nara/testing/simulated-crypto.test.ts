@@ -7,7 +7,7 @@ const alice = crypto.keyPair(new Uint8Array(32).fill(1));
 const mallory = crypto.keyPair(new Uint8Array(32).fill(2));
 const message = utf8("howdy");
 
-test("a signature holds for its key and message", async () => {
+test("a signature is valid for its key and message", async () => {
   expect(alice.publicKey.length).toBe(32);
   const claim = { publicKey: alice.publicKey, message, signature: alice.sign(message) };
   expect(claim.signature.length).toBe(64);
@@ -16,7 +16,7 @@ test("a signature holds for its key and message", async () => {
   expect(again.publicKey).toEqual(alice.publicKey);
 });
 
-test("invalid signatures are refused", async () => {
+test("invalid signatures are rejected", async () => {
   const { publicKey } = alice;
   const signature = alice.sign(message);
   const flipped = signature.slice();

@@ -1,8 +1,8 @@
 /**
- * Fast signatures for simulations, which cost only a hash. Each key pair has a secret. A signature
- * is the hash of the secret and the message. All secrets are stored in one object, which verifies
- * the signatures. So invalid signatures are refused, as with Ed25519, if all naras sign with
- * `keyPair`. The signatures are worthless outside of this process.
+ * Fake signatures for simulations, which cost only one hash. A signature is the hash of a per-key
+ * secret and the message. The `Crypto` instance stores all secrets and verifies by recomputing the
+ * hash. It therefore rejects forgeries as Ed25519 would, provided that all naras get their key
+ * pairs from the same instance.
  */
 import { equalBytes } from "@noble/ciphers/utils.js";
 import { sha256 } from "#sha256";
@@ -20,11 +20,11 @@ interface SimulatedKeys {
 }
 
 export function createSimulatedCrypto(): Crypto {
-  /** Key pairs by the first bytes of the public key. */
+  /** The key pairs, keyed by the prefix of their public key. */
   const pairs = new Map<number, SimulatedKeys>();
 
-  const holds = ({ publicKey, message, signature }: SignatureClaim): boolean => {
-    const pair = pairs.get(beginningOf(publicKey));
+  const isValid = ({ publicKey, message, signature }: SignatureClaim): boolean => {
+    const pair = pairs.get(keyPrefixOf(publicKey));
     return (
       pair !== undefined &&
       equalBytes(pair.publicKey, publicKey) &&
@@ -36,14 +36,14 @@ export function createSimulatedCrypto(): Crypto {
     keyPair(seed) {
       const publicKey = sha256(publicLabel, seed);
       const secret = sha256(secretLabel, seed);
-      pairs.set(beginningOf(publicKey), { publicKey, secret });
+      pairs.set(keyPrefixOf(publicKey), { publicKey, secret });
       return { publicKey, sign: (message) => signatureOf(secret, message) };
     },
-    verify: async (claims) => claims.map(holds),
+    verify: async (claims) => claims.map(isValid),
   };
 }
 
-/** The hash, repeated to the length of a real signature. */
+/** Returns the hash of the secret and the message, repeated to the length of a real signature. */
 function signatureOf(secret: Uint8Array, message: Uint8Array): Uint8Array {
   const half = sha256(secret, message);
   const signature = new Uint8Array(signatureBytes);
@@ -53,11 +53,11 @@ function signatureOf(secret: Uint8Array, message: Uint8Array): Uint8Array {
 }
 
 /**
- * The first bytes as a number. A JavaScript number can store six bytes exactly, which is enough to
- * distinguish the keys of a simulation.
+ * Returns the first six bytes of a key as a number. Six bytes fit exactly into a double, and are
+ * enough to distinguish the keys of a simulation.
  */
-function beginningOf(publicKey: Uint8Array): number {
+function keyPrefixOf(publicKey: Uint8Array): number {
   let number = 0;
-  for (let at = 0; at < firstBytes; at++) number = number * 256 + (publicKey[at] ?? 0);
+  for (let index = 0; index < firstBytes; index++) number = number * 256 + (publicKey[index] ?? 0);
   return number;
 }

@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { createSeededRandom } from "./seeded-random.ts";
 import { createTimerQueue } from "./timer-queue.ts";
 
-test("timers come in order of their time, and in the order in which they were set if it is the same", () => {
+test("timers are ordered by due time, and by insertion for equal times", () => {
   const random = createSeededRandom("timers");
   const queue = createTimerQueue();
   const fired: number[] = [];

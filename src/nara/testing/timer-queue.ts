@@ -1,6 +1,6 @@
 /**
- * A queue of timers in order of their time. Timers with the same time keep the order in which they
- * were set. It is a binary heap.
+ * A priority queue of timers, implemented as a binary heap. Timers are ordered by due time, and by
+ * insertion for equal times.
  */
 import type { Cancel } from "../base/ports.ts";
 
@@ -11,62 +11,65 @@ export interface Timer {
 
 export interface TimerQueue {
   add(dueMs: number, task: () => void): Cancel;
-  /** Removes and returns the first timer that is due at `untilMs`. */
+  /** Removes and returns the earliest timer that is due at or before `untilMs`. */
   take(untilMs: number): Timer | undefined;
 }
 
 interface QueuedTimer {
   readonly dueMs: number;
   readonly order: number;
-  /** Undefined after the timer was taken or cancelled, so that the task is not kept in memory. */
+  /** Cleared when the timer is taken or cancelled, so that the task can be garbage-collected. */
   task: (() => void) | undefined;
 }
 
-/** If there are fewer cancelled timers than this, they stay in the queue until they are due. */
-const fewCancelled = 1000;
+/**
+ * Cancelled timers are deleted lazily. The heap is rebuilt only when there are more than this many,
+ * and they make up half of it.
+ */
+const minCancelledForRebuild = 1000;
 
 export function createTimerQueue(): TimerQueue {
   let heap: QueuedTimer[] = [];
   let order = 0;
   let cancelled = 0;
 
-  const isBefore = (one: QueuedTimer, other: QueuedTimer): boolean =>
-    one.dueMs < other.dueMs || (one.dueMs === other.dueMs && one.order < other.order);
+  const isBefore = (a: QueuedTimer, b: QueuedTimer): boolean =>
+    a.dueMs < b.dueMs || (a.dueMs === b.dueMs && a.order < b.order);
 
   const push = (entry: QueuedTimer): void => {
-    let at = heap.push(entry) - 1;
-    while (at > 0) {
-      const above = (at - 1) >> 1;
-      const parent = heap[above];
+    let index = heap.push(entry) - 1;
+    while (index > 0) {
+      const parentIndex = (index - 1) >> 1;
+      const parent = heap[parentIndex];
       if (parent === undefined || !isBefore(entry, parent)) break;
-      heap[at] = parent;
-      at = above;
+      heap[index] = parent;
+      index = parentIndex;
     }
-    heap[at] = entry;
+    heap[index] = entry;
   };
 
   const pop = (): void => {
     const last = heap.pop();
     if (last === undefined || heap.length === 0) return;
-    let at = 0;
+    let index = 0;
     for (;;) {
-      const left = 2 * at + 1;
-      const [one, other] = [heap[left], heap[left + 1]];
-      if (one === undefined) break;
-      const isRight = other !== undefined && isBefore(other, one);
-      const child = isRight ? other : one;
+      const left = 2 * index + 1;
+      const [leftChild, rightChild] = [heap[left], heap[left + 1]];
+      if (leftChild === undefined) break;
+      const isRight = rightChild !== undefined && isBefore(rightChild, leftChild);
+      const child = isRight ? rightChild : leftChild;
       if (!isBefore(child, last)) break;
-      heap[at] = child;
-      at = isRight ? left + 1 : left;
+      heap[index] = child;
+      index = isRight ? left + 1 : left;
     }
-    heap[at] = last;
+    heap[index] = last;
   };
 
   const removeCancelled = (): void => {
-    const kept = heap.filter(({ task }) => task !== undefined);
+    const active = heap.filter(({ task }) => task !== undefined);
     heap = [];
     cancelled = 0;
-    for (const entry of kept) push(entry);
+    for (const entry of active) push(entry);
   };
 
   return {
@@ -77,7 +80,7 @@ export function createTimerQueue(): TimerQueue {
         if (entry.task === undefined) return;
         entry.task = undefined;
         cancelled += 1;
-        if (cancelled > Math.max(fewCancelled, heap.length / 2)) removeCancelled();
+        if (cancelled > Math.max(minCancelledForRebuild, heap.length / 2)) removeCancelled();
       };
     },
     take(untilMs) {

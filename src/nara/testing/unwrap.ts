@@ -1,8 +1,8 @@
-import type { Outcome } from "../base/outcome.ts";
+import type { Result } from "../base/result.ts";
 
-/** The value of a command or a request that must succeed. */
-export async function unwrap<Value>(result: Promise<Outcome<Value>>): Promise<Value> {
-  const outcome = await result;
-  if (!outcome.ok) throw new Error(outcome.refusal);
-  return outcome.value;
+/** Awaits a `Result` and returns its value. Throws if the result is an error. */
+export async function unwrap<Value>(result: Promise<Result<Value>>): Promise<Value> {
+  const settled = await result;
+  if (!settled.ok) throw new Error(settled.error);
+  return settled.value;
 }

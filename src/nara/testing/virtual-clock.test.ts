@@ -106,7 +106,7 @@ test("after `sleep`, overdue timers run late and in order", async () => {
   expect(fired).toEqual(["a at 3600000", "b at 3600000"]);
 });
 
-/** Does one piece of work after the other; each takes some turns of the event loop. */
+/** Creates a serial queue of jobs, each of which takes several event loop iterations. */
 function worker(clock: ReturnType<typeof createVirtualClock>) {
   let work: Promise<void> = Promise.resolve();
   clock.beforeNext(() => work);

@@ -1,35 +1,36 @@
 /**
- * A clock for tests that only advances when the test says so. Wall time, monotonic time and timers
- * advance together. So a simulated night takes milliseconds, and the result is always the same.
+ * A fake clock that advances only when a test tells it to. Wall time, monotonic time and timers
+ * advance together, so a simulated night takes milliseconds and is deterministic.
  *
- * Timers run in order of their time, and in the order in which they were set if the time is the
- * same. After each timer, the clock waits for all promises and for longer work of naras and plazas,
- * such as verification (`beforeNext`).
+ * Timers fire in order of due time, and in insertion order for equal times. After each timer, the
+ * clock flushes microtasks and waits for the asynchronous work that was registered with
+ * `beforeNext`, such as signature verification.
  */
 import { createYieldToEventLoop } from "../../adapters/clock.ts";
 import type { Cancel, Clock } from "../base/ports.ts";
 import { createTimerQueue } from "./timer-queue.ts";
 
 export interface VirtualClock extends Clock {
-  /** Advances by `ms`. Rejects if a task has thrown an error. */
+  /** Advances by `ms`. Rejects if a timer callback throws. */
   advance(ms: number): Promise<void>;
   /** Advances by a span of time: `pass({ minutes: 5 })`. */
   pass(span: Span): Promise<void>;
   /**
-   * Simulates that all machines sleep. Time jumps over `span`. Then all timers that were due run
+   * Simulates a suspend of all machines: time jumps by `span`, and then all overdue timers fire
    * late, in order.
    */
   sleep(span: Span): Promise<void>;
-  /** Waits for all promises and all work, without advancing the time. */
+  /** Flushes microtasks and waits for all registered work, without advancing time. */
   settle(): Promise<void>;
   /**
-   * Time only advances after the promise that `work` returns. `work` is called again until nothing
-   * is pending, so it must always return the current work.
+   * Registers asynchronous work that must finish before time advances. The clock calls `work`
+   * repeatedly until nothing is pending, so it must always return the work that is currently
+   * pending.
    */
   beforeNext(work: Work): Cancel;
 }
 
-/** Returns a promise for the current work; undefined if there is none. */
+/** Returns a promise for the pending work, or undefined if there is none. */
 export type Work = () => Promise<unknown> | undefined;
 
 export interface Span {
@@ -40,13 +41,18 @@ export interface Span {
   readonly days?: number;
 }
 
-/** January 2027, a round number that is easy to recognise in a failing test. */
+/** A time in January 2027. The round number is easy to recognise in a failing test. */
 const defaultStartNs = 1_800_000_000_000_000_000n;
 
-/** More microtasks than a resolved promise needs to pass through some `async` functions. */
+/**
+ * More microtask ticks than a resolved promise needs to propagate through a few `async` functions.
+ */
 const microtasks = 50;
 
-/** After this many rounds, some work must be waiting for a timer, which can never run. */
+/**
+ * After this many rounds, `settle` assumes a deadlock: some work is waiting for a timer, which
+ * cannot fire until the work has finished.
+ */
 const roundsUntilStuck = 100_000;
 
 export function createVirtualClock(options: { readonly startNs?: bigint } = {}): VirtualClock {
@@ -58,8 +64,8 @@ export function createVirtualClock(options: { readonly startNs?: bigint } = {}):
   const settle = async (): Promise<void> => {
     for (let round = 0; round < roundsUntilStuck; round += 1) {
       await macrotask();
-      const underWay = [...pendingWork].flatMap((work) => work() ?? []);
-      if (underWay.length === 0 || (await wasAtRest(underWay))) {
+      const pending = [...pendingWork].flatMap((work) => work() ?? []);
+      if (pending.length === 0 || (await wasAlreadySettled(pending))) {
         return;
       }
     }
@@ -107,12 +113,13 @@ export function toMs({ ms = 0, seconds = 0, minutes = 0, hours = 0, days = 0 }: 
 }
 
 /**
- * Whether all work was finished before the call. If not, this waits for it. Only microtasks run
- * during the check, so work that needs a turn of the event loop is always noticed.
+ * Waits for the pending work, and returns whether it had already finished at the time of the call.
+ * Only microtasks run during that check, so work that still needs an event loop iteration is always
+ * detected.
  */
-async function wasAtRest(underWay: readonly Promise<unknown>[]): Promise<boolean> {
+async function wasAlreadySettled(pending: readonly Promise<unknown>[]): Promise<boolean> {
   let done = false;
-  const all = Promise.all(underWay).then(() => {
+  const all = Promise.all(pending).then(() => {
     done = true;
   });
   for (let step = 0; step < microtasks && !done; step += 1) {
@@ -123,7 +130,7 @@ async function wasAtRest(underWay: readonly Promise<unknown>[]): Promise<boolean
   return wasDone;
 }
 
-/** Resolves after all promises that need no turn of the event loop. */
+/** Resolves after the microtask queue has drained. */
 function macrotask(): Promise<void> {
   return new Promise((resolve) => {
     process.nextTick(resolve);

@@ -1,43 +1,52 @@
-/** Lives with a ledger and a clock of their own, for tests that need no whole nara. */
+/**
+ * A standalone tracker of lives (the online state, start, restarts and uptime of other naras) with
+ * its own ledger and clock, for tests that do not need a whole nara.
+ */
 import { nsOfMs } from "../base/nanoseconds.ts";
 import { createLedger } from "../ledger/ledger.ts";
-import { provenOnlineMs } from "../life/fold.ts";
-import { createListening } from "../life/listening.ts";
+import { livenessTtlMs } from "../life/fold.ts";
 import { createLives } from "../life/lives.ts";
+import { createOfflineTracker } from "../life/offline-tracker.ts";
 
 const updatePeriodMs = 5000;
 
-/** The observer is called "me", has no guides by default, and listens from `startMs` on. */
+/**
+ * Creates the tracker for an observer named "me", which is connected from `startMs` on. By default,
+ * the observer has no bootstrap peers (trusted residents of its server).
+ */
 export function createWatchedLives(
   startMs: number,
   {
-    patienceMs = provenOnlineMs,
+    silenceTimeoutMs = livenessTtlMs,
     ledger = createLedger({ capacity: 1000 }),
-    hasGuides = false,
+    hasBootstrapPeers = false,
   } = {},
 ) {
   let nowMs = startMs;
   const clock = { nowNs: () => nsOfMs(nowMs), monotonicMs: () => nowMs };
-  const listening = createListening(clock, () => true);
+  const offlineTracker = createOfflineTracker(clock, () => true);
   const lives = createLives({
     me: "me",
     clock,
     ledger,
-    listening,
+    offlineTracker,
     tierOf: () => "trusted",
-    reconstructsLives: () => !hasGuides,
-    canAskOthers: () => true,
-    patienceMsFor: () => patienceMs,
+    reconstructsLives: () => !hasBootstrapPeers,
+    canFetchReports: () => true,
+    timeoutMsFor: () => silenceTimeoutMs,
   });
-  listening.gaps();
+  offlineTracker.intervals();
   return {
     lives,
     ledger,
-    /** Lets the time pass, and updates the lives as presence does. @param untilMs Unix ms */
+    /**
+     * Advances the clock to `untilMs` (Unix milliseconds), updating the lives periodically as the
+     * presence service does.
+     */
     passUntil(untilMs: number): void {
       while (nowMs < untilMs) {
         nowMs = Math.min(untilMs, nowMs + updatePeriodMs);
-        listening.gaps();
+        offlineTracker.intervals();
         lives.update();
       }
     },

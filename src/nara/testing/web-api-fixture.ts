@@ -1,6 +1,6 @@
 /**
- * A web API for tests. It belongs to alice, who knows bob and carol, and has teased bob. Other
- * names can be chosen.
+ * A web API fixture. By default, it serves the nara alice, who knows bob and carol and has teased
+ * bob.
  */
 
 import { createNobleCrypto } from "../../adapters/crypto/noble-crypto.ts";
@@ -11,9 +11,9 @@ import type { TierOf } from "../base/tiers.ts";
 import { newSyncEvent, signSyncEvent } from "../events/sync-event.ts";
 import { trustAll } from "../ledger/event-trust.ts";
 import { createLedger, type Ledger } from "../ledger/ledger.ts";
-import { provenOnlineMs, unknownLife } from "../life/fold.ts";
-import { createListening } from "../life/listening.ts";
+import { livenessTtlMs, unknownLife } from "../life/fold.ts";
 import { createLives } from "../life/lives.ts";
+import { createOfflineTracker } from "../life/offline-tracker.ts";
 import { createWorkBudget } from "../mesh/endpoints/work-budget.ts";
 import { signRequest } from "../mesh/wire/auth.ts";
 import { notFound } from "../mesh/wire/http.ts";
@@ -24,20 +24,20 @@ import { createKeyring } from "../trust/keyring.ts";
 import type { WebApiDeps } from "../web-api/route.ts";
 import { createWebApi, type WebApi } from "../web-api/web-api.ts";
 import { addEvent } from "./add-event.ts";
-import { personNamed } from "./mesh-nara.ts";
+import { testIdentityNamed } from "./mesh-nara.ts";
 import { createVirtualClock, type VirtualClock } from "./virtual-clock.ts";
 
-type Signer = ReturnType<typeof personNamed>;
+type Signer = ReturnType<typeof testIdentityNamed>;
 
 export interface WebApiFixture {
   readonly api: WebApi;
   readonly ledger: Ledger;
   readonly clock: VirtualClock;
   readonly drops: readonly DropReason[];
-  readonly alice: ReturnType<typeof personNamed>;
-  /** Id of the tease. */
+  readonly alice: ReturnType<typeof testIdentityNamed>;
+  /** The id of the initial tease event. */
   readonly teaseId: string;
-  /** @param signer signs the request. Without one, it is not signed */
+  /** Sends a GET request, which is signed if `signer` is given. */
   get(target: string, signer?: Signer): Promise<MeshResponse>;
   post(target: string, body: string, signer?: Signer): Promise<MeshResponse>;
   tease(target: string): void;
@@ -46,9 +46,11 @@ export interface WebApiFixture {
 export interface WebApiFixtureSettings {
   /** The name to use instead of alice. */
   readonly myName?: string;
-  /** The neighbours to use instead of bob and carol. The first one was teased. */
+  /**
+   * The neighbours to use instead of bob and carol. The first is the target of the initial tease.
+   */
   readonly names?: readonly string[];
-  /** Default: everybody is trusted. */
+  /** By default, all naras are trusted. */
   readonly tierOf?: TierOf;
   readonly more?: Partial<WebApiDeps>;
 }
@@ -59,7 +61,7 @@ function notStubbed(): never {
 
 export function createWebApiFixture(settings: WebApiFixtureSettings = {}): WebApiFixture {
   const clock = createVirtualClock();
-  const alice = personNamed(settings.myName ?? "alice");
+  const alice = testIdentityNamed(settings.myName ?? "alice");
   const { tierOf = trustAll } = settings;
   const ledger = createLedger({ capacity: 1000, tierOf });
   const averagePersonality = { chill: 50, sociability: 50, agreeableness: 50 };
@@ -68,7 +70,7 @@ export function createWebApiFixture(settings: WebApiFixtureSettings = {}): WebAp
     personality: averagePersonality,
   });
   const atS = secondsOf(clock.nowNs());
-  const place = { x: 1.5, y: -2, height: 0.00001, error: 1 };
+  const coordinates = { x: 1.5, y: -2, height: 0.00001, error: 1 };
   const drops: DropReason[] = [];
   const names = settings.names ?? ["bob", "carol"];
   const lives = createLives({
@@ -76,10 +78,10 @@ export function createWebApiFixture(settings: WebApiFixtureSettings = {}): WebAp
     clock,
     ledger,
     tierOf,
-    listening: createListening(clock, () => true),
+    offlineTracker: createOfflineTracker(clock, () => true),
     reconstructsLives: () => true,
-    canAskOthers: () => true,
-    patienceMsFor: () => provenOnlineMs,
+    canFetchReports: () => true,
+    timeoutMsFor: () => livenessTtlMs,
   });
   const online = { ...unknownLife, online: "ONLINE", lastSeenMs: atS * 1000 } as const;
   lives.restore(alice.name, online);
@@ -91,7 +93,7 @@ export function createWebApiFixture(settings: WebApiFixtureSettings = {}): WebAp
         ...zeroStatus,
         id: `id of ${name}`,
         personality: averagePersonality,
-        coordinates: place,
+        coordinates,
       },
       life: lives.lifeOf(name),
       greetedMe: true,
@@ -111,13 +113,13 @@ export function createWebApiFixture(settings: WebApiFixtureSettings = {}): WebAp
       ...zeroStatus,
       id: alice.id,
       personality: averagePersonality,
-      coordinates: place,
+      coordinates,
       eventStoreByKind: ledger.countsByKind(),
     }),
     life: () => lives.lifeOf(alice.name),
     barrio: () => ({ name: "ice cream", emoji: "🍧" }),
     barrioOf: () => ({ name: "popcorn", emoji: "🍿" }),
-    neighbour: (name) => neighbours.find((one) => one.name === name),
+    neighbour: (name) => neighbours.find((neighbour) => neighbour.name === name),
     neighbours: () => neighbours,
     journeys: () => [],
     isReadOnly: () => false,
@@ -154,7 +156,7 @@ export function createWebApiFixture(settings: WebApiFixtureSettings = {}): WebAp
   }
   const teaseId = tease(neighbours[0]?.name ?? "bob");
 
-  const ask = (method: string, target: string, body: string, signer?: Signer) => {
+  const send = (method: string, target: string, body: string, signer?: Signer) => {
     const signed =
       signer === undefined ? [] : signRequest(signer, clock.nowNs(), { method, path: target });
     return api.handle({ method, target, headers: new Map(signed), body: Buffer.from(body) });
@@ -168,7 +170,7 @@ export function createWebApiFixture(settings: WebApiFixtureSettings = {}): WebAp
     alice,
     teaseId,
     tease,
-    get: (target, signer) => ask("GET", target, "", signer),
-    post: (target, body, signer) => ask("POST", target, body, signer),
+    get: (target, signer) => send("GET", target, "", signer),
+    post: (target, body, signer) => send("POST", target, body, signer),
   };
 }

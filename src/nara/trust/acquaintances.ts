@@ -1,6 +1,9 @@
 /**
- * What one nara knows about all others, in the form in which it can hand this over: guides to their pages, and
- * residents to their backup. It is not part of the reference's protocol.
+ * A transferable summary of the naras that a nara knows: the key, id, trust and life (online state,
+ * restarts and uptime) of each.
+ *
+ * Residents serve this list to the browser naras on their server, and store the list in their
+ * backups. It is an extension that the reference does not have.
  */
 import { isTrustedTier } from "../base/tiers.ts";
 import { bool, convertedType, omitEmpty, safeInt, struct, text } from "../codec/go-types.ts";
@@ -11,7 +14,7 @@ import type { IdOwner, Keyring } from "./keyring.ts";
 import type { Trust } from "./trust.ts";
 
 export interface Acquaintance extends IdOwner {
-  /** "" if none is pinned. */
+  /** "" if the nara's id is unknown. */
   readonly id: string;
   readonly isTrusted: boolean;
   readonly life: LifeSummary;
@@ -23,7 +26,11 @@ export interface AcquaintanceSource {
   readonly trust: Trust;
 }
 
-/** This nara is among them, and names that only newspapers have shown are not. The most trusted come first. */
+/**
+ * Lists the known naras, including this nara, the most trusted first. A nara is omitted until a
+ * signature with its key has covered its name. The signature of a newspaper does not cover the
+ * name.
+ */
 export const listAcquaintances = ({ keyring, lives, trust }: AcquaintanceSource): Acquaintance[] =>
   lives
     .names()
@@ -37,7 +44,11 @@ export const listAcquaintances = ({ keyring, lives, trust }: AcquaintanceSource)
       life: foldInput(lives.inputOf(name)).summary,
     }));
 
-/** Pins key and id. @returns false if the entry is about another nara with the name of this one */
+/**
+ * Pins the key and id of an entry in the keyring, replacing any other key for that name. Returns
+ * false if the key cannot be pinned, for example because the entry has this nara's name but another
+ * key.
+ */
 export function pinAcquaintance(keyring: Keyring, { name, publicKey, id }: Acquaintance): boolean {
   keyring.pinFromServer({ name, publicKey });
   if (keyring.keyOf(name) !== publicKey) return false;
@@ -45,7 +56,7 @@ export function pinAcquaintance(keyring: Keyring, { name, publicKey, id }: Acqua
   return true;
 }
 
-/** Times are Unix milliseconds. */
+/** The JSON codec of an entry. Times are Unix milliseconds. */
 export const acquaintanceType = convertedType(
   struct({
     name: text,
@@ -87,15 +98,17 @@ export const acquaintanceType = convertedType(
   }),
 );
 
-/** For each name, the entry in the middle by restarts and uptime. Of two, it is the one that knows more. */
+/**
+ * Combines the entries from several peers. For each name, returns the median entry, ordered by
+ * restarts and then by uptime. With an even number of entries, the upper median is used.
+ */
 export function medianEntries(entries: readonly Acquaintance[]): readonly Acquaintance[] {
   const byName = new Map<string, Acquaintance[]>();
   for (const entry of entries) byName.set(entry.name, [...(byName.get(entry.name) ?? []), entry]);
   return [...byName.values()].flatMap(
-    (same) =>
-      same.sort(
-        ({ life: one }, { life: other }) =>
-          one.restarts - other.restarts || one.uptimeMs - other.uptimeMs,
-      )[same.length >> 1] ?? [],
+    (entriesOfName) =>
+      entriesOfName.sort(
+        ({ life: a }, { life: b }) => a.restarts - b.restarts || a.uptimeMs - b.uptimeMs,
+      )[entriesOfName.length >> 1] ?? [],
   );
 }

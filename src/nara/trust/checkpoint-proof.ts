@@ -1,42 +1,61 @@
 /**
- * Two valid votes of trusted naras prove a checkpoint. The signature of the subject is verified too. Other votes
- * prove nothing, because anybody can invent them. But Go naras accept any two, so they make the checkpoint hearsay.
- * The name of the subject must belong to its id (docs/explanation/trust-and-life.md; docs/reference/differences.md, Trust;
- * docs/reference/protocol/mesh-runtime-checkpoints.md §5, Weaknesses 1).
+ * Decides which votes of a checkpoint to verify, and whether they prove the checkpoint.
+ *
+ * A checkpoint is proven by two valid votes of trusted naras. The vote of the subject (the nara
+ * that the checkpoint is about) is verified too, and the subject's name must match its id. Votes of
+ * untrusted naras prove nothing, because they could come from Sybil identities.
+ *
+ * The reference accepts any two valid votes. A checkpoint that meets only this weaker rule is
+ * stored as unproven, and is used only to predict what the reference concludes.
+ *
+ * See docs/explanation/trust-and-life.md; docs/reference/differences.md, Trust; and
+ * docs/reference/protocol/mesh-runtime-checkpoints.md §5, Weaknesses 1.
  */
 
-import type { DropReason, Refusal } from "../base/drops.ts";
-import { accept, type Outcome, refuse } from "../base/outcome.ts";
+import type { DropError, DropReason } from "../base/drops.ts";
 import type { SignatureClaim } from "../base/ports.ts";
+import { err, ok, type Result } from "../base/result.ts";
 import { isTrustedTier, type TierOf } from "../base/tiers.ts";
 import { decodeBase64 } from "../codec/base64.ts";
 import { utf8 } from "../codec/utf8.ts";
 import { attestationText, type CheckpointPayload } from "../events/checkpoint.ts";
 import type { IdOwner, Keyring } from "./keyring.ts";
 
-/** How many valid votes a checkpoint needs (docs/reference/protocol/events-and-ledger.md §3). */
+/**
+ * The number of valid votes that a checkpoint needs (docs/reference/protocol/events-and-ledger.md
+ * §3).
+ */
 export const minCheckpointVotes = 2;
 /**
- * All earlier checkpoints are ignored, as the specification says. The reference accepts them
- * (docs/reference/differences.md, Checkpoints). Unix seconds.
+ * Checkpoints before this time (Unix seconds) are dropped, as the nara protocol's specification
+ * requires. The reference accepts them (docs/reference/differences.md, Checkpoints).
  */
 const cutoffS = 1_768_271_051n;
-/** Untrusted votes are verified only up to this total, which is the most that an honest proposer includes. */
+/**
+ * Votes of untrusted naras are verified only until this many votes have been selected in total. An
+ * honest proposer includes no more votes than this.
+ */
 export const maxVerifiedVotes = 10;
 
-/** The signature of a voter whose key is known. */
+/**
+ * A vote and a key with which to verify it. A vote names its voter by id, and several naras can
+ * claim the same id, so one vote may be tried with several keys.
+ */
 export interface VoteClaim extends SignatureClaim {
   readonly voterId: string;
   readonly voter: IdOwner;
-  /** The voter is trusted or the subject, and this nara knows that the id belongs to the key. */
+  /**
+   * Whether the voter is identified beyond doubt: the id is pinned to a key, and its owner is
+   * either trusted or the checkpoint's subject.
+   */
   readonly isCertain: boolean;
   readonly isTrusted: boolean;
 }
 
 export interface CheckpointVotes {
   readonly claims: readonly VoteClaim[];
-  /** Why the checkpoint is refused if the claims do not prove it. */
-  readonly refusal: Refusal;
+  /** The error to report if the valid votes do not prove the checkpoint. */
+  readonly error: DropError;
 }
 
 export interface CheckpointProofDeps {
@@ -45,18 +64,21 @@ export interface CheckpointProofDeps {
   keyBytes(base64: string): Uint8Array | undefined;
 }
 
-/** Returns the votes to verify. `provesCheckpoint` tells whether enough of them are valid. */
+/**
+ * Returns the votes to verify, or an error if the checkpoint can be dropped without verification.
+ * Pass the valid votes to `provesCheckpoint`.
+ */
 export function votesToVerify(
   checkpoint: CheckpointPayload,
   deps: CheckpointProofDeps,
-): Outcome<CheckpointVotes, Refusal> {
+): Result<CheckpointVotes, DropError> {
   const { keyring, tierOf, keyBytes } = deps;
   const isTrusted = (name = ""): boolean => isTrustedTier(tierOf(name));
-  if (checkpoint.as_of_time < cutoffS) return refuse({ reason: "stale" });
+  if (checkpoint.as_of_time < cutoffS) return err({ reason: "stale" });
   const voterIds = checkpoint.voter_ids ?? [];
-  if (voterIds.length < minCheckpointVotes) return refuse({ reason: "too_few_voters" });
-  const subjectRefusal = whySubjectNotKnown(checkpoint.subject, checkpoint.subject_id, keyring);
-  if (subjectRefusal !== undefined) return refuse(subjectRefusal);
+  if (voterIds.length < minCheckpointVotes) return err({ reason: "too_few_voters" });
+  const subjectError = validateSubject(checkpoint.subject, checkpoint.subject_id, keyring);
+  if (subjectError !== undefined) return err(subjectError);
 
   const certainKeys = new Set<string>();
   const claims: VoteClaim[] = [];
@@ -68,8 +90,8 @@ export function votesToVerify(
     const knownKey = keyring.keyOfId(voterId);
     const isSubject = voterId === checkpoint.subject_id;
     const isCertain = knownKey !== undefined && (isSubject || isTrusted(keyring.nameOfId(voterId)));
-    // Somebody could invent several ids for one key, so keys are compared.
-    if (isCertain && certainKeys.has(knownKey)) return refuse({ reason: "repeated_voter" });
+    // Detect repeated voters by key, because one key could vote under several ids.
+    if (isCertain && certainKeys.has(knownKey)) return err({ reason: "repeated_voter" });
     if (isCertain) certainKeys.add(knownKey);
     const signature = decodeBase64(checkpoint.signatures?.[index] ?? "");
     const message = utf8(attestationText(checkpoint, voterId));
@@ -85,33 +107,42 @@ export function votesToVerify(
           isCertain,
           isTrusted: isTrusted(voter.name),
         });
-      } else if (isCertain) return refuse({ reason: "invalid_signature" });
+      } else if (isCertain) return err({ reason: "invalid_signature" });
     }
   }
-  const refusal: Refusal = provesCheckpoint(claims)
+  const error: DropError = provesCheckpoint(claims)
     ? { reason: "invalid_signature" }
     : { reason: missingId === undefined ? "untrusted_voters" : "unknown_voter", missingId };
   claims.push(...untrusted.slice(0, Math.max(0, maxVerifiedVotes - claims.length)));
-  return hasEnoughVoters(claims) ? accept({ claims, refusal }) : refuse(refusal);
+  return hasEnoughVoters(claims) ? ok({ claims, error }) : err(error);
 }
 
-/** Whether the gate has verified the vote with this id in a checkpoint that it has accepted. */
+/**
+ * Returns whether a vote in an accepted checkpoint is guaranteed to be valid. That is the case for
+ * the subject and for trusted voters.
+ */
 export const isVerifiedVoter = (
   voterId: string,
   { subject_id }: CheckpointPayload,
   { keyring, tierOf }: { readonly keyring: Pick<Keyring, "nameOfId">; readonly tierOf: TierOf },
 ): boolean => voterId === subject_id || isTrustedTier(tierOf(keyring.nameOfId(voterId) ?? ""));
 
-/** Whether Go naras accept a checkpoint in which these votes are valid. */
+/**
+ * Returns whether the votes come from enough distinct keys, which is all that the reference
+ * requires.
+ */
 export const hasEnoughVoters = (votes: readonly VoteClaim[]): boolean =>
   new Set(votes.map(({ voter }) => voter.publicKey)).size >= minCheckpointVotes;
 
+/** Returns whether enough of the valid votes come from trusted naras to prove a checkpoint. */
 export const provesCheckpoint = (votes: readonly VoteClaim[]): boolean =>
   hasEnoughVoters(votes.filter(({ isTrusted }) => isTrusted));
 
 /**
- * A Go proposer includes every approving vote, even one that names another previous checkpoint and is therefore
- * invalid. Such votes are removed, because readers take those of the subject and of trusted naras as verified.
+ * Removes the invalid votes of the subject and of trusted naras, because later code assumes that
+ * their votes are valid (`isVerifiedVoter`). Honest checkpoints can contain invalid votes: each
+ * vote also signs the id of the previous checkpoint, and the reference includes votes that disagree
+ * on that id.
  */
 export function withoutInvalidVotes(
   checkpoint: CheckpointPayload,
@@ -127,12 +158,15 @@ export function withoutInvalidVotes(
   };
 }
 
-/** Voters sign only the id of the subject, so the name must be compared with the keyring. */
-function whySubjectNotKnown(
+/**
+ * Checks against the keyring that the subject's name belongs to its id, because voters sign only
+ * the id.
+ */
+function validateSubject(
   name: string,
   id: string,
   keyring: CheckpointProofDeps["keyring"],
-): Refusal | undefined {
+): DropError | undefined {
   const known = keyring.idOf(name);
   if (id !== "" && known === id) return undefined;
   const isKnownOtherwise = known !== "" || keyring.nameOfId(id) !== undefined;
@@ -141,9 +175,12 @@ function whySubjectNotKnown(
     : { reason: "unknown_subject", missingId: id };
 }
 
-const reasons = ["unknown_subject", "unknown_voter", "untrusted_voters"] as const;
+const unprovedReasons = ["unknown_subject", "unknown_voter", "untrusted_voters"] as const;
 
-/** How many checkpoints were dropped because their subject is unknown, or too few voters are trusted. */
+/**
+ * Returns how many checkpoints were dropped because their subject is unknown, or because too few of
+ * their voters are known and trusted.
+ */
 export const countUnprovedCheckpoints = (
   droppedFor: (reason: DropReason) => number | undefined,
-): number => reasons.reduce((sum, reason) => sum + (droppedFor(reason) ?? 0), 0);
+): number => unprovedReasons.reduce((sum, reason) => sum + (droppedFor(reason) ?? 0), 0);

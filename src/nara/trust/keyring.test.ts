@@ -1,14 +1,14 @@
 import { expect, test } from "vitest";
 import { createNobleCrypto } from "../../adapters/crypto/noble-crypto.ts";
 import { listClaim, signList } from "../sync/event-list.ts";
-import { personNamed } from "../testing/mesh-nara.ts";
+import { testIdentityNamed } from "../testing/mesh-nara.ts";
 import { createKeyring, type KeyConflict, maxPins, verifyListAndConfirmName } from "./keyring.ts";
 
 const me = { name: "me", id: "my-id", publicKey: "my-key" };
 const keyringThatTrusts = (trusted: string) =>
   createKeyring(me, () => 0, { tierOf: (name) => (name === trusted ? "trusted" : "new") });
 
-test("the first key for a name is pinned, and any other is refused and recorded", () => {
+test("the first key for a name is pinned, and any other is rejected and recorded", () => {
   const conflicts: KeyConflict[] = [];
   const keyring = createKeyring(me, () => 0);
   keyring.onConflict((conflict) => void conflicts.push(conflict));
@@ -57,12 +57,12 @@ test("false claims do not push out the trusted owner of an id", () => {
   expect(keyring.ownersOfId("id-v")[0]?.name).toBe("voter");
 });
 
-test("a key that the server names replaces another one, but not the own one", () => {
+test("a key from the server replaces a pinned key, except this nara's own", () => {
   const keyring = createKeyring(me, () => 0);
-  keyring.pin("guide", "id-g", "key-m");
-  keyring.pinFromServer({ name: "guide", publicKey: "key-g" });
-  expect([keyring.keyOf("guide"), keyring.idOf("guide")]).toEqual(["key-g", ""]);
-  expect(keyring.pin("guide", "", "key-m")).toBe("key_conflict");
+  keyring.pin("resident", "id-g", "key-m");
+  keyring.pinFromServer({ name: "resident", publicKey: "key-g" });
+  expect([keyring.keyOf("resident"), keyring.idOf("resident")]).toEqual(["key-g", ""]);
+  expect(keyring.pin("resident", "", "key-m")).toBe("key_conflict");
   keyring.pinFromServer({ name: "me", publicKey: "key-g" });
   expect(keyring.keyOf("me")).toBe("my-key");
 });
@@ -87,12 +87,12 @@ test("an id from a newspaper is given up when its key proves another name", () =
   expect(keyring.keyOfId("id-a")).toBe("key-a");
 });
 
-test("judge changes nothing", () => {
+test("a dry run of pinning changes nothing", () => {
   const keyring = createKeyring(me, () => 0);
-  expect(keyring.judge("alice", "id-a", "key-a")).toBe("pinned");
+  expect(keyring.checkPin("alice", "id-a", "key-a")).toBe("pinned");
   expect(keyring.keyOf("alice")).toBeUndefined();
   keyring.pin("alice", "id-a", "key-a");
-  expect(keyring.judge("alice", "id-a", "key-m")).toBe("key_conflict");
+  expect(keyring.checkPin("alice", "id-a", "key-m")).toBe("key_conflict");
   expect(keyring.conflictsOf("alice")).toBe(0);
 });
 
@@ -112,7 +112,7 @@ test("a forgotten name can be pinned to another key", () => {
   expect(keyring.pin("alice", "id-a", "key-b")).toBe("pinned");
 });
 
-test("a flood of names displaces no trusted nara, and leaves room for a latecomer", () => {
+test("a flood of names evicts no trusted nara, and leaves capacity for a latecomer", () => {
   const keyring = keyringThatTrusts("alice");
   keyring.pin("alice", "", "key-a");
   for (let index = 0; index < 2 * maxPins; index++) keyring.pin(`name-${index}`, "", "key");
@@ -135,7 +135,7 @@ test("a name that nobody has proved belongs to the key of the latest newspaper",
   const keyring = createKeyring(me, () => 0);
   const nameIsSigned = false;
   keyring.pin("bob", "id-x", "key-x", nameIsSigned);
-  expect(keyring.judge("bob", "id-b", "key-b", nameIsSigned)).toBe("pinned");
+  expect(keyring.checkPin("bob", "id-b", "key-b", nameIsSigned)).toBe("pinned");
   expect(keyring.pin("bob", "id-b", "key-b", nameIsSigned)).toBe("pinned");
   expect([keyring.keyOf("bob"), keyring.idOf("bob")]).toEqual(["key-b", "id-b"]);
   expect(keyring.nameOfId("id-x")).toBeUndefined();
@@ -148,7 +148,7 @@ test("a name that nobody has proved is given to the first key that proves it, an
   const keyring = createKeyring(me, () => 0);
   const nameIsSigned = false;
   expect(keyring.pin("bob", "id-x", "key-x", nameIsSigned)).toBe("pinned");
-  expect(keyring.judge("bob", "id-b", "key-b")).toBe("pinned");
+  expect(keyring.checkPin("bob", "id-b", "key-b")).toBe("pinned");
   expect(keyring.pin("bob", "id-b", "key-b")).toBe("pinned");
   expect([keyring.keyOf("bob"), keyring.idOf("bob")]).toEqual(["key-b", "id-b"]);
   expect(keyring.keyOfId("id-x")).toBeUndefined();
@@ -163,7 +163,7 @@ test("a signature proves a name only with the pinned key", () => {
   keyring.pin("carol", "", "key-c", nameIsSigned);
   keyring.confirm("carol", "key-m");
   keyring.confirm("nobody", "key-m");
-  expect(keyring.judge("carol", "", "key-m")).toBe("pinned");
+  expect(keyring.checkPin("carol", "", "key-m")).toBe("pinned");
   expect(keyring.isProven("carol")).toBe(false);
   keyring.confirm("carol", "key-c");
   expect(keyring.isProven("carol")).toBe(true);
@@ -178,11 +178,11 @@ test("a nara whose id is pinned cannot be named as the owner of another id", () 
   expect(keyring.ownersOfId("id-v")).toEqual([]);
 });
 
-const bob = personNamed("bob");
+const bob = testIdentityNamed("bob");
 
-/** Begins to verify a list in the name of bob, whose name is unproven. */
+/** Starts verifying a list in bob's name, while his key is pinned only provisionally. */
 function beginVerification(signer = bob) {
-  const keyring = createKeyring(personNamed("alice"), () => 0);
+  const keyring = createKeyring(testIdentityNamed("alice"), () => 0);
   keyring.pin("bob", "", bob.publicKey, false);
   const signature = signList("bob", [], signer.keyPair);
   const isSigned = verifyListAndConfirmName(
@@ -199,11 +199,11 @@ test("a valid signature proves the name", async () => {
 });
 
 test("the signature of another key proves nothing", async () => {
-  const { keyring, isSigned } = beginVerification(personNamed("mallory"));
+  const { keyring, isSigned } = beginVerification(testIdentityNamed("mallory"));
   expect([await isSigned, keyring.isProven("bob")]).toEqual([false, false]);
 });
 
-test("a list is refused if the name gets another key during the verification", async () => {
+test("a list is rejected if the name's key changes during verification", async () => {
   const { keyring, isSigned } = beginVerification();
   keyring.pin("bob", "", "the key of the real bob");
   expect(await isSigned).toBe(false);

@@ -1,10 +1,13 @@
 /**
- * The keyring: which key and which id belong to a name. The first key that proves itself for a name
- * is pinned. Other keys are refused and recorded as conflicts, which the page shows
- * (docs/reference/differences.md, Presence and Trust; the reference: docs/reference/protocol/identity.md §10).
+ * The keyring maps each nara's name to its public key and id, with trust on first use (TOFU).
  *
- * Everybody can read an id on the plaza and claim it. So a claim never refuses a message. If several
- * naras claim one id, it belongs to one that is trusted, and otherwise to the first
+ * Not every signed message includes its author's name in the signed bytes. A pin is provisional
+ * until a message that does so has been verified. From then on the name is proven: other keys are
+ * rejected, and recorded as conflicts that the UI shows (docs/reference/differences.md, Presence
+ * and Trust; for the reference, see docs/reference/protocol/identity.md §10).
+ *
+ * Ids are public, and any nara can claim any id. So a competing claim by another key never causes a
+ * message to be dropped. A contested id goes to a trusted nara, and otherwise to the first claimant
  * (docs/explanation/trust-and-life.md).
  */
 import type { DropReason } from "../base/drops.ts";
@@ -24,38 +27,50 @@ export interface IdOwner {
   readonly publicKey: string;
 }
 
-export type PinVerdict = "pinned" | "known" | Extract<DropReason, "key_conflict" | "id_conflict">;
+export type PinResult = "pinned" | "known" | Extract<DropReason, "key_conflict" | "id_conflict">;
 
 export type Keyring = ReturnType<typeof createKeyring>;
 
-/** Number of pinned names. It is more than the number of lives, so a key is kept for as long as the life of a nara that has stayed. */
+/**
+ * The capacity of the keyring. It exceeds the number of naras whose uptime is tracked, so that the
+ * key of an established nara is not evicted before its history.
+ */
 export const maxPins = 5_000;
-/** An id has up to 44 characters (docs/reference/protocol/identity.md). Much longer ones would only fill the memory. */
+/**
+ * Longer ids are ignored, to bound memory. A real id has up to 44 characters
+ * (docs/reference/protocol/identity.md).
+ */
 const maxIdLength = 100;
-/** Anybody can claim any id, so the true owner needs some room beside false ones. */
+/**
+ * The number of claims that are stored per id. Anybody can claim any id, so there must be space for
+ * false claims as well as the true owner's claim.
+ */
 const maxClaimsOfId = 4;
 
 interface PinnedKey {
   readonly publicKey: string;
-  /** Monotonic milliseconds. */
+  /** When the key was pinned, by the monotonic clock. */
   readonly atMs: number;
+  /** "" until an id is pinned. */
   id: string;
-  /** A signature with the key covered the name. */
+  /** Whether a signature with this key has covered the name. */
   isNameProven: boolean;
   conflicts: number;
 }
 
 interface KeyringOptions {
-  /** Default: all naras are new. */
+  /** Returns a nara's level of trust. Default: the lowest level for all naras. */
   readonly tierOf?: TierOf;
-  /** These naras are never pinned. */
+  /** The naras that the server's operator has erased. Their keys are never pinned. */
   readonly erasures?: Pick<ErasedNaras, "has"> | undefined;
-  /** Gets the exceptions of listeners. */
+  /** Receives the exceptions of listeners. */
   readonly log?: ErrorLog;
 }
 
 /**
- * @param self name, id and key of this nara, which are always pinned
+ * Creates a keyring.
+ *
+ * @param self the name, id and key of this nara, which are always pinned
  * @param nowMs returns monotonic milliseconds
  */
 export function createKeyring(
@@ -74,10 +89,10 @@ export function createKeyring(
   };
   const byName = createTieredStore<PinnedKey>({
     max: maxPins,
-    tierOf: (name): TrustTier => (name === self.name ? "guide" : tierOf(name)),
+    tierOf: (name): TrustTier => (name === self.name ? "bootstrap" : tierOf(name)),
     onEvicted: onForgotten,
   });
-  /** For each id, those that claim it: trusted naras first, then the newest claims. */
+  /** The unproven claimants of each id: trusted naras first, then the most recent claims. */
   const claims = createTieredStore<readonly IdOwner[]>({
     max: maxPins,
     tierOf: (_id, [first]) => tierOf(first?.name ?? ""),
@@ -98,7 +113,12 @@ export function createKeyring(
   const hasKey = ({ name, publicKey }: IdOwner): boolean =>
     byName.get(name)?.publicKey === publicKey;
 
-  const judge = (name: string, id: string, publicKey: string, nameIsSigned = true): PinVerdict => {
+  const checkPin = (
+    name: string,
+    id: string,
+    publicKey: string,
+    nameIsSigned = true,
+  ): PinResult => {
     if (erasures?.has(name, publicKey)) return "key_conflict";
     const current = byName.get(name);
     const isSameKey = current?.publicKey === publicKey;
@@ -111,7 +131,10 @@ export function createKeyring(
     return isSameKey ? "known" : "pinned";
   };
 
-  /** Whether this nara gets an id that several naras claim. */
+  /**
+   * Returns whether a claimant gets an id. The claimant wins if the id is free, if the current
+   * owner has the same key, or if only the claimant is trusted.
+   */
   const winsId = (id: string, { name, publicKey }: IdOwner): boolean => {
     const owner = ownerOf(id);
     if (owner === undefined || owner.publicKey === publicKey) return true;
@@ -133,8 +156,8 @@ export function createKeyring(
     return true;
   };
 
-  /** Gives the name this key, unless it has it already. A new pin is unproven. */
-  const giveKey = (name: string, publicKey: string): PinnedKey => {
+  /** Pins a key to a name, replacing any other key. A new pin is provisional. */
+  const setKey = (name: string, publicKey: string): PinnedKey => {
     const known = byName.get(name);
     if (known?.publicKey === publicKey) return known;
     forget(name);
@@ -152,10 +175,14 @@ export function createKeyring(
   };
 
   return {
-    /** Public key that is pinned for a name, base64; undefined if unknown. */
+    /**
+     * Returns the base64 public key that is pinned for a name; undefined if the name is unknown.
+     */
     keyOf: (name: string) => byName.get(name)?.publicKey,
     keyOfId: (id: string) => ownerOf(id)?.publicKey,
-    /** The naras to which the id may belong, the most certain one first. */
+    /**
+     * Returns the candidate owners of an id: the pinned owner first, then the unproven claimants.
+     */
     ownersOfId(id: string): readonly IdOwner[] {
       const [name, pin] = [nameOfId.get(id), ownerOf(id)];
       const pinned = name && pin ? [{ name, publicKey: pin.publicKey }] : [];
@@ -163,74 +190,91 @@ export function createKeyring(
       return [...pinned, ...claimed.filter(({ publicKey }) => publicKey !== pin?.publicKey)];
     },
     /**
-     * Remembers that the id may belong to this name, although nobody has proved it. A vote names its voter by id, so
-     * its signature shows which claim is true. Does nothing if the name has no key, or another id.
+     * Records an unproven claim that `id` belongs to `name`. Checkpoint votes identify their voters
+     * by id, so the signature of a vote can later show which claim is true. Does nothing if the
+     * name has no key, or already has an id.
      */
     claimId(id: string, name: string): void {
       const pin = byName.get(name);
       if (pin === undefined || pin.id !== "" || id === "" || id.length > maxIdLength) return;
       const { publicKey } = pin;
-      const others = (claims.get(id) ?? []).filter((other) => other.publicKey !== publicKey);
+      const others = (claims.get(id) ?? []).filter((claim) => claim.publicKey !== publicKey);
       const owners = [{ name, publicKey }, ...others].sort(
-        (one, other) => Number(isTrusted(other.name)) - Number(isTrusted(one.name)),
+        (a, b) => Number(isTrusted(b.name)) - Number(isTrusted(a.name)),
       );
       claims.set(id, owners.slice(0, maxClaimsOfId));
     },
-    /** When the key was pinned, in monotonic milliseconds; undefined if unknown. */
+    /**
+     * Returns when the key of a name was pinned, in monotonic milliseconds; undefined if the name
+     * is unknown.
+     */
     pinnedAtMs: (name: string) => byName.get(name)?.atMs,
-    /** Id that is pinned for a name; "" if unknown. */
+    /** Returns the id that is pinned for a name; "" if there is none. */
     idOf: (name: string) => byName.get(name)?.id ?? "",
     nameOfId: (id: string) => nameOfId.get(id),
-    /** Returns what `pin` would return, but changes and records nothing. */
-    judge,
+    /** A dry run of `pin`: returns the same result without changing or recording anything. */
+    checkPin,
     /**
-     * Pins a key whose signature has been verified. With an empty or too long id only the name is pinned,
-     * and the id can be added later. An id that belongs to another key is ignored. One that belongs to
-     * another name with the same key is refused: it is a newspaper that somebody has published again
-     * under that name. Ignored and refused claims are recorded as conflicts.
+     * Pins a key whose signature has been verified.
      *
-     * @param nameIsSigned whether the signature covers the author's name. In newspapers it does not:
-     * anybody can publish the newspaper of another nara under a different name. A name or id that was
-     * pinned in this way is given to the next key that claims it, until its owner proves it, which
-     * takes two minutes at most
+     * - If the id is empty or too long, only the key is pinned. The id can be added later.
+     * - If the id belongs to another key, the id is ignored.
+     * - If the id belongs to the same key under another name, the call fails, because that
+     *   indicates a newspaper replayed under a different name.
+     *
+     * Ignored and rejected claims are recorded as conflicts.
+     *
+     * @param nameIsSigned whether the signature covers the author's name. A newspaper's signature
+     *   does not, so anybody can republish a newspaper under another name. If false, the pin is
+     *   provisional, and the next claimant replaces it. The real owner's next heartbeat, which
+     *   comes about every two minutes, makes the pin permanent
      */
-    pin(name: string, claimedId: string, publicKey: string, nameIsSigned = true): PinVerdict {
+    pin(name: string, claimedId: string, publicKey: string, nameIsSigned = true): PinResult {
       const id = claimedId.length > maxIdLength ? "" : claimedId;
-      const verdict = judge(name, id, publicKey, nameIsSigned);
-      if (verdict !== "pinned" && verdict !== "known") {
+      const result = checkPin(name, id, publicKey, nameIsSigned);
+      if (result !== "pinned" && result !== "known") {
         noteConflict(name);
-        return verdict;
+        return result;
       }
-      const pin = giveKey(name, publicKey);
+      const pin = setKey(name, publicKey);
       if (nameIsSigned) confirm(name, publicKey);
-      if (id === "" || id === pin.id) return verdict;
+      if (id === "" || id === pin.id) return result;
       if (pin.id !== "" || !winsId(id, { name, publicKey })) {
         noteConflict(name);
-        return verdict;
+        return result;
       }
       const earlier = ownerOf(id);
       if (earlier !== undefined) earlier.id = "";
       pin.id = id;
       nameOfId.set(id, name);
-      return verdict;
-    },
-    /** Pins a key that the own server names, also if the name has another one. The name of this nara keeps its key. */
-    pinFromServer({ name, publicKey }: IdOwner): void {
-      if (name !== self.name && !erasures?.has(name, publicKey))
-        giveKey(name, publicKey).isNameProven = true;
+      return result;
     },
     /**
-     * Records that a signature with this key covers the name. From then on no other key can get the
-     * name. Returns false if the name has got another key, for example while the signature was verified.
+     * Pins a key that this nara's own server has provided, replacing any other key for that name.
+     * This nara's own key is never replaced.
+     */
+    pinFromServer({ name, publicKey }: IdOwner): void {
+      if (name !== self.name && !erasures?.has(name, publicKey))
+        setKey(name, publicKey).isNameProven = true;
+    },
+    /**
+     * Marks a name as proven, because a signature with `publicKey` has covered it. From then on,
+     * other keys for that name are rejected. Returns false if the name is pinned to another key,
+     * for example because the pin changed during verification.
      */
     confirm,
-    /** Calls the listener when somebody uses a known name or id with another key. */
+    /** Calls a listener when a known name or id is used with another key. */
     onConflict: conflictListeners.add,
-    /** Calls the listener when a name gets a key. */
+    /** Calls a listener when a key is pinned. */
     onKeyPinned: pinListeners.add,
-    /** Calls the listener when a name loses its key, also before it gets another one. */
+    /**
+     * Calls a listener when a key is unpinned. If a key is replaced, this precedes `onKeyPinned`.
+     */
     onKeyForgotten: forgetListeners.add,
-    /** Whether a signature covered the name. If not, the name is only known from newspapers. */
+    /**
+     * Returns whether a signature with the pinned key has covered the name. If not, the pin is
+     * provisional.
+     */
     isProven: (name: string) => byName.get(name)?.isNameProven === true,
     conflictsOf: (name: string) => byName.get(name)?.conflicts ?? 0,
     forget,
@@ -242,8 +286,9 @@ export function createKeyring(
 }
 
 /**
- * Whether the pinned key of this name has signed a zine or a sync response. The signature covers the name, so the name is
- * proven afterwards. False if the name got another key during the verification.
+ * Verifies the signature of a zine or sync response with the key that is pinned for `name`. The
+ * signature covers the name, so success also marks the name as proven. Resolves with false if the
+ * signature is invalid, or if the pin changed during verification.
  */
 export async function verifyListAndConfirmName(
   {

@@ -1,68 +1,92 @@
 /**
- * How much this nara trusts another one. Keys cost nothing, so all code that shares out belief, memory or
- * work among naras asks for their tier. Minutes online only order the naras of one tier (docs/explanation/trust-and-life.md).
+ * Assigns each nara a trust tier. Sybil identities cost nothing, so all code that weighs
+ * observations or allocates memory or CPU time uses the tier instead of counting naras. Within a
+ * tier, naras are ordered by their time online (docs/explanation/trust-and-life.md).
  *
- * | tier | who |
+ * | tier | members |
  * |---|---|
- * | guide | the residents of its own server, whose operator also serves the page |
- * | trusted | itself; a nara that was online for a day; one that its guides trust; without guides, all that it met in its first ten minutes with neighbours |
- * | stayed | a nara that was online for ten minutes |
+ * | bootstrap | the bootstrap peers: residents of this nara's own server, which it trusts by configuration |
+ * | trusted | this nara; naras that have been online for a day; naras that the bootstrap peers trust. If there are no bootstrap peers, also all naras met within ten minutes after the first peer |
+ * | stayed | naras that have been online for ten minutes |
  * | new | all others |
  */
-import type { Clock, Guide } from "../base/ports.ts";
+import type { BootstrapPeer, Clock } from "../base/ports.ts";
 import { type TierOf, type TrustTier, trustTiers } from "../base/tiers.ts";
 import type { Keyring } from "./keyring.ts";
 
-/** Everything that a nara does differently because it has guides, or is one. */
-export interface GuidePolicy {
-  /** Whether it reconstructs what it has missed of a life from reports and greetings. Otherwise guides tell it. */
+/**
+ * The rules that differ between three roles: a bootstrap peer, a nara that relies on bootstrap
+ * peers, and a standalone nara. A "life" is a nara's online state, start time, restarts and uptime.
+ */
+export interface BootstrapPolicy {
+  /**
+   * Whether the nara uses observations and howdys to reconstruct the parts of a peer's life that it
+   * missed while offline. If false, the nara fetches those parts from bootstrap peers.
+   */
   readonly reconstructsLives: boolean;
-  /** Whether it signs reports about lives. Guides would report the same as the naras that they guide. */
+  /**
+   * Whether the nara signs observations about lives. False for a nara that relies on bootstrap
+   * peers, because it would only repeat their observations.
+   */
   readonly signsReports: boolean;
-  /** Whether it fetches the whole history from several peers, or only the latest events from a guide. */
+  /**
+   * Whether the nara fetches the whole history from several peers, instead of only the latest
+   * events from a bootstrap peer.
+   */
   readonly fetchesWholeHistory: boolean;
   /**
-   * Whether it keeps judging lives while it loses messages. Otherwise a flood on a guide's own plaza
-   * could hide a crash and its restart from it.
+   * Whether the nara keeps timing out silent peers while overload makes it lose messages. True for
+   * bootstrap peers, because an attacker could otherwise flood the plaza to hide a crash and
+   * restart.
    */
-  readonly judgesUnderLoad: boolean;
-  /** Whether it takes every life that guides tell it. Among themselves, they would keep mistakes alive. */
+  readonly timesOutPeersUnderLoad: boolean;
+  /**
+   * Whether the nara takes over every life that bootstrap peers report. False for the bootstrap
+   * peers themselves, because they would keep copying each other's mistakes.
+   */
   readonly adoptsAllLives: boolean;
-  /** Residents tease their visitors only with the jokes of their characters (server/residents/troupe.ts). */
+  /**
+   * Whether the nara sends the protocol's automatic teases to naras in browsers. False for
+   * bootstrap peers, because residents send scripted jokes to users instead
+   * (server/residents/entertainers.ts).
+   */
   readonly teasesBrowserNaras: boolean;
-  /** Whether its zines to a nara of this tier must pass on news about lives (services/gossip/gossip.ts). */
+  /**
+   * Returns whether zines for a peer of this tier must forward events about the lives of other
+   * naras (services/gossip/gossip.ts).
+   */
   gossipsLivesTo(tier: TrustTier): boolean;
 }
 
 const policies = {
-  withoutGuides: {
+  standalone: {
     reconstructsLives: true,
     signsReports: true,
     fetchesWholeHistory: true,
-    judgesUnderLoad: false,
+    timesOutPeersUnderLoad: false,
     adoptsAllLives: true,
     teasesBrowserNaras: true,
     gossipsLivesTo: () => true,
   },
-  guide: {
+  bootstrapPeer: {
     reconstructsLives: false,
     signsReports: true,
     fetchesWholeHistory: true,
-    judgesUnderLoad: true,
+    timesOutPeersUnderLoad: true,
     adoptsAllLives: false,
     teasesBrowserNaras: false,
-    gossipsLivesTo: (tier) => tier === "guide",
+    gossipsLivesTo: (tier) => tier === "bootstrap",
   },
-  guided: {
+  bootstrapped: {
     reconstructsLives: false,
     signsReports: false,
     fetchesWholeHistory: false,
-    judgesUnderLoad: false,
+    timesOutPeersUnderLoad: false,
     adoptsAllLives: true,
     teasesBrowserNaras: true,
     gossipsLivesTo: () => false,
   },
-} as const satisfies Record<string, GuidePolicy>;
+} as const satisfies Record<string, BootstrapPolicy>;
 
 export type Trust = ReturnType<typeof createTrust>;
 
@@ -71,26 +95,27 @@ export interface TrustDeps {
   readonly me: string;
   readonly clock: Pick<Clock, "monotonicMs">;
   readonly keyring: Pick<Keyring, "keyOf" | "pinnedAtMs" | "onKeyPinned">;
-  guides(): readonly Guide[];
+  bootstrapPeers(): readonly BootstrapPeer[];
   onlineMinutesOf(name: string): number;
 }
 
 const minutesToStay = 10;
 const minutesToBeTrusted = 1440;
-const trustingMs = 600_000;
+const initialTrustWindowMs = 600_000;
 
-export function createTrust({ me, clock, keyring, guides, onlineMinutesOf }: TrustDeps) {
+export function createTrust({ me, clock, keyring, bootstrapPeers, onlineMinutesOf }: TrustDeps) {
   let keysOfRecommended: ReadonlyMap<string, string> = new Map();
+  // The end of the initial trust window. It is Infinity until the first peer's key is pinned.
   let trustsUntilMs = Infinity;
   keyring.onKeyPinned(() => {
-    trustsUntilMs = Math.min(trustsUntilMs, clock.monotonicMs() + trustingMs);
+    trustsUntilMs = Math.min(trustsUntilMs, clock.monotonicMs() + initialTrustWindowMs);
   });
 
   const tierOf: TierOf = (name) => {
     const publicKey = keyring.keyOf(name);
     if (publicKey === undefined) return "new";
-    const all = guides();
-    if (all.some((guide) => guide.name === name && guide.publicKey === publicKey)) return "guide";
+    const all = bootstrapPeers();
+    if (all.some((peer) => peer.name === name && peer.publicKey === publicKey)) return "bootstrap";
     const isVouchedFor =
       all.length > 0
         ? keysOfRecommended.get(name) === publicKey
@@ -102,19 +127,26 @@ export function createTrust({ me, clock, keyring, guides, onlineMinutesOf }: Tru
 
   return {
     tierOf,
-    /** For sorting names: by tier, and then by their minutes online. */
-    mostTrustedFirst: (left: string, right: string): number =>
-      trustTiers.indexOf(tierOf(right)) - trustTiers.indexOf(tierOf(left)) ||
-      onlineMinutesOf(right) - onlineMinutesOf(left),
-    /** This nara has no guides, and is in its first ten minutes with neighbours. It has nothing better to go by. */
-    trustsEverybody: () => guides().length === 0 && clock.monotonicMs() < trustsUntilMs,
-    /** The relay names the guides when its tunnel opens, so read the policy at each use. */
-    policy(): GuidePolicy {
-      if (guides().length === 0) return policies.withoutGuides;
-      return tierOf(me) === "guide" ? policies.guide : policies.guided;
+    /** A comparator for names: by tier, and then by minutes online, both descending. */
+    mostTrustedFirst: (a: string, b: string): number =>
+      trustTiers.indexOf(tierOf(b)) - trustTiers.indexOf(tierOf(a)) ||
+      onlineMinutesOf(b) - onlineMinutesOf(a),
+    /**
+     * Returns whether this nara is in its initial trust window, which ends ten minutes after it has
+     * met its first peer. A nara without bootstrap peers has no other basis for trust, so it trusts
+     * every nara that it meets in this window.
+     */
+    trustsEverybody: () => bootstrapPeers().length === 0 && clock.monotonicMs() < trustsUntilMs,
+    /**
+     * Returns the current policy. Do not cache it, because the bootstrap peers become known only
+     * when the connection to the server opens.
+     */
+    policy(): BootstrapPolicy {
+      if (bootstrapPeers().length === 0) return policies.standalone;
+      return tierOf(me) === "bootstrap" ? policies.bootstrapPeer : policies.bootstrapped;
     },
-    /** Replaces the list of the naras that the guides trust. */
-    setRecommended(naras: readonly Guide[]): void {
+    /** Replaces the list of the naras that the bootstrap peers trust. */
+    setRecommended(naras: readonly BootstrapPeer[]): void {
       keysOfRecommended = new Map(naras.map(({ name, publicKey }) => [name, publicKey]));
     },
   };

@@ -1,4 +1,8 @@
-/** What is needed to draw a dream. It is stored in the album, and attached to letters. */
+/**
+ * The schema of a dream picture. Every day a nara dreams of a place, possibly with companions, and
+ * the picture is the data needed to draw that dream. Pictures are stored in the album and attached
+ * to letters.
+ */
 import * as v from "valibot";
 
 export const maxCompanions = 2;
@@ -7,7 +11,7 @@ const shortText = v.pipe(v.string(), v.maxLength(100));
 const colour = v.pipe(v.string(), v.regex(/^#[0-9a-f]{6}$/i));
 const trait = v.pipe(v.number(), v.minValue(0), v.maxValue(100));
 
-/** How a nara looked when it was dreamed of. */
+/** A snapshot of a nara's appearance at the time of the dream. */
 export const portraitSchema = v.object({
   name: shortText,
   id: shortText,
@@ -16,7 +20,10 @@ export const portraitSchema = v.object({
 });
 
 export const dreamPictureSchema = v.object({
-  /** A `Place` (services/dreams/places.ts), or one that a later version has added. */
+  /**
+   * A `Place` (services/dreams/places.ts). Any string is accepted, because a newer version may add
+   * places.
+   */
   place: shortText,
   dreamer: portraitSchema,
   companions: v.pipe(v.array(portraitSchema), v.maxLength(maxCompanions)),

@@ -12,7 +12,10 @@ export interface Collection<Value> {
   /** Part of the stored format. It must not contain a slash. */
   readonly name: string;
   readonly schema: v.GenericSchema<unknown, Value>;
-  /** Its records appear without any action of the user, so they do not turn sync on. */
+  /**
+   * Whether the records are written without any action of the user. The first write to any other
+   * collection turns on sync with the server, but a write to this collection does not.
+   */
   readonly isAutomatic?: boolean;
 }
 
@@ -22,11 +25,17 @@ export const collection = <Value>(
   options?: Pick<Collection<Value>, "isAutomatic">,
 ): Collection<Value> => ({ name, schema, ...options });
 
-/** The size of a record's JSON in UTF-8. Every record must fit into one segment. */
+/**
+ * The maximum size of a record's JSON in UTF-8. Every record must fit into a single upload to the
+ * server (replication.ts).
+ */
 export const maxRecordBytes = 60 * 1024;
 const timestampDigits = 12;
 
-/** Values are validated when they are read, so records from a newer version pass through unchanged. */
+/**
+ * The schema of a record. The value is validated only when it is read, so records from a newer app
+ * version pass through unchanged.
+ */
 export const recordSchema = v.object({
   /** `COLLECTION/ID`. */
   key: v.pipe(v.string(), v.includes("/")),
@@ -60,6 +69,9 @@ export const recordBytes = (record: DataRecord): number => utf8Length(JSON.strin
 export const supersedes = (record: DataRecord, current: DataRecord | undefined): boolean =>
   current === undefined || record.version > current.version;
 
-/** Has the single id `enabled`, which is absent until the user first names or makes something. */
+/**
+ * Whether the user data is synced with the server. The collection has the single id `enabled`,
+ * which is absent until the user first creates data.
+ */
 export const syncSetting = collection("sync", v.boolean(), { isAutomatic: true });
 export const syncSettingKey = recordKey(syncSetting, "enabled");

@@ -1,17 +1,18 @@
 /**
  * Replicates user data through the server (docs/explanation/sync.md). The server stores a set of
  * immutable, encrypted segments, each of which is a list of records. Merging is commutative, so
- * segments need no order, and compaction needs no compare-and-swap.
+ * segments need no order, and compaction needs no compare-and-swap. A record in a segment is live
+ * if no newer version has been uploaded.
  *
  * Invariants:
- * - A record is pending unless a segment that the server still lists contains its current version.
- *   So if the server is wiped or rolled back, whatever it has lost is uploaded again.
- * - A segment is replaced only by one that contains all its live records, unless sync is turned off.
+ * - A record is pending (waiting for upload) until the server has a segment with its current
+ *   version. If the server loses that segment, the record becomes pending again.
+ * - While sync is on, a segment is replaced only by a segment that contains all its live records.
  */
 import { bytesToHex } from "@noble/hashes/utils.js";
 import * as v from "valibot";
-import { accept, type Outcome, refuse } from "../base/outcome.ts";
 import type { Random } from "../base/ports.ts";
+import { err, ok, type Result } from "../base/result.ts";
 import { parseJsonAs } from "../base/schemas.ts";
 import type { ApiError, ServerApi } from "../base/server-api.ts";
 import type { TextCipher } from "../identity/seal.ts";
@@ -24,8 +25,8 @@ import {
 } from "./records.ts";
 import type { UserData } from "./user-data.ts";
 
-/** `storage`: the device could not read or write. */
-export type SyncResult = Outcome<void, ApiError | "storage">;
+/** The error `storage` means that reading from or writing to the device failed. */
+export type SyncResult = Result<void, ApiError | "storage">;
 
 export interface ReplicationDeps {
   readonly userData: UserData;
@@ -34,7 +35,10 @@ export interface ReplicationDeps {
   readonly random: Pick<Random, "bytes">;
 }
 
-/** What a segment contains. It is cached on the device, so that each segment is downloaded once. */
+/**
+ * A manifest lists the keys and versions in a segment. Manifests are cached on the device, so that
+ * each segment is downloaded only once.
+ */
 const manifestSchema = v.object({
   bytes: v.number(),
   versions: v.array(v.tuple([v.string(), v.string()])),
@@ -46,16 +50,16 @@ interface KnownSegment extends Manifest {
   readonly id: string;
   /** The keys of the records whose newest uploaded version is in this segment. */
   readonly liveKeys: Set<string>;
-  /** The current size of these records. Undefined when it must be recomputed. */
+  /** The current size of the live records. Undefined when it must be recomputed. */
   liveBytes?: number | undefined;
 }
 
 /** A segment up to this size is merged into every upload, so that small changes do not pile up. */
 const smallSegmentBytes = 4096;
-/** The largest record fits beside a small segment, so every upload makes progress. */
+/** Fits the largest record plus a small segment, so that every upload makes progress. */
 const maxSegmentBytes = maxRecordBytes + smallSegmentBytes;
 
-/** Run one operation at a time, and begin with `pull`. */
+/** Creates the replicator. The caller must run one operation at a time, starting with `pull`. */
 export function createReplication(deps: ReplicationDeps) {
   const { userData, server, cipher, random } = deps;
   const { records } = userData;
@@ -98,7 +102,10 @@ export function createReplication(deps: ReplicationDeps) {
     segments.delete(id);
   };
 
-  /** A failure is harmless: a segment without a cached manifest is downloaded again. */
+  /**
+   * Persists the manifests. A failure is harmless, because a segment without a cached manifest is
+   * downloaded again.
+   */
   const cacheManifests = () =>
     userData.update((transaction) => {
       for (const name of userData.local.keys()) {
@@ -113,21 +120,22 @@ export function createReplication(deps: ReplicationDeps) {
 
   const pullSegment = async (id: string): Promise<SyncResult> => {
     const cached = parseJsonAs(manifestSchema, userData.local.get(manifestPrefix + id));
-    // The device may have lost a record since it cached the manifest.
+    // Use the cached manifest only if the device still has all of the segment's records.
     if (cached?.versions.every(([key, version]) => version <= (records.get(key)?.version ?? "")))
-      return accept(addSegment(id, cached));
+      return ok(addSegment(id, cached));
     const response = await server.request("sync.read", { id });
     if (!response.ok) return response;
-    // It was replaced or lost since the listing, or cannot be read now. The retry lists the segments again.
-    if (response.value === null) return refuse("unavailable");
+    // The segment was replaced or lost since it was listed, or is temporarily unreadable. The retry
+    // will list the segments again.
+    if (response.value === null) return err("unavailable");
     // A corrupt segment has no live records, so the next upload replaces it.
     const content = parseJsonAs(v.array(recordSchema), cipher.decrypt(response.value)) ?? [];
-    if (!(await userData.merge(content)).ok) return refuse("storage");
-    return accept(addSegment(id, manifestOf(content)));
+    if (!(await userData.merge(content)).ok) return err("storage");
+    return ok(addSegment(id, manifestOf(content)));
   };
 
   const pull = async (): Promise<SyncResult> => {
-    if (!(await userData.load()).ok) return refuse("storage");
+    if (!(await userData.load()).ok) return err("storage");
     const listed = await server.request("sync.list", {});
     if (!listed.ok) return listed;
     listedIds = listed.value;
@@ -138,7 +146,7 @@ export function createReplication(deps: ReplicationDeps) {
       if (!pulled.ok) return pulled;
     }
     await cacheManifests();
-    return accept(undefined);
+    return ok(undefined);
   };
 
   const recordsOf = (keys: Iterable<string>): DataRecord[] =>
@@ -149,9 +157,11 @@ export function createReplication(deps: ReplicationDeps) {
   };
 
   /**
-   * Size-tiered compaction, as in an LSM tree: an upload absorbs the segments that are not much larger
-   * than itself, and those that have lost a quarter of their content. The amortised cost of a change
-   * is therefore constant. Compaction comes first, so deleting data frees space even at the quota.
+   * Plans the next upload with size-tiered compaction, as in an LSM tree. The upload absorbs each
+   * segment that is not much larger than the upload, or in which a quarter of the content is no
+   * longer live. The amortised cost of a change is therefore constant. Absorbed segments take
+   * precedence over pending records, so that a user who has reached the storage quota can still
+   * free space by deleting data.
    */
   const planUpload = (): { keys: Set<string>; replaces: string[] } => {
     const keys = new Set<string>();
@@ -183,11 +193,11 @@ export function createReplication(deps: ReplicationDeps) {
     addSegment(id, manifestOf(content));
     for (const replaced of replaces) removeSegment(replaced);
     await cacheManifests();
-    return accept(undefined);
+    return ok(undefined);
   };
 
   return {
-    /** Merges the segments that this device has not seen. */
+    /** Downloads and merges the segments that this device has not seen. */
     pull,
     /** Uploads until no record is pending. */
     async push(): Promise<SyncResult> {
@@ -196,13 +206,13 @@ export function createReplication(deps: ReplicationDeps) {
         const result = await upload(keys, replaces);
         if (!result.ok) return result;
       }
-      return accept(undefined);
+      return ok(undefined);
     },
     /** Deletes the server's copy, except for the setting that tells other devices that sync is off. */
     async deleteCopy(): Promise<SyncResult> {
       const isDeleted =
         listedIds.length === 1 && uploaded.size === 1 && !pending.has(syncSettingKey);
-      return isDeleted ? accept(undefined) : upload([syncSettingKey], [...listedIds]);
+      return isDeleted ? ok(undefined) : upload([syncSettingKey], [...listedIds]);
     },
     hasPending: () => pending.size > 0,
   };

@@ -1,6 +1,7 @@
 /**
- * This device's replica of the user data (records.ts). All records are cached in memory, and each is
- * one entry in the `DeviceStore`, so the cost of a write does not depend on how much is stored.
+ * This device's replica of the user data (records.ts). All records are cached in memory. Each
+ * record is one entry in the `DeviceStore`, so the cost of a write does not depend on how much is
+ * stored.
  *
  * Invariants:
  * - A change becomes visible only after the device has persisted it.
@@ -11,8 +12,8 @@ import pLimit from "p-limit";
 import * as v from "valibot";
 import { createListeners } from "../base/listeners.ts";
 import { msOf } from "../base/nanoseconds.ts";
-import { accept, errorMessage, type Outcome, refuse } from "../base/outcome.ts";
 import type { Cancel, Clock, DeviceStore } from "../base/ports.ts";
+import { err, errorMessage, ok, type Result } from "../base/result.ts";
 import { parseJsonAs } from "../base/schemas.ts";
 import type { CurrentTexts } from "../base/texts.ts";
 import {
@@ -29,9 +30,15 @@ import {
   timestampMsOf,
 } from "./records.ts";
 
-/** Collects changes that are persisted atomically. Reads do not see them until then. */
+/**
+ * Collects changes that are persisted atomically. Reads do not see the changes until they are
+ * persisted.
+ */
 export interface Transaction {
-  /** @param timestampMs only for migrated data, which must lose against every later change */
+  /**
+   * Sets a record. The latest write wins, so pass an old `timestampMs` for migrated data, which
+   * must not overwrite newer changes. Otherwise omit `timestampMs`.
+   */
   set<Value>(
     collection: Collection<Value>,
     id: string,
@@ -43,34 +50,46 @@ export interface Transaction {
   setLocal(name: string, value: string | undefined): void;
 }
 
-/** Converts a stored document of an older version to records. Returns false if it is damaged. */
+/**
+ * Converts a stored document of an older version to records. Returns false if the document is
+ * corrupt.
+ */
 export type Migration = (document: string, transaction: Transaction) => boolean;
 
-/** Errors are sentences for the user. */
+/** The API for reading and writing user data. Errors are localised messages for the user. */
 export interface UserData {
   /** False if the records are in memory only, because the `DeviceStore` is missing or volatile. */
   readonly isPersistent: boolean;
   /** Loads the stored records once. After a failure, the next call tries again. */
-  load(): Promise<Outcome<void>>;
-  /** Undefined if the record is absent, deleted or invalid. Do not mutate the value. */
+  load(): Promise<Result<void>>;
+  /**
+   * Returns a record's value; undefined if the record is absent, deleted or invalid. Do not mutate
+   * the value.
+   */
   get<Value>(collection: Collection<Value>, id: string): Value | undefined;
-  /** In no particular order. */
+  /** Returns the valid records of a collection, in no particular order. */
   entries<Value>(collection: Collection<Value>): [id: string, value: Value][];
-  /** Includes the ids of deleted records. */
+  /** Returns all ids of a collection, including those of deleted records. */
   ids(collection: Collection<unknown>): string[];
   readonly local: ReadonlyMap<string, string>;
   /** Runs a transaction. Nothing is written if `run` returns an error. */
-  transact<Result>(run: (transaction: Transaction) => Outcome<Result>): Promise<Outcome<Result>>;
+  transact<Output>(run: (transaction: Transaction) => Result<Output>): Promise<Result<Output>>;
   /** Runs a transaction that has no result of its own. */
-  update(run: (transaction: Transaction) => void): Promise<Outcome<void>>;
-  /** Calls `listener` with the ids that were loaded, changed here, or merged from elsewhere. */
+  update(run: (transaction: Transaction) => void): Promise<Result<void>>;
+  /**
+   * Calls `listener` with the ids of records that were loaded, changed locally, or merged from
+   * another device.
+   */
   watch(collection: Collection<unknown>, listener: (ids: readonly string[]) => void): Cancel;
-  /** Converts and deletes an entry of the `DeviceStore` during `load`. */
+  /**
+   * Registers a migration. During `load`, it converts the entry `deviceKey` of the `DeviceStore`,
+   * which is then deleted.
+   */
   addMigration(deviceKey: string, migration: Migration): void;
 
   /** All records by key, including tombstones, for replication and backups. */
   readonly records: ReadonlyMap<string, DataRecord>;
-  merge(records: readonly DataRecord[]): Promise<Outcome<void>>;
+  merge(records: readonly DataRecord[]): Promise<Result<void>>;
   onChange(listener: (changed: readonly DataRecord[]) => void): Cancel;
 }
 
@@ -85,10 +104,10 @@ export interface UserDataDeps {
 
 type Entry = readonly [key: string, value: string | undefined];
 
-/** The prefix of all keys that a nara writes to the `DeviceStore`. */
+/** Returns the prefix of all keys that a nara writes to the `DeviceStore`. */
 export const devicePrefixOf = (publicKey: string): string => `data of ${publicKey} `;
 
-/** Whether a key of the `DeviceStore` was written with `setLocal`. */
+/** Returns whether a key of the `DeviceStore` was written with `setLocal`. */
 export const isLocalKey = (key: string): boolean => /^data of \S+ local /.test(key);
 
 export function createUserData({ device, publicKey, clock, texts, warn }: UserDataDeps): UserData {
@@ -112,15 +131,15 @@ export function createUserData({ device, publicKey, clock, texts, warn }: UserDa
     if (changed.length > 0) changes.notify(changed);
   };
 
-  /** Persists the records that win the merge, together with other entries of the device. */
+  /** Atomically persists the records that win the merge, together with `otherEntries`. */
   const commit = async (
     incoming: readonly DataRecord[],
     otherEntries: readonly Entry[] = [],
-  ): Promise<Outcome<void>> => {
+  ): Promise<Result<void>> => {
     const winners = new Map<string, DataRecord>();
     for (const record of incoming) {
       if (!supersedes(record, winners.get(record.key) ?? records.get(record.key))) continue;
-      if (recordBytes(record) > maxRecordBytes) return refuse(texts().userData.tooLarge);
+      if (recordBytes(record) > maxRecordBytes) return err(texts().userData.tooLarge);
       winners.set(record.key, record);
     }
     const entries = [...winners]
@@ -129,12 +148,12 @@ export function createUserData({ device, publicKey, clock, texts, warn }: UserDa
     try {
       if (entries.length > 0) await device?.write(entries);
     } catch (error) {
-      warn(`cannot write user data: ${errorMessage(error)}`);
-      return refuse(texts().userData.writeFailed);
+      warn(`failed to write user data: ${errorMessage(error)}`);
+      return err(texts().userData.writeFailed);
     }
     cacheLocal(otherEntries);
     publish([...winners.values()]);
-    return accept(undefined);
+    return ok(undefined);
   };
 
   const cacheLocal = (entries: Iterable<Entry>): void => {
@@ -153,10 +172,12 @@ export function createUserData({ device, publicKey, clock, texts, warn }: UserDa
       const current = staged.get(key) ?? records.get(key);
       if (atMs === undefined && JSON.stringify(current?.value ?? null) === JSON.stringify(value))
         return;
-      // A change always supersedes the version that this device has seen, even if its clock is behind.
+      // Advance past the current version, so that the change wins even if this device's clock is
+      // behind.
       const nextMs = Math.max(msOf(clock.nowNs()), current ? timestampMsOf(current) + 1 : 0);
       staged.set(key, createRecord(key, value, atMs ?? nextMs));
-      // The timestamp 0 makes this a default, which loses against a choice made on any device.
+      // Turn on sync with the server at the user's first change. The timestamp 0 makes this setting
+      // a default, which any explicit choice on any device overrides.
       if (!collection.isAutomatic && !staged.has(syncSettingKey))
         staged.set(syncSettingKey, createRecord(syncSettingKey, true, 0));
     };
@@ -171,11 +192,11 @@ export function createUserData({ device, publicKey, clock, texts, warn }: UserDa
     };
   };
 
-  const loadFrom = async (store: DeviceStore): Promise<Outcome<void>> => {
+  const loadFrom = async (store: DeviceStore): Promise<Result<void>> => {
     const entries = [...(await store.list(devicePrefixOf(publicKey)))];
     const stored = entries.filter(([key]) => key.startsWith(recordPrefix));
     const valid = stored.flatMap(([, json]) => parseJsonAs(recordSchema, json) ?? []);
-    if (valid.length < stored.length) warn(`${stored.length - valid.length} records are damaged`);
+    if (valid.length < stored.length) warn(`${stored.length - valid.length} records are corrupt`);
     cacheLocal(entries);
     publish(valid.filter((record) => supersedes(record, records.get(record.key))));
     for (const [key, migrate] of migrations) {
@@ -183,21 +204,21 @@ export function createUserData({ device, publicKey, clock, texts, warn }: UserDa
       if (document === undefined) continue;
       const batch = begin();
       if (!migrate(document, batch.transaction)) {
-        warn(`the entry "${key}" is damaged, and was not migrated`);
+        warn(`the entry "${key}" is corrupt, and was not migrated`);
         continue;
       }
       const committed = await batch.commit([key, undefined]);
       if (!committed.ok) return committed;
     }
-    return accept(undefined);
+    return ok(undefined);
   };
 
-  const exclusively = <Result>(task: () => Promise<Outcome<Result>>): Promise<Outcome<Result>> =>
+  const exclusively = <Output>(task: () => Promise<Result<Output>>): Promise<Result<Output>> =>
     mutex(async () => {
       if (isLoaded || device === undefined) return task();
       const loaded = await loadFrom(device).catch((error: unknown) => {
-        warn(`cannot read user data: ${errorMessage(error)}`);
-        return refuse(texts().userData.readFailed);
+        warn(`failed to read user data: ${errorMessage(error)}`);
+        return err(texts().userData.readFailed);
       });
       isLoaded = loaded.ok;
       return loaded.ok ? task() : loaded;
@@ -226,7 +247,7 @@ export function createUserData({ device, publicKey, clock, texts, warn }: UserDa
     get isPersistent() {
       return device !== undefined && !device.isVolatile;
     },
-    load: () => exclusively(async () => accept(undefined)),
+    load: () => exclusively(async () => ok(undefined)),
     get,
     ids,
     entries: <Value>(collection: Collection<Value>) =>
@@ -236,7 +257,7 @@ export function createUserData({ device, publicKey, clock, texts, warn }: UserDa
       }),
     local,
     transact,
-    update: (run) => transact((transaction) => accept(void run(transaction))),
+    update: (run) => transact((transaction) => ok(void run(transaction))),
     watch: (collection, listener) =>
       changes.add((changed) => {
         const prefix = recordKey(collection, "");

@@ -1,6 +1,10 @@
-/** The parts of the view that follow presence and the runtime. They change often, so only patches are sent. */
+/**
+ * Provides the parts of the view (the state that the UI shows) that describe this nara, its
+ * neighbours, the plaza connection, drop counts and clock skew. These parts change often, so they
+ * are sent as patches.
+ */
 import { isSuspicious } from "../base/drops.ts";
-import { characterName, findCharacter } from "../identity/looks.ts";
+import { characterName, findCharacter } from "../identity/appearance.ts";
 import type { Neighbour } from "../neighbours/neighbour.ts";
 import { builtInService } from "../runtime/service.ts";
 import { presenceService } from "../services/presence/presence.ts";
@@ -17,7 +21,7 @@ export const liveViewsService = builtInService({
     const patchView: (createPatch: () => NaraViewDelta | undefined) => void = nara.patchView;
     let sentMe = "";
     let sentSkewMs: number | null = null;
-    let guides = mesh.guides();
+    let knownPeers = mesh.bootstrapPeers();
 
     const meView = (): MeView => ({
       name: identity.name,
@@ -36,13 +40,13 @@ export const liveViewsService = builtInService({
       booting: own.booting(),
       lastStartAtMs: own.life().lastRestartS * 1000,
       restarts: own.life().restarts,
-      guideCount: mesh.guides().length,
+      bootstrapPeerCount: mesh.bootstrapPeers().length,
     });
 
     const neighbourView = (neighbour: Neighbour): NeighbourView => {
       const { name, status, life, greetedMe } = neighbour;
-      const isGuide = trust.tierOf(name) === "guide";
-      const character = isGuide ? findCharacter(mesh.guides(), name) : undefined;
+      const isBootstrapPeer = trust.tierOf(name) === "bootstrap";
+      const character = isBootstrapPeer ? findCharacter(mesh.bootstrapPeers(), name) : undefined;
       return {
         name,
         nickname: character === undefined ? status.nickname : characterName(character),
@@ -65,8 +69,8 @@ export const liveViewsService = builtInService({
         version: status.version,
         memoryMode: status.memoryMode,
         greetedMe,
-        ownerMayTeaseAtMs: social.ownerMayTeaseAtMs(name),
-        isGuide,
+        userMayTeaseAtMs: social.userMayTeaseAtMs(name),
+        isBootstrapPeer,
         keyConflicts: keyring.conflictsOf(name),
       };
     };
@@ -100,13 +104,15 @@ export const liveViewsService = builtInService({
     presence.onNeighbourForgotten((name) =>
       patchView(() => ({ neighbours: new Map([[name, null]]) })),
     );
-    social.onOwnerTeased(sendNeighbour);
+    social.onUserTeased(sendNeighbour);
     keyring.onConflict(({ name }) => sendNeighbour(name));
     mesh.onChange(() => {
-      if (mesh.guides() === guides) return;
-      // The list of guides assigns the characters, and a restarted server may have new residents.
-      for (const { name } of [...guides, ...mesh.guides()]) sendNeighbour(name);
-      guides = mesh.guides();
+      if (mesh.bootstrapPeers() === knownPeers) return;
+      // Resend both the old and the new bootstrap peers (the server's residents), because a
+      // restarted server may have new residents. The list of residents determines which story
+      // character, and therefore which nickname, each resident has.
+      for (const { name } of [...knownPeers, ...mesh.bootstrapPeers()]) sendNeighbour(name);
+      knownPeers = mesh.bootstrapPeers();
     });
     nara.plaza.onChange((plaza) => patchView(() => ({ plaza })));
     drops.onCount((reason) => {
@@ -126,7 +132,7 @@ export const liveViewsService = builtInService({
   },
 });
 
-/** Smaller changes come from the network, not from a clock. */
+/** Smaller changes in the measured skew are network jitter, and are not sent. */
 const minSkewChangeMs = 1000;
 const isSkewChange = (beforeMs: number | null, nowMs: number | null): boolean =>
   beforeMs === null || nowMs === null

@@ -1,10 +1,13 @@
-/** The timeline: one line for each recent event, each note of a service, and each change of the connection. */
+/**
+ * Provides the timeline that the UI shows: one entry for each recent event, each note that a
+ * service adds with `addNote`, and each change of the plaza connection.
+ */
 import { msOf } from "../base/nanoseconds.ts";
 import type { Texts, Wording, Words } from "../base/texts.ts";
-import { isEvidence } from "../events/social.ts";
+import { isHeartbeat } from "../events/social.ts";
 import type { SyncEvent } from "../events/sync-event.ts";
 import { builtInService, type TimelineNote } from "../runtime/service.ts";
-import { descriptionOf, isReport, lineOf } from "../services/recall/event-entries.ts";
+import { descriptionOf, entryFieldsOf, isReport } from "../services/recall/event-entries.ts";
 import type { KeyConflict } from "../trust/keyring.ts";
 import type { PlazaView, TimelineEntry } from "./view.ts";
 import { isPersonal, type NaraView, viewParts } from "./view-parts.ts";
@@ -13,26 +16,29 @@ type NewLine = Pick<TimelineEntry, "kind" | "about" | "icon" | "isMine"> &
   Pick<TimelineNote, "words"> &
   Partial<TimelineEntry>;
 
-/** Older events are not added to the timeline. People can find them in the memory. */
+/** Older events are not added to the timeline. Users can still find them in the ledger. */
 const maxTimelineAgeNs = 3_600_000_000_000n;
-/** Teases, waves and stamps of this nara are added for a week, so that a person who returns sees them. */
+/**
+ * The maximum age of personal events, such as teases, waves and postcard stamps that involve this
+ * nara. The limit is a week, so that a returning user sees them.
+ */
 const maxPersonalAgeNs = 7n * 24n * maxTimelineAgeNs;
-/** Reports of several naras with the same text are about the same news if they differ by less. */
-const sameNewsMs = 600_000;
+/** Observations with the same text are duplicates if their timestamps are within this window. */
+const duplicateWindowMs = 600_000;
 
 export const timelineService = builtInService({
   name: "timeline",
   setup(nara) {
     const { me, clock, ledger, texts } = nara;
     let timeline: NaraView["timeline"] = [];
-    /** The texts that the lines of `timeline` have. */
+    /** The translations with which `timeline` was last rendered. */
     let timelineTexts: Texts | undefined;
     const wordings = new WeakMap<TimelineEntry, Wording<Words>>();
     let lineCount = 0;
     let wasPlazaOpen = false;
     const nowMs = (): number => msOf(clock.nowNs());
 
-    const inWords = (
+    const localise = (
       line: Omit<TimelineEntry, keyof Words>,
       words: Wording<Words>,
     ): TimelineEntry => {
@@ -41,18 +47,18 @@ export const timelineService = builtInService({
       return entry;
     };
 
-    /** The lines in the present language. */
+    /** Returns the timeline, translating it again if the language has changed. */
     const currentTimeline = (): NaraView["timeline"] => {
       if (timelineTexts !== texts()) {
         timelineTexts = texts();
-        timeline = timeline.map((entry) => inWords(entry, wordings.get(entry) ?? (() => entry)));
+        timeline = timeline.map((entry) => localise(entry, wordings.get(entry) ?? (() => entry)));
       }
       return timeline;
     };
 
     const addLine = ({ words, ...line }: NewLine): void => {
       lineCount += 1;
-      const entry = inWords(
+      const entry = localise(
         { id: `line-${lineCount}`, atMs: nowMs(), signed: true, isEvent: false, ...line },
         words,
       );
@@ -61,36 +67,36 @@ export const timelineService = builtInService({
     };
 
     const addEvent = (event: SyncEvent): void => {
-      const mayBeOld = event.kind === "social" && isPersonal(lineOf(event, me.name));
+      const mayBeOld = event.kind === "social" && isPersonal(entryFieldsOf(event, me.name));
       if (clock.nowNs() - event.tsNs > (mayBeOld ? maxPersonalAgeNs : maxTimelineAgeNs)) return;
       const words = (texts: Texts) => descriptionOf(event, texts);
-      const line = { ...lineOf(event, me.name), ...words(texts()) };
-      if (isOldNews(event, line)) return;
+      const line = { ...entryFieldsOf(event, me.name), ...words(texts()) };
+      if (isRedundant(event, line)) return;
       const signed = ledger.trustOf(event.id)?.proof !== "vouched";
       addLine({ ...line, words, id: event.id, atMs: Math.min(nowMs(), msOf(event.tsNs)), signed });
     };
 
     /**
-     * Whether the timeline needs no line for an event: it only shows that somebody is online, it is
-     * a backfill, or another nara has reported the same.
+     * Returns whether an event needs no entry: a ping, a heartbeat, an observation that only
+     * restates past history (a backfill), or an observation that duplicates an existing entry.
      */
-    const isOldNews = (
+    const isRedundant = (
       event: SyncEvent,
       { text, about, action }: Pick<TimelineEntry, "text" | "about" | "action">,
     ): boolean => {
       if (event.kind === "ping" || (event.kind === "observation" && action === "backfill"))
         return true;
-      if (event.kind === "social" && isEvidence(event.payload)) return true;
+      if (event.kind === "social" && isHeartbeat(event.payload)) return true;
       if (!isReport(event)) return false;
       const { online_state, reason } = { online_state: "", reason: "", ...event.payload };
-      // The hey_there or chau has its own line.
+      // The corresponding hey_there or chau already has an entry.
       if (online_state === "ONLINE" || online_state === "OFFLINE") return true;
-      const saysSame = (entry: TimelineEntry): boolean =>
+      const isDuplicate = (entry: TimelineEntry): boolean =>
         entry.text === text ||
         (reason === "offline" && entry.kind === "chau" && entry.about === about);
       const atMs = msOf(event.tsNs);
       return currentTimeline().some(
-        (entry) => saysSame(entry) && Math.abs(entry.atMs - atMs) < sameNewsMs,
+        (entry) => isDuplicate(entry) && Math.abs(entry.atMs - atMs) < duplicateWindowMs,
       );
     };
 

@@ -1,16 +1,23 @@
 /**
- * The only route to pages. Every part of the view belongs to a service, which computes it from its state,
- * and reports changes with `viewChanged` or `patchView`. The feed sends them to the watchers as deltas.
+ * Delivers the view (the nara's state as plain data) to its watchers. This is the only path by
+ * which a nara's state reaches pages.
+ *
+ * Every part of the view belongs to a service. The service computes the part from its own state,
+ * and reports changes with `viewChanged` or `patchView`. The feed throttles these changes, and
+ * sends them as deltas.
  */
 import { createListeners, type ErrorLog } from "../base/listeners.ts";
-import { errorMessage } from "../base/outcome.ts";
 import type { Cancel, Clock } from "../base/ports.ts";
+import { errorMessage } from "../base/result.ts";
 import type { Runtime } from "../runtime/runtime.ts";
 import type { Service } from "../runtime/service.ts";
 import { joinTables, readViews } from "../runtime/service-api.ts";
 import type { NaraView, NaraViewDelta } from "./view-parts.ts";
 
-/** Short, because most views show what the user is waiting for, such as a letter. */
+/**
+ * The default throttle interval. It is short, because most views show something that the user is
+ * waiting for, such as a letter.
+ */
 const defaultViewIntervalMs = 50;
 
 export function createViewFeed(
@@ -19,11 +26,14 @@ export function createViewFeed(
   log: ErrorLog,
 ) {
   const watchers = createListeners<NaraViewDelta>(log);
-  /** The services whose views have changed, with the timer that sends them. */
+  /** The services with unsent changes, each with the function that cancels its timer. */
   const scheduled = new Map<Service, Cancel>();
   const throttledUntilMs = new Map<Service, number>();
 
-  /** A view that throws is logged and left out, so that the views of other services still arrive. */
+  /**
+   * Calls `read`, and logs any exception, so that an error in one service's view does not block the
+   * views of other services.
+   */
   const readIsolated = (service: Service, read: () => object | undefined): object | undefined => {
     try {
       return read();
@@ -47,8 +57,8 @@ export function createViewFeed(
   };
 
   /**
-   * Sends the views of a service as soon as the present task has ended, but at most once in its
-   * `viewIntervalMs`. Changes in the meantime cause no further message.
+   * Schedules the delivery of a service's views after the current task, at most once per
+   * `viewIntervalMs`. Changes in between are coalesced.
    */
   const schedule = (service: Service): void => {
     if (scheduled.has(service)) return;

@@ -3,12 +3,11 @@ import { expect, test } from "vitest";
 import { sampleView } from "../../ui/testing/sample-view.ts";
 import type { DropReason } from "../base/drops.ts";
 import type { NeighbourView, TimelineEntry } from "./view.ts";
-import type { NaraView, NaraViewDelta } from "./view-parts.ts";
-import { mergeDeltas, withDelta } from "./view-parts.ts";
+import { mergeDeltas, type NaraView, type NaraViewDelta, withDelta } from "./view-parts.ts";
 
 const start = sampleView(0, 0);
 
-test("a merged delta has the effect of all its parts in order", () => {
+test("applying a merged delta equals applying its deltas in order", () => {
   fc.assert(
     fc.property(fc.array(delta(), { maxLength: 12 }), (deltas) => {
       const oneByOne = deltas.reduce(withDelta, start);
@@ -49,24 +48,24 @@ test("without changes, the delta is empty", () => {
 });
 
 test("the timeline keeps the newest hundred entries", () => {
-  const deltas = Array.from({ length: 250 }, (_, at) => ({ timeline: [entry(String(at))] }));
-  const newest = Array.from({ length: 100 }, (_, at) => entry(String(150 + at)));
+  const deltas = Array.from({ length: 250 }, (_, index) => ({ timeline: [entry(String(index))] }));
+  const newest = Array.from({ length: 100 }, (_, index) => entry(String(150 + index)));
   expect(mergeDeltas(deltas).timeline).toEqual(newest);
   expect(deltas.reduce(withDelta, start).timeline).toEqual(newest);
 });
 
-test("the timeline also keeps the newest fifty older entries that matter to the person", () => {
+test("the timeline also retains the newest fifty personal entries", () => {
   const personal: readonly TimelineEntry[] = [
-    ...Array.from({ length: 60 }, (_, at) => ({ ...entry(`tease ${at}`), action: "tease" })),
+    ...Array.from({ length: 60 }, (_, index) => ({ ...entry(`tease ${index}`), action: "tease" })),
     { ...entry("game"), kind: "game", isChallenger: true },
     { ...entry("checkpoint"), kind: "checkpoint", isEvent: true },
   ];
   const ofOthers = { ...entry("tease of others"), action: "tease", isMine: false };
-  const routine = Array.from({ length: 100 }, (_, at) => entry(String(at)));
-  const deltas = [...personal, ofOthers, ...routine].map((one) => ({ timeline: [one] }));
-  const kept = [...personal.slice(-50), ...routine];
-  expect(mergeDeltas(deltas).timeline).toEqual(kept);
-  expect(deltas.reduce(withDelta, start).timeline).toEqual(kept);
+  const routine = Array.from({ length: 100 }, (_, index) => entry(String(index)));
+  const deltas = [...personal, ofOthers, ...routine].map((line) => ({ timeline: [line] }));
+  const expected = [...personal.slice(-50), ...routine];
+  expect(mergeDeltas(deltas).timeline).toEqual(expected);
+  expect(deltas.reduce(withDelta, start).timeline).toEqual(expected);
 });
 
 function delta(): fc.Arbitrary<NaraViewDelta> {
@@ -74,7 +73,7 @@ function delta(): fc.Arbitrary<NaraViewDelta> {
   return fc.record(
     {
       me: fc.nat(9).map((buzz) => ({ ...start.me, buzz })),
-      neighbours: changes(name, (one) => fc.nat(9).map((buzz) => neighbour(one, buzz))),
+      neighbours: changes(name, (key) => fc.nat(9).map((buzz) => neighbour(key, buzz))),
       timeline: fc.array(fc.string().map(entry), { maxLength: 40 }),
       plaza: fc
         .nat(9)
@@ -92,12 +91,12 @@ function delta(): fc.Arbitrary<NaraViewDelta> {
   );
 }
 
-/** New items and removed ones, by their keys. */
+/** Generates a patch that sets and removes items by key. */
 function changes<Item>(
   key: fc.Arbitrary<string>,
   itemOf: (key: string) => fc.Arbitrary<Item>,
 ): fc.Arbitrary<ReadonlyMap<string, Item | null>> {
-  const change = key.chain((one) => fc.tuple(fc.constant(one), fc.option(itemOf(one))));
+  const change = key.chain((itemKey) => fc.tuple(fc.constant(itemKey), fc.option(itemOf(itemKey))));
   return fc.array(change).map((all) => new Map(all));
 }
 
@@ -115,18 +114,18 @@ function neighbour(name: string, buzz: number): NeighbourView {
     version: "",
     memoryMode: "",
     greetedMe: false,
-    ownerMayTeaseAtMs: 0,
-    isGuide: false,
+    userMayTeaseAtMs: 0,
+    isBootstrapPeer: false,
     keyConflicts: 0,
   };
 }
 
 function entry(id: string): TimelineEntry {
-  const said = { icon: "👋", text: "", detail: "", about: "", signed: true };
-  return { id, kind: "howdy", atMs: 0, isEvent: false, isMine: true, ...said };
+  const fields = { icon: "👋", text: "", detail: "", about: "", signed: true };
+  return { id, kind: "howdy", atMs: 0, isEvent: false, isMine: true, ...fields };
 }
 
-/** Neighbours and drops are in no particular order. */
+/** Sorts the neighbours and drops, whose order is unspecified, so that views can be compared. */
 function sorted(view: NaraView): NaraView {
   const byName = (a: { name: string }, b: { name: string }) => a.name.localeCompare(b.name);
   const byReason = (a: { reason: string }, b: { reason: string }) =>

@@ -1,32 +1,42 @@
 /**
- * The parts of the view of a nara. Most of them are sent as a whole. {@link viewParts} declares those
- * that are sent as patches, for example item by item. The view, its deltas and the page's store are
- * derived from both.
+ * Defines the view of a nara (the state that pages can see), and how deltas are merged and applied.
+ * Most parts of the view are sent whole when they change. {@link viewParts} declares the parts that
+ * are sent as patches. The types of the view, of its deltas and of the page's store are derived
+ * from these declarations.
  */
 import type { ServiceViews } from "../services/service-list.ts";
 import type { DropCount, MeView, NeighbourView, PlazaView, TimelineEntry } from "./view.ts";
 
-/** Lines of the timeline that are kept (docs/reference/protocol/ui-and-api.md §a, Timeline). */
+/**
+ * The number of newest timeline entries that are retained (docs/reference/protocol/ui-and-api.md
+ * §a, Timeline).
+ */
 const timelineLength = 100;
-/** So many personal lines are kept, even if they are older. Routine fills the timeline in minutes. */
+/**
+ * The number of personal entries (`isPersonal`) that are retained in addition to the newest
+ * entries. Otherwise routine entries would displace personal entries within minutes.
+ */
 const personalLength = 50;
 
 export const viewParts = {
-  /** One for each name, in any order. */
+  /** One item per name, in no particular order. */
   neighbours: listBy<NeighbourView>("name"),
-  /** Oldest first. */
+  /** The timeline entries, oldest first. */
   timeline: newestLines(),
-  /** One for each reason. */
+  /** One item per drop reason. */
   drops: listBy<DropCount>("reason"),
 };
 
-/** The parts that are sent as a whole. Those of view/live-views.ts are listed, because it imports this file. */
+/**
+ * The parts that are sent whole. The parts from live-views.ts are spelled out here, because
+ * inferring them would create an import cycle.
+ */
 type UnpatchedView = ServiceViews & {
   readonly me: MeView;
   readonly plaza: PlazaView;
   /**
-   * The clock of this nara minus the median of its neighbours' clocks, in ms; null if nothing was
-   * received.
+   * This nara's clock minus the median of its neighbours' clocks, or null until a measurement
+   * exists.
    */
   readonly clockSkewMs: number | null;
 };
@@ -38,20 +48,20 @@ export type NaraView = UnpatchedView & {
   readonly [Name in keyof ViewPartTable]: ReturnType<ViewPartTable[Name]["apply"]>;
 };
 
-/** The changes since the last snapshot or delta. Parts that did not change are missing. */
+/** The changes since the last snapshot or delta. Unchanged parts are omitted. */
 export type NaraViewDelta = Partial<UnpatchedView> & {
   readonly [Name in keyof ViewPartTable]?: Parameters<ViewPartTable[Name]["apply"]>[1];
 };
 
 interface ViewPart<Value, Change> {
-  /** The field that identifies the items of a list, in this part or inside it. */
+  /** The field that identifies list items, either in this part or in lists nested within it. */
   readonly key: string;
-  /** Combines several changes, which are in order, into one. There is at least one. */
+  /** Combines one or more consecutive changes into one. */
   merge(changes: readonly Change[]): Change;
   apply(value: Value, change: Change): Value;
 }
 
-/** A part that is sent as a whole when it has changed. */
+/** The strategy for a part that is replaced whole. */
 const whole: ViewPart<unknown, unknown> = {
   key: "id",
   merge: (changes) => changes.at(-1),
@@ -59,7 +69,8 @@ const whole: ViewPart<unknown, unknown> = {
 };
 
 /**
- * A list of which only changed items are sent, by their key. Null means that the item was removed.
+ * Creates the strategy for a keyed list. A patch contains only the changed items, and null marks a
+ * removed item.
  */
 function listBy<Item extends object>(
   key: keyof Item & string,
@@ -79,29 +90,33 @@ function listBy<Item extends object>(
 }
 
 /**
- * The newest lines in order of time. Only new lines are sent. They may be older than others, for
- * example if they were fetched after a sleep.
+ * Creates the strategy for the timeline, which retains the newest entries in chronological order. A
+ * patch contains only new entries. A new entry can have an earlier time than existing entries, for
+ * example if its event was fetched after the nara had been offline.
  */
 function newestLines(): ViewPart<readonly TimelineEntry[], readonly TimelineEntry[]> {
   const newest = (lists: readonly (readonly TimelineEntry[])[]) => {
-    // `flat` is many times slower, and this runs for each line of the timeline.
-    const all = ([] as TimelineEntry[])
-      .concat(...lists)
-      .sort((one, other) => one.atMs - other.atMs);
+    // Use `concat`, because `flat` is many times slower and this runs for every new entry.
+    const all = ([] as TimelineEntry[]).concat(...lists).sort((a, b) => a.atMs - b.atMs);
     const personal = all.filter(isPersonal).slice(-personalLength);
-    return all.filter((line, at) => at >= all.length - timelineLength || personal.includes(line));
+    return all.filter(
+      (line, index) => index >= all.length - timelineLength || personal.includes(line),
+    );
   };
   return { key: "id", merge: newest, apply: (items, added) => newest([items, added]) };
 }
 
-/** How the changes of a part are sent. The type can be used in a loop. */
+/**
+ * Returns the patch strategy of a part. The types are erased, so that callers can loop over all
+ * parts.
+ */
 export const viewPartOf = (name: string): ViewPart<unknown, unknown> =>
   name in viewParts ? viewParts[name as keyof ViewPartTable] : whole;
 
 const changedParts = (delta: NaraViewDelta): readonly ViewPartName[] =>
   (Object.keys(delta) as ViewPartName[]).filter((name) => delta[name] !== undefined);
 
-/** The view after a delta. Parts that did not change stay the same objects. */
+/** Applies a delta to a view. Unchanged parts keep their object identity. */
 export function withDelta<View extends NaraView>(view: View, delta: NaraViewDelta): View {
   const changed: { [Name in ViewPartName]?: unknown } = {};
   for (const name of changedParts(delta)) {
@@ -110,7 +125,7 @@ export function withDelta<View extends NaraView>(view: View, delta: NaraViewDelt
   return { ...view, ...changed } as View;
 }
 
-/** Combines several deltas, which are in order, into one. */
+/** Combines consecutive deltas into one. */
 export function mergeDeltas(deltas: readonly NaraViewDelta[]): NaraViewDelta {
   const merged: { [Name in ViewPartName]?: unknown } = {};
   for (const name of new Set(deltas.flatMap(changedParts))) {
@@ -121,8 +136,8 @@ export function mergeDeltas(deltas: readonly NaraViewDelta[]): NaraViewDelta {
 }
 
 /**
- * The lines that the timeline and the diary keep longest: games that the user played, and the
- * checkpoints, teases, waves and stamps of the user's nara.
+ * Returns whether an entry matters to the user personally, and is therefore retained longer: a game
+ * that the user played, or a checkpoint, tease, wave or stamp that involves the user's nara.
  */
 export const isPersonal = ({
   isMine,

@@ -1,23 +1,29 @@
 /**
- * The types of the view: everything that a page shows about a nara. It is plain data that can be
- * copied between threads. Times are milliseconds of the wall clock (`…AtMs`). view-parts.ts
- * combines these types.
+ * The types of the view: everything that a page can show about a nara. The view is plain data, so
+ * it can be sent between threads by structured clone. Fields named `…AtMs` are Unix milliseconds.
+ * view-parts.ts combines these types into `NaraView`.
  */
 import type { TeaseReason } from "../events/quips.ts";
-import type { Aura, Barrio, CharacterId, OnlineState, Personality } from "../identity/looks.ts";
+import type {
+  Aura,
+  Barrio,
+  CharacterId,
+  OnlineState,
+  Personality,
+} from "../identity/appearance.ts";
 
 export type { DropCount } from "../base/drops.ts";
-export type { Aura, Barrio, OnlineState, Personality } from "../identity/looks.ts";
+export type { Aura, Barrio, OnlineState, Personality } from "../identity/appearance.ts";
 export type { TransportChoice, TransportMode } from "../mesh/transport-mode.ts";
 export type { PlazaView } from "../runtime/plaza-connection.ts";
 export type {
-  AnswerView,
   BallotOutcome,
   BallotView,
   BallotVoteView,
+  CastVoteView,
+  CheckpointStatsView,
   CheckpointsView,
   CheckpointView,
-  FiguresView,
   VoterView,
 } from "../services/checkpoints/checkpoints-view.ts";
 export type { MeshAbility, MeshView } from "../services/connectivity.ts";
@@ -25,14 +31,14 @@ export type {
   ConversationEntry,
   ConversationView,
   FriendGame,
+  FriendMessageView,
   FriendsView,
   FriendView,
   GameEntry,
   InvitationView,
+  MailboxState,
   MailState,
-  MomentView,
   NaraCard,
-  PostOfficeState,
 } from "../services/friends/friends-view.ts";
 export type { ZineCounts } from "../services/gossip/gossip.ts";
 export type { RecoveryView } from "../services/history/history.ts";
@@ -71,10 +77,10 @@ export type { Score } from "../services/rock-paper-scissors/rock-paper-scissors.
 export type { StashView } from "../services/stash/stash.ts";
 export type { SyncState, SyncView } from "../services/user-data/sync.ts";
 
-/** What is needed to draw a nara, this one or another one. */
-export interface NaraLooks {
+/** Everything needed to draw a nara. */
+export interface NaraAppearance {
   readonly name: string;
-  /** Empty if unknown. */
+  /** "" if unknown. */
   readonly id: string;
   readonly aura: Aura;
   readonly personality: Personality;
@@ -88,60 +94,76 @@ export interface NaraLooks {
   readonly chattiness: number;
 }
 
-export interface MeView extends NaraLooks {
+export interface MeView extends NaraAppearance {
   readonly gemstone: string;
   readonly publicKey: string;
-  /** The soul was made for this name. */
+  /** Whether the soul's bond matches this name. */
   readonly bondValid: boolean;
-  /** True for the first 120 s (docs/reference/protocol/presence-and-life.md §3). */
+  /** True for the first 120 s after startup (docs/reference/protocol/presence-and-life.md §3). */
   readonly booting: boolean;
   readonly lastStartAtMs: number;
   readonly restarts: number;
-  /** How many guides its relay has named. */
-  readonly guideCount: number;
+  /**
+   * The number of bootstrap peers: residents of this nara's own server, which it trusts by
+   * configuration.
+   */
+  readonly bootstrapPeerCount: number;
 }
 
-export interface NeighbourView extends NaraLooks {
-  /** "" for none. For a resident with a character, it is the character's name. */
+export interface NeighbourView extends NaraAppearance {
+  /**
+   * The nickname, or "" for none. For a resident with a `character`, this is the character's name.
+   */
   readonly nickname: string;
-  /** Only guides have one, so a stranger cannot claim it. */
+  /**
+   * The story character that this resident plays. Set only for bootstrap peers, so that no other
+   * nara can pose as a character.
+   */
   readonly character?: CharacterId | undefined;
   readonly publicKey: string;
   readonly online: OnlineState;
-  /** 0 if it was never seen. */
+  /** 0 if the neighbour has never been seen. */
   readonly lastSeenAtMs: number;
   readonly firstSeenAtMs: number;
   readonly lastRestartAtMs: number;
   readonly restarts: number;
   readonly version: string;
   readonly memoryMode: string;
-  /** It has sent this nara a howdy since its start. */
+  /** Whether the neighbour has sent this nara a howdy since this nara started. */
   readonly greetedMe: boolean;
-  /** When the owner may tease it again; 0 if the owner has not teased it. */
-  readonly ownerMayTeaseAtMs: number;
-  /** It is one of the up to eight residents that guide this nara (docs/explanation/trust-and-life.md). */
-  readonly isGuide: boolean;
-  /** How often somebody has used this name or id with another key. These messages were refused. */
+  /** When the user may tease the neighbour again, or 0 if the user has not teased it. */
+  readonly userMayTeaseAtMs: number;
+  /**
+   * Whether the neighbour is one of this nara's up to eight bootstrap peers
+   * (docs/explanation/trust-and-life.md).
+   */
+  readonly isBootstrapPeer: boolean;
+  /**
+   * The number of messages that were dropped because they used this name or id with a different
+   * key.
+   */
   readonly keyConflicts: number;
 }
 
 /**
- * What the server tells about a nara to websites on which it is embedded, and to pages that have not
- * met it.
+ * The public profile of a nara. The server provides it to websites that embed the nara, and to the
+ * pages of users whose own nara has not met this nara.
  */
-export interface EmbeddedNara extends Omit<NaraLooks, "barrio" | "chattiness"> {
-  /** Base64. Anybody can claim a name and an id, but not a key. */
+export interface EmbeddedNara extends Omit<NaraAppearance, "barrio" | "chattiness"> {
+  /** The public key in base64. Unlike the name and the id, it cannot be claimed by an impostor. */
   readonly publicKey: string;
   readonly isOnline: boolean;
   /** Null if unknown. */
   readonly lastAction: LastAction | null;
-  /** The number of its village. Absent for the first one. */
+  /** The number of the nara's village. Absent for the first village. */
   readonly village?: number | undefined;
 }
 
 /**
- * What a nara did, as facts. A frame plays them, and puts them into words of its language. The target of a tease
- * is "" unless it has a generated name.
+ * A nara's latest action, as structured data. The iframe on an embedding website animates the
+ * action, and describes it in the iframe's language. The `target` of a tease is included only if
+ * that name was generated, and is otherwise "". So no text that a user has chosen reaches other
+ * websites.
  */
 export type LastAction = { readonly atMs: number } & (
   | { readonly action: "hey-there" | "chau" | "wave" }
@@ -149,7 +171,7 @@ export type LastAction = { readonly atMs: number } & (
       readonly action: "tease";
       readonly reason: TeaseReason;
       readonly target: string;
-      /** See `chosenQuip`. */
+      /** Selects the text of the tease (see `chosenQuip`). */
       readonly quipIndex: number;
     }
 );

@@ -1,5 +1,6 @@
 /**
- * The inspector's responses about events, checkpoints, projections and online periods
+ * The web API's `/api/inspector/*` routes, which expose events, checkpoints, projections and online
+ * periods. The responses follow the Go reference implementation
  * (docs/reference/protocol/ui-and-api.md §b, `I/`).
  */
 
@@ -17,7 +18,7 @@ import {
 } from "../events/sync-event.ts";
 import { latestCheckpointOf, provenOnly } from "../ledger/queries.ts";
 import { reportedPresence, type UptimePeriod, uptimePeriods } from "../life/reports.ts";
-import { jsonText, queryValue, textAnswer } from "../mesh/wire/http.ts";
+import { queryValue, rawJsonResponse, textResponse } from "../mesh/wire/http.ts";
 import { isVerifiedVoter } from "../trust/checkpoint-proof.ts";
 import {
   goJson,
@@ -30,14 +31,16 @@ import {
   type WebRoute,
 } from "./route.ts";
 
-/** §b. */
+/** The default and maximum page size of the event list (§b). */
 const defaultLimit = 100n;
 const maxLimit = 1000n;
-/** Number of events that are listed for the online status (§b). */
+/** The number of events that are listed as the sources of a nara's online status (§b). */
 const onlineSources = 5;
-/** Number of events that are listed for one projection. The reference lists all of them. */
+/**
+ * The maximum number of source events per projection. The Go reference implementation has no limit.
+ */
 const maxSources = 1000;
-/** Number of periods that are shown, the newest first. The reference shows all of them. */
+/** The maximum number of uptime periods. The Go reference implementation has no limit. */
 const maxPeriods = 1000;
 
 export function inspectorRoutes(deps: WebApiDeps): readonly WebRoute[] {
@@ -45,9 +48,9 @@ export function inspectorRoutes(deps: WebApiDeps): readonly WebRoute[] {
   return [
     route("events", ({ rawQuery }) => inspectorResponse(eventPage(rawQuery, deps))),
     route("event/", ({ rest }) => {
-      if (rest === "") return textAnswer(400, "event ID required");
+      if (rest === "") return textResponse(400, "event ID required");
       const event = ledger.get(rest);
-      if (event === undefined) return textAnswer(404, "event not found");
+      if (event === undefined) return textResponse(404, "event not found");
       return inspectorResponse(detailOf(event, deps));
     }),
     route("checkpoints", () => {
@@ -59,54 +62,56 @@ export function inspectorRoutes(deps: WebApiDeps): readonly WebRoute[] {
       return inspectorResponse({ checkpoints });
     }),
     route("checkpoint/", ({ rest }) => {
-      if (rest === "") return textAnswer(400, "subject required");
+      if (rest === "") return textResponse(400, "subject required");
       const event = latestCheckpointOf(provenOnly(ledger), rest);
-      if (event === undefined) return textAnswer(404, "checkpoint not found");
+      if (event === undefined) return textResponse(404, "checkpoint not found");
       return inspectorResponse(checkpointDetail(event, deps));
     }),
     route("projections", () => inspectorResponse(allProjections(deps))),
     route("projection/", ({ rest }) => {
       const slash = rest.indexOf("/");
-      if (slash >= 0) return beliefShown(rest.slice(0, slash), rest.slice(slash + 1), deps);
+      if (slash >= 0) return projectionResponse(rest.slice(0, slash), rest.slice(slash + 1), deps);
       const form = "/api/inspector/projection/{type}/{subject}";
-      return textAnswer(400, `invalid path format: expected ${form}`);
+      return textResponse(400, `invalid path format: expected ${form}`);
     }),
     route("uptime/", ({ rest }) =>
       rest === ""
-        ? textAnswer(400, "subject required")
-        : inspectorResponse(uptimeShown(rest, deps)),
+        ? textResponse(400, "subject required")
+        : inspectorResponse(uptimeJson(rest, deps)),
     ),
   ];
 }
 
-const route = (path: string, answer: WebRoute["answer"]): WebRoute => ({
+const route = (path: string, handle: WebRoute["handle"]): WebRoute => ({
   path: `/api/inspector/${path}`,
-  answer,
+  handle,
 });
 
-/** Unlike all other responses, those of the inspector name no charset. */
+/**
+ * Builds a JSON response. As in the Go reference implementation, only the inspector's content type
+ * has no charset.
+ */
 const inspectorResponse = (value: Json): MeshResponse =>
-  jsonText(goJson(value), { contentType: "application/json" });
+  rawJsonResponse(goJson(value), { contentType: "application/json" });
 
 function eventPage(rawQuery: string, { ledger }: WebApiDeps): Json {
-  const limit = Number(numberIn(rawQuery, "limit", 1n, maxLimit) ?? defaultLimit);
-  const offset = Number(numberIn(rawQuery, "offset", 0n, 2n ** 53n) ?? 0n);
-  const found = ledger.newest(ledger.count(), filterIn(rawQuery));
+  const limit = Number(parseIntParam(rawQuery, "limit", 1n, maxLimit) ?? defaultLimit);
+  const offset = Number(parseIntParam(rawQuery, "offset", 0n, 2n ** 53n) ?? 0n);
+  const found = ledger.newest(ledger.count(), parseEventFilter(rawQuery));
   return {
-    events: found.slice(offset, offset + limit).map(lineShown),
+    events: found.slice(offset, offset + limit).map(eventSummaryJson),
     total: found.length,
     has_more: offset + limit < found.length,
   };
 }
 
 /**
- * Whether the signature was verified when the event arrived. It is not verified again for each
- * request.
+ * Returns whether the event's signature was verified on arrival. Requests do not verify it again.
  */
 const isProven = ({ id }: SyncEvent, { ledger }: WebApiDeps): boolean =>
   ledger.trustOf(id)?.proof === "proven";
 
-function lineShown(event: SyncEvent): Json {
+function eventSummaryJson(event: SyncEvent): Json {
   const { icon, text, detail } = describeEvent(event);
   return structOf({
     id: event.id,
@@ -122,7 +127,7 @@ function lineShown(event: SyncEvent): Json {
 function detailOf(event: SyncEvent, deps: WebApiDeps): Json {
   const { ledger, clock, keyring } = deps;
   const isValid = isSigned(event) && isProven(event, deps);
-  const fault = isSigned(event) && !isValid ? "public key not found for emitter" : null;
+  const verificationError = isSigned(event) && !isValid ? "public key not found for emitter" : null;
   return {
     event: new RawJson(encodeSyncEvent(withKnownId(event, keyring.idOf))),
     verification: {
@@ -130,7 +135,7 @@ function detailOf(event: SyncEvent, deps: WebApiDeps): Json {
       signature_valid: isValid,
       public_key_known: isValid,
       signable_content: "",
-      verification_error: fault,
+      verification_error: verificationError,
     },
     metadata: {
       event_index: ledger.events().findIndex(({ id }) => id === event.id),
@@ -170,7 +175,7 @@ function checkpointDetail(event: SyncEventOf<"checkpoint">, deps: WebApiDeps): J
   const voterIds = voter_ids ?? [];
   const verified = isProven(event, deps);
   const isVerified = (id: string): boolean => verified && isVerifiedVoter(id, event.payload, deps);
-  const whyNotVerified = (id: string): string =>
+  const verificationErrorOf = (id: string): string =>
     deps.keyring.keyOfId(id) === undefined ? "public key not found" : "vote was not counted";
   const voters = voterIds.map((id, index) =>
     structOf({
@@ -178,7 +183,7 @@ function checkpointDetail(event: SyncEventOf<"checkpoint">, deps: WebApiDeps): J
       voter_name: id === subject_id ? subject : (deps.keyring.nameOfId(id) ?? ""),
       signature: signatures?.[index] ?? "",
       verified: isVerified(id),
-      verification_error: isVerified(id) ? null : whyNotVerified(id),
+      verification_error: isVerified(id) ? null : verificationErrorOf(id),
     }),
   );
   return {
@@ -192,11 +197,11 @@ function checkpointDetail(event: SyncEventOf<"checkpoint">, deps: WebApiDeps): J
   };
 }
 
-function filterIn(rawQuery: string): (event: SyncEvent) => boolean {
+function parseEventFilter(rawQuery: string): (event: SyncEvent) => boolean {
   const service = queryValue(rawQuery, "service");
   const subject = queryValue(rawQuery, "subject");
-  const after = numberIn(rawQuery, "after", 1n, 2n ** 63n - 1n);
-  const before = numberIn(rawQuery, "before", 1n, 2n ** 63n - 1n);
+  const after = parseIntParam(rawQuery, "after", 1n, 2n ** 63n - 1n);
+  const before = parseIntParam(rawQuery, "before", 1n, 2n ** 63n - 1n);
   return (event) =>
     (service === "" || event.kind === service) &&
     (subject === "" || [event.emitter, actorOf(event), targetOf(event)].includes(subject)) &&
@@ -204,8 +209,15 @@ function filterIn(rawQuery: string): (event: SyncEvent) => boolean {
     (before === undefined || event.tsNs <= before);
 }
 
-/** Reads an integer like Go. Undefined if it is invalid or outside the limits. */
-function numberIn(rawQuery: string, key: string, min: bigint, max: bigint): bigint | undefined {
+/**
+ * Parses an integer query parameter as Go does. Returns undefined if it is invalid or out of range.
+ */
+function parseIntParam(
+  rawQuery: string,
+  key: string,
+  min: bigint,
+  max: bigint,
+): bigint | undefined {
   const written = queryValue(rawQuery, key);
   if (!/^[+-]?\d{1,40}$/.test(written)) return undefined;
   const value = BigInt(written.replace(/^\+/, ""));
@@ -234,36 +246,40 @@ function opinionOf(name: string, { lives }: WebApiDeps) {
   return { start_time: startTimeS, restart_num: restarts, last_restart: lastRestartS };
 }
 
-function beliefShown(type: string, subject: string, deps: WebApiDeps): MeshResponse {
-  const shown = (fields: Readonly<Record<string, Json>>): MeshResponse =>
+function projectionResponse(type: string, subject: string, deps: WebApiDeps): MeshResponse {
+  const respond = (fields: Readonly<Record<string, Json>>): MeshResponse =>
     inspectorResponse({ type, subject, ...fields });
   switch (type) {
     case "online_status":
-      return shown({
+      return respond({
         derived_state: onlineState(subject, deps),
         source_events: onlineEvents(subject, deps),
       });
     case "clout":
-      return shown({
+      return respond({
         derived_state: { clout_score: deps.projections.clout.scoreOf(subject, nowS(deps)) },
         source_events: socialEvents(subject, deps),
       });
     case "opinion":
-      return shown({
+      return respond({
         derived_state: opinionOf(subject, deps),
-        source_events: observationsAbout(subject, deps).slice(-maxSources).map(observationShown),
-        // The reference has "trimmed_mean". Our figures follow from a life, and reports are only its witnesses.
+        source_events: observationsAbout(subject, deps).slice(-maxSources).map(observationJson),
+        // The Go reference implementation reports "trimmed_mean". This implementation folds over
+        // the subject's events instead of averaging observations.
         consensus_method: "fold",
         outliers_removed: 0,
       });
     default:
-      return textAnswer(400, `unknown projection type: ${type}`);
+      return textResponse(400, `unknown projection type: ${type}`);
   }
 }
 
-/** The newest event about the presence of the nara. Contacts without an event count for its status too. */
+/**
+ * Returns the newest event about a nara's presence. The online status can be newer than this event,
+ * because direct contact with the nara updates the status without creating an event.
+ */
 const latestEventOf = (name: string, { lives }: WebApiDeps) =>
-  reportedPresence(name, lives.believedEventsAbout(name))?.event;
+  reportedPresence(name, lives.trustedEventsAbout(name))?.event;
 
 function onlineState(name: string, deps: WebApiDeps) {
   const latest = latestEventOf(name, deps);
@@ -304,7 +320,7 @@ const socialEvents = (subject: string, { ledger }: WebApiDeps): readonly Json[] 
       reason: payload.reason,
     }));
 
-/** The restarts and first sightings of a nara that observers have reported. */
+/** Returns the `restart` and `first-seen` observations about a nara. */
 const observationsAbout = (
   subject: string,
   { ledger }: WebApiDeps,
@@ -313,7 +329,7 @@ const observationsAbout = (
     .targeting("observation", subject)
     .filter(({ payload }) => payload.type === "restart" || payload.type === "first-seen");
 
-const observationShown = ({ payload }: SyncEventOf<"observation">): Json => ({
+const observationJson = ({ payload }: SyncEventOf<"observation">): Json => ({
   id: "",
   observer: payload.observer,
   type: payload.type,
@@ -323,26 +339,37 @@ const observationShown = ({ payload }: SyncEventOf<"observation">): Json => ({
   observer_uptime: payload.observer_uptime,
 });
 
-/** §b. */
+/** Rates the consensus by the number of observations (§b). */
 function consensusOf(count: number): string {
   if (count > 5) return "strong";
   if (count > 2) return "moderate";
   return count > 0 ? "weak" : "none";
 }
 
-/** The uptime that the remembered periods do not explain is shown as one historical period before them. */
-function uptimeShown(subject: string, deps: WebApiDeps): Json {
+/**
+ * Lists a nara's uptime periods. Uptime that the events in the ledger do not account for becomes
+ * one initial "historical" period.
+ */
+function uptimeJson(subject: string, deps: WebApiDeps): Json {
   const { startTimeS, totalUptimeS } = deps.lives.lifeOf(subject);
-  const events = deps.lives.believedEventsAbout(subject);
+  const events = deps.lives.trustedEventsAbout(subject);
   const periods = uptimePeriods(subject, events).slice(-maxPeriods);
   const durationOf = ({ startS, endS = nowS(deps) }: UptimePeriod): number => endS - startS;
-  const restS = periods.reduce((s, one) => s - (one.isOnline ? durationOf(one) : 0), totalUptimeS);
-  const shown = periods.map((one) =>
-    periodShown(one.isOnline ? "online" : "offline", one.startS, one.endS ?? 0, durationOf(one)),
+  const restS = periods.reduce(
+    (rest, period) => rest - (period.isOnline ? durationOf(period) : 0),
+    totalUptimeS,
+  );
+  const shown = periods.map((period) =>
+    periodJson(
+      period.isOnline ? "online" : "offline",
+      period.startS,
+      period.endS ?? 0,
+      durationOf(period),
+    ),
   );
   const hasHistory = restS > periods.length;
   if (hasHistory)
-    shown.unshift(periodShown("historical", startTimeS, periods[0]?.startS ?? nowS(deps), restS));
+    shown.unshift(periodJson("historical", startTimeS, periods[0]?.startS ?? nowS(deps), restS));
   return {
     subject,
     periods: listOrNull(shown.reverse()),
@@ -351,7 +378,7 @@ function uptimeShown(subject: string, deps: WebApiDeps): Json {
   };
 }
 
-const periodShown = (type: string, startS: number, endS: number, durationS: number): Json =>
+const periodJson = (type: string, startS: number, endS: number, durationS: number): Json =>
   structOf({
     type,
     start_time: startS,

@@ -1,4 +1,7 @@
-/** `/metrics`, in Prometheus' text format. (docs/reference/protocol/ui-and-api.md §b) */
+/**
+ * The web API's `/metrics` route, in the Prometheus text format
+ * (docs/reference/protocol/ui-and-api.md §b).
+ */
 
 import type { MeshResponse } from "../base/ports.ts";
 import { utf8 } from "../codec/utf8.ts";
@@ -12,7 +15,7 @@ interface Sample {
 
 export const metricsRoute = (deps: WebApiDeps): WebRoute => ({
   path: "/metrics",
-  answer: () => metricsAnswer([...naraMetrics(listedNaras(deps)), ...ownMetrics(deps)]),
+  handle: () => metricsResponse([...naraMetrics(listedNaras(deps)), ...ownMetrics(deps)]),
 });
 
 function naraMetrics(naras: readonly ListedNara[]): readonly string[] {
@@ -25,7 +28,7 @@ function naraMetrics(naras: readonly ListedNara[]): readonly string[] {
         return value === undefined ? [] : { labels: { name: nara.name }, value };
       }),
     );
-  /** Leaves out the naras for which the value is unknown. */
+  /** Builds a metric that omits the naras whose value is 0, which means unknown. */
   const known = (name: string, help: string, read: (nara: ListedNara) => number) =>
     each(name, help, (nara) => (read(nara) > 0 ? read(nara) : undefined));
   const infos = naras.map(({ name, status }) => ({
@@ -40,7 +43,7 @@ function naraMetrics(naras: readonly ListedNara[]): readonly string[] {
     each("nara_online", "1 if the nara is online", ({ life }) => Number(life.online === "ONLINE")),
     each("nara_buzz", "excitement", ({ status }) => status.buzz),
     each("nara_chattiness", "how much it talks", ({ status }) => status.chattiness),
-    known("nara_last_seen", "last sign of life, Unix seconds", ({ life }) => life.lastSeenS),
+    known("nara_last_seen", "last seen online, Unix seconds", ({ life }) => life.lastSeenS),
     known("nara_last_restart", "last restart, Unix seconds", ({ life }) => life.lastRestartS),
     known("nara_start_time", "first seen, Unix seconds", ({ life }) => life.startTimeS),
     known("nara_uptime_seconds", "how long its host is up", (nara) => host(nara).uptimeS),
@@ -70,7 +73,10 @@ function ownMetrics({ ledger, projections: { teases }, journeys }: WebApiDeps): 
   ];
 }
 
-/** @param type by Prometheus' convention, the names of counters end in `_total` */
+/**
+ * Formats one metric. By Prometheus convention, `type` defaults to counter for names that end in
+ * `_total`.
+ */
 const metric = (
   name: string,
   help: string,
@@ -80,10 +86,10 @@ const metric = (
   [
     `# HELP ${name} ${help}`,
     `# TYPE ${name} ${type}`,
-    ...samples.map(({ labels, value }) => `${name}${labelsShown(labels)} ${value}`),
+    ...samples.map(({ labels, value }) => `${name}${formatLabels(labels)} ${value}`),
   ].join("\n");
 
-function metricsAnswer(metrics: readonly string[]): MeshResponse {
+function metricsResponse(metrics: readonly string[]): MeshResponse {
   return {
     status: 200,
     headers: new Map([["content-type", "text/plain; charset=utf-8"]]),
@@ -91,16 +97,16 @@ function metricsAnswer(metrics: readonly string[]): MeshResponse {
   };
 }
 
-function labelsShown(labels: Sample["labels"]): string {
-  const shown = Object.entries(labels).map(([key, text]) => `${key}="${escaped(text)}"`);
+function formatLabels(labels: Sample["labels"]): string {
+  const shown = Object.entries(labels).map(([key, text]) => `${key}="${escapeLabel(text)}"`);
   return shown.length === 0 ? "" : `{${shown.join(",")}}`;
 }
 
 /**
- * Escapes a label. The reference does not do so, and a name could end its line and begin another
- * one.
+ * Escapes a label value, so that a nara's name cannot inject lines into the output. The Go
+ * reference implementation does not escape labels.
  */
-const escaped = (text: string): string =>
+const escapeLabel = (text: string): string =>
   text
     .replaceAll("\\", "\\\\")
     .replaceAll('"', '\\"')

@@ -1,13 +1,13 @@
 /**
- * The answers about all known naras: `/narae.json`, `/api.json`, `/status/…`, `/profile/…`
- * (docs/reference/protocol/ui-and-api.md §b).
+ * The web API routes that describe the known naras: `/narae.json`, `/api.json`, `/status/…` and
+ * `/profile/…` (docs/reference/protocol/ui-and-api.md §b).
  */
 import { nsPerS } from "../base/nanoseconds.ts";
 import { goMap } from "../codec/go-format.ts";
 import { encodeGo } from "../codec/go-types.ts";
 import { oldestFirst } from "../events/sync-event.ts";
 import { onlineState } from "../life/reports.ts";
-import { jsonText, notFound } from "../mesh/wire/http.ts";
+import { notFound, rawJsonResponse } from "../mesh/wire/http.ts";
 import {
   encodeLifeRecord,
   type LifeRecord,
@@ -16,7 +16,7 @@ import {
 } from "../neighbours/life-record.ts";
 import type { Neighbour } from "../neighbours/neighbour.ts";
 import { type NaraStatus, statusType } from "../neighbours/status.ts";
-import type { TeasingFriend } from "../projections/projections.ts";
+import type { TeasePartner } from "../projections/projections.ts";
 import type { Barrio } from "../view/view.ts";
 import {
   type Json,
@@ -30,7 +30,7 @@ import {
   type WebRoute,
 } from "./route.ts";
 
-/** Number of teases in a profile (§b). */
+/** The number of recent teases in a profile (§b). */
 const shownTeases = 50;
 
 export function naraRoutes(deps: WebApiDeps): readonly WebRoute[] {
@@ -44,17 +44,17 @@ export function naraRoutes(deps: WebApiDeps): readonly WebRoute[] {
     jsonRoute("/api.json", () => ({ naras: listedNaras(deps).map(fullStatusOf), server })),
     {
       path: "/status/",
-      answer({ rest }) {
+      handle({ rest }) {
         const name = nameIn(rest);
         const neighbour = name === undefined ? undefined : deps.neighbour(name);
         return neighbour === undefined
           ? notFound()
-          : jsonText(encodeGo(statusType, neighbour.status));
+          : rawJsonResponse(encodeGo(statusType, neighbour.status));
       },
     },
     {
       path: "/profile/",
-      answer({ rest }) {
+      handle({ rest }) {
         const name = nameIn(rest);
         const nara = name === undefined ? undefined : listedNara(name, deps);
         return nara === undefined ? notFound() : jsonResponse(profileOf(nara, deps));
@@ -63,7 +63,7 @@ export function naraRoutes(deps: WebApiDeps): readonly WebRoute[] {
   ];
 }
 
-/** `alice.json` → `alice`. */
+/** Extracts the name from a path segment such as `alice.json`. */
 function nameIn(rest: string): string | undefined {
   const name = rest.endsWith(".json") ? rest.slice(0, -".json".length) : "";
   return name === "" ? undefined : name;
@@ -113,7 +113,7 @@ const fullStatusOf = ({ name, status, life }: ListedNara): Json => ({
 function profileOf(nara: ListedNara, deps: WebApiDeps): Json {
   const { name, status, life } = nara;
   const { ledger, projections } = deps;
-  const { from, to } = projections.teases.friendsOf(name);
+  const { from, to } = projections.teases.topPartnersOf(name);
   return {
     id: status.id,
     name,
@@ -149,7 +149,7 @@ function profileOf(nara: ListedNara, deps: WebApiDeps): Json {
     event_store_total: ledger.count(),
     event_store_critical: ledger.criticalCount(),
     recent_teases: listOrNull(teasesOf(name, deps)),
-    best_friends: { from: friendShown(from), to: friendShown(to) },
+    best_friends: { from: teasePartnerJson(from), to: teasePartnerJson(to) },
   };
 }
 
@@ -169,9 +169,9 @@ function teasesOf(name: string, { ledger }: WebApiDeps): readonly Json[] {
     }));
 }
 
-const friendShown = (friend: TeasingFriend | undefined): Json => ({
-  name: friend?.name ?? "",
-  count: friend?.count ?? 0,
+const teasePartnerJson = (partner: TeasePartner | undefined): Json => ({
+  name: partner?.name ?? "",
+  count: partner?.count ?? 0,
 });
 
 const hostStatsOf = ({ hostStats }: NaraStatus): Json =>
@@ -187,12 +187,12 @@ const hostStatsOf = ({ hostStats }: NaraStatus): Json =>
     ProcCPUPercent: hostStats.procCpuPercent,
   });
 
-/** A nara and what is known about it. */
+/** A nara with its published status and its life (online state, start time and restarts). */
 export type ListedNara = Pick<Neighbour, "name" | "status" | "life">;
 
 type Records = ReadonlyMap<string, LifeRecord>;
 
-/** This nara is the last one. In read-only mode, it does not list itself. */
+/** Returns all neighbours, followed by this nara unless it is in read-only mode. */
 export const listedNaras = (deps: WebApiDeps): readonly ListedNara[] => [
   ...deps.neighbours(),
   ...(deps.isReadOnly() ? [] : [ownRecord(deps)]),
@@ -202,15 +202,16 @@ const listedNara = (name: string, deps: WebApiDeps): ListedNara | undefined =>
   name === deps.me.name ? ownRecord(deps) : deps.neighbour(name);
 
 /**
- * What a nara knows about others. Neighbours do not send their records, so theirs contain what they
- * have reported in events.
+ * Returns what a nara has recorded about other naras. Neighbours do not publish these records in
+ * their newspapers, so a neighbour's records are reconstructed from its observation events.
  */
 function recordsOf({ name, status }: ListedNara, deps: WebApiDeps): Records {
   if (name === deps.me.name) return status.observations ?? new Map();
   const records = new Map<string, LifeRecord>();
   for (const { id, kind, payload } of oldestFirst(deps.ledger.about(name))) {
     if (kind !== "observation" || payload.observer !== name) continue;
-    // Anybody can write this name into an unsigned report.
+    // Skip unsigned observations from untrusted sources, because anyone can forge the observer's
+    // name.
     if (deps.ledger.trustOf(id)?.proof === "vouched" && !deps.ledger.isTrusted(id)) continue;
     const { subject, online_state, start_time, restart_num, last_restart } = payload;
     const before = records.get(subject) ?? recordWithBarrio(subject, deps);

@@ -1,31 +1,35 @@
 /**
- * Routes that only the owner may use: sending postcards, and the stash. Each request must be signed
- * with the key of this nara, in the same way as requests between naras (mesh/wire/auth.ts). The
- * reference allows these requests to everybody (docs/reference/protocol/ui-and-api.md §d).
+ * The web API routes that only the owner may use: sending postcards, and reading and writing the
+ * stash. The owner is whoever holds this nara's private key: each request must be signed with it,
+ * like a mesh request (mesh/wire/auth.ts). The Go reference implementation leaves these routes
+ * unauthenticated (docs/reference/protocol/ui-and-api.md §d).
  */
 import type { MeshResponse } from "../base/ports.ts";
 import { decodeGo, decodeGoStream, encodeGo, map, raw, struct, text } from "../codec/go-types.ts";
 import { fromUtf8 } from "../codec/utf8.ts";
 import { createReplayGuard } from "../mesh/router.ts";
 import { verifyRequest } from "../mesh/wire/auth.ts";
-import { bodyTooLarge, methodNotAllowed, textAnswer } from "../mesh/wire/http.ts";
+import { bodyTooLarge, methodNotAllowed, textResponse } from "../mesh/wire/http.ts";
 import type { Note } from "../services/stash/note.ts";
 import {
   type Json,
   jsonResponse,
   RawJson,
   type WebApiDeps,
-  type WebQuestion,
+  type WebRequest,
   type WebRoute,
 } from "./route.ts";
 
-/** The reference's web interface shows the message. */
-const notOwner = (why: string): MeshResponse => {
-  const message = `Only the owner of this nara can do this: ${why}`;
+/**
+ * Builds a 401 response. The reference's web interface displays the `message` field of the
+ * response.
+ */
+const unauthorised = (reason: string): MeshResponse => {
+  const message = `Only the owner of this nara can do this: ${reason}`;
   return jsonResponse({ success: false, message }, 401);
 };
 
-/** Larger than the text of a postcard. */
+/** The maximum size of a request body. It exceeds the maximum length of a postcard's text. */
 const maxBodyBytes = 64 * 1024;
 
 const startRequest = struct({ message: text });
@@ -35,16 +39,19 @@ export function ownerRoutes(deps: WebApiDeps): readonly WebRoute[] {
   const replays = createReplayGuard(clock);
   const keyOf = (name: string) => (name === me.name ? me.publicKey : undefined);
 
-  /** Undefined if the request is from the owner. */
-  const whyNotOwner = async (question: WebQuestion): Promise<string | undefined> => {
-    const proof = await verifyRequest(question, clock.nowNs(), { keyOf, crypto });
+  /**
+   * Checks the request's signature, and guards against replay. Returns the reason for rejecting the
+   * request, or undefined if it is from the owner.
+   */
+  const validateOwner = async (request: WebRequest): Promise<string | undefined> => {
+    const proof = await verifyRequest(request, clock.nowNs(), { keyOf, crypto });
     if (!proof.ok) {
-      const isMissing = proof.refusal.type === "missing";
+      const isMissing = proof.error.type === "missing";
       countDrop(isMissing ? "unsigned" : "invalid_signature");
-      return isMissing ? "the request is not signed" : proof.refusal.text;
+      return isMissing ? "the request is not signed" : proof.error.text;
     }
-    const { method, path, body } = question;
-    if (replays.recordUse(proof.value, `${method} ${path}`, body) !== "refused") return undefined;
+    const { method, path, body } = request;
+    if (replays.recordUse(proof.value, `${method} ${path}`, body) !== "rejected") return undefined;
     countDrop("duplicate");
     return "request was used before";
   };
@@ -52,27 +59,27 @@ export function ownerRoutes(deps: WebApiDeps): readonly WebRoute[] {
   const forOwner = (
     path: string,
     method: "GET" | "POST",
-    answer: (question: WebQuestion) => MeshResponse | Promise<MeshResponse>,
+    handler: (request: WebRequest) => MeshResponse | Promise<MeshResponse>,
   ): WebRoute => ({
     path,
     isForOwner: true,
-    async answer(question) {
-      if (question.method !== method) return methodNotAllowed();
-      if (question.body.length > maxBodyBytes) return bodyTooLarge();
-      const why = await whyNotOwner(question);
-      return why === undefined ? answer(question) : notOwner(why);
+    async handle(request) {
+      if (request.method !== method) return methodNotAllowed();
+      if (request.body.length > maxBodyBytes) return bodyTooLarge();
+      const reason = await validateOwner(request);
+      return reason === undefined ? handler(request) : unauthorised(reason);
     },
   });
 
-  const start = async ({ body }: WebQuestion): Promise<MeshResponse> => {
-    const read = decodeGoStream(startRequest, fromUtf8(body));
-    if (!read.ok) return textAnswer(400, "Invalid JSON");
-    if (read.value.message === "") return textAnswer(400, "Message is required");
+  const start = async ({ body }: WebRequest): Promise<MeshResponse> => {
+    const decoded = decodeGoStream(startRequest, fromUtf8(body));
+    if (!decoded.ok) return textResponse(400, "Invalid JSON");
+    if (decoded.value.message === "") return textResponse(400, "Message is required");
     if (deps.startJourney === undefined) {
-      return textAnswer(503, "World journey not initialized");
+      return textResponse(503, "World journey not initialized");
     }
-    const started = await deps.startJourney(read.value.message);
-    if (!started.ok) return textAnswer(500, started.refusal);
+    const started = await deps.startJourney(decoded.value.message);
+    if (!started.ok) return textResponse(500, started.error);
     const { id, message } = started.value;
     return jsonResponse({ success: true, id, message });
   };
@@ -84,7 +91,7 @@ export function ownerRoutes(deps: WebApiDeps): readonly WebRoute[] {
       jsonResponse({ confidants: confidantsOf(deps) }),
     ),
     forOwner("/api/stash/update", "POST", ({ body }) => updateStash(body, deps)),
-    // The recovery has started automatically with the nara.
+    // This route is a no-op, because recovery starts automatically with the nara.
     forOwner("/api/stash/recover", "POST", () =>
       jsonResponse({ success: true, message: "Stash recovery initiated from confidants" }),
     ),
@@ -108,35 +115,38 @@ function stashStatus(deps: WebApiDeps): Json {
   const { wanted, keeping } = deps.stash.views.stash();
   return {
     has_stash: note !== undefined,
-    my_stash: note === undefined ? null : noteShown(note),
+    my_stash: note === undefined ? null : noteJson(note),
     confidants: confidantsOf(deps),
     target_count: wanted,
     metrics: {
       stashes_stored: keeping.owners,
       total_bytes: keeping.bytes,
-      storage_limit: keeping.room,
+      storage_limit: keeping.capacity,
     },
   };
 }
 
 const anyObject = map(raw);
 
-/** The reference's editor expects a JSON object, so any other note is shown as `{"note": …}`. */
-function noteShown({ text, savedAtMs }: Note): Json {
-  const read = decodeGo(anyObject, text);
-  const isObject = read.ok && read.value !== null;
+/**
+ * Formats the stashed note for the reference's stash editor. The editor expects a JSON object, so
+ * any other text is wrapped as `{"note": …}`.
+ */
+function noteJson({ text, savedAtMs }: Note): Json {
+  const decoded = decodeGo(anyObject, text);
+  const isObject = decoded.ok && decoded.value !== null;
   return {
     timestamp: Math.floor(savedAtMs / 1000),
-    data: isObject ? new RawJson(encodeGo(anyObject, read.value)) : { note: text },
+    data: isObject ? new RawJson(encodeGo(anyObject, decoded.value)) : { note: text },
   };
 }
 
 async function updateStash(body: Uint8Array, { stash }: WebApiDeps): Promise<MeshResponse> {
-  const read = decodeGoStream(raw, fromUtf8(body));
-  if (!read.ok || read.value === "") return textAnswer(400, "Invalid JSON");
-  const written = await stash.write(read.value);
+  const decoded = decodeGoStream(raw, fromUtf8(body));
+  if (!decoded.ok || decoded.value === "") return textResponse(400, "Invalid JSON");
+  const written = await stash.write(decoded.value);
   const message = written.ok
     ? "Stash updated and distributed to confidants"
-    : `Failed to distribute stash: ${written.refusal}`;
+    : `Failed to distribute stash: ${written.error}`;
   return jsonResponse({ success: written.ok, message });
 }

@@ -1,20 +1,20 @@
 /**
- * What the routes of the web API share: their type, their view of the nara, and how they print JSON.
+ * The parts that all web API routes share: the route and dependency types, and JSON encoding.
  *
- * As in the reference, most responses are Go maps with sorted keys, and others are structs with keys in the
- * declared order.
+ * The JSON matches that of the Go reference implementation. Most responses are Go maps, whose keys
+ * are sorted. The others are Go structs, whose keys are in declaration order.
  */
 import type { DropReason } from "../base/drops.ts";
 import type { ErrorLog } from "../base/listeners.ts";
 import { secondsOf } from "../base/nanoseconds.ts";
-import type { Outcome } from "../base/outcome.ts";
 import type { Clock, Crypto, MeshHeaders, MeshResponse } from "../base/ports.ts";
+import type { Result } from "../base/result.ts";
 import type { TierOf } from "../base/tiers.ts";
 import { goFloat, goMap, goString } from "../codec/go-format.ts";
 import type { Ledger } from "../ledger/ledger.ts";
 import type { Life, Lives } from "../life/lives.ts";
 import type { WorkBudget } from "../mesh/endpoints/work-budget.ts";
-import { jsonText } from "../mesh/wire/http.ts";
+import { rawJsonResponse } from "../mesh/wire/http.ts";
 import type { Postcard } from "../mesh/wire/protocol.ts";
 import type { Neighbour } from "../neighbours/neighbour.ts";
 import type { NaraStatus } from "../neighbours/status.ts";
@@ -23,9 +23,9 @@ import type { Stash } from "../services/stash/stash.ts";
 import type { Keyring } from "../trust/keyring.ts";
 import type { Barrio } from "../view/view.ts";
 
-/** Only `startJourney` and `stash` can change the nara. */
+/** What the routes need from the nara. Only `startJourney` and `stash` can change its state. */
 export interface WebApiDeps {
-  /** Gets the exceptions of stream listeners. */
+  /** Logs exceptions thrown by event stream listeners. */
   readonly logger?: ErrorLog;
   readonly me: {
     readonly name: string;
@@ -37,39 +37,40 @@ export interface WebApiDeps {
   readonly keyring: Pick<Keyring, "idOf" | "keyOf" | "keyOfId" | "nameOfId">;
   readonly ledger: Ledger;
   readonly projections: Projections;
-  readonly lives: Pick<Lives, "lifeOf" | "names" | "believedEventsAbout">;
+  readonly lives: Pick<Lives, "lifeOf" | "names" | "trustedEventsAbout">;
   readonly tierOf: TierOf;
-  /** In read-only mode, the nara does not list itself (the reference's `getNarae`, `http_api.go`). */
+  /**
+   * Returns whether the nara is in read-only mode. It then omits itself from lists, like `getNarae`
+   * in Go's `http_api.go`.
+   */
   isReadOnly(): boolean;
-  /** The current Status of this nara. */
+  /** Returns the status that this nara currently publishes. */
   status(): NaraStatus;
-  /** What this nara remembers about itself. */
+  /** Returns this nara's own online state, start time, restarts and uptime. */
   life(): Life;
   barrio(): Barrio;
   barrioOf(neighbour: Neighbour): Barrio;
   neighbour(name: string): Neighbour | undefined;
   neighbours(): readonly Neighbour[];
-  /** The postcards of this nara that have come home, the latest first. */
+  /** Returns this nara's postcards that have returned, newest first. */
   journeys(): readonly Postcard[];
   /**
-   * Sends a postcard for the owner. A refusal is a sentence for people. Undefined if no postcards
-   * can be sent at the moment.
+   * Sends a postcard, and resolves with a human-readable error on failure. This property is
+   * undefined while this nara cannot send postcards.
    */
   readonly startJourney?:
-    | ((message: string) => Promise<Outcome<Pick<Postcard, "id" | "message">>>)
+    | ((message: string) => Promise<Result<Pick<Postcard, "id" | "message">>>)
     | undefined;
   readonly stash: Pick<Stash, "note" | "views" | "write">;
   readonly workBudget: WorkBudget;
   countDrop(reason: DropReason): void;
 }
 
-export interface WebQuestion {
+export interface WebRequest {
   readonly method: string;
-  /** Decoded. */
+  /** The percent-decoded path. */
   readonly path: string;
-  /**
-   * The decoded rest of the path after the prefix of the route; "" for a route without a prefix.
-   */
+  /** The part of `path` after the route's prefix, or "" for an exact route. */
   readonly rest: string;
   readonly rawQuery: string;
   readonly headers: MeshHeaders;
@@ -77,16 +78,19 @@ export interface WebQuestion {
 }
 
 export interface WebRoute {
-  /** The path. If it ends with a slash, it is a prefix, except `/`. */
+  /** The path to match. A trailing slash makes it a prefix, except for the root path `/`. */
   readonly path: string;
-  /** Only the owner may use this route. The work budget does not limit it. */
+  /**
+   * Whether the route requires a request signed with this nara's key. Such routes are exempt from
+   * the CPU budget (`workBudget`).
+   */
   readonly isForOwner?: boolean;
-  answer(question: WebQuestion): MeshResponse | Promise<MeshResponse>;
+  handle(request: WebRequest): MeshResponse | Promise<MeshResponse>;
 }
 
 export const nowS = (deps: Pick<WebApiDeps, "clock">): number => secondsOf(deps.clock.nowNs());
 
-/** Members that are undefined are omitted. */
+/** A JSON object. Members that are undefined are omitted from the output. */
 type JsonObject = { readonly [key: string]: Json | undefined };
 
 export type Json =
@@ -100,7 +104,7 @@ export type Json =
   | readonly Json[]
   | ReadonlyMap<string, Json>;
 
-/** JSON that is printed already, like Go's `json.RawMessage`. */
+/** Pre-encoded JSON, like Go's `json.RawMessage`. */
 export class RawJson {
   readonly text: string;
   constructor(text: string) {
@@ -108,7 +112,10 @@ export class RawJson {
   }
 }
 
-/** Prints a value like Go. Objects and maps are Go maps, so their keys are sorted. */
+/**
+ * Encodes a value as Go's `encoding/json` does. Objects and maps are treated as Go maps, so their
+ * keys are sorted.
+ */
 export function goJson(value: Json): string {
   if (typeof value === "string") return goString(value);
   if (typeof value === "number") return goFloat(value);
@@ -118,7 +125,7 @@ export function goJson(value: Json): string {
   return goMap(value instanceof Map ? value : new Map(membersOf(value as JsonObject)), goJson);
 }
 
-/** A Go struct, with keys in the given order. */
+/** Encodes an object as a Go struct, preserving the order of its keys. */
 export function structOf(fields: JsonObject): RawJson {
   const members = membersOf(fields).map(([key, value]) => `${goString(key)}:${goJson(value)}`);
   return new RawJson(`{${members.join(",")}}`);
@@ -127,14 +134,14 @@ export function structOf(fields: JsonObject): RawJson {
 const membersOf = (fields: JsonObject) =>
   Object.entries(fields).filter((member): member is [string, Json] => member[1] !== undefined);
 
-/** A Go slice that is null while it is empty. */
+/** Returns null for an empty list, which is how Go encodes a nil slice. */
 export const listOrNull = (items: readonly Json[]): Json => (items.length === 0 ? null : items);
 
 export const jsonResponse = (value: Json, status = 200): MeshResponse =>
-  jsonText(goJson(value), { status });
+  rawJsonResponse(goJson(value), { status });
 
-/** A route that always responds with JSON. */
+/** Creates a route that always responds with JSON. */
 export const jsonRoute = (path: string, read: () => Json): WebRoute => ({
   path,
-  answer: () => jsonResponse(read()),
+  handle: () => jsonResponse(read()),
 });

@@ -1,10 +1,10 @@
 /**
- * The answers about social life and places: `/social/*`, `/world/journeys`, `/network/map`,
- * `/proximity` (ui-and-api §b).
+ * The web API routes for social events, postcards and network coordinates: `/social/*`,
+ * `/world/journeys`, `/network/map` and `/proximity` (docs/reference/protocol/ui-and-api.md §b).
  */
 import { nsPerS } from "../base/nanoseconds.ts";
 import { quip } from "../events/quips.ts";
-import { isEvidence } from "../events/social.ts";
+import { isHeartbeat } from "../events/social.ts";
 import { areInSameBarrio, type BarrioGrid, type Coordinate, monthAt } from "../identity/barrio.ts";
 import type { Postcard } from "../mesh/wire/protocol.ts";
 import { hopsOf, isComplete, rewardsOf } from "../services/postcards/chain.ts";
@@ -18,9 +18,9 @@ import {
   type WebRoute,
 } from "./route.ts";
 
-/** §b. */
-const recentShown = 5;
-const journeysShown = 20;
+/** The lengths of the lists in `/social/recent` and `/world/journeys` (§b). */
+const maxRecentEvents = 5;
+const maxJourneys = 20;
 
 export function socialAndPlacesRoutes(deps: WebApiDeps): readonly WebRoute[] {
   const { me, projections } = deps;
@@ -29,13 +29,13 @@ export function socialAndPlacesRoutes(deps: WebApiDeps): readonly WebRoute[] {
     jsonRoute("/social/clout", () => ({ server, clout: projections.clout.scores(nowS(deps)) })),
     jsonRoute("/social/teases", () => {
       const teases = [...projections.teases.givenByName()]
-        .sort(([, one], [, other]) => other - one)
+        .sort(([, a], [, b]) => b - a)
         .map(([actor, count]) => structOf({ actor, count }));
       return { server, teases: listOrNull(teases) };
     }),
     jsonRoute("/social/recent", () => ({ server, events: listOrNull(recentSocialEvents(deps)) })),
     jsonRoute("/world/journeys", () => {
-      const journeys = deps.journeys().slice(0, journeysShown).map(journeyShown);
+      const journeys = deps.journeys().slice(0, maxJourneys).map(journeyJson);
       return { server, journeys: listOrNull(journeys) };
     }),
     jsonRoute("/network/map", () => ({ server, nodes: nodesOf(deps) })),
@@ -45,7 +45,7 @@ export function socialAndPlacesRoutes(deps: WebApiDeps): readonly WebRoute[] {
 
 const recentSocialEvents = ({ ledger }: WebApiDeps): readonly Json[] =>
   ledger
-    .newest(recentShown, (event) => event.kind === "social" && !isEvidence(event.payload))
+    .newest(maxRecentEvents, (event) => event.kind === "social" && !isHeartbeat(event.payload))
     .filter((event) => event.kind === "social")
     .map(({ payload: { actor, target, reason }, tsNs }) => ({
       actor,
@@ -77,13 +77,13 @@ function proximityOf(deps: WebApiDeps): Json {
 const nodesOf = (deps: WebApiDeps): readonly Json[] => [
   {
     name: deps.me.name,
-    coordinates: placeShown(deps.status().coordinates),
+    coordinates: coordinateJson(deps.status().coordinates),
     online: true,
     is_self: true,
   },
   ...deps.neighbours().map(({ name, status, life, roundTrip }) => ({
     name,
-    coordinates: placeShown(status.coordinates),
+    coordinates: coordinateJson(status.coordinates),
     online: life.online === "ONLINE",
     is_self: false,
     rtt_to_us: roundTrip?.lastMs,
@@ -91,10 +91,10 @@ const nodesOf = (deps: WebApiDeps): readonly Json[] => [
   })),
 ];
 
-const placeShown = (place: Coordinate | undefined): Json =>
+const coordinateJson = (place: Coordinate | undefined): Json =>
   place ? structOf({ x: place.x, y: place.y, height: place.height, error: place.error }) : null;
 
-const journeyShown = (card: Postcard): Json => ({
+const journeyJson = (card: Postcard): Json => ({
   id: card.id,
   message: card.message,
   originator: card.originator,

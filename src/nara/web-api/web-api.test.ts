@@ -1,32 +1,41 @@
 import { expect, test } from "vitest";
 import { secondsOf } from "../base/nanoseconds.ts";
-import { accept, refuse } from "../base/outcome.ts";
-import { evidencePayload } from "../events/social.ts";
+import { err, ok } from "../base/result.ts";
+import { heartbeatPayload } from "../events/social.ts";
 import { newSyncEvent } from "../events/sync-event.ts";
 import { newPostcard } from "../services/postcards/chain.ts";
 import type { Note } from "../services/stash/note.ts";
 import { addEvent } from "../testing/add-event.ts";
-import { personNamed, textOf } from "../testing/mesh-nara.ts";
+import { testIdentityNamed, textOf } from "../testing/mesh-nara.ts";
 import { createWebApiFixture } from "../testing/web-api-fixture.ts";
 import type { StashView } from "../view/view.ts";
 import { maxListeners } from "./web-api.ts";
 
 const readable = [
-  ...["/narae.json", "/api.json", "/profile/alice.json", "/social/clout", "/social/teases"],
-  ...["/social/recent", "/world/journeys", "/network/map", "/proximity"],
-  ...["/api/inspector/events", "/api/inspector/checkpoints", "/api/inspector/projections"],
+  "/narae.json",
+  "/api.json",
+  "/profile/alice.json",
+  "/social/clout",
+  "/social/teases",
+  "/social/recent",
+  "/world/journeys",
+  "/network/map",
+  "/proximity",
+  "/api/inspector/events",
+  "/api/inspector/checkpoints",
+  "/api/inspector/projections",
 ];
 
 const allButMallory = (name: string) => (name === "mallory" ? "new" : "trusted");
 
-test("signs of life are not listed as teases", async () => {
+test("heartbeats are not listed as teases", async () => {
   const { get, ledger, clock } = createWebApiFixture();
-  addEvent(ledger, newSyncEvent("social", clock.nowNs(), evidencePayload("bob")));
+  addEvent(ledger, newSyncEvent("social", clock.nowNs(), heartbeatPayload("bob")));
   const { events } = JSON.parse(textOf(await get("/social/recent")));
   expect(events.map(({ reason }: { reason: string }) => reason)).not.toContain("still-here");
 });
 
-test("a name with markup is escaped in all answers, and the JSON stays valid", async () => {
+test("a name with markup is escaped in all responses, and the JSON stays valid", async () => {
   const hostile = '<script>alert("x")</script>\u2028';
   const { get } = createWebApiFixture({ names: [hostile] });
   for (const path of readable) {
@@ -57,12 +66,12 @@ test("only the owner can send a postcard", async () => {
   });
   const body = '{"message":"hi <b>"}';
   expect((await scene.post("/world/start", body)).status).toBe(401);
-  const stranger = await scene.post("/world/start", body, personNamed("mallory"));
+  const stranger = await scene.post("/world/start", body, testIdentityNamed("mallory"));
   expect(JSON.parse(textOf(stranger))).toEqual({
     success: false,
     message: "Only the owner of this nara can do this: unknown sender: mallory",
   });
-  const impostor = { ...personNamed("mallory"), name: "alice" };
+  const impostor = { ...testIdentityNamed("mallory"), name: "alice" };
   expect((await scene.post("/world/start", body, impostor)).status).toBe(401);
   expect(sent).toEqual([]);
   const mine = await scene.post("/world/start", body, scene.alice);
@@ -72,19 +81,21 @@ test("only the owner can send a postcard", async () => {
   expect(scene.drops).toEqual(["unsigned", "invalid_signature", "invalid_signature", "duplicate"]);
 });
 
-test("the owner gets the reason if something is not possible", async () => {
+test("an invalid request from the owner gets a specific error", async () => {
   const { post, alice, clock } = createWebApiFixture();
-  const said = async (path: string, body: string) => {
+  const postAsOwner = async (path: string, body: string) => {
     await clock.advance(1);
     const { status, body: bytes } = await post(path, body, alice);
     return `${status} ${textOf({ body: bytes })}`;
   };
-  expect(await said("/world/start", "{")).toBe("400 Invalid JSON\n");
-  expect(await said("/world/start", "{}")).toBe("400 Message is required\n");
-  expect(await said("/world/start", '{"message":"hi"}')).toBe(
+  expect(await postAsOwner("/world/start", "{")).toBe("400 Invalid JSON\n");
+  expect(await postAsOwner("/world/start", "{}")).toBe("400 Message is required\n");
+  expect(await postAsOwner("/world/start", '{"message":"hi"}')).toBe(
     "503 World journey not initialized\n",
   );
-  expect(await said("/world/start", "x".repeat(70_000))).toBe("413 Request body too large\n");
+  expect(await postAsOwner("/world/start", "x".repeat(70_000))).toBe(
+    "413 Request body too large\n",
+  );
 });
 
 test("a profile contains what a neighbour has reported about others, with their barrios", async () => {
@@ -119,7 +130,7 @@ test("a profile contains what a neighbour has reported about others, with their 
   });
 });
 
-test("a profile lacks reports that a stranger has sent in the name of the neighbour", async () => {
+test("a profile omits observations that a stranger forged in the neighbour's name", async () => {
   const { get, ledger, clock } = createWebApiFixture({ tierOf: allButMallory });
   const lie = { observer: "bob", subject: "carol", type: "status-change", online_state: "MISSING" };
   const event = newSyncEvent("observation", clock.nowNs(), { ...lie, importance: 2n });
@@ -143,7 +154,7 @@ test("the owner reads and writes the stash", async () => {
     hasEarlier: false,
     wanted: 3,
     confidants: ["bob"],
-    keeping: { owners: 2, bytes: 300, room: 5 },
+    keeping: { owners: 2, bytes: 300, capacity: 5 },
   };
   const { get, post, alice, clock } = createWebApiFixture({
     more: {
@@ -152,17 +163,17 @@ test("the owner reads and writes the stash", async () => {
         views: { stash: () => view },
         async write(text) {
           written.push(text);
-          return text === "null" ? refuse("nobody is here") : accept(undefined);
+          return text === "null" ? err("nobody is here") : ok(undefined);
         },
       },
     },
   });
-  const asked = async (path: string, body?: string) => {
+  const requestAsOwner = async (path: string, body?: string) => {
     await clock.advance(1);
-    const answer = await (body === undefined ? get(path, alice) : post(path, body, alice));
-    return textOf(answer).trim();
+    const response = await (body === undefined ? get(path, alice) : post(path, body, alice));
+    return textOf(response).trim();
   };
-  expect(JSON.parse(await asked("/api/stash/status"))).toEqual({
+  expect(JSON.parse(await requestAsOwner("/api/stash/status"))).toEqual({
     has_stash: false,
     my_stash: null,
     target_count: 3,
@@ -172,16 +183,18 @@ test("the owner reads and writes the stash", async () => {
     metrics: { stashes_stored: 2, total_bytes: 300, storage_limit: 5 },
   });
   note = { text: "fern", savedAtMs: 5999 };
-  expect(await asked("/api/stash/status")).toContain('{"data":{"note":"fern"},"timestamp":5}');
+  expect(await requestAsOwner("/api/stash/status")).toContain(
+    '{"data":{"note":"fern"},"timestamp":5}',
+  );
   note = { text: '{"b":[1],"a":"<"}', savedAtMs: 5999 };
-  expect(await asked("/api/stash/status")).toContain('"data":{"a":"<","b":[1]}');
-  expect(await asked("/api/stash/confidants")).toContain('"name":"bob"');
-  expect(await asked("/api/stash/update", '{"a":1} ')).toContain('"success":true');
-  expect(await asked("/api/stash/update", "null")).toBe(
+  expect(await requestAsOwner("/api/stash/status")).toContain('"data":{"a":"<","b":[1]}');
+  expect(await requestAsOwner("/api/stash/confidants")).toContain('"name":"bob"');
+  expect(await requestAsOwner("/api/stash/update", '{"a":1} ')).toContain('"success":true');
+  expect(await requestAsOwner("/api/stash/update", "null")).toBe(
     '{"message":"Failed to distribute stash: nobody is here","success":false}',
   );
-  expect(await asked("/api/stash/update", "{")).toBe("Invalid JSON");
-  expect(await asked("/api/stash/recover", "{}")).toContain('"success":true');
+  expect(await requestAsOwner("/api/stash/update", "{")).toBe("Invalid JSON");
+  expect(await requestAsOwner("/api/stash/recover", "{}")).toContain('"success":true');
   expect(written).toEqual(['{"a":1}', "null"]);
 });
 
@@ -191,18 +204,18 @@ test("events are paged, newest first, within bounds, and filtered", async () => 
     await scene.clock.advance(1);
     scene.tease("bob");
   }
-  const ask = async (query: string) =>
+  const listEvents = async (query: string) =>
     JSON.parse(textOf(await scene.get(`/api/inspector/events?${query}`)));
-  const usual = await ask("");
+  const usual = await listEvents("");
   expect(usual).toMatchObject({ total: 153, has_more: true });
   expect(usual.events).toHaveLength(100);
-  expect((await ask("limit=5000")).events).toHaveLength(100);
-  expect((await ask("limit=-1&offset=x")).events).toHaveLength(100);
-  const last = await ask("limit=10&offset=150");
+  expect((await listEvents("limit=5000")).events).toHaveLength(100);
+  expect((await listEvents("limit=-1&offset=x")).events).toHaveLength(100);
+  const last = await listEvents("limit=10&offset=150");
   expect(last).toMatchObject({ has_more: false });
   expect(last.events).toHaveLength(3);
-  expect(await ask("service=observation&subject=carol")).toMatchObject({ total: 1 });
-  expect(await ask("offset=99999")).toMatchObject({ events: [], has_more: false });
+  expect(await listEvents("service=observation&subject=carol")).toMatchObject({ total: 1 });
+  expect(await listEvents("offset=99999")).toMatchObject({ events: [], has_more: false });
 });
 
 test("online and offline periods are computed from events, the newest first", async () => {
@@ -233,7 +246,7 @@ test("online and offline periods are computed from events, the newest first", as
     { proof: "vouched", voucher: "mallory" },
   );
   const { periods, total_uptime } = JSON.parse(textOf(await get("/api/inspector/uptime/bob")));
-  // The life has more uptime than these periods, and the rest is shown before them.
+  // The total uptime exceeds these periods, so the remainder is listed as the oldest period.
   expect(periods.pop()).toMatchObject({ type: "historical", duration: total_uptime - 70 });
   expect(periods).toEqual([
     { type: "online", start_time: startS + 90, end_time: 0, duration: 10, ongoing: true },
@@ -250,8 +263,8 @@ test("online and offline periods are computed from events, the newest first", as
 
 test("the stream has a limited number of listeners, and only contains recent events about this nara", async () => {
   const { api, ledger, clock, tease } = createWebApiFixture();
-  const heard: string[] = [];
-  const leave = api.subscribe((text) => heard.push(text));
+  const received: string[] = [];
+  const unsubscribe = api.subscribe((text) => received.push(text));
   for (let count = 1; count < maxListeners; count++) {
     expect(api.subscribe(() => {})).toBeDefined();
   }
@@ -264,20 +277,20 @@ test("the stream has a limited number of listeners, and only contains recent eve
     proof: "vouched",
     voucher: "mallory",
   });
-  expect(heard).toHaveLength(1);
+  expect(received).toHaveLength(1);
   await clock.advance(5);
   tease("carol");
-  expect(heard).toHaveLength(2);
-  leave?.();
+  expect(received).toHaveLength(2);
+  unsubscribe?.();
   await clock.advance(5);
   tease("bob");
-  expect(heard).toHaveLength(2);
+  expect(received).toHaveLength(2);
   expect(api.subscribe(() => {})).toBeDefined();
 });
 
 test("health checks get the name of the nara at /", async () => {
-  const answer = await createWebApiFixture().get("/");
-  expect([answer.status, textOf(answer)]).toEqual([200, '{"server":"alice"}\n']);
+  const response = await createWebApiFixture().get("/");
+  expect([response.status, textOf(response)]).toEqual([200, '{"server":"alice"}\n']);
 });
 
 test("all other paths and invalid ones are passed on to the mesh", async () => {

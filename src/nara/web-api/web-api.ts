@@ -1,7 +1,7 @@
 /**
- * The reference's web API, which shows dashboards and tools what a nara knows. Only the owner can
- * change something with it (docs/reference/protocol/ui-and-api.md §b). It is off unless the owner turns it
- * on.
+ * The web API of the Go reference implementation, which exposes a nara's state to dashboards and
+ * tools (docs/reference/protocol/ui-and-api.md §b). It is disabled by default. Requests that change
+ * state must be signed with the nara's own key.
  *
  * | file | routes |
  * |---|---|
@@ -10,12 +10,18 @@
  * | `inspector.ts` | `/api/inspector/*` |
  * | `metrics.ts` | `/metrics` |
  * | `owner.ts` | `/world/start`, `/api/stash/*` |
- * | `web-api.ts` | `/`, for health checks, and `/events`, if the HTTP server can stream |
+ * | `web-api.ts` | `/` for health checks, and `/events` if the HTTP server supports streaming |
  */
 import { createListeners } from "../base/listeners.ts";
 import type { Cancel, MeshHandler } from "../base/ports.ts";
 import { describeEvent, type SyncEvent } from "../events/sync-event.ts";
-import { cleanPath, parseTarget, textAnswer, tooBusy, unnamedCaller } from "../mesh/wire/http.ts";
+import {
+  anonymousCaller,
+  cleanPath,
+  parseTarget,
+  textResponse,
+  tooManyRequests,
+} from "../mesh/wire/http.ts";
 import { inspectorRoutes } from "./inspector.ts";
 import { metricsRoute } from "./metrics.ts";
 import { naraRoutes } from "./naras.ts";
@@ -24,17 +30,23 @@ import { goJson, jsonRoute, type WebApiDeps, type WebRoute } from "./route.ts";
 import { socialAndPlacesRoutes } from "./social-and-places.ts";
 
 /**
- * The path of the stream. An HTTP server that can stream answers it with {@link WebApi.subscribe}.
+ * The path of the event stream. An HTTP server that supports streaming serves it with {@link
+ * WebApi.subscribe}.
  */
 export const streamPath = "/events";
 
 export interface WebApi extends Stream {
-  /** Answers the routes of the web API, and passes all other requests on. */
+  /** Handles the routes of the web API, and passes all other requests to the fallback handler. */
   readonly handle: MeshHandler;
 }
 
-/** @param otherwise answers all other paths: the mesh endpoints, as on the reference's UI port */
-export function createWebApi(deps: WebApiDeps, otherwise: MeshHandler): WebApi {
+/**
+ * Creates the web API.
+ *
+ * @param fallback handles all paths outside the web API. Those paths are the mesh endpoints, which
+ *   the reference also serves on its UI port
+ */
+export function createWebApi(deps: WebApiDeps, fallback: MeshHandler): WebApi {
   const { workBudget } = deps;
   const routes = [
     ...naraRoutes(deps),
@@ -53,57 +65,61 @@ export function createWebApi(deps: WebApiDeps, otherwise: MeshHandler): WebApi {
     async handle(request) {
       const target = parseTarget(request.target);
       if (target === undefined || cleanPath(target.rawPath) !== target.rawPath) {
-        return otherwise(request);
+        return fallback(request);
       }
       const { path, rawQuery } = target;
       const route =
         exact.get(path) ?? prefixed.find((candidate) => path.startsWith(candidate.path));
-      if (route === undefined) return otherwise(request);
+      if (route === undefined) return fallback(request);
       const rest = path.slice(route.path.length);
       await deps.clock.yieldToEventLoop();
-      // The route itself verifies the owner. All others need no name.
-      const caller = unnamedCaller(request.headers);
+      // Treat every caller as anonymous here. Owner routes authenticate the request themselves.
+      const caller = anonymousCaller(request.headers);
       const retryAfterS = route.isForOwner === true ? undefined : workBudget.retryAfterS(caller);
       if (retryAfterS !== undefined) {
         deps.countDrop("rate_limited");
-        return tooBusy(retryAfterS);
+        return tooManyRequests(retryAfterS);
       }
       try {
         return await workBudget.measure(caller, () =>
-          route.answer({ ...request, path, rest, rawQuery }),
+          route.handle({ ...request, path, rest, rawQuery }),
         );
       } catch {
-        return textAnswer(500, "Internal Server Error");
+        return textResponse(500, "Internal Server Error");
       }
     },
   };
 }
 
-/** The reference's answer if it cannot stream. */
+/**
+ * The fallback for an HTTP server that cannot stream, with the same error as in the Go reference
+ * implementation.
+ */
 const noStream: WebRoute = {
   path: streamPath,
-  answer: () => textAnswer(500, "SSE not supported"),
+  handle: () => textResponse(500, "SSE not supported"),
 };
 
-/** Gets one or more complete server-sent events. */
+/** Receives one or more complete server-sent events. */
 export type StreamListener = (text: string) => void;
 
-/** Largest number of listeners. A page needs one. */
+/** The maximum number of concurrent listeners. Each open dashboard page is one listener. */
 export const maxListeners = 32;
-/** Older events are not sent. */
-const newsAgeNs = 60_000_000_000n;
+/** Events older than this are not streamed. */
+const maxEventAgeNs = 60_000_000_000n;
 
 export type Stream = ReturnType<typeof createStream>;
 
 /**
- * The stream of `/events`: new events as server-sent events (docs/reference/protocol/ui-and-api.md §b, SSE).
+ * Creates the `/events` stream, which delivers new events as server-sent events
+ * (docs/reference/protocol/ui-and-api.md §b, SSE).
  */
 function createStream({ me, clock, ledger, logger }: WebApiDeps) {
   const listeners = createListeners<string>(logger);
   let stopListening: Cancel = () => {};
 
-  const isNews = (event: SyncEvent): boolean => {
-    if (clock.nowNs() - event.tsNs > newsAgeNs) return false;
+  const shouldStream = (event: SyncEvent): boolean => {
+    if (clock.nowNs() - event.tsNs > maxEventAgeNs) return false;
     switch (event.kind) {
       case "hey-there":
       case "chau":
@@ -119,14 +135,14 @@ function createStream({ me, clock, ledger, logger }: WebApiDeps) {
 
   return {
     /**
-     * Calls `listener` with all new events, and first with a greeting. Undefined if there are too
-     * many listeners.
+     * Sends `listener` a `connected` event, and then each relevant new event. Returns the function
+     * that unsubscribes, or undefined if the listener limit is reached.
      */
     subscribe(listener: StreamListener): Cancel | undefined {
       if (listeners.size >= maxListeners) return undefined;
       if (listeners.size === 0) {
         stopListening = ledger.onAdd(({ event, proof }) => {
-          if (proof === "proven" && isNews(event)) listeners.notify(eventText(event));
+          if (proof === "proven" && shouldStream(event)) listeners.notify(eventText(event));
         });
       }
       const unsubscribe = listeners.add(listener);

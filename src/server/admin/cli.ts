@@ -1,12 +1,12 @@
 /**
- * Finds an administration command on the command line, opens the server's data, and runs the command.
+ * Parses an admin command from the command line, opens the server's data, and runs the command.
  * docs/how-to/administration.md describes the commands.
  */
 import { existsSync, lchownSync, readdirSync, statSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
 import { parseArgs } from "node:util";
-import { accept, type Outcome, refuse } from "../../nara/base/outcome.ts";
 import type { Log } from "../../nara/base/ports.ts";
+import { err, ok, type Result } from "../../nara/base/result.ts";
 import { createContext, type ServerContext } from "../base/context.ts";
 import { errorCode, errorReason } from "../base/file-system.ts";
 import { createMemoryBus } from "../cluster/bus.ts";
@@ -34,9 +34,9 @@ const adminCommands: Readonly<Record<string, AdminCommand<ProcessDeps>>> = {
 };
 
 export interface CommandLine {
-  /** Undefined starts the server. */
+  /** Undefined if there is no command, in which case the server starts. */
   readonly invocation: Invocation | undefined;
-  /** The remaining arguments, which are options of the server. */
+  /** The remaining arguments, which are server options. */
   readonly optionArgs: readonly string[];
 }
 
@@ -53,17 +53,21 @@ export interface CommandOptions {
 
 const progressEveryMs = 2000;
 
-/** The command is the first argument that is neither an option nor the value of one. */
-export function parseCommandLine(args: readonly string[]): Outcome<CommandLine> {
+/**
+ * Splits the arguments into a command and server options. The command is the first argument that is
+ * neither an option nor an option's value.
+ */
+export function parseCommandLine(args: readonly string[]): Result<CommandLine> {
   const config = { args: [...args], options: argumentTypes, strict: false, tokens: true } as const;
   const { tokens, positionals } = parseArgs(config);
   const [name = "", ...operands] = positionals;
   const command = Object.hasOwn(adminCommands, name) ? adminCommands[name] : undefined;
   if (command === undefined) {
-    // A later word may be the value of a mistyped option, which the parser of options reports.
+    // Only report a leading word. A later one may be the value of a mistyped option, which the
+    // option parser reports.
     const isMistyped = tokens[0]?.kind === "positional";
-    if (isMistyped) return refuse(`unknown command ${quoted(name)} (see --help)`);
-    return accept({ invocation: undefined, optionArgs: args });
+    if (isMistyped) return err(`unknown command ${quoted(name)} (see --help)`);
+    return ok({ invocation: undefined, optionArgs: args });
   }
   const switches = new Set<string>();
   const consumed = new Set<number>();
@@ -75,17 +79,17 @@ export function parseCommandLine(args: readonly string[]): Outcome<CommandLine> 
     consumed.add(token.index);
   }
   const optionArgs = args.filter((_, index) => !consumed.has(index));
-  return accept({ invocation: { command, operands, switches, name }, optionArgs });
+  return ok({ invocation: { command, operands, switches, name }, optionArgs });
 }
 
-/** The part of `--help` about commands. */
+/** Returns the section of `--help` that lists the commands. */
 export function describeCommands(): string {
   const commands = Object.entries(adminCommands);
   const width = Math.max(...commands.map(([name, command]) => usage(name, command).length));
   return [
     "nara-tab COMMAND [options]",
     "",
-    "Administers the data that the same --data-dir, --souls or --nats names, also while the server runs.",
+    "Commands work whether or not the server is running. Pass the server's --data-dir, --souls or --nats.",
     "",
     ...commands.map(
       ([name, command]) => `  ${usage(name, command).padEnd(width)}  ${command.help}`,
@@ -96,10 +100,10 @@ export function describeCommands(): string {
 export async function runCommand(
   { name, command, operands, switches }: Invocation,
   { options, log, terminal }: CommandOptions,
-): Promise<Outcome<void>> {
+): Promise<Result<void>> {
   const required = command.operands.filter((operand) => !operand.startsWith("["));
   if (operands.length < required.length || operands.length > command.operands.length)
-    return refuse(`usage: nara-tab ${usage(name, command)} [options]`);
+    return err(`usage: nara-tab ${usage(name, command)} [options]`);
   const context = createContext(log);
   const connection = await connectToData(context, options, command.replacesData === true);
   if (!connection.ok) return connection;
@@ -113,16 +117,16 @@ export async function runCommand(
     terminal.printError(line);
   };
   const deps = { ...terminal, store, bus, clock, options, showProgress };
-  const execute = async (): Promise<Outcome<void>> => {
-    const checked = command.replacesData ? accept(undefined) : await validateData(command, deps);
+  const execute = async (): Promise<Result<void>> => {
+    const checked = command.replacesData ? ok(undefined) : await validateData(command, deps);
     return checked.ok ? command.run({ operands, switches }, deps) : checked;
   };
 
-  // Operations wait during an outage of the store, but an operator must get an answer.
+  // Store operations block during an outage, so poll for one and fail instead of hanging.
   let watchdog: NodeJS.Timeout | undefined;
-  const outage = new Promise<Outcome<void>>((resolve) => {
+  const outage = new Promise<Result<void>>((resolve) => {
     watchdog = setInterval(() => {
-      if (store.trouble() !== "") resolve(refuse(`${name} did not finish: ${store.trouble()}`));
+      if (store.outage() !== "") resolve(err(`${name} did not finish: ${store.outage()}`));
     }, 250);
   });
   try {
@@ -132,16 +136,19 @@ export async function runCommand(
   }
 }
 
-/** Only the server and `import` migrate, so that the version that wrote the data can still use it. */
+/**
+ * Checks that the command can use the data's format. The data is not migrated, so that the release
+ * that wrote it can still use it. Only the server and `import` migrate.
+ */
 async function validateData(
   { isReadOnly }: AdminCommand<ProcessDeps>,
   deps: AdminDeps,
-): Promise<Outcome<void>> {
+): Promise<Result<void>> {
   const format = await readUsableFormat(deps.store);
   if (!format.ok) return format;
   if (!isReadOnly && format.value !== currentFormat && (await isServerRunning(deps)))
-    return refuse("the running server has an older version. Restart it with this one first");
-  return accept(undefined);
+    return err("the running server has an older version. Restart it with this version first");
+  return ok(undefined);
 }
 
 const usage = (name: string, { operands, switches = [] }: AdminCommand<ProcessDeps>): string =>
@@ -151,26 +158,30 @@ export interface DataConnection extends RemoteServer {
   close(): Promise<void>;
 }
 
-/** @param mayCreate otherwise a missing data folder is an error, because its path is probably wrong */
+/**
+ * Opens the store and the message bus between servers: in NATS, through a running server, or
+ * directly in the data folder.
+ * @param mayCreate if false, a missing data folder is an error, because its path is probably wrong
+ */
 async function connectToData(
   context: ServerContext,
   options: Options,
   mayCreate: boolean,
-): Promise<Outcome<DataConnection>> {
+): Promise<Result<DataConnection>> {
   if (options.nats.length > 0) return openCluster(context, options);
   const { dataDir } = options;
   if (dataDir === undefined)
-    return refuse("with these options the server stores nothing. Give --data-dir or --nats");
+    return err("these options configure no persistent storage. Specify --data-dir or --nats");
   try {
     statSync(storeFolderIn(dataDir));
   } catch (error) {
     if (errorCode(error) !== "ENOENT")
-      return refuse(
+      return err(
         `${dataDir} cannot be read (${errorReason(error)}). Run the command as the server's user, or as root`,
       );
     if (!mayCreate)
-      return refuse(
-        `there is no data in ${resolve(dataDir)}. Give the server's --data-dir, --souls or --nats`,
+      return err(
+        `there is no data in ${resolve(dataDir)}. Specify the server's --data-dir, --souls or --nats`,
       );
   }
 
@@ -180,17 +191,18 @@ async function connectToData(
   if (!access.ok) return access;
   if (access.value.type === "through-server") {
     const server = connectToServer(access.value.connection);
-    return accept({ ...server, close: server.store.close });
+    return ok({ ...server, close: server.store.close });
   }
   const { store } = access.value;
   const close = async (): Promise<void> => {
     await store.close();
-    // The server could not read the files that root has written.
+    // If the command ran as root, restore the ownership, or the server could not read the new
+    // files.
     if (process.getuid?.() !== 0 || owner.uid === 0) return;
     for (const path of missing.filter(existsSync)) lchownSync(path, owner.uid, owner.gid);
     changeOwner(storeFolderIn(dataDir), owner);
   };
-  return accept({ store, bus: createMemoryBus(), close });
+  return ok({ store, bus: createMemoryBus(), close });
 }
 
 interface Owner {
@@ -198,11 +210,11 @@ interface Owner {
   readonly gid: number;
 }
 
-/** A folder that does not exist yet will belong to the owner of its parent. */
+/** Returns the owner of `path`, or that of its nearest existing ancestor. */
 const ownerOf = (path: string): Owner =>
   existsSync(path) ? statSync(path) : ownerOf(dirname(path));
 
-/** Recursive. It follows no links inside the folder. */
+/** Changes the owner of a folder recursively, without following symbolic links. */
 function changeOwner(folder: string, owner: Owner): void {
   lchownSync(folder, owner.uid, owner.gid);
   for (const entry of readdirSync(folder, { withFileTypes: true })) {

@@ -1,40 +1,44 @@
 /**
- * An administration command, such as `nara-tab status`. It runs in its own process, and works the same on a
- * data folder (whether or not its server runs) and on NATS. Running servers learn of changes through the bus.
+ * The interface of admin commands, such as `nara-tab status`. A command runs in its own process,
+ * and works the same on a data folder (with or without a running server) and on NATS. It notifies
+ * running servers of changes through the cluster's message bus.
  */
-import type { Outcome } from "../../nara/base/outcome.ts";
+
 import type { Clock } from "../../nara/base/ports.ts";
+import type { Result } from "../../nara/base/result.ts";
 import type { Bus } from "../cluster/bus.ts";
 import type { Options } from "../options/options.ts";
 import type { Store } from "../store/store.ts";
 
 export interface AdminCommand<Deps = AdminDeps> {
-  /** As `--help` shows them, in order: `NAME` is required, and `[NAME]` is optional. */
+  /**
+   * The positional arguments as `--help` shows them: `NAME` is required, and `[NAME]` is optional.
+   */
   readonly operands: readonly string[];
-  /** Options without a value that only this command has, without their dashes. */
+  /** The command's own boolean flags, without the leading dashes. */
   readonly switches?: readonly string[];
   /** One line for `--help`. */
   readonly help: string;
-  /** The command replaces all data, so the data may be missing or have any format. */
+  /** The command replaces all data, so existing data may be missing or in any format. */
   readonly replacesData?: true;
-  /** The command changes nothing, so it also works beside a server of an older version. */
+  /** The command does not write, so it also works while a server of an older release is running. */
   readonly isReadOnly?: true;
-  /** A refusal is one line for the operator, and makes the exit code 1. */
-  run(args: AdminArgs, deps: Deps): Promise<Outcome<void>>;
+  /** Runs the command. An error is printed as one line, and sets the exit code to 1. */
+  run(args: AdminArgs, deps: Deps): Promise<Result<void>>;
 }
 
 export interface AdminArgs {
-  /** Their number has been checked against the declaration. */
+  /** The number of operands has already been validated. */
   readonly operands: readonly string[];
   readonly switches: ReadonlySet<string>;
 }
 
 export interface AdminDeps {
   readonly store: Store;
-  /** Reaches the running servers. While none runs, a request is refused with "nobody". */
+  /** The bus to the running servers. If none is running, requests fail with "nobody". */
   readonly bus: Pick<Bus, "publish" | "request">;
   readonly clock: Clock;
-  /** Writes a line to standard output. Escape control characters in text from users first, as reports.ts does. */
+  /** Writes a line to standard output. Escape control characters in user-supplied text first. */
   print(line: string): void;
 }
 
@@ -43,13 +47,16 @@ export interface StandardStreams {
   readonly stdout: NodeJS.WritableStream & { readonly isTTY?: boolean };
 }
 
-/** What commands get besides `AdminDeps`. Few need it. */
+/** Additional dependencies for commands that need the server's options or the standard streams. */
 export interface ProcessDeps extends AdminDeps, StandardStreams {
   readonly options: Options;
   /** Writes a line to standard error. */
   printError(line: string): void;
-  /** The same, but at most every few seconds, so call it for each step. */
+  /**
+   * Writes a line to standard error, throttled to one every few seconds. It is safe to call for
+   * each step.
+   */
   showProgress(line: string): void;
 }
 
-export const dateOf = (unixMs: number): string => new Date(unixMs).toISOString().slice(0, 10);
+export const formatDate = (unixMs: number): string => new Date(unixMs).toISOString().slice(0, 10);

@@ -5,7 +5,7 @@ import { PassThrough } from "node:stream";
 import { gunzipSync, gzipSync } from "node:zlib";
 import { expect, onTestFinished, test } from "vitest";
 import { createSystemRandom } from "../../adapters/random.ts";
-import { refuse } from "../../nara/base/outcome.ts";
+import { err } from "../../nara/base/result.ts";
 import { createVirtualClock } from "../../nara/testing/virtual-clock.ts";
 import { dayMs } from "../base/limits.ts";
 import { createMemoryBus } from "../cluster/bus.ts";
@@ -13,15 +13,15 @@ import { parseOptions } from "../options/options.ts";
 import { mintResidents } from "../residents/souls.ts";
 import { createFolderStore } from "../store/folder-store.ts";
 import { currentFormat, upgradeFormat, writeFormat } from "../store/format.ts";
-import { formatSouls, openVillageSouls, readLooks } from "../store/records.ts";
+import { formatSouls, openVillageSouls, readAppearance } from "../store/records.ts";
 import { type Store, tables } from "../store/store.ts";
 import { bytesOf } from "../store/store-acceptance.ts";
 import { exportCommand, exportedTables, importCommand } from "./export-import.ts";
 
 const value = bytesOf("value");
-const refusalWith = (text: string) => refuse(expect.stringContaining(text));
+const errorWith = (text: string) => err(expect.stringContaining(text));
 
-/** Two stores in folders, and commands that use one export file. */
+/** Creates two folder stores, and export and import commands that share one file. */
 function setUp(...args: string[]) {
   const folder = fs.mkdtempSync(join(tmpdir(), "nara-export-"));
   onTestFinished(() => fs.rmSync(folder, { recursive: true }));
@@ -55,7 +55,7 @@ function setUp(...args: string[]) {
   };
 }
 
-test("every table but the leases arrives, and only the owner can read the file", async () => {
+test("every table except leases is transferred, and only the file's owner can read the export", async () => {
   const { source, target, file, exportFrom, importInto } = setUp();
   const key = "any key/ \ud800\n";
   for (const spec of [...exportedTables, tables.leases]) await source.table(spec).put(key, value);
@@ -67,7 +67,7 @@ test("every table but the leases arrives, and only the owner can read the file",
   expect(await target.table(tables.leases).list("")).toEqual([]);
 });
 
-test("the lines of the blocklist file arrive as blocks", async () => {
+test("the entries of the blocklist file are imported as blocks", async () => {
   const { source, target, folder, exportFrom, importInto } = setUp();
   fs.writeFileSync(join(folder, "blocklist"), "# spam\neve\n203.0.113.6/32\n");
   await exportFrom(source);
@@ -77,7 +77,7 @@ test("the lines of the blocklist file arrive as blocks", async () => {
   );
 });
 
-test("an imported entry expires when it would have", async () => {
+test("an imported entry keeps its original expiry time", async () => {
   const { source, target, clock, exportFrom, importInto } = setUp();
   const writtenMs = Number(clock.nowNs() / 1_000_000n) - 7 * dayMs + 5000;
   await source.table(tables.names).put("alice", value, writtenMs);
@@ -116,7 +116,7 @@ test.for([
   expect(await target.table(tables[to]).get("new")).toEqual(value);
 });
 
-test("an entry or a table that cannot be read fails the export, and the earlier file stays", async () => {
+test("an unreadable entry or table fails the export, and the previous file is preserved", async () => {
   const { source, folder, file, open, exportFrom } = setUp();
   await source.table(tables.mail).put("letter", value);
   await exportFrom(source);
@@ -125,13 +125,13 @@ test("an entry or a table that cannot be read fails the export, and the earlier 
   const entry = join(mail, fs.readdirSync(mail)[0] ?? "");
   fs.rmSync(entry);
   fs.mkdirSync(entry);
-  expect(await exportFrom(source)).toEqual(refusalWith("table mail is damaged or cannot be read"));
-  expect(await exportFrom(open("source"))).toEqual(refusalWith("table mail cannot be read"));
+  expect(await exportFrom(source)).toEqual(errorWith("table mail is damaged or cannot be read"));
+  expect(await exportFrom(open("source"))).toEqual(errorWith("table mail cannot be read"));
   expect(fs.readFileSync(file)).toEqual(earlier);
   expect(fs.existsSync(`${file}.part`)).toBe(false);
 });
 
-test("a damaged, truncated, foreign or newer file changes nothing, even with --replace", async () => {
+test("a corrupt, truncated, foreign or newer file changes nothing, even with --replace", async () => {
   const { source, target, file, exportFrom, importInto } = setUp();
   await source.table(tables.mail).put("letter", value);
   await target.table(tables.mail).put("existing", value);
@@ -154,7 +154,7 @@ test("a damaged, truncated, foreign or newer file changes nothing, even with --r
   ];
   for (const [content, error] of cases) {
     fs.writeFileSync(file, content);
-    expect(await importInto(target, "replace")).toEqual(refusalWith(error));
+    expect(await importInto(target, "replace")).toEqual(errorWith(error));
     expect(await target.table(tables.mail).list("")).toEqual(["existing"]);
     expect(await target.table(tables.meta).list("")).toEqual([]);
   }
@@ -166,8 +166,8 @@ test("no server starts after an import that ran out of storage, and the import c
   await exportFrom(source);
   const table: Store["table"] = (spec) =>
     spec === tables.mail ? { ...target.table(spec), put: async () => "full" } : target.table(spec);
-  expect(await importInto({ ...target, table })).toEqual(refusalWith("run the import again"));
-  expect(await upgradeFormat(target)).toEqual(refusalWith("was interrupted"));
+  expect(await importInto({ ...target, table })).toEqual(errorWith("run the import again"));
+  expect(await upgradeFormat(target)).toEqual(errorWith("was interrupted"));
   expect((await importInto(target)).ok).toBe(true);
   expect((await upgradeFormat(target)).ok).toBe(true);
   expect(await target.table(tables.mail).get("alice")).toEqual(value);
@@ -177,23 +177,23 @@ test("--replace rolls back data of a newer version", async () => {
   const { source, target, exportFrom, importInto } = setUp();
   await exportFrom(source);
   await writeFormat(target, currentFormat + 1);
-  expect(await importInto(target)).toEqual(refusalWith("newer version"));
+  expect(await importInto(target)).toEqual(errorWith("newer version"));
   expect((await importInto(target, "replace")).ok).toBe(true);
   expect((await upgradeFormat(target)).ok).toBe(true);
 });
 
-test("an export has each entry once, and the format of its data", async () => {
+test("an export contains each entry once, and the format version", async () => {
   const { source, file, exportFrom } = setUp();
   await source.table(tables.reserveSegments).put("segment", value);
   await exportFrom(source);
   expect(String(gunzipSync(fs.readFileSync(file)))).toMatch(/"format":0,.*"entries":1}/s);
 });
 
-test("a live lease shows a server that ignores commands, and a released one does not", async () => {
+test("a held lease reveals a running server that ignores commands, and a released one does not", async () => {
   const { source, target, exportFrom, importInto } = setUp();
   await exportFrom(source);
   await target.table(tables.leases).put("village 1", value);
-  expect(await importInto(target, "replace")).toEqual(refusalWith("Stop it first"));
+  expect(await importInto(target, "replace")).toEqual(errorWith("Stop it first"));
   await target.table(tables.leases).put("village 1", new Uint8Array());
   expect((await importInto(target, "replace")).ok).toBe(true);
 });
@@ -208,16 +208,16 @@ test.for([0, 1])(
     const [file, souls] = [join(folder, "souls"), newSouls()];
     await writeFormat(source, format);
     fs.writeFileSync(file, `${souls}damaged`);
-    expect(await upgradeFormat(source)).toEqual(refusalWith("line 3"));
+    expect(await upgradeFormat(source)).toEqual(errorWith("line 3"));
     fs.writeFileSync(file, `# a comment\n${souls}`);
     fs.writeFileSync(`${file}.embedded`, '{"name":"bob"}\n{"name":');
     await exportFrom(source);
     expect((await upgradeFormat(source)).ok).toBe(true);
-    expect(await importInto(target)).toEqual(refusalWith(`not empty (${file})`));
+    expect(await importInto(target)).toEqual(errorWith(`not empty (${file})`));
     fs.rmSync(file);
     await importInto(target);
     expect([await soulsIn(source), await soulsIn(target)]).toEqual([souls, souls]);
-    expect(await readLooks(source, "bob")).toBeUndefined();
+    expect(await readAppearance(source, "bob")).toBeUndefined();
   },
 );
 
@@ -238,7 +238,7 @@ test("an import replaces the file of --souls only with --replace", async () => {
   fs.writeFileSync(file, souls);
   await exportFrom(source);
   fs.writeFileSync(file, newSouls());
-  expect(await importInto(target)).toEqual(refusalWith("not empty"));
+  expect(await importInto(target)).toEqual(errorWith("not empty"));
   expect((await importInto(target, "replace")).ok).toBe(true);
   expect(fs.readFileSync(file, "utf8")).toContain(souls);
   expect(await soulsIn(target)).toBe(souls);

@@ -1,8 +1,8 @@
 /**
- * `nara-tab export` writes all data into one file, also while servers are changing it. `nara-tab import` fills a data
- * folder or NATS from that file.
+ * `nara-tab export` writes all data to one file, even while servers are modifying it. `nara-tab
+ * import` restores that file into a data folder or NATS.
  *
- * The file has JSON lines, compressed with gzip, whose CRC-32 detects damage.
+ * The file is gzip-compressed JSON Lines. The CRC-32 of gzip detects corruption.
  *
  * | line | content |
  * |---|---|
@@ -10,7 +10,7 @@
  * | each entry | `{"type":"entry","table":"names","key":"alice","writtenMs":…,"value":"BASE64"}` |
  * | last | `{"type":"end","entries":2}` |
  *
- * A key may appear several times. Its last entry counts.
+ * If a key appears more than once, its last entry wins.
  */
 
 import { existsSync } from "node:fs";
@@ -23,7 +23,7 @@ import { constants, createGunzip, createGzip } from "node:zlib";
 import pLimit from "p-limit";
 import * as v from "valibot";
 import { msOf } from "../../nara/base/nanoseconds.ts";
-import { accept, errorMessage, type Outcome, refuse } from "../../nara/base/outcome.ts";
+import { err, errorMessage, ok, type Result } from "../../nara/base/result.ts";
 import { parseJsonAs } from "../../nara/base/schemas.ts";
 import { utf8 } from "../../nara/codec/utf8.ts";
 import { firstVillage } from "../../tunnel/handshake.ts";
@@ -55,26 +55,37 @@ import type { AdminCommand, ProcessDeps } from "./command.ts";
 import { parseTarget } from "./moderation.ts";
 import { isServerRunning } from "./status.ts";
 
-/** Leases belong to running servers, and the format version is in the header of the file. */
+/**
+ * All tables except `leases`, which only matter to running servers, and `meta`, whose format
+ * version is in the file's header.
+ */
 export const exportedTables: readonly TableSpec[] = Object.values(tables).filter(
   (spec) => spec !== tables.leases && spec !== tables.meta,
 );
 
-/** The file that a single server reads instead of the stored souls: that of `--souls`, or of an unmigrated folder. */
+/**
+ * Returns the souls file that takes precedence over the store, if any: the `--souls` file, or the
+ * legacy file of a data folder that has not been migrated.
+ */
 async function findSoulsFile({ store, options: { soulsFile, dataDir } }: ProcessDeps) {
   const mayBeLegacy = dataDir && (await openVillageSouls(store, firstVillage)).souls === undefined;
   return soulsFile ?? (mayBeLegacy ? legacySoulsFile(dataDir) : undefined);
 }
 
+/** Reads the residents' souls that are in a souls file, and so may be missing from the store. */
 export async function readPendingSouls(deps: ProcessDeps) {
   const file = await findSoulsFile(deps);
-  return file ? readSoulsFile(file) : accept([]);
+  return file ? readSoulsFile(file) : ok([]);
 }
 
 /**
- * Data that moves is written to its new place before it is deleted from the old one, and a scan follows the writes
- * to its own table. So nothing is missed if each table is scanned before those that its data moves to: mail moves
- * into segments, and compaction moves segments in both directions between the main and the reserve table.
+ * The order in which tables are exported, so that data that moves between tables is not missed.
+ *
+ * Moving data is written to its destination before it is deleted from its origin, and a scan
+ * includes concurrent writes to its own table. It is therefore enough to scan each table before its
+ * destinations. Clients move received mail into segments (the chunks of synced user data), so
+ * segments come last. Segments also move in both directions between their main table and its
+ * overflow table, the reserve, so the reserve is scanned twice.
  */
 const scanOrder = [
   ...exportedTables.filter((spec) => spec !== tables.segments && spec !== tables.reserveSegments),
@@ -86,10 +97,10 @@ const scanOrder = [
 export const exportCommand: AdminCommand<ProcessDeps> = {
   operands: ["FILE"],
   isReadOnly: true,
-  help: "write all data into a file, as a backup or to move it; - is standard output",
+  help: "export all data, for backup or migration; use - for standard output",
   async run({ operands: [file = ""] }, deps) {
     const { stdout, clock, printError, showProgress } = deps;
-    if (file === "-" && stdout.isTTY) return refuse("the export is binary. Redirect it to a file");
+    if (file === "-" && stdout.isTTY) return err("the export is binary. Redirect it to a file");
     const format = await readUsableFormat(deps.store);
     if (!format.ok) return format;
     const startedMs = msOf(clock.nowNs());
@@ -107,10 +118,10 @@ export const exportCommand: AdminCommand<ProcessDeps> = {
       if (file === "-") await pipeAll(content, stdout);
       else await writeSecretFile(file, content);
     } catch (error) {
-      return refuse(`the export to ${target} failed: ${errorReason(error) ?? errorMessage(error)}`);
+      return err(`the export to ${target} failed: ${errorReason(error) ?? errorMessage(error)}`);
     }
     printError(`Exported ${count} entries to ${target}. Keep it secret: it contains private keys.`);
-    return accept(undefined);
+    return ok(undefined);
   },
 };
 
@@ -129,14 +140,17 @@ async function* readEntries(deps: ProcessDeps, nowMs: number): AsyncIterable<Exp
     }
 
   const souls = await readPendingSouls(deps);
-  if (!souls.ok) throw new Error(souls.refusal);
+  if (!souls.ok) throw new Error(souls.error);
   const value = utf8(formatSouls(souls.value));
   if (value.length > 0)
     yield { table: tables.souls.name, key: String(firstVillage), writtenMs: nowMs, value };
   if (options.blocklist !== undefined) yield* readFileBlocks(options.blocklist, deps, nowMs);
 }
 
-/** The lines of the blocklist file become ordinary blocks, because the target may have no such file. */
+/**
+ * Exports the entries of the blocklist file as stored blocks, because the target may have no such
+ * file.
+ */
 async function* readFileBlocks(
   file: string,
   { store, printError }: ProcessDeps,
@@ -151,9 +165,9 @@ async function* readFileBlocks(
       yield { table: tables.blocks.name, key: target.value, writtenMs: nowMs, value };
 }
 
-/** An earlier export stays until the new one is complete. */
+/** Writes a file that only its owner can read. An existing file is replaced atomically. */
 async function writeSecretFile(file: string, content: AsyncIterable<Uint8Array>) {
-  // The new file inherits the mode of the one that it replaces.
+  // Restrict an existing file first, because `replaceFile` preserves its mode.
   const existing = await stat(file).catch(() => undefined);
   if (existing?.isFile()) await chmod(file, 0o600);
   await replaceFile(file, content, 0o600);
@@ -165,7 +179,10 @@ interface ExportedEntry extends StoredEntry {
 }
 
 const count = v.pipe(v.number(), v.integer(), v.minValue(0));
-/** Later formats must keep these fields, so that this version can refuse them with a clear message. */
+/**
+ * Future formats must preserve these fields, so that this release can reject them with a clear
+ * error.
+ */
 const headerSchema = v.object({ type: v.literal("nara-tab export"), format: count });
 const lineSchema = v.variant("type", [
   v.object({
@@ -178,7 +195,10 @@ const lineSchema = v.variant("type", [
   v.object({ type: v.literal("end"), entries: count }),
 ]);
 
-/** An error of `entries` is passed on, and the file gets no valid end. */
+/**
+ * Encodes an export file. If `entries` throws, the error propagates, and the output has no end
+ * line.
+ */
 async function* encodeExport(
   entries: AsyncIterable<ExportedEntry>,
   format: number,
@@ -200,9 +220,10 @@ async function* encodeExport(
 }
 
 /**
- * Passes each entry to `handle`, and resolves with the format version. Only then is the file known to be intact.
+ * Decodes an export file, passes each entry to `handle`, and resolves with the format version. The
+ * file is only known to be intact once the promise has resolved.
  *
- * @throws if the file is damaged, truncated or too new
+ * @throws if the file is corrupt, truncated or from a newer release
  */
 async function decodeExport(
   input: AsyncIterable<Uint8Array>,
@@ -219,20 +240,22 @@ async function decodeExport(
         continue;
       }
       const parsed = parseJsonAs(lineSchema, line);
-      if (parsed === undefined || isComplete) throw new Error(damaged);
+      if (parsed === undefined || isComplete) throw new Error(corruptMessage);
       if (parsed.type === "end") isComplete = parsed.entries === read;
       else await handle({ ...parsed, value: Buffer.from(parsed.value, "base64") });
       read += 1;
     }
   } catch (error) {
     if (!errorCode(error)?.startsWith("Z_")) throw error;
-    throw new Error(format === undefined ? "the file is damaged, or is not an export" : damaged);
+    throw new Error(
+      format === undefined ? "the file is damaged, or is not an export" : corruptMessage,
+    );
   }
-  if (format === undefined || !isComplete) throw new Error(damaged);
+  if (format === undefined || !isComplete) throw new Error(corruptMessage);
   return format;
 }
 
-const damaged = "the file is damaged or truncated";
+const corruptMessage = "the file is damaged or truncated";
 
 function parseFormat(line: string): number {
   const header = parseJsonAs(headerSchema, line);
@@ -242,7 +265,10 @@ function parseFormat(line: string): number {
   return header.format;
 }
 
-/** Unlike `readline`, which queues a thousand lines of up to 1.4 MB, this applies backpressure at once. */
+/**
+ * Splits a stream into lines, with backpressure. `readline` would buffer a thousand lines of up to
+ * 1.4 MB each.
+ */
 async function* splitLines(input: Readable): AsyncIterable<string> {
   let rest = "";
   for await (const chunk of input.setEncoding("utf8")) {
@@ -253,27 +279,30 @@ async function* splitLines(input: Readable): AsyncIterable<string> {
   }
 }
 
-/** What the first pass has learnt about the file. */
+/** The result of the verification pass over the file. */
 interface Summary {
   readonly format: number;
   readonly entries: number;
   readonly entriesByTable: ReadonlyMap<string, number>;
 }
 
-/** Values have up to 1 MB, so this stays below the backlog that a table accepts. */
+/**
+ * The number of concurrent writes. With values of up to 1 MB, this stays below the 48 MB of pending
+ * writes that a table allows.
+ */
 const concurrency = 32;
 
 /**
- * Reads the file twice, first only to verify it. While it writes, the stored format is "importing", so no server
- * starts on incomplete data.
+ * The import reads the file twice: first to verify it, and then to write the entries. While it
+ * writes, the stored format is "importing", so that no server starts on incomplete data.
  */
 export const importCommand: AdminCommand<ProcessDeps> = {
   operands: ["FILE"],
   switches: ["replace"],
   replacesData: true,
-  help: "read an export while no server runs; --replace deletes existing data; - is standard input",
+  help: "restore an export (stop the server first); --replace deletes existing data; use - for standard input",
   async run({ operands: [path = ""], switches }, deps) {
-    if (path === "-" && deps.stdin.isTTY) return refuse("redirect an export to standard input");
+    if (path === "-" && deps.stdin.isTTY) return err("redirect an export to standard input");
     let file: FileHandle | undefined;
     let consequence = "Nothing was changed";
     try {
@@ -285,7 +314,7 @@ export const importCommand: AdminCommand<ProcessDeps> = {
     } catch (error) {
       const source = path === "-" ? "standard input" : path;
       const reason = errorReason(error) ?? errorMessage(error);
-      return refuse(`cannot import ${source}: ${reason}. ${consequence}`);
+      return err(`cannot import ${source}: ${reason}. ${consequence}`);
     } finally {
       await file?.close();
     }
@@ -312,8 +341,8 @@ async function verifyTarget(mayReplace: boolean, deps: ProcessDeps) {
     );
   if (mayReplace) return;
   const stored = await readFormat(store);
-  if (!stored.ok) throw new Error(stored.refusal);
-  // The data is what an interrupted import has left.
+  if (!stored.ok) throw new Error(stored.error);
+  // The leftovers of an interrupted import may be overwritten without `--replace`.
   if (stored.value === "importing") return;
   const error = validateFormat(stored.value, "the target");
   if (error !== undefined) throw new Error(error);
@@ -328,7 +357,7 @@ async function verifyTarget(mayReplace: boolean, deps: ProcessDeps) {
   if (used.length > 0) {
     const shown = [...used.slice(0, 6), ...(used.length > 6 ? ["…"] : [])].join(", ");
     throw new Error(
-      `the target is not empty (${shown}). A server stores data as soon as it has started once. To delete that data and import, add --replace`,
+      `the target is not empty (${shown}). A server writes data on its first start. To delete that data and import, add --replace`,
     );
   }
 }
@@ -337,7 +366,7 @@ async function replaceData(
   file: FileHandle,
   summary: Summary,
   deps: ProcessDeps,
-): Promise<Outcome<void>> {
+): Promise<Result<void>> {
   const { store, clock, options, print, showProgress } = deps;
   await markFormat(store, "importing");
   await deleteAllEntries(deps);
@@ -347,11 +376,12 @@ async function replaceData(
   const put = async (entry: ExportedEntry): Promise<void> => {
     const spec = specOf(entry);
     const nowMs = msOf(clock.nowNs());
-    if (entry.writtenMs + spec.keptMs <= nowMs) expired += 1;
+    if (entry.writtenMs + spec.ttlMs <= nowMs) expired += 1;
     else {
       const writtenMs = Math.min(entry.writtenMs, nowMs);
       const result = await store.table(spec).put(entry.key, entry.value, writtenMs);
-      // The export of a running server also has entries that were deleted meanwhile, so it can exceed a capacity.
+      // An export from a running server also contains entries that were deleted during the export,
+      // so it can exceed a table's capacity.
       const isOversized = (summary.entriesByTable.get(spec.name) ?? 0) > spec.maxEntries;
       if (result === "full" && isOversized) overflow.push(spec.name);
       else if (result !== "stored")
@@ -373,9 +403,9 @@ async function replaceData(
   if (!upgraded.ok) return upgraded;
   const skipped = expired > 0 ? `, and skipped ${expired} that have expired since the export` : "";
   print(`Imported ${done - expired - overflow.length} entries${skipped}.`);
-  if (overflow.length === 0) return accept(undefined);
-  return refuse(
-    `${overflow.length} entries did not fit into full tables (${[...new Set(overflow)].join(", ")}). The rest is usable. An export of a stopped server is smaller`,
+  if (overflow.length === 0) return ok(undefined);
+  return err(
+    `${overflow.length} entries did not fit into full tables (${[...new Set(overflow)].join(", ")}). The rest is usable. To avoid this, export while the server is stopped`,
   );
 }
 
@@ -402,17 +432,22 @@ function specOf({ table }: ExportedEntry) {
   throw new Error(`the file is damaged or from a newer version: the table "${table}" is unknown`);
 }
 
-/** Otherwise the next start would use the old souls in the file instead of the imported ones. */
+/**
+ * Writes the imported souls to the `--souls` file, which would otherwise override them at the next
+ * start.
+ */
 async function updateSoulsFile(store: Store, file: string): Promise<void> {
   const { souls = [] } = await openVillageSouls(store, firstVillage);
   const current = readSoulsFile(file);
-  // It may be a read-only secret that is correct already.
+  // Skip the write if nothing changes, because the file may be a read-only secret mount.
   if (current.ok && formatSouls(current.value) === formatSouls(souls)) return;
   const written = await writeSoulsFile(file, souls, "replace");
-  if (!written.ok) throw new Error(written.refusal);
+  if (!written.ok) throw new Error(written.error);
 }
 
-/** Copies a stream into a temporary file without a name, which disappears even if the process is killed. */
+/**
+ * Copies a stream into an unlinked temporary file, which disappears even if the process is killed.
+ */
 async function spool(input: AsyncIterable<Uint8Array>): Promise<FileHandle> {
   const folder = await mkdtemp(join(tmpdir(), "nara-"));
   const file = await open(join(folder, "import"), "w+", 0o600);
@@ -421,7 +456,10 @@ async function spool(input: AsyncIterable<Uint8Array>): Promise<FileHandle> {
   return file;
 }
 
-/** A read stream would close the file when a pass ends early. */
+/**
+ * Reads a file from its start. Unlike a read stream, it leaves the handle open if the consumer
+ * stops early.
+ */
 async function* readFromStart(file: FileHandle): AsyncIterable<Uint8Array> {
   for (let position = 0; ; ) {
     const { buffer, bytesRead } = await file.read({ buffer: Buffer.alloc(65_536), position });

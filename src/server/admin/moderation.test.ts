@@ -18,7 +18,7 @@ function start() {
     const print = (line: string) => lines.push(line);
     const result = await command.run({ operands, switches: new Set() }, { ...deps, print });
     await clock.settle();
-    return result.ok ? lines.join("\n") : result.refusal;
+    return result.ok ? lines.join("\n") : result.error;
   };
   const startServer = async () => {
     const blocklist = await openBlocklist(deps, { blocklist: undefined, contact: undefined });
@@ -28,7 +28,7 @@ function start() {
   return { ...deps, run, startServer };
 }
 
-test("a name is blocked and unblocked with its key, on servers that run and that start later", async () => {
+test("a name is blocked and unblocked together with its key, on running servers and on those that start later", async () => {
   const { store, run, startServer } = start();
   await store.table(tables.names).put("eve", utf8(key));
   const running = await startServer();
@@ -52,7 +52,7 @@ test("a network can be unblocked in another notation", async () => {
   expect(await run(blockCommand)).toContain("no blocks");
 });
 
-test("mistakes are pointed out", async () => {
+test("invalid and unknown targets are reported", async () => {
   const { run } = start();
   expect(await run(blockCommand, "10.0.0.0/33")).toContain("is not a name, a public key");
   expect(await run(blockCommand, "nobody")).toContain("Check the spelling");
@@ -71,9 +71,9 @@ test("a name that looks like an address or an option is never mistaken for one",
   expect([server.hasNara(name), server.hasAddress(name)]).toEqual([false, true]);
 });
 
-test("a name that is known only from a newspaper is blocked without the key in it", async () => {
+test("a name that is known only from a newspaper is blocked without the newspaper's unproven key", async () => {
   const { store, run } = start();
-  const looks = {
+  const appearance = {
     name: "eve",
     id: "",
     publicKey: key,
@@ -83,7 +83,11 @@ test("a name that is known only from a newspaper is blocked without the key in i
     buzz: 0,
   };
   const personality = { agreeableness: 0, sociability: 0, chill: 0 };
-  const stored = JSON.stringify({ ...looks, personality, aura: { primary: "", secondary: "" } });
+  const stored = JSON.stringify({
+    ...appearance,
+    personality,
+    aura: { primary: "", secondary: "" },
+  });
   await store.table(tables.metLooks).put("eve", utf8(stored));
-  expect(await run(blockCommand, "eve")).toMatch(/^Blocked eve.\nNo key has proven this name/);
+  expect(await run(blockCommand, "eve")).toMatch(/^Blocked eve.\nNo verified key is known/);
 });

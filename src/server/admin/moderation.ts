@@ -1,11 +1,14 @@
-/** `nara-tab reports`, `block` and `unblock`. Each key of the table `blocks` is a name, a public key or a network. */
+/**
+ * The commands `nara-tab reports`, `block` and `unblock`. Each key of the table `blocks` is a
+ * nara's name, a public key or a network.
+ */
 
 import * as v from "valibot";
 import { msOf } from "../../nara/base/nanoseconds.ts";
-import { accept, type Outcome, refuse } from "../../nara/base/outcome.ts";
+import { err, ok, type Result } from "../../nara/base/result.ts";
 import { isValidPeerName } from "../../nara/identity/names.ts";
 import { type AbuseReport, reportSchema } from "../api/reports.ts";
-import { readIpRange } from "../base/network-address.ts";
+import { parseIpRange } from "../base/network-address.ts";
 import {
   blocksChangedSubject,
   classifyBlock,
@@ -13,36 +16,36 @@ import {
   withoutNamePrefix,
 } from "../entry/blocklist.ts";
 import { quoted } from "../options/given-options.ts";
-import { readLooks, readProvenKey } from "../store/records.ts";
+import { readAppearance, readProvenKey } from "../store/records.ts";
 import { decodeJson, encodeJson, type Table, tables } from "../store/store.ts";
-import { type AdminCommand, dateOf } from "./command.ts";
+import { type AdminCommand, formatDate } from "./command.ts";
 
 export const reportsCommand: AdminCommand = {
   operands: ["[ID]"],
   switches: ["dismiss"],
-  help: "list the reports of users, show one, or delete one that you have handled",
+  help: "list abuse reports, or show one; --dismiss deletes it",
   async run({ operands: [id], switches }, { store, print }) {
     const table = store.table(tables.reports);
     const read = async (key: string) => decodeJson(reportSchema, await table.get(key));
     if (id === undefined) {
-      if (switches.has("dismiss")) return refuse("usage: nara-tab reports ID --dismiss");
+      if (switches.has("dismiss")) return err("usage: nara-tab reports ID --dismiss");
       const lines = [];
       for (const key of await table.list("")) {
         const report = await read(key);
         if (report !== undefined) lines.push(summarise(key, report));
       }
-      // Each line starts with its time.
+      // Each line starts with its ISO timestamp, so sorting orders the reports by time.
       for (const line of lines.sort()) print(escapeControls(line));
       if (lines.length === 0) print("There are no reports.");
-      return accept(undefined);
+      return ok(undefined);
     }
     const report = /^[0-9a-f]{16}$/.test(id) ? await read(id) : undefined;
-    if (report === undefined) return refuse(`there is no report ${id}`);
+    if (report === undefined) return err(`there is no report ${id}`);
     if (switches.has("dismiss")) {
-      if (!(await table.delete(id))) return refuse(`report ${id} could not be deleted`);
+      if (!(await table.delete(id))) return err(`report ${id} could not be deleted`);
       print(`Dismissed report ${id}.`);
     } else for (const line of formatReport(report)) print(escapeControls(line));
-    return accept(undefined);
+    return ok(undefined);
   },
 };
 
@@ -77,35 +80,41 @@ const formatReport = ({ atMs, type, proof, reported, reporter, text, comment }: 
   ...quote("Reporter's comment", comment),
 ];
 
-/** Every line gets a prefix, so that a user's text cannot imitate the fields above it. */
+/**
+ * Quotes user-supplied text with a prefix on every line, so that it cannot imitate the report's own
+ * fields.
+ */
 const quote = (title: string, text: string): string[] =>
   text === "" ? [] : ["", `${title}:`, ...text.split("\n").map((line) => `> ${line}`)];
 
-/** Terminal control sequences and bidirectional overrides could hide or rewrite the output. */
+/**
+ * Escapes terminal control sequences and bidirectional overrides, which could hide or rewrite the
+ * output.
+ */
 const escapeControls = (line: string): string =>
   line.replace(
     /[\p{Cc}\p{Cs}\p{Zl}\p{Zp}\p{Bidi_Control}]/gu,
     (character) => `\\u${character.charCodeAt(0).toString(16).padStart(4, "0")}`,
   );
 
-/** `keyOf` is the name with which a key was blocked. */
+/** A stored block. If a key was blocked together with a name, `keyOf` is that name. */
 const blockSchema = v.object({ atMs: v.number(), keyOf: v.optional(v.string()) });
 type StoredBlock = v.InferOutput<typeof blockSchema> & { readonly target: string };
 
 export const blockCommand: AdminCommand = {
   operands: ["[TARGET]"],
-  help: "block a name with its key, a key, or a CIDR; without TARGET, list the blocks",
+  help: "block a nara by name or public key, or a CIDR range; without TARGET, list all blocks",
   async run({ operands: [operand] }, { store, bus, clock, print }) {
     const table = store.table(tables.blocks);
     if (operand === undefined) {
       const blocks = await listBlocks(table);
-      for (const block of blocks) print(`${dateOf(block.atMs)}  ${formatBlock(block)}`);
+      for (const block of blocks) print(`${formatDate(block.atMs)}  ${formatBlock(block)}`);
       if (blocks.length === 0) print("There are no blocks in the store.");
-      return accept(undefined);
+      return ok(undefined);
     }
     if (classifyBlock(operand) === "address" && isValidPeerName(operand))
-      return refuse(
-        `${operand} can be an address or the name of a nara. Write ${operand}/32 or ${formatName(operand)}`,
+      return err(
+        `${operand} is ambiguous: it could be an IP address or a nara name. Write ${operand}/32 or ${formatName(operand)}`,
       );
     const parsed = parseTarget(operand);
     if (!parsed.ok) return parsed;
@@ -117,24 +126,24 @@ export const blockCommand: AdminCommand = {
     if (key !== undefined) blocks.push({ target: key, atMs, keyOf: target });
     for (const block of blocks) {
       const result = await table.put(block.target, encodeJson({ atMs, keyOf: block.keyOf }));
-      if (result === "full") return refuse("there are too many blocks; remove some with unblock");
-      if (result !== "stored") return refuse(`the block of ${block.target} could not be stored`);
+      if (result === "full") return err("the blocklist is full; remove entries with unblock");
+      if (result !== "stored") return err(`failed to store the block of ${block.target}`);
       bus.publish(blocksChangedSubject, new Uint8Array());
       print(`Blocked ${formatBlock(block)}.`);
     }
     if (isName && key === undefined)
       print(
-        (await readLooks(store, name)) === undefined
+        (await readAppearance(store, name)) === undefined
           ? "The server does not know this name. Check the spelling."
-          : "No key has proven this name, so only the name is blocked.",
+          : "No verified key is known for this name, so only the name is blocked.",
       );
-    return accept(undefined);
+    return ok(undefined);
   },
 };
 
 export const unblockCommand: AdminCommand = {
   operands: ["TARGET"],
-  help: "remove a block; for a name, also that of its key",
+  help: "remove a block; unblocking a name also unblocks its key",
   async run({ operands: [operand = ""] }, { store, bus, print }) {
     const parsed = parseTarget(operand);
     if (!parsed.ok) return parsed;
@@ -143,29 +152,29 @@ export const unblockCommand: AdminCommand = {
       [target, keyOf].includes(parsed.value),
     );
     if (blocks.length === 0)
-      return refuse(
+      return err(
         `${parsed.value} is not in the list that "nara-tab block" prints; also check the --blocklist file`,
       );
     for (const block of blocks) {
       if (!(await table.delete(block.target)))
-        return refuse(`the block of ${block.target} could not be deleted`);
+        return err(`failed to delete the block of ${block.target}`);
       bus.publish(blocksChangedSubject, new Uint8Array());
       print(`Unblocked ${formatBlock(block)}.`);
     }
-    return accept(undefined);
+    return ok(undefined);
   },
 };
 
-/** Normalises names and addresses, so that `unblock` finds them in any notation. */
-export function parseTarget(text: string): Outcome<string> {
+/** Validates and normalises a block target, so that `unblock` finds it in any notation. */
+export function parseTarget(text: string): Result<string> {
   if (classifyBlock(text) === undefined)
-    return refuse(`${quoted(text)} is not a name, a public key, an IP address or a CIDR`);
-  const [address, bits] = readIpRange(text) ?? [];
-  if (address === undefined) return accept(formatName(withoutNamePrefix(text)));
-  return accept(bits === 8 * address.toByteArray().length ? `${address}` : `${address}/${bits}`);
+    return err(`${quoted(text)} is not a name, a public key, an IP address or a CIDR`);
+  const [address, bits] = parseIpRange(text) ?? [];
+  if (address === undefined) return ok(formatName(withoutNamePrefix(text)));
+  return ok(bits === 8 * address.toByteArray().length ? `${address}` : `${address}/${bits}`);
 }
 
-/** Oldest first, and each name before its key. */
+/** Returns all stored blocks, oldest first, with each name before its key. */
 async function listBlocks(table: Table): Promise<StoredBlock[]> {
   const blocks: StoredBlock[] = [];
   for (const target of await table.list(""))

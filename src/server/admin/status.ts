@@ -1,12 +1,14 @@
-/** `nara-tab status`, and the request with which any command finds out whether a server runs. */
+/**
+ * The command `nara-tab status`, and the bus request with which commands detect running servers.
+ */
 import { resolve } from "node:path";
 import * as v from "valibot";
 import { version } from "../../../package.json";
-import { accept } from "../../nara/base/outcome.ts";
 import type { Cancel } from "../../nara/base/ports.ts";
+import { ok } from "../../nara/base/result.ts";
 import { limits } from "../base/limits.ts";
 import type { Bus } from "../cluster/bus.ts";
-import type { Census } from "../cluster/census.ts";
+import type { Occupancy } from "../cluster/occupancy.ts";
 import { readFormat } from "../store/format.ts";
 import { decodeJson, encodeJson, tables } from "../store/store.ts";
 import type { AdminCommand, AdminDeps, ProcessDeps } from "./command.ts";
@@ -14,20 +16,23 @@ import type { AdminCommand, AdminDeps, ProcessDeps } from "./command.ts";
 const subject = "status";
 const statusSchema = v.object({ version: v.string(), servers: v.number(), visitors: v.number() });
 
-/** Each server responds with the numbers of the whole cluster. */
-export const serveStatus = (bus: Bus, census: Census): Cancel =>
-  bus.subscribe(subject, async () => encodeJson({ version, ...census.gauges() })).cancel;
+/** Responds to status requests with this server's version and the cluster-wide counts. */
+export const serveStatus = (bus: Bus, occupancy: Occupancy): Cancel =>
+  bus.subscribe(subject, async () => encodeJson({ version, ...occupancy.gauges() })).cancel;
 
 const requestStatus = (bus: AdminDeps["bus"]) =>
   bus.request(subject, new Uint8Array(), limits.connection.deadlineMs);
 
-/** A server that does not respond counts as running. */
+/** Returns whether any server is using the data. A server that times out counts as running. */
 export async function isServerRunning({ store, bus }: AdminDeps): Promise<boolean> {
   const response = await requestStatus(bus);
-  return response.ok || response.refusal !== "nobody" || hasLiveLease(store);
+  return response.ok || response.error !== "nobody" || hasLiveLease(store);
 }
 
-/** Servers of release 0.2 ignore the request, but hold leases. Those of a crashed server last some seconds. */
+/**
+ * Detects servers of release 0.2, which ignore status requests but hold leases (expiring locks in
+ * the store). A crashed server also counts, until its leases expire.
+ */
 async function hasLiveLease(store: AdminDeps["store"]): Promise<boolean> {
   for await (const { value } of store.table(tables.leases).scan())
     if (value.length > 0) return true;
@@ -37,7 +42,7 @@ async function hasLiveLease(store: AdminDeps["store"]): Promise<boolean> {
 export const statusCommand: AdminCommand<ProcessDeps> = {
   operands: [],
   isReadOnly: true,
-  help: "show the running servers, and how full each table is",
+  help: "show the running servers and storage usage",
   async run(_, { store, bus, options: { dataDir }, print }) {
     const format = await readFormat(store);
     if (!format.ok) return format;
@@ -52,13 +57,13 @@ export const statusCommand: AdminCommand<ProcessDeps> = {
       const used = `${Math.floor((100 * length) / spec.maxEntries)}%`;
       printRow(spec.name, `${length}`, `${spec.maxEntries}`, used);
     }
-    return accept(undefined);
+    return ok(undefined);
   },
 };
 
 async function describeServers(store: AdminDeps["store"], bus: AdminDeps["bus"]): Promise<string> {
   const response = await requestStatus(bus);
-  if (!response.ok && response.refusal === "nobody")
+  if (!response.ok && response.error === "nobody")
     return (await hasLiveLease(store))
       ? "running with an older version, or just crashed"
       : "none running";

@@ -1,8 +1,11 @@
-/** Validates requests to the server API and dispatches them (docs/reference/server-api.md). It knows no sockets. */
+/**
+ * Validates and dispatches requests to the server API, through which naras use mail, sync and
+ * look-ups (docs/reference/server-api.md). It is independent of the transport.
+ */
 
 import * as v from "valibot";
-import { accept, type Outcome, refuse } from "../../nara/base/outcome.ts";
 import type { Clock } from "../../nara/base/ports.ts";
+import { err, ok, type Result } from "../../nara/base/result.ts";
 import {
   type ApiError,
   type ApiMethod,
@@ -14,7 +17,7 @@ import { limits } from "../base/limits.ts";
 import type { Metrics } from "../base/metrics.ts";
 import type { Bus } from "../cluster/bus.ts";
 import { writeTombstones } from "../erasure/erasures.ts";
-import { type ApiCaller, type ApiHandlers, responseTo } from "./handler.ts";
+import { type ApiCaller, type ApiHandlers, toWriteResponse } from "./handler.ts";
 import { createMailHandlers, createMailNotifications, type MailDeps } from "./mail.ts";
 import { createRegistrar, type RegistrarDeps } from "./registrations.ts";
 import { createReportHandlers, type ReportDeps } from "./reports.ts";
@@ -28,11 +31,14 @@ export interface ApiDeps
   readonly bus: Bus;
   readonly clock: Clock;
   readonly metrics: Metrics;
-  /** If false, stored copies and wrapped souls are deleted. */
+  /** If false, sync and recovery are unavailable, and their stored data is deleted. */
   readonly isSyncEnabled: boolean;
-  /** Returns and resets the number of pats for this public key. */
+  /**
+   * Returns and resets the number of pats (clicks on its embed) that the nara with this key has
+   * received.
+   */
   takePats(key: string): Promise<number>;
-  /** Undefined if push notifications are off. */
+  /** Undefined if push notifications are disabled. */
   readonly pushHandlers?: Partial<ApiHandlers> | undefined;
 }
 
@@ -48,10 +54,10 @@ export function createApi(deps: ApiDeps) {
     ...createReportHandlers(deps),
     ...(isSyncEnabled && createSyncHandlers({ ...deps, register })),
     ...(isSyncEnabled && createRecoveryHandlers({ ...deps, register })),
-    "pats.take": async (_params, { key }) => accept(await deps.takePats(key)),
+    "pats.take": async (_params, { key }) => ok(await deps.takePats(key)),
     async "nara.erase"(_params, { name, key, quota }) {
       const erase = () => writeTombstones(deps, { name, publicKey: key });
-      return responseTo(await quota.write("erasures", { entries: 2, bytes: 0 }, erase));
+      return toWriteResponse(await quota.write("erasures", { entries: 2, bytes: 0 }, erase));
     },
     ...deps.pushHandlers,
   };
@@ -61,13 +67,14 @@ export function createApi(deps: ApiDeps) {
     caller: ApiCaller,
     method: Method,
     params: unknown,
-  ): Promise<Outcome<unknown, ApiError>> => {
+  ): Promise<Result<unknown, ApiError>> => {
     const handler = handlers[method];
-    if (handler === undefined) return refuse("unsupported");
+    if (handler === undefined) return err("unsupported");
     const parsed = v.safeParse(apiMethods[method].params, params, { abortEarly: true });
-    if (!parsed.success) return refuse("invalid");
-    // During an outage, requests would only pile up, and entries could appear to be absent.
-    if (store.trouble() !== "") return refuse("unavailable");
+    if (!parsed.success) return err("invalid");
+    // Fail fast during an outage of the store: requests would pile up, and entries could appear to
+    // be missing.
+    if (store.outage() !== "") return err("unavailable");
     return handler(parsed.output as never, caller);
   };
 
@@ -77,7 +84,7 @@ export function createApi(deps: ApiDeps) {
       method: string,
       params: unknown,
     ): ReturnType<typeof dispatch> =>
-      isMethod(method) ? dispatch(caller, method, params) : refuse("unsupported"),
+      isMethod(method) ? dispatch(caller, method, params) : err("unsupported"),
     onMail: notifications.subscribe,
     stop: notifications.stop,
   };
@@ -88,13 +95,15 @@ const isMethod = (name: string): name is ApiMethod => Object.hasOwn(apiMethods, 
 type RemotePresence = ApiResult<"directory.presence">[number];
 
 interface LookUpDeps extends Pick<MailDeps, "ownerOf"> {
-  /** What the residents know about a nara. Without `village`, it lives in the first one. */
+  /**
+   * Returns what the residents know about a nara. An undefined `village` means the first village.
+   */
   lookUp(
     name: string,
   ): Promise<(RemotePresence & { readonly village?: number | undefined }) | undefined>;
 }
 
-/** Look-ups of naras in any village. */
+/** Creates the handlers that look up the keys and presence of naras across all villages. */
 const createDirectoryHandlers = (
   deps: LookUpDeps,
 ): ApiHandlers<"directory.owners" | "directory.presence"> => ({
@@ -110,9 +119,12 @@ const createDirectoryHandlers = (
       return {
         publicKey: found.publicKey,
         isOnline: found.isOnline,
-        aura: { primary: bounded(found.aura.primary), secondary: bounded(found.aura.secondary) },
-        trend: bounded(found.trend),
-        trendEmoji: bounded(found.trendEmoji),
+        aura: {
+          primary: dropIfTooLong(found.aura.primary),
+          secondary: dropIfTooLong(found.aura.secondary),
+        },
+        trend: dropIfTooLong(found.trend),
+        trendEmoji: dropIfTooLong(found.trendEmoji),
       };
     }),
 });
@@ -122,9 +134,12 @@ async function lookUpAll<Found>(
   caller: ApiCaller,
   lookUp: (name: string) => Promise<Found | undefined>,
 ) {
-  if (!caller.mayRequest(limits.cost.lookUp)) return refuse("unavailable" as const);
-  return accept((await Promise.all(names.map(lookUp))).filter((found) => found !== undefined));
+  if (!caller.mayRequest(limits.cost.lookUp)) return err("unavailable" as const);
+  return ok((await Promise.all(names.map(lookUp))).filter((found) => found !== undefined));
 }
 
-/** A nara chooses its own looks, and long ones would not fit into the response. */
-const bounded = (text: string): string => (text.length > 64 ? "" : text);
+/**
+ * Replaces an overlong text with "". Naras choose the texts in their status freely, and long texts
+ * would exceed the size limit of the response.
+ */
+const dropIfTooLong = (text: string): string => (text.length > 64 ? "" : text);

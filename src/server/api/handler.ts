@@ -1,44 +1,59 @@
-/** What all handlers of the server API share. */
+/** Types and helpers that all handlers of the server API share. */
 import { msOf } from "../../nara/base/nanoseconds.ts";
-import { accept, type Outcome, refuse } from "../../nara/base/outcome.ts";
 import type { Clock } from "../../nara/base/ports.ts";
+import { err, ok, type Result } from "../../nara/base/result.ts";
 import type { ApiError, ApiMethod, ApiParams, ApiResult } from "../../nara/base/server-api.ts";
 import { limits } from "../base/limits.ts";
 import type { DailyQuota } from "../store/capacity.ts";
 import type { WriteResult } from "../store/store.ts";
 
-/** A nara whose key is verified. */
-export interface Correspondent {
-  /** Base64. */
+/** A nara whose public key has been verified. */
+export interface VerifiedNara {
+  /** The public key in base64. */
   readonly key: string;
   readonly name: string;
 }
 
 /** The authenticated sender of a request, with the limits of its client IP. */
-export interface ApiCaller extends Correspondent {
+export interface ApiCaller extends VerifiedNara {
   readonly village: number;
   readonly quota: DailyQuota;
-  /** Charges an expensive request to the rate limit. @param cost from `limits.cost` */
+  /**
+   * Charges an expensive request to the rate limit, and returns whether it is allowed.
+   * @param cost a weight from `limits.cost`
+   */
   mayRequest(cost: number): boolean;
-  /** Charges work that continues after the response. It must not reject, or retain the request. */
+  /**
+   * Charges background work to the caller's memory limit until the work ends. `work` must not
+   * reject, and must not retain the request.
+   */
   waitUntil(work: Promise<unknown>): void;
 }
 
-/** Creates or renews the caller's registration in the background. After a failure, the next call tries again. */
+/**
+ * Creates or renews the caller's registration (the long-term reservation of its name) in the
+ * background. After a failure, the next call retries.
+ */
 export type Register = (caller: ApiCaller) => void;
 
-/** The parameters have been validated. A handler never rejects. */
+/** Handlers by method name. They receive validated parameters, and must not reject. */
 export type ApiHandlers<Methods extends ApiMethod = ApiMethod> = {
   readonly [Method in Methods]: (
     params: ApiParams<Method>,
     caller: ApiCaller,
-  ) => Promise<Outcome<ApiResult<Method>, ApiError>>;
+  ) => Promise<Result<ApiResult<Method>, ApiError>>;
 };
 
-/** "exists" means that a concurrent write has won, so the client retries. */
-export const responseTo = (result: WriteResult): Outcome<Record<string, never>, ApiError> =>
-  result === "stored" ? accept({}) : refuse(result === "full" ? "quota" : "unavailable");
+/**
+ * Maps the result of a store write to an API response. "exists" means that a concurrent write has
+ * won, and becomes "unavailable", so that the client retries.
+ */
+export const toWriteResponse = (result: WriteResult): Result<Record<string, never>, ApiError> =>
+  result === "stored" ? ok({}) : err(result === "full" ? "quota" : "unavailable");
 
-/** An entry that contains this number is rewritten, and thereby renewed, at most once a month. */
+/**
+ * Returns the number of the current 30-day period. Including it in an entry makes otherwise
+ * identical updates differ once a month, which renews the entry's TTL.
+ */
 export const currentMonth = (clock: Pick<Clock, "nowNs">): number =>
   Math.floor(msOf(clock.nowNs()) / limits.api.renewalMs);

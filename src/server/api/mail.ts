@@ -1,16 +1,20 @@
 /**
- * Stores sealed mail until its recipient acknowledges it (docs/explanation/friends.md).
+ * The mail handlers of the server API. The server stores end-to-end encrypted mail until its
+ * recipient acknowledges it (docs/explanation/friends.md).
  *
- * - A mailbox belongs to a public key. Only the senders that it lists, and the holders of its tickets, can write to it.
- * - The key of a mail is `RECIPIENT SENDER ID`. The last two are its slot.
- * - Friend requests need no mailbox. Their key is `RECIPIENT request SENDER ID`, so they admit no other mail.
- * - The stored formats are those of version 0.2, whose entries therefore need no migration.
+ * - A mailbox is the access list of a public key. It admits the senders that it lists, and the
+ *   holders of a ticket, which is a token derived from an invitation.
+ * - Mail is stored under the key `RECIPIENT SENDER ID`. The part after the recipient is called its
+ *   slot.
+ * - Friend requests need no mailbox. They are stored under `RECIPIENT request SENDER ID`, so that a
+ *   pending request does not entitle its sender to send mail.
+ * - The stored formats are unchanged since release 0.2, so they need no migration.
  */
 
 import * as v from "valibot";
 import { msOf } from "../../nara/base/nanoseconds.ts";
-import { accept, refuse } from "../../nara/base/outcome.ts";
 import type { Cancel, Clock } from "../../nara/base/ports.ts";
+import { err, ok } from "../../nara/base/result.ts";
 import { backoffMs } from "../../nara/base/retry.ts";
 import {
   type ApiMethod,
@@ -35,33 +39,40 @@ import {
 import {
   type ApiCaller,
   type ApiHandlers,
-  type Correspondent,
   currentMonth,
   type Register,
-  responseTo,
+  toWriteResponse,
+  type VerifiedNara,
 } from "./handler.ts";
 
+/** New mail that may warrant a push notification. */
 export interface UnseenMail {
-  readonly to: Correspondent;
-  /** Ticket holders have no key here. They could be Sybil identities, so they all count as one sender. */
+  readonly to: VerifiedNara;
+  /**
+   * The key is omitted for ticket holders. Notifications are throttled per sender, and ticket
+   * holders could be Sybil identities, so they all count as one sender.
+   */
   readonly from: { readonly name: string; readonly key?: string };
   readonly notice: Notice;
   /** The rate limit of the sender's client IP. */
   readonly mayRequest: ApiCaller["mayRequest"];
-  /** The push subscription that version 0.2 stored in the mailbox, until its owner updates that. It is unvalidated. */
+  /**
+   * The unvalidated push subscription that release 0.2 stored in the mailbox, until the mailbox is
+   * next updated.
+   */
   readonly legacyPush?: string | undefined;
 }
 
 export interface MailDeps {
-  /** The key that has proven this name. */
+  /** Returns the public key that has proven ownership of a name. */
   ownerOf(name: string): Promise<string | undefined>;
   readonly store: Store;
   readonly clock: Pick<Clock, "nowNs">;
   readonly notifications: Pick<MailNotifications, "send">;
   readonly register: Register;
-  readonly refusesFriendRequests?: boolean | undefined;
+  readonly rejectsFriendRequests?: boolean | undefined;
   readonly erasures: Pick<NaraSet, "hasKey">;
-  /** Called for new mail while its recipient is away. It must not reject. */
+  /** Called for new mail unless the recipient's page has the focus. It must not reject. */
   readonly notify?: ((mail: UnseenMail) => Promise<unknown>) | undefined;
 }
 
@@ -91,8 +102,8 @@ export function createMailHandlers(
   const { store, clock, notifications } = deps;
   const mailboxes = store.table(tables.mailboxes);
   const mails = store.table(tables.mail);
-  /** A mutex for each mailbox, because its content is counted before it is changed. */
-  const { inOrder } = createKeyQueues();
+  /** A mutex per mailbox, because the pending mail is counted before more is added. */
+  const { enqueue } = createKeyQueues();
 
   const storeMail = async (
     caller: ApiCaller,
@@ -104,19 +115,23 @@ export function createMailHandlers(
     if (mailbox.muted.includes(sender)) return "rejected";
     const listed = new Set(mailbox.senders);
     const hasTicket = mailbox.tickets.some(
-      (held) => held.ticket === ticket && held.expires_ms > nowMs && !held.refused.includes(sender),
+      (invitation) =>
+        invitation.ticket === ticket &&
+        invitation.expires_ms > nowMs &&
+        !invitation.refused.includes(sender),
     );
     const slot = `${sender} ${id}`;
-    const waiting = await mails.list(`${to} `);
-    const waitingFrom = waiting.map((key) => key.split(" ")[1] ?? "");
-    // A sender who used the invitation before it expired may send more mail while the first one is still unread.
-    if (!listed.has(sender) && !hasTicket && !waitingFrom.includes(sender)) return "rejected";
-    if (waiting.includes(`${to} ${slot}`)) return "exists";
+    const pending = await mails.list(`${to} `);
+    const pendingSenders = pending.map((key) => key.split(" ")[1] ?? "");
+    // A sender who used an invitation before it expired may keep sending while any of their mail is
+    // still pending.
+    if (!listed.has(sender) && !hasTicket && !pendingSenders.includes(sender)) return "rejected";
+    if (pending.includes(`${to} ${slot}`)) return "exists";
     const isFull =
-      waiting.length >= limits.post.mailbox ||
-      waitingFrom.filter((key) => key === sender).length >= limits.post.sender ||
+      pending.length >= limits.mail.mailbox ||
+      pendingSenders.filter((key) => key === sender).length >= limits.mail.sender ||
       (!listed.has(sender) &&
-        waitingFrom.filter((key) => !listed.has(key)).length >= limits.post.invited);
+        pendingSenders.filter((key) => !listed.has(key)).length >= limits.mail.invited);
     return isFull ? "full" : writeMail(caller, to, slot, sealed);
   };
 
@@ -125,10 +140,10 @@ export function createMailHandlers(
     { to, id, sealed }: ApiParams<"mail.sendFriendRequest">,
   ): Promise<WriteResult> => {
     const slot = `request ${caller.key} ${id}`;
-    const waiting = (await mails.list(`${to} `)).filter((key) => key.startsWith(`${to} request `));
-    if (waiting.includes(`${to} ${slot}`)) return "exists";
-    const earlier = waiting.find((key) => key.includes(` ${caller.key} `));
-    if (earlier === undefined && waiting.length >= limits.post.friendRequests) return "full";
+    const pending = (await mails.list(`${to} `)).filter((key) => key.startsWith(`${to} request `));
+    if (pending.includes(`${to} ${slot}`)) return "exists";
+    const earlier = pending.find((key) => key.includes(` ${caller.key} `));
+    if (earlier === undefined && pending.length >= limits.mail.friendRequests) return "full";
     if (earlier !== undefined && !(await deleteMail(caller, earlier))) return "failed";
     return writeMail(caller, to, slot, sealed);
   };
@@ -145,11 +160,12 @@ export function createMailHandlers(
     if (!isFocused && unseen !== undefined) await deps.notify?.(unseen);
   };
 
-  /** Resolves with whether the mail is gone. */
+  /** Deletes a message, and resolves with whether it no longer exists. */
   const deleteMail = async ({ quota }: ApiCaller, key: string): Promise<boolean> => {
     const stored = await mails.get(key);
     if (!(await mails.delete(key))) return stored === undefined;
-    // The recipient's IP gets the refund. Each letter is answered by a receipt, so both sides stay balanced.
+    // Refund the daily write quota to the recipient's IP, although the sender's IP was charged.
+    // This evens out, because every letter causes a receipt in the opposite direction.
     const mail = decodeJson(mailSchema, stored);
     if (stored && mail && dayOf(mail.left_ms) === dayOf(msOf(clock.nowNs())))
       quota.refund("mail", growthOf(undefined, stored));
@@ -168,13 +184,13 @@ export function createMailHandlers(
       // The value changes once a month, so that an otherwise identical update renews the entry.
       const month = currentMonth(clock);
       const value = encodeJson({ name, month, mailbox: { senders, tickets, muted } });
-      const result = await inOrder(key, async () => {
+      const result = await enqueue(key, async () => {
         const stored = await mailboxes.get(key);
         if (stored !== undefined && Buffer.compare(stored, value) === 0) return "stored";
         return quota.write("mailboxes", growthOf(stored, value), () => mailboxes.put(key, value));
       });
       if (result === "stored") deps.register(caller);
-      return responseTo(result);
+      return toWriteResponse(result);
     },
 
     async "mail.send"(params, caller) {
@@ -188,37 +204,38 @@ export function createMailHandlers(
           continue;
         }
         const mailbox = decodeJson(mailboxSchema, stored);
-        const result = mailbox && (await inOrder(mail.to, () => storeMail(caller, mail, mailbox)));
+        const result = mailbox && (await enqueue(mail.to, () => storeMail(caller, mail, mailbox)));
         if (result === "failed") break;
         const isSent = result === "stored" || result === "exists";
         results.push(isSent ? "sent" : (result ?? "no-mailbox"));
-        // A duplicate is announced too, because the server that stored it may have failed before it did so.
+        // Send a notification for duplicate mail too, because the server that stored the original
+        // may have crashed before notifying.
         const unseen =
           mailbox && result === "stored" ? toUnseenMail(caller, mail, mailbox) : undefined;
         if (isSent) recipients.set(mail.to, recipients.get(mail.to) ?? unseen);
       }
       for (const [to, unseen] of recipients) caller.waitUntil(announce(to, unseen));
-      return results.length === params.mails.length ? accept(results) : refuse("unavailable");
+      return results.length === params.mails.length ? ok(results) : err("unavailable");
     },
 
     async "mail.sendFriendRequest"(request, caller) {
-      if (deps.refusesFriendRequests) return refuse("unsupported");
-      if (!caller.mayRequest(limits.cost.lookUp)) return refuse("unavailable");
-      const result = await inOrder(request.to, () => storeFriendRequest(caller, request));
-      if (result === "failed") return refuse("unavailable");
-      if (result === "full") return accept("full");
+      if (deps.rejectsFriendRequests) return err("unsupported");
+      if (!caller.mayRequest(limits.cost.lookUp)) return err("unavailable");
+      const result = await enqueue(request.to, () => storeFriendRequest(caller, request));
+      if (result === "failed") return err("unavailable");
+      if (result === "full") return ok("full");
       caller.waitUntil(notifications.send(request.to));
-      return accept("sent");
+      return ok("sent");
     },
 
     async "invitation.read"({ name, ticket }, caller) {
       const key = await deps.ownerOf(name);
       const stored = key === undefined ? undefined : await mailboxes.get(key);
-      if (!caller.mayRequest(limits.cost.lookUp + costOf(stored))) return refuse("unavailable");
-      const held = decodeJson(mailboxSchema, stored)?.mailbox.tickets.find(
-        (other) => other.ticket === ticket && other.expires_ms > msOf(clock.nowNs()),
+      if (!caller.mayRequest(limits.cost.lookUp + costOf(stored))) return err("unavailable");
+      const invitation = decodeJson(mailboxSchema, stored)?.mailbox.tickets.find(
+        (candidate) => candidate.ticket === ticket && candidate.expires_ms > msOf(clock.nowNs()),
       );
-      return accept(held?.encrypted ?? null);
+      return ok(invitation?.encrypted ?? null);
     },
 
     async "mail.fetch"({ skip }, { key: owner }) {
@@ -229,23 +246,26 @@ export function createMailHandlers(
         if (mail) page.push({ slot: mail.slot, sealed: mail.sealed, receivedAtMs: mail.left_ms });
         if (page.length === apiLimits.mailsPerRequest) break;
       }
-      return accept(page);
+      return ok(page);
     },
 
     async "mail.acknowledge"({ slots }, caller) {
-      if (!caller.mayRequest(slots.length)) return refuse("unavailable");
+      if (!caller.mayRequest(slots.length)) return err("unavailable");
       for (const slot of slots)
-        if (!(await deleteMail(caller, `${caller.key} ${slot}`))) return refuse("unavailable");
-      return accept({});
+        if (!(await deleteMail(caller, `${caller.key} ${slot}`))) return err("unavailable");
+      return ok({});
     },
   };
 }
 
-/** Parsing a large mailbox counts as several requests. */
+/** Returns the rate limit weight of reading a mailbox, which grows with its size. */
 const costOf = (mailbox: Uint8Array | undefined): number =>
   1 + (mailbox?.length ?? 0) / limits.api.perRequestBytes;
 
-/** Returns undefined if the mail must not cause a push notification. */
+/**
+ * Returns the data for a push notification, or undefined if the sender has not requested a
+ * notification.
+ */
 function toUnseenMail(
   { name, key, mayRequest }: ApiCaller,
   { to, notice }: OutgoingMail,
@@ -265,13 +285,19 @@ function toUnseenMail(
 type MailNotifications = ReturnType<typeof createMailNotifications>;
 
 const timeoutMs = 5000;
-/** During a failover of the bus, a connected nara looks like an absent one, so every miss is retried. */
+/**
+ * During a bus failover, a connected nara appears to be offline, so every failed new-mail
+ * notification is retried.
+ */
 const backoff = { firstMs: 1000, maxRetries: 6 };
 const subjectOf = (key: string): string => `mail for ${key}`;
 
-/** Tells a connected nara that it has new mail, over the bus, at whichever server its tunnel is. */
+/**
+ * Sends new-mail notifications over the bus, so that they reach a nara on whichever server it is
+ * connected to.
+ */
 export function createMailNotifications(bus: Bus, clock: Pick<Clock, "after">) {
-  /** At most one timer for each recipient. */
+  /** The retry timers, at most one per recipient. */
   const retries = new Map<string, Cancel>();
   let isStopped = false;
 
@@ -283,7 +309,7 @@ export function createMailNotifications(bus: Bus, clock: Pick<Clock, "after">) {
     cancelRetry(key);
     const response = await bus.request(subjectOf(key), new Uint8Array(), timeoutMs);
     if (response.ok) return response.value[0] === 1;
-    if (attempt === backoff.maxRetries || isStopped || retries.size >= limits.server.remembered)
+    if (attempt === backoff.maxRetries || isStopped || retries.size >= limits.server.cacheEntries)
       return false;
     cancelRetry(key);
     retries.set(
@@ -294,9 +320,16 @@ export function createMailNotifications(bus: Bus, clock: Pick<Clock, "after">) {
   };
 
   return {
-    /** Resolves after the first attempt, with whether the user is looking at the nara. */
+    /**
+     * Notifies a recipient. Resolves after the first attempt, with whether the recipient's page has
+     * the focus.
+     */
     send: (key: string) => send(key, 0),
-    /** @param deliver resolves with the focus flag, or undefined if the nara did not respond */
+    /**
+     * Subscribes to a nara's notifications.
+     * @param deliver resolves with whether the page has the focus, or with undefined if the nara
+     *   did not respond
+     */
     subscribe: (key: string, deliver: () => Promise<boolean | undefined>) =>
       bus.subscribe(subjectOf(key), async () => {
         const isFocused = await deliver();

@@ -1,16 +1,20 @@
 /**
- * Notifies all devices of an absent user about new mail (docs/explanation/notifications.md).
+ * Sends Web Push notifications about new mail to all devices of a user who is not looking at the
+ * page (docs/explanation/notifications.md).
  *
- * - For each sender and device, one delivery runs at a time. Newer mail replaces its content.
- * - Only an accepted message starts the hour without further notifications, so a failure suppresses nothing.
- * - Every attempt is charged to the sender's client IP. Retries are in memory, and a restart drops them.
+ * - At most one delivery runs per sender and device. Newer mail replaces the content of that
+ *   delivery.
+ * - After the push service accepts a notification, further notifications for that sender and device
+ *   are suppressed for an hour. A failed attempt suppresses nothing.
+ * - Every attempt is charged to the sender's client IP. Retries are held in memory, and are lost on
+ *   restart.
  */
 
 import * as v from "valibot";
 import { generateRequestDetails, generateVAPIDKeys } from "web-push";
 import { msOf } from "../../nara/base/nanoseconds.ts";
-import { accept, type Outcome, refuse } from "../../nara/base/outcome.ts";
 import type { Clock } from "../../nara/base/ports.ts";
+import { err, ok, type Result } from "../../nara/base/result.ts";
 import { backoffMs } from "../../nara/base/retry.ts";
 import { parseJsonAs, quietHoursSchema } from "../../nara/base/schemas.ts";
 import {
@@ -20,7 +24,7 @@ import {
   pushDeviceSchema,
 } from "../../nara/base/server-api.ts";
 import { sha256Hex } from "../../nara/codec/sha256.ts";
-import { isQuiet } from "../../nara/identity/manners.ts";
+import { isQuiet } from "../../nara/identity/preferences.ts";
 import type { PushPayload } from "../../shared/server-contract.ts";
 import type { ServerContext } from "../base/context.ts";
 import { limits } from "../base/limits.ts";
@@ -44,7 +48,7 @@ interface PushDelivery {
   readonly id: string;
   readonly endpoint: string;
   mail: UnseenMail & { readonly arrivedAtMs: number };
-  /** Ends the current wait early. */
+  /** Interrupts the current backoff delay. */
   wake?(): void;
 }
 
@@ -86,7 +90,10 @@ export async function openPushNotifier(deps: PushNotifierDeps) {
       delivery.wake = () => resolve(cancel());
     });
 
-  /** Sends the current mail of a delivery, until that succeeds, fails for good, or is replaced. */
+  /**
+   * Sends a delivery's current mail, and retries until it succeeds, fails permanently, or is
+   * replaced by newer mail.
+   */
   const sendWithRetries = async (delivery: PushDelivery): Promise<void> => {
     const { mail } = delivery;
     const isCurrent = (): boolean => delivery.mail === mail && !isStopped;
@@ -102,7 +109,7 @@ export async function openPushNotifier(deps: PushNotifierDeps) {
         retryAtMs < mail.arrivedAtMs + limits.push.ttlMs;
       logFailure(delivery, reason, mayRetry ? "retrying" : "giving up");
       if (!mayRetry) return;
-      // Newer mail cuts the backoff short, but not the delay that the push service has asked for.
+      // Newer mail interrupts the backoff, but the push service's `Retry-After` is always honoured.
       const delayMs = backoffMs({ firstMs: limits.push.firstRetryMs }, retries, random);
       if (isCurrent()) await sleep(delivery, delayMs);
       while (!isStopped && nowMs() < retryAtMs) await sleep(delivery, retryAtMs - nowMs());
@@ -130,12 +137,15 @@ export async function openPushNotifier(deps: PushNotifierDeps) {
     handlers: {
       async "push.update"(changes, caller) {
         const result = await subscriptions.update(caller, changes);
-        if (result === "failed" || result === "exists") return refuse("unavailable");
+        if (result === "failed" || result === "exists") return err("unavailable");
         const errors = { stored: undefined, gone: "gone", full: "quota" } as const;
-        return accept({ serverKey: client.publicKey, error: errors[result] });
+        return ok({ serverKey: client.publicKey, error: errors[result] });
       },
     } satisfies ApiHandlers<"push.update">,
-    /** Resolves when the deliveries that it started have ended, including their retries. Never rejects. */
+    /**
+     * Notifies all of the recipient's devices. Resolves when the deliveries that this call started
+     * have ended, including retries. Never rejects.
+     */
     async notify({ legacyPush, ...unseen }: UnseenMail): Promise<void> {
       const mail = { ...unseen, arrivedAtMs: nowMs() };
       if (legacyPush !== undefined) await subscriptions.migrate(mail.to.key, legacyPush);
@@ -154,19 +164,23 @@ const entrySchema = v.object({
   devices: v.array(v.object({ ...pushDeviceSchema.entries, isGone: v.boolean() })),
 });
 const targetSchema = v.object({ ...pushDeviceSchema.entries, quietHours: quietHoursSchema });
-/** A device with its user's quiet hours. Version 0.2 stored one of these in the mailbox. */
+/**
+ * A device's push subscription, with the hours during which its user wants no notifications.
+ * Release 0.2 stored a single target in the mailbox.
+ */
 export type PushTarget = v.InferOutput<typeof targetSchema>;
 
 const endpointOf = ({ subscription }: PushDevice): string => subscription.endpoint;
 
 /**
- * Stores the push subscriptions of each user in one entry, least recently used first. A subscription that
- * is gone stays as a tombstone until its device replaces it, because browsers keep offering the dead one.
+ * Stores each user's push subscriptions in one entry, in LRU order. A subscription that the push
+ * service reports as gone remains as a tombstone until its device replaces it, because browsers
+ * keep offering the dead subscription.
  */
 function createPushSubscriptions(store: Store, clock: Pick<Clock, "nowNs">) {
   const table = store.table(tables.pushSubscriptions);
-  /** A mutex for each user at this server. Compare-and-swap guards against other servers. */
-  const { inOrder } = createKeyQueues();
+  /** A mutex per user on this server. Compare-and-swap guards against writes by other servers. */
+  const { enqueue } = createKeyQueues();
 
   const update = async (
     { key, quota }: ApiCaller,
@@ -199,18 +213,21 @@ function createPushSubscriptions(store: Store, clock: Pick<Clock, "nowNs">) {
 
   return {
     update: (caller: ApiCaller, changes: ApiParams<"push.update">) =>
-      inOrder(caller.key, () => update(caller, changes)),
+      enqueue(caller.key, () => update(caller, changes)),
 
-    /** The subscriptions that are not gone. */
+    /** Returns a user's subscriptions, without tombstones. */
     async list(key: string): Promise<PushTarget[]> {
       const { devices = [], quietHours = null } =
         decodeJson(entrySchema, await table.get(key)) ?? {};
       return devices.flatMap(({ isGone, ...device }) => (isGone ? [] : { ...device, quietHours }));
     },
 
-    /** If the write fails, the next notification finds the subscription gone again. */
+    /**
+     * Turns a subscription into a tombstone. A failed write is harmless, because the next
+     * notification repeats the write.
+     */
     markGone: (key: string, endpoint: string) =>
-      inOrder(key, async () => {
+      enqueue(key, async () => {
         const stored = await table.get(key);
         const entry = decodeJson(entrySchema, stored);
         const device = entry?.devices.find((candidate) => endpointOf(candidate) === endpoint);
@@ -219,7 +236,10 @@ function createPushSubscriptions(store: Store, clock: Pick<Clock, "nowNs">) {
         await table.replace(key, stored, encodeJson(entry));
       }),
 
-    /** Takes over a subscription of version 0.2, unless the user has an entry. These are finite, so no quota applies. */
+    /**
+     * Migrates a subscription from release 0.2, unless the user already has an entry. No quota
+     * applies, because no new legacy subscriptions can be created.
+     */
     async migrate(key: string, legacyJson: string): Promise<void> {
       const legacy = parseJsonAs(targetSchema, legacyJson);
       if (legacy === undefined) return;
@@ -234,10 +254,13 @@ export interface PushResponse {
   readonly retryAfter?: string | undefined;
 }
 
-/** The port for requests to push services. It never rejects, and a reason contains no part of the request. */
+/**
+ * Sends an HTTP request to a push service. It never rejects, and its error reasons never quote the
+ * request.
+ */
 export type PushEgress = (
   request: ReturnType<typeof generateRequestDetails>,
-) => Promise<Outcome<PushResponse, { readonly reason: string; readonly isTransient: boolean }>>;
+) => Promise<Result<PushResponse, { readonly reason: string; readonly isTransient: boolean }>>;
 
 export interface WebPushDeps {
   readonly clock: Clock;
@@ -246,7 +269,7 @@ export interface WebPushDeps {
   readonly publicUrl: readonly string[];
 }
 
-/** Times are Unix milliseconds. */
+/** The outcome of one attempt. `retryAtMs` is in Unix milliseconds. */
 export type PushResult =
   | { readonly type: "accepted" | "expired" }
   | { readonly type: "gone" | "rejected"; readonly reason: string }
@@ -257,22 +280,31 @@ export type PushResult =
     };
 
 const keysSchema = v.object({ publicKey: v.string(), privateKey: v.string() });
-/** Push services require a contact (RFC 8292 §2.1), also from a server without a public URL. */
+/**
+ * The fallback for servers without a public URL, because push services require a contact (RFC 8292
+ * §2.1).
+ */
 const noContact = "mailto:nobody@example.com";
 const dayMinutes = 24 * 60;
 
-/** Sends one Web Push message (RFC 8030), encrypted (RFC 8291) and signed (RFC 8292), and interprets the response. */
+/**
+ * Opens a client that sends Web Push messages (RFC 8030), encrypted (RFC 8291) and signed with
+ * VAPID (RFC 8292).
+ */
 export async function openWebPushClient({ clock, store, send, publicUrl }: WebPushDeps) {
   const subject = publicUrl.find((url) => url.startsWith("https:")) ?? noContact;
   const vapidDetails = { subject, ...(await loadVapidKeys(store)) };
 
-  /** @param createdAtMs when the mail arrived. The TTL counts from then, also for a retry */
+  /**
+   * Makes one attempt.
+   * @param createdAtMs when the mail arrived. The TTL counts from then, even for a retry
+   */
   const push = async (
     target: PushTarget,
     payload: PushPayload,
     createdAtMs: number,
   ): Promise<PushResult> => {
-    // For Google's former service, the library would write a warning into the log.
+    // Skip the discontinued GCM service, for which the library would print a warning.
     if (endpointOf(target).includes("android.googleapis.com/gcm/"))
       return { type: "gone", reason: "a discontinued service" };
     let request: Parameters<PushEgress>[0];
@@ -287,19 +319,19 @@ export async function openWebPushClient({ clock, store, send, publicUrl }: WebPu
       return { type: "gone", reason: "an invalid endpoint, key or time zone" };
     }
     const response = await send(request);
-    if (response.ok) return interpret(response.value, msOf(clock.nowNs()));
-    const { reason, isTransient } = response.refusal;
+    if (response.ok) return classifyResponse(response.value, msOf(clock.nowNs()));
+    const { reason, isTransient } = response.error;
     return { type: isTransient ? "transient" : "rejected", reason };
   };
   return { publicKey: vapidDetails.publicKey, push };
 }
 
-function interpret({ status, retryAfter = "" }: PushResponse, nowMs: number): PushResult {
+function classifyResponse({ status, retryAfter = "" }: PushResponse, nowMs: number): PushResult {
   const reason = `status ${status}`;
   if (status >= 200 && status < 300) return { type: "accepted" };
   if (status === 404 || status === 410) return { type: "gone", reason };
   if (status !== 408 && status !== 429 && status < 500) return { type: "rejected", reason };
-  // The header is a number of seconds or a date (RFC 9110 §10.2.3).
+  // `Retry-After` is either a number of seconds or a date (RFC 9110 §10.2.3).
   const atMs = /^\d+$/.test(retryAfter)
     ? nowMs + 1000 * Number(retryAfter)
     : Date.parse(retryAfter);
@@ -307,7 +339,8 @@ function interpret({ status, retryAfter = "" }: PushResponse, nowMs: number): Pu
 }
 
 /**
- * The TTL ends when the quiet hours begin, so that a phone that is off now is not woken during them.
+ * Returns a notification's TTL. It ends when the user's quiet hours begin, so that a phone that is
+ * offline now does not ring when it reconnects during them.
  *
  * @throws if the time zone is unknown
  */
@@ -321,7 +354,10 @@ function ttlMsOf({ quietHours, timeZone }: PushTarget, atMs: number): number {
   return ((quietHours.fromMinute - minute + dayMinutes) % dayMinutes) * 60_000;
 }
 
-/** The first start creates them. With new keys, each page subscribes again at its next visit. */
+/**
+ * Loads the VAPID key pair, and creates it on first use. If the keys change, each page resubscribes
+ * at its next visit.
+ */
 async function loadVapidKeys(store: Store): Promise<v.InferOutput<typeof keysSchema>> {
   const table = store.table(tables.pushKeys);
   const keys = generateVAPIDKeys();

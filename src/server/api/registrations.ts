@@ -1,6 +1,8 @@
 /**
- * A nara that has a mailbox or a synced copy is registered: its name and village are reserved for a year
- * after its last visit. Those of other naras expire much earlier (relay/names.ts, plaza/villages.ts).
+ * Registers naras that have a mailbox or synced data. A registration reserves the nara's name and
+ * village for a year after its last visit. Ordinary reservations expire much sooner
+ * (relay/names.ts, plaza/villages.ts). Renewing a registration also renews the TTL of the nara's
+ * synced data.
  */
 
 import { msOf } from "../../nara/base/nanoseconds.ts";
@@ -21,10 +23,16 @@ export interface RegistrarDeps {
 export function createRegistrar({ store, clock, villageOf }: RegistrarDeps): Register {
   const table = store.table(tables.registrations);
   const running = new Set<string>();
-  /** When the registration of each connection is due again, so that most requests read nothing. */
+  /**
+   * Caches when each connection's registration is next due, so that most requests need no store
+   * read.
+   */
   const dueAtMs = new WeakMap<ApiCaller, number>();
 
-  /** Resolves with the time of the last renewal, or undefined if it failed. */
+  /**
+   * Renews a registration if it is due. Resolves with the time of the last renewal, or undefined on
+   * failure.
+   */
   const renew = async ({ name, key, quota }: ApiCaller): Promise<number | undefined> => {
     const nowMs = msOf(clock.nowNs());
     const stored = await table.get(name);
@@ -38,7 +46,8 @@ export function createRegistrar({ store, clock, villageOf }: RegistrarDeps): Reg
     const growth = growthOf(stored, value);
     const result = await quota.write("registrations", growth, () => table.put(name, value));
     if (result !== "stored") return undefined;
-    // Data can be older than the first registration, if a quota has delayed that.
+    // A quota may have delayed the first registration until after data was synced. Renew that data
+    // now, so that it does not expire before the registration.
     if (previous === undefined) await renewSegments(store, key);
     return nowMs;
   };

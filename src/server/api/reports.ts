@@ -1,20 +1,21 @@
 /**
- * Stores abuse reports for the operator (docs/how-to/administration.md). A reporter can send anything, so the
- * server verifies the signed item, and takes the reported text from it. It stores the text and the verdict, but
- * not the signed bytes, because those of a letter can contain the secret of an open invitation.
+ * Stores abuse reports for the operator (docs/how-to/administration.md). Reporters are untrusted,
+ * so the server verifies the signature of the reported item, and takes the text from the signed
+ * data. It stores the text and the verdict, but not the signed bytes, because a signed letter can
+ * contain the secret of an open invitation.
  */
 
 import * as v from "valibot";
 import { msOf } from "../../nara/base/nanoseconds.ts";
-import { accept, refuse } from "../../nara/base/outcome.ts";
 import type { Crypto } from "../../nara/base/ports.ts";
+import { err, ok } from "../../nara/base/result.ts";
 import type { ApiParams } from "../../nara/base/server-api.ts";
 import { decodeGo } from "../../nara/codec/go-types.ts";
 import { sha256Hex } from "../../nara/codec/sha256.ts";
 import { cutText } from "../../nara/codec/written-text.ts";
 import { isValidPeerName } from "../../nara/identity/names.ts";
 import { postcard } from "../../nara/mesh/wire/protocol.ts";
-import { verifyAirmail } from "../../nara/runtime/airmail.ts";
+import { verifySignedMail } from "../../nara/runtime/sealed-box.ts";
 import { parseMail } from "../../nara/services/friends/mail.ts";
 import { isSignedBy } from "../../nara/services/postcards/chain.ts";
 import type { ServerContext } from "../base/context.ts";
@@ -23,7 +24,7 @@ import { wereErasedTogether } from "../erasure/erasures.ts";
 import { growthOf } from "../store/capacity.ts";
 import { readProvenKey } from "../store/records.ts";
 import { encodeJson, type Store, tables } from "../store/store.ts";
-import { type ApiHandlers, responseTo } from "./handler.ts";
+import { type ApiHandlers, toWriteResponse } from "./handler.ts";
 
 export interface ReportDeps extends Pick<ServerContext, "clock" | "log"> {
   readonly store: Store;
@@ -37,12 +38,14 @@ export const reportSchema = v.object({
   reporter: naraSchema,
   reported: naraSchema,
   /**
+   * What the signature proves:
+   *
    * | proof | meaning |
    * |---|---|
    * | author | the reported nara signed the text as its author |
-   * | forwarder | it was the first to sign a postcard of an unproven author |
+   * | forwarder | the reported nara was the first to sign a postcard whose author is unproven |
    * | none | there is no valid signature |
-   * | wrong-name | the name does not belong to the key, so the report proves nothing about that name |
+   * | wrong-name | the reported key does not own the reported name, so the report proves nothing about that name |
    */
   proof: v.picklist(["author", "forwarder", "none", "wrong-name"]),
   text: v.string(),
@@ -59,11 +62,12 @@ export function createReportHandlers(deps: ReportDeps): ApiHandlers<"report.send
   const table = deps.store.table(tables.reports);
   return {
     async "report.send"(request, { name, key, quota, mayRequest }) {
-      if (!mayRequest(limits.cost.lookUp + 2 * limits.cost.proof)) return refuse("unavailable");
+      if (!mayRequest(limits.cost.lookUp + 2 * limits.cost.proof)) return err("unavailable");
       const { reported, item, comment } = request;
       const verified = await verifyItem(request, key, deps.crypto);
-      if (verified === undefined || !isValidPeerName(reported.name)) return refuse("invalid");
-      // Otherwise a reporter could sign a letter with a new key, under the name of its victim.
+      if (verified === undefined || !isValidPeerName(reported.name)) return err("invalid");
+      // Check that the key owns the name, or a reporter could frame a victim by signing a letter
+      // with a new key.
       const ownsName =
         (await readProvenKey(deps.store, reported.name)) === reported.key ||
         (await wereErasedTogether(deps.store, reported.name, reported.key));
@@ -86,12 +90,15 @@ export function createReportHandlers(deps: ReportDeps): ApiHandlers<"report.send
           service: "reports",
           text: `a user has reported a ${item.type}; run: nara-tab reports ${id}`,
         });
-      return result === "exists" ? accept({}) : responseTo(result);
+      return result === "exists" ? ok({}) : toWriteResponse(result);
     },
   };
 }
 
-/** Returns undefined if the item is malformed. */
+/**
+ * Returns the text of a reported item and what its signature proves, or undefined if the item is
+ * malformed.
+ */
 async function verifyItem(
   { reported, item }: ReportRequest,
   reporterKey: string,
@@ -100,7 +107,7 @@ async function verifyItem(
   if (item.type === "profile") return { text: item.nickname, proof: "none" };
   if (item.type === "letter") {
     const { signed } = item;
-    const isValid = signed && (await verifyAirmail(crypto, reported.key, reporterKey, signed));
+    const isValid = signed && (await verifySignedMail(crypto, reported.key, reporterKey, signed));
     const content = isValid ? parseMail(signed.text)?.content : undefined;
     return content?.type === "letter"
       ? { text: content.text, proof: "author" }

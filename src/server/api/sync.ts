@@ -1,8 +1,12 @@
-/** Stores the encrypted segments and the wrapped souls of each user (docs/explanation/sync.md). */
+/**
+ * The sync and recovery handlers of the server API (docs/explanation/sync.md). The server stores
+ * user data as opaque encrypted segments, and souls that are wrapped (encrypted) with a recovery
+ * key.
+ */
 
 import * as v from "valibot";
-import { accept, refuse } from "../../nara/base/outcome.ts";
 import type { Clock } from "../../nara/base/ports.ts";
+import { err, ok } from "../../nara/base/result.ts";
 import { apiLimits } from "../../nara/base/server-api.ts";
 import { fromUtf8, utf8 } from "../../nara/codec/utf8.ts";
 import { erasedMarker } from "../../shared/server-contract.ts";
@@ -17,7 +21,7 @@ import {
   tables,
   type WriteResult,
 } from "../store/store.ts";
-import { type ApiHandlers, currentMonth, type Register, responseTo } from "./handler.ts";
+import { type ApiHandlers, currentMonth, type Register, toWriteResponse } from "./handler.ts";
 
 export interface SyncDeps {
   readonly store: Store;
@@ -32,16 +36,18 @@ const segmentTables = (store: Store) =>
   [store.table(tables.segments), store.table(tables.reserveSegments)] as const;
 
 /**
- * Stores the encrypted segments of each user (docs/explanation/sync.md). The key of a segment is
- * `OWNER ID BYTES`, so a listing is enough to compute the usage.
+ * Creates the handlers for segments. A segment is stored under the key `OWNER ID BYTES`, so a key
+ * listing is enough to compute a user's usage.
  *
- * A segment is stored before those that it replaces are deleted, which needs a free entry. If the main table
- * is full, an append that does not grow uses the reserve table, so that users can still delete their data.
+ * A new segment is stored before the segments that it replaces are deleted, which needs a free
+ * slot. If the main table is full, an append that does not increase usage goes to an overflow
+ * table, the reserve. Users can then still delete data, which they do by appending a smaller
+ * replacement.
  */
 export function createSyncHandlers({ store, register, metrics }: SyncDeps): SyncHandlers {
   const [main, reserve] = segmentTables(store);
-  /** A mutex for each user, because an append counts the segments before it writes. */
-  const { inOrder } = createKeyQueues();
+  /** A mutex per user, because an append counts the segments before it writes. */
+  const { enqueue } = createKeyQueues();
 
   const append: SyncHandlers["sync.append"] = async ({ id, data, replaces }, caller) => {
     const segments = await listSegments(store, caller.key);
@@ -52,7 +58,7 @@ export function createSyncHandlers({ store, register, metrics }: SyncDeps): Sync
       entries: (isRetry ? 0 : 1) - replaced.length,
       bytes: replaced.reduce((sum, { bytes }) => sum - bytes, isRetry ? 0 : data.length),
     };
-    if (growth.entries > 0 && segments.length >= apiLimits.segments) return refuse("quota");
+    if (growth.entries > 0 && segments.length >= apiLimits.segments) return err("quota");
 
     const newKey = `${caller.key} ${id} ${data.length}`;
     const storeSegment = async (): Promise<WriteResult> => {
@@ -65,7 +71,9 @@ export function createSyncHandlers({ store, register, metrics }: SyncDeps): Sync
       if (stored !== "stored") return stored;
       const deleted = await Promise.all(replaced.map(({ table, key }) => table.delete(key)));
       if (deleted.every(Boolean)) return "stored";
-      // Roll back, or appends that race at several servers could add segments without being charged.
+      // The quota was charged only for the net growth, but none of the replaced segments could be
+      // deleted. Roll back, or concurrent appends on several servers could add segments without
+      // being charged.
       if (!isRetry && !deleted.some(Boolean))
         await Promise.all([main.delete(newKey), reserve.delete(newKey)]);
       return "failed";
@@ -74,37 +82,43 @@ export function createSyncHandlers({ store, register, metrics }: SyncDeps): Sync
       metrics.add("sync_bytes", data.length, "upload");
       register(caller);
     }
-    return responseTo(result);
+    return toWriteResponse(result);
   };
 
   return {
     async "sync.list"(_params, caller) {
-      const segments = await inOrder(caller.key, () => listSegments(store, caller.key));
+      const segments = await enqueue(caller.key, () => listSegments(store, caller.key));
       if (segments.length > 0) register(caller);
-      return accept(segments.map(({ id }) => id));
+      return ok(segments.map(({ id }) => id));
     },
     async "sync.read"({ id }, caller) {
       const [segment] = await listSegments(store, `${caller.key} ${id}`);
       const data = await segment?.table.get(segment.key);
       metrics.add("sync_bytes", data?.length ?? 0, "download");
-      return accept(data === undefined ? null : fromUtf8(data));
+      return ok(data === undefined ? null : fromUtf8(data));
     },
-    "sync.append": (params, caller) => inOrder(caller.key, () => append(params, caller)),
+    "sync.append": (params, caller) => enqueue(caller.key, () => append(params, caller)),
   };
 }
 
-/** Rewrites all segments of a user, and resolves with whether that succeeded. */
+/**
+ * Renews the TTL of all of a user's segments by rewriting them. Resolves with whether that
+ * succeeded.
+ */
 export async function renewSegments(store: Store, owner: string): Promise<boolean> {
   for (const { table, key } of await listSegments(store, owner)) {
     const data = await table.get(key);
-    // Compare-and-swap does not bring back a segment that was deleted meanwhile.
+    // Use compare-and-swap, so that a concurrently deleted segment is not resurrected.
     const result = data && (await table.replace(key, data, data));
     if (result === "failed" || result === "full") return false;
   }
   return true;
 }
 
-/** @param scope `OWNER` or `OWNER ID` */
+/**
+ * Lists segments from both tables.
+ * @param scope the key prefix: `OWNER` or `OWNER ID`
+ */
 async function listSegments(store: Store, scope: string) {
   const lists = segmentTables(store).map(async (table) =>
     (await table.list(`${scope} `)).map((key) => {
@@ -117,15 +131,18 @@ async function listSegments(store: Store, scope: string) {
 
 const entrySchema = v.object({ owner: v.string(), wrappedSoul: v.string(), month: v.number() });
 
-/** Returns base64, or undefined if there is no such entry. */
+/** Returns the wrapped soul with this id in base64, or undefined if there is none. */
 export const readWrappedSoul = async (store: Store, id: string): Promise<string | undefined> =>
   decodeJson(entrySchema, await store.table(tables.recovery).get(id))?.wrappedSoul;
 
-/** Whether the entry belonged to a nara that has been erased. */
+/** Returns whether the recovery entry with this id belonged to a nara that has been erased. */
 export const isErasedEntry = async (store: Store, id: string): Promise<boolean> =>
   fromUtf8((await store.table(tables.recovery).get(id)) ?? new Uint8Array()) === erasedMarker;
 
-/** Stores wrapped souls under the hashes of their recovery keys. Only the creator of an entry may change it. */
+/**
+ * Creates the handler that stores a wrapped soul under the hash of its recovery key. Only an
+ * entry's creator may change it.
+ */
 export function createRecoveryHandlers({ store, clock }: SyncDeps): ApiHandlers<"recovery.set"> {
   const table = store.table(tables.recovery);
   return {
@@ -134,19 +151,19 @@ export function createRecoveryHandlers({ store, clock }: SyncDeps): ApiHandlers<
       const entry = decodeJson(entrySchema, stored);
       if (wrappedSoul === null) {
         const isGone = entry?.owner !== owner || (await table.delete(id));
-        return isGone ? accept({}) : refuse("unavailable");
+        return isGone ? ok({}) : err("unavailable");
       }
-      if (entry !== undefined && entry.owner !== owner) return refuse("invalid");
+      if (entry !== undefined && entry.owner !== owner) return err("invalid");
       const month = currentMonth(clock);
-      if (entry?.wrappedSoul === wrappedSoul && entry.month === month) return accept({});
+      if (entry?.wrappedSoul === wrappedSoul && entry.month === month) return ok({});
       const value = encodeJson({ owner, wrappedSoul, month });
       const write = () => compareAndSwap(table, id, stored, value);
-      return responseTo(await quota.write("recovery", growthOf(stored, value), write));
+      return toWriteResponse(await quota.write("recovery", growthOf(stored, value), write));
     },
   };
 }
 
-/** For `--sync off`. */
+/** Deletes all segments and wrapped souls, for `--sync off`. */
 export async function deleteSyncedData(store: Store): Promise<void> {
   for (const table of [store.table(tables.recovery), ...segmentTables(store)])
     for (const key of await table.list("")) await table.delete(key);

@@ -1,4 +1,4 @@
-/** The package has no types. These are the functions that the server uses. */
+/** Types for the functions that the server uses from `web-push`, which ships none. */
 declare module "web-push" {
   export function generateVAPIDKeys(): { publicKey: string; privateKey: string };
 

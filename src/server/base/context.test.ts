@@ -10,7 +10,7 @@ function linesOf(format: LogFormat, verbose: boolean): string[] {
   return lines;
 }
 
-test("text from outside cannot fake a line, and only a verbose log has more than warnings", () => {
+test("newlines and control characters cannot forge a log line, and info lines need verbose mode", () => {
   expect(linesOf("text", false)).toEqual(["! relay: one two"]);
   expect(linesOf("text", true)).toEqual(["· plaza: hello", "! relay: one two"]);
 });
@@ -21,7 +21,7 @@ test("a JSON line has the time, the level, the service and the message", () => {
   ]);
 });
 
-test("a warning is not repeated, and after too many the next one says how many were left out", () => {
+test("warnings are deduplicated and rate limited, and the next one reports how many were suppressed", () => {
   const { burst, perSecond } = limits.server.warnings;
   const texts: string[] = [];
   let nowMs = 0;
@@ -34,5 +34,5 @@ test("a warning is not repeated, and after too many the next one says how many w
   expect([texts.length, new Set(texts).size]).toEqual([burst, burst]);
   nowMs += 1000 / perSecond;
   warn("limits", "later");
-  expect(texts.at(-1)).toBe("later (3 more warnings were left out before)");
+  expect(texts.at(-1)).toBe("later (3 earlier warnings were suppressed)");
 });

@@ -1,4 +1,4 @@
-/** What all parts of the server share, and its log: lines for people, or JSON lines for programs. */
+/** The dependencies that all parts of the server share, and logging as plain text or JSON lines. */
 
 import { LRUCache } from "lru-cache";
 import { createSystemClock } from "../../adapters/clock.ts";
@@ -10,7 +10,6 @@ import { TokenBucket } from "../../nara/base/token-bucket.ts";
 import { limits } from "./limits.ts";
 import { createMetrics, type Metrics } from "./metrics.ts";
 
-/** What all parts of the server share. */
 export interface ServerContext {
   readonly clock: Clock;
   readonly random: Random;
@@ -38,12 +37,15 @@ export type LogFormat = (typeof logFormats)[number];
 const marks: Readonly<Record<LogLevel, string>> = { debug: " ", info: "·", warn: "!", error: "✗" };
 
 const textLine = ({ level, service, text }: LogLine): string =>
-  `${marks[level]} ${service}: ${oneLine(text)}`;
+  `${marks[level]} ${service}: ${toSingleLine(text)}`;
 
-export const jsonLine = ({ level, service, text }: LogLine, more: object = {}): string =>
-  JSON.stringify({ time: new Date().toISOString(), level, service, message: text, ...more });
+export const jsonLine = ({ level, service, text }: LogLine, extraFields: object = {}): string =>
+  JSON.stringify({ time: new Date().toISOString(), level, service, message: text, ...extraFields });
 
-/** @param verbose without it, only warnings and errors are written */
+/**
+ * Creates a log that passes formatted lines to `write`.
+ * @param verbose if false, only warnings and errors are written
+ */
 export function createLog(format: LogFormat, verbose: boolean, write: (line: string) => void): Log {
   return (line) => {
     if (!verbose && line.level !== "warn" && line.level !== "error") return;
@@ -51,32 +53,46 @@ export function createLog(format: LogFormat, verbose: boolean, write: (line: str
   };
 }
 
-/** Removes line breaks and control characters, so that text from outside cannot fake a log line. */
-export const oneLine = (text: string): string => text.replace(/[\p{C}\s]+/gu, " ").slice(0, 500);
+/**
+ * Replaces line breaks and control characters with spaces, to prevent log injection, and truncates
+ * the text to 500 characters.
+ */
+export const toSingleLine = (text: string): string =>
+  text.replace(/[\p{C}\s]+/gu, " ").slice(0, 500);
 
-/** Writes a warning that others can cause as often as they like. */
+/** Logs a warning with a rate limit. Use it for warnings that clients can trigger at will. */
 export type Warn = (service: string, text: string) => void;
 
-/** The same warning appears once in ten minutes. Too many are left out, and the next one says how many. */
+/**
+ * Creates a `Warn` that logs the same text at most once in ten minutes, and applies a token bucket
+ * to all warnings. The next logged warning reports how many were suppressed.
+ */
 export function createWarn(log: Log, nowMs: () => number): Warn {
   const budget = new TokenBucket(limits.server.warnings, { monotonicMs: nowMs });
   const written = new LRUCache<string, true>({ max: 100, ttl: 600_000 });
-  let skipped = 0;
+  let suppressed = 0;
   return (service, text) => {
     if (written.has(text)) return;
     if (!budget.take(1)) {
-      skipped += 1;
+      suppressed += 1;
       return;
     }
     written.set(text, true);
-    const more = skipped === 0 ? "" : ` (${skipped} more warnings were left out before)`;
-    skipped = 0;
-    log({ level: "warn", service, text: `${text}${more}` });
+    const suffix = suppressed === 0 ? "" : ` (${suppressed} earlier warnings were suppressed)`;
+    suppressed = 0;
+    log({ level: "warn", service, text: `${text}${suffix}` });
   };
 }
 
-/** Resolves when something is true, or after `maxMs`. It asks every 20 ms, so use it only when the server stops. */
-export async function waitUntil(clock: Clock, maxMs: number, isTrue: () => boolean): Promise<void> {
+/**
+ * Resolves when `condition` is true, or after `maxMs`. It polls every 20 ms, so use it only during
+ * shutdown.
+ */
+export async function waitUntil(
+  clock: Clock,
+  maxMs: number,
+  condition: () => boolean,
+): Promise<void> {
   const endMs = clock.monotonicMs() + maxMs;
-  while (!isTrue() && clock.monotonicMs() < endMs) await sleep(clock, 20);
+  while (!condition() && clock.monotonicMs() < endMs) await sleep(clock, 20);
 }

@@ -13,7 +13,7 @@ function newFolder(): string {
   return folder;
 }
 
-test("a link is followed, a new file gets the given mode, and an old file keeps its own", async () => {
+test("symlinks are followed, a new file gets the given mode, and an existing file keeps its mode", async () => {
   const folder = newFolder();
   const [link, file] = [join(folder, "link"), join(folder, "file")];
   fs.symlinkSync("file", link);
@@ -28,7 +28,7 @@ test("a link is followed, a new file gets the given mode, and an old file keeps 
   expect(fs.readdirSync(folder)).toEqual(["file", "link"]);
 });
 
-test("a write that fails half-way throws, and leaves the old file and nothing else", async () => {
+test("a write that fails midway throws, preserves the old file and leaves no temporary file", async () => {
   const [outDir, folder] = [newFolder(), newFolder()];
   const ssr = fileURLToPath(new URL("./file-system.ts", import.meta.url));
   const rolldownOptions = { output: { entryFileNames: "replace.mjs" } };

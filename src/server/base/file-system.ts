@@ -1,9 +1,10 @@
 /**
- * Atomic file replacement, a lock between processes, and the errors of the file system.
+ * Atomic file replacement, an inter-process lock, and helpers for file system errors.
  *
- * No library replaces files correctly. On a full disk, `write-file-atomic` (7 and 8) and `atomically` (2)
- * ignore a short write and rename the truncated file. `steno` and `fast-write-atomic` keep no mode.
- * Node's `writeFile` continues after a short write, and so it sees the error.
+ * Atomic replacement is implemented here because the available libraries are unsafe. On a full
+ * disk, `write-file-atomic` (7 and 8) and `atomically` (2) ignore a short write and rename the
+ * truncated file. `steno` and `fast-write-atomic` do not preserve the file mode. Node's `writeFile`
+ * continues after a short write, and therefore reports the error.
  */
 import {
   chmodSync,
@@ -21,44 +22,49 @@ import { connect, createServer, type Socket } from "node:net";
 import { tmpdir } from "node:os";
 import { basename, dirname, join, resolve } from "node:path";
 import { getSystemErrorMap } from "node:util";
-import { accept, type Outcome, refuse } from "../../nara/base/outcome.ts";
+import { err, ok, type Result } from "../../nara/base/result.ts";
 
-/** The code of a system error, such as `ENOENT`. Undefined for other errors. */
+/** Returns the code of a system error, such as `ENOENT`, or undefined if the error has no code. */
 export const errorCode = (error: unknown): string | undefined =>
   error instanceof Error && "code" in error ? String(error.code) : undefined;
 
-/** The reason of a system error in words, such as "no such file or directory". For other errors, their code. */
+/**
+ * Returns the description of a system error, such as "no such file or directory". Falls back to the
+ * error's code, if it has one.
+ */
 export function errorReason(error: unknown): string | undefined {
   const code = errorCode(error);
   return [...getSystemErrorMap().values()].find(([name]) => name === code)?.[1] ?? code;
 }
 
 /**
- * A refusal continues a sentence that names the file.
- *
- * @param ifMissing the text of a file that need not exist
+ * Reads a UTF-8 file. The error has the form "cannot be read (reason)", so that the caller can put
+ * the file's name in front of it.
+ * @param ifMissing the text to return if the file does not exist. Without it, a missing file is an
+ *   error
  */
-export function readTextFile(file: string, ifMissing?: string): Outcome<string> {
+export function readTextFile(file: string, ifMissing?: string): Result<string> {
   try {
-    // Some editors begin a file with a byte order mark.
-    return accept(readFileSync(file, "utf8").replace(/^\u{feff}/u, ""));
+    // Strip the byte order mark that some editors write.
+    return ok(readFileSync(file, "utf8").replace(/^\u{feff}/u, ""));
   } catch (error) {
-    if (ifMissing !== undefined && errorCode(error) === "ENOENT") return accept(ifMissing);
-    return refuse(`cannot be read (${errorReason(error)})`);
+    if (ifMissing !== undefined && errorCode(error) === "ENOENT") return ok(ifMissing);
+    return err(`cannot be read (${errorReason(error)})`);
   }
 }
 
-/** Only a crash leaves an unfinished file, and the next write removes it. */
-const unfinishedSuffix = ".part";
+/** The suffix of temporary files. A crash can leave one behind, and the next write removes it. */
+const tempSuffix = ".part";
 
 const charactersPerWrite = 64 * 1024;
 
 /**
- * Afterwards the file is either complete or as it was before, also after a crash or a power loss.
- * Follows symbolic links. An existing file keeps its mode, and its owner if the system allows that.
- * Wait for one call before you make the next for the same file.
+ * Replaces a file atomically (write to a temporary file, fsync, rename), so that it has either the
+ * old or the new content even after a crash or power loss. Follows symbolic links. An existing file
+ * keeps its mode, and its owner if the system allows that. Calls for the same file must not
+ * overlap.
  *
- * @param mode for a new file
+ * @param mode the mode of the file if it does not exist yet
  * @throws if the file cannot be written
  */
 export async function replaceFile(
@@ -69,21 +75,24 @@ export async function replaceFile(
   const target = await followLinks(file);
   const old = await fs.stat(target).catch(() => undefined);
   if (old !== undefined) {
-    // A rename would also replace a device such as /dev/null, or a read-only file.
-    if (!old.isFile()) throw Object.assign(new Error(`${file} is no file`), { code: "EINVAL" });
+    // Check explicitly, because a rename would also replace a read-only file, or a device such as
+    // /dev/null.
+    if (!old.isFile())
+      throw Object.assign(new Error(`${file} is not a regular file`), { code: "EINVAL" });
     await fs.access(target, fs.constants.W_OK);
   }
   const isBinary = (data: object): data is Uint8Array | AsyncIterable<Uint8Array> =>
     data instanceof Uint8Array || Symbol.asyncIterator in data;
   const chunks =
     typeof content === "string" || isBinary(content) ? content : joinShortTexts(content);
-  const unfinished = `${target}${unfinishedSuffix}`;
-  await fs.rm(unfinished, { force: true });
+  const tempFile = `${target}${tempSuffix}`;
+  await fs.rm(tempFile, { force: true });
   try {
-    const handle = await fs.open(unfinished, "wx", old?.mode ?? mode);
+    const handle = await fs.open(tempFile, "wx", old?.mode ?? mode);
     try {
       if (old !== undefined) {
-        // Only root may give a file away, and some file systems have neither owners nor modes.
+        // Best effort: only root may change the owner, and some file systems have no owners or
+        // modes.
         await Promise.allSettled([handle.chown(old.uid, old.gid), handle.chmod(old.mode)]);
       }
       await fs.writeFile(handle, chunks);
@@ -91,29 +100,30 @@ export async function replaceFile(
     } finally {
       await handle.close();
     }
-    await fs.rename(unfinished, target);
+    await fs.rename(tempFile, target);
   } catch (error) {
-    await Promise.allSettled([fs.rm(unfinished, { force: true })]);
+    await Promise.allSettled([fs.rm(tempFile, { force: true })]);
     throw error;
   }
 }
 
 /**
- * The same for a file that only the server manages, so that it has no links and no other owner. Each step waits for
- * a turn of the event loop, and this takes a third of the steps.
+ * Replaces a file atomically, like `replaceFile`, but without handling links, modes and owners. Use
+ * it for files that only the server manages. It is faster under load, because it makes only a third
+ * as many asynchronous system calls.
  */
 export async function replaceOwnFile(file: string, content: Uint8Array): Promise<void> {
-  const unfinished = `${file}${unfinishedSuffix}`;
+  const tempFile = `${file}${tempSuffix}`;
   try {
-    await fs.writeFile(unfinished, content, { mode: 0o600, flush: true });
-    await fs.rename(unfinished, file);
+    await fs.writeFile(tempFile, content, { mode: 0o600, flush: true });
+    await fs.rename(tempFile, file);
   } catch (error) {
-    await Promise.allSettled([fs.rm(unfinished, { force: true })]);
+    await Promise.allSettled([fs.rm(tempFile, { force: true })]);
     throw error;
   }
 }
 
-/** Also follows a link to a file that does not exist yet. */
+/** Resolves symbolic links like `realpath`, but also if the target does not exist yet. */
 async function followLinks(file: string): Promise<string> {
   try {
     return await fs.realpath(file);
@@ -136,33 +146,36 @@ function* joinShortTexts(texts: Iterable<string>): Iterable<string> {
 }
 
 /**
- * A lock between processes. Its holder listens on a local socket, so the lock ends with the process even after
- * a crash, and the same user (or root) can talk to the holder.
+ * An inter-process lock. The holder listens on a Unix socket (a named pipe on Windows), so the lock
+ * is released even if the process crashes. Processes of the same user, or root, can use the socket
+ * to talk to the holder.
  */
 export interface ProcessLock {
-  /** False if the folder allows no socket, for example because it is read-only. */
+  /**
+   * False if no socket could be created, for example in a read-only folder. Nothing is locked then.
+   */
   readonly protects: boolean;
-  /** Also closes all connections. */
+  /** Releases the lock, and closes all connections to its socket. */
   release(): void;
 }
 
 const noLock: ProcessLock = { protects: false, release() {} };
 const isWindows = process.platform === "win32";
 
-/** Systems truncate longer paths of sockets. macOS has the lowest limit, 104 bytes. */
+/** Operating systems truncate longer socket paths. macOS has the lowest limit, 104 bytes. */
 const maxSocketPathBytes = 100;
 
 /**
- * A socket on which nobody listens was left by a crashed process, and is replaced.
+ * Acquires the lock for a file or folder. A stale socket, left by a crashed process, is replaced.
  *
- * @param path the file to protect, or a link to it. The socket is beside the file.
+ * @param path the file to protect, or a link to it. The socket is created next to the file
  * @returns undefined if another process holds the lock
  */
 export async function lockFile(
   path: string,
   onConnection = (connection: Socket): void => void connection.destroy(),
 ): Promise<ProcessLock | undefined> {
-  const socket = socketOf(path);
+  const socket = socketPathFor(path);
   try {
     if (!isWindows) mkdirSync(dirname(socket), { recursive: true, mode: 0o700 });
     return await listenAt(socket, onConnection);
@@ -174,22 +187,24 @@ export async function lockFile(
     rmSync(socket, { force: true });
     return await listenAt(socket, onConnection);
   } catch {
-    // Another process was faster.
+    // Another process has won the race for the stale socket.
     return undefined;
   }
 }
 
-/** Resolves with undefined if no process holds the lock. */
+/**
+ * Connects to the process that holds the lock for `path`. Resolves with undefined if there is none.
+ */
 export const connectToHolder = (path: string): Promise<Socket | undefined> =>
   withShortPath(
-    socketOf(path),
+    socketPathFor(path),
     (socket) =>
       new Promise<Socket>((fulfil, reject) => {
         const connection = connect(socket, () => fulfil(connection)).on("error", reject);
       }),
   ).catch(() => undefined);
 
-function socketOf(path: string): string {
+function socketPathFor(path: string): string {
   const isLink = existsSync(path) && lstatSync(path).isSymbolicLink();
   const file = isLink ? realpathSync(path) : path;
   return isWindows ? join("\\\\?\\pipe", resolve(file)) : `${file}.lock`;
@@ -206,7 +221,8 @@ function listenAt(
     onConnection(connection);
   }).unref();
   const release = (): void => {
-    // Node deletes the socket only by the path that it has listened at.
+    // Node unlinks the socket by the path that it listened on. A path that is too long was
+    // shortened with a temporary symlink, which no longer exists, so remove the socket here.
     if (server.listening && isTooLong(socket)) rmSync(socket, { force: true });
     server.close();
     for (const connection of connections) connection.destroy();
@@ -221,8 +237,11 @@ function listenAt(
 const isTooLong = (socket: string): boolean =>
   !isWindows && Buffer.byteLength(socket) > maxSocketPathBytes;
 
-/** Reaches a socket with a long path through a temporary link to its folder. */
-async function withShortPath<Result>(socket: string, use: (path: string) => Promise<Result>) {
+/**
+ * Calls `use` with a path to the socket that fits the system's length limit. If necessary, the path
+ * leads through a temporary symlink to the socket's folder.
+ */
+async function withShortPath<Output>(socket: string, use: (path: string) => Promise<Output>) {
   if (!isTooLong(socket)) return use(socket);
   const temporary = mkdtempSync(join(tmpdir(), "nara-"));
   try {

@@ -1,7 +1,19 @@
 /**
- * How much the server accepts and keeps (docs/explanation/server.md). Each limit leaves honest naras far more
- * than they need. The sizes of a protocol's fields, and pauses between attempts, stand beside their code.
- * A test writes this table into docs/reference/limits.md, so each limit has one line with its meaning.
+ * The resource limits, rate limits and TTLs of the server (docs/explanation/server.md). Each limit
+ * is far above what a well-behaved nara needs. Field sizes of protocols and retry delays are
+ * defined next to the code that uses them.
+ *
+ * docs/reference/limits.md is generated from this table, so each limit needs a comment of exactly
+ * one line that is written for operators.
+ *
+ * Terms used below:
+ * - A tunnel is the WebSocket from a nara in a browser to the relay, the server's reverse proxy for
+ *   mesh requests.
+ * - The store is the server's key-value database, and the bus carries messages between the servers
+ *   of a cluster.
+ * - A link code is a one-time code that transfers a soul to another device.
+ * - A nara's appearance is the data needed to draw it.
+ * - Go naras run the reference implementation.
  */
 const kb = 1024;
 const mb = 1024 * kb;
@@ -9,265 +21,265 @@ const secondMs = 1000;
 const minuteMs = 60 * secondMs;
 export const dayMs = 24 * 60 * minuteMs;
 const renewalMs = 30 * dayMs;
-/** At least a year after the last visit, although entries are renewed only monthly. */
+/** The TTL of user data: a year after the last visit, plus a month because renewal is monthly. */
 const userDataMs = 365 * dayMs + renewalMs;
 
 export const limits = {
-  /** One IPv4 address, or one IPv6 /56. A class of 100 people fits. */
-  source: {
-    /** Open connections of all kinds. At most a quarter of those of the server. */
+  /** Per client IP: one IPv4 address or one IPv6 /56. Sized for 100 users behind one NAT. */
+  clientIp: {
+    /** Open connections of all kinds, capped at a quarter of the server's connection limit. */
     connections: 2000,
-    /** Further connections, which only learn why they are refused. */
+    /** Connections above that limit that are accepted only to tell the client why it is rejected. */
     spareConnections: 100,
-    /** Bytes that the server keeps for it: unfinished messages, open calls, unread answers. */
+    /** Buffered bytes: partial messages, pending requests and unsent responses. */
     memoryBytes: 128 * mb,
-    /** Connections, HTTP requests and calls on the mesh. Some cost more than one. */
+    /** Rate limit for new connections, HTTP requests and mesh requests. Some weigh more (see `cost`). */
     requests: { perSecond: 500, burst: 25_000 },
-    /** What it publishes on all plazas. A message counts 1 KB more, and once for every 100 readers. */
+    /** Rate limit for publishing on all plazas. A message is charged its size plus 1 KB, once per 100 connected clients. */
     publishedBytes: { perSecond: 128 * kb, burst: 8 * mb },
-    /** Its messages that wait for the broker of `--plaza`. Further ones are dropped. */
+    /** Queued bytes for the external broker (`--plaza`). Further messages are dropped. */
     uplinkBytes: 512 * kb,
-    /** Processor time that the server needs to read its bytes. Above it, the source loses all connections. */
-    readingMs: { perSecond: 300, burst: 600 },
-    /** Its part of mesh addresses, places on a plaza, link codes and in-memory tables. */
+    /** CPU time for processing incoming bytes. A client IP that exceeds it is disconnected and briefly banned. */
+    cpuMs: { perSecond: 300, burst: 600 },
+    /** Maximum share of each shared pool: mesh addresses, plaza connections, link codes and in-memory tables. */
     share: 0.75,
-    /** Places of each kind that it may have, even if they are more than its share. */
-    leastPlaces: 16,
-    /** Embedded naras that it can pat on one day. Each of them counts one pat. */
+    /** Slots of each pool that a client IP may hold even if they exceed its share. */
+    minSlots: 16,
+    /** Embedded naras that a client IP may pat (click to greet) per day. Each nara counts once. */
     pattedNaras: 50,
-    /** Requests that are answered for it in one turn of the event loop. */
-    turnTasks: 16,
-    /** Time for these requests. */
+    /** Fair scheduling: requests of one client IP that are handled per iteration of the event loop. */
+    tasksPerTurn: 16,
+    /** Fair scheduling: time for one client IP per iteration of the event loop. */
     turnMs: 5,
   },
-  /** Net growth of each table that one source may cause in a day (UTC), at each server. */
+  /** Daily quotas (UTC) for the net growth of each table, per client IP and server. */
   daily: {
-    /** Names that are claimed or renewed. This also bounds the homes. */
+    /** Name reservations that are created or renewed. This also bounds village assignments. */
     names: { entries: 2000, bytes: mb },
-    /** Naras that get their first mailbox or synced copy. */
+    /** Registrations, which a nara gets with its first mailbox or synced data. */
     registrations: { entries: 300, bytes: mb },
-    /** Mailboxes. */
+    /** Mailboxes, which list who may send mail to a nara. */
     mailboxes: { entries: 300, bytes: 2 * mb },
-    /** Mail that is sent, minus today's mail that is acknowledged. */
+    /** Sent mail, minus mail that is acknowledged on the day on which it was sent. */
     mail: { entries: 5000, bytes: 32 * mb },
-    /** Segments of synced copies. */
+    /** Encrypted segments of synced user data. */
     segments: { entries: 1000, bytes: 48 * mb },
     /** Users with push subscriptions. */
     pushSubscriptions: { entries: 300, bytes: mb },
-    /** Wrapped souls. */
+    /** Recovery entries: souls that are encrypted with a recovery key. */
     recovery: { entries: 600, bytes: mb },
-    /** Tombstones. Each erased nara leaves two. */
+    /** Tombstones. Each erased nara has two. */
     erasures: { entries: 300, bytes: mb },
     /** Abuse reports. */
     reports: { entries: 100, bytes: 512 * kb },
   },
-  /** The server API. */
+  /** The server API, which pages use for mail, sync and look-ups. */
   api: {
-    /** Handlers that run at the same time for one source. Further requests wait, and count as its memory. */
+    /** Concurrent requests per client IP. Further requests are queued, and count towards its memory limit. */
     concurrency: 32,
-    /** This much of a request or a response counts as one more request. */
+    /** Each multiple of this size in a request or response is charged as one more request. */
     perRequestBytes: 4 * kb,
-    /** The reported text in an abuse report. A longer one is truncated. */
+    /** Maximum size of the reported text in an abuse report. Longer texts are truncated. */
     reportedBytes: 16 * kb,
-    /** A visit renews the data of a user at most this often. */
+    /** Minimum interval between two renewals of the TTL of a user's data. */
     renewalMs,
   },
-  /** What counts as more than one request. */
+  /** Weights of expensive operations in the request rate limit, in requests. */
   cost: {
-    /** A connection with TLS. */
+    /** A TLS handshake. */
     tlsHandshake: 10,
-    /** A signature that the server verifies, for a tunnel or a kept chau. */
+    /** Verifying a signature, for a tunnel handshake or a last will. */
     proof: 20,
-    /** A list of naras, or the first call to an address elsewhere. */
+    /** A look-up of naras or of a stored secret, or the first request to an external address. */
     lookUp: 20,
-    /** An attempt to notify one device. The sender of the mail pays for it. */
+    /** One attempt to send a push notification, charged to the sender of the mail. */
     push: 50,
-    /** A picture that is drawn, or a link code that is created. */
+    /** Rendering a picture, or creating a link code. */
     file: 250,
   },
-  /** Each connection. */
+  /** Per connection. */
   connection: {
-    /** Size: one packet on a plaza. It is the largest message that a nara accepts, and its topic. */
+    /** Maximum MQTT packet size: the largest message that a nara accepts, plus its topic. */
     packetBytes: 257 * kb,
-    /** Size: one body on the mesh, or one WebSocket message to a plaza. The head of a request has 16 KB. */
+    /** Maximum size of a mesh body, or of a WebSocket message to a plaza. HTTP headers are limited to 16 KB. */
     bodyBytes: 4 * mb,
-    /** Queue: bytes that wait for its reader. Above half of it, it misses messages of the plaza. */
+    /** Send queue. Above half of this size, the client misses plaza messages. Above all of it, the client is disconnected. */
     queueBytes: 2 * mb,
-    /** Deadline: for a handshake, a CONNECT, the head of a request, and the next request. */
+    /** Timeout for a handshake, an MQTT CONNECT, HTTP request headers, and an idle keep-alive connection. */
     deadlineMs: 10 * secondMs,
-    /** Heartbeat: it must read, answer a ping, and finish what it has begun to send. */
+    /** Time within which a client must read pending data, reply to a ping, and complete a partial message. */
     heartbeatMs: minuteMs,
   },
-  /** The whole server. */
+  /** Per server. */
   server: {
-    /** Open connections. At most half of the files that the process may open. */
+    /** Open connections, capped at half of the process's limit on open files. */
     connections: 10_000,
-    /** Bytes that it keeps for all sources. */
+    /** Soft limit for the buffered bytes of all client IPs together. */
     memoryBytes: 512 * mb,
-    /** Bytes that each source may still keep above that. */
-    leastMemoryBytes: mb,
-    /** Hard limit for all sources together. Only a flood from many sources reaches it. */
+    /** Bytes that each client IP may still buffer while the soft limit is exceeded. */
+    minMemoryBytes: mb,
+    /** Hard limit for the buffered bytes of all client IPs together. Only a distributed flood reaches it. */
     maxMemoryBytes: 640 * mb,
-    /** Bytes that wait for a slow disk in each table, or for the bus in each direction. */
+    /** Pending writes per table when storage is slow, and pending bus traffic per direction. */
     backlogBytes: 48 * mb,
-    /** A server that has missed the message about an erasure finds its tombstones after this time. */
+    /** Interval for reloading the tombstones of erased naras, in case a notification was lost. */
     tombstoneReloadMs: 5 * minuteMs,
-    /** Bytes of each table on a server without a data folder. Further writes fail. */
+    /** Maximum size of each table on a server that stores its data in memory. Further writes fail. */
     memoryTableBytes: 256 * mb,
-    /** Pictures of naras in memory, with up to 400 KB each. As many may wait to be drawn. */
+    /** Cached pictures of naras (up to 400 KB each), and the length of the render queue. */
     pictures: 64,
-    /** Entries in each list in memory, such as idle sources and announced naras. */
-    remembered: 20_000,
-    /** Lists of events that all residents read at the same time. */
-    listsAtOnce: 4,
-    /** Look-ups of naras that websites show. If there are more naras, their news come later. */
+    /** Entries in each in-memory cache, such as those of idle client IPs and of announced naras. */
+    cacheEntries: 20_000,
+    /** Event lists (responses to sync requests) that all residents together process concurrently. */
+    concurrentLists: 4,
+    /** Polling rate for naras that are embedded in websites. With more watched naras, updates are delayed. */
     lookUpsPerSecond: 200,
-    /** Hey_theres that the relay verifies. */
+    /** Rate limit for the hey_there messages whose signature the relay verifies. */
     heyTheres: { perSecond: 200, burst: 2000 },
-    /** Warnings in the log that others cause. */
+    /** Rate limit for log warnings that clients can trigger. */
     warnings: { perSecond: 0.1, burst: 20 },
-    /** Time to stop. */
+    /** Timeout for a graceful shutdown. */
     stopMs: 2500,
-    /** More time to stop, with a backup or `--dump`. */
+    /** Additional shutdown time for persisting the residents' events, or for `--export-events`. */
     dumpMs: 20 * secondMs,
-    /** Residents. More are a load test, for which the simulation is better. */
+    /** Maximum number of residents. For load tests with more naras, use the simulation. */
     residents: 200,
   },
-  /** Each plaza. */
+  /** Per plaza. */
   plaza: {
-    /** Topic filters of one client. A nara needs 14. */
+    /** Topic filters per client. A nara needs 14. */
     filters: 32,
-    /** Messages that wait for their delivery, or for the broker of `--plaza`. Further ones are dropped. */
-    waitingBytes: 16 * mb,
-    /** An empty village keeps its residents for this time, because people go from page to page. */
-    emptyMs: minuteMs,
+    /** Messages that are queued for delivery, or for the external broker (`--plaza`). Further messages are dropped. */
+    queueBytes: 16 * mb,
+    /** Idle timeout before the residents of an empty village stop. It bridges page navigations. */
+    idleMs: minuteMs,
   },
-  /** The server's own villages. */
+  /** Numbered villages, to which the server assigns the naras of its users. */
   village: {
-    /** Clients of one village at one server. It takes newcomers only up to `--village-size`. */
+    /** MQTT clients per village and server. New naras are only assigned up to `--village-size`. */
     clients: 2000,
-    /** Invited newcomers join their friend until the village has this many times its size. */
+    /** An invited nara joins its friend's village up to this multiple of `--village-size`. */
     invitedFactor: 1.2,
-    /** Requests for old events to one nara. A Go nara answers all of them at any length. */
+    /** Rate limit for requests for one nara's past events. Go naras serve every such request, whatever its size. */
     eventRequests: { perSecond: 1 / 15, burst: 12 },
-    /** Villages whose residents run on one server. One with naras is never closed for another. */
+    /** Villages whose residents run on one server. An occupied village is never evicted. */
     hosted: 100,
-    /** Resting villages that one source may have woken. */
-    ofSource: 16,
-    /** Requests that opening a village counts as. */
+    /** Villages that one client IP may have started. */
+    perClientIp: 16,
+    /** Weight of opening a village in the request rate limit. */
     cost: 200,
-    /** Residents of each village but the first. */
+    /** Residents per village, except in the first village. */
     residents: 3,
-    /** Events that each of these residents remembers. */
+    /** Events in the ledger of each of these residents. */
     events: 5000,
   },
-  /** The villages of websites. */
+  /** Website villages, in which the visitors of an embedding website meet as guests. */
   website: {
-    /** Readers of one village at one server. */
+    /** Guests per village and server. */
     clients: 250,
-    /** Requests for old events to one nara. Ours answer only a few of them. */
+    /** Rate limit for requests for one nara's past events. Naras of nara-tab also throttle these themselves. */
     eventRequests: { perSecond: 10, burst: 1000 },
-    /** Villages whose residents run on one server. One with readers is never closed for another. */
+    /** Villages whose residents run on one server. A village with guests is never evicted. */
     hosted: 32,
-    /** Resting villages that one source may have woken. */
-    ofSource: 24,
-    /** Requests that opening a village counts as. */
+    /** Villages that one client IP may have started. */
+    perClientIp: 24,
+    /** Weight of opening a village in the request rate limit. */
     cost: 1000,
-    /** Residents of each village: enough for the first reader to have company. */
+    /** Residents per village, so that the first guest is not alone. */
     residents: 2,
-    /** New residents replace those that have heard this much. A message counts 2 KB more. */
-    heardBytes: 4 * mb,
+    /** The residents are replaced after receiving this much, which bounds their memory. Each message adds 2 KB. */
+    receivedBytes: 4 * mb,
   },
-  /** Calls to naras at other servers. */
+  /** Outgoing mesh requests to naras on other servers. */
   egress: {
-    /** Time for the relay's own `/ping`, as in the reference. */
+    /** Timeout for the `/ping` that checks whether an address belongs to a nara. Go naras use the same value. */
     pingMs: 2 * secondMs,
-    /** A nara that has answered is not checked again for this time. */
-    answeredMs: 5 * minuteMs,
-    /** An address without a nara is not checked again for this time. */
-    silentMs: 10 * secondMs,
+    /** How long a successful check of an address is cached. */
+    successTtlMs: 5 * minuteMs,
+    /** How long a failed check of an address is cached. */
+    failureTtlMs: 10 * secondMs,
   },
-  /** Sealed mail that waits for one nara. Receipts, waves and moves count like letters. */
-  post: {
-    /** From all senders. */
+  /** Undelivered mail per recipient. Receipts, waves and game moves count like letters. */
+  mail: {
+    /** Messages from all senders together. */
     mailbox: 500,
-    /** From one sender. */
+    /** Messages from one sender. */
     sender: 50,
-    /** From all who have an invitation, and whom the nara does not know yet. */
+    /** Messages from all senders who hold an invitation but are not yet friends. */
     invited: 100,
-    /** Friend requests, which anybody can send. Each sender has at most one. */
+    /** Friend requests, which anybody can send. At most one per sender is stored. */
     friendRequests: 5,
   },
-  /** Notifications, which go to the push services of browsers. */
+  /** Web Push notifications. */
   push: {
-    /** Open requests. Further notifications are retried. */
-    atOnce: 100,
-    /** A notification expires after this time, or when the quiet hours begin. */
+    /** Concurrent requests to push services. Further notifications are retried later. */
+    concurrency: 100,
+    /** TTL of a notification. If the user has quiet hours, it expires when they begin. */
     ttlMs: dayMs,
     /** Retries after transient failures. */
     retries: 10,
-    /** The delay before the first retry. It doubles each time. */
+    /** Delay before the first retry, with exponential backoff after that. */
     firstRetryMs: 5 * secondMs,
-    /** Notifications that wait for a retry. Further ones get a single attempt. */
+    /** Notifications that wait for a retry. Further notifications get a single attempt. */
     retrying: 10_000,
-    /** Time for one request. */
+    /** Timeout for one request to a push service. */
     deadlineMs: 10 * secondMs,
-    /** The body of an answer. */
-    answerBytes: 16 * kb,
+    /** Maximum size of a response body. */
+    responseBytes: 16 * kb,
   },
-  /** The tables of the store. A full table takes no new entries. */
+  /** Capacity and TTL of each table of the store. A full table rejects new entries. */
   store: {
-    /** The key that each name belongs to, after its nara was last here. */
-    names: { keptMs: 7 * dayMs, maxEntries: 50_000 },
-    /** The names that have connected in the last day, for the metric of daily active users. */
-    activeUsers: { keptMs: dayMs, maxEntries: 250_000 },
-    /** The village of each nara, after it was last here. */
-    homes: { keptMs: 90 * dayMs, maxEntries: 250_000 },
-    /** The key and the village of each nara that has a mailbox or a synced copy. */
-    registrations: { keptMs: userDataMs, maxEntries: 150_000 },
-    /** Encrypted segments of user data, with up to 96 KB of base64 each. One user may have 256. */
-    segments: { keptMs: userDataMs, maxEntries: 500_000 },
-    /** Segments that replace larger ones while that table is full. */
-    reserveSegments: { keptMs: userDataMs, maxEntries: 50_000 },
-    /** Souls that are wrapped with recovery keys. */
-    recovery: { keptMs: userDataMs, maxEntries: 300_000 },
-    /** Tombstones: hashes of the names and keys of erased naras. */
-    erasures: { keptMs: userDataMs, maxEntries: 150_000 },
-    /** The looks of naras that residents have met, for embeds and pictures. */
-    metLooks: { keptMs: 90 * dayMs, maxEntries: 50_000 },
-    /** The same for naras that a website has asked for. */
-    embeddedLooks: { keptMs: 365 * dayMs, maxEntries: 50_000 },
+    /** Name reservations: the public key that owns each name. The TTL runs from the nara's last visit. */
+    names: { ttlMs: 7 * dayMs, maxEntries: 50_000 },
+    /** Names that have connected in the last day, for the metric of daily active users. */
+    activeUsers: { ttlMs: dayMs, maxEntries: 250_000 },
+    /** Village assignments. The TTL runs from the nara's last visit. */
+    homes: { ttlMs: 90 * dayMs, maxEntries: 250_000 },
+    /** Long-term reservations of name and village, for naras that have a mailbox or synced data. */
+    registrations: { ttlMs: userDataMs, maxEntries: 150_000 },
+    /** Encrypted segments of synced user data, up to 96 KB each and 256 per user. */
+    segments: { ttlMs: userDataMs, maxEntries: 500_000 },
+    /** Overflow for segments that replace larger ones while `segments` is full. */
+    reserveSegments: { ttlMs: userDataMs, maxEntries: 50_000 },
+    /** Recovery entries: souls that are encrypted with a recovery key. */
+    recovery: { ttlMs: userDataMs, maxEntries: 300_000 },
+    /** Tombstones: hashes of the names and public keys of erased naras. */
+    erasures: { ttlMs: userDataMs, maxEntries: 150_000 },
+    /** The appearance of naras that residents have met, for embeds and pictures. */
+    metLooks: { ttlMs: 90 * dayMs, maxEntries: 50_000 },
+    /** The appearance of naras that a website has embedded. */
+    embeddedLooks: { ttlMs: 365 * dayMs, maxEntries: 50_000 },
     /** The souls of the residents of each village. */
-    souls: { keptMs: 3650 * dayMs, maxEntries: 50_000 },
-    /** Which server runs the residents of a village. Another one takes over when the entry has expired. */
-    leases: { keptMs: 20 * secondMs, maxEntries: 50_000 },
-    /** The number of pats that wait for a nara, after the last one. */
-    pats: { keptMs: 365 * dayMs, maxEntries: 50_000 },
-    /** Hashes of the sources that have patted a nara today. */
-    patters: { keptMs: dayMs, maxEntries: 50_000 },
-    /** Chunks of the first village's backup, with up to 1 MB each. They are deleted when the residents forget their content. */
-    backup: { keptMs: 3650 * dayMs, maxEntries: 10_000 },
-    /** The same for all other villages. */
-    villageBackups: { keptMs: 90 * dayMs, maxEntries: 200_000 },
-    /** Who may write to a nara, after it was last here. Each has up to 256 KB. */
-    mailboxes: { keptMs: userDataMs, maxEntries: 150_000 },
-    /** Sealed mail between friends, with up to 16 KB each. */
-    mail: { keptMs: 30 * dayMs, maxEntries: 200_000 },
-    /** The push subscriptions of each user, after the last visit. */
-    pushSubscriptions: { keptMs: userDataMs, maxEntries: 150_000 },
-    /** Hashes of which device was notified of which friend. There is no further notification while the entry lasts. */
-    notified: { keptMs: 60 * minuteMs, maxEntries: 50_000 },
-    /** The pair of keys with which the server signs notifications. */
-    pushKeys: { keptMs: 3650 * dayMs, maxEntries: 10 },
-    /** Wrapped souls on their way to a device that is being linked, with up to 1 KB each. */
-    rendezvous: { keptMs: 5 * minuteMs, maxEntries: 2000 },
+    souls: { ttlMs: 3650 * dayMs, maxEntries: 50_000 },
+    /** Leases that decide which server runs the residents of a village. Another server takes over when one expires. */
+    leases: { ttlMs: 20 * secondMs, maxEntries: 50_000 },
+    /** The number of uncollected pats of each nara. The TTL runs from the last pat. */
+    pats: { ttlMs: 365 * dayMs, maxEntries: 50_000 },
+    /** Keyed hashes of the client IPs that have patted a nara today, for deduplication. */
+    patters: { ttlMs: dayMs, maxEntries: 50_000 },
+    /** The persisted state of the first village's residents, in chunks of up to 1 MB. A chunk is deleted when its content is pruned. */
+    backup: { ttlMs: 3650 * dayMs, maxEntries: 10_000 },
+    /** The persisted state of the residents of all other villages. */
+    villageBackups: { ttlMs: 90 * dayMs, maxEntries: 200_000 },
+    /** Who may send mail to each nara, up to 256 KB each. The TTL runs from the nara's last visit. */
+    mailboxes: { ttlMs: userDataMs, maxEntries: 150_000 },
+    /** Undelivered encrypted mail, up to 16 KB per message. */
+    mail: { ttlMs: 30 * dayMs, maxEntries: 200_000 },
+    /** The push subscriptions of each user. The TTL runs from the last visit. */
+    pushSubscriptions: { ttlMs: userDataMs, maxEntries: 150_000 },
+    /** Hashes of device and sender for recent notifications. An entry suppresses further notifications for that pair. */
+    notified: { ttlMs: 60 * minuteMs, maxEntries: 50_000 },
+    /** The VAPID key pair with which the server signs push notifications. */
+    pushKeys: { ttlMs: 3650 * dayMs, maxEntries: 10 },
+    /** Encrypted souls in transit to a device that is being linked, up to 1 KB each. */
+    rendezvous: { ttlMs: 5 * minuteMs, maxEntries: 2000 },
     /** Abuse reports that the operator has not dismissed. */
-    reports: { keptMs: 30 * dayMs, maxEntries: 5000 },
-    /** Names, keys and networks that the operator has blocked. */
-    blocks: { keptMs: 3650 * dayMs, maxEntries: 10_000 },
-    /** Chaus of naras that have just disappeared. */
-    chaus: { keptMs: 2 * minuteMs, maxEntries: 10_000 },
-    /** Facts about the store itself, such as its format version. */
-    meta: { keptMs: 3650 * dayMs, maxEntries: 10 },
+    reports: { ttlMs: 30 * dayMs, maxEntries: 5000 },
+    /** Names, public keys and networks that the operator has blocked. */
+    blocks: { ttlMs: 3650 * dayMs, maxEntries: 10_000 },
+    /** Last wills: chaus that the server publishes for naras that have disconnected and do not return. */
+    chaus: { ttlMs: 2 * minuteMs, maxEntries: 10_000 },
+    /** Metadata of the store, such as its format version. */
+    meta: { ttlMs: 3650 * dayMs, maxEntries: 10 },
   },
 };

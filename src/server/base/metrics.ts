@@ -1,52 +1,61 @@
-/** The server's Prometheus metrics (docs/reference/metrics.md). Each server has its own registry. */
+/**
+ * The server's Prometheus metrics. docs/reference/metrics.md is generated from the help texts. Each
+ * server instance has its own registry, so that several can run in one process.
+ */
 import { Counter, collectDefaultMetrics, Gauge, Histogram, Registry } from "prom-client";
 import { version } from "../../../package.json";
 
 export const metricPrefix = "nara_relay_";
 
-/** The help text and the label of each counter. Label values come from small fixed sets, never from clients. */
+/**
+ * The help text and label of each counter. Label values come from small fixed sets and never from
+ * clients, which bounds their cardinality.
+ */
 export const counters = {
-  requests: { help: "Requests to naras from outside that got a response." },
-  request_bytes: { help: "Body bytes of requests to naras from outside." },
-  response_bytes: { help: "Body bytes of the responses to these requests." },
-  neighbour_requests: { help: "Requests between naras of this server." },
-  egress_requests: { help: "Requests to naras on other servers that got a response." },
-  egress_bytes: { help: "Body bytes of these requests and their responses." },
-  refusals: { help: "Rejected connections, requests and messages.", label: "reason" },
+  ingress_requests: { help: "Completed inbound HTTP requests to the mesh addresses of naras." },
+  ingress_request_bytes: { help: "Request body bytes of inbound mesh requests." },
+  ingress_response_bytes: { help: "Response body bytes of inbound mesh requests." },
+  internal_requests: { help: "Mesh requests between naras that are connected to this server." },
+  egress_requests: { help: "Completed outbound mesh requests to naras on other servers." },
+  egress_bytes: { help: "Request and response body bytes of outbound mesh requests." },
+  rejections: { help: "Rejected connections, requests and messages.", label: "reason" },
   push_attempts: {
-    help: "Attempts to send a push notification: accepted, expired, gone, rejected or transient.",
+    help: "Push notification attempts, by result: accepted, expired, gone, rejected or transient.",
     label: "result",
   },
-  sync_bytes: { help: "Bytes of synced user data: upload or download.", label: "direction" },
+  sync_bytes: {
+    help: "Bytes of synced user data, by direction: upload or download.",
+    label: "direction",
+  },
 } as const;
 
 export const gauges = {
   daily_active_users: "Naras that connected to any server of the cluster in the last 24 hours.",
-  waiting_mail: "Letters, waves, moves and friend requests that wait for their recipient.",
-  ready: "1 while the plaza, the bus and the store are available.",
-  tunnels: "Visitors connected to this server.",
-  visitors: "Visitors connected to all servers of the cluster.",
-  servers: "Servers of the cluster that this one can reach, including itself.",
-  residents: "Residents that run on this server.",
+  pending_mail: "Undelivered letters, waves, game moves and friend requests.",
+  ready: "1 if the plaza, the bus and the store are all available, otherwise 0.",
+  tunnels: "Open tunnels: users' naras that are connected to this server's relay.",
+  visitors: "Users' naras that are connected to any server of the cluster.",
+  servers: "Reachable servers in the cluster, including this one.",
+  residents: "Residents running on this server.",
   plaza_clients: "MQTT clients connected to this server.",
-  plaza_heard: "1 while the relay is connected to the first village's plaza.",
-  villages_open: "Villages with a plaza on this server.",
+  plaza_connected: "1 if the relay is connected to the first village's plaza, otherwise 0.",
+  villages_open: "Villages with an open plaza on this server.",
   villages_hosted: "Villages whose residents run on this server.",
   addresses: "Mesh addresses assigned in the first village.",
   announcements: "Naras whose mesh address is known from a hey_there.",
-  streams: "Mesh requests that are waiting for a response.",
-  bus_exchanges: "Mesh requests that are waiting for a response from another server.",
-  held_bytes: "Bytes buffered for clients.",
+  mesh_requests_in_flight: "Mesh requests in flight.",
+  bus_requests_in_flight: "Mesh requests in flight to other servers of the cluster.",
+  buffered_bytes: "Bytes buffered for clients.",
 } as const;
 
 export const tableGauges = {
   store_entries: "Entries in a table of the store.",
-  store_usage_ratio: "How full a table is, from 0 to 1. A full table rejects new entries.",
+  store_usage_ratio: "Utilisation of a table, from 0 to 1. A full table rejects new entries.",
 } as const;
 
 export const otherMetrics = {
-  build_info: "Always 1. The label is the version of nara-tab.",
-  request_seconds: "Histogram of the duration of mesh requests.",
+  build_info: "Always 1. The version label has the version of nara-tab.",
+  mesh_request_duration_seconds: "Histogram of the duration of mesh requests.",
 } as const;
 
 type CounterName = keyof typeof counters;
@@ -54,7 +63,9 @@ type LabelOf<Name extends CounterName> = (typeof counters)[Name] extends { label
   ? [label: string]
   : [];
 
-/** The current values. A gauge that is absent or undefined is left out of the response. */
+/**
+ * The current gauge values at the time of a scrape. Undefined gauges are omitted from the output.
+ */
 export interface MetricsSample {
   readonly gauges: { readonly [Name in keyof typeof gauges]?: number | undefined };
   readonly tables: ReadonlyMap<string, { readonly entries: number; readonly ratio: number }>;
@@ -82,7 +93,7 @@ export function createMetrics() {
   const entries = new Gauge(config("store_entries", tableGauges.store_entries, "table"));
   const usage = new Gauge(config("store_usage_ratio", tableGauges.store_usage_ratio, "table"));
   const durations = new Histogram({
-    ...config("request_seconds", otherMetrics.request_seconds),
+    ...config("mesh_request_duration_seconds", otherMetrics.mesh_request_duration_seconds),
     buckets: [0.001, 0.0025, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 5, 10],
   });
   new Gauge(config("build_info", otherMetrics.build_info, "version")).set({ version }, 1);
@@ -99,13 +110,13 @@ export function createMetrics() {
 
   return {
     add,
-    /** Counts something that was rejected. */
-    refuse: (reason: string) => add("refusals", 1, reason),
+    /** Counts a rejected connection, request or message. `reason` becomes a label value. */
+    countRejection: (reason: string) => add("rejections", 1, reason),
     /** Records the duration of a mesh request. */
     observeMs: (durationMs: number) => durations.observe(durationMs / 1000),
-    /** Starts measuring the process: CPU, memory, open files, garbage collection and event loop lag. */
+    /** Starts collecting process metrics: CPU, memory, open files, GC and event loop lag. */
     watchProcess: () => collectDefaultMetrics({ register: registry }),
-    /** All metrics in the Prometheus text format. */
+    /** Renders all metrics in the Prometheus text format. */
     text(sample: MetricsSample) {
       const values = new Map(Object.entries(sample.gauges));
       for (const [name, gauge] of gaugeByName) {

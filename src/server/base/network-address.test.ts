@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
-import { readEgressList } from "../relay/egress-policy.ts";
-import { ipRangesOf, isInRanges, isPublic, parseAuthority } from "./network-address.ts";
+import { parseEgressList } from "../relay/egress-policy.ts";
+import { isInRanges, isPublic, parseAuthority, parseIpRanges } from "./network-address.ts";
 
-test("addresses of the open internet are public, however they are written", () => {
+test("internet addresses are public in every notation", () => {
   for (const address of [
     "1.1.1.1",
     "8.8.8.8",
@@ -20,7 +20,7 @@ test("addresses of the open internet are public, however they are written", () =
   }
 });
 
-test("loopback, private, link-local and metadata addresses are not public, nor addresses that stand for them", () => {
+test("loopback, private, link-local and metadata addresses are not public, even when embedded in IPv6", () => {
   for (const address of [
     "0.0.0.0",
     "10.1.2.3",
@@ -64,8 +64,9 @@ test("loopback, private, link-local and metadata addresses are not public, nor a
   }
 });
 
-test("a range contains its addresses in every spelling", () => {
-  const isListed = (address: string) => isInRanges(address, ipRangesOf("127.0.0.0/8", "fd00::/8"));
+test("a range contains its addresses in every notation", () => {
+  const isListed = (address: string) =>
+    isInRanges(address, parseIpRanges("127.0.0.0/8", "fd00::/8"));
   for (const address of ["127.9.9.9", "::ffff:127.0.0.1", "64:ff9b::7f00:1", "fd12::1"]) {
     expect(isListed(address), address).toBe(true);
   }
@@ -74,7 +75,7 @@ test("a range contains its addresses in every spelling", () => {
   }
 });
 
-test("unusual spellings of IP addresses are understood", () => {
+test("unusual notations of IP addresses are normalised", () => {
   for (const host of ["2130706433", "0x7f000001", "017700000001", "127.1", "0x7f.1"]) {
     expect(parseAuthority(`${host}:7433`)?.text, host).toBe("127.0.0.1:7433");
   }
@@ -99,16 +100,16 @@ test("unusual spellings of IP addresses are understood", () => {
   }
 });
 
-test("the egress list accepts hosts with ports, ranges and addresses, and refuses everything else", () => {
-  expect(readEgressList("nara.example:7433, 10.0.0.0/8,fd00::/8,192.168.1.9,::1")).toEqual({
+test("the egress list accepts hosts with ports, ranges and addresses, and rejects everything else", () => {
+  expect(parseEgressList("nara.example:7433, 10.0.0.0/8,fd00::/8,192.168.1.9,::1")).toEqual({
     ok: true,
     value: {
       authorities: ["nara.example:7433"],
-      ranges: ipRangesOf("10.0.0.0/8", "fd00::/8", "192.168.1.9/32", "::1/128"),
+      ranges: parseIpRanges("10.0.0.0/8", "fd00::/8", "192.168.1.9/32", "::1/128"),
     },
   });
-  expect(readEgressList("")).toEqual({ ok: true, value: { authorities: [], ranges: [] } });
+  expect(parseEgressList("")).toEqual({ ok: true, value: { authorities: [], ranges: [] } });
   for (const text of ["nara.example", "10.0.0.0/33", "*", "10.0.0.0/8,x y:1", "http://a:1"]) {
-    expect(readEgressList(text), text).toMatchObject({ ok: false });
+    expect(parseEgressList(text), text).toMatchObject({ ok: false });
   }
 });

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { refuse } from "../../nara/base/outcome.ts";
+import { err } from "../../nara/base/result.ts";
 import { createMemoryBus } from "./bus.ts";
 import { busAcceptance, neverMs } from "./bus-acceptance.ts";
 
@@ -8,9 +8,9 @@ busAcceptance("memory", async () => {
   return [bus, bus];
 });
 
-test("a request that all handlers decline ends at once", async () => {
+test("a request that all handlers decline fails immediately", async () => {
   const bus = createMemoryBus();
   bus.subscribe("bob", () => undefined);
   bus.subscribe("bob", async () => undefined);
-  expect(await bus.request("bob", new Uint8Array(), neverMs)).toEqual(refuse("no answer"));
+  expect(await bus.request("bob", new Uint8Array(), neverMs)).toEqual(err("no answer"));
 });

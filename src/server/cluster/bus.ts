@@ -1,30 +1,36 @@
 /**
- * The port over which servers talk to each other. Every adapter passes bus-acceptance.ts.
+ * The message bus (publish/subscribe and request/response) between the servers of a cluster, and
+ * its in-memory adapter. Every adapter must pass bus-acceptance.ts.
  *
- * A subject is any text, and is compared exactly. A message arrives whole and at most once. It also
- * reaches the subscribers of the same server, but never before the call has returned. Sender and
- * handlers may share the bytes of a message, so nobody changes them.
+ * A subject is any string, and is compared exactly. A message is delivered intact and at most once.
+ * It also reaches subscribers on the sending server, but always asynchronously. The sender and the
+ * handlers may share a message's buffer, so none of them may modify it.
  */
-import { accept, type Outcome, refuse } from "../../nara/base/outcome.ts";
-import type { Cancel } from "../../nara/base/ports.ts";
 
-/** A larger message does not reach other servers. */
+import type { Cancel } from "../../nara/base/ports.ts";
+import { err, ok, type Result } from "../../nara/base/result.ts";
+
+/** Larger messages are not delivered to other servers. */
 export const maxBusMessageBytes = 17 * 1024 * 1024;
 
-/** The result answers a request. Undefined leaves it to others. The bus catches no errors. */
+/**
+ * Handles a message. For a request, it returns the response, or undefined to decline and let
+ * another subscriber respond. The bus does not catch errors.
+ */
 export type BusHandler = (message: Uint8Array) => Promise<Uint8Array | undefined> | undefined;
 
 /**
- * - "nobody": there is no subscriber. This is known at once.
- * - "no answer": the time has passed, or all have declined.
- * - "lost": the bus is lost or closed.
+ * The response to a request, or one of these errors:
+ * - "nobody": the subject has no subscriber. This is reported immediately.
+ * - "no answer": the request timed out, or all subscribers declined it.
+ * - "lost": the bus is disconnected or closed.
  */
-export type BusAnswer = Outcome<Uint8Array, "nobody" | "no answer" | "lost">;
+export type BusResponse = Result<Uint8Array, "nobody" | "no answer" | "lost">;
 
 export interface BusSubscription {
-  /** Resolves when other servers can reach the handler, or when the bus is lost. */
+  /** Resolves when other servers can reach the handler, or when the bus is disconnected. */
   readonly ready: Promise<void>;
-  /** The handler is not called again. The answers of its earlier calls still arrive. */
+  /** Unsubscribes. Responses that the handler is still preparing are delivered. */
   cancel(): void;
 }
 
@@ -32,20 +38,23 @@ export interface Bus {
   /** Sends a message to all subscribers. */
   publish(subject: string, message: Uint8Array): void;
   subscribe(subject: string, handler: BusHandler): BusSubscription;
-  /** Sends a message to all subscribers, and gives the first answer. */
-  request(subject: string, message: Uint8Array, timeoutMs: number): Promise<BusAnswer>;
-  /** "" or why the bus is lost, for /readyz. Subscribers of the same server are still reached. */
-  trouble(): string;
-  /** Calls the listener when `trouble` begins. A short move to another node is none. */
+  /** Sends a request to all subscribers, and resolves with the first response. */
+  request(subject: string, message: Uint8Array, timeoutMs: number): Promise<BusResponse>;
+  /**
+   * Describes the current outage for /readyz, or returns "" if the bus is available. Subscribers on
+   * the same server are reachable even during an outage.
+   */
+  outage(): string;
+  /** Calls the listener when an outage begins. A brief failover to another node does not count. */
   onLost(listener: (reason: string) => void): Cancel;
-  /** Sends what was published, and ends open requests with "lost". */
+  /** Flushes published messages, and fails pending requests with "lost". */
   close(): Promise<void>;
 }
 
-/** The bus of a single server. A request that all handlers decline ends at once. */
+/** Creates the bus of a single server. A request that all handlers decline fails immediately. */
 export function createMemoryBus(): Bus {
   const subjects = new Map<string, Set<{ readonly handler: BusHandler }>>();
-  const requests = createOpenRequests();
+  const requests = createPendingRequests();
   let isClosed = false;
 
   function deliver(subject: string, message: Uint8Array): Promise<Uint8Array | undefined>[] {
@@ -68,46 +77,50 @@ export function createMemoryBus(): Bus {
       return { ready: Promise.resolve(), cancel };
     },
     async request(subject, message, timeoutMs) {
-      if (isClosed) return refuse("lost");
-      if (!subjects.has(subject)) return refuse("nobody");
+      if (isClosed) return err("lost");
+      if (!subjects.has(subject)) return err("nobody");
       return requests.start(timeoutMs, (id) => {
         const calls = deliver(subject, message).map(async (call) => {
-          const answer = await call;
-          if (answer !== undefined) requests.end(id, accept(answer));
+          const response = await call;
+          if (response !== undefined) requests.end(id, ok(response));
         });
-        void Promise.all(calls).then(() => requests.end(id, refuse("no answer")));
+        void Promise.all(calls).then(() => requests.end(id, err("no answer")));
       });
     },
-    trouble: () => "",
+    outage: () => "",
     onLost: () => () => {},
     async close() {
       isClosed = true;
-      requests.loseAll();
+      requests.failAll();
     },
   };
 }
 
-export function createOpenRequests() {
-  const open = new Map<string, (answer: BusAnswer) => void>();
+/** Tracks pending requests by id, each with a timeout. */
+export function createPendingRequests() {
+  const pending = new Map<string, (response: BusResponse) => void>();
   let count = 0;
-  const end = (id: string, answer: BusAnswer): void => open.get(id)?.(answer);
+  const end = (id: string, response: BusResponse): void => pending.get(id)?.(response);
   return {
-    /** Calls `send` with a new id. After `timeoutMs` the request ends with "no answer". */
-    start: (timeoutMs: number, send: (id: string) => void): Promise<BusAnswer> =>
+    /**
+     * Starts a request by calling `send` with a new id. It fails with "no answer" after
+     * `timeoutMs`.
+     */
+    start: (timeoutMs: number, send: (id: string) => void): Promise<BusResponse> =>
       new Promise((resolve) => {
         count += 1;
         const id = String(count);
-        const timer = setTimeout(end, timeoutMs, id, refuse("no answer"));
-        open.set(id, (answer) => {
-          open.delete(id);
+        const timer = setTimeout(end, timeoutMs, id, err("no answer"));
+        pending.set(id, (response) => {
+          pending.delete(id);
           clearTimeout(timer);
-          resolve(answer);
+          resolve(response);
         });
         send(id);
       }),
     end,
-    loseAll() {
-      for (const id of open.keys()) end(id, refuse("lost"));
+    failAll() {
+      for (const id of pending.keys()) end(id, err("lost"));
     },
   };
 }

@@ -1,35 +1,43 @@
-/** What a server shares with the others of its cluster (docs/explanation/server.md). A server alone has the same parts. */
+/**
+ * Opens what the servers of a cluster share: the key-value store, the message bus, and the leases,
+ * which are expiring locks (docs/explanation/server.md). A single server gets local implementations
+ * of the same interfaces.
+ */
 
-import { accept, type Outcome, refuse } from "../../nara/base/outcome.ts";
+import { err, ok, type Result } from "../../nara/base/result.ts";
 import type { ServerContext } from "../base/context.ts";
 import { openStore } from "../store/folder-store.ts";
 import type { Store } from "../store/store.ts";
 import { type Bus, createMemoryBus } from "./bus.ts";
 import { serveCommand } from "./command-socket.ts";
-import { createLeases, type Leases, soleLeases } from "./leases.ts";
+import { createLeases, type Leases, singleServerLeases } from "./leases.ts";
 import { createNatsBus } from "./nats-bus.ts";
 import { type NatsCredentialOptions, openNatsLink } from "./nats-link.ts";
 import { createNatsStore } from "./nats-store.ts";
 
 export interface ClusterSettings extends NatsCredentialOptions {
-  /** Empty for a server alone. */
+  /** The URLs of the NATS nodes. Empty for a single server. */
   readonly nats: readonly string[];
-  /** For a server alone. Undefined keeps everything in memory. */
+  /** The data folder of a single server. If undefined, all data is stored in memory. */
   readonly dataDir: string | undefined;
+  /** Whether the operator has chosen `dataDir`, as opposed to it being the default. */
   readonly isDataDirNamed: boolean;
 }
 
-/** Refuses if NATS cannot be used, or if a folder that the operator has named cannot be used. */
+/**
+ * Returns an error if NATS is unusable, or if a data folder that the operator has chosen is
+ * unusable.
+ */
 export async function openCluster(
   context: ServerContext,
   { nats, dataDir, isDataDirNamed, ...credentials }: ClusterSettings,
-): Promise<Outcome<ReturnType<typeof clusterOf>>> {
+): Promise<Result<ReturnType<typeof createCluster>>> {
   if (nats.length === 0) {
     const bus = createMemoryBus();
     const store = await openStore(context, dataDir, isDataDirNamed, (connection, store) =>
       serveCommand(connection, { store, bus }),
     );
-    return store.ok ? accept(clusterOf(store.value, bus, soleLeases)) : store;
+    return store.ok ? ok(createCluster(store.value, bus, singleServerLeases)) : store;
   }
   const link = await openNatsLink({ ...context, urls: nats, credentials });
   if (!link.ok) return link;
@@ -37,14 +45,14 @@ export async function openCluster(
   const error = await store.prepare();
   if (error !== undefined) {
     await store.close().then(link.value.close);
-    return refuse(error);
+    return err(error);
   }
   const bus = createNatsBus(link.value, context.log);
-  const cluster = clusterOf(store, bus, createLeases(context, store));
-  return accept({ ...cluster, close: () => cluster.close().then(link.value.close) });
+  const cluster = createCluster(store, bus, createLeases(context, store));
+  return ok({ ...cluster, close: () => cluster.close().then(link.value.close) });
 }
 
-const clusterOf = (store: Store, bus: Bus, leases: Leases) => ({
+const createCluster = (store: Store, bus: Bus, leases: Leases) => ({
   store,
   bus,
   leases,

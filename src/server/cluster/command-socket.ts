@@ -1,12 +1,12 @@
 /**
- * Remote procedure calls through which an administration command uses the store and the bus of a server that runs
- * on a data folder. They travel over the socket of the folder's lock, so file permissions decide who may call.
- * Each message is one line: a structured clone in base64.
+ * RPC that lets an admin command use the key-value store and the message bus of a running server
+ * that owns a data folder. The transport is the socket of the folder's lock, so file permissions
+ * provide the access control. Each message is one line: a V8 structured clone in base64.
  */
 import type { Socket } from "node:net";
 import { createInterface } from "node:readline";
 import { deserialize, serialize } from "node:v8";
-import { accept, errorMessage, type Outcome, refuse } from "../../nara/base/outcome.ts";
+import { err, errorMessage, ok, type Result } from "../../nara/base/result.ts";
 import type { Store, StoredEntry, Table, TableSpec } from "../store/store.ts";
 import type { Bus } from "./bus.ts";
 
@@ -18,14 +18,17 @@ export interface RemoteServer {
 type Procedures = ReturnType<typeof createProcedures>;
 type TableMethod = Exclude<keyof Table, "scan">;
 type Request = [id: number, procedure: keyof Procedures, args: unknown[]];
-type Response = [id: number, result: Outcome<unknown>];
+type Response = [id: number, result: Result<unknown>];
 
-/** The caller can change the files of the store anyway, so its requests are not validated. */
+/**
+ * Serves the calls of one admin command. Requests are not validated, because the caller could
+ * modify the store's files directly anyway.
+ */
 export function serveCommand(connection: Socket, server: RemoteServer): void {
   const procedures = createProcedures(server);
   receive<Request>(connection, ([id, name, args]) => {
     void (async () => Reflect.apply(procedures[name], undefined, args))()
-      .then(accept, (error) => refuse(errorMessage(error)))
+      .then(ok, (error) => err(errorMessage(error)))
       .then((result) => send<Response>(connection, [id, result]));
   });
 }
@@ -44,9 +47,12 @@ function createProcedures({ store, bus }: RemoteServer) {
   };
 }
 
-/** When the connection is lost, `store.trouble` says so, and open calls never settle. */
+/**
+ * Returns proxies for the server's store and bus. If the connection is lost, `store.outage` reports
+ * it, and pending calls never settle.
+ */
 export function connectToServer(connection: Socket): RemoteServer {
-  const pending = new Map<number, (result: Outcome<unknown>) => void>();
+  const pending = new Map<number, (result: Result<unknown>) => void>();
   let lastId = 0;
   receive<Response>(connection, ([id, result]) => {
     pending.get(id)?.(result);
@@ -59,8 +65,8 @@ export function connectToServer(connection: Socket): RemoteServer {
   ): Promise<Awaited<ReturnType<Procedures[Name]>>> {
     lastId += 1;
     send<Request>(connection, [lastId, name, args]);
-    const result = await new Promise<Outcome<unknown>>((resolve) => pending.set(lastId, resolve));
-    if (!result.ok) throw new Error(result.refusal);
+    const result = await new Promise<Result<unknown>>((resolve) => pending.set(lastId, resolve));
+    if (!result.ok) throw new Error(result.error);
     return result.value as Awaited<ReturnType<Procedures[Name]>>;
   }
 
@@ -89,8 +95,8 @@ export function connectToServer(connection: Socket): RemoteServer {
     store: {
       table,
       usage: () => call("usage"),
-      trouble: () => (connection.destroyed ? "the server has stopped" : ""),
-      // The server handles all that was sent before the end of the connection.
+      outage: () => (connection.destroyed ? "the server has stopped" : ""),
+      // A half-close is enough, because the server handles everything that was sent before it.
       close: () => new Promise((resolve) => connection.end(() => resolve())),
     },
     bus: {

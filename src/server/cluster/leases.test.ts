@@ -6,9 +6,11 @@ import { createMemoryStore } from "../store/local-store.ts";
 import type { Store } from "../store/store.ts";
 import { createLeases } from "./leases.ts";
 
-const { keptMs } = limits.store.leases;
+const { ttlMs } = limits.store.leases;
 
-/** The writes of `here` can be held back on their way to the store. */
+/**
+ * Creates the leases of two servers that share a store. `cutOffFor` delays the writes of `here`.
+ */
 function twoServers() {
   const clock = createVirtualClock();
   const store = createMemoryStore(clock);
@@ -24,24 +26,24 @@ function twoServers() {
       };
     },
   };
-  const parts = { clock, random: createSystemRandom() };
+  const deps = { clock, random: createSystemRandom() };
   const cutOffFor = (ms: number): void => {
     delay = new Promise((resolve) => clock.after(ms, resolve));
   };
   return {
     clock,
     cutOffFor,
-    here: createLeases(parts, distant),
-    there: createLeases(parts, store),
+    here: createLeases(deps, distant),
+    there: createLeases(deps, store),
   };
 }
 
-test("one server gets a lease and keeps it, and the other gets it as soon as it is released", async () => {
+test("one server acquires and renews a lease, and the other gets it as soon as it is released", async () => {
   const { clock, here, there } = twoServers();
   const taken = await Promise.all([here.take("work"), there.take("work")]);
-  const [lease, ...others] = taken.filter((one) => one !== undefined);
+  const [lease, ...others] = taken.filter((result) => result !== undefined);
   expect(others).toEqual([]);
-  await clock.advance(10 * keptMs);
+  await clock.advance(10 * ttlMs);
   expect(lease?.isHeld()).toBe(true);
   expect(await there.take("work")).toBeUndefined();
   expect(await there.take("other work")).toBeDefined();
@@ -50,32 +52,32 @@ test("one server gets a lease and keeps it, and the other gets it as soon as it 
   expect(await there.take("work")).toBeDefined();
 });
 
-test("a lease outlasts the election of a new leader of the store", async () => {
+test("a lease survives a leader election in the store", async () => {
   const { clock, cutOffFor, here } = twoServers();
   const lease = await here.take("work");
   cutOffFor(12_000);
-  await clock.advance(10 * keptMs);
+  await clock.advance(10 * ttlMs);
   expect(lease?.isHeld()).toBe(true);
 });
 
-test("a holder that is cut off gives up before the next one begins, and cannot harm it later", async () => {
+test("a partitioned holder gives up before the next one starts, and its late writes do no harm", async () => {
   const { clock, cutOffFor, here, there } = twoServers();
   const lease = await here.take("work");
-  cutOffFor(2 * keptMs);
-  await clock.advance(keptMs - 3000);
+  cutOffFor(2 * ttlMs);
+  await clock.advance(ttlMs - 3000);
   expect([lease?.isHeld(), await there.take("work")]).toEqual([false, undefined]);
   const releasing = lease?.release();
   await clock.advance(3000);
   const next = await there.take("work");
-  await Promise.all([releasing, clock.advance(2 * keptMs)]);
+  await Promise.all([releasing, clock.advance(2 * ttlMs)]);
   expect([lease?.isHeld(), next?.isHeld()]).toEqual([false, true]);
   expect(await here.take("work")).toBeUndefined();
 });
 
 test("a lease that is granted too late is not used, and is free for others", async () => {
   const { clock, cutOffFor, here, there } = twoServers();
-  cutOffFor(keptMs);
-  const [lease] = await Promise.all([here.take("work"), clock.advance(keptMs)]);
+  cutOffFor(ttlMs);
+  const [lease] = await Promise.all([here.take("work"), clock.advance(ttlMs)]);
   expect(lease).toBeUndefined();
   expect(await there.take("work")).toBeDefined();
 });

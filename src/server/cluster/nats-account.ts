@@ -1,6 +1,6 @@
 /**
- * Fits the store and the bus into the permissions and limits of a NATS account
- * (docs/how-to/more-than-one-server.md#accounts-with-limits).
+ * Checks the permissions of the NATS account, and creates the store's buckets within the account's
+ * limits (docs/how-to/more-than-one-server.md#accounts-with-limits).
  */
 import { randomUUID } from "node:crypto";
 import {
@@ -17,18 +17,18 @@ import {
   type ServerInfo,
 } from "@nats-io/transport-node";
 import { type TableSpec, type TableUsage, tables } from "../store/store.ts";
-import { answersPing, subjectRoot } from "./nats-link.ts";
+import { respondsToPing, subjectRoot } from "./nats-link.ts";
 
-/** Retrying does not help: the operator must change the account. */
+/** A permanent error: retrying does not help until the operator changes the account. */
 export class AccountLimitError extends Error {}
 
 export interface Bucket {
-  /** Whether so many more bytes fit. It takes one request to NATS, unless storage is unlimited. */
+  /** Returns whether `bytes` more bytes fit. This queries NATS, unless storage is unlimited. */
   hasCapacity(manager: JetStreamManager, bytes: number): Promise<boolean>;
   usage(manager: JetStreamManager): Promise<TableUsage>;
 }
 
-/** From `errors.json` of nats-server. */
+/** JetStream error codes, from `errors.json` of nats-server. */
 const codes = {
   noStream: [10059],
   noJetStream: [10039],
@@ -36,33 +36,38 @@ const codes = {
   noStorage: [10047],
   notClustered: [10074],
 };
-/** NATS deduplicates a retried write by its id for this time. */
+/** The window within which NATS deduplicates a retried write by its message id. */
 const duplicateWindowMs = 120_000;
-/** The default of NATS. The largest values are chunks of backups. */
+/** The default `max_payload` of NATS. The largest stored values need all of it. */
 const requiredPayloadBytes = 1024 * 1024;
 /**
- * At `max_msgs`, a replicated stream of NATS 2.14 also refuses to replace an entry. So the store enforces the
- * number of entries itself, and `max_msgs` is only a backstop.
+ * Headroom between a table's capacity and the stream's `max_msgs`. At `max_msgs`, a replicated
+ * stream in NATS 2.14 even rejects updates of existing entries. So the store enforces the capacity
+ * itself, and `max_msgs` is only a backstop.
  */
 const spareMessages = 2000;
 const probeTimeoutMs = 500;
 
 /**
- * Tables stop growing at this part of a storage limit, because reaching it does harm: NATS then also refuses to
- * renew leases, and version 2.9 deletes the entry that was to be replaced, or the oldest ones.
+ * Tables stop growing at this fraction of a storage limit, because reaching the limit is harmful:
+ * NATS then rejects lease renewals too, and version 2.9 deletes the entry that was being replaced,
+ * or the oldest entries.
  */
 const usableShare = 0.9;
 
-/** With `max_bytes_required`, storage is divided by these weights. Other tables have the weight 1. */
+/**
+ * If the account has `max_bytes_required`, its storage is divided among the tables by these
+ * weights. Unlisted tables have weight 1.
+ */
 const weights = new Map([
   [tables.segments.name, 24],
   [tables.villageBackups.name, 12],
   [tables.mail.name, 8],
   [tables.backup.name, 8],
 ]);
-/** The weight that stays unreserved, for the tables of later versions. */
+/** The weight of the storage that is left unallocated, for tables that later releases add. */
 const spareWeight = 8;
-/** Below this, a table could not hold its largest value. */
+/** A smaller bucket could not hold the largest value. */
 const minBucketBytes = 1024 * 1024;
 
 export const streamOf = ({ name }: TableSpec): string => `KV_nara-${name}`;
@@ -71,7 +76,10 @@ export const subjectPrefixOf = ({ name }: TableSpec): string => `$KV.nara-${name
 export const hasCode = (error: unknown, wanted: readonly number[]): boolean =>
   error instanceof JetStreamApiError && wanted.includes(error.code);
 
-/** Returns the permission or payload size that the connection lacks, if any. It changes nothing. */
+/**
+ * Returns an error message if the connection lacks a permission or its payload limit is too low.
+ * Has no side effects.
+ */
 export async function validateConnection(nats: NatsConnection): Promise<string | undefined> {
   const denied = await findDeniedSubject(nats);
   if (denied !== undefined) {
@@ -84,14 +92,17 @@ export async function validateConnection(nats: NatsConnection): Promise<string |
   return `max_payload of NATS is ${maxPayload} bytes, but the server needs ${requiredPayloadBytes}`;
 }
 
-/** NATS has no API to list permissions, so this tries each kind of subject with a message that is invalid. */
+/**
+ * Returns the first permission violation, if any. NATS has no API to list permissions, so this
+ * probes each kind of subject with an invalid message.
+ */
 async function findDeniedSubject(nats: NatsConnection) {
   const errors: unknown[] = [];
   const busSubjects = ["to", "answer"].map((kind) => `${subjectRoot}.${kind}.${randomUUID()}`);
   const subscriptions = busSubjects.map((subject) =>
     nats.subscribe(subject, { callback: (error) => void errors.push(error) }),
   );
-  await answersPing(nats);
+  await respondsToPing(nats);
   for (const subscription of subscriptions) subscription.unsubscribe();
 
   const wrongStream = headers();
@@ -115,9 +126,10 @@ async function findDeniedSubject(nats: NatsConnection) {
 }
 
 /**
- * Creates the bucket of a table, or gives it the limits of this version. Several servers may do it concurrently.
+ * Creates a table's bucket, or updates its limits to those of this release. Several servers may
+ * call it concurrently.
  *
- * @throws {AccountLimitError} besides the transient errors of NATS
+ * @throws {AccountLimitError} if the account does not allow the bucket. Other errors are transient
  */
 export async function prepareBucket(
   manager: JetStreamManager,
@@ -127,17 +139,18 @@ export async function prepareBucket(
   const { streams } = manager;
   const stream = streamOf(spec);
   const wanted = {
-    max_age: nanos(spec.keptMs),
+    max_age: nanos(spec.ttlMs),
     max_msgs: spec.maxEntries + spareMessages,
-    duplicate_window: nanos(Math.min(duplicateWindowMs, spec.keptMs)),
+    duplicate_window: nanos(Math.min(duplicateWindowMs, spec.ttlMs)),
   };
   const account = await readAccount(manager, node);
   const { config } = await streams.info(stream).catch((error) => {
     if (!hasCode(error, codes.noStream)) throw error;
     const replicas = node?.cluster !== undefined && account.tierOf(3) !== undefined ? 3 : 1;
-    // The limit may have been reached because another server has just created this bucket.
-    return createBucket(manager, spec, wanted, account, replicas).catch((refusal) =>
-      streams.info(stream).catch(() => Promise.reject(refusal)),
+    // Creation can fail on a limit because another server has just created this bucket, so check
+    // again.
+    return createBucket(manager, spec, wanted, account, replicas).catch((createError) =>
+      streams.info(stream).catch(() => Promise.reject(createError)),
     );
   });
   if (config.max_age !== wanted.max_age || config.max_msgs !== wanted.max_msgs)
@@ -183,12 +196,16 @@ async function readAccount(manager: JetStreamManager, node: ServerInfo | undefin
     throw new AccountLimitError("JetStream is not enabled for the NATS account");
   });
   return {
-    /** The limits for streams with so many replicas, in bytes of one replica. Undefined if none may exist. */
+    /**
+     * Returns the limits and usage for streams with this many replicas, in bytes per replica.
+     * Returns undefined if the account allows no such streams.
+     */
     tierOf(replicas: number) {
       const tier = account.tiers ? account.tiers[replicas === 1 ? "R1" : "R3"] : account;
       if (tier === undefined || tier.limits.max_storage === 0) return undefined;
       const { limits, storage } = tier;
-      // Usage counts all replicas. So does the limit, except that of a tier since NATS 2.10.
+      // NATS reports usage as the sum over all replicas. It reports the limit in the same way,
+      // except that since NATS 2.10 the limit of a tiered account is per replica.
       const isPerReplica = account.tiers !== undefined && !node?.version.startsWith("2.9.");
       const maxBytes = limits.max_storage / (isPerReplica ? 1 : replicas);
       return {
@@ -231,7 +248,8 @@ async function createBucket(
       allow_rollup_hdrs: true,
     });
   } catch (error) {
-    // A single leaf node reports a cluster name too.
+    // A standalone leaf node reports a cluster name but cannot replicate, so retry with one
+    // replica.
     if (hasCode(error, codes.notClustered)) return createBucket(manager, spec, config, account, 1);
     if (hasCode(error, codes.maxStreams)) throw tooFewStreams;
     if (!hasCode(error, codes.noStorage)) throw error;
@@ -241,7 +259,9 @@ async function createBucket(
   }
 }
 
-/** The `max_bytes` of a new bucket. An account without a storage limit counts as 10 GB. */
+/**
+ * Returns the `max_bytes` for a new bucket. An account without a storage limit is treated as 10 GB.
+ */
 function allotBytes(spec: TableSpec, accountBytes = 10 * 1024 ** 3, maxStreamBytes = -1): number {
   const weightOf = ({ name }: TableSpec): number => weights.get(name) ?? 1;
   const total = Object.values(tables).reduce((sum, table) => sum + weightOf(table), spareWeight);

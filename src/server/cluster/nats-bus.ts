@@ -1,46 +1,49 @@
 /**
- * The bus between several servers. Subscribers of the same server are reached in memory, also while NATS
- * is lost. Other servers do not say that they decline a request, so it then ends with its timeout.
+ * The NATS adapter of `Bus`. Subscribers on the same server are reached in memory, even while NATS
+ * is unavailable. Remote subscribers decline a request silently, so a declined request ends with
+ * its timeout. Messages are split into chunks that fit the NATS payload limit.
  *
- * | subject in NATS | carries |
+ * | NATS subject | carries |
  * |---|---|
- * | `nara.2.to.<the subject in base64url, or its SHA-256 if it is long>` | pieces of messages and requests |
- * | `nara.2.answer.<server>.<request>` | pieces of answers |
+ * | `nara.2.to.<the subject in base64url, or its SHA-256 if it is long>` | chunks of messages and requests |
+ * | `nara.2.answer.<server>.<request>` | chunks of responses |
  */
 import { createHash, randomUUID } from "node:crypto";
 import type { Msg, NatsConnection, Subscription } from "@nats-io/transport-node";
 import { LRUCache } from "lru-cache";
-import { accept, refuse } from "../../nara/base/outcome.ts";
 import type { Log } from "../../nara/base/ports.ts";
+import { err, ok } from "../../nara/base/result.ts";
 import { limits } from "../base/limits.ts";
 import {
   type Bus,
-  type BusAnswer,
+  type BusResponse,
   createMemoryBus,
-  createOpenRequests,
+  createPendingRequests,
   maxBusMessageBytes,
 } from "./bus.ts";
-import { answersPing, type NatsLink, subjectRoot } from "./nats-link.ts";
+import { type NatsLink, respondsToPing, subjectRoot } from "./nats-link.ts";
 
 interface NatsListener {
   readonly subject: string;
-  readonly onPiece: (piece: Msg) => void;
+  readonly onChunk: (chunk: Msg) => void;
   subscription?: Subscription | undefined;
 }
 
-/** The status that NATS sends when nobody listens to a subject (docs.nats.io, "no responders"). */
+/**
+ * The status that NATS returns for a request without subscribers (docs.nats.io, "no responders").
+ */
 const noRespondersCode = 503;
 const defaultMaxPayload = 1024 * 1024;
-/** After so many bytes, a ping finds out when NATS has read them. */
+/** Flow control: after sending this many bytes, ping NATS to learn when it has consumed them. */
 const confirmEveryBytes = 256 * 1024;
 const maxPlainSubjectLength = 200;
 
 export function createNatsBus(link: NatsLink, log: Log): Bus {
   const local = createMemoryBus();
-  const requests = createOpenRequests();
-  const join = createPieceJoiner();
+  const requests = createPendingRequests();
+  const join = createChunkJoiner();
   const inbox = `${subjectRoot}.answer.${randomUUID()}.`;
-  const listeners = new Set<NatsListener>([{ subject: `${inbox}*`, onPiece: onAnswerPiece }]);
+  const listeners = new Set<NatsListener>([{ subject: `${inbox}*`, onChunk: onResponseChunk }]);
   let isClosed = false;
   let unconfirmedBytes = 0;
   let bytesSincePing = 0;
@@ -49,47 +52,47 @@ export function createNatsBus(link: NatsLink, log: Log): Bus {
 
   function listen(listener: NatsListener): void {
     listener.subscription = connection()?.subscribe(listener.subject, {
-      callback: (error, piece) => {
-        if (error === null) listener.onPiece(piece);
+      callback: (error, chunk) => {
+        if (error === null) listener.onChunk(chunk);
         else log({ level: "warn", service: "bus", text: error.message });
       },
     });
   }
 
-  function onAnswerPiece(piece: Msg): void {
-    const id = piece.subject.slice(inbox.length);
-    const answer = join(piece.sid, piece.data);
-    if (answer !== undefined) requests.end(id, accept(answer));
-    else if (piece.headers?.code === noRespondersCode) requests.end(id, refuse("nobody"));
+  function onResponseChunk(chunk: Msg): void {
+    const id = chunk.subject.slice(inbox.length);
+    const response = join(chunk.sid, chunk.data);
+    if (response !== undefined) requests.end(id, ok(response));
+    else if (chunk.headers?.code === noRespondersCode) requests.end(id, err("nobody"));
   }
 
   function send(subject: string, message: Uint8Array, options: { reply?: string } = {}): void {
     const nats = connection();
     if (nats === undefined || message.length > maxBusMessageBytes) return;
-    // NATS ends a reader that lags by 64 MB.
+    // Drop the message if the backlog is full, because NATS disconnects a slow consumer at 64 MB.
     if (unconfirmedBytes + message.length > limits.server.backlogBytes) return;
-    for (const piece of cutIntoPieces(message, nats.info?.max_payload ?? defaultMaxPayload)) {
-      nats.publish(subject, piece, options);
+    for (const chunk of splitIntoChunks(message, nats.info?.max_payload ?? defaultMaxPayload)) {
+      nats.publish(subject, chunk, options);
     }
     unconfirmedBytes += message.length;
     bytesSincePing += message.length;
     if (bytesSincePing < confirmEveryBytes) return;
     const bytes = bytesSincePing;
     bytesSincePing = 0;
-    void answersPing(nats).then(() => {
+    void respondsToPing(nats).then(() => {
       unconfirmedBytes -= bytes;
     });
   }
 
-  async function askOthers(subject: string, message: Uint8Array, timeoutMs: number) {
-    if (connection() === undefined) return refuse("lost" as const);
+  async function requestRemote(subject: string, message: Uint8Array, timeoutMs: number) {
+    if (connection() === undefined) return err("lost" as const);
     return requests.start(timeoutMs, (id) =>
       send(natsSubject(subject), message, { reply: `${inbox}${id}` }),
     );
   }
 
   function useConnection(): void {
-    requests.loseAll();
+    requests.failAll();
     for (const listener of listeners) listen(listener);
   }
   useConnection();
@@ -104,13 +107,13 @@ export function createNatsBus(link: NatsLink, log: Log): Bus {
       const here = local.subscribe(subject, handler);
       const listener: NatsListener = {
         subject: natsSubject(subject),
-        onPiece({ sid, data, reply }) {
+        onChunk({ sid, data, reply }) {
           const message = join(sid, data);
           if (message === undefined) return;
-          // The NATS client would catch the errors of a handler that runs inside its callback.
+          // Run the handler outside the callback, because the NATS client would swallow its errors.
           queueMicrotask(async () => {
-            const answer = listeners.has(listener) ? await handler(message) : undefined;
-            if (answer !== undefined && reply) send(reply, answer);
+            const response = listeners.has(listener) ? await handler(message) : undefined;
+            if (response !== undefined && reply) send(reply, response);
           });
         },
       };
@@ -118,7 +121,7 @@ export function createNatsBus(link: NatsLink, log: Log): Bus {
       listen(listener);
       const nats = connection();
       return {
-        ready: nats === undefined ? Promise.resolve() : answersPing(nats).then(() => {}),
+        ready: nats === undefined ? Promise.resolve() : respondsToPing(nats).then(() => {}),
         cancel() {
           here.cancel();
           if (listeners.delete(listener)) listener.subscription?.unsubscribe();
@@ -126,35 +129,38 @@ export function createNatsBus(link: NatsLink, log: Log): Bus {
       };
     },
     request: (subject, message, timeoutMs) =>
-      firstAnswer(
+      firstResponse(
         local.request(subject, message, timeoutMs),
-        askOthers(subject, message, timeoutMs),
+        requestRemote(subject, message, timeoutMs),
       ),
-    trouble: link.trouble,
+    outage: link.outage,
     onLost: link.onLost,
     async close() {
       const nats = connection();
       isClosed = true;
       listeners.clear();
-      requests.loseAll();
+      requests.failAll();
       await local.close();
-      if (nats !== undefined) await answersPing(nats);
+      if (nats !== undefined) await respondsToPing(nats);
     },
   };
 }
 
-async function firstAnswer(
-  here: Promise<BusAnswer>,
-  others: Promise<BusAnswer>,
-): Promise<BusAnswer> {
+async function firstResponse(
+  here: Promise<BusResponse>,
+  others: Promise<BusResponse>,
+): Promise<BusResponse> {
   const first = await Promise.race([here, others]);
   if (first.ok) return first;
   const [own, foreign] = await Promise.all([here, others]);
   if (own.ok) return own;
-  return !foreign.ok && foreign.refusal === "nobody" ? own : foreign;
+  return !foreign.ok && foreign.error === "nobody" ? own : foreign;
 }
 
-/** NATS limits the length of a subject, and gives a meaning to spaces, dots, `*` and `>`. */
+/**
+ * Encodes a bus subject, because NATS limits the length, and treats spaces, dots, `*` and `>`
+ * specially.
+ */
 const natsSubject = (subject: string): string =>
   subject.length <= maxPlainSubjectLength
     ? `${subjectRoot}.to.=${Buffer.from(subject).toString("base64url")}`
@@ -164,13 +170,13 @@ const idBytes = 16;
 const headBytes = idBytes + 8;
 
 /**
- * Cuts messages into pieces that fit into NATS, and joins them again. A piece has the id of its message
- * (16 bytes), the length of the message (4), its own offset (4), and then its part of the message.
+ * Splits a message into chunks of at most `maxChunkBytes`. Each chunk starts with the message's id
+ * (16 bytes), the message's length (4 bytes) and the chunk's offset (4 bytes).
  */
-export function* cutIntoPieces(message: Uint8Array, maxPieceBytes: number): Iterable<Uint8Array> {
+export function* splitIntoChunks(message: Uint8Array, maxChunkBytes: number): Iterable<Uint8Array> {
   const head = Buffer.alloc(headBytes, randomUUID().replaceAll("-", ""), "hex");
   head.writeUInt32BE(message.length, idBytes);
-  const step = Math.max(1, maxPieceBytes - headBytes);
+  const step = Math.max(1, maxChunkBytes - headBytes);
   for (let offset = 0; offset === 0 || offset < message.length; offset += step) {
     head.writeUInt32BE(offset, idBytes + 4);
     yield Buffer.concat([head, message.subarray(offset, offset + step)]);
@@ -178,36 +184,37 @@ export function* cutIntoPieces(message: Uint8Array, maxPieceBytes: number): Iter
 }
 
 /**
- * @returns a function that gives the message with its last piece. A missing piece loses the message.
- *   `receiver` separates subscriptions that get the same pieces.
+ * Creates a function that reassembles chunks, and returns the message when its last chunk arrives.
+ * If a chunk is missing, the message is dropped. `receiver` identifies the subscription, because
+ * several subscriptions can receive the same chunks.
  */
-export function createPieceJoiner(): (
+export function createChunkJoiner(): (
   receiver: number,
-  piece: Uint8Array,
+  chunk: Uint8Array,
 ) => Uint8Array | undefined {
-  const unfinished = new LRUCache<string, { bytes: Uint8Array; filled: number }>({
-    max: limits.server.remembered,
+  const incomplete = new LRUCache<string, { bytes: Uint8Array; filled: number }>({
+    max: limits.server.cacheEntries,
     maxSize: limits.server.backlogBytes,
     ttl: limits.connection.heartbeatMs,
     ttlAutopurge: true,
   });
-  return (receiver, piece) => {
-    if (piece.length < headBytes) return undefined;
-    const head = Buffer.from(piece.subarray(0, headBytes));
+  return (receiver, chunk) => {
+    if (chunk.length < headBytes) return undefined;
+    const head = Buffer.from(chunk.subarray(0, headBytes));
     const length = head.readUInt32BE(idBytes);
     const offset = head.readUInt32BE(idBytes + 4);
-    const filled = offset + piece.length - headBytes;
+    const filled = offset + chunk.length - headBytes;
     if (length > maxBusMessageBytes) return undefined;
-    if (offset === 0 && filled === length) return new Uint8Array(piece.subarray(headBytes));
+    if (offset === 0 && filled === length) return new Uint8Array(chunk.subarray(headBytes));
     const key = `${receiver} ${head.toString("hex", 0, idBytes)}`;
     const message =
-      offset === 0 ? { bytes: new Uint8Array(length), filled: 0 } : unfinished.get(key);
-    unfinished.delete(key);
+      offset === 0 ? { bytes: new Uint8Array(length), filled: 0 } : incomplete.get(key);
+    incomplete.delete(key);
     if (message?.filled !== offset || filled > message.bytes.length) return undefined;
     const { bytes } = message;
-    bytes.set(piece.subarray(headBytes), offset);
+    bytes.set(chunk.subarray(headBytes), offset);
     if (filled === bytes.length) return bytes;
-    unfinished.set(key, { bytes, filled }, { size: bytes.length });
+    incomplete.set(key, { bytes, filled }, { size: bytes.length });
     return undefined;
   };
 }

@@ -1,8 +1,9 @@
 /**
- * The one connection of a server to NATS, for its bus and its store. If a node ends or hangs, it moves to the next.
+ * The server's single NATS connection, which the bus and the store share. If a node fails or hangs,
+ * it fails over to the next one.
  *
- * The reconnection of the NATS client is off. It has one password for all addresses, and waits for ever to empty
- * its socket to a node that hangs.
+ * The NATS client's own reconnection is disabled, because it supports only one password for all
+ * addresses, and because it waits indefinitely to flush its socket to a hung node.
  */
 import { X509Certificate } from "node:crypto";
 import { createConnection, isIP } from "node:net";
@@ -23,8 +24,8 @@ import {
   type UrlWithCredentials,
 } from "../../adapters/plaza/plaza-url.ts";
 import { createListeners } from "../../nara/base/listeners.ts";
-import { accept, errorMessage, type Outcome, refuse } from "../../nara/base/outcome.ts";
 import type { Cancel, Log } from "../../nara/base/ports.ts";
+import { err, errorMessage, ok, type Result } from "../../nara/base/result.ts";
 import { utf8 } from "../../nara/codec/utf8.ts";
 import { createWarn } from "../base/context.ts";
 import { readTextFile } from "../base/file-system.ts";
@@ -38,13 +39,16 @@ export interface NatsLinkOptions {
 }
 
 export interface NatsLink {
-  /** Undefined between two nodes. */
+  /** Returns the current connection, or undefined during a failover. */
   connection(): NatsConnection | undefined;
-  /** Calls the listener when a connection is lost, and when there is a new one. */
+  /** Calls the listener when the connection is lost, and when a new one is established. */
   onChange(listener: () => void): Cancel;
-  /** "" unless there has been no connection for some time. */
-  trouble(): string;
-  /** Calls the listener when `trouble` begins. */
+  /**
+   * Describes the outage if NATS has been unreachable for longer than a failover takes. Otherwise
+   * returns "".
+   */
+  outage(): string;
+  /** Calls the listener when an outage begins. */
   onLost(listener: (reason: string) => void): Cancel;
   close(): Promise<void>;
 }
@@ -54,22 +58,28 @@ interface NatsNode {
   readonly connection: NatsConnection;
 }
 
-/** All subjects of the bus, and the inbox for responses, begin with this. */
+/** The prefix of all bus subjects, and of the inbox for responses. */
 export const subjectRoot = "nara.2";
 
 const defaultPort = 4222;
 const checkEveryMs = 500;
 const pingTimeoutMs = 2_500;
 const connectTimeoutMs = 2_000;
-/** Trouble disconnects all clients of the plazas, so a move to another node must be none. */
-const troubleAfterMs = 10_000;
+/**
+ * Report an outage only after this time. An outage disconnects all MQTT clients, and a normal
+ * failover to another NATS node is shorter.
+ */
+const outageAfterMs = 10_000;
 
-/** Refuses if no address answers now. Later it tries for ever. */
+/**
+ * Connects to the first reachable node, or returns an error if there is none. After that, it
+ * reconnects indefinitely.
+ */
 export async function openNatsLink({
   urls,
   credentials = {},
   log,
-}: NatsLinkOptions): Promise<Outcome<NatsLink>> {
+}: NatsLinkOptions): Promise<Result<NatsLink>> {
   const addresses: UrlWithCredentials[] = [];
   for (const parsed of urls.map(parseNatsUrl)) {
     if (!parsed.ok) return parsed;
@@ -81,38 +91,38 @@ export async function openNatsLink({
   const warn = (text: string): void => log({ level: "warn", service: "nats", text });
   const warnRarely = createWarn(log, () => performance.now());
   let node = first.value;
-  let trouble = "";
+  let outage = "";
   let isClosed = false;
 
-  async function replaceNode(): Promise<void> {
+  async function failOver(): Promise<void> {
     const lost = node.address;
     const cause = await node.connection.closed();
-    warn(`NATS at ${nameOf(lost)} is lost${cause ? `: ${cause.message}` : ""}`);
+    warn(`disconnected from NATS at ${nameOf(lost)}${cause ? `: ${cause.message}` : ""}`);
     const timer = setTimeout(() => {
-      trouble = `NATS cannot be reached at ${addresses.map(nameOf).join(", ")}`;
-      warn(trouble);
-      losses.notify(trouble);
-    }, troubleAfterMs).unref();
+      outage = `NATS cannot be reached at ${addresses.map(nameOf).join(", ")}`;
+      warn(outage);
+      losses.notify(outage);
+    }, outageAfterMs).unref();
     while (!isClosed && node.connection.isClosed()) {
       const others = addresses.filter((address) => address !== lost);
       const next = await connectToFirst([...others, lost], credentials);
       if (next.ok) node = next.value;
       else {
-        if (trouble !== "") warnRarely("nats", next.refusal);
+        if (outage !== "") warnRarely("nats", next.error);
         await sleep(checkEveryMs, undefined, { ref: false });
       }
     }
     clearTimeout(timer);
-    trouble = "";
+    outage = "";
     if (isClosed) return node.connection.close();
     changes.notify();
-    warn(`NATS is back, at ${nameOf(node.address)}`);
+    warn(`reconnected to NATS at ${nameOf(node.address)}`);
   }
 
-  /** NATS reports some errors without a reference to their cause, such as the limit on subscriptions. */
+  /** Logs the errors that NATS reports asynchronously, such as exceeding the subscription limit. */
   async function logErrors(connection: NatsConnection): Promise<void> {
     for await (const status of connection.status()) {
-      // Permissions are probed at the start, which reports them in one line.
+      // Skip permission errors: the probe at startup provokes them, and reports them itself.
       if (status.type === "error" && !(status.error instanceof PermissionViolationError))
         warnRarely("nats", `NATS reports: ${status.error.message}`);
     }
@@ -121,19 +131,19 @@ export async function openNatsLink({
   async function watch(): Promise<void> {
     while (!isClosed) {
       void logErrors(node.connection);
-      while (await answersPing(node.connection))
+      while (await respondsToPing(node.connection))
         await sleep(checkEveryMs, undefined, { ref: false });
       await node.connection.close();
       changes.notify();
-      if (!isClosed) await replaceNode();
+      if (!isClosed) await failOver();
     }
   }
 
   void watch();
-  return accept({
+  return ok({
     connection: () => (node.connection.isClosed() ? undefined : node.connection),
     onChange: changes.add,
-    trouble: () => trouble,
+    outage: () => outage,
     onLost: losses.add,
     async close() {
       isClosed = true;
@@ -142,22 +152,25 @@ export async function openNatsLink({
   });
 }
 
-/** The files of the credentials are read each time, so they can be rotated without a restart. */
+/**
+ * Connects to the first usable address. Credential files are read on every call, so that they can
+ * be rotated without a restart.
+ */
 async function connectToFirst(
   addresses: readonly UrlWithCredentials[],
   options: NatsCredentialOptions,
-): Promise<Outcome<NatsNode>> {
+): Promise<Result<NatsNode>> {
   const credentials = loadNatsCredentials(options);
   if (!credentials.ok) return credentials;
   const { authenticator, tls } = credentials.value;
-  const refusals: string[] = [];
-  // All are asked at the same time, so that several nodes that hang cost one timeout.
-  const probes = addresses.map((address) => [address, greetingProblem(address.url, tls)] as const);
+  const errors: string[] = [];
+  // Probe all nodes in parallel, so that several hung nodes cost only one timeout.
+  const probes = addresses.map((address) => [address, probeNode(address.url, tls)] as const);
   for (const [address, greeting] of probes) {
     const { url } = address;
     try {
-      const problem = await greeting;
-      if (problem !== "") throw new Error(problem);
+      const probeError = await greeting;
+      if (probeError !== "") throw new Error(probeError);
       // Without `host`, Node would verify the certificate of an IP address against "localhost".
       const tlsOptions = { ...tls, host: hostOfUrl(url) };
       const connection = await connect({
@@ -170,20 +183,20 @@ async function connectToFirst(
         reconnect: false,
         timeout: connectTimeoutMs,
       });
-      if (connection.info?.jetstream) return accept({ address, connection });
+      if (connection.info?.jetstream) return ok({ address, connection });
       await connection.close();
-      throw new Error("it has no JetStream. Start it with --jetstream");
+      throw new Error("JetStream is not enabled. Start it with --jetstream");
     } catch (error) {
-      refusals.push(`NATS at ${nameOf(address)} cannot be used: ${explainError(error)}`);
+      errors.push(`NATS at ${nameOf(address)} cannot be used: ${explainError(error)}`);
     }
   }
-  return refuse(refusals.join("; "));
+  return err(errors.join("; "));
 }
 
 function explainError(error: unknown): string {
   const message = errorMessage(error);
   if (/self.signed|unable to (verify|get)/.test(message))
-    return `${message}. Give the certificate of its CA with --nats-tlsca`;
+    return `${message}. Specify its CA certificate with --nats-tlsca`;
   if (/alert (bad certificate|certificate|unknown ca)/.test(message))
     return "it requires a valid client certificate (--nats-tlscert and --nats-tlskey)";
   if (/wrong version number/.test(message)) return "it does not expect --nats-tlsfirst";
@@ -192,8 +205,12 @@ function explainError(error: unknown): string {
   return message;
 }
 
-/** "" if the node greets a new socket. The NATS client could leave its socket open if it does not. */
-function greetingProblem(url: URL, tls: NatsCredentials["tls"]): Promise<string> {
+/**
+ * Checks that a node sends its greeting on a new socket. Resolves with "" on success, otherwise
+ * with an error message. The probe is needed because the NATS client can leak its socket to a
+ * silent node.
+ */
+function probeNode(url: URL, tls: NatsCredentials["tls"]): Promise<string> {
   const target = { host: hostOfUrl(url), port: Number(url.port || defaultPort) };
   const servername = isIP(target.host) ? "" : target.host;
   const socket = tls?.handshakeFirst
@@ -210,10 +227,14 @@ function greetingProblem(url: URL, tls: NatsCredentials["tls"]): Promise<string>
   }).finally(() => socket.destroy());
 }
 
-/** NATS answers when it has handled everything that was sent before. */
-export function answersPing(connection: NatsConnection): Promise<boolean> {
+/**
+ * Resolves with whether NATS replies to a ping in time. A reply also confirms that NATS has
+ * processed everything that was sent before.
+ */
+export function respondsToPing(connection: NatsConnection): Promise<boolean> {
   return new Promise((resolve) => {
-    // If this process was busy, the answer may wait in the socket. It is read before an immediate.
+    // If the event loop was blocked, the reply may be waiting in the socket. `setImmediate` lets it
+    // be read before the timeout counts.
     const timer = setTimeout(() => setImmediate(resolve, false), pingTimeoutMs);
     void Promise.allSettled([connection.flush()]).then(([{ status }]) => {
       clearTimeout(timer);
@@ -224,7 +245,7 @@ export function answersPing(connection: NatsConnection): Promise<boolean> {
 
 const nameOf = ({ url }: UrlWithCredentials): string => `${url.protocol}//${url.host}`;
 
-/** The options `--nats-…`, which are named after those of the `nats` CLI. */
+/** The `--nats-…` options, which are named after those of the `nats` CLI. */
 export interface NatsCredentialOptions {
   readonly natsUser?: string | undefined;
   readonly natsPassword?: string | undefined;
@@ -238,35 +259,37 @@ export interface NatsCredentialOptions {
 }
 
 export interface NatsCredentials {
-  /** Undefined if the options have no credentials. Those in the URL then apply. */
+  /** Undefined if the options have no credentials, in which case those in the URL apply. */
   readonly authenticator: Authenticator | undefined;
   /** Undefined if no option requires TLS. */
   readonly tls: { ca?: string; cert?: string; key?: string; handshakeFirst?: true } | undefined;
 }
 
-export function parseNatsUrl(text: string): Outcome<UrlWithCredentials> {
+export function parseNatsUrl(text: string): Result<UrlWithCredentials> {
   const parsed = parseUrlWithCredentials(text);
   return parsed !== undefined && /^(nats|tls):\/\/[^/?#]+\/?$/.test(parsed.url.href)
-    ? accept(parsed)
-    : refuse("each address must be like nats://HOST:4222 or tls://USER:PASSWORD@HOST:4222");
+    ? ok(parsed)
+    : err("each address must have the form nats://HOST:4222 or tls://USER:PASSWORD@HOST:4222");
 }
 
-/** As in all NATS clients, a user without a password is a token. */
+/**
+ * Returns the authenticator for a URL's credentials. As in all NATS clients, a user name without a
+ * password is a token.
+ */
 function authenticatorOfUrl({ user, password }: UrlWithCredentials): Authenticator[] {
   if (user === undefined) return [];
   return [password ? usernamePasswordAuthenticator(user, password) : tokenAuthenticator(user)];
 }
 
 /**
- * The addresses, credentials and TLS settings with which a server connects to NATS. No error quotes any of them.
- *
- * Reads and validates the files that the options name.
+ * Loads the credentials and TLS settings, and validates the files that the options name. Error
+ * messages never quote a secret.
  */
-function loadNatsCredentials(options: NatsCredentialOptions): Outcome<NatsCredentials> {
+function loadNatsCredentials(options: NatsCredentialOptions): Result<NatsCredentials> {
   try {
-    return accept({ authenticator: loadAuthenticator(options), tls: loadTls(options) });
+    return ok({ authenticator: loadAuthenticator(options), tls: loadTls(options) });
   } catch (error) {
-    if (error instanceof CredentialsError) return refuse(error.message);
+    if (error instanceof CredentialsError) return err(error.message);
     throw error;
   }
 }
@@ -289,7 +312,7 @@ function loadAuthenticator(options: NatsCredentialOptions): Authenticator | unde
   );
 }
 
-/** An authenticator parses its key only when it signs. */
+/** Signs a dummy nonce to validate the key, because an authenticator parses its key lazily. */
 function validateSigning(authenticator: Authenticator): Authenticator {
   authenticator("nonce");
   return authenticator;
@@ -316,7 +339,10 @@ function loadTls(options: NatsCredentialOptions): NatsCredentials["tls"] {
   return Object.keys(tls).length === 0 ? undefined : tls;
 }
 
-/** Errors name the option instead of the path, because the secret itself may have been given as the path. */
+/**
+ * Reads and parses a credentials file. Errors name the option instead of the path, because the
+ * operator may have passed the secret itself as the path.
+ */
 function loadFile<Parsed>(
   option: string,
   path: string,
@@ -324,7 +350,7 @@ function loadFile<Parsed>(
   parse: (text: string) => Parsed,
 ): Parsed {
   const text = readTextFile(path);
-  if (!text.ok) throw new CredentialsError(`the file of ${option} ${text.refusal}`);
+  if (!text.ok) throw new CredentialsError(`the file of ${option} ${text.error}`);
   try {
     return parse(text.value);
   } catch {

@@ -1,18 +1,20 @@
 /**
- * The store of a cluster. Each table is the JetStream key-value bucket `nara-NAME`, whose stream has one message
- * for each entry. It uses the stream directly, because the key-value client cannot limit the number of entries,
- * repeat a write safely, or delete without leaving a marker.
+ * The NATS adapter of `Store`. Each table is the JetStream key-value bucket `nara-NAME`, whose
+ * stream has one message per entry. The adapter uses the stream API directly, because the key-value
+ * client cannot limit the number of entries, retry a write idempotently, or delete without leaving
+ * a tombstone.
  *
- * - Only the leader of a stream answers, so nothing that is read is old.
- * - While there is no leader or no connection, an operation is repeated. It never takes silence for an absent entry.
+ * - All reads go to the stream's leader, so they are never stale.
+ * - While there is no leader or no connection, operations are retried. A timeout is never reported
+ *   as a missing entry.
  */
 import { randomUUID } from "node:crypto";
 import { setTimeout as sleep } from "node:timers/promises";
 import { JetStreamApiError, type JetStreamManager, jetstreamManager } from "@nats-io/jetstream";
 import { InvalidArgumentError } from "@nats-io/transport-node";
 import pLimit from "p-limit";
-import { errorMessage } from "../../nara/base/outcome.ts";
 import type { Log } from "../../nara/base/ports.ts";
+import { errorMessage } from "../../nara/base/result.ts";
 import { createWarn, type Warn } from "../base/context.ts";
 import { limits } from "../base/limits.ts";
 import { readUsableFormat } from "../store/format.ts";
@@ -38,29 +40,38 @@ import {
 } from "./nats-account.ts";
 import type { NatsLink } from "./nats-link.ts";
 
-/** From `errors.json` of nats-server. */
+/** JetStream error codes, from `errors.json` of nats-server. */
 const codes = {
   noMessage: [10043, 10057],
   otherSequence: [10071, 10164],
   notStored: [10077],
-  /** The storage of the account or of the node is used up. */
+  /** The storage of the account or the node is exhausted. */
   noStorage: [10002, 10023],
-  /** No leader, or the leader is too busy. */
-  later: [10008, 10009, 10158, 10167],
+  /** There is no leader, or the leader is overloaded. */
+  transient: [10008, 10009, 10158, 10167],
 };
-const attemptMs = 2000;
-const pauseMs = 250;
-/** The election of a leader takes up to 9 s, and may need a second round. */
-const troubleAfterMs = 20_000;
-const operationsAtOnce = 32;
-/** Between two counts of a table, a server may use this share of its free slots, up to a maximum. */
+const attemptTimeoutMs = 2000;
+const retryDelayMs = 250;
+/**
+ * Report an outage only after this time. A leader election takes up to 9 s, and may need a second
+ * round.
+ */
+const outageAfterMs = 20_000;
+const maxConcurrentOperations = 32;
+/**
+ * Counting a table's entries costs a request. So after each count, a server may fill this share of
+ * the free slots, but at most `max`, before it counts again.
+ */
 const uncountedWrites = { share: 1 / 16, max: 100 };
 
 export function createNatsStore(link: NatsLink, log: Log) {
   const warn = createWarn(log, () => performance.now());
   const tables = new Map<string, NatsTable>();
   let isClosed = false;
-  /** Concurrent callers share one round of requests, so a flood on `/metrics` does not reach NATS. */
+  /**
+   * The pending usage query. Concurrent callers share it, so that a flood on `/metrics` does not
+   * reach NATS.
+   */
   let counting: Promise<PromiseSettledResult<readonly [string, TableUsage]>[]> | undefined;
   const table = (spec: TableSpec) => {
     const opened = tables.get(spec.name) ?? openTable(spec, link, log, warn, () => isClosed);
@@ -69,13 +80,17 @@ export function createNatsStore(link: NatsLink, log: Log) {
   };
   return {
     table,
-    /** Waits until all tables exist. Returns the limit or permission of the account that prevents this, if any. */
+    /**
+     * Waits until all buckets exist. Returns an error message if a limit or permission of the
+     * account prevents that.
+     */
     async prepare() {
       const nats = link.connection();
       const error =
         (nats && (await validateConnection(nats))) ?? (await table(catalogue.meta).prepared);
       if (error !== undefined) return error;
-      // The limits of this version could delete entries of a newer one. The caller refuses such data.
+      // Do not touch the buckets of a newer release, because this release's limits could delete
+      // entries. The caller checks the format again, and reports the error.
       if (!(await readUsableFormat({ table })).ok) return undefined;
       const errors = await Promise.all(
         Object.values(catalogue).map((spec) => table(spec).prepared),
@@ -92,7 +107,7 @@ export function createNatsStore(link: NatsLink, log: Log) {
         counts.flatMap((count) => (count.status === "fulfilled" ? [count.value] : [])),
       );
     },
-    trouble: () => [link, ...tables.values()].map((one) => one.trouble()).find(Boolean) ?? "",
+    outage: () => [link, ...tables.values()].map((part) => part.outage()).find(Boolean) ?? "",
     async close() {
       isClosed = true;
       await Promise.all([...tables.values()].map((table) => table.settled()));
@@ -100,10 +115,13 @@ export function createNatsStore(link: NatsLink, log: Log) {
   };
 }
 
-type Operation<Result> = (manager: JetStreamManager, bucket: Bucket) => Promise<Result>;
+type Operation<Output> = (manager: JetStreamManager, bucket: Bucket) => Promise<Output>;
 
-interface NatsTable extends Table, Pick<Store, "trouble"> {
-  /** Resolves when the bucket exists, or with the limit of the account that prevents it. */
+interface NatsTable extends Table, Pick<Store, "outage"> {
+  /**
+   * Resolves with undefined when the bucket exists, or with an error if an account limit prevents
+   * it.
+   */
   readonly prepared: Promise<string | undefined>;
   settled(): Promise<unknown>;
   usage(): Promise<TableUsage>;
@@ -118,73 +136,83 @@ function openTable(
 ): NatsTable {
   const stream = streamOf(spec);
   const root = subjectPrefixOf(spec);
-  const { inOrder, settled } = createKeyQueues();
-  const inTurn = pLimit(operationsAtOnce);
+  const { enqueue, settled } = createKeyQueues();
+  const semaphore = pLimit(maxConcurrentOperations);
   const countMutex = pLimit(1);
   let writesUntilCount = 0;
-  let waitingBytes = 0;
+  let pendingBytes = 0;
   let bucket: Promise<Bucket> | undefined;
   let onAccountLimit: (error: string) => void = () => {};
   let failingSinceMs: number | undefined;
-  let trouble = "";
+  let outage = "";
 
-  async function attempt<Result>(ask: Operation<Result>) {
+  async function attempt<Output>(operation: Operation<Output>) {
     const nats = link.connection();
-    if (nats === undefined) throw new Error("there is no connection");
-    const manager = await jetstreamManager(nats, { checkAPI: false, timeout: attemptMs });
+    if (nats === undefined) throw new Error("not connected to NATS");
+    const manager = await jetstreamManager(nats, { checkAPI: false, timeout: attemptTimeoutMs });
     bucket ??= prepareBucket(manager, spec, nats.info);
-    return ask(manager, await bucket);
+    return operation(manager, await bucket);
   }
 
   function noteFailure(error: unknown): void {
-    // The bucket may not exist yet, or NATS may have lost it.
+    // Prepare the bucket again on the next attempt: it may not exist yet, or NATS may have lost it.
     bucket = undefined;
     if (error instanceof AccountLimitError) onAccountLimit(error.message);
     failingSinceMs ??= performance.now();
-    if (trouble !== "" || performance.now() - failingSinceMs < troubleAfterMs) return;
-    trouble = `NATS does not serve the table ${spec.name}: ${errorMessage(error)}`;
-    if (link.trouble() === "") log({ level: "warn", service: "store", text: trouble });
+    if (outage !== "" || performance.now() - failingSinceMs < outageAfterMs) return;
+    outage = `the table ${spec.name} is unavailable in NATS: ${errorMessage(error)}`;
+    if (link.outage() === "") log({ level: "warn", service: "store", text: outage });
   }
 
-  /** Repeats `ask` until it has a result. Undefined if it fails after the store was closed. */
-  const untilAnswered = <Result>(ask: Operation<Result>) =>
-    inTurn(async () => {
+  /**
+   * Retries `operation` until it succeeds. Resolves with undefined if it fails after the store was
+   * closed.
+   */
+  const withRetries = <Output>(operation: Operation<Output>) =>
+    semaphore(async () => {
       do {
         try {
-          const result = await attempt(ask);
-          if (trouble !== "")
+          const result = await attempt(operation);
+          if (outage !== "")
             log({
               level: "warn",
               service: "store",
-              text: `NATS serves the table ${spec.name} again`,
+              text: `the table ${spec.name} is available again`,
             });
-          [failingSinceMs, trouble] = [undefined, ""];
+          [failingSinceMs, outage] = [undefined, ""];
           return result;
         } catch (error) {
           noteFailure(error);
-          await sleep(pauseMs);
+          await sleep(retryDelayMs);
         }
       } while (!isClosed());
       return undefined;
     });
 
-  /** Undefined if the store is closed, or too much waits. */
-  async function admit<Result>(bytes: number, operation: () => Promise<Result>) {
-    if (isClosed() || waitingBytes > limits.server.backlogBytes) return undefined;
-    waitingBytes += bytes + bookkeepingBytes;
+  /** Runs `operation`, or returns undefined if the store is closed or the backlog is full. */
+  async function admit<Output>(bytes: number, operation: () => Promise<Output>) {
+    if (isClosed() || pendingBytes > limits.server.backlogBytes) return undefined;
+    pendingBytes += bytes + bookkeepingBytes;
     const result = await operation();
-    waitingBytes -= bytes + bookkeepingBytes;
+    pendingBytes -= bytes + bookkeepingBytes;
     return result;
   }
-  const onKey = async <Result>(key: string, bytes: number, run: () => Promise<Result>) =>
-    Buffer.byteLength(key) > maxKeyBytes ? undefined : admit(bytes, () => inOrder(key, run));
+  const onKey = async <Output>(key: string, bytes: number, run: () => Promise<Output>) =>
+    Buffer.byteLength(key) > maxKeyBytes ? undefined : admit(bytes, () => enqueue(key, run));
 
   const subjectOf = (key: string): string => root + tokensOf(key).join(".");
-  /** Null if the entry is absent. */
+  /**
+   * Reads an entry. Resolves with null if it does not exist, and with undefined if the store was
+   * closed.
+   */
   const read = (key: string) =>
-    untilAnswered(({ streams }) => streams.getMessage(stream, { last_by_subj: subjectOf(key) }));
+    withRetries(({ streams }) => streams.getMessage(stream, { last_by_subj: subjectOf(key) }));
 
-  /** @param lastSubjectSequence that of the entry which is replaced; 0 for none */
+  /**
+   * Writes an entry.
+   * @param lastSubjectSequence makes the write conditional: the sequence number of the entry to
+   *   replace, or 0 if the entry must not exist
+   */
   async function publish(key: string, value: Uint8Array, lastSubjectSequence?: number) {
     const expect = lastSubjectSequence === undefined ? {} : { lastSubjectSequence };
     const msgID = randomUUID();
@@ -192,33 +220,40 @@ function openTable(
       // Capacity is checked outside the retry loop, because a retried write may already be stored.
       const hasBytes = await hasCapacityFor(value);
       if (!hasSlot || !hasBytes) {
-        // An existing entry can still be replaced, unless it grows and storage is short.
+        // A full table still allows updating an existing entry, unless the entry grows while
+        // storage is exhausted.
         const entry = await read(key);
         if (entry && lastSubjectSequence === 0) return "exists";
         if (!entry || (!hasBytes && value.length > entry.data.length)) return "full";
       }
-      return untilAnswered((manager) =>
+      return withRetries((manager) =>
         manager
           .jetstream()
-          .publish(subjectOf(key), value, { msgID, expect, timeout: attemptMs })
-          .then(() => "stored" as const, resultOfRefusal),
+          .publish(subjectOf(key), value, { msgID, expect, timeout: attemptTimeoutMs })
+          .then(() => "stored" as const, toWriteResult),
       );
     });
     if (result === "full")
-      warn("store", `the table ${spec.name} refuses writes: it is full, or the storage of NATS is`);
+      warn("store", `the table ${spec.name} rejects writes: the table or the NATS storage is full`);
     return result;
   }
 
-  /** Leases may use the remaining storage, so that the residents keep running. */
+  /**
+   * The leases table is exempt from the storage check. Residents stop if their server cannot renew
+   * its lease, and they should keep running when storage is low.
+   */
   const hasCapacityFor = async ({ length }: Uint8Array): Promise<boolean> =>
     spec.name === catalogue.leases.name ||
-    (await untilAnswered((manager, { hasCapacity }) => hasCapacity(manager, length))) !== false;
+    (await withRetries((manager, { hasCapacity }) => hasCapacity(manager, length))) !== false;
 
-  /** Tells `run` whether a new entry fits. The last free slots are filled one at a time. */
+  /**
+   * Calls `run` with whether a new entry fits. When few slots are free, writes are serialised, so
+   * that they cannot exceed the capacity.
+   */
   async function withSlot(run: (hasSlot: boolean) => Promise<WriteResult | undefined>) {
     const next = await countMutex(async () => {
       if (writesUntilCount-- > 0) return () => run(true);
-      const info = await untilAnswered(({ streams }) => streams.info(stream));
+      const info = await withRetries(({ streams }) => streams.info(stream));
       if (info === undefined) return () => undefined;
       const free = spec.maxEntries - info.state.messages;
       writesUntilCount = Math.min(uncountedWrites.max, Math.floor(free * uncountedWrites.share));
@@ -235,7 +270,7 @@ function openTable(
       if (entry === undefined) return "failed";
       if (entry === null || Buffer.compare(entry.data, expected) !== 0) return "exists";
       const result = await publish(key, value, entry.seq);
-      // Another server may have written the same value again.
+      // On a conflict, compare again: another server may have rewritten the same value.
       if (result !== "exists") return result;
     }
   }
@@ -244,11 +279,12 @@ function openTable(
     const entry = await read(key);
     if (!entry) return false;
     let attempts = 0;
-    return untilAnswered(({ streams }) => {
+    return withRetries(({ streams }) => {
       attempts += 1;
       return streams.deleteMessage(stream, entry.seq, false).catch((error) => {
         if (!hasCode(error, codes.noMessage)) throw error;
-        // An earlier attempt has probably removed it, and its answer was lost.
+        // The entry is gone. On a retry, an earlier attempt has probably deleted it, and the
+        // response was lost.
         return attempts > 1;
       });
     });
@@ -257,22 +293,25 @@ function openTable(
   async function list(prefix: string) {
     await settled(prefix);
     const filter = root + [...tokensOf(prefix).slice(0, -1), ">"].join(".");
-    return untilAnswered(async ({ streams }) => {
+    return withRetries(async ({ streams }) => {
       const { cluster, state } = await streams.info(stream, { subjects_filter: filter });
-      // Without a leader, any node answers this question with what it has.
-      if (cluster !== undefined && !cluster.leader) throw new Error("it has no leader");
-      const keys = Object.keys(state.subjects ?? {}).map((one) => keyOf(one.slice(root.length)));
+      // Without a leader, any node responds from its own replica, which may be stale.
+      if (cluster !== undefined && !cluster.leader) throw new Error("the stream has no leader");
+      const keys = Object.keys(state.subjects ?? {}).map((subject) =>
+        keyOf(subject.slice(root.length)),
+      );
       return keys.filter((key) => key.startsWith(prefix));
     });
   }
 
-  /** The first entry with at least this sequence number, or null. */
+  /** Reads the first entry whose sequence number is at least `seq`, or null if there is none. */
   const readFrom = (seq: number) =>
-    untilAnswered(async ({ streams }) => {
+    withRetries(async ({ streams }) => {
       const request = { seq, next_by_subj: `${root}>` };
       const next = await streams.getMessage(stream, request);
       if (next !== null) return next;
-      // NATS also reports a message that it fails to read as absent.
+      // NATS also reports an unreadable message as missing, so verify that the stream really ends
+      // here.
       const last = await streams.getMessage(stream, { last_by_subj: `${root}>` });
       if (last !== null && last.seq >= seq) throw new Error("an entry cannot be read");
       return null;
@@ -296,10 +335,11 @@ function openTable(
     return (await onKey(key, copy.length, () => store(copy))) ?? "failed";
   }
 
-  // A bucket with three replicas can only be created while three nodes run, so it does not wait for its first use.
+  // Create the bucket eagerly, because one with three replicas can only be created while three
+  // nodes are up.
   const prepared = new Promise<string | undefined>((resolve) => {
     onAccountLimit = resolve;
-    if (!isClosed()) void untilAnswered(async () => undefined).then(resolve);
+    if (!isClosed()) void withRetries(async () => undefined).then(resolve);
   });
   return {
     prepared,
@@ -314,22 +354,28 @@ function openTable(
     list: async (prefix) => (await admit(0, () => list(prefix))) ?? [],
     scan,
     usage: () => attempt((manager, bucket) => bucket.usage(manager)),
-    trouble: () => trouble,
+    outage: () => outage,
     settled,
   };
 }
 
-/** @throws if the write may succeed later, or may have succeeded */
-function resultOfRefusal(error: unknown): WriteResult {
+/**
+ * Maps the error of a write to its result.
+ * @throws the same error if a retry may succeed, or if the write may have been applied
+ */
+function toWriteResult(error: unknown): WriteResult {
   if (error instanceof InvalidArgumentError) return "failed";
-  if (!(error instanceof JetStreamApiError) || hasCode(error, codes.later)) throw error;
+  if (!(error instanceof JetStreamApiError) || hasCode(error, codes.transient)) throw error;
   if (hasCode(error, codes.otherSequence)) return "exists";
   const isAtLimit =
     hasCode(error, codes.notStored) && /maximum (messages|bytes)/.test(error.message);
   return isAtLimit || hasCode(error, codes.noStorage) ? "full" : "failed";
 }
 
-/** A token ends after each space and slash, so that NATS can find the keys with such a prefix. None is empty. */
+/**
+ * Splits a key into subject tokens after each space and slash, so that NATS can filter by these
+ * prefixes. The trailing `=` ensures that no token is empty.
+ */
 const tokensOf = (key: string): readonly string[] =>
   Array.from(
     key.matchAll(/(?<=^|[ /])[^ /]*[ /]?/g),

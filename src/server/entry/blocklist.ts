@@ -1,6 +1,7 @@
 /**
- * The names, keys and addresses that the operator has blocked (docs/reference/server.md, Blocklist). They are
- * the keys of the table `blocks`, which all servers of a cluster share, and the lines of this server's file.
+ * The nara names, public keys and IP addresses that the operator has blocked
+ * (docs/reference/server.md, Blocklist). The list is the union of the table `blocks`, which a
+ * cluster shares, and this server's blocklist file.
  */
 
 import { unwatchFile, watchFile } from "node:fs";
@@ -12,7 +13,7 @@ import { keySchema } from "../../nara/base/schemas.ts";
 import { isValidPeerName } from "../../nara/identity/names.ts";
 import { blockedReason } from "../../shared/server-contract.ts";
 import { readTextFile } from "../base/file-system.ts";
-import { type IpRange, ipRangesOf, isInRanges, readIpRange } from "../base/network-address.ts";
+import { type IpRange, isInRanges, parseIpRange, parseIpRanges } from "../base/network-address.ts";
 import type { Bus } from "../cluster/bus.ts";
 import { type Store, tables } from "../store/store.ts";
 
@@ -20,27 +21,33 @@ export type Blocklist = Awaited<ReturnType<typeof openBlocklist>>;
 
 /** An empty message on this subject makes all servers reload the table. */
 export const blocksChangedSubject = "blocks changed";
-/** The bus delivers at most once, so the table is also polled. */
+/** Bus messages can be lost, so the table is also polled. */
 const pollIntervalMs = 60_000;
 
-/** Marks a name explicitly, because a nara can have one that looks like an IPv4 address or an option. */
+/**
+ * Marks an entry as a name, because a nara's name can look like an IPv4 address or a command-line
+ * option.
+ */
 const namePrefix = "name:";
 
 export const withoutNamePrefix = (text: string): string =>
   text.startsWith(namePrefix) ? text.slice(namePrefix.length) : text;
 
-/** The name as commands and lists need it: with the prefix only if it could be mistaken. */
+/** Formats a name for commands and lists, with the `name:` prefix only if it would be ambiguous. */
 export const formatName = (name: string): string =>
-  name.startsWith("-") || readIpRange(name) !== undefined ? namePrefix + name : name;
+  name.startsWith("-") || parseIpRange(name) !== undefined ? namePrefix + name : name;
 
-/** Returns undefined if the text cannot be blocked. */
+/** Returns the type of a blocklist entry, or undefined if the entry is invalid. */
 export function classifyBlock(text: string): "address" | "key" | "name" | undefined {
-  if (readIpRange(text) !== undefined) return "address";
+  if (parseIpRange(text) !== undefined) return "address";
   if (v.is(keySchema, text)) return "key";
   return isValidPeerName(withoutNamePrefix(text)) ? "name" : undefined;
 }
 
-/** @param options.blocklist the file, which need not exist */
+/**
+ * Loads the blocklist, and watches the table and the file for changes.
+ * @param options.blocklist the path of the file, which need not exist
+ */
 export async function openBlocklist(
   { store, bus, log }: { readonly store: Store; readonly bus: Bus; readonly log: Log },
   options: { readonly blocklist: string | undefined; readonly contact: string | undefined },
@@ -58,7 +65,7 @@ export async function openBlocklist(
     naras = new Set(
       all.filter((entry) => classifyBlock(entry) !== "address").map(withoutNamePrefix),
     );
-    ranges = ipRangesOf(...all);
+    ranges = parseIpRanges(...all);
     warn(`blocked names and keys: ${naras.size}, blocked networks: ${ranges.length}`);
     changes.notify();
   };
@@ -68,7 +75,7 @@ export async function openBlocklist(
   /** Loads are serialised, so that an older list cannot replace a newer one. */
   const loadTable = () => mutex(async () => update("table", [...(await table.list(""))].sort()));
   const subscription = bus.subscribe(blocksChangedSubject, () => void loadTable());
-  const polling = setInterval(() => store.trouble() === "" && loadTable(), pollIntervalMs);
+  const polling = setInterval(() => store.outage() === "" && loadTable(), pollIntervalMs);
   await subscription.ready;
   await loadTable();
 
@@ -81,11 +88,11 @@ export async function openBlocklist(
   if (file !== undefined) watchFile(file, { interval: 1000 }, loadFile);
 
   return {
-    /** @param namesOrKeys keys in base64 */
+    /** Returns whether any of the names or public keys (base64) is blocked. */
     hasNara: (...namesOrKeys: readonly string[]) =>
       namesOrKeys.some((nameOrKey) => naras.has(nameOrKey)),
     hasAddress: (address: string) => isInRanges(address, ranges),
-    /** What blocked users are told. */
+    /** The message that blocked users see. */
     reason: blockedReason(options.contact),
     onChange: changes.add,
     stop() {
@@ -96,17 +103,19 @@ export async function openBlocklist(
   };
 }
 
-/** Returns undefined if the file exists but cannot be read. */
+/** Returns the valid entries of a blocklist file, or undefined if it exists but cannot be read. */
 export function readBlocklistFile(
   file: string,
   warn: (text: string) => void,
 ): string[] | undefined {
   const text = readTextFile(file, "");
-  if (!text.ok) return void warn(`${file} ${text.refusal}, so the last list stays`);
+  if (!text.ok)
+    return void warn(`${file} ${text.error}, so the previous blocklist remains in effect`);
   return text.value.split("\n").flatMap((line, index) => {
     const entry = line.replace(/#.*/, "").trim();
     if (classifyBlock(entry) !== undefined) return entry;
-    if (entry !== "") warn(`${file}, line ${index + 1}: no name, key, address or CIDR`);
+    if (entry !== "")
+      warn(`${file}, line ${index + 1}: not a name, public key, IP address or CIDR`);
     return [];
   });
 }

@@ -1,7 +1,8 @@
 /**
- * A connection that stays open: a WebSocket, MQTT over TCP, or a stream of events. All have the same four
- * limits (`limits.connection`): a size, a queue, a deadline and a heartbeat. What waits in either direction
- * counts as memory of the source. Over a limit, the connection is closed with the reason.
+ * A common interface for long-lived connections: WebSockets, MQTT over TCP, and server-sent events.
+ * It enforces the limits in `limits.connection` (send queue size, deadline and ping timeout), and
+ * charges buffered data in both directions to the client IP's memory limit. A connection that
+ * exceeds a limit is closed with a reason.
  */
 
 import type { ServerResponse } from "node:http";
@@ -9,7 +10,7 @@ import type { Socket } from "node:net";
 import type { WebSocket } from "ws";
 import { createListeners } from "../../nara/base/listeners.ts";
 import { limits } from "../base/limits.ts";
-import { closingMs, overLimit, type Source } from "./sources.ts";
+import { type ClientIp, closeTimeoutMs, limitMessages } from "./client-ips.ts";
 
 /** WebSocket close codes, RFC 6455 §7.4.1 and its registry. */
 export const closeCode = {
@@ -18,83 +19,105 @@ export const closeCode = {
   policy: 1008,
   restart: 1012,
   tryLater: 1013,
-  /** The nara can use the plaza without a tunnel. */
+  /**
+   * Application-specific: the server has no mesh address for the nara. The nara can still use the
+   * plaza.
+   */
   noAddress: 4503,
 } as const;
 
 export interface Connection {
-  readonly source: Source;
-  /** Gets each WebSocket message, or each piece of TCP. Its owner sets it. */
+  readonly clientIp: ClientIp;
+  /** Receives each WebSocket message or TCP chunk. The protocol layer assigns this handler. */
   onMessage(bytes: Buffer, isBinary: boolean): void;
-  /** Returns the last message to send when the connection is being closed, if any. Its owner may set it. */
+  /**
+   * An optional hook that returns a last message to send before the server closes the connection.
+   */
   finalMessage?(code: number, reason: string): Uint8Array | undefined;
-  /** @param listener is called once, with the reason if the server has closed the connection, or "" */
+  /**
+   * Calls `listener` once, with the reason if the server closed the connection, and otherwise with
+   * "".
+   */
   onClose(listener: (reason: string) => void): void;
   isOpen(): boolean;
-  /** All that is sent in one turn of the event loop is written together. */
+  /** Sends data. Writes within one iteration of the event loop are batched. */
   send(data: Uint8Array | string): void;
   unsentBytes(): number;
-  /** Whether its reader keeps up. If not, leave out what it can do without. */
-  hasRoom(): boolean;
-  /** Counts received bytes that the owner keeps for now. */
-  keep(bytes: number): void;
-  /** Closes the connection after this time, unless it is called again before. 0 never closes it. */
+  /**
+   * Backpressure: returns false if the client is falling behind, so the caller should skip optional
+   * messages.
+   */
+  hasCapacity(): boolean;
+  /** Reports how many received bytes the protocol layer is buffering, for memory accounting. */
+  setRetainedBytes(bytes: number): void;
+  /**
+   * Closes the connection after `ms`. Each call replaces the previous deadline, and 0 clears it.
+   */
   setDeadline(ms: number, reason?: string): void;
-  /** @param reason for people. It is cut to the length that a WebSocket allows */
+  /**
+   * Closes the connection. `reason` is human-readable, and is truncated to fit a WebSocket close
+   * frame.
+   */
   close(code: number, reason: string): void;
 }
 
-/** What differs between the kinds of connections. */
-interface Wire {
+/** The operations that differ between the kinds of connection. */
+interface Transport {
   write(data: Uint8Array | string, onWritten: () => void): void;
   end(code: number, reason: string): void;
-  /** Asks for a sign of life. False if the last one has not come. */
+  /** Sends a ping. Returns false if the previous ping got no pong. */
   ping?(): boolean;
 }
 
-/** Node needs this much memory for each piece that waits, besides its bytes. */
-export const bytesPerPiece = 256;
-/** A close frame has 125 bytes, and the code takes 2 (RFC 6455 §5.5.1). */
+/** Node's memory overhead for each buffered chunk. */
+export const chunkOverheadBytes = 256;
+/** A close frame has at most 125 bytes, of which the code takes 2 (RFC 6455 §5.5.1). */
 export const maxReasonBytes = 123;
 
-export function webSocketConnection(ws: WebSocket, socket: Socket, source: Source): Connection {
-  let hasAnswered = true;
-  let unfinishedBytes = 0;
-  const { connection, receive, countUnfinished, finish } = openConnection(socket, source, {
+export function createWebSocketConnection(
+  ws: WebSocket,
+  socket: Socket,
+  clientIp: ClientIp,
+): Connection {
+  let hasPong = true;
+  let partialBytes = 0;
+  const { connection, receive, countPartial, finish } = openConnection(socket, clientIp, {
     write: (data, onWritten) => ws.send(data, onWritten),
     end: (code, reason) => {
-      const cut = Buffer.from(reason).toString("utf8", 0, maxReasonBytes);
-      ws.close(code, cut.replace(/\ufffd$/, ""));
+      const truncated = Buffer.from(reason).toString("utf8", 0, maxReasonBytes);
+      ws.close(code, truncated.replace(/\ufffd$/, ""));
     },
-    // Browsers answer without the page, so a frozen tab stays.
+    // Browsers reply to pings without running page scripts, so a frozen tab stays connected.
     ping: () => {
-      const hadAnswered = hasAnswered;
-      hasAnswered = false;
+      const hadPong = hasPong;
+      hasPong = false;
       ws.ping();
-      return hadAnswered;
+      return hadPong;
     },
   });
-  // `ws` keeps the pieces of a message until it is complete, and does not tell how many there are.
+  // `ws` buffers chunks until a message is complete, but does not expose their size, so count them
+  // here.
   socket.on("data", ({ length }: Buffer) => {
-    unfinishedBytes = unfinishedBytes < 0 ? 0 : unfinishedBytes + length + bytesPerPiece;
-    countUnfinished(unfinishedBytes);
+    partialBytes = partialBytes < 0 ? 0 : partialBytes + length + chunkOverheadBytes;
+    countPartial(partialBytes);
   });
   ws.on("message", (bytes: Buffer, isBinary) => {
-    // The listener above comes after that of `ws`, and then starts from zero.
-    unfinishedBytes = -1;
+    // Sentinel: the `data` listener above runs after this one for the same chunk, and resets the
+    // count to 0.
+    partialBytes = -1;
     receive(bytes, isBinary);
   });
   ws.on("pong", () => {
-    hasAnswered = true;
+    hasPong = true;
   });
-  // `ws` has sent its close frame already, for example because a message is too large.
+  // On an error, such as an oversized message, `ws` has already sent its own close frame.
   ws.on("error", ({ message }) => connection.close(closeCode.policy, message));
   ws.on("close", finish);
   return connection;
 }
 
-export function tcpConnection(socket: Socket, source: Source): Connection {
-  const { connection, receive, finish } = openConnection(socket, source, {
+export function createTcpConnection(socket: Socket, clientIp: ClientIp): Connection {
+  const { connection, receive, finish } = openConnection(socket, clientIp, {
     write: (data, onWritten) => socket.write(data, onWritten),
     end: () => socket.end(),
   });
@@ -104,13 +127,13 @@ export function tcpConnection(socket: Socket, source: Source): Connection {
   return connection;
 }
 
-/** Answers with server-sent events. */
-export function eventStream(response: ServerResponse, source: Source): Connection {
+/** Starts a response with server-sent events, and returns it as a connection. */
+export function openEventStream(response: ServerResponse, clientIp: ClientIp): Connection {
   const { socket } = response.req;
-  // There may be no event for a long time.
+  // Disable the idle timeout, because there may be no event for a long time.
   socket.setTimeout(0);
   response.writeHead(200, { "content-type": "text/event-stream; charset=utf-8" });
-  const { connection, finish } = openConnection(socket, source, {
+  const { connection, finish } = openConnection(socket, clientIp, {
     write: (data, onWritten) => response.write(data, onWritten),
     end: () => response.end(),
   });
@@ -118,29 +141,29 @@ export function eventStream(response: ServerResponse, source: Source): Connectio
   return connection;
 }
 
-function openConnection(socket: Socket, source: Source, wire: Wire) {
+function openConnection(socket: Socket, clientIp: ClientIp, transport: Transport) {
   const { queueBytes, heartbeatMs } = limits.connection;
-  const hold = source.hold();
-  const waiting = { unsent: 0, unfinished: 0, kept: 0 };
+  const hold = clientIp.hold();
+  const buffered = { unsent: 0, partial: 0, retained: 0 };
   let closeListeners = createListeners<string>();
   let state: "open" | "closing" | "closed" = "open";
   let hasProgressed = true;
   let deadline: NodeJS.Timeout | undefined;
-  // Without pings, only the system can notice that the other end is gone.
+  // TCP keepalive detects dead peers on transports that have no pings.
   socket.setKeepAlive(true, heartbeatMs / 2);
 
-  const count = (kind: keyof typeof waiting, bytes: number): void => {
+  const count = (kind: keyof typeof buffered, bytes: number): void => {
     if (state === "closed") return;
-    waiting[kind] = bytes;
-    const fits = hold(waiting.unsent + waiting.unfinished + waiting.kept);
-    if (waiting.unsent > queueBytes) close(closeCode.policy, "too slow a reader");
-    else if (!fits && state === "open") close(closeCode.tryLater, overLimit.memory);
+    buffered[kind] = bytes;
+    const fits = hold(buffered.unsent + buffered.partial + buffered.retained);
+    if (buffered.unsent > queueBytes) close(closeCode.policy, "slow consumer");
+    else if (!fits && state === "open") close(closeCode.tryLater, limitMessages.memory);
     else if (!fits) socket.destroy();
   };
   const heartbeat = setInterval(() => {
-    const isAlive = hasProgressed && wire.ping?.() !== false;
-    hasProgressed = waiting.unsent === 0;
-    if (!isAlive) close(closeCode.policy, "too slow a reader");
+    const isAlive = hasProgressed && transport.ping?.() !== false;
+    hasProgressed = buffered.unsent === 0;
+    if (!isAlive) close(closeCode.policy, "slow consumer");
   }, heartbeatMs);
 
   const stopServing = (next: typeof state, reason: string): void => {
@@ -155,14 +178,14 @@ function openConnection(socket: Socket, source: Source, wire: Wire) {
   const close = (code: number, reason: string): void => {
     if (state !== "open") return;
     const finalMessage = connection.finalMessage?.(code, reason);
-    if (finalMessage !== undefined) wire.write(finalMessage, () => {});
-    wire.end(code, reason);
+    if (finalMessage !== undefined) transport.write(finalMessage, () => {});
+    transport.end(code, reason);
     stopServing("closing", reason);
-    deadline = setTimeout(() => socket.destroy(), closingMs);
+    deadline = setTimeout(() => socket.destroy(), closeTimeoutMs);
   };
 
   const connection: Connection = {
-    source,
+    clientIp,
     onMessage: () => {},
     onClose: (listener) => void closeListeners.add(listener),
     isOpen: () => state === "open",
@@ -172,17 +195,17 @@ function openConnection(socket: Socket, source: Source, wire: Wire) {
         socket.cork();
         setImmediate(() => socket.uncork());
       }
-      const bytes = data.length + bytesPerPiece;
-      wire.write(data, () => {
+      const bytes = data.length + chunkOverheadBytes;
+      transport.write(data, () => {
         hasProgressed = true;
-        count("unsent", waiting.unsent - bytes);
+        count("unsent", buffered.unsent - bytes);
       });
-      count("unsent", waiting.unsent + bytes);
+      count("unsent", buffered.unsent + bytes);
     },
-    unsentBytes: () => waiting.unsent,
-    hasRoom: () =>
-      waiting.unsent === 0 || (waiting.unsent < queueBytes / 2 && source.hasSpareMemory()),
-    keep: (bytes) => count("kept", bytes),
+    unsentBytes: () => buffered.unsent,
+    hasCapacity: () =>
+      buffered.unsent === 0 || (buffered.unsent < queueBytes / 2 && clientIp.hasSpareMemory()),
+    setRetainedBytes: (bytes) => count("retained", bytes),
     setDeadline(ms, reason = "") {
       if (state !== "open") return;
       clearTimeout(deadline);
@@ -195,7 +218,7 @@ function openConnection(socket: Socket, source: Source, wire: Wire) {
     receive(bytes: Buffer, isBinary: boolean): void {
       if (state === "open") connection.onMessage(bytes, isBinary);
     },
-    countUnfinished: (bytes: number): void => count("unfinished", bytes),
+    countPartial: (bytes: number): void => count("partial", bytes),
     finish(): void {
       stopServing("closed", "");
       hold(0);

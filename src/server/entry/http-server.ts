@@ -1,11 +1,13 @@
 /**
- * All HTTP servers of the process: the page, the mesh addresses and the web APIs. Each request goes the same
- * way before its handler gets it:
+ * Creates all of the process's HTTP servers (for the page, the mesh addresses and the web APIs),
+ * and loads their TLS certificate. Every request passes these steps before it reaches its handler:
  *
- * 1. Its source is found, and pays for it (sources.ts).
- * 2. Its `Host` and `Origin` are checked (request-rules.ts).
- * 3. Its whole body is read. It counts as memory of the source until the answer is sent.
- * 4. It waits for its source's turn, so that a flood does not delay others.
+ * 1. The request is charged to the rate limit of its client IP (client-ips.ts).
+ * 2. `Host` and `Origin` are validated (request-rules.ts).
+ * 3. The whole body is read, and counts towards the client IP's memory limit until the response is
+ *    sent.
+ * 4. The handler is scheduled fairly among client IPs, so that a flood from one does not delay
+ *    others.
  */
 import { constants, createPrivateKey, X509Certificate } from "node:crypto";
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from "node:http";
@@ -13,99 +15,109 @@ import { createServer as createHttpsServer } from "node:https";
 import type { AddressInfo, Server as NetServer, Socket } from "node:net";
 import { createSecureContext, type SecureContextOptions, type Server as TlsServer } from "node:tls";
 import { isDeepStrictEqual } from "node:util";
-import { accept, type Outcome, refuse } from "../../nara/base/outcome.ts";
 import type { Log } from "../../nara/base/ports.ts";
+import { err, ok, type Result } from "../../nara/base/result.ts";
 import { createByteQueue } from "../../tunnel/byte-queue.ts";
 import { errorReason, readTextFile } from "../base/file-system.ts";
 import { limits } from "../base/limits.ts";
-import type { RequestRefusal } from "./request-rules.ts";
-import { type MemoryHold, overLimit, type Source, type Sources } from "./sources.ts";
+import { type ClientIp, type ClientIps, limitMessages, type MemoryHold } from "./client-ips.ts";
+import type { AccessError } from "./request-rules.ts";
 
-export interface HttpCall {
+export interface HttpExchange {
   readonly request: IncomingMessage;
   readonly response: ServerResponse;
   readonly body: Uint8Array;
-  readonly source: Source;
+  readonly clientIp: ClientIp;
 }
 
 export interface HttpServerDeps {
-  readonly sources: Sources;
+  readonly clientIps: ClientIps;
   readonly maxBodyBytes: number;
-  /** With it, the server uses HTTPS. */
+  /** If set, the server uses HTTPS. */
   readonly tls?: SecureContextOptions | undefined;
-  refusalOf(request: IncomingMessage): RequestRefusal | undefined;
-  answer(call: HttpCall): void;
-  /** Takes over a connection that asks for a WebSocket. `limit` says why it must be closed then. */
-  upgrade?(request: IncomingMessage, head: Buffer, source: Source, limit?: string): void;
+  validate(request: IncomingMessage): AccessError | undefined;
+  handle(call: HttpExchange): void;
+  /**
+   * Handles a WebSocket upgrade. If `limit` is set, the client IP has exceeded a limit, and the
+   * connection must be closed with that message.
+   */
+  upgrade?(request: IncomingMessage, head: Buffer, clientIp: ClientIp, limit?: string): void;
 }
 
-/** The server does not listen yet. */
+/** Creates the server without listening. See `listenOn`. */
 export function createHttpServer(deps: HttpServerDeps): Server {
-  const { sources, tls, upgrade } = deps;
+  const { clientIps, tls, upgrade } = deps;
   const { deadlineMs, heartbeatMs } = limits.connection;
   const options = {
     headersTimeout: deadlineMs,
     keepAliveTimeout: deadlineMs,
     requestTimeout: heartbeatMs,
     connectionsCheckingInterval: deadlineMs / 5,
-    // Node would answer such requests itself, and nobody would count them.
+    // Otherwise Node would reject requests without `Host` itself, and they would bypass the rate
+    // limit.
     requireHostHeader: false,
   };
   const server: Server =
     tls === undefined
       ? createServer(options)
       : createHttpsServer({ ...options, ...tls, handshakeTimeout: deadlineMs });
-  // A little longer than a call on the mesh, which has its own deadline.
+  // The idle timeout is slightly longer than a mesh request's own timeout, so that the mesh request
+  // times out first.
   server.timeout = heartbeatMs + deadlineMs;
-  // With a limit, Node drops further headers without notice, also those that a proxy has added.
+  // Disable the limit, because Node silently drops excess headers, including those that a proxy
+  // appends.
   server.maxHeadersCount = 0;
 
   const cost = tls === undefined ? 1 : limits.cost.tlsHandshake;
-  server.on("connection", (socket: Socket) => sources.admit(socket, { cost, mayBeProxy: true }));
+  server.on("connection", (socket: Socket) => clientIps.admit(socket, { cost, mayBeProxy: true }));
   server.on(tls === undefined ? "connection" : "secureConnection", (socket: Socket) =>
-    sources.measureReading(socket),
+    clientIps.meterCpuTime(socket),
   );
 
-  /** The answers of each connection that are not sent yet. */
-  const unanswered = new WeakMap<Socket, ServerResponse[]>();
+  /** The pending responses of each connection. */
+  const pendingResponses = new WeakMap<Socket, ServerResponse[]>();
   const onRequest = (request: IncomingMessage, response: ServerResponse) => {
     const { socket } = request;
-    const earlier = unanswered.get(socket)?.filter(({ closed }) => !closed) ?? [];
-    // Honest clients wait for each answer, but their next request may come before Node reports it as sent.
+    const earlier = pendingResponses.get(socket)?.filter(({ closed }) => !closed) ?? [];
+    // Reject HTTP pipelining. One pending response is tolerated, because a well-behaved client's
+    // next request can arrive before Node reports the previous response as sent.
     if (earlier.length > 1 || socket.destroyed) return void socket.destroy();
-    unanswered.set(socket, [...earlier, response]);
-    const source = sources.ofRequest(request);
-    if (source === undefined) return refuseRequest(response, 403, sources.blockedReason);
-    const limit = reachedLimit(source);
-    if (limit !== undefined) return refuseRequest(response, 429, limit);
-    const refusal = deps.refusalOf(request);
-    if (refusal !== undefined) return refuseRequest(response, refusal.status, refusal.sentence);
-    readBody(response, deps.maxBodyBytes, holdUntilClosed(source, response), (body) => {
-      const answerInTurn = (): void =>
-        source.inTurn(() => socket.destroyed || deps.answer({ request, response, body, source }));
-      if (earlier[0]?.closed === false) earlier[0].once("close", answerInTurn);
-      else answerInTurn();
+    pendingResponses.set(socket, [...earlier, response]);
+    const clientIp = clientIps.forRequest(request);
+    if (clientIp === undefined) return rejectRequest(response, 403, clientIps.blockedReason);
+    const limit = checkLimits(clientIp);
+    if (limit !== undefined) return rejectRequest(response, 429, limit);
+    const error = deps.validate(request);
+    if (error !== undefined) return rejectRequest(response, error.status, error.message);
+    readBody(response, deps.maxBodyBytes, holdUntilClosed(clientIp, response), (body) => {
+      const scheduleHandler = (): void =>
+        clientIp.schedule(
+          () => socket.destroyed || deps.handle({ request, response, body, clientIp }),
+        );
+      if (earlier[0]?.closed === false) earlier[0].once("close", scheduleHandler);
+      else scheduleHandler();
     });
   };
   server.on("request", onRequest).on("checkExpectation", onRequest);
 
   if (upgrade === undefined) return server;
   return server.on("upgrade", (request, socket: Socket, head) => {
-    // Node has removed its own listener, and its timeouts no longer apply.
+    // After an upgrade, Node removes its own error listener, and an unhandled error would crash the
+    // process.
     socket.on("error", ignore);
-    const source = sources.ofRequest(request);
-    if (source === undefined) return void socket.destroy();
-    const limit = reachedLimit(source);
-    source.inTurn(() => socket.destroyed || upgrade(request, head, source, limit));
+    const clientIp = clientIps.forRequest(request);
+    if (clientIp === undefined) return void socket.destroy();
+    const limit = checkLimits(clientIp);
+    clientIp.schedule(() => socket.destroyed || upgrade(request, head, clientIp, limit));
   });
 }
 
 const ignore = (): void => {};
 
-function reachedLimit(source: Source): string | undefined {
-  if (source.isCutOff()) return overLimit.reading;
-  if (!source.mayStay()) return overLimit.connections;
-  return source.mayRequest() ? undefined : overLimit.requests;
+function checkLimits(clientIp: ClientIp): string | undefined {
+  if (clientIp.isBanned()) return limitMessages.cpu;
+  if (!clientIp.isWithinConnectionLimit()) return limitMessages.connections;
+  return clientIp.mayRequest() ? undefined : limitMessages.requests;
 }
 
 function readBody(
@@ -116,24 +128,27 @@ function readBody(
 ): void {
   const request = response.req;
   const body = createByteQueue();
-  const refuse = (status: number, why: string): void => {
+  const reject = (status: number, message: string): void => {
     body.clear();
     request.off("data", collect).off("end", finish).resume();
-    refuseRequest(response, status, why);
+    rejectRequest(response, status, message);
   };
-  const refuseTooLarge = (): void => refuse(413, `a body may have ${maxBytes} bytes`);
-  const collect = (piece: Buffer): void => {
-    body.push(piece);
-    if (body.length() > maxBytes) refuseTooLarge();
-    else if (!hold(body.length())) refuse(503, overLimit.memory);
+  const rejectTooLarge = (): void => reject(413, `the request body exceeds ${maxBytes} bytes`);
+  const collect = (chunk: Buffer): void => {
+    body.push(chunk);
+    if (body.length() > maxBytes) rejectTooLarge();
+    else if (!hold(body.length())) reject(503, limitMessages.memory);
   };
   const finish = (): void => onBody(body.take(body.length()));
-  if (Number(request.headers["content-length"]) > maxBytes) refuseTooLarge();
+  if (Number(request.headers["content-length"]) > maxBytes) rejectTooLarge();
   else request.on("data", collect).on("end", finish);
 }
 
-/** Counts bytes as memory of the source until the answer is sent or its connection is lost. */
-export function holdUntilClosed(source: Source, response: ServerResponse): MemoryHold {
+/**
+ * Returns a `MemoryHold` that is released automatically when the response is sent or the connection
+ * closes.
+ */
+export function holdUntilClosed(clientIp: ClientIp, response: ServerResponse): MemoryHold {
   const { socket } = response.req;
   let hold: MemoryHold | undefined;
   const release = (): void => {
@@ -143,19 +158,24 @@ export function holdUntilClosed(source: Source, response: ServerResponse): Memor
   return (bytes) => {
     if (socket.destroyed || response.closed) return false;
     if (hold === undefined) {
-      // An answer that waits behind another one gets no `close` from Node.
+      // Listen on the socket too, because a response that is queued behind another one emits no
+      // `close`.
       socket.on("close", release);
       response.on("close", release);
     }
-    hold ??= source.hold();
+    hold ??= clientIp.hold();
     if (hold(bytes)) return true;
-    // The caller drops the bytes now, but a client that reads nothing can keep the response open.
+    // Release now: the caller discards the bytes, but a client that never reads can hold the
+    // response open.
     hold(0);
     return false;
   };
 }
 
-/** Keep browsers from running or showing an answer, for texts that strangers have written. */
+/**
+ * Headers for responses with untrusted content. They stop browsers from executing, embedding or
+ * caching it.
+ */
 export const dataOnlyHeaders = {
   "content-security-policy": "sandbox; default-src 'none'",
   "x-content-type-options": "nosniff",
@@ -163,41 +183,44 @@ export const dataOnlyHeaders = {
   "cache-control": "no-store",
 } as const;
 
-/** Answers with a sentence, and closes the connection, so that a client cannot go on asking at no cost. */
-export function refuseRequest(response: ServerResponse, status: number, why: string): void {
+/**
+ * Sends a plain-text error and closes the connection, so that further requests cost the client a
+ * new connection.
+ */
+export function rejectRequest(response: ServerResponse, status: number, message: string): void {
   response.writeHead(status, {
     ...dataOnlyHeaders,
     "content-type": "text/plain; charset=utf-8",
     connection: "close",
     ...([429, 503].includes(status) && { "retry-after": "5" }),
   });
-  response.end(`${why}\n`);
+  response.end(`${message}\n`);
 }
 
 export interface ListenOptions {
   readonly host: string;
-  /** 0 takes any free port. */
+  /** 0 selects any free port. */
   readonly port: number;
-  /** The option that a person should change when this fails. */
+  /** The command-line option to suggest if the port cannot be opened. */
   readonly optionToChange: string;
 }
 
-/** Resolves with the port. */
-export function listenOn(server: NetServer, options: ListenOptions): Promise<Outcome<number>> {
+/** Starts listening. Resolves with the port, or with an error message for the operator. */
+export function listenOn(server: NetServer, options: ListenOptions): Promise<Result<number>> {
   return new Promise((resolve) => {
     const onError = (error: NodeJS.ErrnoException): void =>
-      resolve(refuse(listenErrorText(error, options)));
+      resolve(err(listenErrorText(error, options)));
     server.on("error", onError);
     server.listen(options.port, options.host, () => {
       server.off("error", onError);
-      resolve(accept((server.address() as AddressInfo).port));
+      resolve(ok((server.address() as AddressInfo).port));
     });
   });
 }
 
 /**
- * `host:port` for a URL. A server that listens on all addresses has the same URL as the default one, because
- * a browser keeps another nara for each host name.
+ * Formats `host:port` for a URL. A wildcard address becomes 127.0.0.1, the default host. Browsers
+ * store a user's nara per origin, so a URL with another host name would open a different nara.
  */
 export function hostAndPort(host: string, port: number): string {
   const isAnyAddress = host === "0.0.0.0" || host === "::";
@@ -213,74 +236,72 @@ function listenErrorText(
     case "EADDRINUSE":
       return `port ${port} on ${host} is already in use: choose another with ${optionToChange}`;
     case "EACCES":
-      return `port ${port} may not be opened by this user: choose another with ${optionToChange}`;
+      return `permission denied for port ${port}: choose another with ${optionToChange}`;
     case "EADDRNOTAVAIL":
     case "ENOTFOUND":
     case "EAI_AGAIN":
-      return `${host} is no address of this machine: choose another with --host`;
+      return `${host} is not an address of this machine: choose another with --host`;
     default:
       return `port ${port} on ${host} cannot be opened (${error.code ?? error.message})`;
   }
 }
 
-const readEveryMs = 60_000;
+const certificateReloadMs = 60_000;
 
 export interface CertificateFiles {
-  /** The certificate, followed by those that connect it with a certificate authority. */
+  /** The certificate, followed by any intermediate certificates. */
   readonly certFile: string;
   readonly keyFile: string;
 }
 
 export interface Certificate {
   readonly files: CertificateFiles;
-  /** What the files contain, and how the server uses it. */
+  /** The contents of the files, with the server's TLS options. */
   readonly secureContext: SecureContextOptions;
 }
 
-/** A refusal names the wrong file. */
-export function readCertificate(files: CertificateFiles): Outcome<Certificate> {
+/** Reads and validates a certificate and its private key. Errors name the file that is at fault. */
+export function readCertificate(files: CertificateFiles): Result<Certificate> {
   const { certFile, keyFile } = files;
   const cert = readPem(certFile, "certificate", (text) => new X509Certificate(text));
   if (!cert.ok) return cert;
   const key = readPem(keyFile, "private key", createPrivateKey);
   if (!key.ok) return key;
   if (!cert.value.parsed.checkPrivateKey(key.value.parsed)) {
-    return refuse(
-      `the private key in ${keyFile} does not belong to the certificate in ${certFile}`,
-    );
+    return err(`the private key in ${keyFile} does not belong to the certificate in ${certFile}`);
   }
   const secureContext: SecureContextOptions = {
     cert: cert.value.text,
     key: key.value.text,
-    // With TLS 1.2, clients could repeat the handshake in a connection, which no limit counts.
+    // Disable TLS 1.2 renegotiation, because repeated handshakes would bypass the rate limit.
     secureOptions: constants.SSL_OP_NO_RENEGOTIATION,
   };
   try {
     createSecureContext(secureContext);
   } catch (error) {
-    // For example, the key is too short.
-    return refuse(`the certificate in ${certFile} cannot be used (${errorReason(error)})`);
+    // OpenSSL rejects some well-formed certificates, for example if the key is too short.
+    return err(`the certificate in ${certFile} cannot be used (${errorReason(error)})`);
   }
-  return accept({ files, secureContext });
+  return ok({ files, secureContext });
 }
 
 /**
- * Reads the files again every minute, and uses a renewed certificate for new connections. If the
- * files are wrong, the server keeps the last certificate, and logs the reason once.
+ * Reloads the certificate files every minute, and uses a renewed certificate for new connections.
+ * If the files are invalid, the server keeps the previous certificate, and logs the error once.
  */
 export function renewCertificate(server: TlsServer, certificate: Certificate, log: Log): void {
-  let last: Outcome<Certificate> = accept(certificate);
+  let last: Result<Certificate> = ok(certificate);
   const timer = setInterval(() => {
     const read = readCertificate(certificate.files);
     if (isDeepStrictEqual(read, last)) return;
     last = read;
     if (!read.ok) {
-      const text = `the server keeps its old certificate: ${read.refusal}`;
+      const text = `failed to reload the TLS certificate, keeping the previous one: ${read.error}`;
       return log({ level: "warn", service: "web", text });
     }
     server.setSecureContext(read.value.secureContext);
-    log({ level: "info", service: "web", text: "the server uses its renewed certificate" });
-  }, readEveryMs);
+    log({ level: "info", service: "web", text: "reloaded the TLS certificate" });
+  }, certificateReloadMs);
   server.once("close", () => clearInterval(timer));
 }
 
@@ -288,12 +309,12 @@ function readPem<Parsed>(
   file: string,
   what: string,
   parse: (text: string) => Parsed,
-): Outcome<{ readonly text: string; readonly parsed: Parsed }> {
+): Result<{ readonly text: string; readonly parsed: Parsed }> {
   const text = readTextFile(file);
-  if (!text.ok) return refuse(`${what} file ${file} ${text.refusal}`);
+  if (!text.ok) return err(`${what} file ${file} ${text.error}`);
   try {
-    return accept({ text: text.value, parsed: parse(text.value) });
+    return ok({ text: text.value, parsed: parse(text.value) });
   } catch {
-    return refuse(`${file} contains no readable ${what} in PEM format`);
+    return err(`${file} contains no readable ${what} in PEM format`);
   }
 }

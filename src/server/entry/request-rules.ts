@@ -1,31 +1,32 @@
 /**
- * Decides which requests may enter the server. All ports use the same rules (promise 3 in
+ * Validates the `Host`, `Origin` and `Sec-Fetch-Site` headers, to prevent DNS rebinding and
+ * cross-site requests. All ports use the same rules (promise 3 in
  * docs/explanation/threat-model.md):
  *
- * - `Host` must be a name of this server, or an IP address. A website that uses DNS rebinding sends
- *   its own host name, so it is refused. It cannot do the same with an IP address.
- *   A server that does not know its address also accepts names that come through a proxy with HTTPS, for
- *   the public page and for WebSockets. A foreign website has no certificate at that proxy.
- * - `Origin` must be the `host:port` in `Host` (with `--tls-cert` only over HTTPS), or be listed by
- *   `--public-url` or `--origin`. Browsers always send it with WebSockets and when a page wants to
- *   read the answer. Other programs send none and pass.
- * - Without `Origin`, `Sec-Fetch-Site` must not say that a page of another website requests
- *   something to embed, such as an image. The files of the page are an exception.
+ * - `Host` must be an IP address or one of this server's names. A DNS rebinding attack sends the
+ *   attacker's host name, and is therefore rejected. If the server does not know its public
+ *   address, it also accepts any name through an HTTPS proxy, but only for the public page and
+ *   WebSockets. This is safe because the proxy has no certificate for an attacker's name.
+ * - `Origin` must match `Host` (and use HTTPS if `--tls-cert` is set), or be listed in
+ *   `--public-url` or `--origin`. Browsers always send it with WebSockets and CORS requests. Other
+ *   clients send none, and are accepted.
+ * - A request without `Origin` is rejected if `Sec-Fetch-Site` shows that another website is
+ *   loading it as a subresource, such as an image. The page's static files are exempt.
  */
 import type { IncomingHttpHeaders } from "node:http";
 import { isIP } from "node:net";
 import { hostname, type NetworkInterfaceInfo, networkInterfaces } from "node:os";
-import { rememberResults } from "../../nara/base/bounded-map.ts";
-import { accept, type Outcome, refuse } from "../../nara/base/outcome.ts";
+import { memoize } from "../../nara/base/bounded-map.ts";
+import { err, ok, type Result } from "../../nara/base/result.ts";
 import type { ServerContext } from "../base/context.ts";
 import { parseAuthority } from "../base/network-address.ts";
 
-export interface RequestRefusal {
+export interface AccessError {
   readonly status: 400 | 403 | 421;
-  /** As it is counted in `/metrics`. */
+  /** The label under which the rejection is counted in `/metrics`. */
   readonly reason: string;
-  /** A sentence for people. It says which option is missing. */
-  readonly sentence: string;
+  /** A human-readable explanation, which names the option that would allow the request. */
+  readonly message: string;
 }
 
 export type RequestRules = ReturnType<typeof createRequestRules>;
@@ -37,7 +38,7 @@ export interface RequestRulesDeps extends Pick<ServerContext, "warn" | "metrics"
   readonly publicUrl?: readonly string[];
   /** Origins of pages that are hosted elsewhere. */
   readonly origin?: readonly string[];
-  /** Browsers reach the server through a container's port or a platform, at an address that no option names. */
+  /** The server runs in a container or on a platform, and no option gives its public address. */
   readonly isAddressUnknown?: boolean;
   /** Whether the server itself serves HTTPS. */
   readonly usesTls?: boolean;
@@ -49,170 +50,192 @@ export function createRequestRules(deps: RequestRulesDeps) {
     ...(deps.ownHosts ?? []),
     ...publicUrls.map((url) => new URL(url).hostname),
   ]);
-  const allowedOrigins = new Set([...publicUrls, ...origins].map(normalOrigin));
-  const publicOrigins = new Set(publicUrls.map(normalOrigin));
+  const allowedOrigins = new Set([...publicUrls, ...origins].map(normaliseOrigin));
+  const publicOrigins = new Set(publicUrls.map(normaliseOrigin));
 
   /**
-   * Whether a page of this server calls. With TLS, anybody in the network could forge a page without
-   * HTTPS.
+   * Returns whether the request is same-origin. If the server uses TLS, the origin must use HTTPS
+   * too, because anybody on the network could forge a plain HTTP page.
    */
   const isOwnPage = (origin: string, host: string): boolean =>
-    isOfHost(origin, host) && (!usesTls || new URL(origin).protocol === "https:");
+    matchesHost(origin, host) && (!usesTls || new URL(origin).protocol === "https:");
   const isAllowedPage = (origin: string, host: string): boolean =>
-    allowedOrigins.has(normalOrigin(origin)) || isOwnPage(origin, host);
-  const loggedRefusal = (refusal: RequestRefusal): RequestRefusal => {
-    warn("web", refusal.sentence);
-    return refusal;
+    allowedOrigins.has(normaliseOrigin(origin)) || isOwnPage(origin, host);
+  const logged = (error: AccessError): AccessError => {
+    warn("web", error.message);
+    return error;
   };
-  const unknownHost = (text: string): RequestRefusal => {
-    const host = readHost(text)?.host ?? text;
-    return loggedRefusal({
+  const unknownHost = (text: string): AccessError => {
+    const host = parseHost(text)?.host ?? text;
+    return logged({
       status: 421,
       reason: "not a host of ours",
-      // Anybody can send any name, so the sentence has no option that could be copied as it is.
-      sentence:
+      // The name is attacker-controlled, so do not suggest a complete option that an operator might
+      // paste.
+      message:
         `This server does not know the host name ${host}. ` +
         "If it is a name of this server, add it with --public-url.",
     });
   };
 
-  /** Every request has a `Host`, and the URL parser is slow. */
-  const readCachedHost = rememberResults(256, (host: string) => readHost(host));
-  /** @param isAnswerPublic every website may read the answer anyway */
-  const refusalOfHost = (
+  /** Memoized, because every request has a `Host`, and the URL parser is slow. */
+  const readCachedHost = memoize(256, (host: string) => parseHost(host));
+  /**
+   * Validates `Host`.
+   * @param isResponsePublic the response is public, so DNS rebinding would reveal nothing
+   */
+  const validateHost = (
     headers: IncomingHttpHeaders,
-    isAnswerPublic = false,
-  ): RequestRefusal | undefined => {
+    isResponsePublic = false,
+  ): AccessError | undefined => {
     const { host = "" } = headers;
-    const called = readCachedHost(host);
-    if (called === undefined) {
-      return { status: 400, reason: "not a host", sentence: "The Host header is no host name." };
+    const requested = readCachedHost(host);
+    if (requested === undefined) {
+      return { status: 400, reason: "not a host", message: "The Host header is invalid." };
     }
-    if (isIP(called.host) !== 0 || ownHosts.has(called.host)) return undefined;
-    const mayTrustProxy = deps.isAddressUnknown && (isAnswerPublic || isWebSocket(headers));
+    if (isIP(requested.host) !== 0 || ownHosts.has(requested.host)) return undefined;
+    const mayTrustProxy = deps.isAddressUnknown && (isResponsePublic || isWebSocket(headers));
     if (mayTrustProxy && isThroughHttpsProxy(headers)) return undefined;
     return unknownHost(host.toLowerCase());
   };
-  const refusalOfOrigin = ({
-    origin,
-    host = "",
-  }: IncomingHttpHeaders): RequestRefusal | undefined => {
+  const validateOrigin = ({ origin, host = "" }: IncomingHttpHeaders): AccessError | undefined => {
     if (origin === undefined) return undefined;
     if (isAllowedPage(origin, host)) return undefined;
-    const page = normalOrigin(origin);
-    return loggedRefusal({
+    const page = normaliseOrigin(origin);
+    return logged({
       status: 403,
       reason: "a page of another website",
-      sentence:
+      message:
         page === "null"
-          ? "Pages without an address of their own may not use this server."
+          ? "Pages with an opaque origin may not use this server."
           : `Pages from ${page} may not use this server without --origin, or --public-url if they are its own.`,
     });
   };
-  const refusalOfEmbedding = (headers: IncomingHttpHeaders): RequestRefusal | undefined => {
+  const validateEmbedding = (headers: IncomingHttpHeaders): AccessError | undefined => {
     if (headers.origin !== undefined || !isEmbedded(headers)) return undefined;
-    return loggedRefusal({
+    return logged({
       status: 403,
       reason: "a page of another website",
-      sentence: "Pages of other websites may not embed anything from a nara's address.",
+      message: "Pages of other websites may not embed anything from a nara's address.",
     });
   };
-  const refusalOfWebsite = (headers: IncomingHttpHeaders): RequestRefusal | undefined =>
-    refusalOfOrigin(headers) ?? refusalOfEmbedding(headers);
-  const countRefusal = (refusal: RequestRefusal | undefined): RequestRefusal | undefined => {
-    if (refusal !== undefined) metrics.refuse(refusal.reason);
-    return refusal;
+  const validateCrossSite = (headers: IncomingHttpHeaders): AccessError | undefined =>
+    validateOrigin(headers) ?? validateEmbedding(headers);
+  const counted = (error: AccessError | undefined): AccessError | undefined => {
+    if (error !== undefined) metrics.countRejection(error.reason);
+    return error;
   };
 
   return {
-    /** Checks `Host`, `Origin` and `Sec-Fetch-Site`. Undefined when the request may enter. */
-    refusalOf: (headers: IncomingHttpHeaders) =>
-      countRefusal(refusalOfHost(headers) ?? refusalOfWebsite(headers)),
-    /** The same without `Sec-Fetch-Site`, because other websites may embed the files of the page. */
-    refusalOfPageRequest: (headers: IncomingHttpHeaders) =>
-      countRefusal(refusalOfHost(headers, true) ?? refusalOfOrigin(headers)),
-    /** Checks all except `Host`. For callers that check it themselves. */
-    refusalOfWebsite: (headers: IncomingHttpHeaders) => countRefusal(refusalOfWebsite(headers)),
     /**
-     * The `host:port` that a nara called, for the challenge of its tunnel. It must be a name or an
-     * address of this server, if the server knows them. Otherwise a server in between could use our
-     * challenge. A refusal is not counted here.
+     * Validates `Host`, `Origin` and `Sec-Fetch-Site`. Returns undefined if the request is allowed.
      */
-    calledHost: ({
+    validate: (headers: IncomingHttpHeaders) =>
+      counted(validateHost(headers) ?? validateCrossSite(headers)),
+    /**
+     * Validates only `Host` and `Origin`, because other websites may embed the page's static files.
+     */
+    validatePageRequest: (headers: IncomingHttpHeaders) =>
+      counted(validateHost(headers, true) ?? validateOrigin(headers)),
+    /**
+     * Validates only `Origin` and `Sec-Fetch-Site`, for callers that validate `Host` themselves.
+     */
+    validateCrossSite: (headers: IncomingHttpHeaders) => counted(validateCrossSite(headers)),
+    /**
+     * Returns the `host:port` that a nara has connected to, which becomes part of the challenge
+     * that authenticates its tunnel (its WebSocket for mesh requests). If the server knows its own
+     * names and addresses, the requested host must be among them. Otherwise a malicious server
+     * could relay the challenge to its own clients. Errors are not counted in the metrics.
+     */
+    requestedHost: ({
       host = "",
       origin = "",
-    }: IncomingHttpHeaders): Outcome<string, RequestRefusal> => {
-      // A proxy may have replaced `Host`. A page opens its tunnel at the server that it came from.
-      const isListed = publicOrigins.has(normalOrigin(origin));
-      const called =
+    }: IncomingHttpHeaders): Result<string, AccessError> => {
+      // Prefer `Origin`, because a proxy may have rewritten `Host`, and a page always opens its
+      // tunnel to the server that served it.
+      const isListed = publicOrigins.has(normaliseOrigin(origin));
+      const requested =
         isListed || isOwnPage(origin, host) ? new URL(origin).host : host.toLowerCase();
-      return deps.isAddressUnknown || ownHosts.has(readHost(called)?.host ?? "")
-        ? accept(called)
-        : refuse(unknownHost(called));
+      return deps.isAddressUnknown || ownHosts.has(parseHost(requested)?.host ?? "")
+        ? ok(requested)
+        : err(unknownHost(requested));
     },
   };
 }
 
 /**
- * Whether a page of another website embeds the answer. The destination is a document when a person
- * follows a link.
+ * Returns whether another website is loading the response as a subresource. Following a link is
+ * allowed, and has the destination `document`.
  */
 const isEmbedded = (headers: IncomingHttpHeaders): boolean =>
   headers["sec-fetch-site"] === "cross-site" && headers["sec-fetch-dest"] !== "document";
 
-/** A page can forge the first header in `fetch`, but not in a WebSocket, and never its `Origin`. */
+/**
+ * Returns whether the headers indicate an HTTPS proxy. A page can forge `X-Forwarded-Proto` with
+ * `fetch`, so rely on the result only for WebSockets and public responses. `Origin` cannot be
+ * forged by a page.
+ */
 const isThroughHttpsProxy = (headers: IncomingHttpHeaders): boolean =>
   /^(https|wss)\b/.test(String(headers["x-forwarded-proto"])) &&
   !headers.origin?.startsWith("http:");
 
-/** A page cannot set this header in other requests. */
+/** Detects a WebSocket handshake by a header that page scripts cannot set on other requests. */
 const isWebSocket = (headers: IncomingHttpHeaders): boolean => "sec-websocket-key" in headers;
 
-/** Whether the origin has this `host:port`. The scheme may differ, because of proxies. */
-function isOfHost(origin: string, host: string): boolean {
-  if (normalOrigin(origin) === "null") return false;
+/**
+ * Returns whether `origin` has this `host:port`. The scheme is ignored, because a proxy may
+ * terminate TLS.
+ */
+function matchesHost(origin: string, host: string): boolean {
+  if (normaliseOrigin(origin) === "null") return false;
   const { protocol, host: pageHost } = new URL(origin);
   const scheme = protocol === "https:" ? "https:" : "http:";
-  const [page, called] = [readHost(pageHost, scheme), readHost(host, scheme)];
-  return page !== undefined && page.host === called?.host && page.port === called.port;
+  const [page, requested] = [parseHost(pageHost, scheme), parseHost(host, scheme)];
+  return page !== undefined && page.host === requested?.host && page.port === requested.port;
 }
 
 const visibleAsciiExceptPercent = "[!-$&-~]";
-/** Browsers send host names in ASCII, without percent signs. Others take long to parse. */
+/**
+ * Browsers send ASCII host names without percent signs. Other names are rejected before parsing,
+ * which would be slow.
+ */
 const plainOrigin = new RegExp(`^https?:${visibleAsciiExceptPercent}{1,300}$`, "i");
 
 /**
- * Writes each origin in one way. Returns `null` for pages that belong to no website (`Origin:
- * null`, `file:`).
+ * Normalises an origin. Returns "null" for invalid and opaque origins, such as that of a `file:`
+ * page.
  */
-function normalOrigin(origin: string): string {
+function normaliseOrigin(origin: string): string {
   if (!plainOrigin.test(origin) || !URL.canParse(origin)) return "null";
   const url = new URL(origin);
   return url.origin.replace(/\.(?=:\d+$|$)/, "");
 }
 
-/** Read each time, because a laptop gets a new address in every network. */
+/**
+ * The machine's host name and IP addresses. They are not cached, because they change when a laptop
+ * switches networks.
+ */
 export interface MachineNames {
   name(): string;
   addresses(): readonly string[];
 }
 
 /**
- * Contains `localhost`, the hosts in the options, and this machine's name and addresses.
- *
- * @param named the hosts in `--host`, `--mesh-host`, `--public-url` and similar options.
+ * Creates the set of this server's own hosts: `localhost`, the configured hosts, and the machine's
+ * name and addresses.
+ * @param named the hosts from `--host`, `--mesh-host`, `--public-url` and similar options
  */
 export function createOwnHosts(named: readonly string[], machine: MachineNames = thisMachine) {
-  const fixed = new Set(["localhost", ...named].map(normalized));
+  const fixed = new Set(["localhost", ...named].map(normaliseHost));
   return {
-    /** @param host as `readHost` writes it. */
+    /** `host` must have been normalised by `parseHost`. */
     has: (host: string): boolean => {
       if (fixed.has(host)) return true;
       if (isIP(host) !== 0) {
-        return machine.addresses().some((address) => normalized(address) === host);
+        return machine.addresses().some((address) => normaliseHost(address) === host);
       }
-      // Others in the same network also call a machine `name.local` (RFC 6762 §3).
-      const name = normalized(machine.name());
+      // On a LAN, mDNS also makes the machine reachable as `name.local` (RFC 6762 §3).
+      const name = normaliseHost(machine.name());
       const first = name.split(".")[0] ?? name;
       return host !== "" && [name, first, `${first}.local`].includes(host);
     },
@@ -224,25 +247,24 @@ const thisMachine: MachineNames = {
   addresses: () => interfaceAddresses().map(({ address }) => address.replace(/%.*$/, "")),
 };
 
-/** All addresses of this machine's network interfaces. */
+/** Returns the addresses of all of this machine's network interfaces. */
 export const interfaceAddresses = (): readonly NetworkInterfaceInfo[] =>
   Object.values(networkInterfaces()).flatMap((addresses) => addresses ?? []);
 
-const normalized = (host: string): string =>
-  readHost(isIP(host) === 6 ? `[${host}]` : host)?.host ?? "";
+const normaliseHost = (host: string): string =>
+  parseHost(isIP(host) === 6 ? `[${host}]` : host)?.host ?? "";
 
 export interface HostAndPort {
-  /** In lower case, without brackets and trailing dot. IP addresses are written in one way. */
+  /** Lower case, without brackets or a trailing dot. IP addresses are in canonical notation. */
   readonly host: string;
   readonly port: number;
 }
 
 /**
- * Reads a `Host` header, or the host of an origin. Undefined when it is not a valid host.
- *
- * @param scheme decides the port when none is given.
+ * Parses a `Host` header, or the host of an origin. Returns undefined if it is invalid.
+ * @param scheme determines the default port
  */
-export function readHost(
+export function parseHost(
   text: string,
   scheme: "http:" | "https:" = "http:",
 ): HostAndPort | undefined {

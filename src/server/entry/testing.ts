@@ -1,27 +1,30 @@
-/** Fixtures for tests: a source, a blocklist and a certificate. */
+/** Test fixtures: a client IP, a blocklist and a TLS certificate. */
 
 import { generateKeyPairSync, sign } from "node:crypto";
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { limits } from "../base/limits.ts";
 import type { Blocklist } from "./blocklist.ts";
+import { type ClientIpLimits, createClientIp } from "./client-ips.ts";
 import type { CertificateFiles } from "./http-server.ts";
-import { createSource, type SourceLimits } from "./sources.ts";
 
-/** A source whose time only passes when the test sets it. */
-export function createTestSource(own: Partial<SourceLimits> = {}, memoryOfAll = { bytes: 0 }) {
+/** Creates a client IP with a manual clock, and records which limits it exceeds. */
+export function createTestClientIp(
+  overrides: Partial<ClientIpLimits> = {},
+  totalMemory = { bytes: 0 },
+) {
   const time = { ms: 0 };
   const exceeded: string[] = [];
-  const source = createSource({
+  const clientIp = createClientIp({
     network: "192.0.2.1",
     code: "code",
-    limits: { ...limits.source, ...own },
-    memoryOfAll,
+    limits: { ...limits.clientIp, ...overrides },
+    totalMemory,
     clock: { nowNs: () => 0n },
     nowMs: () => time.ms,
-    onOverLimit: (limit) => exceeded.push(limit),
+    onLimitExceeded: (limit) => exceeded.push(limit),
   });
-  return { source, time, exceeded };
+  return { clientIp, time, exceeded };
 }
 
 export const emptyBlocklist: Blocklist = {
@@ -33,8 +36,8 @@ export const emptyBlocklist: Blocklist = {
 };
 
 /**
- * Writes a new certificate for 127.0.0.1, signed with its own key, and the key. It encodes X.509 (RFC 5280 §4.1)
- * itself, because Node can only read certificates.
+ * Writes a self-signed certificate for 127.0.0.1 and its private key into `folder`. The X.509
+ * structure (RFC 5280 §4.1) is encoded by hand, because Node cannot create certificates.
  */
 export function writeTestCertificate(folder: string): CertificateFiles {
   const { publicKey, privateKey } = generateKeyPairSync("ec", { namedCurve: "P-256" });
@@ -67,13 +70,13 @@ export function writeTestCertificate(folder: string): CertificateFiles {
   return files;
 }
 
-/** One value in DER (X.690 §8.1), up to 64 KB long. */
-function element(tag: number, ...deps: readonly Buffer[]): Buffer {
-  const content = Buffer.concat(deps);
+/** Encodes one DER value (X.690 §8.1) of up to 64 KB. */
+function element(tag: number, ...children: readonly Buffer[]): Buffer {
+  const content = Buffer.concat(children);
   const { length } = content;
   const longLength = length < 0x100 ? [0x81, length] : [0x82, length >> 8, length & 0xff];
   const head = [tag, ...(length < 0x80 ? [length] : longLength)];
   return Buffer.concat([Buffer.from(head), content]);
 }
-const sequence = (...deps: readonly Buffer[]): Buffer => element(0x30, ...deps);
+const sequence = (...children: readonly Buffer[]): Buffer => element(0x30, ...children);
 const integer = (value: number): Buffer => element(0x02, Buffer.from([value]));

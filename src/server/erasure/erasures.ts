@@ -1,13 +1,17 @@
 /**
- * Erasure in a running server (docs/explanation/erasure.md). Each server has all tombstones in memory. When
- * it learns of new ones, it filters its writes, tells its parts to drop what they cache, and purges the store.
+ * Erases naras (permanently deletes their data) in a running server (docs/explanation/erasure.md).
  *
- * A purge is idempotent, and covers all tombstones. So it also runs at the start, which completes an erasure
- * that a crash has interrupted. Erasures that arrive during a purge share the next one.
+ * An erased nara leaves two tombstones in the store: the SHA-256 of its name and of its public key.
+ * The tombstones stop the nara's devices from uploading data again, and stop other keys from taking
+ * its name. A tombstone's value is the time of the erasure in Unix milliseconds.
  *
- * An erased nara leaves two tombstones in the store: the SHA-256 of its name, and that of its public key.
- * They keep its devices from uploading it again, and other keys from taking its name. The value of a
- * tombstone is the time of the erasure, in Unix milliseconds.
+ * Each server holds all tombstones in memory. When a server learns of new tombstones, it filters
+ * its writes to the store, notifies listeners so that they invalidate their caches, and purges the
+ * store (deletes or redacts the entries about erased naras).
+ *
+ * A purge is idempotent and covers all tombstones. It also runs at startup, to complete an erasure
+ * that a crash has interrupted. Erasures that arrive during a purge are coalesced into the next
+ * one.
  */
 
 import pLimit from "p-limit";
@@ -33,7 +37,7 @@ export interface ErasuresDeps {
 /** Resolves when the tombstones are loaded. The first purge continues in the background. */
 export async function openErasures({ store, bus, clock, log }: ErasuresDeps) {
   const tombstones = new Set<string>();
-  const erased = narasWith(tombstones);
+  const erased = createErasedSet(tombstones);
   const changes = createListeners<void>();
   const stopping = new AbortController();
   let isPurgeDue = false;
@@ -60,7 +64,10 @@ export async function openErasures({ store, bus, clock, log }: ErasuresDeps) {
     void purgeMutex(purgeIfDue);
   };
 
-  /** Drops expired tombstones, and finds those whose message the bus has lost. */
+  /**
+   * Reloads the tombstones from the store, to drop expired ones and to find any whose bus message
+   * was lost.
+   */
   const reload = async (): Promise<void> => {
     const earlier = [...tombstones];
     const stored = new Set(await store.table(tables.erasures).list(""));
@@ -81,7 +88,10 @@ export async function openErasures({ store, bus, clock, log }: ErasuresDeps) {
     has: (name: string, publicKey?: string) =>
       erased.hasName(name) || (publicKey !== undefined && erased.hasKey(publicKey)),
     onChange: changes.add,
-    /** The store for all other parts of the server. Nothing about an erased nara can be written to it. */
+    /**
+     * The store that the rest of the server must use. It discards or redacts writes about erased
+     * naras.
+     */
     store: withWriteFilter(store, () => (tombstones.size > 0 ? erased : undefined)),
     stop() {
       stopping.abort();
@@ -93,7 +103,7 @@ export async function openErasures({ store, bus, clock, log }: ErasuresDeps) {
 
 export interface ErasureTarget {
   readonly name: string;
-  /** Base64. Undefined if no key has proven the name. */
+  /** The public key in base64. Undefined if no key has proven ownership of the name. */
   readonly publicKey: string | undefined;
 }
 
@@ -103,7 +113,7 @@ export interface TombstoneDeps {
   readonly clock: Pick<Clock, "nowNs">;
 }
 
-/** A message is the keys of new tombstones, one in each line. */
+/** The bus subject for new tombstones. A message contains their keys, one per line. */
 const tombstoneSubject = "erasures";
 
 const nameTombstone = (name: string): string => `name ${sha256Hex(name)}`;
@@ -112,13 +122,16 @@ const keyTombstone = (publicKey: string): string => `key ${sha256Hex(publicKey)}
 const tombstonesOf = ({ name, publicKey }: ErasureTarget): readonly string[] =>
   publicKey === undefined ? [nameTombstone(name)] : [nameTombstone(name), keyTombstone(publicKey)];
 
-/** A live view of the naras that have these tombstones. */
-export const narasWith = (tombstones: ReadonlySet<string>): NaraSet => ({
+/** Returns a live view of the naras that have a tombstone in the given set. */
+export const createErasedSet = (tombstones: ReadonlySet<string>): NaraSet => ({
   hasName: (name) => tombstones.size > 0 && tombstones.has(nameTombstone(name)),
   hasKey: (publicKey) => tombstones.size > 0 && tombstones.has(keyTombstone(publicKey)),
 });
 
-/** Writes both tombstones or none, and tells all running servers, which then purge the nara. */
+/**
+ * Writes a nara's tombstones, and notifies all running servers, which then purge its data. If one
+ * write fails, the other is rolled back.
+ */
 export async function writeTombstones(
   { store, bus, clock }: TombstoneDeps,
   nara: ErasureTarget,
@@ -138,13 +151,16 @@ export async function writeTombstones(
   return "stored";
 }
 
-/** Returns Unix milliseconds, or undefined if the name has no tombstone. */
+/** Returns when a name was erased, in Unix milliseconds, or undefined if it has no tombstone. */
 export async function readErasureTime(store: Store, name: string): Promise<number | undefined> {
   const stored = await store.table(tables.erasures).get(nameTombstone(name));
   return stored && Number(fromUtf8(stored));
 }
 
-/** Whether the name and the key were those of one erased nara, whose two tombstones have the same time. */
+/**
+ * Returns whether a name and a key belonged to the same erased nara, which is the case if their
+ * tombstones have the same timestamp.
+ */
 export async function wereErasedTogether(
   store: Store,
   name: string,

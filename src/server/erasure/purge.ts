@@ -1,13 +1,14 @@
 /**
- * What erasure does with each table: with the entries that it has, and with all later writes. The compiler demands
- * a rule for every table of the catalogue, and docs/reference/privacy.md must list whatever a rule leaves.
+ * The rules that delete or redact an erased nara's data in each table. They apply to existing
+ * entries (`purge`) and to all later writes (`withWriteFilter`). The compiler requires a rule for
+ * every table, and docs/reference/privacy.md must list any data that a rule retains.
  */
 
 import * as v from "valibot";
 import { decodeGo } from "../../nara/codec/go-types.ts";
 import { fromUtf8, utf8 } from "../../nara/codec/utf8.ts";
 import { decodeSyncEvent, kindOf, namesIn } from "../../nara/events/sync-event.ts";
-import { founderOf } from "../../nara/identity/looks.ts";
+import { founderOf } from "../../nara/identity/appearance.ts";
 import { acquaintanceType } from "../../nara/trust/acquaintances.ts";
 import { erasedMarker } from "../../shared/server-contract.ts";
 import { classifyBlock, withoutNamePrefix } from "../entry/blocklist.ts";
@@ -21,30 +22,36 @@ import {
   type WriteResult,
 } from "../store/store.ts";
 
-/** A set of naras. Names and keys are separate, because a user can choose a name that looks like anything. */
+/**
+ * A set of naras. Names and public keys are looked up separately, because a name can be chosen to
+ * look like a key.
+ */
 export interface NaraSet {
   hasName(name: string): boolean;
   hasKey(publicKey: string): boolean;
 }
 
 export interface ErasureRule {
-  /** What the matching entries are, for `nara-tab inspect`. */
+  /** Describes the matching entries in the output of `nara-tab inspect`. */
   readonly label: string;
-  /** The matching entries are only listed, and stay as they are. */
+  /** Matching entries are listed by `inspect`, but are not deleted or redacted. */
   readonly isRetained?: true;
-  /** Whether the key alone shows that the entry must be deleted. */
+  /** Returns whether the entry must be deleted, judging by its store key alone. */
   matchesKey?(key: string, naras: NaraSet): boolean;
   /** Returns `value` itself if it does not mention the naras, a redacted copy, or undefined to delete the entry. */
   redact?(value: Uint8Array, naras: NaraSet): Uint8Array | undefined;
 }
 
 const isName: ErasureRule["matchesKey"] = (key, naras) => naras.hasName(key);
-/** No other word in these keys has the form of a public key. */
+/**
+ * Matches store keys that contain a public key as a word. No other word in a store key can be
+ * mistaken for a public key.
+ */
 const containsKey: ErasureRule["matchesKey"] = (key, naras) => key.split(" ").some(naras.hasKey);
 
-/** A text is the reason why erasure leaves the table alone. */
+/** The rule for each table. A string instead of a rule explains why the table needs none. */
 const erasureRules: Readonly<Record<TableId, ErasureRule | string>> = {
-  // One key can have claimed several names, so the values count too.
+  // One key can own several names, so also match by the entry's value, which is the public key.
   names: {
     label: "name reservation",
     matchesKey: isName,
@@ -61,16 +68,20 @@ const erasureRules: Readonly<Record<TableId, ErasureRule | string>> = {
     matchesKey: containsKey,
     redact: redactMailbox,
   },
-  mail: { label: "waiting mail to and from it (encrypted)", matchesKey: containsKey },
+  mail: { label: "undelivered mail to and from it (encrypted)", matchesKey: containsKey },
   pushSubscriptions: { label: "push subscriptions", matchesKey: containsKey },
   pats: { label: "uncollected pats", matchesKey: containsKey },
   chaus: { label: "last will", matchesKey: containsKey },
-  metLooks: { label: "its looks, and followers of its trend", redact: redactLooks },
-  embeddedLooks: { label: "the same, for websites", redact: redactLooks },
-  backup: { label: "chunks of the residents' backup that mention it", redact: redactBackup },
+  metLooks: { label: "its appearance, and followers of its trend", redact: redactAppearance },
+  embeddedLooks: { label: "the same, cached for embeds", redact: redactAppearance },
+  backup: {
+    label: "chunks of the residents' persisted state that mention it",
+    redact: redactBackup,
+  },
   villageBackups: { label: "the same, in other villages", redact: redactBackup },
 
-  // The operator must still be able to handle a report, and erasure must not lift a block.
+  // These two tables are retained: the operator must still be able to handle a report, and erasure
+  // must not lift a block.
   reports: {
     label: "reports by or about it (not erased)",
     redact: (value, naras) => (isReportOf(value, naras) ? undefined : value),
@@ -83,14 +94,14 @@ const erasureRules: Readonly<Record<TableId, ErasureRule | string>> = {
     isRetained: true,
   },
 
-  erasures: "It has the tombstones.",
-  notified: "Its keys are hashes, which expire after an hour.",
-  patters: "It has only keyed hashes, which expire after a day.",
-  rendezvous: "Its entries are anonymous and encrypted, and expire after five minutes.",
-  souls: "It is about residents only.",
-  meta: "It is about the store only.",
-  leases: "It is about servers only.",
-  pushKeys: "It is about servers only.",
+  erasures: "Holds the tombstones themselves.",
+  notified: "Holds only hashes, which expire after an hour.",
+  patters: "Holds only keyed hashes, which expire after a day.",
+  rendezvous: "Holds only anonymous, encrypted entries, which expire after five minutes.",
+  souls: "Concerns only residents.",
+  meta: "Concerns only the store.",
+  leases: "Concerns only servers.",
+  pushKeys: "Concerns only servers.",
 };
 
 function redactRegistration(value: Uint8Array, naras: NaraSet): Uint8Array | undefined {
@@ -110,7 +121,10 @@ function redactRecovery(value: Uint8Array, naras: NaraSet): Uint8Array {
   return owner !== undefined && naras.hasKey(owner) ? utf8(erasedMarker) : value;
 }
 
-/** Removes the keys from all lists in a mailbox: senders, blocked senders, and those whom a ticket refuses. */
+/**
+ * Removes the naras' keys from all lists in a mailbox: allowed senders, blocked senders, and
+ * senders whose invitation was revoked.
+ */
 function redactMailbox(value: Uint8Array, naras: NaraSet): Uint8Array {
   const isErasedKey = (item: unknown): boolean => typeof item === "string" && naras.hasKey(item);
   let isRedacted = false;
@@ -122,18 +136,29 @@ function redactMailbox(value: Uint8Array, naras: NaraSet): Uint8Array {
   return isRedacted ? utf8(json) : value;
 }
 
-const looksSchema = v.looseObject({ name: v.string(), publicKey: v.string(), trend: v.string() });
+const appearanceSchema = v.looseObject({
+  name: v.string(),
+  publicKey: v.string(),
+  trend: v.string(),
+});
 
-/** A trend is named after its founder, so the looks of its followers contain that name. */
-function redactLooks(value: Uint8Array, naras: NaraSet): Uint8Array | undefined {
-  const looks = decodeJson(looksSchema, value);
-  if (looks === undefined) return value;
-  if (naras.hasName(looks.name) || naras.hasKey(looks.publicKey)) return undefined;
-  const followsTrend = looks.trend !== "" && naras.hasName(founderOf(looks.trend));
-  return followsTrend ? encodeJson({ ...looks, trend: "", trendEmoji: "" }) : value;
+/**
+ * Deletes an erased nara's appearance (the data needed to draw it). A trend is a fashion that naras
+ * follow, and is named after its founder, so this also clears the erased nara's trend from its
+ * followers.
+ */
+function redactAppearance(value: Uint8Array, naras: NaraSet): Uint8Array | undefined {
+  const appearance = decodeJson(appearanceSchema, value);
+  if (appearance === undefined) return value;
+  if (naras.hasName(appearance.name) || naras.hasKey(appearance.publicKey)) return undefined;
+  const followsTrend = appearance.trend !== "" && naras.hasName(founderOf(appearance.trend));
+  return followsTrend ? encodeJson({ ...appearance, trend: "", trendEmoji: "" }) : value;
 }
 
-/** Each line of a chunk is an event or the summary of a life (residents/backup.ts). */
+/**
+ * Removes the lines about erased naras from a chunk of the residents' persisted state. Each line is
+ * an event, or a summary of one nara's uptime and restarts (residents/resident-state.ts).
+ */
 function redactBackup(value: Uint8Array, naras: NaraSet): Uint8Array {
   const isAboutErased = (line: string): boolean => {
     const summary = line.startsWith('{"name":') ? decodeGo(acquaintanceType, line) : undefined;
@@ -159,7 +184,7 @@ export interface MatchingEntry {
 
 export interface ScanOptions {
   readonly signal?: AbortSignal;
-  /** Called for each entry. */
+  /** Called for each scanned entry. */
   showProgress?(line: string): void;
 }
 
@@ -172,7 +197,10 @@ const tablesWithRules = (Object.keys(tables) as TableId[]).flatMap((tableId) => 
 const applyRule = (rule: ErasureRule, key: string, value: Uint8Array, naras: NaraSet) =>
   rule.matchesKey?.(key, naras) ? undefined : rule.redact ? rule.redact(value, naras) : value;
 
-/** Scans the store for entries that mention the naras. It reads one entry at a time, so it delays nobody. */
+/**
+ * Scans the store for entries that mention the naras. It reads one entry at a time, so that other
+ * requests are not delayed.
+ */
 export async function* findEntries(
   store: Store,
   naras: NaraSet,
@@ -202,7 +230,10 @@ export async function purge(store: Store, naras: NaraSet, options: ScanOptions):
   return isComplete;
 }
 
-/** Compare-and-swap, because the owner of the entry or another purge may write at the same time. */
+/**
+ * Deletes or redacts one entry. It uses a compare-and-swap loop, because a request or another purge
+ * may write concurrently.
+ */
 async function purgeEntry(table: Table, rule: ErasureRule, key: string, naras: NaraSet) {
   for (;;) {
     const value = await table.get(key);
@@ -215,10 +246,11 @@ async function purgeEntry(table: Table, rule: ErasureRule, key: string, naras: N
 }
 
 /**
- * Returns a store that redacts or discards whatever is written about the naras. So no writer needs to know
- * about erasure: not a request that is under way, and not a friend's device that still lists the key.
+ * Wraps a store so that writes about erased naras are redacted or silently discarded. Writers
+ * therefore need not know about erasure, and neither an in-flight request nor a friend's device
+ * that still lists the key can bring data back.
  *
- * @param naras returns undefined while there are none
+ * @param naras returns the erased naras, or undefined while there are none
  */
 export function withWriteFilter(store: Store, naras: () => NaraSet | undefined): Store {
   const rules = new Map(tablesWithRules.map(({ tableId, rule }) => [tables[tableId].name, rule]));

@@ -2,15 +2,15 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
-import type { Outcome } from "../../nara/base/outcome.ts";
-import { ipRangesOf } from "../base/network-address.ts";
-import type { Environment } from "./given-options.ts";
+import type { Result } from "../../nara/base/result.ts";
+import { parseIpRanges } from "../base/network-address.ts";
+import { type Environment, variableOf } from "./given-options.ts";
 import { parseOptions, type ServerCommand } from "./options.ts";
 
 interface ConfigFile {
   readonly folder: string;
   readonly file: string;
-  parse(line?: string, environment?: Environment): Outcome<ServerCommand>;
+  parse(line?: string, environment?: Environment): Result<ServerCommand>;
 }
 
 function configFile(content: unknown): ConfigFile {
@@ -29,7 +29,7 @@ function configFile(content: unknown): ConfigFile {
   };
 }
 
-test("a configuration file has the options with the same names as on the command line", () => {
+test("the keys of a configuration file are the names of the command-line options", () => {
   const content = {
     port: 9000,
     "plaza-tcp": "off",
@@ -43,16 +43,16 @@ test("a configuration file has the options with the same names as on the command
     plazaTcp: undefined,
     allowEgress: {
       authorities: ["nara.example:7433"],
-      ranges: ipRangesOf("127.0.0.0/8"),
+      ranges: parseIpRanges("127.0.0.0/8"),
     },
     memoryMode: { mode: "medium" },
-    manners: { readOnly: true },
+    preferences: { readOnly: true },
     verbose: false,
   };
   expect(configFile(content).parse()).toMatchObject({ ok: true, value: { options } });
 });
 
-test("the command line replaces the environment, which replaces the configuration file", () => {
+test("the command line overrides the environment, which overrides the configuration file", () => {
   const { parse } = configFile({ port: 1, host: "::1", residents: 1 });
   const environment = { NARA_TAB_PORT: "2", NARA_TAB_HOST: "::2" };
   expect(parse("--port 3", environment)).toMatchObject({
@@ -61,34 +61,70 @@ test("the command line replaces the environment, which replaces the configuratio
 });
 
 test("relative paths in a configuration file are relative to its folder", () => {
-  const { folder, parse } = configFile({ souls: "state/souls", dump: "/tmp/dump.jsonl" });
+  const { folder, parse } = configFile({
+    souls: "state/souls",
+    "export-events": "/tmp/dump.jsonl",
+  });
   expect(parse()).toMatchObject({
-    value: { options: { souls: join(folder, "state", "souls"), dump: "/tmp/dump.jsonl" } },
+    value: { options: { souls: join(folder, "state", "souls"), exportEvents: "/tmp/dump.jsonl" } },
   });
   expect(configFile({ souls: "off" }).parse()).toMatchObject({
     value: { options: { souls: false } },
   });
 });
 
-test("a wrong configuration file is refused with the reason", () => {
+test("an invalid configuration file is rejected with the reason", () => {
   const cases: readonly (readonly [unknown, string])[] = [
-    [{ prot: 80 }, `"prot" in FILE is not an option (see --help)`],
-    [{ help: true }, `"help" in FILE is not an option (see --help)`],
-    [{ port: 70_000 }, `"port" in FILE must be 0 to 65535, not "70000"`],
-    [{ port: null }, `"port" in FILE must be text or a number`],
+    [{ prot: 80 }, 'unknown option "prot" in FILE (see --help)'],
+    [{ help: true }, 'unknown option "help" in FILE (see --help)'],
+    [{ port: 70_000 }, '"port" in FILE must be an integer from 0 to 65535, not "70000"'],
+    [{ port: null }, '"port" in FILE must be a string or a number'],
     [{ verbose: "yes" }, `"verbose" in FILE must be true or false`],
-    [{ origin: { a: 1 } }, `"origin" in FILE must be text or a list of texts`],
+    [{ origin: { a: 1 } }, '"origin" in FILE must be a string or an array of strings'],
     ["port = 80", "configuration file FILE is not valid JSON"],
     ['\u{feff}{\n  "port": 80,\n}', "configuration file FILE is not valid JSON (line 3)"],
     [[], `configuration file FILE must contain an object like {"port": 8080}`],
   ];
-  for (const [content, refusal] of cases) {
+  for (const [content, error] of cases) {
     const { file, parse } = configFile(content);
-    expect(parse()).toEqual({ ok: false, refusal: refusal.replace("FILE", file) });
+    expect(parse()).toEqual({ ok: false, error: error.replace("FILE", file) });
   }
   const missing = join(configFile({}).folder, "missing.json");
   expect(parseOptions([], { NARA_TAB_CONFIG: missing })).toEqual({
     ok: false,
-    refusal: `configuration file ${missing} cannot be read (no such file or directory)`,
+    error: `configuration file ${missing} cannot be read (no such file or directory)`,
   });
+});
+
+test.for([
+  { old: "backup", current: "persist-residents", value: "off" },
+  { old: "memories", current: "import-events", value: "/tmp/in.jsonl" },
+  { old: "dump", current: "export-events", value: "/tmp/out.jsonl" },
+  { old: "calm-residents", current: "passive-residents", value: undefined },
+])("$old works like $current in every source, with a warning", ({ old, current, value }) => {
+  const argsWith = (name: string) => (value === undefined ? [`--${name}`] : [`--${name}`, value]);
+  const parsed = parseOptions(argsWith(current), {});
+  if (!parsed.ok || parsed.value.type !== "run") expect.fail(`--${current} is not accepted`);
+  const { options, warnings } = parsed.value;
+  expect(warnings).toEqual([]);
+  expect(parsed).not.toEqual(parseOptions([], {}));
+  const withWarning = (label: string, replacement: string) => ({
+    value: { options, warnings: [`${label} is deprecated. Use ${replacement} instead`] },
+  });
+
+  expect(parseOptions(argsWith(old), {})).toMatchObject(withWarning(`--${old}`, `--${current}`));
+  expect(parseOptions([], { [variableOf(old)]: value ?? "1" })).toMatchObject(
+    withWarning(variableOf(old), variableOf(current)),
+  );
+  const { file, parse } = configFile({ [old]: value ?? true });
+  expect(parse()).toMatchObject(withWarning(`"${old}" in ${file}`, `"${current}"`));
+});
+
+test("a current name wins over a deprecated one in the same source, but not across sources", () => {
+  const exportsTo = (exportEvents: string) => ({ value: { options: { exportEvents } } });
+  const { parse } = configFile({ "export-events": "/current", dump: "/old" });
+  expect(parse()).toMatchObject(exportsTo("/current"));
+  const environment = { NARA_TAB_EXPORT_EVENTS: "/variable", NARA_TAB_DUMP: "/old" };
+  expect(parse("", environment)).toMatchObject(exportsTo("/variable"));
+  expect(parse("--dump /flag", environment)).toMatchObject(exportsTo("/flag"));
 });

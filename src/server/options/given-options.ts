@@ -1,52 +1,72 @@
 /**
- * Collects the options that the operator gave, as text: from the command line, the environment and
- * a configuration file.
+ * Collects the raw, unparsed option values from the command line, the environment and the
+ * configuration file, and maps deprecated option names to current ones. Error messages never echo
+ * text that could be a secret.
  */
 import { dirname, resolve } from "node:path";
 import { parseArgs } from "node:util";
-import { accept, type Outcome, refuse } from "../../nara/base/outcome.ts";
+import { err, ok, type Result } from "../../nara/base/result.ts";
 import { readTextFile } from "../base/file-system.ts";
 import { type OptionName, type OptionRow, optionRows, optionTable } from "./option-table.ts";
 
 export type Environment = Readonly<Record<string, string | undefined>>;
 
-/** An option as it was given. */
+/** The raw value of an option, and where it came from. */
 interface GivenOption {
   readonly text: string;
-  /** `--port`, `NARA_TAB_PORT` or `"port" in nara.json`, for error texts. */
+  /**
+   * The option as the operator wrote it, for messages: `--port`, `NARA_TAB_PORT` or `"port" in
+   * nara.json`.
+   */
   readonly label: string;
-  /** It has replaced an earlier value on the command line. */
+  /** Whether this value has overridden an earlier one on the command line. */
   readonly isRepeated?: boolean;
+  /** If the operator used a deprecated name, what to write instead, such as `--export-events`. */
+  readonly replacement?: string | undefined;
 }
 export type GivenOptions = ReadonlyMap<OptionName, GivenOption>;
 
-/** An unknown variable is ignored. These are refused, because the server would silently behave differently. */
+/** Maps every accepted name to its option. A deprecated name comes before the current one. */
+const optionsByName: ReadonlyMap<string, OptionName> = new Map(
+  optionRows.flatMap(([name, { deprecatedName = name }]) => [
+    [deprecatedName, name],
+    [name, name],
+  ]),
+);
+
+/**
+ * Removed options, with their error messages. Unknown environment variables are normally ignored,
+ * but ignoring these would silently change the server's behaviour.
+ */
 const removedOptions = new Map([
-  ["bus", "--bus is now --nats, which needs JetStream (docs/how-to/more-than-one-server.md)"],
+  [
+    "bus",
+    "--bus was replaced by --nats, which requires JetStream (docs/how-to/more-than-one-server.md)",
+  ],
   ["mesh-cidr", "--mesh-cidr was removed. Use --mesh-domain (docs/how-to/go-naras.md)"],
 ]);
 
 /**
- * Options on the command line replace those in the environment, which replace those in the
- * configuration file.
+ * Merges the options of all sources. The command line overrides the environment, which overrides
+ * the configuration file.
  */
 export function collectOptions(
   args: readonly string[],
   environment: Environment,
-): Outcome<GivenOptions> {
+): Result<GivenOptions> {
   for (const [name, error] of removedOptions) {
     const isArgument = args.some((word) => word.split("=")[0] === `--${name}`);
-    if (isArgument || environment[variableOf(name)]) return refuse(error);
+    if (isArgument || environment[variableOf(name)]) return err(error);
   }
   const fromArguments = readArguments(args);
   if (!fromArguments.ok) return fromArguments;
   const given = new Map([...readEnvironment(environment), ...fromArguments.value]);
   const file = given.get("config")?.text;
   const misplaced = [...given].find(([name, { text }]) => isContentForPath(name, text))?.[1];
-  if (misplaced !== undefined) return refuse(needsPath(misplaced.label));
-  if (file === undefined || given.has("help") || given.has("version")) return accept(given);
+  if (misplaced !== undefined) return err(pathExpectedError(misplaced.label));
+  if (file === undefined || given.has("help") || given.has("version")) return ok(given);
   const fromFile = readConfigFile(file);
-  return fromFile.ok ? accept(new Map([...fromFile.value, ...given])) : fromFile;
+  return fromFile.ok ? ok(new Map([...fromFile.value, ...given])) : fromFile;
 }
 
 export const usage = (name: OptionName): string => {
@@ -57,38 +77,44 @@ export const usage = (name: OptionName): string => {
 export const variableOf = (name: string): string =>
   `NARA_TAB_${name.toUpperCase().replaceAll("-", "_")}`;
 
-/** Tells `parseArgs` which options take a value. */
+/** The option types for `parseArgs`, which must know which options take a value. */
 export const argumentTypes = Object.fromEntries(
-  optionRows.map(([name, { value }]) => [
-    name,
-    { type: value === undefined ? "boolean" : "string" } as const,
+  [...optionsByName].map(([usedName, name]) => [
+    usedName,
+    { type: "value" in optionTable[name] ? "string" : "boolean" } as const,
   ]),
 );
 
-const isOption = (name: string): name is OptionName => Object.hasOwn(optionTable, name);
-
-/** Errors about a file show its path. So a key, a URL or JSON in its place must be refused before. */
+/**
+ * Returns whether a path option was given something like a PEM key, a URL or JSON. Such a value
+ * must be rejected early, because file errors print the path and would leak it.
+ */
 const isContentForPath = (name: OptionName, text: string): boolean =>
   (name === "config" || "isPath" in optionTable[name]) && /\n|-----BEGIN|:\/\/|^\s*\{/.test(text);
-const needsPath = (label: string): string => `${label} must be the path of a file or folder`;
+const pathExpectedError = (label: string): string =>
+  `${label} must be the path of a file or folder`;
 
 function readEnvironment(environment: Environment): GivenOptions {
   const given = new Map<OptionName, GivenOption>();
   if (environment.PORT) given.set("port", { text: environment.PORT, label: "PORT" });
-  for (const [name] of optionRows) {
-    // Images and deployments often have a variable NARA_TAB_VERSION for their own use.
+  // If an option is set under both its deprecated and its current name, the current name comes
+  // later and wins.
+  for (const [usedName, name] of optionsByName) {
+    // Skip NARA_TAB_VERSION, which images and deployments often set for their own purposes.
     if (name === "version") continue;
-    const label = variableOf(name);
+    const label = variableOf(usedName);
+    const replacement = usedName === name ? undefined : variableOf(name);
     const text = environment[label] ?? "";
-    // Kubernetes and Docker describe each service in a variable like NARA_TAB_PORT=tcp://10.43.0.7:8080.
-    const isOfService = label.endsWith("_PORT") && /^(tcp|udp|sctp):\/\//.test(text);
-    if (text !== "" && !isOfService) given.set(name, { text, label });
+    // Ignore the service links that Kubernetes and Docker inject, such as
+    // NARA_TAB_PORT=tcp://10.43.0.7:8080.
+    const isServiceLink = label.endsWith("_PORT") && /^(tcp|udp|sctp):\/\//.test(text);
+    if (text !== "" && !isServiceLink) given.set(name, { text, label, replacement });
   }
   return given;
 }
 
-function readArguments(args: readonly string[]): Outcome<GivenOptions> {
-  // `strict` is off, because Node's own error texts could repeat a password that was typed in the
+function readArguments(args: readonly string[]): Result<GivenOptions> {
+  // `strict` is off, because Node's own error messages could echo a password that was typed in the
   // wrong place.
   const { tokens } = parseArgs({
     args: [...args],
@@ -99,71 +125,82 @@ function readArguments(args: readonly string[]): Outcome<GivenOptions> {
   const given = new Map<OptionName, GivenOption>();
   let previous: string | undefined;
   for (const token of tokens) {
-    if (token.kind !== "option" || !isOption(token.name) || token.rawName !== `--${token.name}`) {
-      // A word that does not look like an option may be a secret, or the rest of one that has a space.
+    const name = token.kind === "option" ? optionsByName.get(token.name) : undefined;
+    if (token.kind !== "option" || name === undefined || token.rawName !== `--${token.name}`) {
+      // Echo the argument only if it looks like an option. Anything else may be a secret, or part
+      // of an unquoted one.
       const [word] = /^(--[a-z][a-z-]*|-[a-zA-Z])(?==|$)/.exec(args[token.index] ?? "") ?? [];
-      if (word !== undefined) return refuse(`unknown option ${quoted(word)} (see --help)`);
+      if (word !== undefined) return err(`unknown option ${quoted(word)} (see --help)`);
       const where = previous === undefined ? "before the options" : `after ${previous}`;
-      return refuse(`unexpected argument ${where}. Quote values that contain spaces (see --help)`);
+      return err(`unexpected argument ${where}. Quote values that contain spaces (see --help)`);
     }
-    const { name, rawName: label, value, inlineValue } = token;
+    const { rawName: label, value, inlineValue } = token;
+    const origin = { label, replacement: token.name === name ? undefined : `--${name}` };
     previous = label;
     const row = optionTable[name];
     if (!("value" in row)) {
-      if (value !== undefined) return refuse(`${label} takes no value`);
-      given.set(name, { text: "on", label });
+      if (value !== undefined) return err(`${label} takes no value`);
+      given.set(name, { text: "on", ...origin });
       continue;
     }
     if (value === undefined || (!inlineValue && value.startsWith("--"))) {
-      return refuse(`${label} needs a value: ${usage(name)}`);
+      return err(`${label} requires a value: ${usage(name)}`);
     }
     const before = given.get(name)?.text;
-    if (before === undefined) given.set(name, { text: value, label });
-    else if ("isList" in row) given.set(name, { text: `${before},${value}`, label });
-    else given.set(name, { text: value, label, isRepeated: true });
+    if (before === undefined) given.set(name, { text: value, ...origin });
+    else if ("isList" in row) given.set(name, { text: `${before},${value}`, ...origin });
+    else given.set(name, { text: value, ...origin, isRepeated: true });
   }
-  return accept(given);
+  return ok(given);
 }
 
-/** Reads a JSON object. Its keys are the names of options. */
-function readConfigFile(file: string): Outcome<GivenOptions> {
+/**
+ * Reads a JSON object whose keys are option names. Relative paths are resolved against the file's
+ * folder.
+ */
+function readConfigFile(file: string): Result<GivenOptions> {
   const source = readTextFile(file);
-  if (!source.ok) return refuse(`configuration file ${file} ${source.refusal}`);
+  if (!source.ok) return err(`configuration file ${file} ${source.error}`);
   let content: unknown;
   try {
     content = JSON.parse(source.value);
   } catch (error) {
-    return refuse(
-      `configuration file ${file} is not valid JSON${lineOfError(error, source.value)}`,
-    );
+    return err(`configuration file ${file} is not valid JSON${lineOfError(error, source.value)}`);
   }
   if (typeof content !== "object" || content === null || Array.isArray(content)) {
-    return refuse(`configuration file ${file} must contain an object like {"port": 8080}`);
+    return err(`configuration file ${file} must contain an object like {"port": 8080}`);
   }
   const given = new Map<OptionName, GivenOption>();
-  for (const [name, value] of Object.entries(content)) {
-    const label = `${quoted(name)} in ${file}`;
-    if (!isOption(name) || ["config", "help", "version"].includes(name)) {
-      return refuse(removedOptions.get(name) ?? `${label} is not an option (see --help)`);
+  for (const [key, value] of Object.entries(content)) {
+    const label = `${quoted(key)} in ${file}`;
+    const name = optionsByName.get(key);
+    if (name === undefined || ["config", "help", "version"].includes(name)) {
+      return err(removedOptions.get(key) ?? `unknown option ${label} (see --help)`);
     }
+    const replacement = key === name ? undefined : quoted(name);
+    // If the file has both the deprecated and the current name of an option, the current name wins.
+    if (replacement !== undefined && Object.hasOwn(content, name)) continue;
     if (value === false && !("value" in optionTable[name])) continue;
     const text = textOfValue(optionTable[name], value);
-    if (text === undefined) return refuse(`${label} must be ${wantedType(optionTable[name])}`);
-    if (isContentForPath(name, text)) return refuse(needsPath(label));
+    if (text === undefined) return err(`${label} must be ${expectedType(optionTable[name])}`);
+    if (isContentForPath(name, text)) return err(pathExpectedError(label));
     const isPath = "isPath" in optionTable[name] && text !== "off";
-    given.set(name, { text: isPath ? resolve(dirname(file), text) : text, label });
+    given.set(name, { text: isPath ? resolve(dirname(file), text) : text, label, replacement });
   }
-  return accept(given);
+  return ok(given);
 }
 
-/** ` (line 3)`, or "" if the error has no position. Its own text is not shown, because it may quote a password. */
+/**
+ * Returns a suffix such as ` (line 3)`, or "" if the error has no position. The message of
+ * `JSON.parse` is not shown, because it may quote a password.
+ */
 function lineOfError(error: unknown, source: string): string {
   const [, position] = / at position (\d+)/.exec(String(error)) ?? [];
   if (position === undefined) return "";
   return ` (line ${source.slice(0, Number(position)).split("\n").length})`;
 }
 
-/** The value as it would be on the command line. Undefined if it has the wrong type. */
+/** Converts a JSON value to its command-line form. Returns undefined if it has the wrong type. */
 function textOfValue({ value, isList }: OptionRow, given: unknown): string | undefined {
   if (value === undefined) return given === true ? "on" : undefined;
   if (typeof given === "number") return String(given);
@@ -171,12 +208,14 @@ function textOfValue({ value, isList }: OptionRow, given: unknown): string | und
   return typeof given === "string" ? given : undefined;
 }
 
-const wantedType = ({ value, isList }: OptionRow): string => {
+const expectedType = ({ value, isList }: OptionRow): string => {
   if (value === undefined) return "true or false";
-  return isList ? "text or a list of texts" : "text or a number";
+  return isList ? "a string or an array of strings" : "a string or a number";
 };
 
-/** Quotes text in one line. Of a URL, it omits everything that may be a credential. */
+/**
+ * Quotes text for a one-line message. In a URL, it redacts everything that could be a credential.
+ */
 export function quoted(text: string): string {
   const clean = text
     .replace(/[\p{C}\s]+/gu, " ")

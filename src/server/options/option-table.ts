@@ -1,18 +1,19 @@
 /**
- * All options of the server. Each is declared only here: its row gives the command line, the environment
- * variable, `--help`, docs/reference/options.md, and its field in `Options`.
+ * The single declaration of all server options. Each row defines the command-line flag, the
+ * environment variable, the configuration key, the entry in `--help` and in
+ * docs/reference/options.md, and the field in `Options`.
  */
 
 import * as v from "valibot";
 import { parsePlazaUrl } from "../../adapters/plaza/plaza-url.ts";
-import { accept, type Outcome, refuse } from "../../nara/base/outcome.ts";
+import { err, ok, type Result } from "../../nara/base/result.ts";
 import {
   type MemoryProfile,
   maxMemoryEvents,
   memoryProfile,
   minMemoryEvents,
 } from "../../nara/identity/host.ts";
-import type { QuietHours } from "../../nara/identity/manners.ts";
+import type { QuietHours } from "../../nara/identity/preferences.ts";
 import { transportChoices } from "../../nara/mesh/transport-mode.ts";
 import { meshPort } from "../../nara/mesh/wire/protocol.ts";
 import {
@@ -22,58 +23,66 @@ import {
 } from "../../shared/server-contract.ts";
 import { logFormats } from "../base/context.ts";
 import { limits } from "../base/limits.ts";
-import { ipRangesOf, loopbackRanges, privateRanges } from "../base/network-address.ts";
+import { loopbackRanges, parseIpRanges, privateRanges } from "../base/network-address.ts";
 import { parseNatsUrl } from "../cluster/nats-link.ts";
-import { readEgressList } from "../relay/egress-policy.ts";
+import { parseEgressList } from "../relay/egress-policy.ts";
 
 export interface OptionRow {
-  /** What follows the option in `--help`. Undefined for a switch without a value. */
+  /** The placeholder for the value in `--help`, such as `FILE`. Undefined for a boolean flag. */
   readonly value?: string;
-  readonly preset?: string;
-  /** Replaces the preset where the variable `PORT` is set, as in containers and on platforms. */
-  readonly onPlatform?: string;
-  /** Replaces the preset with `--nats`, because callers cannot know at which server a nara is. */
-  readonly inCluster?: string;
-  /** Another option that must be given too. */
-  readonly needs?: string;
-  /** Other options that must not be given too. */
-  readonly excludes?: readonly string[];
-  /** The option may be given several times. The values are joined with commas. */
+  readonly defaultValue?: string;
+  /**
+   * The default if the environment variable `PORT` is set, as in containers and on hosting
+   * platforms.
+   */
+  readonly platformDefault?: string;
+  /**
+   * The default with `--nats`. Extra ports are off in a cluster, because clients cannot know which
+   * server has a nara.
+   */
+  readonly clusterDefault?: string;
+  /** An option that must be given together with this one. */
+  readonly requires?: string;
+  /** Options that cannot be combined with this one. */
+  readonly conflictsWith?: readonly string[];
+  /** Whether the option can be repeated. Its values are then joined with commas. */
   readonly isList?: true;
-  /** The value is the path of a file. */
+  /** Whether the value is the path of a file or folder. */
   readonly isPath?: true;
+  /** A former name. It still works in all sources, with a deprecation warning. */
+  readonly deprecatedName?: string;
   readonly help: string;
   /**
-   * Reads the value. A refusal of `readBy` is a whole sentence. Any other message stands between
-   * the name of the option and the given value: "must be a host".
+   * Parses the value. An error message such as "must be a host name" is printed between the
+   * option's name and the given value. An error from `parsedBy` is printed without the value.
    */
   readonly schema: v.GenericSchema<string, unknown>;
 }
 
-/** Makes a schema from a function that reads text. */
-const readBy = <Value>(read: (text: string) => Outcome<Value>) =>
+/** Creates a schema from a parser function. */
+const parsedBy = <Value>(parse: (text: string) => Result<Value>) =>
   v.pipe(
     v.string(),
     v.rawTransform<string, Value>(({ dataset, addIssue, NEVER }) => {
-      const result = read(dataset.value);
+      const result = parse(dataset.value);
       if (result.ok) return result.value;
-      addIssue({ message: result.refusal });
+      addIssue({ message: result.error });
       return NEVER;
     }),
   );
 
-const wholeNumber = (least: number, most: number, alternative = "") => {
-  const message = `must be ${least} to ${most}${alternative}`;
+const wholeNumber = (min: number, max: number, alternative = "") => {
+  const message = `must be an integer from ${min} to ${max}${alternative}`;
   return v.pipe(
     v.string(),
     v.regex(/^\d{1,7}$/, message),
     v.transform(Number),
-    v.minValue(least, message),
-    v.maxValue(most, message),
+    v.minValue(min, message),
+    v.maxValue(max, message),
   );
 };
 const highestPort = 65_535;
-/** 0 takes any free port. */
+/** Port 0 selects any free port. */
 const port = wholeNumber(0, highestPort);
 const off = v.pipe(
   v.literal("off"),
@@ -82,11 +91,14 @@ const off = v.pipe(
 
 /** Relative to the working directory. */
 export const defaultDataDir = ".nara";
-/** A vote about a checkpoint needs six neighbours, so seven residents can vote about each of them. */
+/**
+ * A checkpoint needs the votes of six neighbours, so seven is the smallest group in which every
+ * resident can get a checkpoint.
+ */
 export const defaultResidents = 7;
 
 const anyText = v.string();
-/** In the environment, a switch is off if its value says so. */
+/** The values of an environment variable that disable a boolean flag. */
 export const switchedOff = v.pipe(v.string(), v.regex(/^(0|false|no|off)$/i));
 const explicitOnOrOff = v.pipe(
   v.picklist(["on", "off"], "must be on or off"),
@@ -98,11 +110,11 @@ const onOrOff = v.pipe(
 );
 
 const isWebUrl = (text: string): boolean => /^https?:\/\/\S+$/i.test(text) && URL.canParse(text);
-const contact = readBy((text) => {
+const contact = parsedBy((text) => {
   if (!isWebUrl(text) && !v.is(v.pipe(v.string(), v.rfcEmail()), text))
-    return refuse("must be an email address, or a URL that starts with https:// or http://");
+    return err("must be an email address, or a URL that starts with https:// or http://");
   const fits = Buffer.byteLength(text) <= maxContactLength;
-  return fits ? accept(text) : refuse(`must have at most ${maxContactLength} characters`);
+  return fits ? ok(text) : err(`must be at most ${maxContactLength} characters long`);
 });
 
 const pathOrOff = v.union([
@@ -119,30 +131,30 @@ const listOf = <Item>(item: v.GenericSchema<string, Item>, separator: string | R
     v.transform((text) => text.split(separator).flatMap((entry) => entry.trim() || [])),
     v.array(item),
   );
-/** A password in a URL may contain a comma. */
+/** Matches a comma only if a URL scheme follows, because a password in a URL may contain commas. */
 const beforeUrl = /,(?=\s*[a-z]+:\/\/)/;
 
 const namedNetworks = new Map(Object.entries({ loopback: loopbackRanges, private: privateRanges }));
-const networks = readBy((text) => {
-  const ranges = namedNetworks.get(text) ?? ipRangesOf(text);
-  const why = `${JSON.stringify(text.slice(0, 80))} is no address, no CIDR, not loopback or private`;
-  return ranges.length === 0 ? refuse(why) : accept(ranges);
+const networks = parsedBy((text) => {
+  const ranges = namedNetworks.get(text) ?? parseIpRanges(text);
+  const error = `${JSON.stringify(text.slice(0, 80))} is not an IP address, a CIDR range, loopback or private`;
+  return ranges.length === 0 ? err(error) : ok(ranges);
 });
 
 const portRange = v.pipe(
   v.string(),
-  v.regex(/^\d{1,5}-\d{1,5}$/, "must be like 7500-7999 or off"),
+  v.regex(/^\d{1,5}-\d{1,5}$/, "must be a port range such as 7500-7999, or off"),
   v.transform((text) => {
     const [first = 0, last = 0] = text.split("-").map(Number);
     return { first, last };
   }),
   v.check(
     ({ first, last }) => first >= 1 && first <= last && last <= highestPort,
-    "must be like 7500-7999 or off",
+    "must be a port range such as 7500-7999, or off",
   ),
 );
 
-/** One of the modes, or how many events a resident remembers. */
+/** A named memory profile, or the maximum number of events per resident. */
 const memory = v.union(
   [
     v.pipe(
@@ -154,12 +166,15 @@ const memory = v.union(
       v.transform((maxEvents): MemoryProfile => ({ ...memoryProfile("custom"), maxEvents })),
     ),
   ],
-  `must be short, medium, hog or ${minMemoryEvents} to ${maxMemoryEvents} events`,
+  `must be short, medium, hog or a number of events from ${minMemoryEvents} to ${maxMemoryEvents}`,
 );
 
 const quietHours = v.pipe(
   v.string(),
-  v.regex(/^([01]\d|2[0-3]):[0-5]\d-([01]\d|2[0-3]):[0-5]\d$/, "must be like 22:00-07:00"),
+  v.regex(
+    /^([01]\d|2[0-3]):[0-5]\d-([01]\d|2[0-3]):[0-5]\d$/,
+    "must be a time range such as 22:00-07:00",
+  ),
   v.transform((text): QuietHours => {
     const [fromMinute = 0, toMinute = 0] = text.split("-").map((time) => {
       const [hour = 0, minute = 0] = time.split(":").map(Number);
@@ -171,24 +186,24 @@ const quietHours = v.pipe(
 
 const domain = v.pipe(
   v.string(),
-  v.regex(/^(?!-)[a-z0-9-]+(\.[a-z0-9-]+)*$/, "must be a domain like relay.example"),
-  // The name of a nara with up to 63 letters and a dot come before the domain. A host has at most
-  // 253 characters (RFC 1035 §2.3.4).
-  v.maxLength(180, "must be a domain like relay.example"),
+  v.regex(/^(?!-)[a-z0-9-]+(\.[a-z0-9-]+)*$/, "must be a domain such as relay.example"),
+  // A host name has at most 253 characters (RFC 1035 §2.3.4), and must also fit a nara's name of up
+  // to 63 characters and a dot.
+  v.maxLength(180, "must be a domain such as relay.example"),
 );
 
-const natsUrl = readBy((text) => {
+const natsUrl = parsedBy((text) => {
   const parsed = parseNatsUrl(text);
-  return parsed.ok ? accept(text) : parsed;
+  return parsed.ok ? ok(text) : parsed;
 });
 
-/** An origin without a path, because browsers send it so. */
+/** A URL without a path, normalised to the form of the `Origin` header. */
 const origin = v.pipe(
   v.string(),
   v.check((text) => {
     const url = /^https?:/i.test(text) && URL.canParse(text) ? new URL(text) : undefined;
     return url !== undefined && url.href === `${url.origin}/`;
-  }, "must be like https://nara.example"),
+  }, "must be a URL without a path, such as https://nara.example"),
   v.transform((text) => new URL(text).origin),
 );
 const origins = listOf(origin);
@@ -196,63 +211,66 @@ const origins = listOf(origin);
 export const optionTable = {
   port: {
     value: "PORT",
-    preset: "8080",
-    help: "port of the page, through which pages also connect to the plaza",
+    defaultValue: "8080",
+    help: "HTTP port for the web app and its WebSocket connections",
     schema: port,
   },
   host: {
     value: "ADDRESS",
-    preset: "127.0.0.1",
-    onPlatform: "0.0.0.0",
-    help: "address to listen on",
-    schema: v.pipe(v.string(), v.regex(/^[\p{L}\p{N}.:_-]+$/u, "must be an address")),
+    defaultValue: "127.0.0.1",
+    platformDefault: "0.0.0.0",
+    help: "IP address or host name to bind to",
+    schema: v.pipe(
+      v.string(),
+      v.regex(/^[\p{L}\p{N}.:_-]+$/u, "must be an IP address or a host name"),
+    ),
   },
   lan: {
-    excludes: ["host"],
-    help: "listen on the local network, and print its address and a QR code for phones",
+    conflictsWith: ["host"],
+    help: "bind to all interfaces, and print the LAN address and a QR code for phones",
     schema: onOrOff,
   },
   "tls-cert": {
-    needs: "tls-key",
+    requires: "tls-key",
     value: "FILE",
-    help: "certificate in PEM format: serve the page, its plaza and tunnels over HTTPS",
+    help: "TLS certificate chain in PEM format; enables HTTPS on --port",
     schema: anyText,
     isPath: true,
   },
   "tls-key": {
-    needs: "tls-cert",
+    requires: "tls-cert",
     value: "FILE",
-    help: "private key of that certificate",
+    help: "TLS private key in PEM format",
     schema: anyText,
     isPath: true,
   },
   "public-url": {
     value: "URL",
-    preset: "",
+    defaultValue: "",
     isList: true,
-    help: "URLs at which browsers open this server, if not by its own names: https://nara.example; with commas; visitors of other domains move to the first one",
+    help: "public URLs of this server, comma-separated, such as https://nara.example; the first is canonical, and users of the others are moved to it",
     schema: origins,
   },
   origin: {
     value: "URL",
-    preset: "",
+    defaultValue: "",
     isList: true,
-    help: "other websites whose pages may use this server: https://pages.example; with commas",
+    help: "additional allowed origins for WebSocket connections, comma-separated, such as https://pages.example",
     schema: origins,
   },
   "embed-on": {
     value: "URL",
-    preset: "",
+    defaultValue: "",
     isList: true,
-    help: "the only websites that may embed naras: https://blog.example; with commas; without it, all may",
+    help: "origins that may embed naras, comma-separated, such as https://blog.example; by default, any origin",
     schema: origins,
   },
   "trust-proxy": {
     value: "LIST",
-    preset: "",
+    defaultValue: "",
     isList: true,
-    help: "proxies whose X-Forwarded-For is believed: addresses, CIDRs, loopback or private, with commas",
-    onPlatform: "loopback,private",
+    help: "reverse proxies whose X-Forwarded-For header is trusted, comma-separated: IP addresses, CIDR ranges, loopback or private",
+    platformDefault: "loopback,private",
     schema: v.pipe(
       listOf(networks),
       v.transform((ranges) => ranges.flat()),
@@ -260,235 +278,245 @@ export const optionTable = {
   },
   plaza: {
     value: "URL",
-    preset: "",
+    defaultValue: "",
     isList: true,
-    help: "plaza to join (mqtt, mqtts, ws, wss); several brokers of it with commas; without it the server has its own",
-    schema: listOf(readBy(parsePlazaUrl), beforeUrl),
+    help: "external MQTT broker to use instead of the built-in one (mqtt, mqtts, ws or wss); comma-separated for failover",
+    schema: listOf(parsedBy(parsePlazaUrl), beforeUrl),
   },
   "plaza-user": {
-    needs: "plaza",
+    requires: "plaza",
     value: "USER",
-    help: "user at that plaza; pages never learn it",
+    help: "user name for the external broker; never sent to browsers",
     schema: anyText,
   },
   "plaza-pass": {
-    needs: "plaza",
+    requires: "plaza",
     value: "PASSWORD",
-    help: "password at that plaza; pages never learn it",
+    help: "password for the external broker; never sent to browsers",
     schema: anyText,
   },
   "plaza-insecure": {
-    needs: "plaza",
-    help: "accept any certificate of that plaza",
+    requires: "plaza",
+    help: "skip TLS certificate verification for the external broker",
     schema: onOrOff,
   },
   "plaza-tcp": {
     value: "PORT|off",
-    preset: "1883",
-    onPlatform: "off",
-    inCluster: "off",
-    help: "port of the server's own plaza for Go naras and tools",
-    schema: v.union([off, wholeNumber(0, highestPort, " or off")], "must be 0 to 65535 or off"),
+    defaultValue: "1883",
+    platformDefault: "off",
+    clusterDefault: "off",
+    help: "TCP port of the built-in MQTT broker, for Go naras and MQTT tools",
+    schema: v.union(
+      [off, wholeNumber(0, highestPort, ", or off")],
+      `must be an integer from 0 to ${highestPort}, or off`,
+    ),
   },
   residents: {
     value: "N",
-    preset: String(defaultResidents),
-    help: "naras that live in the server's first village; with --souls FILE, as many as the file has",
+    defaultValue: String(defaultResidents),
+    help: "number of residents in the first village; with --souls FILE, defaults to the number of souls in the file",
     schema: wholeNumber(0, limits.server.residents),
   },
   "village-size": {
     value: "N|off",
-    preset: "25",
-    help: "naras that are online in a village before newcomers get another one; off: one village for all",
+    defaultValue: "25",
+    help: "capacity of a village in online naras; when it is full, new users join another; off: a single village",
     schema: v.union(
-      [off, wholeNumber(1, limits.village.clients, " or off")],
-      `must be 1 to ${limits.village.clients} or off`,
+      [off, wholeNumber(1, limits.village.clients, ", or off")],
+      `must be an integer from 1 to ${limits.village.clients}, or off`,
     ),
   },
   "data-dir": {
     value: "FOLDER|off",
-    help: `folder for all that the server keeps (${defaultDataDir}; with --souls FILE, FILE.data); off: it keeps nothing`,
+    help: `folder for persistent data; off: store everything in memory (default: ${defaultDataDir}, or FILE.data with --souls FILE)`,
     schema: pathOrOff,
     isPath: true,
   },
   souls: {
     value: "FILE|off",
-    help: "file with the residents' souls, instead of the stored ones; off: new ones at each start, and no data folder by default",
+    help: "file with the residents' souls (secret keys), overriding the stored ones; off: generate new souls at each start, and store no data unless --data-dir is set",
     schema: pathOrOff,
     isPath: true,
   },
   contact: {
     value: "EMAIL|URL",
-    help: "how users reach you; the page shows it in its help, and to blocked users",
+    help: "operator contact, shown on the help page and to blocked users",
     schema: contact,
   },
   "terms-url": {
     value: "URL",
-    help: "your terms of use; the page links to them in its help",
+    help: "URL of your terms of use, linked from the help page",
     schema: v.pipe(v.string(), v.check(isWebUrl, "must start with https:// or http://")),
   },
   blocklist: {
     value: "FILE",
-    help: "names, keys and addresses to block besides those of the block command, one per line (DATA-DIR/blocklist)",
+    help: "file of names, public keys and IP addresses to block, one per line, in addition to the block command (default: blocklist in the data folder)",
     schema: anyText,
     isPath: true,
   },
   "memory-mode": {
     value: "MODE|EVENTS",
-    preset: "short",
-    help: "how many events each resident remembers: short, medium, hog or a number",
+    defaultValue: "short",
+    help: "how many events each resident holds in memory: a preset (short, medium or hog) or a number",
     schema: memory,
   },
   transport: {
     value: "MODE",
-    preset: "auto",
-    help: `whether residents use the plaza (mqtt), the mesh (gossip) or both: ${transportChoices.join(", ")}`,
-    schema: v.picklist(transportChoices, `must be ${transportChoices.join(", ")}`),
+    defaultValue: "auto",
+    help: "transport of the residents: mqtt (broker only), gossip (mesh only), hybrid (both) or auto",
+    schema: v.picklist(transportChoices, `must be one of ${transportChoices.join(", ")}`),
   },
-  "read-only": { help: "residents send nothing, so pages do not see them", schema: onOrOff },
-  "calm-residents": {
-    help: "residents welcome a visitor, but do not go on to wave, tease and write",
+  "read-only": {
+    help: "residents only listen and send no messages, so they are invisible to users",
+    schema: onOrOff,
+  },
+  "passive-residents": {
+    deprecatedName: "calm-residents",
+    help: "disable the residents' periodic waves, teases and postcards; they still welcome users",
     schema: onOrOff,
   },
   "quiet-hours": {
     value: "FROM-TO",
-    help: "time in which residents only show that they are online: 22:00-07:00",
+    help: "daily period in which residents send only heartbeats, in server time, such as 22:00-07:00",
     schema: quietHours,
   },
-  backup: {
+  "persist-residents": {
+    deprecatedName: "backup",
     value: "on|off",
-    preset: "on",
-    help: "keep what the residents know in the data folder; off: they forget it when the server stops",
+    defaultValue: "on",
+    help: "persist the residents' events and known peers across restarts; off: keep them in memory only",
     schema: explicitOnOrOff,
   },
   strangers: {
     value: strangerPolicies.join("|"),
-    preset: defaultStrangerPolicy,
-    help: "postcards of naras that are neither friends nor this server's own residents; folded: one tap shows the text; hidden: also hides their nicknames and refuses friend requests",
+    defaultValue: defaultStrangerPolicy,
+    help: "how to display postcards from naras that are neither friends nor residents; folded: collapsed until tapped; hidden: also hides their nicknames and rejects friend requests",
     schema: v.picklist(strangerPolicies, "must be shown, folded or hidden"),
   },
   sync: {
     value: "on|off",
-    preset: "on",
-    help: "store an encrypted copy of each user's data, for sync and recovery; off: also deletes all stored copies",
+    defaultValue: "on",
+    help: "store an encrypted copy of each user's data for sync and recovery; off: also deletes all stored copies",
     schema: explicitOnOrOff,
   },
-  memories: {
+  "import-events": {
+    deprecatedName: "memories",
     value: "FILE",
-    help: "memories for the residents at the start: a dump with one event per line",
+    help: "import events into the residents at startup, from a JSON Lines file",
     schema: anyText,
     isPath: true,
   },
-  dump: {
+  "export-events": {
+    deprecatedName: "dump",
     value: "FILE",
-    help: "file to which the residents' memories are written, at the end and on SIGUSR2",
+    help: "export the residents' events to a JSON Lines file at shutdown and on SIGUSR2",
     schema: anyText,
     isPath: true,
   },
   "mesh-ports": {
     value: "FIRST-LAST|off",
-    preset: "7500-7999",
-    onPlatform: "off",
-    inCluster: "off",
-    excludes: ["mesh-domain"],
-    help: "ports at which others call this server's naras, one for each; off: none",
-    schema: v.union([off, portRange], "must be like 7500-7999 or off"),
+    defaultValue: "7500-7999",
+    platformDefault: "off",
+    clusterDefault: "off",
+    conflictsWith: ["mesh-domain"],
+    help: "port range for inbound mesh requests, one port per nara; off: open no mesh ports",
+    schema: v.union([off, portRange], "must be a port range such as 7500-7999, or off"),
   },
   "mesh-host": {
     value: "HOST",
-    help: "host name of this machine in the mesh addresses of naras; without it, the host of --public-url or --host",
-    schema: v.pipe(v.string(), v.regex(/^[A-Za-z0-9.-]{1,253}$/, "must be a host")),
+    help: "host name to advertise in mesh addresses (default: the host of --public-url or --host)",
+    schema: v.pipe(v.string(), v.regex(/^[A-Za-z0-9.-]{1,253}$/, "must be a host name")),
   },
   "mesh-domain": {
     value: "DOMAIN",
-    help: "instead of ports: each nara is called at NAME.DOMAIN, all at one port",
+    help: "serve each nara at NAME.DOMAIN on one shared port, instead of one port per nara; requires wildcard DNS",
     schema: domain,
   },
   "mesh-port": {
     value: "PORT",
-    preset: String(meshPort),
-    help: "port of --mesh-domain; Go naras can only ping the default one",
+    defaultValue: String(meshPort),
+    help: "shared port for --mesh-domain; Go naras can ping only the default port",
     schema: wholeNumber(1, highestPort),
   },
   "allow-egress": {
     value: "LIST",
-    preset: "",
+    defaultValue: "",
     isList: true,
-    help: "where naras may send requests besides announced public addresses: HOST:PORT or CIDR, with commas",
-    schema: readBy(readEgressList),
+    help: "allowlist for outbound requests in addition to the public addresses that naras advertise, comma-separated: HOST:PORT or CIDR ranges",
+    schema: parsedBy(parseEgressList),
   },
   nats: {
-    excludes: ["data-dir", "api"],
+    conflictsWith: ["data-dir", "api"],
     value: "URL",
-    preset: "",
+    defaultValue: "",
     isList: true,
-    help: "NATS with JetStream, which makes several servers one and keeps all their data: nats://… or tls://…; its nodes with commas",
+    help: "NATS servers with JetStream, for clustering and storage, comma-separated: nats://… or tls://…",
     schema: listOf(natsUrl, beforeUrl),
   },
   "nats-user": {
-    needs: "nats",
-    excludes: ["nats-token", "nats-nkey", "nats-creds"],
+    requires: "nats",
+    conflictsWith: ["nats-token", "nats-nkey", "nats-creds"],
     value: "USER",
-    help: "user at NATS",
+    help: "NATS user name",
     schema: anyText,
   },
   "nats-password": {
-    needs: "nats-user",
+    requires: "nats-user",
     value: "PASSWORD",
-    help: "password of that user",
+    help: "NATS password",
     schema: anyText,
   },
   "nats-token": {
-    needs: "nats",
-    excludes: ["nats-nkey", "nats-creds"],
+    requires: "nats",
+    conflictsWith: ["nats-nkey", "nats-creds"],
     value: "TOKEN",
-    help: "token for NATS",
+    help: "NATS authentication token",
     schema: anyText,
   },
   "nats-nkey": {
-    needs: "nats",
-    excludes: ["nats-creds"],
+    requires: "nats",
+    conflictsWith: ["nats-creds"],
     value: "FILE",
-    help: "file with the NKey seed of a NATS user",
+    help: "NATS NKey seed file",
     schema: anyText,
     isPath: true,
   },
   "nats-creds": {
-    needs: "nats",
+    requires: "nats",
     value: "FILE",
-    help: "credentials file of a NATS user, with its JWT and seed",
+    help: "NATS credentials file (JWT and NKey seed)",
     schema: anyText,
     isPath: true,
   },
   "nats-tlsca": {
-    needs: "nats",
+    requires: "nats",
     value: "FILE",
-    help: "certificates in PEM format of the CA of NATS, instead of the public CAs",
+    help: "CA certificates for verifying NATS, in PEM format, instead of the public CAs",
     schema: anyText,
     isPath: true,
   },
   "nats-tlscert": {
-    needs: "nats-tlskey",
+    requires: "nats-tlskey",
     value: "FILE",
-    help: "client certificate for NATS in PEM format",
+    help: "NATS client certificate in PEM format",
     schema: anyText,
     isPath: true,
   },
   "nats-tlskey": {
-    needs: "nats-tlscert",
+    requires: "nats-tlscert",
     value: "FILE",
-    help: "private key of that certificate",
+    help: "private key of the NATS client certificate",
     schema: anyText,
     isPath: true,
   },
   "nats-tlsfirst": {
-    needs: "nats",
-    help: "start TLS before the greeting of NATS (handshake_first)",
+    requires: "nats",
+    help: "perform the TLS handshake before the NATS INFO message (handshake_first)",
     schema: onOrOff,
   },
   api: {
     value: "PORT",
-    help: "turn on the residents' web APIs: the first one at this port, the others at the next ports",
+    help: "enable each resident's web API, on consecutive ports starting at PORT",
     schema: port,
   },
   metrics: {
@@ -497,18 +525,18 @@ export const optionTable = {
   },
   config: {
     value: "FILE",
-    help: 'JSON file with options: {"port": 8080, "read-only": true}',
+    help: 'JSON configuration file, such as {"port": 8080, "read-only": true}',
     schema: anyText,
   },
   "log-format": {
     value: "FORMAT",
-    preset: "text",
-    help: "text, or json for one JSON object in each line",
+    defaultValue: "text",
+    help: "log format: text, or json for one JSON object per line",
     schema: v.picklist(logFormats, "must be text or json"),
   },
-  verbose: { help: "log what the residents and the plaza do", schema: onOrOff },
+  verbose: { help: "also log info and debug messages", schema: onOrOff },
   version: { help: "show the version and exit", schema: onOrOff },
-  help: { help: "show this text and exit", schema: onOrOff },
+  help: { help: "show this help and exit", schema: onOrOff },
 } as const satisfies Readonly<Record<string, OptionRow>>;
 
 export type OptionName = keyof typeof optionTable;

@@ -1,12 +1,12 @@
 import { expect, test } from "vitest";
 import { memoryProfile } from "../../nara/identity/host.ts";
-import { openManners } from "../../nara/identity/manners.ts";
-import { ipRangesOf } from "../base/network-address.ts";
+import { defaultPreferences } from "../../nara/identity/preferences.ts";
+import { parseIpRanges } from "../base/network-address.ts";
 import { type Options, parseOptions } from "./options.ts";
 
 const optionsOf = (line: string, environment: Record<string, string> = {}): Options => {
   const parsed = parseOptions(line === "" ? [] : line.split(" "), environment);
-  if (!parsed.ok) throw new Error(parsed.refusal);
+  if (!parsed.ok) throw new Error(parsed.error);
   if (parsed.value.type !== "run") throw new Error(parsed.value.type);
   return parsed.value.options;
 };
@@ -14,19 +14,33 @@ const printedFor = (option: string): string => {
   const parsed = parseOptions([option], {});
   return parsed.ok && parsed.value.type === "print" ? parsed.value.text : "";
 };
-const refusalOf = (line: string, environment: Record<string, string> = {}): string => {
+const errorOf = (line: string, environment: Record<string, string> = {}): string => {
   const parsed = parseOptions(line.split(" "), environment);
-  return parsed.ok ? "accepted" : parsed.refusal;
+  return parsed.ok ? "accepted" : parsed.error;
 };
 
-test("without options, the server has its own plaza and seven residents, and only this machine can reach it", () => {
+test("by default, the server binds to loopback, and has a built-in broker and seven residents", () => {
   expect(optionsOf("")).toMatchObject({
-    ...{ host: "127.0.0.1", port: 8080, certificateFiles: undefined, isAddressUnknown: false },
-    ...{ publicUrl: [], origin: [], embedOn: [], trustProxy: [] },
-    ...{ plaza: [], plazaInsecure: false, plazaTcp: 1883, nats: [] },
-    ...{ residents: 7, memoryMode: memoryProfile("short"), transport: "auto" },
-    ...{ manners: openManners, calmResidents: false },
-    ...{ metrics: false, verbose: false, logFormat: "text" },
+    host: "127.0.0.1",
+    port: 8080,
+    certificateFiles: undefined,
+    isAddressUnknown: false,
+    publicUrl: [],
+    origin: [],
+    embedOn: [],
+    trustProxy: [],
+    plaza: [],
+    plazaInsecure: false,
+    plazaTcp: 1883,
+    nats: [],
+    residents: 7,
+    memoryMode: memoryProfile("short"),
+    transport: "auto",
+    preferences: defaultPreferences,
+    passiveResidents: false,
+    metrics: false,
+    verbose: false,
+    logFormat: "text",
     mesh: { mode: "ports", range: { first: 7500, last: 7999 } },
     allowEgress: { authorities: [], ranges: [] },
   });
@@ -49,7 +63,7 @@ test("every option can be given on the command line, with or without an equals s
   });
 });
 
-test("every option can be given in the environment, and the command line replaces it", () => {
+test("every option can be set in the environment, and the command line overrides it", () => {
   const environment = {
     NARA_TAB_PORT: "9000",
     NARA_TAB_PLAZA: "mqtts://plaza.example",
@@ -89,7 +103,11 @@ test("residents have the same settings as a nara in a page", () => {
   expect(optionsOf(line)).toMatchObject({
     memoryMode: { ...memoryProfile("custom"), maxEvents: 5000 },
     transport: "gossip",
-    manners: { ...openManners, readOnly: true, quietHours: { fromMinute: 1350, toMinute: 420 } },
+    preferences: {
+      ...defaultPreferences,
+      readOnly: true,
+      quietHours: { fromMinute: 1350, toMinute: 420 },
+    },
   });
 });
 
@@ -101,14 +119,14 @@ test("naras with a tunnel can have a host name of their own", () => {
   });
 });
 
-test("allowed targets can be given in one option or in several", () => {
+test("the egress allowlist can be given in one option or in several", () => {
   const list = {
     authorities: ["nara.example:7433"],
-    ranges: ipRangesOf("127.0.0.0/8", "100.64.0.0/10"),
+    ranges: parseIpRanges("127.0.0.0/8", "100.64.0.0/10"),
   };
   const three = ["127.0.0.0/8", "nara.example:7433", "100.64.0.0/10"];
   expect(optionsOf(`--allow-egress ${three.join(",")}`).allowEgress).toEqual(list);
-  expect(optionsOf(three.map((one) => `--allow-egress ${one}`).join(" ")).allowEgress).toEqual(
+  expect(optionsOf(three.map((entry) => `--allow-egress ${entry}`).join(" ")).allowEgress).toEqual(
     list,
   );
 });
@@ -121,7 +139,7 @@ test("the server's names, other websites and proxies can be given in one option 
   expect(options).toMatchObject({
     publicUrl: ["https://nara.example", "http://nara.example:8080", "https://b.example"],
     origin: ["https://pages.example"],
-    trustProxy: ipRangesOf("127.0.0.0/8", "::1", "10.0.0.0/8"),
+    trustProxy: parseIpRanges("127.0.0.0/8", "::1", "10.0.0.0/8"),
   });
 });
 
@@ -132,66 +150,90 @@ test("mesh addresses contain the public host name if others can reach the mesh p
   expect(optionsOf(publicUrl).meshHost).toBeUndefined();
 });
 
-test("a wrong option is refused in one line that names it", () => {
+test("an invalid option is rejected in one line that names it", () => {
   const cases: readonly (readonly [string, RegExp])[] = [
     ["--prot 80", /^unknown option "--prot"/],
     ["8080", /^unexpected argument before the options/],
-    ["--port", /^--port needs a value/],
-    ["--port --verbose", /^--port needs a value/],
-    ["--port 65536", /^--port must be 0 to 65535, not "65536"/],
+    ["--port", /^--port requires a value/],
+    ["--port --verbose", /^--port requires a value/],
+    ["--port 65536", /^--port must be an integer from 0 to 65535, not "65536"/],
     ["--contact javascript:alert(1)", /^--contact: must be an email address, or a URL/],
-    [`--contact ${"a".repeat(70)}@nara.example`, /^--contact: must have at most 80 characters/],
+    [`--contact ${"a".repeat(70)}@nara.example`, /^--contact: must be at most 80 characters/],
     ["--terms-url nara.example/terms", /^--terms-url must start with https:/],
     ["--port 80a", /^--port must be .* not "80a"/],
     ["--port -1", /^--port must be .* not "-1"/],
-    ["--plaza-tcp never", /^--plaza-tcp must be 0 to 65535 or off, not "never"/],
-    ["--residents 1000", /^--residents must be 0 to 200, not "1000"/],
+    ["--plaza-tcp never", /^--plaza-tcp must be an integer from 0 to 65535, or off, not "never"/],
+    ["--residents 1000", /^--residents must be an integer from 0 to 200, not "1000"/],
     ["--residents 1.5", /^--residents must be/],
     [
       "--memory-mode 10",
-      /^--memory-mode must be short, medium, hog or 1000 to 1000000 events, not/,
+      /^--memory-mode must be short, medium, hog or a number of events from 1000 to 1000000, not/,
     ],
-    ["--transport pigeon", /^--transport must be auto, hybrid, mqtt, gossip, not "pigeon"/],
-    ["--api 0 --residents 0", /^--api opens a web API for each resident/],
-    ["--quiet-hours 22-7", /^--quiet-hours must be like 22:00-07:00, not "22-7"/],
-    ["--quiet-hours 22:00-24:00", /^--quiet-hours must be like/],
+    ["--transport pigeon", /^--transport must be one of auto, hybrid, mqtt, gossip, not "pigeon"/],
+    ["--api 0 --residents 0", /^--api requires at least one resident/],
+    ["--quiet-hours 22-7", /^--quiet-hours must be a time range such as 22:00-07:00, not "22-7"/],
+    ["--quiet-hours 22:00-24:00", /^--quiet-hours must be a time range/],
     ["--plaza http://plaza.example", /^--plaza: the address must begin with mqtt:/],
     ["--plaza plaza", /^--plaza: the address must begin with mqtt:/],
     ["--plaza wss://me:a/b@plaza.example", /^--plaza: the address is ambiguous.* %2F/],
-    ["--host a/b", /^--host must be an address, not "a\/b"/],
-    ["--public-url nara.example", /^--public-url must be like https:\/\/nara.example, not "nara/],
-    ["--public-url https://a.example/x", /^--public-url must be like https:\/\/nara.example/],
-    ["--origin null", /^--origin must be like https:\/\/nara.example, not "null"/],
-    ["--trust-proxy nara.example", /^--trust-proxy: "nara.example" is no address, no CIDR/],
-    ["--mesh-ports 7500", /^--mesh-ports must be like 7500-7999 or off, not "7500"/],
+    ["--host a/b", /^--host must be an IP address or a host name, not "a\/b"/],
+    [
+      "--public-url nara.example",
+      /^--public-url must be a URL without a path, such as https:\/\/nara.example, not "nara/,
+    ],
+    [
+      "--public-url https://a.example/x",
+      /^--public-url must be a URL without a path, such as https:\/\/nara.example/,
+    ],
+    [
+      "--origin null",
+      /^--origin must be a URL without a path, such as https:\/\/nara.example, not "null"/,
+    ],
+    [
+      "--trust-proxy nara.example",
+      /^--trust-proxy: "nara.example" is not an IP address, a CIDR range/,
+    ],
+    [
+      "--mesh-ports 7500",
+      /^--mesh-ports must be a port range such as 7500-7999, or off, not "7500"/,
+    ],
     ["--mesh-ports 8000-7000", /^--mesh-ports must be/],
     ["--mesh-ports 0-70000", /^--mesh-ports must be/],
-    ["--mesh-host a/b", /^--mesh-host must be a host, not "a\/b"/],
-    ["--mesh-domain Relay/x", /^--mesh-domain must be a domain like relay.example, not "Relay\/x"/],
+    ["--mesh-host a/b", /^--mesh-host must be a host name, not "a\/b"/],
+    [
+      "--mesh-domain Relay/x",
+      /^--mesh-domain must be a domain such as relay.example, not "Relay\/x"/,
+    ],
     ["--mesh-cidr 127.1.0.0/16", /^--mesh-cidr was removed. Use --mesh-domain/],
-    ["--mesh-port 0", /^--mesh-port must be 1 to 65535/],
+    ["--mesh-port 0", /^--mesh-port must be an integer from 1 to 65535/],
     [
       "--mesh-domain relay.example --mesh-ports 1-2",
       /^--mesh-ports and --mesh-domain cannot be used together/,
     ],
-    ["--nats redis://a", /^--nats: each address must be like nats:/],
-    ["--nats nats://a --nats-password b", /^--nats-password needs --nats-user too/],
+    ["--nats redis://a", /^--nats: each address must have the form nats:/],
+    ["--nats nats://a --nats-password b", /^--nats-password requires --nats-user/],
     ["--nats nats://a --nats-token b --nats-creds c", /^--nats-token and --nats-creds cannot/],
-    ["--tls-cert cert.pem", /^--tls-cert needs --tls-key too/],
-    ["--tls-key key.pem", /^--tls-key needs --tls-cert too/],
+    ["--tls-cert cert.pem", /^--tls-cert requires --tls-key/],
+    ["--tls-key key.pem", /^--tls-key requires --tls-cert/],
     ["--log-format xml", /^--log-format must be text or json/],
-    ["--transport gossip --mesh-ports off", /^--transport gossip needs a mesh/],
-    ["--nats nats://a --plaza-tcp 1883", /^--nats needs a mesh/],
+    ["--transport gossip --mesh-ports off", /^--transport gossip requires the mesh/],
+    ["--nats nats://a --plaza-tcp 1883", /^--nats requires the mesh/],
     ["--lan --host 10.0.0.1", /^--lan and --host cannot be used together/],
-    ["--allow-egress localhost", /^--allow-egress: "localhost" is neither HOST:PORT nor a CIDR/],
+    [
+      "--allow-egress localhost",
+      /^--allow-egress: "localhost" is neither HOST:PORT nor a CIDR range/,
+    ],
     ["--verbose=yes", /^--verbose takes no value/],
-    ["--plaza-user me", /^--plaza-user needs --plaza too/],
-    ["--bus nats://a", /^--bus is now --nats/],
-    ["--plaza mqtt://plaza.example --plaza-tcp 1884", /^--plaza-tcp is for the server's own plaza/],
+    ["--plaza-user me", /^--plaza-user requires --plaza/],
+    ["--bus nats://a", /^--bus was replaced by --nats/],
+    [
+      "--plaza mqtt://plaza.example --plaza-tcp 1884",
+      /^--plaza-tcp applies only to the built-in broker/,
+    ],
   ];
-  for (const [line, refusal] of cases) expect(refusalOf(line), line).toMatch(refusal);
-  expect(refusalOf("--verbose", { NARA_TAB_PORT: "http" })).toMatch(/^NARA_TAB_PORT must be/);
-  expect(refusalOf("--verbose", { NARA_TAB_MESH_CIDR: "10.9.0.0/16" })).toMatch(/--mesh-domain/);
+  for (const [line, error] of cases) expect(errorOf(line), line).toMatch(error);
+  expect(errorOf("--verbose", { NARA_TAB_PORT: "http" })).toMatch(/^NARA_TAB_PORT must be/);
+  expect(errorOf("--verbose", { NARA_TAB_MESH_CIDR: "10.9.0.0/16" })).toMatch(/--mesh-domain/);
 });
 
 test.for([
@@ -215,7 +257,7 @@ test.for([
   "--tls-cert a --tls-key=-----BEGIN\nXX",
   "mqtt://me:XX@plaza.example",
 ])("the error for %j contains no part of the secret", (line) => {
-  expect(refusalOf(line)).not.toMatch(/XX|^accepted$/);
+  expect(errorOf(line)).not.toMatch(/XX|^accepted$/);
 });
 
 test.for(["p@ss,w/rd", "a#b?c", "100%", "a:b", "123/x", "é\\"])(
@@ -238,36 +280,42 @@ test("the query of a plaza's URL is not part of the address that is shown", () =
 
 test("the help text contains options with their default values and their environment variables", () => {
   const help = printedFor("--help");
-  for (const part of ["--port PORT", "(8080)", "--plaza-tcp PORT|off", "(1883)", "--souls FILE"]) {
+  for (const part of [
+    "--port PORT",
+    "(default: 8080)",
+    "--plaza-tcp PORT|off",
+    "(default: 1883)",
+    "--souls FILE",
+  ]) {
     expect(help).toContain(part);
   }
   expect(help).toContain("NARA_TAB_PLAZA_USER");
 });
 
-test("--version prints the version, and a variable of that name does not keep the server from starting", () => {
+test("--version prints the version, and NARA_TAB_VERSION is ignored", () => {
   expect(printedFor("--version")).toMatch(/^\d+\.\d+\.\d+$/);
   expect(optionsOf("", { NARA_TAB_VERSION: "0.2.0" }).port).toBe(8080);
 });
 
-test("with PORT, the server opens only this port, on all networks", () => {
+test("with PORT, the server opens only that port, on all interfaces", () => {
   expect(optionsOf("", { PORT: "3000" })).toMatchObject({
     host: "0.0.0.0",
     port: 3000,
     plazaTcp: undefined,
     mesh: { mode: "inside" },
     isAddressUnknown: true,
-    trustProxy: expect.arrayContaining([...ipRangesOf("10.0.0.0/8")]),
+    trustProxy: expect.arrayContaining([...parseIpRanges("10.0.0.0/8")]),
   });
-  expect(refusalOf("--verbose", { PORT: "http" })).toMatch(/^PORT must be/);
+  expect(errorOf("--verbose", { PORT: "http" })).toMatch(/^PORT must be/);
 });
 
-test("where Go naras may listen, naras get no addresses that only this server can call", () => {
+test("without mesh ports, the mesh is disabled if Go naras can connect", () => {
   expect(optionsOf("--plaza mqtt://a.example", { PORT: "3000" }).mesh).toBeUndefined();
   expect(optionsOf("--mesh-ports off").mesh).toBeUndefined();
   expect(optionsOf("--mesh-ports off --plaza-tcp off").mesh).toEqual({ mode: "inside" });
 });
 
-test("options replace what PORT implies", () => {
+test("explicit options override the defaults that PORT implies", () => {
   const line =
     "--port 9000 --plaza-tcp 1883 --mesh-domain a.example --public-url https://a.example";
   expect(optionsOf(line, { PORT: "3000" })).toMatchObject({
@@ -278,7 +326,7 @@ test("options replace what PORT implies", () => {
   });
 });
 
-test("--lan prefers the address in a home network, and refuses a machine without a network", () => {
+test("--lan prefers a home network address, and fails on a machine without a network", () => {
   const loopback = { address: "127.0.0.1", family: "IPv4", internal: true } as const;
   const others = ["172.17.0.1", "100.64.0.3", "192.168.1.20"].map((address) => ({
     ...loopback,
@@ -295,7 +343,7 @@ test("--lan prefers the address in a home network, and refuses a machine without
     },
   });
   expect(parseOptions(["--lan"], {}, [loopback])).toMatchObject({
-    refusal: expect.stringMatching(/^--lan needs a network/),
+    error: expect.stringMatching(/^--lan requires a network/),
   });
 });
 
@@ -326,10 +374,13 @@ test("--plaza and --nats take several addresses, and a password may contain a co
   expect(nats).toEqual(["nats://one", "tls://two", "nats://three"]);
 });
 
-test("with --nats, a server keeps nothing on its disk, and opens only the port of the page", () => {
+test("with --nats, a server stores nothing on its disk, and opens only the HTTP port", () => {
   expect(optionsOf("--nats nats://one")).toMatchObject({
-    ...{ dataDir: undefined, soulsFile: undefined, backup: true },
-    ...{ plazaTcp: undefined, mesh: { mode: "inside" } },
+    dataDir: undefined,
+    soulsFile: undefined,
+    persistResidents: true,
+    plazaTcp: undefined,
+    mesh: { mode: "inside" },
   });
 });
 
@@ -343,7 +394,7 @@ test("a repeated option causes a warning, unless it is a list", () => {
   });
 });
 
-test("the variables in which Kubernetes describes services are no options", () => {
+test("the service link variables of Kubernetes are ignored", () => {
   const service = "tcp://10.43.0.7:8080";
   const environment = {
     NARA_TAB_PORT: service,

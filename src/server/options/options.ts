@@ -1,10 +1,13 @@
-/** Reads the server's options, and checks their values. */
+/**
+ * Parses and validates the server's options, derives the settings that depend on several of them,
+ * and formats `--help`. The options themselves are declared in option-table.ts.
+ */
 import type { NetworkInterfaceInfo } from "node:os";
 import { join } from "node:path";
 import * as v from "valibot";
 import { version } from "../../../package.json";
-import { accept, type Outcome, refuse } from "../../nara/base/outcome.ts";
-import { type Manners, openManners } from "../../nara/identity/manners.ts";
+import { err, ok, type Result } from "../../nara/base/result.ts";
+import { defaultPreferences, type NaraPreferences } from "../../nara/identity/preferences.ts";
 import type { CertificateFiles } from "../entry/http-server.ts";
 import { interfaceAddresses } from "../entry/request-rules.ts";
 import type { Addressing } from "../relay/addresses.ts";
@@ -25,39 +28,56 @@ import {
   switchedOff,
 } from "./option-table.ts";
 
-/** The value of each row of option-table.ts, as `plazaTcp` for `--plaza-tcp`, and what follows from them. */
+/**
+ * The server's configuration: one camelCase field per option, such as `plazaTcp` for `--plaza-tcp`,
+ * plus the derived settings.
+ */
 export type Options = Omit<Values, keyof DerivedOptions> & DerivedOptions;
 
-/** Undefined for an option with a value that was not given and has no preset. */
+/**
+ * The parsed value of each option. An option that takes a value and has no default is undefined if
+ * it is omitted.
+ */
 type Values = {
   readonly [Name in OptionName as CamelCase<Name>]:
     | OptionValue<Name>
-    | ((typeof optionTable)[Name] extends { value: string; preset?: never } ? undefined : never);
+    | ((typeof optionTable)[Name] extends { value: string; defaultValue?: never }
+        ? undefined
+        : never);
 };
 type CamelCase<Name> = Name extends `${infer First}-${infer Rest}`
   ? `${First}${Capitalize<CamelCase<Rest> & string>}`
   : Name;
 
 interface DerivedOptions {
-  /** With `--lan`, the addresses of this machine in its local networks, the likeliest first. Else empty. */
+  /**
+   * With `--lan`, this machine's IPv4 addresses, the most likely LAN address first. Otherwise
+   * empty.
+   */
   readonly lanAddresses: readonly string[];
-  /** The server runs in a container or on a platform (`PORT`), and no option names its address. */
+  /**
+   * Whether the public URL is unknown, because the server runs on a hosting platform (`PORT` is
+   * set) without `--public-url`.
+   */
   readonly isAddressUnknown: boolean;
-  /** The host names of this server in the options. */
+  /** This server's host names according to `--host`, `--mesh-host` and `--mesh-domain`. */
   readonly ownHosts: readonly string[];
-  /** Undefined: the server uses HTTP. */
+  /** Undefined if the server uses plain HTTP. */
   readonly certificateFiles: CertificateFiles | undefined;
-  /** Undefined: as many as there are souls in the file that `--souls` names. */
+  /**
+   * The number of residents (naras that the server runs). Undefined means one per soul in the file
+   * of `--souls`.
+   */
   readonly residents: number | undefined;
-  readonly manners: Manners;
-  /** Undefined: all naras live in one village. */
+  readonly preferences: NaraPreferences;
+  /** Undefined if all naras share one village. */
   readonly villageSize: number | undefined;
-  /** Undefined: the server keeps nothing on its disk. */
+  /** Undefined if the server stores nothing on its local disk. */
   readonly dataDir: string | undefined;
   readonly isDataDirNamed: boolean;
-  /** The file of `--souls`, unless the server is in a cluster. Its souls are used instead of the stored ones. */
+  /** The file of `--souls`, whose souls override the stored ones. Undefined in a cluster. */
   readonly soulsFile: string | undefined;
-  /** How naras with a tunnel get addresses. Undefined: there are no tunnels. */
+  /** How the server allocates mesh addresses to its naras. Undefined if the mesh is disabled. */
   readonly mesh: Addressing | undefined;
 }
 
@@ -66,106 +86,124 @@ export type ServerCommand =
   | { readonly type: "print"; readonly text: string; readonly isHelp?: true };
 
 /**
- * A refusal names the wrong option.
+ * Parses the options from all sources. An error is a one-line message that names the invalid
+ * option.
  *
- * @param args the command line without program and script.
- * @param addresses those of this machine's network interfaces.
+ * @param args the command-line arguments, without the program and the script
+ * @param addresses the addresses of this machine's network interfaces, for `--lan`
  */
 export function parseOptions(
   args: readonly string[],
   environment: Environment,
   addresses: readonly MachineAddress[] = interfaceAddresses(),
-): Outcome<ServerCommand> {
+): Result<ServerCommand> {
   const given = collectOptions(args, environment);
   if (!given.ok) return given;
   const isOnPlatform = Boolean(environment.PORT);
   const values = readValues(given.value, isOnPlatform);
   if (!values.ok) return values;
   const { help, lan } = values.value;
-  if (help) return accept({ type: "print", text: helpText(), isHelp: true });
-  if (values.value.version) return accept({ type: "print", text: version });
-  const conflict = conflictIn(given.value, values.value);
-  if (conflict !== undefined) return refuse(conflict);
+  if (help) return ok({ type: "print", text: helpText(), isHelp: true });
+  if (values.value.version) return ok({ type: "print", text: version });
+  const conflict = findConflict(given.value, values.value);
+  if (conflict !== undefined) return err(conflict);
   const lanAddresses = lan ? lanAddressesOf(addresses) : [];
   if (lan && lanAddresses.length === 0) {
-    return refuse("--lan needs a network, but this machine has no IPv4 address in one");
+    return err(
+      "--lan requires a network connection, but this machine has no external IPv4 address",
+    );
   }
   const options = optionsFrom(given.value, values.value, { lanAddresses, isOnPlatform });
-  const warnings = [...given.value.values()]
-    .filter(({ isRepeated }) => isRepeated)
-    .map(({ label }) => `${label} is given several times. Only the last value counts`);
-  return accept({ type: "run", options, warnings });
+  return ok({ type: "run", options, warnings: [...warningsAbout(given.value)] });
 }
 
-/** The text of `--help`. */
+function* warningsAbout(given: GivenOptions): Generator<string> {
+  for (const { label, replacement, isRepeated } of given.values()) {
+    if (replacement !== undefined) yield `${label} is deprecated. Use ${replacement} instead`;
+    if (isRepeated) yield `${label} is given several times. Only the last value is used`;
+  }
+}
+
+/** Returns the options section of `--help`. */
 function helpText(): string {
   const width = Math.max(...optionRows.map(([name]) => usage(name).length));
-  const lines = optionRows.map(([name, { preset = "", help }]) => {
-    return `  ${usage(name).padEnd(width)}  ${help}${preset === "" ? "" : ` (${preset})`}`;
+  const lines = optionRows.map(([name, { defaultValue = "", help }]) => {
+    return `  ${usage(name).padEnd(width)}  ${help}${defaultValue === "" ? "" : ` (default: ${defaultValue})`}`;
   });
   return [
-    "nara-tab [options]    or, in its source folder:    npm start -- [options]",
+    "Usage: nara-tab [options]",
+    "       npm start -- [options]    (from a source checkout)",
     "",
-    "Serves the page, a plaza (or a connection to one) and a few naras that live here.",
+    "Serves the nara web app, an MQTT broker (the plaza) and a relay for HTTP between naras (the mesh).",
+    "Users are divided into villages. Each village has a few naras run by the server (its residents).",
     "",
     ...lines,
     "",
-    `Each option is also an environment variable: --plaza-user is ${variableOf("plaza-user")}.`,
-    "The command line replaces the environment, which replaces the configuration file.",
-    "PORT, as containers and platforms set it, makes the server open only this port, on all networks.",
-    "With --nats, --plaza-tcp and --mesh-ports are off unless you give them.",
+    `Every option can be set as an environment variable, such as ${variableOf("plaza-user")} for --plaza-user.`,
+    "The command line overrides the environment, which overrides the configuration file.",
+    "If the environment variable PORT is set, the server listens only on that port, on all interfaces.",
+    "With --nats, --plaza-tcp and --mesh-ports default to off.",
   ].join("\n");
 }
 
-function readValues(given: GivenOptions, isOnPlatform: boolean): Outcome<Values> {
+function readValues(given: GivenOptions, isOnPlatform: boolean): Result<Values> {
   const values: Record<string, unknown> = {};
-  for (const [name, { value, preset, onPlatform, inCluster, schema }] of optionRows) {
-    const special = (given.has("nats") && inCluster) || (isOnPlatform && onPlatform);
-    const standard = value === undefined ? "off" : special || preset;
-    const { text, label } = given.get(name) ?? { text: standard, label: `--${name}` };
+  for (const [
+    name,
+    { value, defaultValue, platformDefault, clusterDefault, schema },
+  ] of optionRows) {
+    const contextDefault =
+      (given.has("nats") && clusterDefault) || (isOnPlatform && platformDefault);
+    const fallback = value === undefined ? "off" : contextDefault || defaultValue;
+    const { text, label } = given.get(name) ?? { text: fallback, label: `--${name}` };
     if (text === undefined) continue;
     const parsed = v.safeParse(schema, text, { abortEarly: true });
-    if (!parsed.success) return refuse(`${label}${valueRefusal(name, parsed.issues[0], text)}`);
+    if (!parsed.success) return err(`${label}${formatValueError(name, parsed.issues[0], text)}`);
     values[name.replace(/-(.)/g, (_, letter) => letter.toUpperCase())] = parsed.output;
   }
-  // Each value was read by the schema of its own option.
-  return accept(values as Values);
+  // The cast is safe, because each value is the output of its own option's schema.
+  return ok(values as Values);
 }
 
-/** The part of a refusal that follows the name of the option. */
-function valueRefusal(
+/** Returns the part of an error message that follows the option's name. */
+function formatValueError(
   name: OptionName,
   { type, message, input }: v.BaseIssue<unknown>,
   given: string,
 ): string {
-  // The errors of these options quote nothing. At any other option, a URL with credentials is misplaced.
+  // A value with "@" may be a misplaced URL with credentials, so it must not be echoed. The three
+  // options listed here may legitimately contain "@", and their own errors never echo the value.
   if (given.includes("@") && !["plaza", "nats", "contact"].includes(name))
     return " has an invalid value, which is not shown because it may contain a password";
   if (type === "raw_transform") return `: ${message}`;
   return ` ${message}, not ${quoted(typeof input === "string" ? input : given)}`;
 }
 
-/** Why some of the given options cannot be used together; undefined if they can. */
-function conflictIn(given: GivenOptions, values: Values): string | undefined {
+/**
+ * Returns an error message if the given options conflict or lack a required option, otherwise
+ * undefined.
+ */
+function findConflict(given: GivenOptions, values: Values): string | undefined {
   const labels = new Map<string, string>([...given].map(([name, { label }]) => [name, label]));
   const labelOf = (name: string): string | undefined => labels.get(name);
-  for (const [name, { value, needs, excludes = [] }] of optionRows) {
+  for (const [name, { value, requires, conflictsWith = [] }] of optionRows) {
     const isOffSwitch = value === undefined && v.is(switchedOff, given.get(name)?.text);
     if (!given.has(name) || isOffSwitch) continue;
-    if (needs !== undefined && !labels.has(needs)) return `${labelOf(name)} needs --${needs} too`;
-    const other = excludes.map(labelOf).find((label) => label !== undefined);
-    if (other) return `${labelOf(name)} and ${other} cannot be used together. Use only one`;
+    if (requires !== undefined && !labels.has(requires))
+      return `${labelOf(name)} requires --${requires}`;
+    const conflict = conflictsWith.map(labelOf).find((label) => label !== undefined);
+    if (conflict) return `${labelOf(name)} and ${conflict} cannot be used together`;
   }
   const needsMesh =
     values.transport === "gossip" ? `${labelOf("transport")} gossip` : labelOf("nats");
   if (needsMesh !== undefined && addressingFrom(values) === undefined) {
-    return `${needsMesh} needs a mesh. With --plaza or --plaza-tcp, give ports for it with --mesh-ports`;
+    return `${needsMesh} requires the mesh. With --plaza or --plaza-tcp, enable it with --mesh-ports or --mesh-domain`;
   }
   if (values.api !== undefined && values.residents === 0) {
-    return `${labelOf("api")} opens a web API for each resident. It cannot be used with --residents 0`;
+    return `${labelOf("api")} requires at least one resident. It cannot be used with --residents 0`;
   }
   return given.has("plaza") && given.has("plaza-tcp") && values.plazaTcp !== undefined
-    ? `${labelOf("plaza-tcp")} is for the server's own plaza. It cannot be used with --plaza`
+    ? `${labelOf("plaza-tcp")} applies only to the built-in broker. It cannot be used with --plaza`
     : undefined;
 }
 
@@ -177,16 +215,16 @@ function optionsFrom(
   const { publicUrl, souls, tlsCert: certFile, tlsKey: keyFile } = values;
   const host = values.lan ? "0.0.0.0" : values.host;
   const meshHost = values.meshHost ?? meshHostOf(host, publicUrl) ?? lanAddresses[0];
-  const standardDir = souls === undefined ? defaultDataDir : souls && `${souls}.data`;
+  const defaultDir = souls === undefined ? defaultDataDir : souls && `${souls}.data`;
   const isInCluster = values.nats.length > 0;
-  const dataDir = (!isInCluster && (values.dataDir ?? standardDir)) || undefined;
+  const dataDir = (!isInCluster && (values.dataDir ?? defaultDir)) || undefined;
   return {
     ...values,
     host,
     lanAddresses,
     meshHost,
     isAddressUnknown: isOnPlatform && publicUrl.length === 0,
-    ownHosts: [host, meshHost, values.meshDomain].filter((one) => one !== undefined),
+    ownHosts: [host, meshHost, values.meshDomain].filter((name) => name !== undefined),
     certificateFiles: certFile && keyFile ? { certFile, keyFile } : undefined,
     plaza: values.plaza.map((url) => ({
       ...url,
@@ -194,12 +232,17 @@ function optionsFrom(
       password: values.plazaPass ?? url.password,
     })),
     plazaTcp: values.plaza.length === 0 ? values.plazaTcp : undefined,
-    // Only the server's own plaza can be divided.
+    // Villages require the built-in broker, because this server cannot partition an external
+    // broker.
     villageSize: values.plaza.length === 0 ? values.villageSize : undefined,
     residents: typeof souls === "string" && !given.has("residents") ? undefined : values.residents,
-    manners: { ...openManners, readOnly: values.readOnly, quietHours: values.quietHours ?? null },
+    preferences: {
+      ...defaultPreferences,
+      readOnly: values.readOnly,
+      quietHours: values.quietHours ?? null,
+    },
     dataDir,
-    backup: values.backup && (isInCluster || dataDir !== undefined),
+    persistResidents: values.persistResidents && (isInCluster || dataDir !== undefined),
     isDataDirNamed: given.has("data-dir"),
     soulsFile: (!isInCluster && souls) || undefined,
     blocklist: values.blocklist ?? (dataDir && join(dataDir, "blocklist")),
@@ -211,14 +254,17 @@ function addressingFrom(values: Values): Addressing | undefined {
   const { meshPort: port, meshDomain: domain, meshPorts: range } = values;
   if (domain !== undefined) return { mode: "hosts", domain, port };
   if (range !== undefined) return { mode: "ports", range };
-  // A Go nara gives up its postcard at the first announced address that it cannot call.
+  // Disable the mesh if Go naras (which run the reference implementation) can connect but there are
+  // no mesh ports. Addresses are then unreachable from outside, and a Go nara abandons a postcard
+  // at the first address that it cannot reach.
   const mayMeetGoNaras = values.plaza.length > 0 || values.plazaTcp !== undefined;
   return mayMeetGoNaras ? undefined : { mode: "inside" };
 }
 
 /**
- * The host name of the first public URL. Undefined if only this machine can reach the mesh ports,
- * which listen at `--host`.
+ * Returns the host name of the first public URL, as the default for `--mesh-host`. Returns
+ * undefined if the server is bound to loopback, because the mesh ports are then unreachable under
+ * that name.
  */
 function meshHostOf(host: string, [publicUrl]: readonly string[]): string | undefined {
   const isLocal = /^(127\.|::1$|localhost$)/.test(host);
@@ -227,15 +273,18 @@ function meshHostOf(host: string, [publicUrl]: readonly string[]): string | unde
 
 export type MachineAddress = Pick<NetworkInterfaceInfo, "address" | "family" | "internal">;
 
-/** Routers at home use 192.168 or 10. An address in 172 is mostly a bridge of Docker or a virtual machine. */
-const likeliestFirst = [/^192\.168\./, /^10\./, /^172\./, /./];
+/**
+ * Address ranges in order of preference. Home routers use 192.168 or 10, whereas 172 is usually a
+ * Docker bridge or a virtual machine.
+ */
+const preferredRanges = [/^192\.168\./, /^10\./, /^172\./, /./];
 
-/** The IPv4 addresses that other machines can call, the likeliest first. */
+/** Returns the external IPv4 addresses, the most likely LAN address first. */
 function lanAddressesOf(addresses: readonly MachineAddress[]): readonly string[] {
   const rankOf = (address: string): number =>
-    likeliestFirst.findIndex((range) => range.test(address));
+    preferredRanges.findIndex((range) => range.test(address));
   return addresses
     .filter(({ family, internal }) => family === "IPv4" && !internal)
     .map(({ address }) => address)
-    .toSorted((one, other) => rankOf(one) - rankOf(other));
+    .toSorted((a, b) => rankOf(a) - rankOf(b));
 }

@@ -1,16 +1,24 @@
 import { expect, test } from "vitest";
 import { filtersMatching } from "./broker.ts";
 
-test("a topic is matched by itself, and by each filter with wildcards below nara/", () => {
+test("a topic matches itself and every wildcard filter below nara/", () => {
   expect([...filtersMatching("nara/plaza/chau")].sort()).toEqual(
     [
-      ...["nara/plaza/chau", "nara/plaza/+", "nara/+/chau", "nara/+/+"],
-      ...["nara/#", "nara/plaza/#", "nara/+/#"],
-      ...["nara/plaza/chau/#", "nara/plaza/+/#", "nara/+/chau/#", "nara/+/+/#"],
+      "nara/plaza/chau",
+      "nara/plaza/+",
+      "nara/+/chau",
+      "nara/+/+",
+      "nara/#",
+      "nara/plaza/#",
+      "nara/+/#",
+      "nara/plaza/chau/#",
+      "nara/plaza/+/#",
+      "nara/+/chau/#",
+      "nara/+/+/#",
     ].sort(),
   );
 });
 
-test("a topic with very many levels causes only a few filters", () => {
+test("the number of matching filters is bounded for a topic with very many levels", () => {
   expect(filtersMatching(`nara${"/a".repeat(1000)}`).length).toBeLessThan(200);
 });

@@ -1,10 +1,11 @@
 /**
- * Delivers each message to the members whose filters match its topic, in the order of arrival. It stores
- * nothing for later (docs/explanation/server.md, The plaza).
+ * An in-memory MQTT message broker. It delivers each message to the members whose filters match its
+ * topic, in order of arrival, and retains nothing (docs/explanation/server.md, The plaza). This
+ * file also defines the topics to which a client may publish and subscribe.
  *
- * Delivering takes time for each copy. So messages wait here, and are delivered in short slices between
- * which the server does its other work. Each slice costs a write to each socket. So after a slice that has
- * delivered everything, the next messages wait a moment and are written together.
+ * Fan-out costs CPU time for every subscriber, so messages are queued and delivered in short time
+ * slices, between which the event loop does other work. Each slice costs one write per socket. To
+ * batch these writes, the broker waits briefly after a slice that has emptied the queue.
  */
 
 import mqttPacket from "mqtt-packet";
@@ -18,67 +19,74 @@ import { bindSoul } from "../../nara/identity/soul.ts";
 import { createNara } from "../../nara/nara.ts";
 import { openingTopic } from "../../nara/services/one-device.ts";
 import { limits } from "../base/limits.ts";
-import { bytesPerPiece } from "../entry/connection.ts";
+import { chunkOverheadBytes } from "../entry/connection.ts";
 
 export interface PlazaMessage {
   readonly topic: string;
   readonly payload: Uint8Array;
-  /** The message as a PUBLISH with QoS 0. All members share these bytes. */
+  /** The message encoded as an MQTT 3.1.1 PUBLISH with QoS 0. All members share these bytes. */
   readonly packet: Uint8Array;
-  /** The same for MQTT 5. `mqtt5PacketOf` encodes it when the first such member needs it. */
+  /** The message encoded for MQTT 5. `mqtt5PacketOf` computes it lazily. */
   mqtt5Packet?: Uint8Array;
 }
 
-/** A client of a plaza, or a nara of this process. */
+/** A participant of the broker: an MQTT client, or a nara that runs in this process. */
 export interface Member {
   deliver(message: PlazaMessage): void;
-  /** @param code of a WebSocket's close frame */
+  /**
+   * Disconnects the member.
+   * @param code a WebSocket close code
+   */
   close(code: number, reason: string): void;
 }
 
 export interface Membership {
-  /** False if the member has too many filters. */
+  /** Adds a topic filter. Returns false if the member has reached its filter limit, or has left. */
   subscribe(filter: string): boolean;
-  /** False if the member did not have this filter. */
+  /** Removes a topic filter. Returns false if the member was not subscribed to it. */
   unsubscribe(filter: string): boolean;
   leave(): void;
 }
 
 export type Broker = ReturnType<typeof createBroker>;
 
-/** The bytes of one slice fit into the queue of a reader that keeps up. */
-const slice = { ms: 10, bytes: limits.connection.queueBytes / 8 };
-const gatheringMs = 20;
+/**
+ * The budget of one slice. The byte limit ensures that a slice cannot overflow the send queue of a
+ * client that reads fast enough.
+ */
+const sliceBudget = { ms: 10, bytes: limits.connection.queueBytes / 8 };
+/** How long new messages are batched after a slice has emptied the queue. */
+const batchDelayMs = 20;
 
 export function createBroker(clock: Pick<Clock, "monotonicMs">) {
   const members = new Set<Member>();
   const subscribers = new Map<string, Set<Member>>();
-  const waiting: PlazaMessage[] = [];
-  let waitingBytes = 0;
+  const queue: PlazaMessage[] = [];
+  let queuedBytes = 0;
   let cancelSlice: Cancel | undefined;
   let lastSliceMs = Number.NEGATIVE_INFINITY;
 
-  const planSlice = (delayMs: number): Cancel => {
+  const scheduleSlice = (delayMs: number): Cancel => {
     if (delayMs > 0) return after(delayMs, deliverSlice);
     const immediate = setImmediate(deliverSlice);
     return () => clearImmediate(immediate);
   };
 
   const deliverSlice = (): void => {
-    const endMs = clock.monotonicMs() + slice.ms;
-    for (let bytes = 0; bytes < slice.bytes && clock.monotonicMs() < endMs; ) {
-      const message = waiting.shift();
+    const endMs = clock.monotonicMs() + sliceBudget.ms;
+    for (let bytes = 0; bytes < sliceBudget.bytes && clock.monotonicMs() < endMs; ) {
+      const message = queue.shift();
       if (message === undefined) break;
       bytes += sizeOf(message);
-      waitingBytes -= sizeOf(message);
-      const readers = filtersMatching(message.topic).flatMap((filter) => [
+      queuedBytes -= sizeOf(message);
+      const recipients = filtersMatching(message.topic).flatMap((filter) => [
         ...(subscribers.get(filter) ?? []),
       ]);
-      for (const reader of new Set(readers)) reader.deliver(message);
+      for (const recipient of new Set(recipients)) recipient.deliver(message);
     }
     lastSliceMs = clock.monotonicMs();
     cancelSlice?.();
-    cancelSlice = waiting.length > 0 ? planSlice(0) : undefined;
+    cancelSlice = queue.length > 0 ? scheduleSlice(0) : undefined;
   };
 
   return {
@@ -89,7 +97,7 @@ export function createBroker(clock: Pick<Clock, "monotonicMs">) {
       const unsubscribe = (filter: string): boolean => {
         if (!filters.delete(filter)) return false;
         const narrowed = narrowFilter(filter);
-        if ([...filters].some((other) => narrowFilter(other) === narrowed)) return true;
+        if ([...filters].some((remaining) => narrowFilter(remaining) === narrowed)) return true;
         subscribers.get(narrowed)?.delete(member);
         if (subscribers.get(narrowed)?.size === 0) subscribers.delete(narrowed);
         return true;
@@ -111,28 +119,31 @@ export function createBroker(clock: Pick<Clock, "monotonicMs">) {
         },
       };
     },
-    /** False if too many messages wait. */
+    /**
+     * Queues a message for delivery. Returns false if the queue is full and the message is dropped.
+     */
     publish(topic: string, payload: Uint8Array): boolean {
-      if (waitingBytes > limits.plaza.waitingBytes) return false;
-      const message = messageOn(topic, payload);
-      waitingBytes += sizeOf(message);
-      waiting.push(message);
-      cancelSlice ??= planSlice(lastSliceMs + gatheringMs - clock.monotonicMs());
+      if (queuedBytes > limits.plaza.queueBytes) return false;
+      const message = createPlazaMessage(topic, payload);
+      queuedBytes += sizeOf(message);
+      queue.push(message);
+      cancelSlice ??= scheduleSlice(lastSliceMs + batchDelayMs - clock.monotonicMs());
       return true;
     },
-    /** Delivers all waiting messages now. */
+    /** Delivers all queued messages synchronously. */
     flush() {
-      while (waiting.length > 0) deliverSlice();
+      while (queue.length > 0) deliverSlice();
     },
   };
 }
 
-export function messageOn(topic: string, payload: Uint8Array): PlazaMessage {
+export function createPlazaMessage(topic: string, payload: Uint8Array): PlazaMessage {
   const packet = encodePublish(topic, payload, 4);
-  // A view of the packet, because the given payload may be a small part of a large buffer.
+  // Use a view of the packet as the payload, because the original may pin a much larger buffer.
   return { topic, packet, payload: packet.subarray(packet.length - payload.length) };
 }
 
+/** Returns the message encoded as an MQTT 5 PUBLISH. The result is memoized on the message. */
 export function mqtt5PacketOf(message: PlazaMessage): Uint8Array {
   message.mqtt5Packet ??= encodePublish(message.topic, message.payload, 5);
   return message.mqtt5Packet;
@@ -144,14 +155,15 @@ function encodePublish(topic: string, bytes: Uint8Array, protocolVersion: 4 | 5)
   return mqttPacket.generate({ cmd: "publish", topic, payload, ...plain }, { protocolVersion });
 }
 
-const sizeOf = ({ packet }: PlazaMessage): number => packet.length + bytesPerPiece;
+const sizeOf = ({ packet }: PlazaMessage): number => packet.length + chunkOverheadBytes;
 
-/** A placeholder for any name in a topic. */
+/** A placeholder for the topic level that holds a nara's name. */
 const anyName = "any-name";
 
 /**
- * The topics on which naras publish. The services of a nara declare them. This file creates a nara,
- * never starts it, and reads its topics, so the list is always complete.
+ * Returns the topics to which naras publish, each split into its levels. Each feature of a nara
+ * declares its own topics, so this function reads them from a nara that it creates but never
+ * starts. The list therefore cannot get out of date.
  */
 function declaredTopics(): readonly (readonly string[])[] {
   const nara = createNara({
@@ -178,29 +190,32 @@ function declaredTopics(): readonly (readonly string[])[] {
 
 const topics = declaredTopics();
 
-/** The largest number of levels in a topic of naras. */
+/** The maximum number of levels in a topic that naras use. */
 const maxLevels = Math.max(...topics.map(({ length }) => length));
 
-/** `nara/ledger/…/response` with the longest name fits. */
+/** Long enough for `nara/ledger/<name>/response` with the longest valid name. */
 const maxFilterLength = 300;
 
+/** Returns whether clients may publish to a topic. Only the topics that naras use are allowed. */
 export function mayPublish(topic: string): boolean {
   const levels = topic.split("/");
   return topics.some(
     (declared) =>
       declared.length === levels.length &&
       declared.every((level, index) => {
-        const given = levels[index] ?? "";
-        return level === anyName ? isValidPeerName(given) : level === given;
+        const actual = levels[index] ?? "";
+        return level === anyName ? isValidPeerName(actual) : level === actual;
       }),
   );
 }
 
-/** The part of a filter that lies inside `nara/#`. So a wildcard in the first level reveals no other topics. */
+/**
+ * Restricts a filter to `nara/#`, so that a wildcard in the first level cannot match other topics.
+ */
 const narrowFilter = (filter: string): string =>
   filter === "#" ? "nara/#" : filter.replace(/^\+\//, "nara/");
 
-/** Allows filters that can match a topic inside `nara/#`. */
+/** Returns whether a filter is valid and can match a topic inside `nara/#`. */
 export function maySubscribe(filter: string): boolean {
   const levels = narrowFilter(filter).split("/");
   if (filter.length > maxFilterLength) return false;
@@ -211,14 +226,17 @@ export function maySubscribe(filter: string): boolean {
   });
 }
 
-/** All narrowed filters that match a topic. `#` also matches the level above it (MQTT 3.1.1 §4.7.1). */
+/**
+ * Returns every filter that matches a topic, restricted to `nara/#` as by `narrowFilter`. `#` also
+ * matches its parent level (MQTT 3.1.1 §4.7.1).
+ */
 export function filtersMatching(topic: string): readonly string[] {
   const [root = "", ...levels] = topic.split("/", maxLevels + 1);
   const filters: string[] = [];
-  let starts = [root];
+  let prefixes = [root];
   for (const level of levels) {
-    filters.push(...starts.map((start) => `${start}/#`));
-    starts = starts.flatMap((start) => [`${start}/${level}`, `${start}/+`]);
+    filters.push(...prefixes.map((prefix) => `${prefix}/#`));
+    prefixes = prefixes.flatMap((prefix) => [`${prefix}/${level}`, `${prefix}/+`]);
   }
-  return [...filters, ...starts, ...starts.map((start) => `${start}/#`)];
+  return [...filters, ...prefixes, ...prefixes.map((prefix) => `${prefix}/#`)];
 }

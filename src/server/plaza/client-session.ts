@@ -1,14 +1,15 @@
 /**
- * Speaks MQTT 3.1, 3.1.1 and 5 with one client of a plaza. Naras need only a small part of it:
+ * The server side of one MQTT connection to a plaza. It supports the subset of MQTT 3.1, 3.1.1 and
+ * 5 that naras need:
  *
  * | packet | rule |
  * |---|---|
- * | CONNECT | comes first. The session is clean, and a will is ignored. Two clients may have the same id |
- * | PUBLISH | to topics of nara, with QoS 0 or 1. It is never retained, and loses its properties. The plaza may drop it (plaza.ts) |
- * | PUBLISH to `chau` | the server keeps it for the case that the client disappears (kept-chaus.ts) |
- * | SUBSCRIBE | receives only topics inside `nara/#`, with QoS 0 |
- * | UNSUBSCRIBE, PINGREQ, DISCONNECT | as usual |
- * | anything else | the client is disconnected |
+ * | CONNECT | Must come first. Sessions are always clean, MQTT wills are ignored, and client ids need not be unique |
+ * | PUBLISH | Only to the topics of naras, with QoS 0 or 1. Messages are never retained, lose their properties, and may be dropped (plaza.ts) |
+ * | PUBLISH to the topic `chau` | Sets the client's last will: a signed chau that the server publishes if the client disappears (last-wills.ts) |
+ * | SUBSCRIBE | Delivers only topics inside `nara/#`, with QoS 0 |
+ * | UNSUBSCRIBE, PINGREQ, DISCONNECT | As in the standard |
+ * | anything else | Disconnects the client |
  */
 import type {
   IConnectPacket,
@@ -19,7 +20,7 @@ import type {
 } from "mqtt-packet";
 import mqttPacket from "mqtt-packet";
 import { noBrokerCode } from "../../adapters/plaza/mqtt-plaza.ts";
-import { keptChauTopic } from "../../adapters/server-connection.ts";
+import { lastWillTopic } from "../../adapters/server-connection.ts";
 import type { PlazaQos } from "../../nara/base/ports.ts";
 import { utf8 } from "../../nara/codec/utf8.ts";
 import { isValidPeerName } from "../../nara/identity/names.ts";
@@ -27,10 +28,10 @@ import { limits } from "../base/limits.ts";
 import { type Connection, closeCode } from "../entry/connection.ts";
 import {
   type Broker,
+  createPlazaMessage,
   type Membership,
   mayPublish,
   maySubscribe,
-  messageOn,
   mqtt5PacketOf,
   type PlazaMessage,
 } from "./broker.ts";
@@ -42,26 +43,35 @@ import {
   reasonCode,
 } from "./mqtt-packets.ts";
 
-/** What the plaza does for this client. */
+/** The operations that a session needs from its plaza. */
 export interface SessionHost extends Pick<Broker, "join"> {
-  /** Why the plaza cannot be used now; "" if it can. */
-  trouble(): string;
-  /** @param name "" unless the client id is a valid name of a nara */
+  /** Returns why the plaza is unavailable, or "" if it is available. */
+  outageReason(): string;
+  /**
+   * Called on CONNECT.
+   * @param name the client id if it is a valid nara name, otherwise ""
+   */
   onConnected(name: string): void;
-  /** Returns why the message was dropped, if it was. */
+  /** Publishes a message. Returns an error if the message was dropped. */
   publish(topic: string, payload: Buffer, qos: PlazaQos): MqttError | undefined;
-  keepChau(chau: Buffer): void;
-  /** Messages that the client gets when it subscribes with exactly this filter. */
+  setLastWill(chau: Buffer): void;
+  /** Returns the messages to replay to a client that subscribes to exactly this filter. */
   recentMessagesOn(filter: string): readonly string[];
-  /** Reports a refusal. The plaza learns the reason of a disconnection from the connection instead. */
-  onRefused(action: string, reason: string): void;
+  /**
+   * Reports a rejected packet. Errors that close the connection are reported through its close
+   * reason instead.
+   */
+  onRejected(action: string, reason: string): void;
 }
 
 /** Return codes of CONNACK and SUBACK (MQTT 3.1.1 §3.2.2.3, §3.9.3). */
-const mqtt3Code = { accepted: 0, unavailable: 3, subscriptionRefused: 0x80 };
+const mqtt3Code = { accepted: 0, unavailable: 3, subscriptionRejected: 0x80 };
 
-/** For connections that a limit, the blocklist or a shutdown closes. */
-const reasonsOfCloseCodes: Readonly<Record<number, MqttError["code"]>> = {
+/**
+ * Maps WebSocket close codes to MQTT 5 reason codes, for connections that are closed outside this
+ * session, for example by a rate limit or a shutdown.
+ */
+const reasonByCloseCode: Readonly<Record<number, MqttError["code"]>> = {
   [closeCode.goingAway]: "serverShuttingDown",
   [closeCode.tryLater]: "quotaExceeded",
   [noBrokerCode]: "serverUnavailable",
@@ -70,9 +80,9 @@ const reasonsOfCloseCodes: Readonly<Record<number, MqttError["code"]>> = {
 export function startClientSession(connection: Connection, host: SessionHost): void {
   const reader = createPacketReader();
   /** Undefined until the CONNECT is accepted. */
-  let session: { readonly membership: Membership; readonly silenceMs: number } | undefined;
+  let session: { readonly membership: Membership; readonly idleTimeoutMs: number } | undefined;
   let isMqtt5 = false;
-  /** An MQTT 5 client may ask not to be sent larger packets. */
+  /** The Maximum Packet Size that an MQTT 5 client has requested; Infinity if there is none. */
   let maxPacketBytes = Number.POSITIVE_INFINITY;
   let fatalError: MqttError | undefined;
 
@@ -90,7 +100,7 @@ export function startClientSession(connection: Connection, host: SessionHost): v
 
   connection.finalMessage = (code, reasonString) => {
     if (!isMqtt5 || reasonString === "") return undefined;
-    const error = reasonCode[fatalError?.code ?? reasonsOfCloseCodes[code] ?? "unspecifiedError"];
+    const error = reasonCode[fatalError?.code ?? reasonByCloseCode[code] ?? "unspecifiedError"];
     const cmd = session === undefined ? "connack" : "disconnect";
     const packet = encode({
       cmd,
@@ -104,21 +114,22 @@ export function startClientSession(connection: Connection, host: SessionHost): v
   const connect = (packet: IConnectPacket) => {
     const { clientId, keepalive = 0 } = packet;
     const connack = { cmd: "connack", sessionPresent: false } as const;
-    if (host.trouble() !== "") {
+    if (host.outageReason() !== "") {
       if (!isMqtt5) send({ ...connack, returnCode: mqtt3Code.unavailable });
-      host.onRefused("a connection", "the plaza is unavailable");
-      return connection.close(noBrokerCode, host.trouble());
+      host.onRejected("a connection", "the plaza is unavailable");
+      return connection.close(noBrokerCode, host.outageReason());
     }
     host.onConnected(isValidPeerName(clientId) ? clientId : "");
     if (!connection.isOpen()) return;
     const membership = host.join({
-      // A reader that is behind misses messages, so that a flood of others cannot disconnect it.
-      deliver: (message) => connection.hasRoom() && deliver(message),
+      // Backpressure: skip the message if the client's send queue is filling up. Otherwise a flood
+      // from other clients would overflow the queue and disconnect this client.
+      deliver: (message) => connection.hasCapacity() && deliver(message),
       close: connection.close,
     });
     connection.onClose(membership.leave);
-    // §3.1.2.10
-    session = { membership, silenceMs: 1500 * keepalive };
+    // The idle timeout is 1.5 times the keep-alive interval (MQTT 3.1.1 §3.1.2.10).
+    session = { membership, idleTimeoutMs: 1500 * keepalive };
     if (isMqtt5)
       send({ ...connack, reasonCode: reasonCode.success, properties: connackProperties(packet) });
     else send({ ...connack, returnCode: mqtt3Code.accepted });
@@ -128,15 +139,16 @@ export function startClientSession(connection: Connection, host: SessionHost): v
     if (qos === 2) return disconnect({ code: "qosNotSupported", reason: "QoS 2 is not supported" });
     const bytes = typeof payload === "string" ? Buffer.from(payload) : payload;
     let error: MqttError | undefined;
-    if (topic === keptChauTopic) host.keepChau(bytes);
+    if (topic === lastWillTopic) host.setLastWill(bytes);
     else if (mayPublish(topic)) error = host.publish(topic, bytes, qos);
     else {
       error = { code: "notAuthorized", reason: "naras do not use this topic" };
-      // Only the PUBACK of MQTT 5 can report an error. Other clients would not notice their mistake.
+      // Only an MQTT 5 PUBACK can carry an error. In all other cases, disconnect so that the client
+      // notices its mistake.
       if (!isMqtt5 || qos === 0)
         return disconnect({ ...error, reason: `naras do not use the topic ${quote(topic)}` });
     }
-    if (error !== undefined) host.onRefused(`a message to ${quote(topic)}`, error.reason);
+    if (error !== undefined) host.onRejected(`a message to ${quote(topic)}`, error.reason);
     if (qos === 1)
       send({ cmd: "puback", messageId, reasonCode: reasonCode[error?.code ?? "success"] });
   };
@@ -153,18 +165,19 @@ export function startClientSession(connection: Connection, host: SessionHost): v
         accepted.add(subscription.topic);
         return reasonCode.success;
       }
-      host.onRefused(`a subscription to ${quote(subscription.topic)}`, error.reason);
-      return isMqtt5 ? reasonCode[error.code] : mqtt3Code.subscriptionRefused;
+      host.onRejected(`a subscription to ${quote(subscription.topic)}`, error.reason);
+      return isMqtt5 ? reasonCode[error.code] : mqtt3Code.subscriptionRejected;
     });
     send({ cmd: "suback", messageId, granted });
     for (const filter of accepted)
-      for (const text of host.recentMessagesOn(filter)) deliver(messageOn(filter, utf8(text)));
+      for (const text of host.recentMessagesOn(filter))
+        deliver(createPlazaMessage(filter, utf8(text)));
   };
 
   const receive = (packet: Packet | "too large") => {
     if (packet === "too large") {
       if (session === undefined) return disconnect(noConnect);
-      return host.onRefused(
+      return host.onRejected(
         "a message",
         `it is larger than ${limits.connection.packetBytes} bytes`,
       );
@@ -203,22 +216,26 @@ export function startClientSession(connection: Connection, host: SessionHost): v
     }
   };
 
-  connection.setDeadline(limits.connection.deadlineMs, "no CONNECT came");
+  connection.setDeadline(limits.connection.deadlineMs, "timeout waiting for CONNECT");
   connection.onMessage = (bytes) => {
     let hasProgressed = reader.unfinishedBytes() === 0;
     reader.push(bytes);
     while (connection.isOpen()) {
       const next = reader.next();
-      if (!next.ok) return disconnect(next.refusal);
+      if (!next.ok) return disconnect(next.error);
       if (next.value === undefined) break;
       hasProgressed = true;
       receive(next.value);
     }
-    connection.keep(reader.unfinishedBytes());
+    connection.setRetainedBytes(reader.unfinishedBytes());
     if (session === undefined || !hasProgressed) return;
     if (reader.unfinishedBytes() === 0)
-      connection.setDeadline(session.silenceMs, "silent too long");
-    else connection.setDeadline(limits.connection.heartbeatMs, "too slow a packet");
+      connection.setDeadline(session.idleTimeoutMs, "keep-alive timeout");
+    else
+      connection.setDeadline(
+        limits.connection.heartbeatMs,
+        "timeout waiting for the rest of a packet",
+      );
   };
 }
 
@@ -234,7 +251,8 @@ function addSubscription(
       code: "sharedSubscriptionsNotSupported",
       reason: "shared subscriptions are not supported",
     };
-  // A message that returns from the bus or from another broker does not say who sent it.
+  // No Local cannot be supported, because a message that comes back from the cluster or an external
+  // broker does not identify its publisher.
   if (nl) return { code: "implementationSpecificError", reason: "No Local is not supported" };
   if (!maySubscribe(topic))
     return {
@@ -242,7 +260,10 @@ function addSubscription(
       reason: "the filter is invalid, or matches no topic in nara/#",
     };
   if (membership.subscribe(topic)) return undefined;
-  return { code: "quotaExceeded", reason: `a client may have ${limits.plaza.filters} filters` };
+  return {
+    code: "quotaExceeded",
+    reason: `limit of ${limits.plaza.filters} topic filters reached`,
+  };
 }
 
 const quote = (topic: string): string => JSON.stringify(topic.slice(0, 60));

@@ -1,4 +1,8 @@
-/** What a plaza reads in a message before it delivers it: whether it harms Go naras, and who claims to have sent it. */
+/**
+ * Inspects a plaza message before it is delivered. `harmsGoNaras` detects messages that would crash
+ * or block a Go nara, that is, a nara running the reference implementation. `sendersOf` extracts
+ * the claimed sender for the blocklist.
+ */
 import { maxCoordinateMs } from "../../nara/base/limits.ts";
 import {
   decodeGo,
@@ -12,13 +16,13 @@ import {
   type ValueOf,
 } from "../../nara/codec/go-types.ts";
 import {
+  failJson,
   jsonKindOf,
   jsonReader,
   peek,
   plazaLimits,
   readObject,
   readString,
-  refuseJson,
   skipValue,
 } from "../../nara/codec/json-reader.ts";
 import { fromUtf8, utf8Length } from "../../nara/codec/utf8.ts";
@@ -33,60 +37,65 @@ import { howdyTopic } from "../../nara/services/presence/howdy.ts";
 import { newspaperTopic } from "../../nara/services/presence/newspaper.ts";
 import { ledgerRequestTopic, readLedgerRequest } from "../../nara/sync/legacy-ledger.ts";
 
-/** Go naras write the first 8 bytes of an id into their log, and crash if there are fewer. */
+/** Go naras log the first 8 bytes of an id, and panic if the id is shorter. */
 const minIdBytes = 8;
 
 /**
- * Go cannot calculate with much longer distances. Anybody can move a Go nara to the farthest place that
- * the plaza allows, but not beyond: next to this number, heights and round trips are lost in rounding.
+ * The largest allowed network coordinate. Much larger values overflow Go's distance calculation. A
+ * Go nara moves its own coordinates towards those of its peers, so an attacker can pull them up to
+ * this bound. They cannot exceed it, because at this magnitude any further step is lost in
+ * floating-point rounding.
  */
 const maxDistanceMs = 1e50;
-const isHarmlessPlace = ({ x, y, height, error }: Coordinate): boolean =>
+const isSafeCoordinate = ({ x, y, height, error }: Coordinate): boolean =>
   Math.max(Math.abs(x), Math.abs(y)) <= maxDistanceMs &&
   height >= 0 &&
   height <= maxCoordinateMs &&
   error >= 0 &&
   error <= maxError;
 
-/** The numbers of a Status that Go naras use without a check. */
+/** The numeric fields of a Status that Go naras use without validation. */
 const statusNumbers = { coordinates: coordinatesOnWire, Buzz: int64 };
 type StatusNumbers = {
   readonly [Name in keyof typeof statusNumbers]: ValueOf<(typeof statusNumbers)[Name]>;
 };
-const arePossible = ({ coordinates, Buzz }: StatusNumbers): boolean =>
-  (coordinates === undefined || isHarmlessPlace(coordinates)) &&
+const areInRange = ({ coordinates, Buzz }: StatusNumbers): boolean =>
+  (coordinates === undefined || isSafeCoordinate(coordinates)) &&
   Buzz >= lowestBuzz &&
   Buzz <= highestBuzz;
 
 const neighbours = list(struct({ Name: text }));
 /**
- * Refuses a second list. Go would read it into the first one, and could show elements of the first
- * one again. Naras send only one list.
+ * Decodes the `Neighbors` list, and rejects a duplicate key. Go would decode a second list over the
+ * first, so elements of the first list could survive without this filter having seen them. Real
+ * naras send only one list.
  */
 const neighboursOnce: typeof neighbours = {
   ...neighbours,
   read: (reader, previous) => {
-    if (previous !== null) refuseJson(reader, "too_many_entries");
+    if (previous !== null) failJson(reader, "too_many_entries");
     return neighbours.read(reader, null);
   },
 };
 
 /**
- * Whether Go cannot read such a message either, so that it does no harm. Other messages that this
- * project refuses are above its limits.
+ * Returns whether a decoding error would occur in Go too, which makes the message harmless. Any
+ * other error means that the message exceeds our own decoding limits, and cannot be inspected.
  */
-const isUnreadable = (refusal: string): boolean =>
-  refusal === "malformed" || refusal === "mistyped";
+const isUnreadable = (error: string): boolean => error === "malformed" || error === "mistyped";
 
-/** Creates a check of one kind of message. It reads only the fields of `type`. */
-const check =
-  <Message>(type: GoType<Message>, isAccepted: (message: Message) => boolean) =>
+/**
+ * Creates a predicate that returns true if a JSON message is harmful. It decodes only the fields of
+ * `type`.
+ */
+const createCheck =
+  <Message>(type: GoType<Message>, isSafe: (message: Message) => boolean) =>
   (json: string): boolean => {
     const message = decodeGo(type, json);
-    return message.ok ? !isAccepted(message.value) : !isUnreadable(message.refusal);
+    return message.ok ? !isSafe(message.value) : !isUnreadable(message.error);
   };
 
-const isHarmfulHowdy = check(
+const isHarmfulHowdy = createCheck(
   struct({
     To: text,
     Neighbors: neighboursOnce,
@@ -94,20 +103,26 @@ const isHarmfulHowdy = check(
   }),
   ({ To, Neighbors, Me }) =>
     Me.Observations !== null &&
-    arePossible(Me) &&
+    areInRange(Me) &&
     !(Neighbors ?? []).some(({ Name }) => Name === To),
 );
-const isHarmfulStatus = check(struct(statusNumbers), arePossible);
-/** Go reads the Status separately, and only the last one if there are several. */
-const isHarmfulNewspaper = check(struct({ Status: raw }), ({ Status }) => !isHarmfulStatus(Status));
-const isHarmfulEvent = check(struct({ id: text }), ({ id }) => utf8Length(id) >= minIdBytes);
-const isHarmfulNotice = check(
+const isHarmfulStatus = createCheck(struct(statusNumbers), areInRange);
+/**
+ * Go decodes a newspaper's `Status` field in a second pass, and uses only the last value if the key
+ * is repeated.
+ */
+const isHarmfulNewspaper = createCheck(
+  struct({ Status: raw }),
+  ({ Status }) => !isHarmfulStatus(Status),
+);
+const isHarmfulEvent = createCheck(struct({ id: text }), ({ id }) => utf8Length(id) >= minIdBytes);
+const isHarmfulNotice = createCheck(
   struct({ journey_id: text }),
   ({ journey_id }) => utf8Length(journey_id) >= minIdBytes,
 );
 const isHarmfulRequest = (json: string): boolean => {
   const request = readLedgerRequest(json);
-  return !request.ok && !isUnreadable(request.refusal);
+  return !request.ok && !isUnreadable(request.error);
 };
 
 const checks: ReadonlyMap<string, (json: string) => boolean> = new Map([
@@ -121,38 +136,47 @@ const checks: ReadonlyMap<string, (json: string) => boolean> = new Map([
 ]);
 
 /**
- * Recognises messages that stop Go naras. The plaza drops them, because Go naras do not check them.
+ * Returns whether a message would crash a Go nara, block it or get it disconnected. Go naras do not
+ * validate these messages, so the plaza drops them.
  *
- * | message | what it does to a Go nara (docs/reference/protocol) |
+ * The sources are in docs/reference/protocol, where each document lists pitfalls in a section
+ * called "Traps".
+ *
+ * | message | effect on a Go nara |
  * |---|---|
- * | a howdy whose `Me.Observations` is missing or null | the next howdy with observations crashes it (presence-and-life.md, Traps) |
- * | a howdy or newspaper with impossible coordinates | it waits forever after its next ping (presence-and-life.md, Traps), or pings only the sender (§6) |
- * | a howdy or newspaper with an impossible buzz | a large negative one makes it publish newspapers without pause, so that the plaza disconnects it (presence-and-life.md §4) |
- * | a howdy that lists its target as a neighbour | its target can believe for ever that it is booting (presence-and-life.md, Traps) |
- * | an event with an id below 8 bytes | it passes the event on, and this crashes other Go naras (events-and-ledger.md, Traps) |
- * | a notice about a postcard with such an id | it crashes if it has seen the postcard (mesh-runtime-checkpoints.md §2) |
- * | a request for events from a name that no topic can carry | it publishes the answer on that topic, and the plaza disconnects it |
- *
- * Whether a message would crash Go naras, block them, or get them disconnected.
+ * | howdy with missing or null `Me.Observations` | Crashes on the next howdy that has observations (presence-and-life.md, Traps) |
+ * | howdy or newspaper with out-of-range coordinates | Hangs after its next ping (presence-and-life.md, Traps), or pings only the sender (§6) |
+ * | howdy or newspaper with out-of-range buzz | With a large negative buzz, publishes newspapers in a tight loop until it is disconnected (presence-and-life.md §4) |
+ * | howdy that lists its recipient as a neighbour | The recipient may stay in the booting state forever (presence-and-life.md, Traps) |
+ * | event with an id shorter than 8 bytes | Forwards the event, which crashes other Go naras (events-and-ledger.md, Traps) |
+ * | postcard notice with an id shorter than 8 bytes | Crashes if it has seen the postcard (mesh-runtime-checkpoints.md §2) |
+ * | ledger request from a name that is invalid in a topic | Publishes its response to that topic, and is disconnected |
  */
-export function stopsGoNaras(topic: string, payload: Buffer): boolean {
+export function harmsGoNaras(topic: string, payload: Buffer): boolean {
   const withoutName = topic.replace(/^(nara\/[^/]+\/)[^/]+/, "$1+");
   const isHarmful = checks.get(topic) ?? checks.get(withoutName);
   return isHarmful?.(payload.toString("utf8")) ?? false;
 }
 
-/** Other objects, such as the events in an answer, speak of other naras. Go accepts the fields in any case. */
-const objectsOfSender = /^(hey_there|chau|status)$/iu;
-const fieldsOfSender = /^(from|emitter|publickey)$/iu;
+/**
+ * The nested objects that describe the sender. Other objects, such as the events in a ledger
+ * response, describe other naras. Matching is case-insensitive, as in Go's JSON decoder.
+ */
+const senderObjects = /^(hey_there|chau|status)$/iu;
+const senderFields = /^(from|emitter|publickey)$/iu;
 
-/** The names and keys of the sender. Fields of another type are skipped, because naras may skip them too. */
+/**
+ * Returns the names and public keys that a JSON message claims for its sender, unverified. A field
+ * of an unexpected type is skipped rather than treated as an error, because naras may accept such a
+ * message too.
+ */
 export function sendersOf(payload: Uint8Array): readonly string[] {
   const reader = jsonReader(fromUtf8(payload), plazaLimits);
   const senders: string[] = [];
   const readField = (field: string): void => {
     const kind = jsonKindOf(peek(reader));
-    if (kind === "string" && fieldsOfSender.test(field)) senders.push(readString(reader));
-    else if (kind === "object" && objectsOfSender.test(field)) readObject(reader, readField);
+    if (kind === "string" && senderFields.test(field)) senders.push(readString(reader));
+    else if (kind === "object" && senderObjects.test(field)) readObject(reader, readField);
     else skipValue(reader);
   };
   if (jsonKindOf(peek(reader)) === "object") readObject(reader, readField);

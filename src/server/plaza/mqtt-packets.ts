@@ -1,37 +1,44 @@
-/** Reads the MQTT packets of a client, and says what a plaza supports of MQTT 5. Sections refer to MQTT 5.0. */
+/**
+ * Parses the MQTT packets of a client, and defines which MQTT 5 features the broker supports.
+ * Section numbers refer to MQTT 5.0 unless stated otherwise.
+ */
 import type { IConnackPacket, IConnectPacket, Packet } from "mqtt-packet";
 import mqttPacket from "mqtt-packet";
 import { readPacketHeader } from "../../adapters/plaza/packet-splitter.ts";
-import { accept, errorMessage, type Outcome, refuse } from "../../nara/base/outcome.ts";
+import { err, errorMessage, ok, type Result } from "../../nara/base/result.ts";
 import { createByteQueue } from "../../tunnel/byte-queue.ts";
 import { limits } from "../base/limits.ts";
 
-/** A CONNECT with a name, a user and a password of a kilobyte each, or the filters of a nara. */
+/**
+ * The size limit for all packets except PUBLISH. It allows a CONNECT with a client id, user name
+ * and password of 1 KB each, or a SUBSCRIBE with all filters of a nara.
+ */
 const maxOtherBytes = 4 * 1024;
 /** The first byte of a PUBLISH, without its flags (MQTT 3.1.1 §3.3.1). */
 const publishByte = 0x30;
 
 /**
- * Reads the MQTT packets of a client. `mqtt-packet` would collect up to 256 MB of one packet, so the length
- * is checked first, and it gets only whole packets.
+ * Creates a streaming parser for one connection. The `mqtt-packet` library would buffer up to 256
+ * MB for one packet, so this wrapper checks the declared length first and passes on only complete
+ * packets.
  */
 export function createPacketReader() {
-  const waiting = createByteQueue();
+  const buffered = createByteQueue();
   const parser = mqttPacket.parser();
   let bytesToSkip = 0;
-  let parsed: Outcome<Packet, MqttError> | undefined;
+  let parsed: Result<Packet, MqttError> | undefined;
   parser.on("packet", (packet) => {
-    parsed = accept(packet);
+    parsed = ok(packet);
   });
   parser.on("error", (error) => {
     parsed = malformed(errorMessage(error));
   });
 
-  const parse = ({ buffer, byteOffset, length }: Uint8Array): Outcome<Packet, MqttError> => {
+  const parse = ({ buffer, byteOffset, length }: Uint8Array): Result<Packet, MqttError> => {
     try {
       parser.parse(Buffer.from(buffer, byteOffset, length));
     } catch {
-      // The parser reads past the end of truncated MQTT 5 properties.
+      // The library throws when it reads past the end of truncated MQTT 5 properties.
       parsed = undefined;
     }
     const result = parsed ?? malformed("Packet too short");
@@ -40,42 +47,46 @@ export function createPacketReader() {
   };
 
   return {
-    /** Bytes that are kept until their packet is complete. */
-    unfinishedBytes: waiting.length,
+    /** Returns the number of buffered bytes that have not been parsed yet. */
+    unfinishedBytes: buffered.length,
     push(bytes: Uint8Array) {
       const skipped = Math.min(bytesToSkip, bytes.length);
       bytesToSkip -= skipped;
-      waiting.push(bytes.subarray(skipped));
+      buffered.push(bytes.subarray(skipped));
     },
     /**
-     * Undefined until a packet is complete. After a refusal, close the connection. A PUBLISH that is `too large`
-     * is skipped instead, because others can make a Go nara publish long answers.
+     * Returns the next packet, or undefined if it is still incomplete. After an error, the caller
+     * must close the connection.
+     *
+     * An oversized PUBLISH with QoS 0 is not an error: it is skipped, and reported as "too large".
+     * Otherwise an attacker could get a nara disconnected by requesting a large response, because
+     * the reference implementation does not limit the size of its responses.
      */
-    next(): Outcome<Packet | "too large" | undefined, MqttError> {
-      const header = readPacketHeader(waiting.at);
+    next(): Result<Packet | "too large" | undefined, MqttError> {
+      const header = readPacketHeader(buffered.at);
       if (header === "malformed") return malformed("Invalid length");
-      if (header === "unfinished") return accept(undefined);
+      if (header === "unfinished") return ok(undefined);
       const length = header.headerBytes + header.bodyBytes;
-      const first = waiting.at(0) ?? 0;
+      const first = buffered.at(0) ?? 0;
       const maxBytes =
         (first & 0xf0) === publishByte ? limits.connection.packetBytes : maxOtherBytes;
       if (length > maxBytes) {
-        const needsNoAnswer = (first & 0xf6) === publishByte;
+        const isQos0Publish = (first & 0xf6) === publishByte;
         const reason = `a packet of ${length} bytes; ${maxBytes} are allowed`;
-        if (!needsNoAnswer) return refuse({ code: "packetTooLarge", reason });
-        bytesToSkip = length - waiting.take(length).length;
-        return accept("too large");
+        if (!isQos0Publish) return err({ code: "packetTooLarge", reason });
+        bytesToSkip = length - buffered.take(length).length;
+        return ok("too large");
       }
-      if (waiting.length() < length) return accept(undefined);
-      return parse(waiting.take(length));
+      if (buffered.length() < length) return ok(undefined);
+      return parse(buffered.take(length));
     },
   };
 }
 
 const malformed = (detail: string) =>
-  refuse<MqttError>({ code: "malformedPacket", reason: `malformed MQTT packet (${detail})` });
+  err<MqttError>({ code: "malformedPacket", reason: `malformed MQTT packet (${detail})` });
 
-/** §2.4 */
+/** The MQTT 5 reason codes in use (§2.4). */
 export const reasonCode = {
   success: 0x00,
   noSubscriptionExisted: 0x11,
@@ -97,14 +108,22 @@ export const reasonCode = {
   subscriptionIdentifiersNotSupported: 0xa1,
 } as const;
 
-/** Why a packet is refused. Clients of MQTT 3 get the nearest thing that their version has. */
+/**
+ * The reason why a packet is rejected. MQTT 3 clients get the closest equivalent in their version.
+ */
 export interface MqttError {
   readonly code: keyof typeof reasonCode;
-  /** For the log and the client. It is also a label of a metric, so it must not contain the client's data. */
+  /**
+   * The text for the log and the client. It is also used as a metric label, so it must not contain
+   * client input.
+   */
   readonly reason: string;
 }
 
-/** §3.2.2.3. Topic aliases are unavailable by default. */
+/**
+ * Returns the CONNACK properties that announce the broker's limits (§3.2.2.3). Topic aliases are
+ * disabled by omission.
+ */
 export function connackProperties({
   clientId,
   properties,
@@ -120,7 +139,10 @@ export function connackProperties({
   };
 }
 
-/** Finds a feature that the CONNACK declares unavailable. Using one ends the connection. */
+/**
+ * Returns an error if an MQTT 5 packet uses a feature that the broker does not support. The caller
+ * then closes the connection.
+ */
 export function findUnsupportedFeature(packet: Packet): MqttError | undefined {
   const unsupported = (code: MqttError["code"], feature: string): MqttError => ({
     code,

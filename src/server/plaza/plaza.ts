@@ -1,15 +1,21 @@
 /**
- * The plaza of one village at this server. Clients speak MQTT (client-session.ts), and the naras of this process
- * are called directly. With an uplink, all messages go through a broker elsewhere, or over the bus.
+ * The plaza of one village on this server. MQTT clients connect through client-session.ts, and
+ * naras in this process connect through direct function calls. The plaza may have an uplink: a
+ * connection to an external broker or to the cluster's message bus. Every message then travels
+ * through the uplink before it is delivered.
  *
- * A message of a client is dropped if its source publishes too much, if it would stop Go naras
- * (message-filter.ts), or if it is one of too many requests for a nara's events.
+ * A client's message is dropped if its client IP exceeds the rate limit, if its sender is blocked
+ * or erased, if it would harm naras that run the reference implementation (message-filter.ts), or
+ * if it exceeds the rate limit for ledger requests to one nara.
+ *
+ * A last will is a signed chau that a client leaves with the server, to be published if the client
+ * disappears.
  */
 
 import { createServer, type Server } from "node:net";
 import { LRUCache } from "lru-cache";
 import { leftReason } from "../../adapters/plaza/mqtt-plaza.ts";
-import { keptChauTopic } from "../../adapters/server-connection.ts";
+import { lastWillTopic } from "../../adapters/server-connection.ts";
 import type { PlazaAttempt, PlazaLink } from "../../nara/base/ports.ts";
 import { TokenBucket } from "../../nara/base/token-bucket.ts";
 import { fromUtf8, utf8 } from "../../nara/codec/utf8.ts";
@@ -17,19 +23,23 @@ import { chauTopic } from "../../nara/events/presence.ts";
 import type { ServerContext } from "../base/context.ts";
 import { limits } from "../base/limits.ts";
 import type { Blocklist } from "../entry/blocklist.ts";
-import { type Connection, closeCode, tcpConnection } from "../entry/connection.ts";
-import { overLimit, type Sources } from "../entry/sources.ts";
+import { type ClientIps, limitMessages } from "../entry/client-ips.ts";
+import { type Connection, closeCode, createTcpConnection } from "../entry/connection.ts";
 import type { NaraSet } from "../erasure/purge.ts";
 import type { Store } from "../store/store.ts";
 import { createBroker } from "./broker.ts";
 import { type SessionHost, startClientSession } from "./client-session.ts";
-import { createKeptChaus, maxIntroductionBytes, returnToPlazaMs } from "./kept-chaus.ts";
-import { sendersOf, stopsGoNaras } from "./message-filter.ts";
+import { createLastWills, maxPresenceEventBytes, reconnectGraceMs } from "./last-wills.ts";
+import { harmsGoNaras, sendersOf } from "./message-filter.ts";
 import type { Uplink } from "./uplink.ts";
 
+/**
+ * A number identifies one of the server's own villages. A string identifies a website village, in
+ * which the visitors of a website that embeds nara meet as guests.
+ */
 export type VillageId = number | string;
 
-/** Names a village in the log, the store and the bus. */
+/** Returns the name of a village in the log, the store and the message bus. */
 export const labelOf = (village: VillageId): string =>
   typeof village === "number" ? `village ${village}` : `website ${village}`;
 
@@ -44,37 +54,43 @@ export interface PlazaDeps extends ServerContext {
   readonly erasures: NaraSet;
 }
 
-/** What a client has said about itself. */
+/** What an MQTT client has claimed about itself. Nothing here is verified. */
 interface PlazaClient {
+  /** The client id, or "" if it is not a valid nara name. */
   name: string;
-  /** The names and keys in its latest hey_there, chau or newspaper. */
+  /** The names and public keys in the client's latest hey_there, chau or newspaper. */
   senders: readonly string[];
-  keptChau: string;
+  /** The chau to publish if the client disappears, as JSON; "" if there is none. */
+  lastWill: string;
 }
 
 const goingAwayText = "the plaza's server is going away";
 
 export function createPlaza(deps: PlazaDeps, village: VillageId, uplink?: Uplink) {
   const { clock, log, warn, metrics, blocklist } = deps;
-  const [settings, place] = [limitsOf(village), labelOf(village)];
-  const isOfWebsite = typeof village === "string";
+  const [villageLimits, villageLabel] = [limitsOf(village), labelOf(village)];
+  const isWebsiteVillage = typeof village === "string";
   const broker = createBroker(clock);
   const clients = new Map<Connection, PlazaClient>();
-  const eventRequests = new LRUCache<string, TokenBucket>({ maxSize: limits.server.remembered });
+  const ledgerRequestBuckets = new LRUCache<string, TokenBucket>({
+    maxSize: limits.server.cacheEntries,
+  });
   let isStopped = false;
 
-  const trouble = (): string => (isStopped ? goingAwayText : (uplink?.trouble() ?? ""));
+  const outageReason = (): string => (isStopped ? goingAwayText : (uplink?.outageReason() ?? ""));
   const publish: Uplink["publish"] = (topic, payload, qos, network) =>
     uplink?.publish(topic, payload, qos, network) ?? broker.publish(topic, payload);
-  const chaus = createKeptChaus({
+  const lastWills = createLastWills({
     ...deps,
-    village: place,
-    publish: (one) => publish(chauTopic, one, 0),
+    village: villageLabel,
+    publish: (chau) => publish(chauTopic, chau, 0),
   });
 
   /**
-   * Nobody may speak under the name or key of an erased nara. Its chau still passes, or others would go on
-   * routing postcards through it. Only keys end in the padding of base64.
+   * Returns whether a message uses the name or key of a nara whose data has been erased. Such
+   * messages are dropped, except for a chau: without it, other naras would keep routing postcards
+   * through the erased nara. A sender that ends in base64 padding is a key, and any other sender is
+   * a name.
    */
   const isFromErased = (topic: string, senders: readonly string[]): boolean =>
     topic !== chauTopic &&
@@ -84,12 +100,13 @@ export function createPlaza(deps: PlazaDeps, village: VillageId, uplink?: Uplink
 
   uplink?.onFrame(({ topic, payload, retained }) => {
     if (retained || payload.length > limits.connection.packetBytes) return;
-    if (topic === keptChauTopic) return void chaus.cancelByLater(fromUtf8(payload), () => true);
+    if (topic === lastWillTopic)
+      return void lastWills.cancelIfSuperseded(fromUtf8(payload), () => true);
     const senders = sendersOf(payload);
     if (!blocklist.hasNara(...senders) && !isFromErased(topic, senders))
       broker.publish(topic, payload);
   });
-  uplink?.onLost((reason) => {
+  uplink?.onOutage((reason) => {
     for (const member of broker.members()) member.close(closeCode.restart, reason);
   });
 
@@ -100,10 +117,11 @@ export function createPlaza(deps: PlazaDeps, village: VillageId, uplink?: Uplink
     for (const [connection, client] of clients) closeIfBlocked(connection, client);
   });
 
-  const mayRequestEvents = (topic: string): boolean => {
+  const isWithinLedgerRequestLimit = (topic: string): boolean => {
     if (!/^nara\/ledger\/.+\/request$/.test(topic)) return true;
-    const bucket = eventRequests.get(topic) ?? new TokenBucket(settings.eventRequests, clock);
-    eventRequests.set(topic, bucket, { size: 1 });
+    const bucket =
+      ledgerRequestBuckets.get(topic) ?? new TokenBucket(villageLimits.eventRequests, clock);
+    ledgerRequestBuckets.set(topic, bucket, { size: 1 });
     return bucket.take(1);
   };
 
@@ -111,33 +129,37 @@ export function createPlaza(deps: PlazaDeps, village: VillageId, uplink?: Uplink
     connection: Connection,
     recentMessagesOn: SessionHost["recentMessagesOn"] = () => [],
   ) => {
-    const { source } = connection;
-    if (clients.size >= settings.clients) {
-      warn("plaza", `${place} is full, with ${settings.clients} clients`);
+    const { clientIp } = connection;
+    if (clients.size >= villageLimits.clients) {
+      warn("plaza", `${villageLabel} has reached its limit of ${villageLimits.clients} clients`);
       return connection.close(closeCode.tryLater, "the plaza is full");
     }
-    const leavePlace = source.takePlace(place, settings.clients);
-    if (leavePlace === undefined) return connection.close(closeCode.tryLater, overLimit.places);
-    const client: PlazaClient = { name: "", senders: [], keptChau: "" };
-    const label = (): string => client.name || source.network;
-    /** The operator may want to block this address. */
-    const offender = (): string => `${client.name || "a client"} at ${source.network}`;
+    const releaseSlot = clientIp.acquireSlot(villageLabel, villageLimits.clients);
+    if (releaseSlot === undefined) return connection.close(closeCode.tryLater, limitMessages.slots);
+    const client: PlazaClient = { name: "", senders: [], lastWill: "" };
+    const label = (): string => client.name || clientIp.network;
+    /**
+     * Describes the client in warnings. It includes the client IP, which the operator may want to
+     * block.
+     */
+    const offender = (): string => `${client.name || "a client"} at ${clientIp.network}`;
     clients.set(connection, client);
     connection.onClose((reason) => {
       clients.delete(connection);
-      leavePlace();
-      if (reason !== "" && trouble() === "") warn("plaza", `cut off ${offender()}: ${reason}`);
+      releaseSlot();
+      if (reason !== "" && outageReason() === "")
+        warn("plaza", `disconnected ${offender()}: ${reason}`);
       else log({ level: "info", service: "plaza", text: `${label()} disconnected` });
-      if (client.keptChau !== "" && source.mayRequest(limits.cost.proof))
-        void chaus.publishAfter(returnToPlazaMs, client.keptChau);
+      if (client.lastWill !== "" && clientIp.mayRequest(limits.cost.proof))
+        void lastWills.publishAfter(reconnectGraceMs, client.lastWill);
     });
     startClientSession(connection, {
       join: broker.join,
-      trouble,
+      outageReason,
       recentMessagesOn,
-      onRefused(action, reason) {
-        metrics.refuse(reason);
-        warn("plaza", `refused ${action} from ${offender()}: ${reason}`);
+      onRejected(action, reason) {
+        metrics.countRejection(reason);
+        warn("plaza", `rejected ${action} from ${offender()}: ${reason}`);
       },
       onConnected(name) {
         client.name = name;
@@ -145,40 +167,47 @@ export function createPlaza(deps: PlazaDeps, village: VillageId, uplink?: Uplink
         closeIfBlocked(connection, client);
       },
       publish(topic, payload, qos) {
+        // The rate limit charges a fixed overhead per message, and scales with the fan-out.
         const weight = (payload.length + 1024) * Math.max(1, broker.count() / 100);
-        if (!source.mayPublish(weight))
-          return { code: "quotaExceeded", reason: "its address publishes too much" };
+        if (!clientIp.mayPublish(weight))
+          return {
+            code: "quotaExceeded",
+            reason: "publish rate limit exceeded for this client IP",
+          };
         const senders = sendersOf(payload);
         if (blocklist.hasNara(...senders)) {
           connection.close(closeCode.policy, blocklist.reason);
           return undefined;
         }
         if (isFromErased(topic, senders)) {
-          // The usual line would write the erased name into the log.
-          metrics.refuse("a message of an erased nara");
-          warn("plaza", `refused a message of an erased nara from ${source.network}`);
+          // Do not return an error here, because the standard warning would write the erased name
+          // to the log.
+          metrics.countRejection("message from an erased nara");
+          warn("plaza", `rejected a message from an erased nara at ${clientIp.network}`);
           return undefined;
         }
-        if (senders.length > 1 && payload.length <= maxIntroductionBytes) client.senders = senders;
-        if (stopsGoNaras(topic, payload))
-          return { code: "payloadFormatInvalid", reason: "a message that stops Go naras" };
-        if (!mayRequestEvents(topic))
-          return { code: "quotaExceeded", reason: "too many requests for events" };
-        if (publish(topic, payload, qos, source.network)) return undefined;
-        return { code: "quotaExceeded", reason: "more than the plaza can carry now" };
+        if (senders.length > 1 && payload.length <= maxPresenceEventBytes) client.senders = senders;
+        if (harmsGoNaras(topic, payload))
+          return { code: "payloadFormatInvalid", reason: "the message would harm Go naras" };
+        if (!isWithinLedgerRequestLimit(topic))
+          return { code: "quotaExceeded", reason: "rate limit for ledger requests exceeded" };
+        if (publish(topic, payload, qos, clientIp.network)) return undefined;
+        return { code: "quotaExceeded", reason: "the plaza's queue is full" };
       },
-      keepChau(chau) {
-        client.keptChau = chau.length > maxIntroductionBytes ? "" : chau.toString();
-        const mayVerify = (): boolean => source.mayRequest(limits.cost.proof);
-        // A reader has no tunnel. So only its new chau tells its earlier server that it is back.
-        if (!isOfWebsite || uplink === undefined)
-          void chaus.cancelByLater(client.keptChau, mayVerify);
-        else if (mayVerify()) publish(keptChauTopic, utf8(client.keptChau), 0, source.network);
+      setLastWill(chau) {
+        client.lastWill = chau.length > maxPresenceEventBytes ? "" : chau.toString();
+        const mayVerify = (): boolean => clientIp.mayRequest(limits.cost.proof);
+        // Guests of a website village never authenticate, so a new last will is the only evidence
+        // that a guest has reconnected. In a cluster, broadcast the new last will, because the
+        // pending last will may be on another server.
+        if (!isWebsiteVillage || uplink === undefined)
+          void lastWills.cancelIfSuperseded(client.lastWill, mayVerify);
+        else if (mayVerify()) publish(lastWillTopic, utf8(client.lastWill), 0, clientIp.network);
       },
     });
   };
 
-  /** For a nara of this process. */
+  /** Connects a nara that runs in this process, without MQTT or a socket. */
   const connect = (attempt: PlazaAttempt): PlazaLink => {
     let isOpen = true;
     const close = (reason: string): void => {
@@ -192,7 +221,9 @@ export function createPlaza(deps: PlazaDeps, village: VillageId, uplink?: Uplink
         isOpen && attempt.onFrame({ topic, payload, retained: false }),
       close: (_code, reason) => close(reason),
     });
-    queueMicrotask(() => (trouble() === "" ? isOpen && attempt.onOpen() : close(trouble())));
+    queueMicrotask(() =>
+      outageReason() === "" ? isOpen && attempt.onOpen() : close(outageReason()),
+    );
     return {
       subscribe: async (filter) => membership.subscribe(filter),
       publish: (...message) => isOpen && publish(...message),
@@ -201,45 +232,48 @@ export function createPlaza(deps: PlazaDeps, village: VillageId, uplink?: Uplink
   };
 
   const flush = async (): Promise<void> => {
-    await chaus.flush();
+    await lastWills.flush();
     broker.flush();
   };
 
   return {
     address:
-      uplink?.addresses.join(", ") || (isOfWebsite ? "this village" : "this server's own plaza"),
+      uplink?.addresses.join(", ") ||
+      (isWebsiteVillage ? "this village" : "this server's own plaza"),
     connect,
     admit,
-    chaus,
-    /** The names that the connected clients have given. They are not proven. */
+    lastWills,
+    /** Returns the names that the connected clients claim. They are not authenticated. */
     clientNames: () => [...clients.values()].map(({ name }) => name),
-    /** Why the plaza is lost; "" if it is not. */
-    trouble,
-    /** Delivers all that waits, also kept chaus. The server is about to stop. */
+    /** Returns why the plaza is unavailable, or "" if it is available. */
+    outageReason,
+    /** Delivers all queued messages and pending last wills. Call it before a shutdown. */
     flush,
-    /** The same, and disconnects everybody. */
+    /** Flushes the plaza, and then disconnects all clients and the uplink. */
     async stop() {
       await flush();
       isStopped = true;
       stopBlocking();
-      for (const one of [...broker.members(), ...clients.keys()])
-        one.close(closeCode.goingAway, goingAwayText);
+      for (const peer of [...broker.members(), ...clients.keys()])
+        peer.close(closeCode.goingAway, goingAwayText);
       await uplink?.stop();
     },
   };
 }
 
 /**
- * The port at which Go naras and tools reach the first village (`--plaza-tcp`).
- *
- * The server does not listen yet.
+ * Creates the MQTT-over-TCP server (`--plaza-tcp`) through which the reference implementation and
+ * MQTT tools reach the first village. The caller must call `listen` on it.
  */
-export const createTcpServer = (sources: Sources, admit: (client: Connection) => void): Server =>
+export const createTcpServer = (
+  clientIps: ClientIps,
+  admit: (client: Connection) => void,
+): Server =>
   createServer({ noDelay: true }, (socket) => {
-    const source = sources.admit(socket);
-    if (source === undefined) return;
-    const connection = tcpConnection(socket, source);
-    sources.measureReading(socket);
-    if (source.mayStay()) admit(connection);
-    else connection.close(closeCode.tryLater, overLimit.connections);
+    const clientIp = clientIps.admit(socket);
+    if (clientIp === undefined) return;
+    const connection = createTcpConnection(socket, clientIp);
+    clientIps.meterCpuTime(socket);
+    if (clientIp.isWithinConnectionLimit()) admit(connection);
+    else connection.close(closeCode.tryLater, limitMessages.connections);
   });

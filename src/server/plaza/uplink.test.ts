@@ -20,13 +20,13 @@ function startWithSlowBroker() {
   return { sender, topics, flood, read };
 }
 
-test("a message leaves at once while the broker keeps up", () => {
+test("messages are sent immediately while the broker keeps up", () => {
   const { sender, topics } = startWithSlowBroker();
   for (const topic of ["a", "b", "c"]) sender.publish(topic, new Uint8Array(500), 0);
   expect(topics).toEqual(["a", "b", "c"]);
 });
 
-test("a slow broker gets the next message only when it has read a full window", async () => {
+test("after a full window, the next message waits until the broker has acknowledged it", async () => {
   const { topics, flood, read } = startWithSlowBroker();
   flood("large");
   expect(topics).toHaveLength(1);
@@ -34,7 +34,7 @@ test("a slow broker gets the next message only when it has read a full window", 
   expect(topics).toHaveLength(2);
 });
 
-test("one client IP delays others by only a few messages, and may send again when they have left", async () => {
+test("a flood from one client IP delays others by only a few messages, and its quota recovers", async () => {
   const { sender, topics, flood, read } = startWithSlowBroker();
   flood("eve", "192.0.2.1");
   expect(sender.publish("alice", new Uint8Array(500), 0, "192.0.2.2")).toBe(true);
@@ -43,9 +43,9 @@ test("one client IP delays others by only a few messages, and may send again whe
   expect(flood("eve", "192.0.2.1")[0]).toBe(true);
 });
 
-test("what waits is bounded, and leaves at the end", () => {
+test("the queue is bounded, and flush sends all of it", () => {
   const { sender, topics, flood } = startWithSlowBroker();
-  const accepted = Array.from({ length: 20 }, (_, at) => flood(`eve-${at}`))
+  const accepted = Array.from({ length: 20 }, (_, index) => flood(`eve-${index}`))
     .flat()
     .filter(Boolean);
   expect(accepted.length).toBeLessThan(200);

@@ -1,78 +1,87 @@
 /**
- * The one connection through which this server joins a plaza elsewhere (`--plaza`). All naras here publish
- * through it, and get what the broker sends. So pages never learn the operator's password.
+ * An uplink connects this server's plaza to participants elsewhere. `openUplink` connects to an
+ * external MQTT broker (`--plaza`), and `openBridge` connects to the other servers of a cluster.
+ *
+ * All local naras share a single connection to the external broker, so browsers never see the
+ * operator's password. That connection has these states:
  *
  * | state | meaning |
  * |---|---|
- * | open | a broker answers its pings |
- * | moving | it tries each address once, the next one first. The naras here stay connected |
- * | lost | none has answered. The naras here are disconnected and told why. It goes on trying |
+ * | open | Connected to a broker that responds to pings |
+ * | failover | Trying each address once, starting with the next one. Local naras stay connected |
+ * | down | No address responded. Local naras are disconnected with the reason, and retries continue |
+ * | stopped | The server is shutting down |
  */
 
 import { createNodePlaza } from "../../adapters/plaza/mqtt-node.ts";
 import { newClientId } from "../../adapters/plaza/mqtt-plaza.ts";
 import type { PlazaUrl } from "../../adapters/plaza/plaza-url.ts";
 import { createListeners } from "../../nara/base/listeners.ts";
-import { accept, type Outcome, refuse } from "../../nara/base/outcome.ts";
 import type { Cancel, PlazaFrame, PlazaLink, PlazaQos } from "../../nara/base/ports.ts";
+import { err, ok, type Result } from "../../nara/base/result.ts";
 import { sleep } from "../../nara/base/retry.ts";
 import type { ServerContext } from "../base/context.ts";
 import { limits } from "../base/limits.ts";
 import type { Bus } from "../cluster/bus.ts";
 
 export interface Uplink {
-  /** Of all brokers, without credentials. Empty for a bridge. */
+  /**
+   * The addresses of all external brokers, without credentials. Empty for a bridge between servers.
+   */
   readonly addresses: readonly string[];
   /**
-   * False if the message is lost.
+   * Sends a message. Returns false if the message was dropped.
    *
-   * @param network the client IP that has sent it. Undefined for the server's own messages
+   * @param network the client IP of the publisher, or undefined for the server's own messages
    */
   publish(topic: string, payload: Uint8Array, qos: PlazaQos, network?: string): boolean;
   onFrame(listener: (frame: PlazaFrame) => void): Cancel;
-  onLost(listener: (reason: string) => void): Cancel;
-  /** Why the plaza is lost; "" if it is not. */
-  trouble(): string;
-  /** Sends what still waits, and disconnects. */
+  onOutage(listener: (reason: string) => void): Cancel;
+  /** Returns why the uplink is down, or "" if it is not. */
+  outageReason(): string;
+  /** Sends the queued messages, and disconnects. */
   stop(): Promise<void>;
 }
 
-export interface RemotePlaza {
-  /** Brokers that carry the same plaza. Each may have its own user and password. */
+export interface ExternalBroker {
+  /** Redundant brokers of the same plaza, for failover. Each may have its own credentials. */
   readonly urls: readonly PlazaUrl[];
-  /** Accept any certificate. */
+  /** Whether to skip the verification of TLS certificates. */
   readonly insecure: boolean;
 }
 
 type UplinkState =
-  | { readonly is: "open"; readonly link: PlazaLink; readonly sender: SendQueue }
-  | { readonly is: "moving" | "stopped" }
-  | { readonly is: "lost"; readonly reason: string };
+  | { readonly status: "open"; readonly link: PlazaLink; readonly sender: SendQueue }
+  | { readonly status: "failover" | "stopped" }
+  | { readonly status: "down"; readonly reason: string };
 
 interface OpenLink {
   readonly link: PlazaLink;
-  /** Resolves with the reason when the link has closed or fallen silent. */
+  /** Resolves with the reason when the link closes or a ping times out. */
   readonly ended: Promise<string>;
 }
 
-const pauseMs = 1000;
-/** A broker that needs longer to accept a connection or to answer a ping is given up. */
-const answerMs = 4000;
+const retryDelayMs = 1000;
+/** The timeout for connecting to a broker, and for each ping. */
+const responseTimeoutMs = 4000;
 
-/** Refuses if no broker can be joined now. */
+/**
+ * Connects to an external broker, and reconnects with failover from then on. Returns an error if no
+ * broker is reachable at startup.
+ */
 export async function openUplink(
   { clock, log }: Pick<ServerContext, "clock" | "log">,
-  { urls, insecure }: RemotePlaza,
-): Promise<Outcome<Uplink>> {
+  { urls, insecure }: ExternalBroker,
+): Promise<Result<Uplink>> {
   const frames = createListeners<PlazaFrame>();
-  const losses = createListeners<string>();
+  const outages = createListeners<string>();
   const warn = (text: string): void => log({ level: "warn", service: "plaza", text });
-  let state: UplinkState = { is: "moving" };
-  const isIn = (wanted: UplinkState["is"]): boolean => state.is === wanted;
+  let state: UplinkState = { status: "failover" };
+  const isIn = (wanted: UplinkState["status"]): boolean => state.status === wanted;
   let attempts = 0;
   const latestAddress = (): string => urls[(attempts - 1) % urls.length]?.address ?? "";
 
-  const connect = ({ address, query, user, password }: PlazaUrl): Promise<Outcome<OpenLink>> =>
+  const connect = ({ address, query, user, password }: PlazaUrl): Promise<Result<OpenLink>> =>
     new Promise((resolve) => {
       const plaza = createNodePlaza({
         url: address + query,
@@ -81,42 +90,43 @@ export async function openUplink(
         rejectUnauthorized: !insecure,
       });
       if (!plaza.ok) return resolve(plaza);
-      let end = (reason: string): void => resolve(refuse(reason));
-      const giveUp = (reason: string): void => {
+      let end = (reason: string): void => resolve(err(reason));
+      const abort = (reason: string): void => {
         stopTimer();
         end(reason);
         void link.close();
       };
-      const expectAnswer = () => clock.after(answerMs, () => giveUp(`no answer from ${address}`));
+      const startTimeout = () =>
+        clock.after(responseTimeoutMs, () => abort(`timeout waiting for ${address}`));
       const ping = async (): Promise<void> => {
-        stopTimer = expectAnswer();
+        stopTimer = startTimeout();
         await link.ping?.();
         stopTimer();
-        stopTimer = clock.after(2 * pauseMs, () => void ping());
+        stopTimer = clock.after(2 * retryDelayMs, () => void ping());
       };
       const subscribe = async (): Promise<void> => {
         if (!(await link.subscribe("nara/#")))
-          return giveUp("the broker refuses the topics nara/#");
+          return abort("the broker rejected the subscription to nara/#");
         stopTimer();
         const ended = new Promise<string>((onEnded) => {
           end = onEnded;
         });
-        resolve(accept({ link, ended }));
+        resolve(ok({ link, ended }));
         void ping();
       };
-      let stopTimer = expectAnswer();
+      let stopTimer = startTimeout();
       const link = plaza.value.connect({
         clientId: newClientId("nara-tab"),
         onOpen: () => void subscribe(),
         onFrame: frames.notify,
-        onClosed: ({ reason }) => giveUp(reason),
+        onClosed: ({ reason }) => abort(reason),
       });
     });
 
-  /** Tries each address once. The refusal is that of the last one. */
-  const connectToAny = async (): Promise<Outcome<OpenLink>> => {
-    let opened: Outcome<OpenLink> = refuse("no address");
-    for (let left = urls.length; left > 0 && !opened.ok; left--) {
+  /** Tries each address once, round-robin. If all fail, returns the last error. */
+  const connectToAny = async (): Promise<Result<OpenLink>> => {
+    let opened: Result<OpenLink> = err("no address");
+    for (let remaining = urls.length; remaining > 0 && !opened.ok; remaining--) {
       const url = urls[attempts++ % urls.length];
       if (url !== undefined) opened = await connect(url);
     }
@@ -124,42 +134,43 @@ export async function openUplink(
   };
 
   const stayConnected = async (first: OpenLink): Promise<void> => {
-    for (let opened: Outcome<OpenLink> = accept(first); ; opened = await connectToAny()) {
+    for (let opened: Result<OpenLink> = ok(first); ; opened = await connectToAny()) {
       if (isIn("stopped")) return opened.ok ? opened.value.link.close() : undefined;
-      // A broker that ends each connection at once must not be called without a pause.
-      const pause = sleep(clock, pauseMs);
+      // Start the retry delay now, to avoid a tight loop if a broker closes every connection
+      // immediately.
+      const retryDelay = sleep(clock, retryDelayMs);
       if (opened.ok) {
-        if (opened.value !== first) warn(`joined the plaza again, at ${latestAddress()}`);
+        if (opened.value !== first) warn(`reconnected to the broker at ${latestAddress()}`);
         const { link } = opened.value;
-        state = { is: "open", link, sender: createSendQueue(link) };
+        state = { status: "open", link, sender: createSendQueue(link) };
         const reason = await opened.value.ended;
         if (isIn("stopped")) return;
-        warn(`${latestAddress()} is away, trying again: ${reason}`);
-        state = { is: "moving" };
+        warn(`connection to ${latestAddress()} lost, reconnecting: ${reason}`);
+        state = { status: "failover" };
       } else {
-        if (!isIn("lost")) warn(`the plaza is lost, trying again: ${opened.refusal}`);
-        state = { is: "lost", reason: opened.refusal };
-        losses.notify(opened.refusal);
+        if (!isIn("down")) warn(`no broker is reachable, retrying: ${opened.error}`);
+        state = { status: "down", reason: opened.error };
+        outages.notify(opened.error);
       }
-      await pause;
+      await retryDelay;
     }
   };
 
   const addresses = urls.map(({ address }) => address);
   const first = await connectToAny();
   if (!first.ok)
-    return refuse(`the plaza ${addresses.join(", ")} cannot be joined: ${first.refusal}`);
+    return err(`failed to connect to the broker at ${addresses.join(", ")}: ${first.error}`);
   void stayConnected(first.value);
-  return accept({
+  return ok({
     addresses,
-    publish: (...message) => state.is === "open" && state.sender.publish(...message),
+    publish: (...message) => state.status === "open" && state.sender.publish(...message),
     onFrame: frames.add,
-    onLost: losses.add,
-    trouble: () => (state.is === "lost" ? state.reason : ""),
+    onOutage: outages.add,
+    outageReason: () => (state.status === "down" ? state.reason : ""),
     async stop() {
       const last = state;
-      state = { is: "stopped" };
-      if (last.is !== "open") return;
+      state = { status: "stopped" };
+      if (last.status !== "open") return;
       last.sender.flush();
       await last.link.close();
     },
@@ -169,38 +180,40 @@ export async function openUplink(
 type SendQueue = ReturnType<typeof createSendQueue>;
 type OutgoingMessage = Parameters<Uplink["publish"]>;
 
-/** After this many bytes, the broker must confirm that it has read them. */
+/**
+ * The send window. After this many bytes, sending pauses until the broker has acknowledged them.
+ */
 const windowBytes = 64 * 1024;
 const sizeOf = ([, payload]: OutgoingMessage): number => payload.length + 1024;
 
 /**
- * A bounded FIFO queue with a send window. Without the window, a ping on a slow link would time out behind a
- * flood of messages, and the server would give up the broker. Each client IP may fill only a small part of the queue,
- * because all others wait behind its messages.
+ * Creates a bounded FIFO queue with a send window for backpressure. Without the window, a ping on a
+ * slow link would time out behind a flood of messages, and cause an unnecessary failover. Each client
+ * IP may fill only a small part of the queue, to limit head-of-line blocking.
  */
 export function createSendQueue(link: Pick<PlazaLink, "publish" | "whenRead">) {
-  const waiting: OutgoingMessage[] = [];
-  let waitingBytes = 0;
-  const waitingBytesByNetwork = new Map<string, number>();
+  const queue: OutgoingMessage[] = [];
+  let queuedBytes = 0;
+  const queuedBytesByNetwork = new Map<string, number>();
   let unconfirmedBytes = 0;
 
-  const countWaiting = (network: string | undefined, bytes: number): void => {
-    waitingBytes += bytes;
+  const addQueuedBytes = (network: string | undefined, bytes: number): void => {
+    queuedBytes += bytes;
     if (network === undefined) return;
-    const total = (waitingBytesByNetwork.get(network) ?? 0) + bytes;
-    if (total === 0) waitingBytesByNetwork.delete(network);
-    else waitingBytesByNetwork.set(network, total);
+    const total = (queuedBytesByNetwork.get(network) ?? 0) + bytes;
+    if (total === 0) queuedBytesByNetwork.delete(network);
+    else queuedBytesByNetwork.set(network, total);
   };
   const isFullFor = (network = ""): boolean =>
-    waitingBytes > limits.plaza.waitingBytes ||
-    (waitingBytesByNetwork.get(network) ?? 0) > limits.source.uplinkBytes;
+    queuedBytes > limits.plaza.queueBytes ||
+    (queuedBytesByNetwork.get(network) ?? 0) > limits.clientIp.uplinkBytes;
 
   const sendUpTo = (maxBytes: number): void => {
     while (unconfirmedBytes < maxBytes) {
-      const message = waiting.shift();
+      const message = queue.shift();
       if (message === undefined) return;
       const [topic, payload, qos, network] = message;
-      countWaiting(network, -sizeOf(message));
+      addQueuedBytes(network, -sizeOf(message));
       unconfirmedBytes += sizeOf(message);
       link.publish(topic, payload, qos);
     }
@@ -215,24 +228,25 @@ export function createSendQueue(link: Pick<PlazaLink, "publish" | "whenRead">) {
   };
 
   return {
-    /** False if the queue is full, and the message is lost. */
+    /** Queues a message. Returns false if the queue is full and the message is dropped. */
     publish(...[topic, payload, qos, network]: OutgoingMessage): boolean {
       if (isFullFor(network)) return false;
-      // A copy, because the payload may be a small part of a large buffer.
+      // Copy the payload, because it may be a view that pins a much larger buffer.
       const message: OutgoingMessage = [topic, Buffer.from(payload), qos, network];
-      waiting.push(message);
-      countWaiting(network, sizeOf(message));
+      queue.push(message);
+      addQueuedBytes(network, sizeOf(message));
       void sendWindow();
       return true;
     },
-    /** Gives the link all that waits. It is about to close. */
+    /** Sends all queued messages regardless of the window. Call it before closing the link. */
     flush: () => sendUpTo(Number.POSITIVE_INFINITY),
   };
 }
 
 /**
- * Joins the plazas that several servers have for one village. Each message goes over the bus, and comes back from
- * there. It is the length of its topic in two bytes, the topic and the payload.
+ * Opens an uplink that bridges the plazas of one village across the servers of a cluster. Every
+ * message is published on the message bus, and delivered locally when it comes back. A bus message
+ * consists of the topic length (2 bytes, big-endian), the topic and the payload.
  */
 export function openBridge(bus: Bus, villageLabel: string): Uplink {
   const subject = `plaza of ${villageLabel}`;
@@ -240,13 +254,13 @@ export function openBridge(bus: Bus, villageLabel: string): Uplink {
   const subscription = bus.subscribe(subject, ({ buffer, byteOffset, length }) => {
     const message = Buffer.from(buffer, byteOffset, length);
     if (length < 2) return undefined;
-    const payloadAt = 2 + message.readUInt16BE();
-    const topic = message.toString("utf8", 2, payloadAt);
-    frames.notify({ topic, payload: message.subarray(payloadAt), retained: false });
+    const payloadOffset = 2 + message.readUInt16BE();
+    const topic = message.toString("utf8", 2, payloadOffset);
+    frames.notify({ topic, payload: message.subarray(payloadOffset), retained: false });
     return undefined;
   });
-  const losses = createListeners<string>();
-  const stopWatching = bus.onLost(() => losses.notify(lostText));
+  const outages = createListeners<string>();
+  const stopWatching = bus.onLost(() => outages.notify(busOutageText));
   return {
     addresses: [],
     publish(topic, payload) {
@@ -256,8 +270,8 @@ export function openBridge(bus: Bus, villageLabel: string): Uplink {
       return true;
     },
     onFrame: frames.add,
-    onLost: losses.add,
-    trouble: () => (bus.trouble() === "" ? "" : lostText),
+    onOutage: outages.add,
+    outageReason: () => (bus.outage() === "" ? "" : busOutageText),
     async stop() {
       subscription.cancel();
       stopWatching();
@@ -265,5 +279,8 @@ export function openBridge(bus: Bus, villageLabel: string): Uplink {
   };
 }
 
-/** Pages show it. The reason of the bus names addresses that are not for them. */
-const lostText = "this server cannot reach the others";
+/**
+ * The outage reason that users see. The bus's own reason contains internal addresses, so it must
+ * not be shown.
+ */
+const busOutageText = "this server cannot reach the others";

@@ -4,33 +4,34 @@ import { createSystemRandom } from "../../adapters/random.ts";
 import { createVirtualClock } from "../../nara/testing/virtual-clock.ts";
 import { createMetrics } from "../base/metrics.ts";
 import { createMemoryBus } from "../cluster/bus.ts";
-import { createCensus } from "../cluster/census.ts";
 import { createLeases } from "../cluster/leases.ts";
-import type { Source } from "../entry/sources.ts";
+import { createOccupancy } from "../cluster/occupancy.ts";
+import type { ClientIp } from "../entry/client-ips.ts";
 import { emptyBlocklist } from "../entry/testing.ts";
 import { createMemoryStore } from "../store/local-store.ts";
 import type { VillageId } from "./plaza.ts";
 import { openBridge } from "./uplink.ts";
 import { createVillages } from "./villages.ts";
 
-const source = { mayRequest: () => true, takePlace: () => () => {} } as unknown as Source;
+const clientIp = { mayRequest: () => true, acquireSlot: () => () => {} } as unknown as ClientIp;
 
-/** Servers of one cluster. `log` says where residents start and stop. */
+/** Creates a cluster in memory. `log` records on which server the residents start and stop. */
 function createServers() {
   const clock = createVirtualClock();
   const [store, bus, log] = [createMemoryStore(clock), createMemoryBus(), [] as string[]];
   const context = { clock, random: createSystemRandom(), crypto: createNobleCrypto() };
   const start = (name: string, leases = createLeases(context, store)) => {
     const villages = createVillages({
-      ...{ ...context, store, leases, websites: [] },
-      ...{
-        log() {},
-        warn() {},
-        metrics: createMetrics(),
-        erasures: { hasName: () => false, hasKey: () => false },
-        blocklist: emptyBlocklist,
-      },
-      census: createCensus(clock, bus),
+      ...context,
+      store,
+      leases,
+      websites: [],
+      log() {},
+      warn() {},
+      metrics: createMetrics(),
+      erasures: { hasName: () => false, hasKey: () => false },
+      blocklist: emptyBlocklist,
+      occupancy: createOccupancy(clock, bus),
       uplinkOf: (village) => openBridge(bus, String(village)),
     });
     villages.startHosting(async (village) => {
@@ -42,8 +43,8 @@ function createServers() {
       };
     });
     const seat = (village: VillageId) => {
-      const taken = villages.seat(village, source);
-      return taken.ok ? taken.value : expect.fail(taken.refusal);
+      const taken = villages.seat(village, clientIp);
+      return taken.ok ? taken.value : expect.fail(taken.error);
     };
     return { villages, seat };
   };
@@ -51,7 +52,7 @@ function createServers() {
 }
 
 test.for([2, "blog.example"])(
-  "village %s has residents at one server while anybody is there, and then rests",
+  "village %s has residents on exactly one server while it is occupied, and then closes",
   async (village) => {
     const { clock, log, start } = createServers();
     const [a, b] = [start("a"), start("b")];
@@ -66,7 +67,7 @@ test.for([2, "blog.example"])(
   },
 );
 
-test("when a server stops, another one takes its residents over within seconds", async () => {
+test("when a server stops, another one takes over its residents within seconds", async () => {
   const { clock, log, start } = createServers();
   const [a, b] = [start("a"), start("b")];
   for (const { seat } of [a, b]) seat(2);
@@ -75,7 +76,7 @@ test("when a server stops, another one takes its residents over within seconds",
   expect(log).toEqual(["2 starts at a", "2 stops at a", "2 starts at b"]);
 });
 
-test("a server with room takes over a village, however many of its villages run elsewhere", async () => {
+test("a server with spare capacity takes over a village, even if it has many others open", async () => {
   const { clock, log, start } = createServers();
   const [a, b, c] = [start("a"), start("b"), start("c")];
   c.villages.hostAtMost(2);
@@ -88,7 +89,7 @@ test("a server with room takes over a village, however many of its villages run 
   expect(log.slice(-2)).toEqual(["5 stops at b", "5 starts at c"]);
 });
 
-test("residents whose lease is lost stop without a word", async () => {
+test("residents whose lease is lost are stopped as replaced", async () => {
   const { clock, log, start } = createServers();
   let isHeld = true;
   const lease = { isHeld: () => isHeld, release: async () => {} };
@@ -99,13 +100,13 @@ test("residents whose lease is lost stop without a word", async () => {
   expect(log).toEqual(["2 starts at a", "2 is lost at a"]);
 });
 
-test("a full server gives up an empty village for a new one, but never one with naras", async () => {
+test("a full server evicts an empty village for a new one, but never an occupied one", async () => {
   const { clock, log, start } = createServers();
   const { villages, seat } = start("a");
   villages.hostAtMost(2);
   const alice = seat(2);
   await clock.pass({ seconds: 1 });
-  expect(villages.seat(3, source)).toMatchObject({ refusal: expect.stringContaining("no room") });
+  expect(villages.seat(3, clientIp)).toMatchObject({ error: expect.stringContaining("no room") });
   alice.leave();
   seat(3);
   await clock.pass({ seconds: 1 });

@@ -1,24 +1,34 @@
 /**
- * Villages (docs/explanation/villages.md). Each server opens the plaza of a village for its own clients. The
- * residents run on the one server that has the village's lease, while the village has naras at any server.
+ * Manages villages (docs/explanation/villages.md). A village is a shard of the network with its own
+ * plaza and its own residents, which are the naras that the server runs. Numbered villages hold the
+ * server's users, and website villages hold guests, the visitors of a website that embeds nara.
+ *
+ * Each server of a cluster opens a village's plaza for its own clients. The residents run only on
+ * the server that holds the village's lease. On each server, an open village is in one of these
+ * states:
  *
  * | state | meaning |
  * |---|---|
- * | guest | no residents run here. If the village has naras, this server tries to take the lease |
- * | host | the residents run here, until the village has been empty for a while or the lease is lost |
- * | changing | the residents start or stop |
+ * | standby | The residents do not run here. While the village is occupied, this server tries to acquire the lease |
+ * | hosting | The residents run here, until the village has been empty for a while or the lease is lost |
+ * | changing | The residents are starting or stopping |
  *
- * The first village is always open. Any other one rests when it is empty, and then takes no memory and no time.
+ * The first village is always open. Any other village is closed when it is empty, and then uses no
+ * memory or CPU.
+ *
+ * A tunnel is the WebSocket over which a nara in a browser sends and receives mesh requests. A last
+ * will is a signed chau that the server publishes for a nara that has disappeared.
  */
-import { accept, type Outcome, refuse } from "../../nara/base/outcome.ts";
+
 import type { Cancel } from "../../nara/base/ports.ts";
+import { err, ok, type Result } from "../../nara/base/result.ts";
 import { fromUtf8, utf8 } from "../../nara/codec/utf8.ts";
-import { firstVillage, type VillageWish } from "../../tunnel/handshake.ts";
+import { firstVillage, type VillagePreference } from "../../tunnel/handshake.ts";
 import { limits } from "../base/limits.ts";
-import type { Census } from "../cluster/census.ts";
 import type { Lease, Leases } from "../cluster/leases.ts";
+import type { Occupancy } from "../cluster/occupancy.ts";
+import { type ClientIp, limitMessages } from "../entry/client-ips.ts";
 import { type Connection, closeCode } from "../entry/connection.ts";
-import { overLimit, type Source } from "../entry/sources.ts";
 import { readRegistration } from "../store/records.ts";
 import { type Store, tables } from "../store/store.ts";
 import {
@@ -32,9 +42,14 @@ import {
 import type { Uplink } from "./uplink.ts";
 
 export interface VillageResidents {
-  /** Resolves when all are on the plaza. */
+  /** Resolves when all residents have connected to the plaza. */
   readonly joined: Promise<unknown>;
-  /** @param isReplaced another server may run them already. So they neither say chau nor write anything */
+  /**
+   * Stops the residents.
+   *
+   * @param isReplaced true if the lease was lost. Another server may already run the same
+   *   residents, so they must not say chau or write to the store
+   */
   stop(isReplaced: boolean): Promise<void>;
 }
 
@@ -42,261 +57,301 @@ export type StartResidents = (village: VillageId, plaza: ServerPlaza) => Promise
 
 export interface VillagesDeps extends PlazaDeps {
   readonly leases: Leases;
-  readonly census: Census;
-  /** The only websites that may have a village. An empty list means all. */
+  readonly occupancy: Occupancy;
+  /** The allowlist of websites that may have a village. An empty list allows all. */
   readonly websites: readonly string[];
   uplinkOf(village: VillageId): Uplink | undefined;
 }
 
-/** A nara counts for the size of its village, and keeps the residents there, until it leaves its seat. */
+/**
+ * A nara's membership in a village. Until it is released, the nara counts towards the village's
+ * occupancy, which keeps the residents running.
+ */
 export interface Seat {
   readonly plaza: ServerPlaza;
-  /** Resolves when the residents have joined, or when it is clear that they do not run here. */
+  /**
+   * Resolves when the residents have connected, or as soon as it is clear that they do not run on
+   * this server.
+   */
   whenReady(): Promise<void>;
-  /** Call it once. */
+  /** Releases the seat. Call it exactly once. */
   leave(): void;
 }
 
 export type Villages = ReturnType<typeof createVillages>;
 
 type VillageState =
-  | { readonly is: "guest" }
-  | { readonly is: "host"; readonly lease: Lease; readonly residents: VillageResidents }
-  | { readonly is: "changing"; readonly done: Promise<void> };
+  | { readonly status: "standby" }
+  | { readonly status: "hosting"; readonly lease: Lease; readonly residents: VillageResidents }
+  | { readonly status: "changing"; readonly done: Promise<void> };
 
 interface Village {
   readonly id: VillageId;
   readonly plaza: ServerPlaza;
-  /** The village counts for the source that has woken it last. */
-  leavePlace: Cancel;
+  /** Releases the quota slot of the client IP that most recently activated this village. */
+  releaseSlot: Cancel;
   state: VillageState;
-  /** Seats and clients at this server. */
-  users: number;
-  /** When it last had a user here, and a seat anywhere. Monotonic. */
+  /** The number of seats and MQTT clients on this server that keep the village open. */
+  refCount: number;
+  /** When `refCount` was last above zero, on the monotonic clock. */
   usedAtMs: number;
-  inhabitedAtMs: number;
+  /**
+   * When the village last had a seat on any server, on the monotonic clock. -Infinity if it never
+   * had a seat, or to force its eviction.
+   */
+  occupiedAtMs: number;
 }
 
-const tendEveryMs = 2000;
+const reconcileIntervalMs = 2000;
 /**
- * The census label of naras that can only live in the first village. They do not count for its size, because
- * they would otherwise fill it, and never meet a visitor. Clients without a tunnel are not counted at all.
+ * The occupancy label of naras that do not support villages, and so always join the first village.
+ * They are counted separately, because otherwise they could fill the first village and keep all
+ * browser users out of it. MQTT clients without a tunnel are not counted at all.
  */
 const unassignedLabel = "unassigned";
-const noRoomText = "this server has no room for another village";
+const atCapacityText = "this server has no room for another village";
 
 export function createVillages(deps: VillagesDeps) {
-  const { clock, log, warn, census, websites } = deps;
+  const { clock, log, warn, occupancy, websites } = deps;
   const villages = new Map<VillageId, Village>();
-  /** For each kind, the villages whose residents run here, the earliest first. */
-  const own = { hosted: new Set<Village>(), room: limits.village.hosted };
-  const ofWebsites = { hosted: new Set<Village>(), room: limits.website.hosted };
-  /** Undefined while this server hosts no residents. */
+  /**
+   * The villages whose residents run on this server, oldest first. Numbered villages and website
+   * villages have separate capacities.
+   */
+  const numberedPool = { hosted: new Set<Village>(), capacity: limits.village.hosted };
+  const websitePool = { hosted: new Set<Village>(), capacity: limits.website.hosted };
+  /** Undefined before `startHosting` and after `stopHosting`. */
   let startResidents: StartResidents | undefined;
-  let stopTending: Cancel = () => {};
+  let stopReconciling: Cancel = () => {};
 
-  const kindOf = (id: VillageId) => (typeof id === "number" ? own : ofWebsites);
-  const sizeOf = (id: VillageId): number => census.count(labelOf(id));
-  const isInhabited = (id: VillageId): boolean => id === firstVillage || sizeOf(id) > 0;
-  const isRecent = (atMs: number): boolean => clock.monotonicMs() - atMs < limits.plaza.emptyMs;
-  const hasRoomFor = (village: Village): boolean => {
-    const { hosted, room } = kindOf(village.id);
+  const poolOf = (id: VillageId) => (typeof id === "number" ? numberedPool : websitePool);
+  const sizeOf = (id: VillageId): number => occupancy.count(labelOf(id));
+  const isOccupied = (id: VillageId): boolean => id === firstVillage || sizeOf(id) > 0;
+  const isRecent = (atMs: number): boolean => clock.monotonicMs() - atMs < limits.plaza.idleMs;
+  const hasCapacityFor = (village: Village): boolean => {
+    const { hosted, capacity } = poolOf(village.id);
     const rank = hosted.has(village) ? [...hosted].indexOf(village) : hosted.size;
-    return rank < room || village.id === firstVillage;
+    return rank < capacity || village.id === firstVillage;
   };
 
-  const takeResidents = async (village: Village, start: StartResidents): Promise<VillageState> => {
+  const tryHosting = async (village: Village, start: StartResidents): Promise<VillageState> => {
     const { id, plaza } = village;
     const lease = await deps.leases.take(labelOf(id));
-    // Other villages may have taken the last room meanwhile.
-    if (lease === undefined || !hasRoomFor(village)) {
+    // Check again, because other villages may have used up the capacity while the lease was
+    // requested.
+    if (lease === undefined || !hasCapacityFor(village)) {
       await lease?.release();
-      return { is: "guest" };
+      return { status: "standby" };
     }
-    kindOf(id).hosted.add(village);
-    log({ level: "info", service: "plaza", text: `the residents of ${labelOf(id)} run here` });
-    return { is: "host", lease, residents: await start(id, plaza) };
+    poolOf(id).hosted.add(village);
+    log({ level: "info", service: "plaza", text: `hosting the residents of ${labelOf(id)}` });
+    return { status: "hosting", lease, residents: await start(id, plaza) };
   };
-  const giveUpResidents = async (
+  const endHosting = async (
     { id }: Village,
-    { lease, residents }: Extract<VillageState, { is: "host" }>,
+    { lease, residents }: Extract<VillageState, { status: "hosting" }>,
   ): Promise<VillageState> => {
-    if (!lease.isHeld()) warn("plaza", `the lease of ${labelOf(id)} is lost`);
+    if (!lease.isHeld()) warn("plaza", `lost the lease of ${labelOf(id)}`);
     await residents.stop(!lease.isHeld());
     await lease.release();
-    return { is: "guest" };
+    return { status: "standby" };
   };
-  const change = (village: Village, next: Promise<VillageState>): void => {
+  const transition = (village: Village, next: Promise<VillageState>): void => {
     const done = next.then((state) => {
       village.state = state;
     });
-    village.state = { is: "changing", done };
+    village.state = { status: "changing", done };
   };
 
-  /** Decides everything about one village. */
-  const tend = (village: Village): void => {
+  /**
+   * Moves a village towards its desired state: stops its residents, closes it, or tries to start
+   * its residents.
+   */
+  const reconcile = (village: Village): void => {
     const { id, state } = village;
-    if (village.users > 0 || id === firstVillage) village.usedAtMs = clock.monotonicMs();
-    if (isInhabited(id)) village.inhabitedAtMs = clock.monotonicMs();
-    const start = hasRoomFor(village) ? startResidents : undefined;
-    if (state.is === "host") {
-      if (start && state.lease.isHeld() && isRecent(village.inhabitedAtMs)) return;
-      kindOf(id).hosted.delete(village);
-      change(village, giveUpResidents(village, state));
-    } else if (state.is === "guest" && !isRecent(village.usedAtMs)) {
+    if (village.refCount > 0 || id === firstVillage) village.usedAtMs = clock.monotonicMs();
+    if (isOccupied(id)) village.occupiedAtMs = clock.monotonicMs();
+    const start = hasCapacityFor(village) ? startResidents : undefined;
+    if (state.status === "hosting") {
+      if (start && state.lease.isHeld() && isRecent(village.occupiedAtMs)) return;
+      poolOf(id).hosted.delete(village);
+      transition(village, endHosting(village, state));
+    } else if (state.status === "standby" && !isRecent(village.usedAtMs)) {
       villages.delete(id);
-      village.leavePlace();
+      village.releaseSlot();
       void village.plaza.stop();
-    } else if (state.is === "guest" && start && isInhabited(id)) {
-      change(village, takeResidents(village, start));
+    } else if (state.status === "standby" && start && isOccupied(id)) {
+      transition(village, tryHosting(village, start));
     }
   };
-  const tendAll = (): void => {
-    for (const village of villages.values()) tend(village);
-    stopTending = clock.after(tendEveryMs, tendAll);
+  const reconcileAll = (): void => {
+    for (const village of villages.values()) reconcile(village);
+    stopReconciling = clock.after(reconcileIntervalMs, reconcileAll);
   };
 
   const add = (id: VillageId): Village => {
     const plaza = createPlaza(deps, id, deps.uplinkOf(id));
-    const times = { usedAtMs: clock.monotonicMs(), inhabitedAtMs: Number.NEGATIVE_INFINITY };
+    const times = { usedAtMs: clock.monotonicMs(), occupiedAtMs: Number.NEGATIVE_INFINITY };
     const village: Village = {
       id,
       plaza,
-      leavePlace() {},
-      state: { is: "guest" },
-      users: 0,
+      releaseSlot() {},
+      state: { status: "standby" },
+      refCount: 0,
       ...times,
     };
     villages.set(id, village);
     return village;
   };
-  const open = (id: VillageId, source: Source): Outcome<Village> => {
+  const open = (id: VillageId, clientIp: ClientIp): Result<Village> => {
     const known = villages.get(id);
-    if (known !== undefined) return accept(known);
-    if (villages.size >= limits.server.connections) return refuse(noRoomText);
-    if (!source.mayRequest(limitsOf(id).cost)) return refuse(overLimit.requests);
-    return accept(add(id));
+    if (known !== undefined) return ok(known);
+    if (villages.size >= limits.server.connections) return err(atCapacityText);
+    if (!clientIp.mayRequest(limitsOf(id).cost)) return err(limitMessages.requests);
+    return ok(add(id));
   };
 
-  /** An empty village gives way. @returns false if the residents of this one could run nowhere */
-  const makeRoomFor = (id: VillageId): boolean => {
-    const { hosted, room } = kindOf(id);
-    if (hosted.size < room) return true;
-    const empty = [...hosted].find((one) => one.state.is === "host" && !isInhabited(one.id));
+  /**
+   * Evicts an empty village if the server is at capacity. Returns false if there is no capacity for
+   * the residents of village `id`.
+   */
+  const ensureCapacityFor = (id: VillageId): boolean => {
+    const { hosted, capacity } = poolOf(id);
+    if (hosted.size < capacity) return true;
+    const empty = [...hosted].find(
+      (village) => village.state.status === "hosting" && !isOccupied(village.id),
+    );
     if (empty === undefined) {
       const advice =
-        typeof id === "number" ? "Add a server." : "--embed-on limits who may have one.";
-      warn("plaza", `${hosted.size} villages are open. ${advice}`);
+        typeof id === "number"
+          ? "Add a server."
+          : "Use --embed-on to restrict which websites may have one.";
+      warn("plaza", `reached the limit of ${hosted.size} hosted villages. ${advice}`);
       return false;
     }
-    empty.inhabitedAtMs = Number.NEGATIVE_INFINITY;
-    tend(empty);
+    empty.occupiedAtMs = Number.NEGATIVE_INFINITY;
+    reconcile(empty);
     return true;
   };
 
-  /** @returns ends the use */
-  const use = (village: Village, leaveSeat: Cancel = () => {}): Cancel => {
-    village.users += 1;
-    tend(village);
+  /** Increments the reference count of a village. Returns a function that decrements it again. */
+  const retain = (village: Village, leaveSeat: Cancel = () => {}): Cancel => {
+    village.refCount += 1;
+    reconcile(village);
     return () => {
-      tend(village);
-      village.users -= 1;
+      reconcile(village);
+      village.refCount -= 1;
       leaveSeat();
     };
   };
 
   const whenSettled = async (village: Village): Promise<VillageState> => {
-    if (village.state.is === "changing") await village.state.done;
+    if (village.state.status === "changing") await village.state.done;
     return village.state;
   };
 
-  /** Opens a village that has no residents anywhere. */
-  const wake = (id: VillageId, source: Source): Outcome<Village> => {
-    const places = limitsOf(id).ofSource / limits.source.share;
-    const leavePlace = source.takePlace(`villages of a ${typeof id}`, places);
-    if (leavePlace === undefined) return refuse("too many villages were opened from your address");
-    const village = makeRoomFor(id) ? open(id, source) : refuse(noRoomText);
+  /**
+   * Opens a village that is inactive on all servers, and charges it to the quota of the client IP.
+   */
+  const activate = (id: VillageId, clientIp: ClientIp): Result<Village> => {
+    const totalSlots = limitsOf(id).perClientIp / limits.clientIp.share;
+    const releaseSlot = clientIp.acquireSlot(`villages of a ${typeof id}`, totalSlots);
+    if (releaseSlot === undefined) return err("too many villages were opened from your address");
+    const village = ensureCapacityFor(id) ? open(id, clientIp) : err(atCapacityText);
     if (village.ok) {
-      village.value.leavePlace();
-      village.value.leavePlace = leavePlace;
-    } else leavePlace();
+      village.value.releaseSlot();
+      village.value.releaseSlot = releaseSlot;
+    } else releaseSlot();
     return village;
   };
 
   /**
-   * Opens the village if it rests. A refusal is for the nara's person.
+   * Takes a seat in a village, and activates the village if necessary. An error is a text for the
+   * user.
    *
-   * @param label under which the census counts the nara
+   * @param label the occupancy counter to which the nara is added
    */
-  const seat = (id: VillageId, source: Source, label = labelOf(id)): Outcome<Seat> => {
-    const isAwake = isInhabited(id) || villages.get(id)?.state.is === "host";
-    const village = isAwake ? open(id, source) : wake(id, source);
+  const seat = (id: VillageId, clientIp: ClientIp, label = labelOf(id)): Result<Seat> => {
+    const isActive = isOccupied(id) || villages.get(id)?.state.status === "hosting";
+    const village = isActive ? open(id, clientIp) : activate(id, clientIp);
     if (!village.ok) return village;
-    return accept({
+    return ok({
       plaza: village.value.plaza,
-      leave: use(village.value, census.add(label)),
+      leave: retain(village.value, occupancy.add(label)),
       async whenReady() {
         const state = await whenSettled(village.value);
-        if (state.is === "host") await state.residents.joined;
+        if (state.status === "hosting") await state.residents.joined;
       },
     });
   };
 
-  const enter = (id: VillageId, source: Source): Outcome<Omit<Seat, "whenReady">> => {
-    if (typeof id === "string") return seat(id, source);
-    const village = open(id, source);
-    return village.ok ? accept({ plaza: village.value.plaza, leave: use(village.value) }) : village;
+  const enter = (id: VillageId, clientIp: ClientIp): Result<Omit<Seat, "whenReady">> => {
+    if (typeof id === "string") return seat(id, clientIp);
+    const village = open(id, clientIp);
+    return village.ok ? ok({ plaza: village.value.plaza, leave: retain(village.value) }) : village;
   };
 
   const all = (): readonly Village[] => [...villages.values()];
 
   return {
     first: add(firstVillage).plaza,
-    /** Undefined unless the village is open at this server. */
+    /** Returns the plaza of a village, or undefined if the village is not open on this server. */
     plazaOf: (id: VillageId): ServerPlaza | undefined => villages.get(id)?.plaza,
-    /** The naras with a seat, at all servers. */
+    /** Returns the number of naras with a seat in a village, across the cluster. */
     sizeOf,
     seat,
-    /** Takes a WebSocket for a plaza. A reader of a website gets a seat. Other naras get theirs with their tunnel. */
+    /**
+     * Accepts an MQTT connection to a village. A guest of a website village takes a seat here.
+     * Other naras take their seat when they open their tunnel.
+     */
     admit(id: VillageId, connection: Connection) {
       if (typeof id === "string" && websites.length > 0 && !websites.includes(id)) {
         const allowed = `With --embed-on, its name must be one of: ${websites.join(", ")}.`;
-        warn("plaza", `Refused the village ${JSON.stringify(id)}. ${allowed}`);
+        warn("plaza", `rejected the village ${JSON.stringify(id)}. ${allowed}`);
         return connection.close(closeCode.policy, "this server has no village with this name");
       }
-      const entered = enter(id, connection.source);
+      const entered = enter(id, connection.clientIp);
       if (!entered.ok) {
-        warn("plaza", `refused a connection from ${connection.source.network}: ${entered.refusal}`);
-        return connection.close(closeCode.tryLater, entered.refusal);
+        warn(
+          "plaza",
+          `rejected a connection from ${connection.clientIp.network}: ${entered.error}`,
+        );
+        return connection.close(closeCode.tryLater, entered.error);
       }
       connection.onClose(entered.value.leave);
       entered.value.plaza.admit(connection);
     },
-    /** Runs the residents of at most so many own villages, of which it keeps the earliest. */
+    /**
+     * Limits how many numbered villages this server hosts. If it hosts more, the newest are
+     * stopped.
+     */
     hostAtMost(count: number) {
-      own.room = count;
+      numberedPool.capacity = count;
     },
     gauges: () => ({
       villages_open: villages.size,
-      villages_hosted: all().filter(({ state }) => state.is === "host").length,
+      villages_hosted: all().filter(({ state }) => state.status === "hosting").length,
       plaza_clients: all().reduce((sum, { plaza }) => sum + plaza.clientNames().length, 0),
     }),
-    /** Before this, no residents run. */
+    /** Starts the reconciliation loop. No residents run before this is called. */
     startHosting(start: StartResidents) {
       startResidents = start;
-      tendAll();
+      reconcileAll();
     },
-    /** The residents hear the chaus that still wait, and leave. Other servers can take them over. */
+    /**
+     * Stops all residents and releases their leases, so that other servers can take over. Pending
+     * last wills are delivered first, so that the residents record them.
+     */
     async stopHosting(): Promise<void> {
-      stopTending();
+      stopReconciling();
       await Promise.all(all().map(({ plaza }) => plaza.flush()));
       startResidents = undefined;
-      const rest = async (village: Village): Promise<void> => {
+      const stopVillage = async (village: Village): Promise<void> => {
         await whenSettled(village);
-        tend(village);
+        reconcile(village);
         await whenSettled(village);
       };
-      await Promise.all(all().map(rest));
+      await Promise.all(all().map(stopVillage));
     },
     /** Disconnects all clients. */
     async stop(): Promise<void> {
@@ -305,61 +360,86 @@ export function createVillages(deps: VillagesDeps) {
   };
 }
 
-/** Decides in which village a nara lives, and remembers it (docs/explanation/villages.md). */
-export type Homes = ReturnType<typeof createHomes>;
+/** Assigns each nara to a village, and persists the assignment (docs/explanation/villages.md). */
+export type VillageAssignments = ReturnType<typeof createVillageAssignments>;
 
-export interface HomesDeps {
+export interface VillageAssignmentsDeps {
   readonly store: Store;
   readonly villages: Pick<Villages, "seat" | "sizeOf">;
-  /** Undefined: all naras live in the first village. */
+  /** The target number of naras per village. If undefined, all naras join the first village. */
   readonly villageSize: number | undefined;
 }
 
-export function createHomes({ store, villages, villageSize }: HomesDeps) {
+export function createVillageAssignments({ store, villages, villageSize }: VillageAssignmentsDeps) {
   const table = store.table(tables.homes);
 
-  /** Undefined for a nara that was given no village, such as a Go nara. It can only be in the first one. */
-  const homeOf = async (name: string): Promise<number | undefined> => {
+  /**
+   * Returns the village assigned to a nara. Returns undefined if there is no assignment, as for
+   * naras that run the reference implementation, which can only be in the first village.
+   */
+  const assignedVillageOf = async (name: string): Promise<number | undefined> => {
     if (villageSize === undefined) return undefined;
     const stored = await table.get(name);
     return (stored && Number(fromUtf8(stored))) || (await readRegistration(store, name))?.village;
   };
-  const keep = (name: string, village: number): Promise<unknown> =>
+  const storeAssignment = (name: string, village: number): Promise<unknown> =>
     table.put(name, utf8(String(village)));
 
-  const forNewcomer = (size: number, present: number, ofFriend: number | undefined): number => {
-    // It is running, and the store has lost its home. Anybody can say so, so the number must be a small one.
-    if (present > 0 && present <= limits.village.hosted) return present;
-    if (ofFriend && villages.sizeOf(ofFriend) < size * limits.village.invitedFactor)
-      return ofFriend;
+  /**
+   * Chooses the village of a nara without an assignment. `claimed` is the village that the nara
+   * says it is in, or 0.
+   */
+  const chooseVillage = (
+    size: number,
+    claimed: number,
+    friendVillage: number | undefined,
+  ): number => {
+    // The nara is reconnecting, but its assignment is missing from the store. Accept the village
+    // that it claims, within a bound, because the claim cannot be verified.
+    if (claimed > 0 && claimed <= limits.village.hosted) return claimed;
+    if (friendVillage && villages.sizeOf(friendVillage) < size * limits.village.invitedFactor)
+      return friendVillage;
     let village = firstVillage;
     while (villages.sizeOf(village) >= size) village += 1;
     return village;
   };
 
-  const seatIn = (village: number, source: Source, label?: string) => {
-    const seat = villages.seat(village, source, label);
-    return seat.ok ? accept({ ...seat.value, village }) : seat;
+  const seatIn = (village: number, clientIp: ClientIp, label?: string) => {
+    const seat = villages.seat(village, clientIp, label);
+    return seat.ok ? ok({ ...seat.value, village }) : seat;
   };
 
   return {
-    homeOf,
-    keep,
-    /** @param wish undefined for a nara that cannot follow the relay to another village */
+    assignedVillageOf,
+    storeAssignment,
+    /**
+     * Takes a seat for a nara in its assigned village, and assigns a village first if necessary.
+     *
+     * @param preference undefined for a nara that does not support villages, and so must join the
+     *   first village
+     */
     async seat(
       name: string,
-      wish: VillageWish | undefined,
-      source: Source,
-    ): Promise<Outcome<Seat & { readonly village: number }>> {
-      if (wish === undefined || villageSize === undefined)
-        return seatIn(firstVillage, source, unassignedLabel);
-      const home = await homeOf(name);
-      const ofFriend = home === undefined && wish.near !== "" ? await homeOf(wish.near) : undefined;
-      // Nothing waits between the choice and the seat, so a crowd does not choose the same last place.
-      const seat = seatIn(home ?? forNewcomer(villageSize, wish.village, ofFriend), source);
-      const kept = seat.ok && keep(name, seat.value.village);
-      // A known home is only renewed, and a returning crowd need not wait for that.
-      if (home === undefined) await kept;
+      preference: VillagePreference | undefined,
+      clientIp: ClientIp,
+    ): Promise<Result<Seat & { readonly village: number }>> {
+      if (preference === undefined || villageSize === undefined)
+        return seatIn(firstVillage, clientIp, unassignedLabel);
+      const assigned = await assignedVillageOf(name);
+      const friendVillage =
+        assigned === undefined && preference.near !== ""
+          ? await assignedVillageOf(preference.near)
+          : undefined;
+      // There is no `await` between choosing a village and taking the seat, so concurrent naras
+      // cannot all choose the same last slot.
+      const seat = seatIn(
+        assigned ?? chooseVillage(villageSize, preference.village, friendVillage),
+        clientIp,
+      );
+      const stored = seat.ok && storeAssignment(name, seat.value.village);
+      // Wait for the write only if the assignment is new. Otherwise it merely renews the TTL, which
+      // must not slow down a mass reconnect.
+      if (assigned === undefined) await stored;
       return seat;
     },
   };

@@ -1,54 +1,65 @@
 /**
- * Gives naras their mesh addresses. Any unmodified nara can call those of the first two modes
- * (docs/reference/server.md, The mesh):
+ * Allocates mesh addresses, at which the relay accepts HTTP requests on behalf of its naras
+ * (docs/reference/server.md, The mesh). In the first two modes, any nara can reach these addresses,
+ * including Go naras.
  *
- * | mode | address | listening |
+ * | mode | example address | listeners |
  * |---|---|---|
- * | ports | `relay.example:7512` | one port each |
- * | hosts | `alice.relay.example` | one port for all, told apart by `Host` |
- * | inside | `alice.nara-tab.invalid:7433` | none: only naras of this relay and its bus can call |
+ * | ports | `relay.example:7512` | One port per nara |
+ * | hosts | `alice.relay.example` | One shared port, routed by the `Host` header |
+ * | inside | `alice.nara-tab.invalid:7433` | None. Only naras of this server or cluster can reach the address |
+ *
+ * The relay is the server's reverse proxy for naras in browsers, and a tunnel is a nara's WebSocket
+ * connection to the relay. Go naras are naras that run the reference implementation.
  */
 import type { Server } from "node:http";
-import { accept, type Outcome, refuse } from "../../nara/base/outcome.ts";
 import type { Cancel, Clock } from "../../nara/base/ports.ts";
+import { err, ok, type Result } from "../../nara/base/result.ts";
 import { hash64 } from "../../nara/codec/hash-id.ts";
 import { utf8 } from "../../nara/codec/utf8.ts";
 import { isValidOwnName } from "../../nara/identity/names.ts";
 import { meshPort } from "../../nara/mesh/wire/protocol.ts";
-import { addressKeptMs } from "../../tunnel/handshake.ts";
+import { addressReservationMs } from "../../tunnel/handshake.ts";
+import { type ClientIp, limitMessages } from "../entry/client-ips.ts";
 import { closeCode } from "../entry/connection.ts";
 import { listenOn } from "../entry/http-server.ts";
-import { overLimit, type Source } from "../entry/sources.ts";
 
 export type Addressing =
   | { readonly mode: "ports"; readonly range: PortRange }
   | { readonly mode: "hosts"; readonly domain: string; readonly port: number }
   | { readonly mode: "inside" };
 
-/** Why a nara gets no tunnel: the code and the reason with which its connection is closed. */
-export type TunnelRefusal = readonly [code: number, reason: string];
+/** The WebSocket close code and reason with which a tunnel is rejected or closed. */
+export type TunnelError = readonly [code: number, reason: string];
 
 export interface MeshAddresses {
-  /** The address that this nara had before, if possible. Call it once at a time for each name. */
-  take(name: string, source: Source): Promise<Outcome<string, TunnelRefusal>>;
-  /** The nara has left. Others can have its address if they need it. */
+  /**
+   * Allocates an address, preferring the one that the nara had before. Must not be called
+   * concurrently for the same name.
+   */
+  take(name: string, clientIp: ClientIp): Promise<Result<string, TunnelError>>;
+  /** Marks the address of a disconnected nara as reusable. */
   release(name: string): void;
-  /** The name of the nara that has or just had this address, with or without port. */
+  /** Returns the name of the nara that has, or recently had, an address. The port is optional. */
   nameAt(authority: string): string | undefined;
-  /** What all relays call this address on the bus. */
+  /**
+   * Returns the canonical form of an address, which all servers of a cluster use on the message
+   * bus.
+   */
   onBus(authority: string): string;
   count(): number;
-  /** Accepts no more callers. */
+  /** Closes all listeners. */
   stop(): void;
 }
 
-/** No name server answers for `.invalid` (RFC 6761 §6.4), so calls from outside fail at once. */
+/** The `.invalid` TLD never resolves (RFC 6761 §6.4), so requests from outside fail immediately. */
 export const insideDomain = "nara-tab.invalid";
 
 /**
- * The modes `hosts` and `inside`.
+ * Creates the allocator for the modes `hosts` and `inside`.
  *
- * @param listener opens with the first nara. If that fails, the next one tries again
+ * @param listener the shared HTTP server in `hosts` mode. It starts listening when the first
+ *   address is allocated. If that fails, the next allocation retries
  */
 export function createHostAddresses(
   domain: string,
@@ -56,12 +67,12 @@ export function createHostAddresses(
   listener?: { readonly host: string; readonly server: Server },
 ): MeshAddresses {
   const names = new Set<string>();
-  let listening: Promise<Outcome<number>> | undefined;
+  let listening: Promise<Result<number>> | undefined;
   return {
     async take(name) {
       if (!isValidOwnName(name)) {
-        const why = `${name} cannot be part of a host: this relay needs a-z, 0-9 and -`;
-        return refuse([closeCode.policy, why]);
+        const reason = `${name} cannot be part of a host: this relay needs a-z, 0-9 and -`;
+        return err([closeCode.policy, reason]);
       }
       if (listener !== undefined) {
         listening ??= listenOn(listener.server, {
@@ -71,12 +82,13 @@ export function createHostAddresses(
         });
         const opened = await listening;
         if (!opened.ok) listening = undefined;
-        if (!opened.ok) return refuse([closeCode.noAddress, opened.refusal]);
+        if (!opened.ok) return err([closeCode.noAddress, opened.error]);
       }
       names.add(name);
-      // Go naras append `:7433` to every address that they ping, so a port in the address breaks their pings.
+      // Omit the default port, because Go naras append `:7433` to every address that they ping,
+      // even if it already has a port.
       const isPortImplied = listener !== undefined && port === meshPort;
-      return accept(isPortImplied ? `${name}.${domain}` : `${name}.${domain}:${port}`);
+      return ok(isPortImplied ? `${name}.${domain}` : `${name}.${domain}:${port}`);
     },
     release: (name) => void names.delete(name),
     nameAt(authority) {
@@ -84,7 +96,7 @@ export function createHostAddresses(
         /^([^.]+)\.([^:]+)(?::(\d+))?$/.exec(authority) ?? [];
       return host === domain && Number(givenPort) === port ? name : undefined;
     },
-    // Each relay of a domain may have another port.
+    // Strip the port, because the servers behind one domain may listen on different ports.
     onBus(authority) {
       const [host = ""] = authority.toLowerCase().split(":");
       return host.endsWith(`.${domain}`) ? host : authority;
@@ -101,45 +113,49 @@ export interface PortRange {
 
 interface PortAddressesOptions {
   readonly range: PortRange;
-  /** The address to listen on. */
+  /** The bind address. */
   readonly host: string;
-  /** The host by which others call this machine. */
+  /** The public host name of this machine, which appears in the allocated addresses. */
   readonly announcedHost: string;
   readonly clock: Pick<Clock, "after">;
   /** Creates the listener for one nara. */
   createServer(name: string): Server;
 }
 
-interface HeldPort {
+interface PortReservation {
   readonly port: number;
-  /** Undefined while it is closed. */
+  /** Undefined while the listener is closed. */
   server?: Server | undefined;
-  /** Gives the place back while the nara is here. Stops the timer of the listener while it is away. */
+  /**
+   * A clean-up function. While the nara is connected, it releases the quota slot of the nara's
+   * client IP. After the nara has disconnected, it cancels the timer that closes the listener.
+   */
   end: Cancel;
 }
 
 const optionToChange = "--mesh-ports";
 
 /**
- * The mode `ports`: each nara has a port with a listener of its own. A nara keeps its port after it has
- * left, until another nara finds no unused one. Its listener closes after a while.
+ * Creates the allocator for the mode `ports`, in which each nara has its own port and listener.
+ * After a nara disconnects, its listener closes after a grace period, but its port stays reserved
+ * until the range has no unused port left.
  */
 export function createPortAddresses(options: PortAddressesOptions): MeshAddresses {
   const { range, host, announcedHost, clock, createServer } = options;
   const portCount = range.last - range.first + 1;
-  const heldPorts = new Map<string, HeldPort>();
+  const heldPorts = new Map<string, PortReservation>();
   const usedPorts = new Set<number>();
-  /** The names of the naras that have left, the earliest first. */
-  const away = new Set<string>();
-  /** The names by the addresses of open listeners. */
+  /** The names of disconnected naras that still have a reserved port, in order of disconnection. */
+  const disconnected = new Set<string>();
+  /** Maps the address of each open listener to the name of its nara. */
   const names = new Map<string, string>();
   let isStopped = false;
 
-  const authoritiesOf = ({ port }: HeldPort): readonly string[] => [
+  const authoritiesOf = ({ port }: PortReservation): readonly string[] => [
     `${announcedHost.toLowerCase()}:${port}`,
     `${host}:${port}`,
   ];
-  const closeListener = (held: HeldPort): void => {
+  const closeListener = (held: PortReservation): void => {
     for (const authority of authoritiesOf(held)) names.delete(authority);
     held.server?.close();
     held.server = undefined;
@@ -151,21 +167,25 @@ export function createPortAddresses(options: PortAddressesOptions): MeshAddresse
     closeListener(held);
     heldPorts.delete(name);
     usedPorts.delete(held.port);
-    away.delete(name);
+    disconnected.delete(name);
   };
-  /** The search begins at a port that follows from the name. So most naras have the same one after a restart. */
-  const holdPort = (name: string, failed: ReadonlySet<number>): HeldPort | undefined => {
+  /**
+   * Finds a free port by linear probing from a hash of the name, so most naras get the same port
+   * again after a server restart. If none is free, evicts the nara that has been disconnected
+   * longest.
+   */
+  const allocatePort = (name: string, failed: ReadonlySet<number>): PortReservation | undefined => {
     const offset = Number(hash64(utf8(name)) % BigInt(portCount));
     for (let step = 0; step < portCount; step++) {
       const port = range.first + ((offset + step) % portCount);
       if (!usedPorts.has(port) && !failed.has(port)) return { port, end: () => {} };
     }
-    const [longestAway] = away;
-    if (longestAway === undefined) return undefined;
-    forget(longestAway);
-    return holdPort(name, failed);
+    const [oldest] = disconnected;
+    if (oldest === undefined) return undefined;
+    forget(oldest);
+    return allocatePort(name, failed);
   };
-  const listen = async (name: string, held: HeldPort): Promise<boolean> => {
+  const listen = async (name: string, held: PortReservation): Promise<boolean> => {
     if (held.server !== undefined) return true;
     held.server = createServer(name);
     const opened = await listenOn(held.server, { host, port: held.port, optionToChange });
@@ -175,34 +195,34 @@ export function createPortAddresses(options: PortAddressesOptions): MeshAddresse
   };
 
   return {
-    async take(name, source) {
-      const leavePlace = source.takePlace("mesh addresses", portCount);
-      if (leavePlace === undefined) return refuse([closeCode.noAddress, overLimit.places]);
-      /** Other programs may use some of the ports. */
+    async take(name, clientIp) {
+      const releaseSlot = clientIp.acquireSlot("mesh addresses", portCount);
+      if (releaseSlot === undefined) return err([closeCode.noAddress, limitMessages.slots]);
+      /** Ports on which listening failed, for example because another program uses them. */
       const failed = new Set<number>();
       while (!isStopped) {
-        const held = heldPorts.get(name) ?? holdPort(name, failed);
+        const held = heldPorts.get(name) ?? allocatePort(name, failed);
         if (held === undefined) break;
         held.end();
-        away.delete(name);
+        disconnected.delete(name);
         heldPorts.set(name, held);
         usedPorts.add(held.port);
         if (await listen(name, held)) {
-          held.end = leavePlace;
-          return accept(`${announcedHost}:${held.port}`);
+          held.end = releaseSlot;
+          return ok(`${announcedHost}:${held.port}`);
         }
         failed.add(held.port);
         forget(name);
       }
-      leavePlace();
-      return refuse([closeCode.noAddress, `no address is free: give more ${optionToChange}`]);
+      releaseSlot();
+      return err([closeCode.noAddress, `no address is free: give more ${optionToChange}`]);
     },
     release(name) {
       const held = heldPorts.get(name);
       if (held === undefined) return;
       held.end();
-      held.end = clock.after(addressKeptMs, () => closeListener(held));
-      away.add(name);
+      held.end = clock.after(addressReservationMs, () => closeListener(held));
+      disconnected.add(name);
     },
     nameAt: (authority) => names.get(authority),
     onBus: (authority) => authority,

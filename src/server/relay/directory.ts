@@ -1,11 +1,15 @@
 /**
- * Tells naras which other naras they can reach through the relay (docs/reference/tunnel.md §5): those that are
- * present, and those that have announced an address on the plaza.
+ * Peer discovery through the relay (docs/reference/tunnel.md §5). The directory lists the naras
+ * that are connected to the relay, and the naras that have announced a mesh address in a hey_there
+ * on the plaza.
+ *
+ * The relay is the server's reverse proxy for naras that cannot accept connections, such as those
+ * in browsers.
  */
 import { LRUCache } from "lru-cache";
 import type {
+  BootstrapPeer,
   ErasedNaras,
-  Guide,
   MeshHint,
   Plaza,
   PlazaFrame,
@@ -21,42 +25,48 @@ import { maxListedNaras } from "../../tunnel/relay-requests.ts";
 import type { ServerContext } from "../base/context.ts";
 import { limits } from "../base/limits.ts";
 import { authorityOfMeshIp } from "../base/network-address.ts";
-import { maxIntroductionBytes, type NaraKey, readIntroduction } from "../plaza/kept-chaus.ts";
-import type { Homes } from "../plaza/villages.ts";
+import { maxPresenceEventBytes, type NaraKey, parsePresenceEvent } from "../plaza/last-wills.ts";
+import type { VillageAssignments } from "../plaza/villages.ts";
 import { insideDomain } from "./addresses.ts";
+import type { ConnectedNaras, NaraInVillage } from "./connected-naras.ts";
 import type { NameOwners } from "./names.ts";
-import type { NaraInVillage, PresentNaras } from "./present-naras.ts";
 
-/** What one nara can find out. */
+/** The directory as seen by one nara. */
 export interface Directory {
-  /** The nara of its village with this name. */
+  /** Looks up a nara by name in the requester's village. The result has at most one entry. */
   find(name: string): Promise<readonly MeshHint[]>;
-  /** Some naras of its village, by chance. Those of this relay come first. */
+  /**
+   * Returns a random sample of the naras in the requester's village. Naras of this server come
+   * first.
+   */
   list(): Promise<readonly MeshHint[]>;
-  /** The owners of those names that the server knows, in any village. The addresses are not theirs. */
+  /**
+   * Returns the public key of each name that the server knows, in any village. The addresses in the
+   * result are placeholders.
+   */
   findOwners(names: readonly string[]): Promise<readonly MeshHint[]>;
 }
 
 interface DirectoryDeps {
   readonly random: Pick<Random, "fraction">;
-  readonly present: Pick<PresentNaras, "byName" | "find">;
-  /** In the first village. */
+  readonly connected: Pick<ConnectedNaras, "byName" | "find">;
+  /** The announcements on the plaza of the first village. */
   readonly announced: Pick<Announcements, "all" | "firstNamed">;
-  readonly names: Pick<NameOwners, "provenKeyOf" | "metKeyOf">;
-  readonly homes: Pick<Homes, "homeOf">;
-  guidesOf(village: number): Promise<readonly Guide[]>;
+  readonly names: Pick<NameOwners, "provenKeyOf" | "observedKeyOf">;
+  readonly assignments: Pick<VillageAssignments, "assignedVillageOf">;
+  bootstrapPeersOf(village: number): Promise<readonly BootstrapPeer[]>;
 }
 
-/** The list is chosen from this many announced naras. */
+/** The maximum number of announced naras from which `list` samples. */
 const maxAnnounced = 16 * maxListedNaras;
 
-export function directoryFor(deps: DirectoryDeps, asker: NaraInVillage): Directory {
-  const { random, present } = deps;
-  const { village } = asker;
+export function directoryFor(deps: DirectoryDeps, requester: NaraInVillage): Directory {
+  const { random, connected } = deps;
+  const { village } = requester;
   const announced = village === firstVillage ? deps.announced : undefined;
 
   const find: Directory["find"] = async (name) => {
-    const nara = (await present.find(village, name)) ?? announced?.firstNamed(name);
+    const nara = (await connected.find(village, name)) ?? announced?.firstNamed(name);
     return nara?.meshIp ? [nara] : [];
   };
 
@@ -64,20 +74,23 @@ export function directoryFor(deps: DirectoryDeps, asker: NaraInVillage): Directo
     const found = new Map<string, MeshHint>();
     for (const { name } of announced?.all() ?? []) {
       if (found.size >= maxAnnounced) break;
-      const owner = present.byName.has(name) ? undefined : announced?.firstNamed(name);
+      const owner = connected.byName.has(name) ? undefined : announced?.firstNamed(name);
       if (owner?.meshIp) found.set(name, owner);
     }
-    for (const { name } of await deps.guidesOf(village))
-      for (const guide of present.byName.has(name) ? [] : await find(name)) found.set(name, guide);
+    for (const { name } of await deps.bootstrapPeersOf(village))
+      for (const peer of connected.byName.has(name) ? [] : await find(name)) found.set(name, peer);
     return [...found.values()];
   };
 
   const findOwner = async (name: string): Promise<readonly MeshHint[]> => {
-    // What the residents of the own village have met proves nothing. They may have asked this very question.
-    const isOwnWord = async () => ((await deps.homes.homeOf(name)) ?? firstVillage) === village;
+    // If the nara is in the requester's own village, return only a key that has reserved the name.
+    // A key that the residents there have merely seen is not independent evidence, because they may
+    // have learnt it from this same lookup.
+    const isInSameVillage = async () =>
+      ((await deps.assignments.assignedVillageOf(name)) ?? firstVillage) === village;
     const publicKey =
       (await deps.names.provenKeyOf(name)) ??
-      ((await isOwnWord()) ? undefined : await deps.names.metKeyOf(name));
+      ((await isInSameVillage()) ? undefined : await deps.names.observedKeyOf(name));
     return publicKey === undefined ? [] : [{ name, publicKey, meshIp: insideDomain }];
   };
 
@@ -85,9 +98,10 @@ export function directoryFor(deps: DirectoryDeps, asker: NaraInVillage): Directo
     find,
     async list() {
       const others = shuffled(await atOtherRelays(), random);
-      const here = [...present.byName.values()].filter((entry) => entry.village === village);
+      const here = [...connected.byName.values()].filter((entry) => entry.village === village);
       const local = shuffled(here, random);
-      // Naras elsewhere get up to half of the list, so that a crowd here does not hide them.
+      // Reserve up to half of the list for remote naras, so that many local ones cannot crowd them
+      // out.
       const half = maxListedNaras / 2;
       return [
         ...local.slice(0, half),
@@ -95,7 +109,7 @@ export function directoryFor(deps: DirectoryDeps, asker: NaraInVillage): Directo
         ...local.slice(half),
         ...others.slice(half),
       ]
-        .filter(({ name }) => name !== asker.name)
+        .filter(({ name }) => name !== requester.name)
         .slice(0, maxListedNaras);
     },
     findOwners: async (names) =>
@@ -104,19 +118,25 @@ export function directoryFor(deps: DirectoryDeps, asker: NaraInVillage): Directo
 }
 
 /**
- * The mesh addresses in verified hey_theres (docs/reference/protocol/presence-and-life.md §2), as `parseAuthority`
- * writes them. Anybody can announce any name and address with a new key. So each key has its own announcement,
- * and naras that have answered at their address are in a separate cache, which a flood does not reach.
+ * The mesh addresses from verified hey_theres (docs/reference/protocol/presence-and-life.md §2),
+ * normalised by `parseAuthority`.
+ *
+ * Anybody can announce any name and address under a new key. Announcements are therefore stored per
+ * key, and naras that have responded at their address move to a separate LRU cache, so that a flood
+ * of Sybil identities cannot evict them.
  */
 export interface Announcements {
-  /** Whether any nara has announced this address. */
+  /** Returns whether any nara has announced this address. */
   has(address: string): boolean;
   isAt(address: string, nara: NaraKey): boolean;
-  /** The nara has answered at its address. */
+  /** Records that the nara has responded at its announced address. */
   confirm(nara: NaraKey): void;
-  /** The nara that was heard first with this name. Its `meshIp` is "" if it has no address. */
+  /** Returns the first nara that announced this name. Its `meshIp` is "" if it has no address. */
   firstNamed(name: string): MeshHint | undefined;
-  /** Those with an address. Those that have answered come first. In both groups, the latest come first. */
+  /**
+   * Yields all naras that have an address: confirmed ones first, and the most recent first within
+   * each group.
+   */
   all(): Iterable<MeshHint>;
   forget(erased: ErasedNaras): void;
   count(): number;
@@ -129,7 +149,11 @@ interface Announcement extends NaraKey {
   tsNs: bigint;
 }
 
-/** @param onHeyThere is called when a nara has proven that it is there */
+/**
+ * Subscribes to the hey_theres on a plaza, and records their addresses.
+ *
+ * @param onHeyThere called for each new hey_there with a valid signature
+ */
 export function watchAnnouncements(
   { clock, crypto, random }: ServerContext,
   plaza: Plaza,
@@ -141,39 +165,42 @@ export function watchAnnouncements(
     byName.remove(entry.name, entry);
     byAddress.remove(entry.meshIp, entry);
   };
-  const createRoom = () =>
+  const createCache = () =>
     new LRUCache<string, Announcement>({
-      max: limits.server.remembered,
-      ttl: limits.store.names.keptMs,
+      max: limits.server.cacheEntries,
+      ttl: limits.store.names.ttlMs,
       ttlAutopurge: true,
       dispose: (entry, _id, reason) =>
         (reason === "evict" || reason === "expire") && unindex(entry),
     });
-  const [heard, answered] = [createRoom(), createRoom()];
-  const find = (nara: NaraKey) => answered.peek(idOf(nara)) ?? heard.peek(idOf(nara));
+  const [unconfirmed, confirmed] = [createCache(), createCache()];
+  const find = (nara: NaraKey) => confirmed.peek(idOf(nara)) ?? unconfirmed.peek(idOf(nara));
   const verifications = new TokenBucket(limits.server.heyTheres, clock);
 
-  /** @param meshIp "" if the nara has no address. Its name belongs to it all the same */
-  const keep = (nara: NaraKey, meshIp: string, tsNs: bigint) => {
-    const room = answered.has(idOf(nara)) ? answered : heard;
+  /**
+   * Stores an announcement. A nara without an address (`meshIp` is "") is stored too, because it
+   * still owns its name.
+   */
+  const record = (nara: NaraKey, meshIp: string, tsNs: bigint) => {
+    const cache = confirmed.has(idOf(nara)) ? confirmed : unconfirmed;
     const entry = find(nara) ?? { ...nara, meshIp: "", tsNs };
     byAddress.remove(entry.meshIp, entry);
-    room.set(idOf(nara), Object.assign(entry, { meshIp, tsNs }));
+    cache.set(idOf(nara), Object.assign(entry, { meshIp, tsNs }));
     byName.add(entry.name, entry);
     if (meshIp !== "") byAddress.add(meshIp, entry);
   };
 
   const onFrame = async ({ payload }: PlazaFrame): Promise<void> => {
-    if (payload.length > maxIntroductionBytes) return;
-    const introduction = readIntroduction(fromUtf8(payload), clock.nowNs());
-    if (introduction?.event.kind !== "hey-there") return;
-    const { event, author, claim } = introduction;
-    const isNews = (): boolean => event.tsNs > (find(author)?.tsNs ?? 0n);
-    if (!isNews() || !verifications.take(1)) return;
-    const [isProven] = await crypto.verify([claim()]);
+    if (payload.length > maxPresenceEventBytes) return;
+    const presence = parsePresenceEvent(fromUtf8(payload), clock.nowNs());
+    if (presence?.event.kind !== "hey-there") return;
+    const { event, author, claim } = presence;
+    const isNewer = (): boolean => event.tsNs > (find(author)?.tsNs ?? 0n);
+    if (!isNewer() || !verifications.take(1)) return;
+    const [isValid] = await crypto.verify([claim()]);
     // A newer hey_there may have been verified in the meantime.
-    if (isProven !== true || !isNews()) return;
-    keep(author, authorityOfMeshIp(event.payload.MeshIP)?.text ?? "", event.tsNs);
+    if (isValid !== true || !isNewer()) return;
+    record(author, authorityOfMeshIp(event.payload.MeshIP)?.text ?? "", event.tsNs);
     onHeyThere(author);
   };
 
@@ -184,7 +211,7 @@ export function watchAnnouncements(
     clientId: "nara-relay",
     filters: [heyThereTopic],
     onFrame: (frame) => void onFrame(frame),
-    onSubscribeRefused: () => {},
+    onSubscribeRejected: () => {},
   });
   connection.start();
 
@@ -194,16 +221,16 @@ export function watchAnnouncements(
     confirm(nara) {
       const entry = find(nara);
       if (entry === undefined) return;
-      heard.delete(idOf(nara));
-      answered.set(idOf(nara), entry);
+      unconfirmed.delete(idOf(nara));
+      confirmed.set(idOf(nara), entry);
     },
     firstNamed: (name) => byName.get(name).values().next().value,
     *all() {
-      for (const room of [answered, heard])
-        for (const entry of room.values()) if (entry.meshIp !== "") yield entry;
+      for (const cache of [confirmed, unconfirmed])
+        for (const entry of cache.values()) if (entry.meshIp !== "") yield entry;
     },
     forget(erased) {
-      for (const cache of [answered, heard]) {
+      for (const cache of [confirmed, unconfirmed]) {
         for (const announcement of [...cache.values()]) {
           if (!erased.has(announcement.name, announcement.publicKey)) continue;
           cache.delete(idOf(announcement));
@@ -211,7 +238,7 @@ export function watchAnnouncements(
         }
       }
     },
-    count: () => heard.size + answered.size,
+    count: () => unconfirmed.size + confirmed.size,
     isConnected: () => connection.state().state === "open",
     stop: connection.stop,
   };

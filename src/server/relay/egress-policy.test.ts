@@ -1,12 +1,12 @@
 import { expect, test } from "vitest";
-import { createOpenInternet, publicHostsOf, resolveHost } from "./egress-policy.ts";
+import { createPublicAddressFilter, publicHostsOf, resolveHost } from "./egress-policy.ts";
 
-test("the server's networks and public addresses are forbidden, and read again after a minute", async () => {
+test("the server's own networks and public addresses are denied, and refreshed after a minute", async () => {
   let nowMs = 0;
   let networks = ["8.8.8.8/24", "2600:1f18::7/64"];
   let addresses: readonly string[] = ["9.9.9.9", "2600:9999::1"];
   let lookups = 0;
-  const openInternet = createOpenInternet({
+  const publicAddressFilter = createPublicAddressFilter({
     nowMs: () => nowMs,
     publicHosts: ["relay.example", "1.1.1.1"],
     resolve: async () => {
@@ -15,7 +15,8 @@ test("the server's networks and public addresses are forbidden, and read again a
     },
     interfaceNetworks: () => networks,
   });
-  const isOpen = async (address: string): Promise<boolean> => (await openInternet())(address);
+  const isOpen = async (address: string): Promise<boolean> =>
+    (await publicAddressFilter())(address);
 
   const closed = ["8.8.8.200", "::ffff:8.8.8.9", "2600:1f18::99", "9.9.9.9", "2600:9999::1"];
   for (const address of [...closed, "1.1.1.1", "127.0.0.1", "10.0.0.1"]) {
@@ -31,11 +32,11 @@ test("the server's networks and public addresses are forbidden, and read again a
   nowMs += 60_000;
   expect(await isOpen("8.8.8.200")).toBe(true);
   expect(await isOpen("4.4.4.4")).toBe(false);
-  // DNS did not answer, so the last known addresses still count.
+  // The DNS lookup failed, so the last known addresses still apply.
   expect(await isOpen("9.9.9.9")).toBe(false);
 });
 
-test("the names that the operator gives lead to this server, with or without a port", () => {
+test("the server's public hosts follow from its options, with or without a port", () => {
   const ports = { mode: "ports", range: { first: 7500, last: 7999 } } as const;
   const hosts = { mode: "hosts", domain: "relay.example", port: 7433 } as const;
   expect(publicHostsOf({ meshHost: undefined, addressing: ports })).toEqual([]);
@@ -49,7 +50,7 @@ test("the names that the operator gives lead to this server, with or without a p
   expect(publicHostsOf({ meshHost: undefined, addressing: hosts })).toContain("relay.example");
 });
 
-test("hosts on the operator's list are resolved by this machine's own rules", async () => {
+test("allowlisted hosts are resolved by the system resolver", async () => {
   const found = await resolveHost("localhost", true);
   expect(found.some((address) => address === "127.0.0.1" || address === "::1")).toBe(true);
 });

@@ -1,74 +1,81 @@
 /**
- * Decides which addresses the server may call for a nara: those on the operator's list, and public ones that
- * are neither its own nor in its networks (docs/reference/server.md, Which addresses naras may call).
+ * The SSRF policy for requests that the server sends on behalf of naras. An IP address is allowed
+ * if it is on the operator's allowlist (`--allow-egress`), or if it is public and belongs neither
+ * to this server nor to its networks (docs/reference/server.md, Which addresses naras may call).
  */
 
 import { lookup, Resolver } from "node:dns/promises";
 import { isIP } from "node:net";
-import { accept, type Outcome, refuse } from "../../nara/base/outcome.ts";
 import type { Clock, Log } from "../../nara/base/ports.ts";
+import { err, ok, type Result } from "../../nara/base/result.ts";
 import {
   type Authority,
   type IpRange,
-  ipRangesOf,
   isInRanges,
   isPublic,
   loopbackRanges,
   parseAuthority,
+  parseIpRange,
+  parseIpRanges,
   privateRanges,
-  readIpRange,
 } from "../base/network-address.ts";
 import { interfaceAddresses } from "../entry/request-rules.ts";
 import type { Addressing } from "./addresses.ts";
 
 export interface EgressList {
-  /** `host:port`, as `parseAuthority` writes them. */
+  /** `host:port` entries, normalised by `parseAuthority`. */
   readonly authorities: readonly string[];
   readonly ranges: readonly IpRange[];
 }
 
-/** @param address one of the IP addresses of the target */
+/**
+ * Returns whether the allowlist covers a target.
+ * @param address one of the target's IP addresses
+ */
 export const isOnList = (list: EgressList, target: Authority, address: string): boolean =>
   list.authorities.includes(target.text) || isInRanges(address, list.ranges);
 
 /**
- * Reads `--allow-egress`: `host:port` texts and ranges of addresses, separated by commas. A refusal names the
- * entry that is neither. A single address is read as a range.
+ * Parses the value of `--allow-egress`: a comma-separated list of `host:port` entries, CIDR ranges
+ * and single IP addresses. The error names the first invalid entry.
  */
-export function readEgressList(text: string): Outcome<EgressList> {
+export function parseEgressList(text: string): Result<EgressList> {
   const authorities: string[] = [];
   const ranges: IpRange[] = [];
   for (const entry of text.split(",").map((part) => part.trim())) {
     if (entry === "") continue;
-    const range = readIpRange(entry);
+    const range = parseIpRange(entry);
     if (range !== undefined) {
       ranges.push(range);
       continue;
     }
     const authority = /:\d{1,5}$/.test(entry) ? parseAuthority(entry.toLowerCase()) : undefined;
     if (authority === undefined) {
-      return refuse(`${JSON.stringify(entry.slice(0, 80))} is neither HOST:PORT nor a CIDR`);
+      return err(`${JSON.stringify(entry.slice(0, 80))} is neither HOST:PORT nor a CIDR range`);
     }
     authorities.push(authority.text);
   }
-  return accept({ authorities, ranges });
+  return ok({ authorities, ranges });
 }
 
 /**
- * The addresses of a host. Empty when there are none or the lookup takes too long. Never rejects.
+ * Resolves a host name to its IP addresses. Returns an empty list if the lookup fails or times out,
+ * and never rejects.
  *
- * @param trusted whether to use this machine's own rules, which include its hosts file. Otherwise
- *   only DNS is used.
+ * @param trusted true to use the system resolver, which includes the hosts file; false to use only
+ *   DNS
  */
 export type Resolve = (host: string, trusted: boolean) => Promise<readonly string[]>;
 
-/** Time for one attempt. The reference gives up a whole request after 5 s. */
+/**
+ * The timeout of a DNS query. It is well below the 5 s after which the reference implementation
+ * abandons a request.
+ */
 const timeoutMs = 2_000;
 
 export const resolveHost: Resolve = async (host, trusted) => {
   if (trusted) {
-    // `lookup` blocks a thread that other work needs, too, so it is only used for the operator's
-    // list.
+    // `lookup` blocks a thread of libuv's shared pool, so it is used only for allowlisted hosts.
     const found = await lookup(host, { all: true }).catch(() => []);
     return found.map(({ address }) => address);
   }
@@ -80,27 +87,32 @@ export const resolveHost: Resolve = async (host, trusted) => {
   ];
 };
 
-/** Resolves with a function that tells whether an address is allowed now. Never rejects. */
-export type OpenInternet = () => Promise<(address: string) => boolean>;
+/**
+ * Resolves with a predicate for whether an IP address is public and outside this server's own
+ * networks. Never rejects.
+ */
+export type PublicAddressFilter = () => Promise<(address: string) => boolean>;
 
-export interface OpenInternetDeps {
+export interface PublicAddressFilterDeps {
   readonly nowMs: () => number;
   /**
-   * Names and addresses by which others reach this server. Behind a NAT, no network interface has
-   * its public address, so only these names lead to it.
+   * The public host names and addresses of this server. Behind a NAT, no network interface has the
+   * public address, so it can only be found by resolving these names.
    */
   readonly publicHosts: readonly string[];
   readonly resolve: Resolve;
-  /** Networks of this machine's interfaces, like `192.0.2.7/24`. Tests replace it. */
+  /** Returns the networks of this machine's interfaces, such as `192.0.2.7/24`. For tests. */
   readonly interfaceNetworks?: () => readonly string[];
 }
 
-/** They rarely change, and a DNS lookup can take 2 s. */
-const ownNetworksReadEveryMs = 60_000;
+/**
+ * The server's own networks are cached, because they rarely change and a DNS lookup can take 2 s.
+ */
+const ownNetworksTtlMs = 60_000;
 
-export function createOpenInternet(deps: OpenInternetDeps): OpenInternet {
+export function createPublicAddressFilter(deps: PublicAddressFilterDeps): PublicAddressFilter {
   const { nowMs, publicHosts, resolve, interfaceNetworks = readInterfaceNetworks } = deps;
-  /** The last known addresses of each public host. They are kept while DNS does not answer. */
+  /** The last known addresses of each public host. They stay in effect if a DNS lookup fails. */
   const addressesOfHosts = new Map<string, readonly string[]>();
   let readAtMs = 0;
   let current: Promise<(address: string) => boolean> | undefined;
@@ -113,33 +125,36 @@ export function createOpenInternet(deps: OpenInternetDeps): OpenInternet {
       }),
     );
   };
-  const readRule = async (): Promise<(address: string) => boolean> => {
+  const loadPredicate = async (): Promise<(address: string) => boolean> => {
     await resolveHosts();
     const ownAddresses = [...addressesOfHosts.values()].flat();
-    const own = ipRangesOf(...interfaceNetworks(), ...ownAddresses);
+    const own = parseIpRanges(...interfaceNetworks(), ...ownAddresses);
     return (address) => isPublic(address) && !isInRanges(address, own);
   };
   return () => {
-    if (current === undefined || nowMs() - readAtMs >= ownNetworksReadEveryMs) {
+    if (current === undefined || nowMs() - readAtMs >= ownNetworksTtlMs) {
       readAtMs = nowMs();
-      current = readRule();
+      current = loadPredicate();
     }
     return current;
   };
 }
 
-/** For a server with these settings, and the real DNS. */
-export const openInternetOf = (
+/** Creates the public-address filter for a server with these settings, using real DNS. */
+export const publicAddressFilterOf = (
   clock: Clock,
   settings: Parameters<typeof publicHostsOf>[0],
-): OpenInternet =>
-  createOpenInternet({
+): PublicAddressFilter =>
+  createPublicAddressFilter({
     nowMs: clock.monotonicMs,
     resolve: resolveHost,
     publicHosts: publicHostsOf(settings),
   });
 
-/** The names that lead to this server from outside. In host mode, every name in the domain does. */
+/**
+ * Returns the host names under which this server is reachable from outside. In `hosts` mode, where
+ * each nara has its own subdomain, one sample subdomain stands for the wildcard DNS record.
+ */
 export function publicHostsOf({
   meshHost = "",
   publicUrl = [],
@@ -160,33 +175,38 @@ export function publicHostsOf({
 const readInterfaceNetworks = (): readonly string[] =>
   interfaceAddresses().flatMap(({ cidr }) => (cidr === null ? [] : [cidr]));
 
-/** Called for each target that naras may not call. Host names get no hint, because strangers choose where they lead. */
+/**
+ * Called for each denied target. Only IP literals produce a hint in the log, because an attacker
+ * controls what a host name resolves to.
+ */
 export type EgressHint = (target: Authority) => void;
 
 /**
- * Tells the operator once that naras at loopback and private addresses need `--allow-egress`.
+ * Creates a callback that logs, once, that naras at loopback and private addresses need
+ * `--allow-egress`.
  *
- * @param addressing how naras of this server get their addresses.
+ * @param addressing this server's address mode, used to recognise its own mesh ports
  */
 export function createEgressHint(log: Log, addressing: Addressing): EgressHint {
   const mayBeOurs = ({ port }: Authority): boolean =>
     addressing.mode === "ports" && addressing.range.first <= port && port <= addressing.range.last;
-  let isGiven = false;
+  let isLogged = false;
   return (target) => {
     const { host, text } = target;
-    const isHere = isInRanges(host, loopbackRanges);
-    // Link-local addresses lead to the metadata of clouds, not to naras.
-    const isNear = isInRanges(host, privateRanges) && !host.startsWith("169.254.");
-    // A nara of this server that has left does not need the option.
-    if (isGiven || !(isHere || isNear) || mayBeOurs(target)) return;
-    isGiven = true;
+    const isLoopback = isInRanges(host, loopbackRanges);
+    // Never suggest a link-local address, because that is where cloud metadata services listen.
+    const isPrivate = isInRanges(host, privateRanges) && !host.startsWith("169.254.");
+    // A port in this server's own range probably belongs to a disconnected nara, so the option
+    // would not help.
+    if (isLogged || !(isLoopback || isPrivate) || mayBeOurs(target)) return;
+    isLogged = true;
     log({
       level: "warn",
       service: "mesh",
       text:
-        `the nara at ${text} cannot be called, because its address is ` +
-        `${isHere ? "on this machine" : "in a private network"}. ` +
-        `To allow it, use --allow-egress ${isHere ? "127.0.0.0/8" : text}`,
+        `blocked a request to the nara at ${text}, because its address is ` +
+        `${isLoopback ? "on this machine" : "in a private network"}. ` +
+        `To allow it, use --allow-egress ${isLoopback ? "127.0.0.0/8" : text}`,
     });
   };
 }

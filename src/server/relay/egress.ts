@@ -1,50 +1,51 @@
 /**
- * The HTTP requests that the server sends for naras: to naras elsewhere, and to push services. Naras choose
- * the targets, so each one is checked against server-side request forgery (egress-policy.ts).
+ * The outgoing HTTP requests that the server sends on behalf of naras: to naras on other servers,
+ * and to Web Push services. Naras choose the targets, so every request is checked against
+ * server-side request forgery (SSRF, see egress-policy.ts).
  */
 import { request } from "node:http";
 import { request as requestOverTls } from "node:https";
 import { isIP } from "node:net";
 import { LRUCache } from "lru-cache";
 import { maxBatchBytes } from "../../nara/base/limits.ts";
-import { accept, type Outcome, refuse } from "../../nara/base/outcome.ts";
+import { err, ok, type Result } from "../../nara/base/result.ts";
 import { decodeBase64 } from "../../nara/codec/base64.ts";
 import { decodeGoStream } from "../../nara/codec/go-types.ts";
 import { fromUtf8 } from "../../nara/codec/utf8.ts";
 import { isValidPeerName } from "../../nara/identity/names.ts";
-import { pingAnswer } from "../../nara/mesh/endpoints/peer-info.ts";
+import { pingResponse } from "../../nara/mesh/endpoints/peer-info.ts";
 import { jsonUtf8 } from "../../nara/mesh/wire/http.ts";
 import { isMeshRequest } from "../../nara/mesh/wire/protocol.ts";
 import { createByteQueue } from "../../tunnel/byte-queue.ts";
 import { type CancelReason, type RequestHead, validateHead } from "../../tunnel/frames.ts";
 import {
-  type CallResponse,
-  type CallResult,
   type CancelToken,
+  type ExchangeResult,
+  type TunnelResponse,
   tunnelLimits,
 } from "../../tunnel/tunnel.ts";
 import type { PushEgress } from "../api/push.ts";
 import type { ServerContext } from "../base/context.ts";
 import { limits } from "../base/limits.ts";
 import { type Authority, parseAuthority } from "../base/network-address.ts";
-import type { Source, Sources } from "../entry/sources.ts";
-import type { NaraKey } from "../plaza/kept-chaus.ts";
-import { type Egress, fieldsFromRaw, forwardedFields } from "./calls.ts";
+import type { ClientIp, ClientIps } from "../entry/client-ips.ts";
+import type { NaraKey } from "../plaza/last-wills.ts";
 import type { Announcements } from "./directory.ts";
 import {
   type EgressHint,
   type EgressList,
   isOnList,
-  type OpenInternet,
+  type PublicAddressFilter,
   type Resolve,
   resolveHost,
 } from "./egress-policy.ts";
+import { type Egress, fieldsFromRaw, forwardedFields } from "./forwarding.ts";
 
 interface EgressDeps extends Pick<ServerContext, "clock" | "metrics"> {
-  readonly sources: Sources;
+  readonly clientIps: ClientIps;
   readonly allowed: EgressList;
   readonly announced: Pick<Announcements, "has" | "isAt" | "confirm">;
-  readonly openInternet: OpenInternet;
+  readonly publicAddressFilter: PublicAddressFilter;
   readonly hint: EgressHint;
 }
 
@@ -54,70 +55,75 @@ interface PingedNara extends NaraKey {
 
 interface Ping {
   readonly sentAtMs: number;
-  /** Undefined if no nara has answered. */
-  readonly answered: Promise<PingedNara | undefined>;
+  /** Resolves with the nara that responded, or with undefined if none did. */
+  readonly responder: Promise<PingedNara | undefined>;
 }
 
-/** A name of 63 letters, a key and an address take 3 KB if every character is escaped. */
-const maxPingAnswerBytes = 4 * 1024;
+/**
+ * The size limit of a `/ping` response. Its name, key and address take up to 3 KB if every
+ * character is escaped.
+ */
+const maxPingResponseBytes = 4 * 1024;
 
 /**
- * Sends requests of naras here to naras elsewhere, over plain HTTP. These rules keep everybody from using
- * the relay to reach other servers (docs/reference/server.md, Which addresses naras may call):
+ * Creates the function that forwards requests from local naras to external naras over plain HTTP.
+ * Four rules prevent the server from being used as an open proxy (docs/reference/server.md, Which
+ * addresses naras may call):
  *
- * 1. The request must be one that naras send each other (`isMeshRequest`).
- * 2. The target must be in a verified hey_there or on the operator's list.
- * 3. Its IP address must be in the open internet or on the operator's list.
- * 4. The announced nara must answer `/ping` at that address. The relay asks this itself first.
+ * 1. The request must be part of the mesh protocol (`isMeshRequest`).
+ * 2. The target must be announced in a verified hey_there, or be on the operator's allowlist.
+ * 3. The target's IP addresses must be public, or be on the allowlist.
+ * 4. The announced nara must respond to the server's own `/ping` at that address.
  */
 export function createEgress(deps: EgressDeps): Egress {
-  const { clock, metrics, sources, allowed, announced } = deps;
-  const { pingMs, answeredMs, silentMs } = limits.egress;
-  /** The latest one to each target. */
-  const pings = new LRUCache<string, Ping>({ max: limits.server.remembered, ttl: answeredMs });
+  const { clock, metrics, clientIps, allowed, announced } = deps;
+  const { pingMs, successTtlMs, failureTtlMs } = limits.egress;
+  /** The latest ping to each target. */
+  const pings = new LRUCache<string, Ping>({ max: limits.server.cacheEntries, ttl: successTtlMs });
 
-  const refused = (why: string, reason: CancelReason) => {
-    metrics.refuse(`egress: ${why}`);
-    return refuse(reason);
+  const reject = (label: string, reason: CancelReason) => {
+    metrics.countRejection(`egress: ${label}`);
+    return err(reason);
   };
   const isListed = (target: Authority, address: string) => isOnList(allowed, target, address);
 
-  /** Rules 1 and 2. */
-  const targetOf = (head: RequestHead, body: Uint8Array): Outcome<Authority, CancelReason> => {
-    if (!isMeshRequest(head.method, head.target)) return refused("not of the mesh", "forbidden");
+  /** Checks rules 1 and 2, and returns the parsed target. */
+  const targetOf = (head: RequestHead, body: Uint8Array): Result<Authority, CancelReason> => {
+    if (!isMeshRequest(head.method, head.target)) return reject("not a mesh request", "forbidden");
     const target = parseAuthority(head.authority);
-    if (target === undefined) return refused("no address", "unreachable");
-    // Some servers do not read the body of a GET, and would take it for another request.
-    if (head.method === "GET" && body.length > 0) return refused("an invalid length", "failed");
-    if (isListed(target, target.host)) return accept(target);
+    if (target === undefined) return reject("invalid address", "unreachable");
+    // Some servers ignore the body of a GET and parse it as the next request (request smuggling).
+    if (head.method === "GET" && body.length > 0) return reject("GET with a body", "failed");
+    if (isListed(target, target.host)) return ok(target);
     if (!announced.has(target.text)) {
-      // The nara there may have sent its hey_there before this server started.
+      // A legitimate nara may have sent its hey_there before this server started, so hint at the
+      // allowlist.
       deps.hint(target);
-      return refused("announced by nobody", "forbidden");
+      return reject("target not announced", "forbidden");
     }
-    return isSystemPort(target.port) ? refused("a port of no nara", "forbidden") : accept(target);
+    return isSystemPort(target.port) ? reject("forbidden port", "forbidden") : ok(target);
   };
 
-  /** Rule 3. */
-  const addressOf = async (target: Authority): Promise<Outcome<string, CancelReason>> => {
+  /** Checks rule 3, and returns the IP address to connect to. */
+  const addressOf = async (target: Authority): Promise<Result<string, CancelReason>> => {
     const { host, text } = target;
     const isTrusted = allowed.authorities.includes(text);
     const addresses = isIP(host) === 0 ? await resolveHost(host, isTrusted) : [host];
     const [first] = addresses;
-    if (first === undefined) return refused("unknown host", "unreachable");
+    if (first === undefined) return reject("unknown host", "unreachable");
     const unlisted = addresses.filter((address) => !isListed(target, address));
-    // A host name with one forbidden address is not a mistake but an attack, so all of them are refused.
-    if (unlisted.length === 0 || unlisted.every(await deps.openInternet())) return accept(first);
+    // Reject the host if any of its addresses is denied, because such a mix indicates an attack.
+    if (unlisted.length === 0 || unlisted.every(await deps.publicAddressFilter())) return ok(first);
     deps.hint(target);
-    return refused("a forbidden range", "forbidden");
+    return reject("forbidden address", "forbidden");
   };
 
   const ping = async (
     authority: Authority,
     address: string,
-    caller: Source,
+    caller: ClientIp,
   ): Promise<PingedNara | undefined> => {
-    const answer = await requestOverHttp(sources, {
+    const response = await requestOverHttp(clientIps, {
       authority,
       address,
       method: "GET",
@@ -126,172 +132,189 @@ export function createEgress(deps: EgressDeps): Egress {
       body: new Uint8Array(),
       caller,
       timeoutMs: pingMs,
-      maxAnswerBytes: maxPingAnswerBytes,
+      maxResponseBytes: maxPingResponseBytes,
     });
-    return answer.ok ? readPing(answer.value) : undefined;
+    return response.ok ? parsePingResponse(response.value) : undefined;
   };
 
-  /** Rule 4. @returns the answer to `/ping`, if the relay has just asked for it */
+  /**
+   * Checks rule 4, with a cached ping if there is one. Returns the body of the ping response if a
+   * new ping was sent.
+   */
   const checkNara = async (
     target: Authority,
     address: string,
-    source: Source,
-  ): Promise<Outcome<Uint8Array | undefined, CancelReason>> => {
-    // A target on the operator's list needs no hey_there, because naras that only gossip send none.
+    clientIp: ClientIp,
+  ): Promise<Result<Uint8Array | undefined, CancelReason>> => {
+    // An allowlisted target needs no hey_there, because naras in gossip-only mode (without a plaza)
+    // send none.
     const isExpected = (nara: NaraKey | undefined): boolean =>
       nara !== undefined && (isListed(target, address) || announced.isAt(target.text, nara));
-    const noNara = () => refused("no nara answers there", "unreachable");
+    const noNara = () => reject("ping check failed", "unreachable");
     const key = `${target.text} ${address}`;
     const last = pings.get(key);
     if (last !== undefined) {
-      if (isExpected(await last.answered)) return accept(undefined);
-      if (clock.monotonicMs() - last.sentAtMs < silentMs) return noNara();
-      if (pings.get(key) !== last) return checkNara(target, address, source);
+      if (isExpected(await last.responder)) return ok(undefined);
+      if (clock.monotonicMs() - last.sentAtMs < failureTtlMs) return noNara();
+      if (pings.get(key) !== last) return checkNara(target, address, clientIp);
     }
-    if (!source.mayRequest(limits.cost.lookUp)) return refuse("busy");
-    const answered = ping(target, address, source);
-    pings.set(key, { sentAtMs: clock.monotonicMs(), answered });
-    const nara = await answered;
+    if (!clientIp.mayRequest(limits.cost.lookUp)) return err("busy");
+    const responder = ping(target, address, clientIp);
+    pings.set(key, { sentAtMs: clock.monotonicMs(), responder });
+    const nara = await responder;
     if (nara === undefined || !isExpected(nara)) return noNara();
     announced.confirm(nara);
-    return accept(nara.body);
+    return ok(nara.body);
   };
 
-  return async (source, head, body, token) => {
+  return async (clientIp, head, body, token) => {
     const target = targetOf(head, body);
     if (!target.ok) return target;
     const address = await addressOf(target.value);
     if (!address.ok) return address;
-    const pinged = await checkNara(target.value, address.value, source);
+    const pinged = await checkNara(target.value, address.value, clientIp);
     if (!pinged.ok) return pinged;
-    // Sending the same request again would double the time that the nara measures and uses as the distance.
-    const answer =
+    // If the caller wants a ping, reuse the response just received. A second ping would double the
+    // round-trip time from which the nara computes its network coordinates.
+    const response =
       pinged.value !== undefined && head.target === "/ping"
-        ? accept(jsonAnswer(pinged.value))
-        : await requestOverHttp(sources, {
+        ? ok(jsonResponse(pinged.value))
+        : await requestOverHttp(clientIps, {
             ...head,
             body,
-            caller: source,
+            caller: clientIp,
             onProgress: token?.onProgress,
             authority: target.value,
             address: address.value,
             timeoutMs: tunnelLimits.exchangeTimeoutMs,
-            maxAnswerBytes: maxBatchBytes,
+            maxResponseBytes: maxBatchBytes,
           });
-    if (!answer.ok) return refused(answer.refusal, answer.refusal);
+    if (!response.ok) return reject(response.error, response.error);
     metrics.add("egress_requests", 1);
-    metrics.add("egress_bytes", body.length + answer.value.body.length);
-    return answer;
+    metrics.add("egress_bytes", body.length + response.value.body.length);
+    return response;
   };
 }
 
-export const jsonAnswer = (body: Uint8Array, type = jsonUtf8): CallResponse => ({
+export const jsonResponse = (body: Uint8Array, type = jsonUtf8): TunnelResponse => ({
   head: { status: 200, fields: [["content-type", type]] },
   body,
 });
 
-function readPing({ head, body }: CallResponse): PingedNara | undefined {
-  const read = decodeGoStream(pingAnswer, fromUtf8(body));
-  if (head.status !== 200 || !read.ok) return undefined;
-  const { from: name, public_key: publicKey } = read.value;
+function parsePingResponse({ head, body }: TunnelResponse): PingedNara | undefined {
+  const decoded = decodeGoStream(pingResponse, fromUtf8(body));
+  if (head.status !== 200 || !decoded.ok) return undefined;
+  const { from: name, public_key: publicKey } = decoded.value;
   const isNara = isValidPeerName(name) && decodeBase64(publicKey)?.length === 32;
   return isNara ? { name, publicKey, body } : undefined;
 }
 
-/** Ports of mail, shells and similar services (RFC 6335 §6). Strangers could announce them. */
+/**
+ * Returns whether a port is a system port (RFC 6335 §6) other than HTTP and HTTPS. Attackers could
+ * announce such a port to reach SMTP, SSH or similar services.
+ */
 const isSystemPort = (port: number): boolean => port < 1024 && port !== 80 && port !== 443;
 
 interface PushEgressDeps extends Pick<ServerContext, "metrics"> {
-  readonly sources: Sources;
+  readonly clientIps: ClientIps;
   readonly allowed: EgressList;
-  readonly openInternet: OpenInternet;
+  readonly publicAddressFilter: PublicAddressFilter;
   readonly resolve: Resolve;
 }
 
 /**
- * Sends a notification to the push service of a browser. Any nara can name any URL, so it must be HTTPS on
- * port 443 in the open internet, or else on the operator's list.
+ * Creates the function that sends a Web Push request to a browser's push service. A nara can supply
+ * any URL, so the URL must be on the operator's allowlist, or use HTTPS on port 443 at a public
+ * address.
  */
 export function createPushEgress(deps: PushEgressDeps): PushEgress {
-  const { metrics, sources, allowed, openInternet, resolve } = deps;
-  const refused = (reason: string, { isTransient = false } = {}) => {
-    metrics.refuse(`push: ${reason}`);
-    return refuse({ reason, isTransient });
+  const { metrics, clientIps, allowed, publicAddressFilter, resolve } = deps;
+  const reject = (reason: string, { isTransient = false } = {}) => {
+    metrics.countRejection(`push: ${reason}`);
+    return err({ reason, isTransient });
   };
 
   const send: PushEgress = async ({ endpoint, headers, body }) => {
     const url = URL.canParse(endpoint) ? new URL(endpoint) : undefined;
-    if (url?.protocol !== "https:" && url?.protocol !== "http:") return refused("no address");
+    if (url?.protocol !== "https:" && url?.protocol !== "http:") return reject("invalid address");
     const authority = parseAuthority(url.host, url.protocol);
-    if (authority === undefined) return refused("no address");
+    if (authority === undefined) return reject("invalid address");
     const { host, port, text } = authority;
     const usesTls = url.protocol === "https:";
     const addresses =
       isIP(host) === 0 ? await resolve(host, allowed.authorities.includes(text)) : [host];
     const [address] = addresses;
-    if (address === undefined) return refused("unknown host", { isTransient: true });
-    const isOpen = await openInternet();
+    if (address === undefined) return reject("unknown host", { isTransient: true });
+    const isOpen = await publicAddressFilter();
     const isAllowed = (candidate: string): boolean =>
       isOnList(allowed, authority, candidate) || (usesTls && port === 443 && isOpen(candidate));
-    if (!addresses.every(isAllowed)) return refused("a forbidden address");
-    const answer = await requestOverHttp(sources, {
+    if (!addresses.every(isAllowed)) return reject("forbidden address");
+    const response = await requestOverHttp(clientIps, {
       authority,
       address,
       usesTls,
       body,
-      caller: sources.residents,
+      caller: clientIps.residents,
       method: "POST",
       target: url.pathname + url.search,
       fields: [],
       ownHeaders: { ...headers, host: url.host },
       timeoutMs: limits.push.deadlineMs,
-      maxAnswerBytes: limits.push.answerBytes,
+      maxResponseBytes: limits.push.responseBytes,
     });
-    if (!answer.ok) return refused(answer.refusal, { isTransient: true });
-    const { status, fields } = answer.value.head;
-    return accept({ status, retryAfter: new Map(fields).get("retry-after") });
+    if (!response.ok) return reject(response.error, { isTransient: true });
+    const { status, fields } = response.value.head;
+    return ok({ status, retryAfter: new Map(fields).get("retry-after") });
   };
 
-  let open = 0;
+  let inFlight = 0;
   return async (request) => {
-    if (open >= limits.push.atOnce) return refused("too many at once", { isTransient: true });
-    open += 1;
+    if (inFlight >= limits.push.concurrency)
+      return reject("concurrency limit reached", { isTransient: true });
+    inFlight += 1;
     return send(request).finally(() => {
-      open -= 1;
+      inFlight -= 1;
     });
   };
 }
 
 interface OutgoingRequest extends Pick<RequestHead, "method" | "target" | "fields"> {
-  readonly caller: Source;
+  readonly caller: ClientIp;
   readonly onProgress?: CancelToken["onProgress"];
   readonly authority: Authority;
-  /** The IP address that was checked. The name in `authority` is not looked up again. */
+  /**
+   * The IP address that passed the policy. The host name is not resolved again, which prevents DNS
+   * rebinding.
+   */
   readonly address: string;
-  /** The certificate must be valid for the name in `authority`. */
+  /** Whether to use HTTPS. The certificate must then be valid for the host in `authority`. */
   readonly usesTls?: boolean;
-  /** Headers that the server itself has made. Unlike `fields`, they are not filtered. */
+  /** Headers that the server generated itself. Unlike `fields`, they are not filtered. */
   readonly ownHeaders?: Readonly<Record<string, string | number>>;
   readonly body: Uint8Array;
   readonly timeoutMs: number;
-  readonly maxAnswerBytes: number;
+  readonly maxResponseBytes: number;
 }
 
-/** Other servers get only the headers that naras send each other. */
+/**
+ * Returns whether a header belongs to the mesh protocol. No other header is sent to external
+ * servers.
+ */
 const isMeshHeader = (name: string): boolean =>
   name === "content-type" || name.startsWith("x-nara-");
 
 /**
- * Sends one request to a server that may be hostile, and follows no redirect. The connection counts for the
- * caller, and the arriving response for the client IP that sends it. Never rejects.
+ * Sends one request to an untrusted server, without following redirects. The connection is charged
+ * to the caller's client IP, and the buffered response to the responder's IP. The promise never
+ * rejects.
  */
 const requestOverHttp = (
-  sources: Sources,
+  clientIps: ClientIps,
   { caller, authority, address, method, body, ...outgoing }: OutgoingRequest,
-): Promise<CallResult> =>
+): Promise<ExchangeResult> =>
   new Promise((resolve) => {
     const sent = (outgoing.usesTls ? requestOverTls : request)({
-      // A new connection, because the checked address is valid for this request only.
+      // Do not pool connections, because the address was validated for this request only.
       agent: false,
       host: address,
       port: authority.port,
@@ -306,31 +329,34 @@ const requestOverHttp = (
       },
     });
     const received = createByteQueue();
-    const sender = sources.at(address);
+    const sender = clientIps.forAddress(address);
     const hold = sender.hold();
-    // Strangers can ask a host for large responses. That must not cost its IP address any connections.
+    // The response is charged to the responder's IP, but anybody can request large responses. Use
+    // only the first half of that IP's memory quota, so that an attacker cannot get the responder's
+    // own connections to this server closed.
     const charge = (bytes: number): boolean =>
       hold(bytes) && sender.hasSpareMemory() && outgoing.onProgress?.(bytes) !== false;
     let lossReason: CancelReason = "unreachable";
-    const finish = (outcome: CallResult): void => {
-      resolve(outcome);
+    const finish = (result: ExchangeResult): void => {
+      resolve(result);
       clearTimeout(deadline);
       sent.destroy();
       hold(0);
     };
-    const fail = (reason: CancelReason): void => finish(refuse(reason));
+    const fail = (reason: CancelReason): void => finish(err(reason));
     const deadline = setTimeout(fail, outgoing.timeoutMs, "deadline");
 
     sent.on("socket", (socket) => {
-      if (sources.admit(socket, { outgoing: { address, caller } }) === undefined)
+      if (clientIps.admit(socket, { outgoing: { address, caller } }) === undefined)
         return fail("busy");
-      sources.measureReading(socket, sender);
+      clientIps.meterCpuTime(socket, sender);
       socket.setTimeout(
         limits.connection.deadlineMs,
         () => socket.connecting && fail("unreachable"),
       );
     });
-    // Requests of naras expect no interim answer. A server could send them without end.
+    // Reject 1xx responses. Naras never expect one, and a malicious server could send them
+    // endlessly.
     sent.on("information", () => fail("failed"));
     sent.on("error", () => fail(lossReason));
     sent.on("close", () => lossReason === "unreachable" && fail(lossReason));
@@ -340,12 +366,12 @@ const requestOverHttp = (
       const head = { status: response.statusCode ?? 0, fields };
       response.on("error", () => fail("failed"));
       if (validateHead(head) !== undefined) return fail("failed");
-      response.on("data", (piece: Buffer) => {
-        received.push(piece);
-        if (received.length() > outgoing.maxAnswerBytes) fail("too large");
+      response.on("data", (chunk: Buffer) => {
+        received.push(chunk);
+        if (received.length() > outgoing.maxResponseBytes) fail("too large");
         else if (!sent.destroyed && !charge(received.length())) fail("busy");
       });
-      response.on("end", () => finish(accept({ head, body: received.take(received.length()) })));
+      response.on("end", () => finish(ok({ head, body: received.take(received.length()) })));
     });
     sent.end(body);
   });

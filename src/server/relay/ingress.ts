@@ -1,7 +1,7 @@
 /**
- * The HTTP server at a mesh address. It turns requests from outside into calls, and returns their answers
- * without changing what was signed. Node's strict parser refuses requests that two programs could understand
- * differently.
+ * The HTTP server behind a mesh address. It forwards requests from outside to the nara that owns
+ * the address, and returns the response with its signed parts unchanged. Node's strict HTTP parser
+ * rejects the ambiguous requests that enable request smuggling.
  */
 import type { IncomingMessage, OutgoingHttpHeaders, Server } from "node:http";
 import {
@@ -11,31 +11,36 @@ import {
   validateHead,
 } from "../../tunnel/frames.ts";
 import {
-  type Call,
-  type CallResponse,
-  type CallResult,
   type CancelToken,
+  type ExchangeResult,
+  type SendRequest,
   signalCancel,
+  type TunnelResponse,
 } from "../../tunnel/tunnel.ts";
 import { limits } from "../base/limits.ts";
 import type { Metrics } from "../base/metrics.ts";
+import { type ClientIp, type ClientIps, limitMessages } from "../entry/client-ips.ts";
 import {
   createHttpServer,
   dataOnlyHeaders,
-  type HttpCall,
+  type HttpExchange,
   holdUntilClosed,
-  refuseRequest,
+  rejectRequest,
 } from "../entry/http-server.ts";
 import type { RequestRules } from "../entry/request-rules.ts";
-import { overLimit, type Source, type Sources } from "../entry/sources.ts";
-import { chargeCall, fieldsFromRaw, forwardedFields } from "./calls.ts";
+import { chargeRequest, fieldsFromRaw, forwardedFields } from "./forwarding.ts";
 
 interface IngressDeps {
-  readonly sources: Sources;
+  readonly clientIps: ClientIps;
   readonly metrics: Metrics;
-  readonly refusalOf: RequestRules["refusalOf"];
-  /** Undefined if nobody has the address in the head. */
-  call(source: Source, ...call: Parameters<Call>): Promise<CallResult | undefined>;
+  readonly validateHeaders: RequestRules["validate"];
+  /**
+   * Forwards a request to its nara. Resolves with undefined if no nara has the requested address.
+   */
+  forward(
+    clientIp: ClientIp,
+    ...request: Parameters<SendRequest>
+  ): Promise<ExchangeResult | undefined>;
 }
 
 const statusOfCancel: Readonly<Record<CancelReason, number>> = {
@@ -48,89 +53,94 @@ const statusOfCancel: Readonly<Record<CancelReason, number>> = {
   unreachable: 503,
 };
 
-/** The server does not listen yet. */
+/** Creates the HTTP server for a mesh address. The caller must call `listen` on it. */
 export const createIngress = (deps: IngressDeps): Server =>
   createHttpServer({
-    sources: deps.sources,
+    clientIps: deps.clientIps,
     maxBodyBytes: limits.connection.bodyBytes,
-    refusalOf(request) {
+    validate(request) {
       const { headers } = request;
       const host = hostOf(request);
-      return deps.refusalOf(host === headers.host ? headers : { ...headers, host });
+      return deps.validateHeaders(host === headers.host ? headers : { ...headers, host });
     },
-    answer: (httpCall) => void answerCaller(deps, httpCall),
+    handle: (exchange) => void handleRequest(deps, exchange),
   });
 
-async function answerCaller(deps: IngressDeps, httpCall: HttpCall): Promise<void> {
-  const { request, response, body, source } = httpCall;
-  const refuse = (status: number, why: string): void => {
-    deps.metrics.refuse(why);
-    refuseRequest(response, status, why);
+async function handleRequest(deps: IngressDeps, exchange: HttpExchange): Promise<void> {
+  const { request, response, body, clientIp } = exchange;
+  const reject = (status: number, reason: string): void => {
+    deps.metrics.countRejection(reason);
+    rejectRequest(response, status, reason);
   };
   const { method = "", url: target = "", rawHeaders } = request;
   const fields = fieldsFromRaw(rawHeaders);
   const head = { method, target, authority: hostOf(request), fields: forwardedFields(fields) };
   const hasTwoHosts = fields.filter(([name]) => name === "host").length > 1;
   const error = hasTwoHosts ? "the same header twice" : validateHead(head);
-  if (error !== undefined) return refuse(400, error);
+  if (error !== undefined) return reject(400, error);
 
   const token: CancelToken = { isCancelled: false };
   response.on("close", () => signalCancel(token));
-  const result = await chargeCall(source, body.length, token, () =>
-    deps.call(source, head, body, token),
+  const result = await chargeRequest(clientIp, body.length, token, () =>
+    deps.forward(clientIp, head, body, token),
   );
-  if (result === undefined) return refuse(421, "nobody has this address");
+  if (result === undefined) return reject(421, "no nara has this address");
   if (!result.ok) {
-    const why =
-      result.refusal === "unreachable" ? "this nara is away" : `no answer: ${result.refusal}`;
-    return refuse(statusOfCancel[result.refusal], why);
+    const reason =
+      result.error === "unreachable" ? "this nara is offline" : `upstream error: ${result.error}`;
+    return reject(statusOfCancel[result.error], reason);
   }
-  const answer = result.value;
-  const invalidAnswer = validateAnswer(answer.head);
-  if (invalidAnswer !== undefined) return refuse(502, invalidAnswer);
-  // A body above the socket's own buffer stays in memory until the caller has read it.
-  const { length } = answer.body;
-  if (length > request.socket.writableHighWaterMark && !holdUntilClosed(source, response)(length))
-    return refuse(503, overLimit.memory);
-  response.writeHead(answer.head.status, answerHeaders(answer)).end(answer.body);
-  deps.metrics.add("requests", 1);
-  deps.metrics.add("request_bytes", body.length);
-  deps.metrics.add("response_bytes", length);
+  const forwarded = result.value;
+  const responseError = validateResponse(forwarded.head);
+  if (responseError !== undefined) return reject(502, responseError);
+  // A body larger than the socket's buffer stays in memory until the caller has read it, so charge
+  // it to the caller.
+  const { length } = forwarded.body;
+  if (length > request.socket.writableHighWaterMark && !holdUntilClosed(clientIp, response)(length))
+    return reject(503, limitMessages.memory);
+  response.writeHead(forwarded.head.status, responseHeaders(forwarded)).end(forwarded.body);
+  deps.metrics.add("ingress_requests", 1);
+  deps.metrics.add("ingress_request_bytes", body.length);
+  deps.metrics.add("ingress_response_bytes", length);
 }
 
-/** Some Go programs add the mesh's port to an address that has one, and send `Host: 127.0.0.1:7501:7433`. */
+/**
+ * Returns the `Host` header without a duplicate port. Some versions of the reference implementation
+ * append the default mesh port to an address that already has one, as in `127.0.0.1:7501:7433`.
+ */
 const hostOf = ({ headers: { host = "" } }: IncomingMessage): string =>
   host.replace(/^([^:]+|\[[^\]]+\])(:\d{1,5}):\d{1,5}$/, "$1$2");
 
-/** Used when a nara sends no content type. Otherwise browsers would guess one. */
+/** The default content type. Without one, browsers would use MIME sniffing. */
 const plainText = "text/plain; charset=utf-8";
 /**
- * The only types that naras and their web APIs send. The whole header must match, because browsers use
- * the last type of a list.
+ * The only content types that naras and their web APIs send. The whole header must match, because
+ * browsers use the last type of a comma-separated list.
  */
 const knownType = /^(application\/json|text\/plain)(; ?charset=utf-8)?$/i;
 
 /**
- * Why an answer is refused, or undefined. A stranger wrote it, but browsers see it under the operator's host
- * name. So a browser must not run it, show it as a page, follow its redirect or store it
- * (docs/reference/server.md, The mesh).
+ * Returns an error message if a nara's response must not be forwarded, otherwise undefined. The
+ * response is untrusted but is served under the operator's host name, so it must not make a browser
+ * execute, render, redirect or cache anything (docs/reference/server.md, The mesh).
  */
-function validateAnswer({ status, fields }: ResponseHead): string | undefined {
-  // Naras send 200, errors, and 307 from `/peer/query`. Browsers react to the other statuses below
-  // 400.
+function validateResponse({ status, fields }: ResponseHead): string | undefined {
+  // Naras send only 200, error statuses, and 307 from `/peer/query`. Other statuses below 400 can
+  // trigger special behaviour in browsers.
   if (status !== 200 && status !== 307 && status < 400)
-    return "an answer with a status that naras do not send";
+    return "upstream response with a disallowed status";
   return knownType.test(typeOf(fields))
     ? undefined
-    : "an answer with a content type that naras do not send";
+    : "upstream response with a disallowed content type";
 }
 
 /**
- * The headers of an allowed answer. `location` is left out, because it could lead browsers
- * anywhere.
+ * Returns the headers to send with a validated response. `location` is omitted to prevent open
+ * redirects.
  */
-function answerHeaders({ head: { fields }, body }: CallResponse): OutgoingHttpHeaders {
-  // If the object began with the spread, adding to it would take ten times as long in Node 20.
+function responseHeaders({ head: { fields }, body }: TunnelResponse): OutgoingHttpHeaders {
+  // Keep the spread last. In Node 20, adding properties to an object that starts with a spread is
+  // ten times slower.
   const headers: OutgoingHttpHeaders = {
     "content-type": typeOf(fields),
     "content-length": body.length,

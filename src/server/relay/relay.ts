@@ -1,9 +1,14 @@
 /**
- * The relay: it gives naras that cannot be called an address on the mesh, and forwards their calls
- * (docs/reference/server.md, The mesh). This file puts its parts together.
+ * The relay, a reverse proxy for naras that cannot accept connections, such as those in browsers.
+ * It gives each of them a mesh address, and forwards HTTP requests in both directions
+ * (docs/reference/server.md, The mesh). This file wires the relay's components together.
+ *
+ * A tunnel is the WebSocket over which a nara in a browser sends and receives mesh requests.
+ * External naras are those that are connected to no server of this cluster.
  */
-import { refuse } from "../../nara/base/outcome.ts";
-import type { Cancel, Guide, MeshTransport } from "../../nara/base/ports.ts";
+
+import type { BootstrapPeer, Cancel, MeshTransport } from "../../nara/base/ports.ts";
+import { err } from "../../nara/base/result.ts";
 import { meshPort } from "../../nara/mesh/wire/protocol.ts";
 import { firstVillage } from "../../tunnel/handshake.ts";
 import type { Api } from "../api/api.ts";
@@ -11,11 +16,11 @@ import { type ServerContext, waitUntil } from "../base/context.ts";
 import type { MetricsSample } from "../base/metrics.ts";
 import type { Bus } from "../cluster/bus.ts";
 import type { Blocklist } from "../entry/blocklist.ts";
+import type { ClientIps } from "../entry/client-ips.ts";
 import { type Connection, closeCode } from "../entry/connection.ts";
 import type { RequestRules } from "../entry/request-rules.ts";
-import type { Sources } from "../entry/sources.ts";
 import type { Erasures } from "../erasure/erasures.ts";
-import type { Homes, Villages } from "../plaza/villages.ts";
+import type { VillageAssignments, Villages } from "../plaza/villages.ts";
 import { type Store, tables } from "../store/store.ts";
 import {
   type Addressing,
@@ -24,78 +29,82 @@ import {
   insideDomain,
   type MeshAddresses,
 } from "./addresses.ts";
-import { directoryFor, watchAnnouncements } from "./directory.ts";
-import { createEgress } from "./egress.ts";
-import { createEgressHint, type EgressList, openInternetOf } from "./egress-policy.ts";
-import { createIngress } from "./ingress.ts";
-import { createNameOwners } from "./names.ts";
 import {
-  createPresentNaras,
+  createConnectedNaras,
   createRoutes,
   type NaraInVillage,
   type Routes,
-} from "./present-naras.ts";
+} from "./connected-naras.ts";
+import { directoryFor, watchAnnouncements } from "./directory.ts";
+import { createEgress } from "./egress.ts";
+import { createEgressHint, type EgressList, publicAddressFilterOf } from "./egress-policy.ts";
+import { createIngress } from "./ingress.ts";
+import { createNameOwners } from "./names.ts";
 import { createReadPermits, createResidentMesh } from "./resident-mesh.ts";
 import { startSession } from "./session.ts";
 
 export interface RelayDeps extends ServerContext {
-  readonly sources: Sources;
+  readonly clientIps: ClientIps;
   readonly rules: RequestRules;
   readonly blocklist: Blocklist;
   readonly erasures: Erasures;
   readonly store: Store;
   readonly bus: Bus;
   readonly villages: Pick<Villages, "first" | "plazaOf">;
-  readonly homes: Homes;
-  /** The keys of naras that the residents have met. */
+  readonly assignments: VillageAssignments;
+  /** Provides the public keys of naras that the residents, the server's own naras, have seen. */
   readonly embeddedNaras: {
     lookUp(name: string): Promise<{ readonly publicKey: string } | undefined>;
     provenKeyOf(name: string): Promise<string | undefined>;
   };
 }
 
-type GuidesOf = (village: number) => Promise<readonly Guide[]>;
+/**
+ * Returns the bootstrap peers of a village: the residents that its naras trust by configuration.
+ */
+type BootstrapPeersOf = (village: number) => Promise<readonly BootstrapPeer[]>;
 
 export interface RelaySettings {
-  /** The address to listen on. */
+  /** The bind address. */
   readonly host: string;
-  /** The host by which others reach this machine. Undefined: the one on which the server listens. */
+  /** The public host name of this machine. Defaults to the bind address. */
   readonly meshHost: string | undefined;
   readonly publicUrl: readonly string[];
   readonly addressing: Addressing;
   readonly allowEgress: EgressList;
-  /** Those of the first village. Their names are reserved from the start. */
-  readonly residents: readonly Guide[];
+  /** The residents of the first village. Their names are reserved from startup. */
+  readonly residents: readonly BootstrapPeer[];
 }
 
 export type Relay = ReturnType<typeof createRelay>;
 
 const goingAwayText = "the relay is going away";
-/** How long open calls may take when the relay stops. */
+/** How long a shutdown waits for requests in flight. */
 const drainMs = 1000;
 
 export function createRelay(deps: RelayDeps, settings: RelaySettings) {
-  const { clock, metrics, bus, blocklist, sources, villages } = deps;
+  const { clock, metrics, bus, blocklist, clientIps, villages } = deps;
   const { addressing, residents } = settings;
   const residentKeys = new Map(residents.map(({ name, publicKey }) => [name, publicKey]));
-  const announced = watchAnnouncements(deps, villages.first, villages.first.chaus.cancel);
-  const addresses = createAddresses(deps, settings, (...call) => routes.fromOutside(...call));
-  // No nara from outside is in the other villages, so their naras need no port.
+  const announced = watchAnnouncements(deps, villages.first, villages.first.lastWills.cancel);
+  const addresses = createAddresses(deps, settings, (...request) => routes.fromOutside(...request));
+  // External naras can only be in the first village, so the naras of other villages need no public
+  // address.
   const inside = createHostAddresses(insideDomain, meshPort);
   const addressesIn = (village: number) => (village === firstVillage ? addresses : inside);
-  const present = createPresentNaras({
+  const connected = createConnectedNaras({
     clock,
     bus,
-    sources,
+    clientIps,
     addressesIn,
-    onArrival: (nara, village) => villages.plazaOf(village)?.chaus.cancel(nara),
+    onArrival: (nara, village) => villages.plazaOf(village)?.lastWills.cancel(nara),
   });
-  const visitors = () =>
-    [...present.byName.values()].filter(({ source }) => source !== sources.residents);
+  const tunnelledNaras = () =>
+    [...connected.byName.values()].filter(({ clientIp }) => clientIp !== clientIps.residents);
   const names = createNameOwners({
     ...deps,
-    presentKeyOf: (name) => residentKeys.get(name) ?? present.byName.get(name)?.publicKey,
-    metKeyOf: async (name) =>
+    connectedKeyOf: (name) => residentKeys.get(name) ?? connected.byName.get(name)?.publicKey,
+    observedKeyOf: async (name) =>
       (await deps.embeddedNaras.provenKeyOf(name)) ?? announced.firstNamed(name)?.publicKey,
     unprovenKeyOf: async (name) => (await deps.embeddedNaras.lookUp(name))?.publicKey,
   });
@@ -104,108 +113,121 @@ export function createRelay(deps: RelayDeps, settings: RelaySettings) {
     announced,
     allowed: settings.allowEgress,
     hint: createEgressHint(deps.log, addressing),
-    openInternet: openInternetOf(clock, settings),
+    publicAddressFilter: publicAddressFilterOf(clock, settings),
   });
-  const routes = createRoutes({ ...deps, egress, present, addressesIn });
-  const directoryOf = (guidesOf: GuidesOf) => (asker: NaraInVillage) =>
-    directoryFor({ ...deps, present, announced, names, guidesOf }, asker);
+  const routes = createRoutes({ ...deps, egress, connected, addressesIn });
+  const directoryOf = (bootstrapPeersOf: BootstrapPeersOf) => (requester: NaraInVillage) =>
+    directoryFor({ ...deps, connected, announced, names, bootstrapPeersOf }, requester);
   const activeUsers = deps.store.table(tables.activeUsers);
   const markActive = (name: string): void => void activeUsers.put(name, new Uint8Array());
-  const sessionDeps = { ...deps, names, present, routes, markActive };
+  const sessionDeps = { ...deps, names, connected, routes, markActive };
   const newPermit = createReadPermits();
   let isStopping = false;
 
   blocklist.onChange(() => {
-    for (const { name, publicKey, dismiss } of visitors())
+    for (const { name, publicKey, dismiss } of tunnelledNaras())
       if (blocklist.hasNara(name, publicKey)) dismiss(closeCode.policy, blocklist.reason);
   });
   deps.erasures.onChange(() => {
     announced.forget(deps.erasures);
-    present.forget(deps.erasures);
+    connected.forget(deps.erasures);
   });
-  // A nara may stay connected for longer than these entries last.
+  // Renew periodically, because a nara may stay connected for longer than the TTL of these entries.
   const renewal = setInterval(() => {
-    for (const nara of present.byName.values()) names.renew(nara, nara.source.quota);
-    for (const { name } of visitors()) markActive(name);
-  }, tables.activeUsers.keptMs / 2);
+    for (const nara of connected.byName.values()) names.renew(nara, nara.clientIp.quota);
+    for (const { name } of tunnelledNaras()) markActive(name);
+  }, tables.activeUsers.ttlMs / 2);
 
   return {
-    /** Returns the handler of WebSockets at `/tunnel`, whose `host` is the `host:port` that the nara has called. */
-    serveTunnels: (api: Api, guidesOf: GuidesOf) => (connection: Connection, host: string) => {
-      // The reason may be a name, or a text of the nara, so it cannot be a label.
-      connection.onClose((reason) => reason !== "" && metrics.refuse("a tunnel that was closed"));
-      if (isStopping) connection.close(closeCode.goingAway, goingAwayText);
-      else
-        void startSession(
-          { ...sessionDeps, api, guidesOf, directoryFor: directoryOf(guidesOf) },
-          connection,
-          host,
+    /**
+     * Returns the WebSocket handler for `/tunnel`. Its `host` is the `host:port` that the nara
+     * dialled.
+     */
+    serveTunnels:
+      (api: Api, bootstrapPeersOf: BootstrapPeersOf) => (connection: Connection, host: string) => {
+        // Use a fixed label, because the close reason may contain a name or other client input.
+        connection.onClose(
+          (reason) => reason !== "" && metrics.countRejection("tunnel closed by the server"),
         );
-    },
+        if (isStopping) connection.close(closeCode.goingAway, goingAwayText);
+        else
+          void startSession(
+            { ...sessionDeps, api, bootstrapPeersOf, directoryFor: directoryOf(bootstrapPeersOf) },
+            connection,
+            host,
+          );
+      },
     names,
-    /** The resident gets its address soon (`onChange`), and has it until it leaves. */
+    /**
+     * Connects a resident to the mesh. Its address is assigned asynchronously, and reported through
+     * `onChange`.
+     */
     connectResident(
       resident: NaraInVillage,
-      guidesOf: GuidesOf,
+      bootstrapPeersOf: BootstrapPeersOf,
     ): MeshTransport & { leave(): void } {
-      const source = sources.residents;
-      const route = routes.fromNara(resident, source);
-      const directory = directoryOf(guidesOf)(resident);
-      const mesh = createResidentMesh({ clock, source, newPermit, route, directory });
-      let leavePresent: Cancel = () => {};
-      const arrived = present.add({
+      const clientIp = clientIps.residents;
+      const route = routes.fromNara(resident, clientIp);
+      const directory = directoryOf(bootstrapPeersOf)(resident);
+      const mesh = createResidentMesh({ clock, clientIp, newPermit, route, directory });
+      let disconnect: Cancel = () => {};
+      const arrived = connected.add({
         ...resident,
-        source,
+        clientIp,
         dismiss: (_code, reason) => mesh.setAddress("", reason),
         welcome(address, leave) {
-          leavePresent = leave;
+          disconnect = leave;
           mesh.setAddress(address, "");
-          return mesh.call;
+          return mesh.handleRequest;
         },
       });
-      return { ...mesh.transport, leave: () => void arrived.then(() => leavePresent()) };
+      return { ...mesh.transport, leave: () => void arrived.then(() => disconnect()) };
     },
-    /** Whether this nara has a tunnel to this server now, or has opened one to another server of the cluster. */
+    /**
+     * Returns whether a nara has a tunnel to this server, or has opened one to another server of
+     * the cluster.
+     */
     hasVisitor: (name: string) =>
-      (present.byName.has(name) || present.hasComeElsewhere(name)) && !residentKeys.has(name),
-    /** For `/metrics`. */
+      (connected.byName.has(name) || connected.hasConnectedElsewhere(name)) &&
+      !residentKeys.has(name),
+    /** Returns the current values of the relay's metrics. */
     gauges: (): MetricsSample["gauges"] => ({
-      tunnels: visitors().length,
-      residents: present.byName.size - visitors().length,
-      streams: routes.open.calls,
-      held_bytes: sources.heldBytes(),
+      tunnels: tunnelledNaras().length,
+      residents: connected.byName.size - tunnelledNaras().length,
+      mesh_requests_in_flight: routes.open.total,
+      buffered_bytes: clientIps.heldBytes(),
       addresses: addresses.count(),
       announcements: announced.count(),
-      plaza_heard: announced.isConnected() ? 1 : 0,
-      bus_exchanges: routes.open.onBus,
+      plaza_connected: announced.isConnected() ? 1 : 0,
+      bus_requests_in_flight: routes.open.onBus,
     }),
-    /** Waits a moment for open calls, and then closes all tunnels. */
+    /** Drains the requests in flight, and then closes all tunnels. */
     async stop() {
       isStopping = true;
       clearInterval(renewal);
       addresses.stop();
-      await waitUntil(clock, drainMs, () => routes.open.calls === 0);
-      for (const { dismiss } of visitors()) dismiss(closeCode.goingAway, goingAwayText);
+      await waitUntil(clock, drainMs, () => routes.open.total === 0);
+      for (const { dismiss } of tunnelledNaras()) dismiss(closeCode.goingAway, goingAwayText);
       await announced.stop();
     },
   };
 }
 
 function createAddresses(
-  { clock, sources, metrics, rules }: RelayDeps,
+  { clock, clientIps, metrics, rules }: RelayDeps,
   { addressing, host, meshHost }: RelaySettings,
-  call: Routes["fromOutside"],
+  forward: Routes["fromOutside"],
 ): MeshAddresses {
   if (addressing.mode === "inside") return createHostAddresses(insideDomain, meshPort);
   if (addressing.mode === "hosts") {
     const server = createIngress({
-      sources,
+      clientIps,
       metrics,
-      // `Host` must name a nara.
-      refusalOf: rules.refusalOfWebsite,
-      async call(source, head, ...rest) {
+      // Skip the usual host allowlist, because in this mode the `Host` header selects the nara.
+      validateHeaders: rules.validateCrossSite,
+      async forward(clientIp, head, ...rest) {
         const name = addresses.nameAt(head.authority.toLowerCase());
-        return name === undefined ? undefined : call(name, source, head, ...rest);
+        return name === undefined ? undefined : forward(name, clientIp, head, ...rest);
       },
     });
     const addresses = createHostAddresses(addressing.domain, addressing.port, { host, server });
@@ -214,19 +236,19 @@ function createAddresses(
   return createPortAddresses({
     range: addressing.range,
     host,
-    announcedHost: meshHost ?? hostOfListening(host),
+    announcedHost: meshHost ?? hostOfBindAddress(host),
     clock,
     createServer: (name) =>
       createIngress({
-        sources,
+        clientIps,
         metrics,
-        refusalOf: rules.refusalOf,
-        call: async (...all) => (await call(name, ...all)) ?? refuse("unreachable"),
+        validateHeaders: rules.validate,
+        forward: async (...request) => (await forward(name, ...request)) ?? err("unreachable"),
       }),
   });
 }
 
-function hostOfListening(host: string): string {
+function hostOfBindAddress(host: string): string {
   if (host === "0.0.0.0" || host === "::") return "localhost";
   return host.includes(":") ? `[${host}]` : host;
 }

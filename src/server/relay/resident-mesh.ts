@@ -1,89 +1,99 @@
 /**
- * A resident's connection to the mesh. It needs no tunnel: the relay calls its handler, and it calls the
- * relay. Decoding a list of events takes many times the memory of its bytes, so all residents share one
- * semaphore for that.
+ * The mesh transport of a resident, which is a nara that runs in the server process. The resident
+ * and the relay (the server's reverse proxy for mesh requests) call each other directly, without a
+ * socket.
+ *
+ * Decoding a list of events takes many times its size in memory, so all residents share a semaphore
+ * that limits how many lists are decoded concurrently.
  */
 
 import pLimit from "p-limit";
 import {
-  createServing,
+  createHandlerSlot,
   toCallResponse,
   toMeshRequest,
   toMeshResult,
   toRequestHead,
 } from "../../adapters/mesh/tunnel-client.ts";
 import { createListeners } from "../../nara/base/listeners.ts";
-import { accept, refuse } from "../../nara/base/outcome.ts";
 import type { Cancel, Clock, MeshSend, MeshTransport } from "../../nara/base/ports.ts";
+import { err, ok } from "../../nara/base/result.ts";
 import { withDeadline } from "../../nara/mesh/client.ts";
-import type { Call } from "../../tunnel/tunnel.ts";
+import type { SendRequest } from "../../tunnel/tunnel.ts";
 import { limits } from "../base/limits.ts";
-import type { MemoryHold, Source } from "../entry/sources.ts";
+import type { ClientIp, MemoryHold } from "../entry/client-ips.ts";
 import type { Directory } from "./directory.ts";
 
-/** For one list of events. */
+/** A permit of that semaphore, for decoding one list of events. */
 export interface ReadPermit {
-  /** Resolves when the list may be read. */
+  /** Resolves when the permit is acquired. */
   wait(): Promise<void>;
-  /** Also works before the permit has come, or if nobody has waited for it. */
+  /**
+   * Releases the permit. It is safe to call before `wait` has resolved, or without calling `wait`
+   * at all.
+   */
   release(): void;
 }
 
-/** @returns creates a permit */
+/** Creates the semaphore, and returns a factory for its permits. */
 export function createReadPermits(): () => ReadPermit {
-  const limit = pLimit(limits.server.listsAtOnce);
+  const limit = pLimit(limits.server.concurrentLists);
   return () => {
-    let given: Promise<Cancel> | undefined;
+    let acquired: Promise<Cancel> | undefined;
     return {
       async wait() {
-        given ??= new Promise((onGiven) => void limit(() => new Promise<void>(onGiven)));
-        await given;
+        acquired ??= new Promise((onAcquired) => void limit(() => new Promise<void>(onAcquired)));
+        await acquired;
       },
-      release: () => void given?.then((giveBack) => giveBack()),
+      release: () => void acquired?.then((release) => release()),
     };
   };
 }
 
 interface ResidentMeshDeps {
   readonly clock: Pick<Clock, "after">;
-  /** Of all residents. The answers to their calls count as its memory. */
-  readonly source: Source;
+  /**
+   * The pseudo client IP that all residents share. Responses to their requests are charged to its
+   * memory quota.
+   */
+  readonly clientIp: ClientIp;
   newPermit(): ReadPermit;
-  readonly route: Call;
+  readonly route: SendRequest;
   readonly directory: Directory;
 }
 
 export function createResidentMesh(deps: ResidentMeshDeps) {
-  const { clock, source, newPermit, route } = deps;
-  const serving = createServing();
+  const { clock, clientIp, newPermit, route } = deps;
+  const serving = createHandlerSlot();
   const changes = createListeners<void>();
-  let place = { address: "", trouble: "the relay has no address yet" };
-  /** Resolves when the resident has verified all events that it has read so far. */
+  let status = { address: "", unreachableReason: "the relay has no address yet" };
+  /** Resolves when the resident has verified all events that it has decoded so far. */
   let verified: Promise<unknown> = Promise.resolve();
 
-  const sendCounted =
+  const sendWithMemoryHold =
     (hold: MemoryHold): MeshSend =>
     async (baseUrl, request, { maxBodyBytes }) => {
-      await new Promise<void>(source.inTurn);
+      await new Promise<void>(clientIp.schedule);
       const result = await route(toRequestHead(request, baseUrl), request.body);
       const bytes = result.ok ? result.value.body.length : 0;
-      if (bytes > maxBodyBytes) return toMeshResult(refuse("too large"));
-      return toMeshResult(hold(bytes) ? result : refuse("busy"));
+      if (bytes > maxBodyBytes) return toMeshResult(err("too large"));
+      return toMeshResult(hold(bytes) ? result : err("busy"));
     };
 
-  const askForList: MeshTransport["askForList"] = async (ask) => {
-    const hold = source.hold();
-    let isAsking = true;
+  const withListRequest: MeshTransport["withListRequest"] = async (run) => {
+    const hold = clientIp.hold();
+    let isActive = true;
     const permit = newPermit();
     try {
-      return await ask({
-        // The resident has its own deadline, so an answer may come after it has given up.
-        send: sendCounted((bytes) => isAsking && hold(bytes)),
+      return await run({
+        // A response may arrive after the resident's own timeout, and must not be charged then.
+        send: sendWithMemoryHold((bytes) => isActive && hold(bytes)),
         waitForReadPermit: permit.wait,
       });
     } finally {
-      isAsking = false;
-      // In the next turn, the resident has begun to verify the events (`askForList`).
+      isActive = false;
+      // Wait for one turn of the event loop. By then, the resident has started verifying the events
+      // and has updated `verified`.
       setImmediate(async () => {
         await verified;
         hold(0);
@@ -92,39 +102,42 @@ export function createResidentMesh(deps: ResidentMeshDeps) {
     }
   };
 
-  const call: Call = async (head, body) => {
+  const handleRequest: SendRequest = async (head, body) => {
     const handler = serving.handler();
-    if (handler === undefined) return refuse("unreachable");
+    if (handler === undefined) return err("unreachable");
     const { wait: waitForReadPermit, release } = newPermit();
     const request = toMeshRequest(head, body);
     const response = await handler({ ...request, waitForReadPermit });
     release();
-    return accept(toCallResponse(response));
+    return ok(toCallResponse(response));
   };
 
   return {
-    /** Calls the resident. */
-    call,
-    /** @param trouble why it has no address, or "" */
-    setAddress(address: string, trouble: string): void {
-      place = { address, trouble };
+    /** Delivers an incoming request to the resident. */
+    handleRequest,
+    /**
+     * Updates the resident's mesh address.
+     * @param unreachableReason why the address is "", otherwise ""
+     */
+    setAddress(address: string, unreachableReason: string): void {
+      status = { address, unreachableReason };
       changes.notify();
     },
     transport: {
       send(baseUrl, request, bounds) {
-        const hold = source.hold();
-        const sent = sendCounted(hold)(baseUrl, request, bounds).finally(() => hold(0));
+        const hold = clientIp.hold();
+        const sent = sendWithMemoryHold(hold)(baseUrl, request, bounds).finally(() => hold(0));
         return withDeadline(clock, bounds, sent);
       },
-      askForList,
-      keepMemoryUntil(taken) {
-        verified = Promise.allSettled([verified, taken]).then(() => {});
+      withListRequest,
+      holdReadPermitUntil(ingested) {
+        verified = Promise.allSettled([verified, ingested]).then(() => {});
       },
       hints: (name) => (name ? deps.directory.find(name) : deps.directory.list()),
       findOwners: deps.directory.findOwners,
       serve: serving.serve,
-      address: () => place.address,
-      trouble: () => place.trouble,
+      address: () => status.address,
+      unreachableReason: () => status.unreachableReason,
       onChange: changes.add,
     } satisfies MeshTransport,
   };

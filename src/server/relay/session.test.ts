@@ -1,13 +1,13 @@
 import { expect, test, vi } from "vitest";
 import { createNobleCrypto } from "../../adapters/crypto/noble-crypto.ts";
 import { deriveClientCipher } from "../../adapters/mesh/tunnel-api.ts";
-import { accept, refuse } from "../../nara/base/outcome.ts";
+import { err, ok } from "../../nara/base/result.ts";
 import { encodeBase64 } from "../../nara/codec/base64.ts";
 import type { Api } from "../api/api.ts";
-import { createTestSource } from "../entry/testing.ts";
+import { createTestClientIp } from "../entry/testing.ts";
 import { openApiSession } from "./session.ts";
 
-function createGate() {
+function createLatch() {
   let open = (): void => {};
   const opened = new Promise<void>((resolve) => {
     open = resolve;
@@ -15,18 +15,22 @@ function createGate() {
   return { open, opened };
 }
 
-test("a request counts as memory of its client IP until its handler and its later work have ended", async () => {
-  const [handler, background, memory] = [createGate(), createGate(), { bytes: 0 }];
+test("a request is charged to its client IP until its handler and its background work have ended", async () => {
+  const [handler, background, memory] = [createLatch(), createLatch(), { bytes: 0 }];
   const handle: Api["handle"] = async (caller) => {
     await handler.opened;
     caller.waitUntil(background.opened);
-    return accept({});
+    return ok({});
   };
   const seed = new Uint8Array(32);
   const publicKey = encodeBase64(createNobleCrypto().keyPair(seed).publicKey);
-  const { source } = createTestSource({ memoryBytes: 2_000_000 }, memory);
+  const { clientIp } = createTestClientIp({ memoryBytes: 2_000_000 }, memory);
   const api = { handle, onMail: vi.fn(), stop: vi.fn() };
-  const { serve, sessionKey } = openApiSession(api, { name: "eve", publicKey, village: 1 }, source);
+  const { serve, sessionKey } = openApiSession(
+    api,
+    { name: "eve", publicKey, village: 1 },
+    clientIp,
+  );
   const message = { method: "mail.send", params: "A".repeat(160_000) };
   const request = (sequence: number) =>
     serve(
@@ -35,7 +39,7 @@ test("a request counts as memory of its client IP until its handler and its late
     );
 
   const first = request(1);
-  expect(await request(2)).toEqual(refuse("busy"));
+  expect(await request(2)).toEqual(err("busy"));
   handler.open();
   expect((await first).ok).toBe(true);
   expect(memory.bytes).toBeGreaterThan(0);

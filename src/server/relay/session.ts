@@ -1,6 +1,11 @@
 /**
- * The relay's end of one tunnel (docs/reference/tunnel.md): the handshake, the admission of the nara, and its
- * requests to the relay itself, which include the server API.
+ * The relay's side of one tunnel (docs/reference/tunnel.md, to which the section numbers refer). A
+ * session runs the handshake, admits the nara to a village, forwards its mesh requests, and serves
+ * the requests addressed to the relay itself, including the encrypted server API.
+ *
+ * The relay is the server's reverse proxy for naras in browsers, and a tunnel is a nara's WebSocket
+ * connection to the relay. The welcome is the relay's reply to a successful handshake. A last will
+ * is a signed chau that the server publishes if the nara disappears.
  */
 import { createPublicKey, diffieHellman, generateKeyPairSync, type KeyObject } from "node:crypto";
 import { ed25519 } from "@noble/curves/ed25519.js";
@@ -8,8 +13,8 @@ import * as v from "valibot";
 import { isCornerCase } from "../../adapters/crypto/noble-crypto.ts";
 import { maxBatchBytes } from "../../nara/base/limits.ts";
 import { msOf } from "../../nara/base/nanoseconds.ts";
-import { accept, refuse } from "../../nara/base/outcome.ts";
-import type { Guide } from "../../nara/base/ports.ts";
+import type { BootstrapPeer } from "../../nara/base/ports.ts";
+import { err, ok } from "../../nara/base/result.ts";
 import { waitAtMost } from "../../nara/base/retry.ts";
 import { parseJsonAs } from "../../nara/base/schemas.ts";
 import { encodeBase64 } from "../../nara/codec/base64.ts";
@@ -17,67 +22,70 @@ import { fromUtf8, utf8 } from "../../nara/codec/utf8.ts";
 import { isValidPeerName } from "../../nara/identity/names.ts";
 import { queryValue } from "../../nara/mesh/wire/http.ts";
 import {
-  addressKeptMs,
+  addressReservationMs,
   type Challenge,
-  type ChallengeAnswer,
-  challengeText,
+  type ChallengeResponse,
+  encodeChallenge,
+  encodeWelcome,
   erasedReason,
   firstVillage,
   handshakeTimeoutMs,
   maxHandshakeBytes,
-  readAnswer,
+  parseChallengeResponse,
   type Welcome,
-  welcomeText,
 } from "../../tunnel/handshake.ts";
 import {
   type ApiCipher,
   createApiCipher,
   directoryPath,
-  directoryText,
+  encodeDirectory,
   focusStatus,
-  keptChauPath,
+  lastWillPath,
   mailNotificationHead,
   maxApiBodyBytes,
-  readApiSequence,
+  parseApiSequence,
   relayAuthority,
 } from "../../tunnel/relay-requests.ts";
-import { type Call, type CallResult, createTunnel } from "../../tunnel/tunnel.ts";
+import { createTunnel, type ExchangeResult, type SendRequest } from "../../tunnel/tunnel.ts";
 import type { Api } from "../api/api.ts";
 import type { ApiCaller } from "../api/handler.ts";
 import type { ServerContext } from "../base/context.ts";
 import { limits } from "../base/limits.ts";
 import type { Blocklist } from "../entry/blocklist.ts";
+import { type ClientIp, limitMessages } from "../entry/client-ips.ts";
 import { type Connection, closeCode } from "../entry/connection.ts";
-import { overLimit, type Source } from "../entry/sources.ts";
 import type { Erasures } from "../erasure/erasures.ts";
-import { type KeptChaus, maxIntroductionBytes, type NaraKey } from "../plaza/kept-chaus.ts";
-import type { Homes } from "../plaza/villages.ts";
-import { chargeCall } from "./calls.ts";
-import type { Directory } from "./directory.ts";
-import { jsonAnswer } from "./egress.ts";
-import type { NameOwners } from "./names.ts";
+import { type LastWills, maxPresenceEventBytes, type NaraKey } from "../plaza/last-wills.ts";
+import type { VillageAssignments } from "../plaza/villages.ts";
 import {
+  type ConnectedNaras,
   type NaraInVillage,
-  nameOfAnotherKey,
-  type PresentNaras,
+  nameTakenError,
   type Routes,
-} from "./present-naras.ts";
+} from "./connected-naras.ts";
+import type { Directory } from "./directory.ts";
+import { jsonResponse } from "./egress.ts";
+import { chargeRequest } from "./forwarding.ts";
+import type { NameOwners } from "./names.ts";
 
 interface SessionDeps extends ServerContext {
   readonly api: Api;
   readonly blocklist: Blocklist;
   readonly erasures: Erasures;
   readonly names: NameOwners;
-  readonly homes: Homes;
+  readonly assignments: VillageAssignments;
   /** Counts a nara as a daily active user. */
   markActive(name: string): void;
-  readonly present: PresentNaras;
+  readonly connected: ConnectedNaras;
   readonly routes: Routes;
-  guidesOf(village: number): Promise<readonly Guide[]>;
-  directoryFor(asker: NaraInVillage): Directory;
+  bootstrapPeersOf(village: number): Promise<readonly BootstrapPeer[]>;
+  directoryFor(requester: NaraInVillage): Directory;
 }
 
-/** The residents of a village that opens should hear the hey_there of its first nara, to welcome it. */
+/**
+ * If a nara joins a village whose residents are not running yet, its welcome is delayed by up to
+ * this long. The residents can then connect first, receive its hey_there and greet it.
+ */
 const maxWaitForResidentsMs = 3000;
 
 const unstoredNameReason = {
@@ -85,157 +93,176 @@ const unstoredNameReason = {
   failed: "the server cannot store your name right now",
 };
 
-/** @param host the `host:port` that the nara has called */
+/**
+ * Authenticates a new tunnel connection and serves it, or closes it with a reason.
+ *
+ * @param host the `host:port` that the nara dialled
+ */
 export async function startSession(
   deps: SessionDeps,
   connection: Connection,
   host: string,
 ): Promise<void> {
-  const nara = await proveKey(deps, connection, host);
+  const nara = await authenticate(deps, connection, host);
   if (nara === undefined) return;
   const { name, publicKey } = nara;
   const closeIfErased = (): void => {
     if (deps.erasures.hasKey(publicKey)) connection.close(closeCode.policy, erasedReason);
-    else if (deps.erasures.hasName(name)) connection.close(...nameOfAnotherKey(name));
+    else if (deps.erasures.hasName(name)) connection.close(...nameTakenError(name));
   };
   connection.onClose(deps.erasures.onChange(closeIfErased));
   closeIfErased();
   if (!connection.isOpen()) return;
   if (deps.blocklist.hasNara(name, publicKey))
     return connection.close(closeCode.policy, deps.blocklist.reason);
-  const claim = await deps.names.claim(nara, connection.source.quota);
-  if (claim === "another's") return connection.close(...nameOfAnotherKey(name));
+  const claim = await deps.names.claim(nara, connection.clientIp.quota);
+  if (claim === "taken") return connection.close(...nameTakenError(name));
   if (claim !== "granted") return connection.close(closeCode.tryLater, unstoredNameReason[claim]);
-  const seat = await deps.homes.seat(name, nara.wish, connection.source);
-  if (!seat.ok) return connection.close(closeCode.tryLater, seat.refusal);
+  const seat = await deps.assignments.seat(name, nara.villagePreference, connection.clientIp);
+  if (!seat.ok) return connection.close(closeCode.tryLater, seat.error);
   const { village, plaza, whenReady, leave } = seat.value;
   if (!connection.isOpen()) return leave();
   connection.onClose(leave);
   deps.markActive(name);
-  const guides = await deps.guidesOf(village);
+  const guides = await deps.bootstrapPeersOf(village);
   if (village !== firstVillage) await waitAtMost(deps.clock, maxWaitForResidentsMs, whenReady());
   if (connection.isOpen())
-    await serveNara(deps, connection, { name, publicKey, village }, { guides, chaus: plaza.chaus });
+    await serveNara(
+      deps,
+      connection,
+      { name, publicKey, village },
+      { guides, lastWills: plaza.lastWills },
+    );
 }
 
 async function serveNara(
   deps: SessionDeps,
   connection: Connection,
   nara: NaraInVillage,
-  { guides, chaus }: { readonly guides: readonly Guide[]; readonly chaus: KeptChaus },
+  {
+    guides,
+    lastWills,
+  }: { readonly guides: readonly BootstrapPeer[]; readonly lastWills: LastWills },
 ): Promise<void> {
   const { log } = deps;
   const { name, village } = nara;
-  const { source } = connection;
-  const routeToOthers = deps.routes.fromNara(nara, source);
+  const { clientIp } = connection;
+  const routeToOthers = deps.routes.fromNara(nara, clientIp);
   const directory = deps.directoryFor(nara);
-  const { sessionKey, serve } = openApiSession(deps.api, nara, source);
-  let keptChau = "";
+  const { sessionKey, serve } = openApiSession(deps.api, nara, clientIp);
+  let lastWill = "";
 
-  /** The relay itself serves the API, keeps a chau, and lists naras (§5). */
-  const route: Call = async (head, body, token) => {
+  /**
+   * Routes a request from the nara. The relay itself serves the server API, the last will and the
+   * directory of peers (§5).
+   */
+  const route: SendRequest = async (head, body, token) => {
     if (head.authority !== relayAuthority) return routeToOthers(head, body, token);
-    const sequence = readApiSequence(head);
+    const sequence = parseApiSequence(head);
     if (sequence !== undefined) return serve(sequence, body);
     const [path, query = ""] = head.target.split("?");
-    if (head.method === "POST" && path === keptChauPath) {
-      if (body.length > maxIntroductionBytes) return refuse("too large");
-      keptChau = fromUtf8(body);
-      return accept({ head: { status: 204, fields: [] }, body: new Uint8Array() });
+    if (head.method === "POST" && path === lastWillPath) {
+      if (body.length > maxPresenceEventBytes) return err("too large");
+      lastWill = fromUtf8(body);
+      return ok({ head: { status: 204, fields: [] }, body: new Uint8Array() });
     }
-    if (head.method !== "GET" || path !== directoryPath) return refuse("forbidden");
+    if (head.method !== "GET" || path !== directoryPath) return err("forbidden");
     const [wanted, owners] = [queryValue(query, "name"), queryValue(query, "owners")];
-    if (wanted === "" && !source.mayRequest(limits.cost.lookUp)) return refuse("busy");
+    if (wanted === "" && !clientIp.mayRequest(limits.cost.lookUp)) return err("busy");
     const found = await (wanted !== ""
       ? directory.find(wanted)
       : owners !== ""
         ? directory.findOwners(owners.split(","))
         : directory.list());
-    return accept(jsonAnswer(utf8(directoryText(found)), "application/json"));
+    return ok(jsonResponse(utf8(encodeDirectory(found)), "application/json"));
   };
 
-  await deps.present.add({
+  await deps.connected.add({
     ...nara,
-    source,
+    clientIp,
     dismiss(code, reason) {
-      // The nara has not disappeared.
-      keptChau = "";
+      // The relay closes this tunnel deliberately, so the nara's last will must not be published.
+      lastWill = "";
       connection.close(code, reason);
     },
     welcome(address, leave) {
-      const call = openTunnel(deps, connection, { address, village, guides, sessionKey }, route);
-      if (call === undefined) return undefined;
-      const newMail = deps.api.onMail(nara.publicKey, () => sendMailNotification(call));
+      const send = openTunnel(deps, connection, { address, village, guides, sessionKey }, route);
+      if (send === undefined) return undefined;
+      const newMail = deps.api.onMail(nara.publicKey, () => sendMailNotification(send));
       log({
         level: "info",
         service: "mesh",
-        text: `${name} is at ${address}, in village ${village}`,
+        text: `${name} connected at ${address}, in village ${village}`,
       });
       connection.onClose((reason) => {
         leave();
         newMail.cancel();
-        // Its last request may still be queued, and may withdraw the chau.
-        source.inTurn(() => void chaus.publishAfter(addressKeptMs, keptChau, nara));
+        // Read the last will in a scheduled task, because the client IP's task queue may still
+        // contain a request that withdraws the last will.
+        clientIp.schedule(() => void lastWills.publishAfter(addressReservationMs, lastWill, nara));
         if (deps.erasures.has(name, nara.publicKey)) return;
-        deps.names.renew(nara, source.quota);
-        log({ level: "info", service: "mesh", text: `${name}'s tunnel ended. ${reason}` });
+        deps.names.renew(nara, clientIp.quota);
+        log({ level: "info", service: "mesh", text: `${name}'s tunnel closed. ${reason}` });
       });
-      return call;
+      return send;
     },
   });
 }
 
 /**
- * Sends the challenge and checks the answer (§2). Undefined if the connection has closed, or was closed.
+ * Sends the challenge and verifies the response (§2). Returns undefined if the connection has
+ * closed, or if the handshake has failed, which closes it.
  *
- * @param host the `host:port` that the nara has called
+ * @param host the `host:port` that the nara dialled
  */
-async function proveKey(
+async function authenticate(
   { clock, random, crypto }: ServerContext,
   connection: Connection,
   host: string,
-): Promise<(NaraKey & Pick<ChallengeAnswer, "wish">) | undefined> {
-  const refuse = (why: string, code: number = closeCode.policy): undefined =>
-    void connection.close(code, why);
-  if (!connection.source.mayRequest(limits.cost.proof))
-    return refuse(overLimit.requests, closeCode.tryLater);
+): Promise<(NaraKey & Pick<ChallengeResponse, "villagePreference">) | undefined> {
+  const reject = (reason: string, code: number = closeCode.policy): undefined =>
+    void connection.close(code, reason);
+  if (!connection.clientIp.mayRequest(limits.cost.proof))
+    return reject(limitMessages.requests, closeCode.tryLater);
   const challenge: Challenge = { nonce: random.bytes(32), host, timeMs: msOf(clock.nowNs()) };
-  connection.send(challengeText(challenge));
+  connection.send(encodeChallenge(challenge));
   connection.setDeadline(handshakeTimeoutMs, "no answer to the challenge in time");
   const text = await new Promise<string>((resolve) => {
     connection.onClose(() => resolve(""));
     connection.onMessage = (bytes, isBinary) => {
-      connection.onMessage = () => refuse("frames before the welcome");
+      connection.onMessage = () => reject("frames before the welcome");
       resolve(isBinary || bytes.length > maxHandshakeBytes ? "" : bytes.toString());
     };
   });
   connection.setDeadline(0);
-  if (text === "") return refuse("not an answer");
-  const answer = readAnswer(text, challenge, msOf(clock.nowNs()));
-  if (!answer.ok) return refuse(answer.refusal);
-  const { name, publicKey, claim, wish } = answer.value;
-  if (!isValidPeerName(name)) return refuse("not a name");
-  if (isCornerCase(publicKey)) return refuse("a key with which anybody can sign");
-  const [isProven] = await crypto.verify([claim]);
-  if (isProven !== true) return refuse("a signature that does not hold");
-  return connection.isOpen() ? { name, publicKey: encodeBase64(publicKey), wish } : undefined;
+  if (text === "") return reject("not an answer");
+  const response = parseChallengeResponse(text, challenge, msOf(clock.nowNs()));
+  if (!response.ok) return reject(response.error);
+  const { name, publicKey, claim, villagePreference } = response.value;
+  if (!isValidPeerName(name)) return reject("not a name");
+  if (isCornerCase(publicKey)) return reject("a key with which anybody can sign");
+  const [isValid] = await crypto.verify([claim]);
+  if (isValid !== true) return reject("a signature that does not hold");
+  return connection.isOpen()
+    ? { name, publicKey: encodeBase64(publicKey), villagePreference }
+    : undefined;
 }
 
 /**
- * Sends the welcome. From then on, `route` gets the requests of the nara.
+ * Sends the welcome and starts the tunnel, which passes the nara's requests to `route`.
  *
- * @returns calls the nara; undefined if the connection has closed
+ * @returns a function that sends a request to the nara, or undefined if the connection has closed
  */
 function openTunnel(
   { clock }: ServerContext,
   connection: Connection,
   welcome: Welcome,
-  route: Call,
-): Call | undefined {
-  connection.send(welcomeText(welcome));
+  route: SendRequest,
+): SendRequest | undefined {
+  connection.send(encodeWelcome(welcome));
   if (!connection.isOpen()) return undefined;
-  const { source } = connection;
-  const hold = source.hold();
+  const { clientIp } = connection;
+  const hold = clientIp.hold();
   let retainedBytes = 0;
   const tunnel = createTunnel({
     side: "relay",
@@ -245,20 +272,22 @@ function openTunnel(
       unsentBytes: connection.unsentBytes,
       close: (reason) => connection.close(closeCode.policy, reason),
     },
-    // Strangers can ask a nara for large responses. That must not cost its client IP any connections.
+    // A nara's responses are charged to its client IP, but anybody can request large responses. Use
+    // only the first half of that IP's memory quota, so that an attacker cannot get the nara's
+    // connections closed.
     charge(bytes) {
       retainedBytes += bytes;
-      return hold(retainedBytes) && (bytes < 0 || source.hasSpareMemory());
+      return hold(retainedBytes) && (bytes < 0 || clientIp.hasSpareMemory());
     },
     async serve(head, body, token) {
-      if (!source.mayRequest()) return refuse("busy");
-      const routeInTurn = () =>
-        new Promise<CallResult>((resolve) => {
-          source.inTurn(() =>
-            resolve(token.isCancelled ? refuse("gone") : route(head, body, token)),
+      if (!clientIp.mayRequest()) return err("busy");
+      const scheduleRoute = () =>
+        new Promise<ExchangeResult>((resolve) => {
+          clientIp.schedule(() =>
+            resolve(token.isCancelled ? err("gone") : route(head, body, token)),
           );
         });
-      return chargeCall(source, body.length, token, routeInTurn);
+      return chargeRequest(clientIp, body.length, token, scheduleRoute);
     },
   });
   connection.onMessage = (bytes, isBinary) =>
@@ -269,19 +298,26 @@ function openTunnel(
 }
 
 const requestSchema = v.object({ method: v.string(), params: v.unknown() });
-/** A body is also in memory as plaintext, as a string, as parsed values and as the bytes to store. */
+/**
+ * An API request is charged at this multiple of its size, because it is in memory as plaintext
+ * bytes, a string, parsed values and the bytes to store.
+ */
 const copiesOfBody = 4;
 const backgroundTaskBytes = 16 * 1024;
-/** Small requests overtake large ones, so sequence numbers arrive out of order. */
+/**
+ * The size of the anti-replay window. Small requests overtake large ones in the tunnel, so sequence
+ * numbers can arrive out of order.
+ */
 const replayWindow = 256;
 
 /**
- * A request counts as memory of its client IP until its handler has ended, and so does work that continues
- * after the response.
+ * Creates the server API session of one tunnel, which decrypts requests, rejects replays and
+ * encrypts responses. A request is charged to the memory quota of its client IP until its handler
+ * ends. Background work that outlives the response is charged too.
  */
-export function openApiSession(api: Api, nara: NaraInVillage, source: Source) {
+export function openApiSession(api: Api, nara: NaraInVillage, clientIp: ClientIp) {
   const { publicKey, privateKey } = generateKeyPairSync("x25519");
-  /** The highest sequence number that was seen in each residue class. */
+  /** The highest sequence number seen for each value of `sequence % replayWindow`. */
   const seen: number[] = [];
   let cipher: ApiCipher | undefined;
 
@@ -289,41 +325,40 @@ export function openApiSession(api: Api, nara: NaraInVillage, source: Source) {
     name: nara.name,
     key: nara.publicKey,
     village: nara.village,
-    quota: source.quota,
-    mayRequest: source.mayRequest,
+    quota: clientIp.quota,
+    mayRequest: clientIp.mayRequest,
     waitUntil(work) {
-      const hold = source.hold();
+      const hold = clientIp.hold();
       hold(backgroundTaskBytes);
       void work.finally(() => hold(0));
     },
   };
   const mayTransfer = ({ length }: Uint8Array): boolean =>
-    source.mayRequest(length / limits.api.perRequestBytes);
+    clientIp.mayRequest(length / limits.api.perRequestBytes);
 
-  const handle = async (sequence: number, body: Uint8Array): Promise<CallResult> => {
+  const handle = async (sequence: number, body: Uint8Array): Promise<ExchangeResult> => {
     cipher ??= deriveServerCipher(privateKey, nara.publicKey);
     const request = parseJsonAs(requestSchema, cipher.decryptRequest(sequence, body));
     const isReplayed = sequence <= (seen[sequence % replayWindow] ?? 0);
-    if (request === undefined || isReplayed) return refuse("forbidden");
+    if (request === undefined || isReplayed) return err("forbidden");
     seen[sequence % replayWindow] = sequence;
     const result = await api.handle(caller, request.method, request.params);
-    const message = result.ok ? result : { ok: false, error: result.refusal };
+    const message = result.ok ? result : { ok: false, error: result.error };
     const response = cipher.encryptResponse(body, message);
-    if (response.length > limits.api.perRequestBytes && !mayTransfer(response))
-      return refuse("busy");
-    return accept({ head: { status: 200, fields: [] }, body: response });
+    if (response.length > limits.api.perRequestBytes && !mayTransfer(response)) return err("busy");
+    return ok({ head: { status: 200, fields: [] }, body: response });
   };
 
   return {
     /** The ephemeral X25519 public key, for the welcome. */
     sessionKey: publicKey.export({ format: "der", type: "spki" }).subarray(-32),
-    async serve(sequence: number, body: Uint8Array): Promise<CallResult> {
-      if (body.length > maxApiBodyBytes) return refuse("too large");
-      const hold = source.hold();
+    async serve(sequence: number, body: Uint8Array): Promise<ExchangeResult> {
+      if (body.length > maxApiBodyBytes) return err("too large");
+      const hold = clientIp.hold();
       try {
         hold(copiesOfBody * body.length);
-        if (!source.hasSpareMemory() || !mayTransfer(body)) return refuse("busy");
-        return await source.runHandler(() => handle(sequence, body));
+        if (!clientIp.hasSpareMemory() || !mayTransfer(body)) return err("busy");
+        return await clientIp.runHandler(() => handle(sequence, body));
       } finally {
         hold(0);
       }
@@ -331,13 +366,19 @@ export function openApiSession(api: Api, nara: NaraInVillage, source: Source) {
   };
 }
 
-/** Resolves with whether the user is looking at the nara, or undefined if it did not respond. */
-async function sendMailNotification(call: Call): Promise<boolean | undefined> {
-  const response = await call(mailNotificationHead, new Uint8Array());
+/**
+ * Sends a new-mail notification. Resolves with whether the user has the page in focus, or with
+ * undefined if the nara did not respond.
+ */
+async function sendMailNotification(send: SendRequest): Promise<boolean | undefined> {
+  const response = await send(mailNotificationHead, new Uint8Array());
   return response.ok ? response.value.head.status === focusStatus.focused : undefined;
 }
 
-/** The handshake has verified a signature of `naraKey`, and has refused keys of small order. */
+/**
+ * Derives the session cipher by X25519. `naraKey` is safe to convert, because the handshake has
+ * verified its signature and rejected small-order keys.
+ */
 function deriveServerCipher(privateKey: KeyObject, naraKey: string): ApiCipher {
   const point = ed25519.utils.toMontgomery(Buffer.from(naraKey, "base64"));
   const key = { kty: "OKP", crv: "X25519", x: Buffer.from(point).toString("base64url") };

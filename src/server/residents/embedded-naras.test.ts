@@ -2,38 +2,45 @@ import { expect, test, vi } from "vitest";
 import { createNetwork } from "../../../tests/support/network.ts";
 import { msOf } from "../../nara/base/nanoseconds.ts";
 import { chosenQuip } from "../../nara/events/quips.ts";
-import { openManners } from "../../nara/identity/manners.ts";
+import { defaultPreferences } from "../../nara/identity/preferences.ts";
 import { zeroStatus } from "../../nara/neighbours/status.ts";
 import { createVirtualClock } from "../../nara/testing/virtual-clock.ts";
 import { createMemoryBus } from "../cluster/bus.ts";
 import { createMemoryStore } from "../store/local-store.ts";
 import type { Store } from "../store/store.ts";
-import { type AskedResident, createEmbeddedNaras } from "./embedded-naras.ts";
+import { createEmbeddedNaras, type QueriedResident } from "./embedded-naras.ts";
 
 const newStore = () => createMemoryStore(createVirtualClock());
 
-const partsWith = (store: Store) => ({
+const depsWith = (store: Store) => ({
   store,
   bus: createMemoryBus(),
-  homes: { homeOf: async (name: string) => (name === "dora" ? 2 : undefined) },
+  assignments: { assignedVillageOf: async (name: string) => (name === "dora" ? 2 : undefined) },
 });
 
-async function knownTo(residents: readonly AskedResident[], store = newStore()) {
-  const known = createEmbeddedNaras(partsWith(store));
-  const { add, write } = known.answerFor(1);
+async function knownTo(residents: readonly QueriedResident[], store = newStore()) {
+  const known = createEmbeddedNaras(depsWith(store));
+  const { add, write } = known.serveVillage(1);
   for (const resident of residents) add(resident);
   return { ...known, write };
 }
 
-test("residents know how a nara looks, whether it is online, and what it did last", async () => {
+test("a lookup returns a nara's appearance, its online state and its last action", async () => {
   const network = createNetwork();
   const known = await knownTo([network.join("alice"), network.join("bob")]);
-  const carol = network.join("carol", { manners: { ...openManners, nickname: "<b>Caro</b>" } });
+  const carol = network.join("carol", {
+    preferences: { ...defaultPreferences, nickname: "<b>Caro</b>" },
+  });
   await network.clock.advance(600_000);
   const { id, publicKey, aura, personality } = carol.view().me;
   expect(await known.find("carol")).toMatchObject({
-    ...{ name: "carol", id, publicKey, aura, personality },
-    ...{ isOnline: true, lastAction: { action: "hey-there" } },
+    name: "carol",
+    id,
+    publicKey,
+    aura,
+    personality,
+    isOnline: true,
+    lastAction: { action: "hey-there" },
   });
 
   expect(JSON.stringify(await known.find("carol"))).not.toContain("Caro");
@@ -45,7 +52,7 @@ test("residents know how a nara looks, whether it is online, and what it did las
     action: "tease",
     reason: "random",
     target: "",
-    // The frame cannot choose the quip, because it does not learn the name of the target.
+    // The server chooses the quip, because the iframe does not learn the target's name.
     quipIndex: chosenQuip("random", "bob", "carol"),
     atMs,
   });
@@ -67,7 +74,7 @@ test("residents know how a nara looks, whether it is online, and what it did las
   });
 });
 
-test("an embedded nara stays asleep when the residents have forgotten it", async () => {
+test("an embedded nara is shown as offline when the residents have forgotten it", async () => {
   const network = createNetwork();
   const alice = network.join("alice");
   const known = await knownTo([alice]);
@@ -79,7 +86,7 @@ test("an embedded nara stays asleep when the residents have forgotten it", async
   expect(await known.find("carol")).toMatchObject({ aura, isOnline: false });
 });
 
-test("an embedded nara is asleep after a restart", async () => {
+test("an embedded nara is shown as offline after a server restart", async () => {
   const store = newStore();
   const network = createNetwork();
   const known = await knownTo([network.join("alice")], store);
@@ -93,7 +100,7 @@ test("an embedded nara is asleep after a restart", async () => {
   expect(await (await knownTo([], store)).find("carol")).toEqual(asleep);
 });
 
-test("a nara keeps its looks if its first reader comes after a restart", async () => {
+test("a nara keeps its appearance if it is first looked up after a restart", async () => {
   const store = newStore();
   const network = createNetwork();
   const known = await knownTo([network.join("alice")], store);
@@ -111,7 +118,7 @@ test("a nara keeps its looks if its first reader comes after a restart", async (
   });
 });
 
-test("a nara keeps its looks while the residents have only its hey_there", async () => {
+test("a nara keeps its appearance while the residents have only its hey_there", async () => {
   const network = createNetwork();
   const alice = network.join("alice");
   const known = await knownTo([alice]);
@@ -129,7 +136,7 @@ test("a nara keeps its looks while the residents have only its hey_there", async
   expect((await known.find("carol"))?.aura).toEqual(zeroStatus.aura);
 });
 
-test("a single resident is known, but no nara that nobody has met", async () => {
+test("a lone resident is found, but a nara that no resident has met is not", async () => {
   const network = createNetwork();
   const known = await knownTo([network.join("alice")]);
   await network.clock.advance(1000);
@@ -140,7 +147,7 @@ test("a single resident is known, but no nara that nobody has met", async () => 
   expect(await (await knownTo([])).find("alice")).toBeUndefined();
 });
 
-test("no event is read to find a nara, because quiet naras would cost a search of all events", async () => {
+test("a lookup reads no events, because an inactive nara would need a full ledger scan", async () => {
   const network = createNetwork();
   const alice = network.join("alice");
   await network.clock.advance(60_000);
@@ -153,7 +160,7 @@ test("no event is read to find a nara, because quiet naras would cost a search o
   expect((await known.find("bob"))?.lastAction?.action).toBe("hey-there");
 });
 
-test("a nara of another village gets neither the state nor the looks of one that uses its name here", async () => {
+test("a nara of another village does not get the state or appearance of an impostor in this one", async () => {
   const network = createNetwork();
   const known = await knownTo([network.join("alice")]);
   network.join("dora");

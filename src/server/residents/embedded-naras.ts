@@ -1,4 +1,9 @@
-/** What the residents know about a nara, for embeds and pictures on other websites. */
+/**
+ * Looks up a nara for embeds and preview images on other websites. The data comes from the
+ * residents of its village, which are the naras that the server runs itself. A nara's appearance
+ * (its aura, its personality, the emoji next to its name, and the fashion trend that it follows) is
+ * also persisted, so that the nara can be drawn while it is offline.
+ */
 
 import { LRUCache } from "lru-cache";
 import { msOf } from "../../nara/base/nanoseconds.ts";
@@ -14,64 +19,73 @@ import type { EmbeddedNara, LastAction } from "../../nara/view/view.ts";
 import { firstVillage } from "../../tunnel/handshake.ts";
 import { dayMs, limits } from "../base/limits.ts";
 import type { Bus } from "../cluster/bus.ts";
-import type { Homes } from "../plaza/villages.ts";
-import { type KnownNara, readLooks } from "../store/records.ts";
+import type { VillageAssignments } from "../plaza/villages.ts";
+import { type KnownNara, readAppearance } from "../store/records.ts";
 import { encodeJson, type Store, type Table, tables } from "../store/store.ts";
 
-/** The part of a resident that is asked. */
-export type AskedResident = Pick<Nara, "name" | "neighbour" | "neighbours" | "runtime" | "me">;
+/** The subset of a resident that a lookup reads. */
+export type QueriedResident = Pick<Nara, "name" | "neighbour" | "neighbours" | "runtime" | "me">;
 
 export type EmbeddedNaras = ReturnType<typeof createEmbeddedNaras>;
 
 export interface EmbeddedNarasDeps {
   readonly store: Store;
   readonly bus: Bus;
-  readonly homes: Pick<Homes, "homeOf">;
+  readonly assignments: Pick<VillageAssignments, "assignedVillageOf">;
 }
 
-/** A request is a name. The answer is a `KnownNara` as JSON, or null. */
+/**
+ * Returns the bus subject for lookups in a village. A request is a name, and the response is a
+ * `KnownNara` or null, as JSON.
+ */
 const subjectOf = (village: number): string => `looks in ${village}`;
-const answerMs = 2000;
+const lookUpTimeoutMs = 2000;
 
-export function createEmbeddedNaras({ store, bus, homes }: EmbeddedNarasDeps) {
-  const met = openKeptLooks(store.table(tables.metLooks));
-  const embedded = openKeptLooks(store.table(tables.embeddedLooks));
+export function createEmbeddedNaras({ store, bus, assignments }: EmbeddedNarasDeps) {
+  /**
+   * `met` stores the appearance of every nara that a resident has met. `embedded` has a longer TTL,
+   * and stores the appearance of naras that a website shows.
+   */
+  const met = openAppearanceTable(store.table(tables.metLooks));
+  const embedded = openAppearanceTable(store.table(tables.embeddedLooks));
 
-  const villageOf = async (name: string) => (await homes.homeOf(name)) ?? firstVillage;
-  const withKeptLooks = async (name: string, known: KnownNara | undefined) => {
+  const villageOf = async (name: string) =>
+    (await assignments.assignedVillageOf(name)) ?? firstVillage;
+  const withStoredAppearance = async (name: string, known: KnownNara | undefined) => {
     if (known?.aura.primary && known.id && known.isKeyProven) return known;
-    const earlier = await readLooks(store, name);
-    return known && earlier ? withEarlierLooks(known, earlier) : (known ?? earlier);
+    const earlier = await readAppearance(store, name);
+    return known && earlier ? withEarlierAppearance(known, earlier) : (known ?? earlier);
   };
 
   const lookUp = async (name: string): Promise<KnownNara | undefined> => {
     if (!isValidPeerName(name)) return undefined;
     const village = await villageOf(name);
-    const answer = await bus.request(subjectOf(village), utf8(name), answerMs);
-    // Only servers can answer, and they are trusted.
-    const known: KnownNara | null = answer.ok ? JSON.parse(fromUtf8(answer.value)) : null;
-    const nara = await withKeptLooks(name, known ?? undefined);
+    const response = await bus.request(subjectOf(village), utf8(name), lookUpTimeoutMs);
+    // The response needs no validation, because only trusted servers of the cluster are on the bus.
+    const known: KnownNara | null = response.ok ? JSON.parse(fromUtf8(response.value)) : null;
+    const nara = await withStoredAppearance(name, known ?? undefined);
     return nara && village !== firstVillage ? { ...nara, village } : nara;
   };
 
-  /** Answers for a village whose residents run here. */
-  const answerFor = (village: number) => {
-    const residents = new Map<AskedResident, LastActionOf>();
+  /** Serves the lookups for a village whose residents run on this server. */
+  const serveVillage = (village: number) => {
+    const residents = new Map<QueriedResident, LastActionOf>();
     const subscription = bus.subscribe(subjectOf(village), async (name) =>
-      encodeJson(askResidents(residents, fromUtf8(name)) ?? null),
+      encodeJson(queryResidents(residents, fromUtf8(name)) ?? null),
     );
     return {
-      /** Asks this resident from now on. */
-      add: (resident: AskedResident) =>
+      /** Adds a resident as a source for lookups. */
+      add: (resident: QueriedResident) =>
         void residents.set(resident, followLastActions(resident.runtime.ledger)),
-      /** Stores the looks of all neighbours that have changed. */
+      /** Stores the appearance of each known nara, if it has changed. */
       async write() {
         const neighbours = [...residents.keys()].flatMap((resident) => resident.neighbours());
         for (const name of new Set(neighbours.map(({ name }) => name))) {
-          const nara = askResidents(residents, name);
+          const nara = queryResidents(residents, name);
           if (!nara?.aura.primary || met.has(nara)) continue;
-          // In any other village, it is an impostor.
-          if ((await villageOf(name)) === village) void met.keep(nara);
+          // Skip a nara that is assigned to another village: whoever uses its name here is an
+          // impostor.
+          if ((await villageOf(name)) === village) void met.put(nara);
         }
       },
       stop: subscription.cancel,
@@ -80,23 +94,27 @@ export function createEmbeddedNaras({ store, bus, homes }: EmbeddedNarasDeps) {
 
   return {
     /**
-     * Asks the residents of the nara's village, at whichever server they run. If they rest or have forgotten it, it is
-     * asleep and looks as it did when it was last written. Undefined if none has met it.
+     * Asks the residents of a nara's village about that nara, on whichever server they run. If they
+     * are not running or have forgotten the nara, it is reported as offline, with its stored
+     * appearance. Returns undefined if the nara is unknown.
      *
-     * @param name any text
+     * @param name unvalidated input
      */
     lookUp: async (name: string): Promise<EmbeddedNara | undefined> =>
       toEmbedded(await lookUp(name)),
-    /** The key of `lookUp`, but only if it has signed this name. */
+    /** Returns a nara's public key, but only if that key has signed the name. */
     async provenKeyOf(name: string): Promise<string | undefined> {
       const nara = await lookUp(name);
       return nara?.isKeyProven ? nara.publicKey : undefined;
     },
-    answerFor,
-    /** The same for a website, which may show the nara for years. So its looks are kept for longer. */
+    serveVillage,
+    /**
+     * Looks up a nara like `lookUp`, and stores its appearance with a longer TTL, because a website
+     * may embed the nara for years.
+     */
     async find(name: string): Promise<EmbeddedNara | undefined> {
       const nara = await lookUp(name);
-      if (nara?.aura.primary && !embedded.has(nara)) void embedded.keep(nara);
+      if (nara?.aura.primary && !embedded.has(nara)) void embedded.put(nara);
       return toEmbedded(nara);
     },
   };
@@ -108,9 +126,12 @@ function toEmbedded(known: KnownNara | undefined): EmbeddedNara | undefined {
   return nara;
 }
 
-/** The resident that has seen the nara last answers. */
-function askResidents(
-  residents: ReadonlyMap<AskedResident, LastActionOf>,
+/**
+ * Describes a nara as seen by the resident that saw it most recently. Missing fields are filled in
+ * from the other residents.
+ */
+function queryResidents(
+  residents: ReadonlyMap<QueriedResident, LastActionOf>,
   name: string,
 ): KnownNara | undefined {
   const [latest, ...others] = [...residents]
@@ -118,53 +139,60 @@ function askResidents(
       const neighbour = resident.neighbour(name);
       return neighbour?.life.online ? [{ resident, neighbour, lastActionOf }] : [];
     })
-    .sort((one, other) => lastSeenS(other.neighbour) - lastSeenS(one.neighbour))
+    .sort((a, b) => lastSeenS(b.neighbour) - lastSeenS(a.neighbour))
     .map(({ resident, neighbour, lastActionOf }) =>
       describeNeighbour(resident, neighbour, lastActionOf),
     );
-  if (latest !== undefined) return others.reduce(withEarlierLooks, latest);
-  // Nobody else has met a resident that lives alone.
+  if (latest !== undefined) return others.reduce(withEarlierAppearance, latest);
+  // A lone resident is nobody's neighbour, so it describes itself.
   for (const [resident, lastActionOf] of residents) {
     if (resident.name === name) return describeResident(resident, lastActionOf);
   }
   return undefined;
 }
 
-function openKeptLooks(table: Table) {
-  /** What this process has stored today. Unchanged looks are stored again after that, so that they do not expire. */
+function openAppearanceTable(table: Table) {
+  /**
+   * The values written in the last 24 hours, to skip redundant writes. After that, an unchanged
+   * value is written again to renew its TTL.
+   */
   const written = new LRUCache<string, string>({
-    max: limits.server.remembered,
+    max: limits.server.cacheEntries,
     ttl: dayMs,
     ttlAutopurge: true,
   });
-  /** Without the buzz, which changes all the time. */
+  /** Encodes an appearance. The buzz is zeroed, because it changes constantly. */
   const textOf = (nara: KnownNara): string =>
-    JSON.stringify({ ...looksOf(nara), buzz: 0, isKeyProven: nara.isKeyProven });
+    JSON.stringify({ ...pickAppearance(nara), buzz: 0, isKeyProven: nara.isKeyProven });
   return {
     has: (nara: KnownNara): boolean => written.get(nara.name) === textOf(nara),
-    keep(nara: KnownNara): Promise<unknown> {
+    put(nara: KnownNara): Promise<unknown> {
       written.set(nara.name, textOf(nara));
       return table.put(nara.name, utf8(textOf(nara)));
     },
   };
 }
 
-/** Residents that have restarted may know only the hey_there of a nara, which contains no looks. The shape follows from the id. */
-function withEarlierLooks(known: KnownNara, earlier: KnownNara): KnownNara {
+/**
+ * Fills in the appearance and id of `known` from an earlier record with the same key. After a
+ * restart, residents may have only a nara's hey_there, which has no appearance. The id is needed
+ * because it determines the shape in which the nara is drawn.
+ */
+function withEarlierAppearance(known: KnownNara, earlier: KnownNara): KnownNara {
   if (known.publicKey !== earlier.publicKey) return known;
-  const looks = looksOf(known.aura.primary === "" ? earlier : known);
+  const appearance = pickAppearance(known.aura.primary === "" ? earlier : known);
   const isKeyProven = known.isKeyProven || earlier.isKeyProven;
-  return { ...known, ...looks, id: known.id || earlier.id, isKeyProven };
+  return { ...known, ...appearance, id: known.id || earlier.id, isKeyProven };
 }
 
 const lastSeenS = ({ life }: Neighbour): number => life.lastSeenS;
 
 const describeNeighbour = (
-  { runtime: { keyring } }: AskedResident,
+  { runtime: { keyring } }: QueriedResident,
   neighbour: Neighbour,
   lastActionOf: LastActionOf,
 ): KnownNara => ({
-  ...looksOf({ ...neighbour.status, name: neighbour.name }),
+  ...pickAppearance({ ...neighbour.status, name: neighbour.name }),
   isKeyProven:
     keyring.isProven(neighbour.name) &&
     keyring.keyOf(neighbour.name) === neighbour.status.publicKey,
@@ -172,25 +200,30 @@ const describeNeighbour = (
   lastAction: lastActionOf(neighbour.name),
 });
 
-const describeResident = (resident: AskedResident, lastActionOf: LastActionOf): KnownNara => ({
-  ...looksOf(resident.me()),
+const describeResident = (resident: QueriedResident, lastActionOf: LastActionOf): KnownNara => ({
+  ...pickAppearance(resident.me()),
   isKeyProven: true,
   isOnline: true,
   lastAction: lastActionOf(resident.name),
 });
 
-type EmbeddedLooks = Omit<EmbeddedNara, "isOnline" | "lastAction">;
+type EmbeddedAppearance = Omit<EmbeddedNara, "isOnline" | "lastAction">;
 
-/** Without everything else that is known about the nara. */
-const looksOf = (nara: EmbeddedLooks): EmbeddedLooks => {
+/** Picks only the fields that embeds may show. */
+const pickAppearance = (nara: EmbeddedAppearance): EmbeddedAppearance => {
   const { name, id, publicKey, aura, personality, flair, trend, trendEmoji, buzz } = nara;
   return { name, id, publicKey, aura, personality, flair, trend, trendEmoji, buzz };
 };
 
-/** Null if the ledger contains none, or has forgotten the last one. */
+/**
+ * Returns a nara's last action. Returns null if the nara has not acted, or if the ledger has
+ * evicted that action.
+ */
 type LastActionOf = (name: string) => LastAction | null;
 
-/** Remembers who did what last, because a search takes up to 20 ms in a large ledger. */
+/**
+ * Maintains an index of each nara's last action, because scanning a large ledger takes up to 20 ms.
+ */
 function followLastActions(ledger: Ledger): LastActionOf {
   const latest = new Map<string, SyncEvent>();
   const add = (event: SyncEvent): void => {
@@ -200,7 +233,7 @@ function followLastActions(ledger: Ledger): LastActionOf {
   };
   for (const event of ledger.events()) add(event);
   ledger.onAdd(({ event }) => add(event));
-  ledger.onForget(({ event }) => {
+  ledger.onRemove(({ event }) => {
     if (latest.get(event.emitter) === event) latest.delete(event.emitter);
   });
   return (name) => {
@@ -209,7 +242,10 @@ function followLastActions(ledger: Ledger): LastActionOf {
   };
 }
 
-/** Null for events that a frame does not play. */
+/**
+ * Converts an event to the action that an embed animates, or returns null if embeds do not show the
+ * event.
+ */
 function actionIn(event: SyncEvent): LastAction | null {
   const atMs = msOf(event.tsNs);
   if (event.kind === "hey-there" || event.kind === "chau") return { action: event.kind, atMs };
@@ -217,9 +253,10 @@ function actionIn(event: SyncEvent): LastAction | null {
   const action = socialAction(event.payload);
   if (action === "wave") return { action, atMs };
   const { reason, actor, target } = event.payload;
-  // Others may tease for any reason, but only the known reasons have a quip.
+  // A tease can have any reason, but only the known reasons have a quip (a canned line of text).
   if (action !== "tease" || !hasQuips(reason)) return null;
   const quipIndex = chosenQuip(reason, target, actor);
-  // A name that somebody has chosen is free text, and would appear on the websites of others.
+  // Hide a user-chosen target name, because it is unmoderated text that would appear on other
+  // people's websites.
   return { action, atMs, reason, quipIndex, target: isGeneratedName(target) ? target : "" };
 }

@@ -1,12 +1,19 @@
-/** Creates the nara of a resident, and describes the machine on which it runs. */
+/**
+ * Creates residents, the naras that run in the server process, and provides them with information
+ * about the machine.
+ */
 import { existsSync } from "node:fs";
 import { availableParallelism, hostname, loadavg, uptime } from "node:os";
-import type { HostFigures, HostInfo } from "../../nara/identity/host.ts";
+import type { HostInfo, HostMetrics } from "../../nara/identity/host.ts";
 import { residentEndpoints } from "../../nara/mesh/endpoints/resident-endpoints.ts";
 import { createNara, type Nara, type NaraDeps } from "../../nara/nara.ts";
 import { readTextFile } from "../base/file-system.ts";
 
-/** Creates a nara that lives in a server. It proposes its first checkpoint early, and can be a guide. */
+/**
+ * Creates a resident. Unlike other naras, it proposes its first checkpoint early, and serves the
+ * extra mesh endpoints of a bootstrap peer (a nara that this server's clients trust by
+ * configuration).
+ */
 export const createResidentNara = (
   deps: Omit<NaraDeps, "checkpointSchedule" | "extraEndpoints">,
 ): Nara => createNara({ ...deps, checkpointSchedule: "early", extraEndpoints: residentEndpoints });
@@ -20,7 +27,7 @@ export function createNodeHost(): HostInfo {
       const [oneMinute = 0] = loadavg();
       return oneMinute / availableParallelism();
     },
-    figures: createFigures(),
+    metrics: createMetricsSampler(),
     badges: {
       hostname: hostname(),
       raspberryPi: model.ok && model.value.includes("Raspberry Pi"),
@@ -33,30 +40,36 @@ export function createNodeHost(): HostInfo {
   };
 }
 
-/** In the time zone of this machine. */
+/** Returns the minutes since midnight in this machine's time zone. */
 export function minuteOfDay(): number {
   const now = new Date();
   return now.getHours() * 60 + now.getMinutes();
 }
 
-/** Measures at most once a second, because every resident asks several times a second. */
-function createFigures(): () => HostFigures {
+/**
+ * Returns a function that samples the process metrics. Samples are cached for a second, because
+ * every resident reads them several times a second.
+ */
+function createMetricsSampler(): () => HostMetrics {
   let measuredAtMs = performance.now();
   let spent = process.cpuUsage();
-  let figures = measure(0);
+  let metrics = measure(0);
   return () => {
     const passedMs = performance.now() - measuredAtMs;
-    if (passedMs < 1000) return figures;
+    if (passedMs < 1000) return metrics;
     const { user, system } = process.cpuUsage(spent);
-    figures = measure(Math.round((user + system) / passedMs) / 10);
+    metrics = measure(Math.round((user + system) / passedMs) / 10);
     measuredAtMs += passedMs;
     spent = process.cpuUsage();
-    return figures;
+    return metrics;
   };
 }
 
-/** @param procCpuPercent percent of one core. */
-function measure(procCpuPercent: number): HostFigures {
+/**
+ * Samples memory and uptime.
+ * @param procCpuPercent the CPU usage, where 100 is one core
+ */
+function measure(procCpuPercent: number): HostMetrics {
   const { heapUsed, heapTotal, rss } = process.memoryUsage();
   return {
     uptimeS: uptime(),

@@ -1,8 +1,11 @@
-/** Starts and stops the naras that live in the server. They are the same program as in a page. */
+/**
+ * Starts and stops a group of residents, the naras that run in the server process. They run the
+ * same code as a nara in a browser.
+ */
 import { isDeepStrictEqual } from "node:util";
 import {
+  type BootstrapPeer,
   type Cancel,
-  type Guide,
   type Log,
   type MeshTransport,
   noMesh,
@@ -22,22 +25,22 @@ import type { VillageResidents } from "../plaza/villages.ts";
 export interface ResidentsDeps
   extends Pick<Ports, "clock" | "random" | "crypto" | "plaza" | "log"> {
   readonly identities: readonly Identity[];
-  /** Whom the residents believe from the start. */
-  readonly guides: readonly Guide[];
+  /** The naras that the residents trust from the start. */
+  readonly bootstrapPeers: readonly BootstrapPeer[];
   create(identity: Identity, ports: Ports): Nara;
-  /** Creates a resident's connection to the mesh. Without this function, residents have none. */
+  /** Creates a resident's mesh transport. If omitted, residents have no mesh. */
   meshOf?(identity: Identity): MeshTransport;
-  /** Called before a resident joins, which waits for the result. */
+  /** Called and awaited before a resident starts. */
   prepare?(resident: Nara): Promise<void>;
-  /** Called when a resident has joined. */
+  /** Called when a resident has started. */
   onJoined?(resident: Nara): void;
 }
 
 export type Residents = ReturnType<typeof startResidents>;
 
-/** Time between two residents that join, so that not all howdys come at the same time. */
+/** The delay between the starts of two residents, which spreads out their howdys. */
 const residentStaggerMs = 400;
-/** All residents have joined after this time, however many there are. */
+/** The time within which all residents start. The delay between starts shrinks to fit it. */
 const maxJoinMs = 10_000;
 
 export function startResidents(deps: ResidentsDeps) {
@@ -48,11 +51,15 @@ export function startResidents(deps: ResidentsDeps) {
   let isStopping = false;
 
   const join = async (identity: Identity): Promise<void> => {
-    // Many villages may open at the same time, and each resident takes some milliseconds.
+    // Yield first, because many villages may open at once, and creating a resident blocks for
+    // several milliseconds.
     await clock.yieldToEventLoop();
     if (isStopping) return;
     const log: Log = (line) => deps.log({ ...line, service: `${identity.name} ${line.service}` });
-    const mesh = { ...(deps.meshOf?.(identity) ?? noMesh), guides: () => deps.guides };
+    const mesh = {
+      ...(deps.meshOf?.(identity) ?? noMesh),
+      bootstrapPeers: () => deps.bootstrapPeers,
+    };
     const resident = deps.create(identity, { clock, random, crypto, plaza, mesh, log, sharing });
     await deps.prepare?.(resident);
     if (isStopping) return;
@@ -66,23 +73,33 @@ export function startResidents(deps: ResidentsDeps) {
       scheduled.push(clock.after(index * staggerMs, () => resolve(join(identity))));
     });
   return {
-    /** The residents that have joined. */
+    /** Returns the residents that have started. */
     joined: (): readonly Nara[] => joined,
-    /** Never resolves if they are stopped before. */
+    /**
+     * Resolves when all residents have started. It may never resolve if they are stopped before
+     * that.
+     */
     allJoined: Promise.all(identities.map(joinLater)),
-    /** All residents say chau at the same time, unless they go on at another server. */
+    /**
+     * Stops all residents concurrently. They say chau, unless another server has taken them over
+     * (`isReplaced`).
+     */
     stop: async (isReplaced?: boolean): Promise<void> => {
       isStopping = true;
       for (const cancel of scheduled) cancel();
-      await Promise.all(joined.map((one) => (isReplaced ? one.stopWithoutChau() : one.stop())));
+      await Promise.all(
+        joined.map((resident) => (isReplaced ? resident.stopWithoutChau() : resident.stop())),
+      );
     },
   };
 }
 
 /**
- * What the residents of one village share (nara/base/ports.ts).
+ * Creates the caches that the residents of one village share: memoized results save CPU, and
+ * interned events save memory (see `Sharing` in nara/base/ports.ts).
  *
- * @param ledgers of the residents. They are the only place in which events are kept
+ * @param ledgers returns the residents' ledgers. They serve as the intern pool, so no separate
+ *   cache of events is needed
  */
 export function createResidentSharing(ledgers: () => readonly Pick<Ledger, "get">[]): Sharing {
   const results = new WeakMap<object, Map<string, unknown>>();
@@ -92,66 +109,77 @@ export function createResidentSharing(ledgers: () => readonly Pick<Ledger, "get"
       if (!ofKey.has(purpose)) results.set(key, ofKey.set(purpose, compute()));
       return ofKey.get(purpose) as Value;
     },
-    keptCopyOf(event) {
+    internEvent(event) {
       for (const ledger of ledgers()) {
-        const kept: unknown = ledger.get(event.id);
-        // An id covers neither the signer nor all fields.
-        if (kept !== undefined && isDeepStrictEqual(kept, event)) return kept as typeof event;
+        const existing: unknown = ledger.get(event.id);
+        // Compare the whole event, because the id covers neither the signer nor all fields.
+        if (existing !== undefined && isDeepStrictEqual(existing, event))
+          return existing as typeof event;
       }
       return event;
     },
   };
 }
 
-/** They only need to know who is there. */
+/**
+ * The memory profile for the residents of a website village, where the visitors of an embedding
+ * website meet. It is minimal, because they only need to know who is online.
+ */
 export const websiteMemory: MemoryProfile = {
   ...memoryProfile("custom"),
   maxEvents: minMemoryEvents,
 };
 
-/** Each message counts more than its length, because of the records that it causes. */
+/**
+ * The estimated memory overhead of a received message, for the records that a nara derives from it.
+ */
 const bytesPerMessage = 2 * 1024;
 
-/** The residents of the village of a website. New ones replace them before they remember too much. */
+/**
+ * Starts the residents of a website village, where the visitors of an embedding website meet. To
+ * bound their memory, the residents are replaced by new identities whenever they have received a
+ * certain amount of data.
+ */
 export function startWebsiteResidents(
   deps: Pick<ResidentsDeps, "clock" | "random" | "crypto" | "log" | "create">,
   plaza: Plaza,
 ): VillageResidents {
-  /** Undefined after the stop. */
-  let present: Residents | undefined;
+  /** The current generation of residents, or undefined after `stop`. */
+  let current: Residents | undefined;
   let previousStopped: Promise<unknown> | undefined;
 
   const start = (): Residents => {
-    let heardBytes = 0;
+    let receivedBytes = 0;
     const residents = startResidents({
       ...deps,
       identities: Array.from({ length: limits.website.residents }, () =>
         mintVillageResident(deps.random.bytes(32)),
       ),
-      guides: [],
+      bootstrapPeers: [],
       plaza: withListener(plaza, (bytes) => {
-        heardBytes += bytes + bytesPerMessage;
-        if (heardBytes < limits.website.heardBytes || present !== residents) return;
-        present = start();
+        receivedBytes += bytes + bytesPerMessage;
+        if (receivedBytes < limits.website.receivedBytes || current !== residents) return;
+        current = start();
         previousStopped = Promise.all([previousStopped, residents.stop()]).then(() => {});
       }),
     });
     return residents;
   };
 
-  present = start();
+  current = start();
   return {
-    joined: present.allJoined,
-    // Those of another server have other souls, so these always say chau.
+    joined: current.allJoined,
+    // These residents say chau even when another server takes over the village, because that server
+    // creates different identities.
     async stop() {
-      const last = present;
-      present = undefined;
+      const last = current;
+      current = undefined;
       await Promise.all([previousStopped, last?.stop()]);
     },
   };
 }
 
-/** The same plaza, which also reports the length of each message that arrives. */
+/** Wraps a plaza so that `onMessage` is called with the size of each incoming message. */
 const withListener = (plaza: Plaza, onMessage: (bytes: number) => void): Plaza => ({
   address: plaza.address,
   connect: (attempt) =>
@@ -164,7 +192,10 @@ const withListener = (plaza: Plaza, onMessage: (bytes: number) => void): Plaza =
     }),
 });
 
-/** @param fingerprint 32 random bytes */
+/**
+ * Creates a new identity for a resident of a website village.
+ * @param fingerprint 32 random bytes
+ */
 function mintVillageResident(fingerprint: Uint8Array): Identity {
   const minted = mintIdentity(fingerprint);
   const name = villageResidentName(minted.name);

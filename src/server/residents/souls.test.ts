@@ -22,7 +22,7 @@ import { createMemoryStore } from "../store/local-store.ts";
 import { legacySoulsFile } from "../store/records.ts";
 import { chooseResidents, mintResidents } from "./souls.ts";
 
-/** Returns different bytes at each call, but the same in each run of the test. */
+/** Creates a deterministic `Random` that returns different bytes on each call. */
 function countingRandom(): Random {
   let count = 0;
   return {
@@ -34,7 +34,7 @@ function countingRandom(): Random {
   };
 }
 
-test("the wanted number of residents is minted, each with a different base name", () => {
+test("the requested number of residents is minted, each with a different base name", () => {
   const residents = mintResidents(5, countingRandom());
   const families = residents.map(({ name }) => name.replace(/-\d+$/, ""));
   expect(new Set(families).size).toBe(5);
@@ -56,8 +56,8 @@ test("the personalities of any two residents are very different", () => {
         ),
       ),
   );
-  // The ten distances between five random points of the cube are 65 on average, and one is nearly
-  // always below 35.
+  // Five random points in this cube are 65 apart on average, and the closest two are nearly always
+  // less than 35 apart.
   expect(Math.min(...distances)).toBeGreaterThan(50);
 });
 
@@ -74,7 +74,7 @@ async function choose(options: Pick<Options, "souls" | "residents">, store = new
   const log = ({ text }: LogLine) => void warnings.push(text);
   const deps = { store, random: createSystemRandom(), clock: createSystemClock(), log };
   const chosen = await chooseResidents(deps, { ...options, nats: [] });
-  if (!chosen.ok) throw new Error(chosen.refusal);
+  if (!chosen.ok) throw new Error(chosen.error);
   const { identities, save, release = () => {} } = chosen.value;
   onTestFinished(release);
   await save?.();
@@ -84,7 +84,7 @@ async function choose(options: Pick<Options, "souls" | "residents">, store = new
 const fromFile = (souls: string) => ({ souls, residents: undefined });
 const fromStore = (residents: number) => ({ souls: undefined, residents });
 
-test("a second server gets new souls also if the operator has named the file", async () => {
+test("a second server that uses the same souls file gets new souls", async () => {
   const named = { souls: join(newFolder(), "souls"), residents: undefined };
   const first = await choose(named);
   const second = await choose(named);
@@ -94,7 +94,7 @@ test("a second server gets new souls also if the operator has named the file", a
   ]);
 });
 
-test("a link to a file with souls has the same lock", async () => {
+test("a symlink to a souls file shares its lock", async () => {
   const folder = newFolder();
   const [file, link] = [join(folder, "souls"), join(folder, "link")];
   const first = await choose(fromFile(file));
@@ -128,7 +128,7 @@ test("the store has the same residents after a restart, and new souls are added 
   expect((await choose(fromStore(5), store)).names).toEqual(five.names);
 });
 
-test("a new souls file gets the stored souls, only for its owner, and brings them into another store", async () => {
+test("a new souls file gets the stored souls, is private to its owner, and can be imported into another store", async () => {
   const [source, target, file] = [newStore(), newStore(), join(newFolder(), "state", "souls")];
   const { names } = await choose(fromStore(2), source);
   (await choose(fromFile(file), source)).release();
@@ -138,7 +138,7 @@ test("a new souls file gets the stored souls, only for its owner, and brings the
   expect((await choose(fromStore(2), target)).names).toEqual(names);
 });
 
-test("a souls file with other residents leaves the stored souls for a start without it", async () => {
+test("a souls file with other residents does not overwrite the stored souls", async () => {
   const [store, file] = [newStore(), join(newFolder(), "souls")];
   const stored = await choose(fromStore(2), store);
   const other = await choose(fromFile(file));
@@ -149,10 +149,10 @@ test("a souls file with other residents leaves the stored souls for a start with
 
 test.for(["store", "legacy file"])(
   "a read-only default folder provides the souls in its %s",
-  async (place) => {
+  async (location) => {
     const [folder, clock] = [newFolder(), createVirtualClock()];
     const writable = createFolderStore({ folder: storeFolderIn(folder), clock, log: () => {} });
-    const { names } = await (place === "store"
+    const { names } = await (location === "store"
       ? choose(fromStore(2), writable)
       : choose({ souls: legacySoulsFile(folder), residents: 2 }));
     await writable.close();
@@ -160,15 +160,15 @@ test.for(["store", "legacy file"])(
     chmodSync(storeFolderIn(folder), 0o500);
     const opened = await openStore({ clock, log: () => {} }, folder, false, () => {});
     chmodSync(storeFolderIn(folder), 0o700);
-    if (!opened.ok) throw new Error(opened.refusal);
+    if (!opened.ok) throw new Error(opened.error);
     onTestFinished(opened.value.close);
-    // Modes do not restrict root, whose server migrates the folder instead.
+    // File modes do not restrict root. When the test runs as root, the folder is migrated instead.
     await upgradeFormat(opened.value);
     expect((await choose(fromStore(2), opened.value)).names).toEqual(names);
   },
 );
 
-test("stored souls that cannot be read for a moment are not replaced", async () => {
+test("stored souls are not replaced after a transient read failure", async () => {
   const store = newStore();
   const { names } = await choose(fromStore(2), store);
   const table: typeof store.table = (spec) => ({
@@ -179,7 +179,7 @@ test("stored souls that cannot be read for a moment are not replaced", async () 
   expect((await choose(fromStore(2), store)).names).toEqual(names);
 });
 
-test("the lock of a server that crashed is ignored", async () => {
+test("the stale lock of a crashed server is ignored", async () => {
   const file = join(newFolder(), "souls");
   const first = await choose(fromFile(file));
   first.release();
@@ -192,7 +192,7 @@ test("the lock of a server that crashed is ignored", async () => {
   expect(second.warnings).toEqual([]);
 });
 
-test("a line says so if the name of the file is too long for a lock", async () => {
+test("a warning is logged if the file name is too long for a lock", async () => {
   const file = join(newFolder(), "s".repeat(100));
   await choose(fromFile(file));
   expect((await choose(fromFile(file))).warnings).toEqual([
@@ -200,7 +200,7 @@ test("a line says so if the name of the file is too long for a lock", async () =
   ]);
 });
 
-test("a souls file that the operator names is created if it does not exist", async () => {
+test("a missing souls file is created", async () => {
   const file = join(newFolder(), "souls.txt");
   const first = await choose({ souls: file, residents: undefined });
   expect(first.names).toHaveLength(7);

@@ -1,12 +1,15 @@
 /**
- * The souls of the residents. They are in the table `souls`, one entry for each village, so that every server can
- * run them and name them as guides. The file of `--souls` takes precedence over the first village's entry,
- * but never removes a soul from it.
+ * Loads, generates and stores the souls of the residents, the naras that the server runs itself.
+ * The table `souls` has one entry per village, so that every server of a cluster can run these
+ * residents and give their public keys to its clients.
+ *
+ * The file of `--souls` takes precedence over the first village's entry, but never removes a soul
+ * from that entry.
  */
 import { existsSync, statSync } from "node:fs";
 import { platform } from "node:os";
-import { accept, type Outcome } from "../../nara/base/outcome.ts";
 import type { Clock, Log, Random } from "../../nara/base/ports.ts";
+import { ok, type Result } from "../../nara/base/result.ts";
 import { type Identity, mintIdentity } from "../../nara/identity/identity.ts";
 import { firstVillage } from "../../tunnel/handshake.ts";
 import { lockFile } from "../base/file-system.ts";
@@ -25,36 +28,40 @@ export interface SoulsDeps {
 export interface FirstResidents {
   readonly identities: readonly Identity[];
   /**
-   * Stores their souls. Call this when nothing can prevent the start any more. Otherwise the next start would take
-   * new souls for old ones, whose start time the server does not know.
+   * Stores the souls. Call it only when startup can no longer fail. Otherwise the next startup
+   * would find stored souls that have never run, and would wrongly assume that they have an earlier
+   * history.
    */
   save?(): Promise<void>;
-  /** Lets another server use the souls file. Call this when the residents have stopped. */
+  /** Releases the lock on the souls file. Call it when the residents have stopped. */
   release?(): void;
 }
 
-/** Chooses the residents of the first village. Refuses an invalid souls file. */
+/**
+ * Chooses the residents of the first village, from the souls file, the store or new souls. Returns
+ * an error if the souls file is invalid.
+ */
 export async function chooseResidents(
   deps: SoulsDeps,
   { souls: file, residents: wanted, nats }: Pick<Options, "souls" | "residents" | "nats">,
-): Promise<Outcome<FirstResidents>> {
+): Promise<Result<FirstResidents>> {
   const { store, random, log } = deps;
   const warn = (text: string): void => log({ level: "warn", service: "souls", text });
-  const read = file ? readSoulsFile(file) : accept([]);
+  const read = file ? readSoulsFile(file) : ok([]);
   if (!read.ok) return read;
   const given = read.value;
   const countFor = (known: readonly Identity[]) => wanted ?? (known.length || defaultResidents);
-  // Other servers may be running the stored souls, so a file only gives a cluster its first ones.
+  // In a cluster, other servers may already run the stored souls, so the file only seeds an empty
+  // store.
   if (nats.length > 0)
-    return accept({
+    return ok({
       identities: await soulsOfVillage(deps, firstVillage, countFor(given), { given }),
     });
 
   const lock = file ? await lockFile(file) : undefined;
   if (file && !lock)
     warn(`another server uses ${file}, so the residents of this one have new souls`);
-  if (file !== undefined && !lock)
-    return accept({ identities: mintResidents(countFor([]), random) });
+  if (file !== undefined && !lock) return ok({ identities: mintResidents(countFor([]), random) });
   if (file && !lock?.protects && existsSync(file))
     warn(`${file} cannot be locked. Make sure that no other server uses it`);
   if (file && isReadableByOthers(file))
@@ -67,7 +74,8 @@ export async function chooseResidents(
     ...mintResidents(Math.max(0, countFor(known) - known.length), random, known),
   ];
   const save = async (): Promise<void> => {
-    // The store may have the only copy of a soul that the file lacks.
+    // Write only a superset, because the store may hold the only copy of a soul that is not in the
+    // file.
     const isSuperset = (entry.souls ?? []).every((stored) =>
       all.some(({ soulText }) => soulText === stored.soulText),
     );
@@ -76,11 +84,11 @@ export async function chooseResidents(
     if (!file || all.length === given.length) return;
     const isMissing = !existsSync(file);
     const written = await writeSoulsFile(file, all.slice(given.length), "append");
-    if (!written.ok) warn(written.refusal);
+    if (!written.ok) warn(written.error);
     else if (isMissing)
       warn(`${file} did not exist. It was created with the souls of the residents`);
   };
-  return accept({
+  return ok({
     identities: all.slice(0, countFor(known)),
     save,
     release: () => lock?.release(),
@@ -90,13 +98,17 @@ export async function chooseResidents(
 interface VillageSoulsOptions {
   /** Used if the store has no souls for this village. */
   readonly given?: readonly Identity[];
-  /** Reserves a name. False if it belongs to another key. By default, all names are granted. */
+  /**
+   * Reserves a resident's name. Resolves with false if another key owns it. By default, all names
+   * are granted.
+   */
   claimName?(resident: Identity): Promise<boolean>;
 }
 
 /**
- * Mints and stores the souls that a village lacks. A name is reserved for a shorter time than a village may rest,
- * so a resident whose name has got another owner is replaced.
+ * Returns the residents of a village, and mints and stores any that are missing. A name reservation
+ * can expire while a village is inactive, so a resident whose name has since been taken is
+ * replaced.
  */
 export async function soulsOfVillage(
   deps: Omit<SoulsDeps, "log">,
@@ -108,7 +120,7 @@ export async function soulsOfVillage(
   const souls: Identity[] = [];
   const claim = async (wanted: readonly Identity[]): Promise<void> => {
     const areGranted = await Promise.all(wanted.map(claimName));
-    souls.push(...wanted.filter((_, at) => areGranted[at]));
+    souls.push(...wanted.filter((_, index) => areGranted[index]));
   };
   await claim(entry.souls ?? given);
   if (entry.souls && souls.length >= count) return souls.slice(0, count);
@@ -117,22 +129,26 @@ export async function soulsOfVillage(
     await deps.clock.yieldToEventLoop();
     await claim(mintResidents(count - souls.length, deps.random, souls));
   }
-  // If another server was faster, its souls count.
-  const isOvertaken =
+  // If another server has written its souls first, use those.
+  const hasLostRace =
     (await entry.write(souls)) === "exists" && (await openVillageSouls(deps.store, village)).souls;
-  return isOvertaken ? soulsOfVillage(deps, village, count, { claimName }) : souls.slice(0, count);
+  return hasLostRace ? soulsOfVillage(deps, village, count, { claimName }) : souls.slice(0, count);
 }
 
-/** Windows has no such modes. */
+/**
+ * Returns whether other users can read a file. Always false on Windows, which has no POSIX file
+ * modes.
+ */
 const isReadableByOthers = (file: string): boolean =>
   platform() !== "win32" && ((statSync(file, { throwIfNoEntry: false })?.mode ?? 0) & 0o044) !== 0;
 
-/** Souls that are minted for each resident. The most different ones are used. */
+/** The number of candidate souls to mint per resident. */
 const candidatesPerResident = 12;
 
 /**
- * Mints several souls for each resident and keeps those whose personalities differ most, also from
- * those of `others`.
+ * Mints `count` residents with diverse personalities. It generates a pool of candidates, and
+ * greedily picks the one farthest from those already chosen and from `others` (farthest-point
+ * sampling).
  */
 export function mintResidents(
   count: number,
@@ -158,22 +174,25 @@ export function mintResidents(
   return chosen;
 }
 
+/** The sentinel distance of a candidate that must never be chosen. */
 const unusable = Number.NEGATIVE_INFINITY;
 
 /**
- * `brave-llama` for `brave-llama-042`. People would confuse two residents with the same base name.
+ * Returns a name without its number, such as `brave-llama` for `brave-llama-042`. Users would
+ * confuse two residents with the same base name.
  */
 const baseNameOf = ({ name }: Identity): string => name.replace(/-\d+$/, "");
 
 /**
- * Two residents with the same base name are chosen last. Two with the same name are never chosen,
- * because both could not join.
+ * Returns the Euclidean distance between two personalities. Returns -1 if the base names are equal,
+ * so that such a candidate is chosen last. Returns `unusable` if the full names are equal, because
+ * names must be unique.
  */
-function distanceBetween(one: Identity, other: Identity): number {
-  if (one.name === other.name) return unusable;
-  if (baseNameOf(one) === baseNameOf(other)) return -1;
-  const a = one.personality;
-  const b = other.personality;
+function distanceBetween(first: Identity, second: Identity): number {
+  if (first.name === second.name) return unusable;
+  if (baseNameOf(first) === baseNameOf(second)) return -1;
+  const a = first.personality;
+  const b = second.personality;
   return Math.hypot(
     a.agreeableness - b.agreeableness,
     a.sociability - b.sociability,

@@ -7,7 +7,7 @@ import { createMemoryStore } from "./local-store.ts";
 function start() {
   const clock = createVirtualClock();
   const store = createMemoryStore(clock);
-  const table = store.table({ name: "mail", keptMs: 86_400_000, maxEntries: 10 });
+  const table = store.table({ name: "mail", ttlMs: 86_400_000, maxEntries: 10 });
   const log: string[] = [];
   watchCapacity({ clock, log: ({ text }) => log.push(text) }, store);
   const newWarnings = async () => {

@@ -1,4 +1,7 @@
-/** Keeps the tables from filling up: a daily quota for each client IP, and warnings for the operator. */
+/**
+ * Protects the store's tables from filling up, with a daily quota for each client IP and with
+ * warnings for the operator.
+ */
 import { msOf } from "../../nara/base/nanoseconds.ts";
 import type { Cancel, Clock } from "../../nara/base/ports.ts";
 import type { ServerContext } from "../base/context.ts";
@@ -7,7 +10,7 @@ import type { Store, WriteResult } from "./store.ts";
 
 export type QuotaTable = keyof typeof limits.daily;
 
-/** Net growth, which may be negative. */
+/** The net change in a table's size. Both values may be negative. */
 export interface Growth {
   readonly entries: number;
   readonly bytes: number;
@@ -17,23 +20,25 @@ export type DailyQuota = ReturnType<typeof createDailyQuota>;
 
 export const dayOf = (unixMs: number): number => Math.floor(unixMs / dayMs);
 
-/** The growth of a table when `value` replaces `previous`. */
+/** Returns how much a table grows when `value` replaces `previous`. */
 export const growthOf = (previous: Uint8Array | undefined, value: Uint8Array): Growth => ({
   entries: previous === undefined ? 1 : 0,
   bytes: value.length - (previous?.length ?? 0),
 });
 
 interface QuotaOptions {
-  /** See `Store.maxTableBytes`. */
+  /** The byte limit of each table, if the store is in memory. */
   readonly maxTableBytes?: number | undefined;
   onExceeded?(): void;
 }
 
 /**
- * Limits the durable data that one client IP adds to each table per day (UTC). A table has capacity for
- * more than the daily quota times the lifetime of its entries, so they expire before one IP can fill it.
- * An in-memory table has too few bytes for that, so there each IP is also limited to a share of the total.
- * The counters are in the memory of each server.
+ * Creates the quota that limits how much one client IP adds to each table per day (UTC).
+ *
+ * Each table's capacity exceeds the daily quota multiplied by the TTL in days, so entries expire
+ * before a single IP can fill the table. In-memory tables have too few bytes for that guarantee, so
+ * each IP is also limited to a share of an in-memory table's size. The counters are in memory, and
+ * not shared between servers.
  */
 export function createDailyQuota(
   clock: Pick<Clock, "nowNs">,
@@ -52,7 +57,7 @@ export function createDailyQuota(
     const bytes = Math.max(0, (before?.bytes ?? 0) + growth.bytes);
     const totalBytes = Math.max(0, (used.get(table)?.totalBytes ?? 0) + growth.bytes);
     const isWithinShare =
-      maxTableBytes === undefined || totalBytes <= limits.source.share * maxTableBytes;
+      maxTableBytes === undefined || totalBytes <= limits.clientIp.share * maxTableBytes;
     const fits = isWithinShare && entries <= quotas[table].entries && bytes <= quotas[table].bytes;
     if (fits) used.set(table, { day, entries, bytes, totalBytes });
     else onExceeded?.();
@@ -62,9 +67,12 @@ export function createDailyQuota(
     void add(table, { entries: -entries, bytes: -bytes });
 
   return {
-    /** Credits data that was added today and has now been deleted. */
+    /** Refunds the quota for data that was added today and has now been deleted. */
     refund,
-    /** Runs `write` if the growth fits, and otherwise returns "full". Only a stored write is charged. */
+    /**
+     * Runs `write` if the growth is within the quota, and otherwise returns "full". The quota is
+     * only charged if the write succeeds.
+     */
     async write(table: QuotaTable, growth: Growth, write: () => Promise<WriteResult>) {
       const { entries, bytes } = growth;
       // Growth is reserved before the write, and shrinkage is credited after it.
@@ -79,13 +87,13 @@ export function createDailyQuota(
 }
 
 const checkIntervalMs = 60_000;
-/** Highest first. */
+/** Usage ratios at which a warning is logged, highest first. */
 const thresholds = [1, 0.9, 0.8];
 
 /**
- * Warns in the log before a table is full, because a full table rejects new users and mail.
- *
- * Logs each threshold once, and again only after the table has dropped below the lowest one.
+ * Periodically checks the usage of all tables, and logs a warning before one is full, because a
+ * full table rejects new users and mail. Each threshold is logged once, and again only after the
+ * table has dropped below the lowest threshold (hysteresis).
  */
 export function watchCapacity(
   { clock, log }: Pick<ServerContext, "clock" | "log">,

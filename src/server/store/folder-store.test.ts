@@ -14,12 +14,12 @@ function newFolder() {
   const tableFolder = join(folder, parcels.name);
   const open = () => createFolderStore({ folder, clock, log: ({ text }) => lines.push(text) });
   const files = () => fs.readdirSync(tableFolder).map((name) => join(tableFolder, name));
-  async function keep(...keys: string[]): Promise<void> {
+  async function persist(...keys: string[]): Promise<void> {
     const store = open();
     for (const key of keys) void store.table(parcels).put(key, bytesOf(key));
     await store.close();
   }
-  return { clock, lines, tableFolder, open, files, keep };
+  return { clock, lines, tableFolder, open, files, persist };
 }
 
 storeAcceptance("a folder", async () => {
@@ -28,19 +28,19 @@ storeAcceptance("a folder", async () => {
 });
 
 test("entries survive a restart, and only their owner can read them", async () => {
-  const { open, keep, files, tableFolder } = newFolder();
+  const { open, persist, files, tableFolder } = newFolder();
   const key = "\0".repeat(400);
-  await keep(key);
+  await persist(key);
   expect(await open().table(parcels).get(key)).toEqual(bytesOf(key));
   const modes = [tableFolder, ...files()].map((path) => fs.statSync(path).mode & 0o777);
   expect(modes).toEqual([0o700, 0o600]);
 });
 
-test("expired entries leave the disk, at a start and while the server runs", async () => {
-  const { open, keep, files, clock } = newFolder();
-  await keep("alice");
-  await clock.advance(parcels.keptMs);
-  await keep("bob");
+test("expired entries are deleted from disk, at startup and while the server runs", async () => {
+  const { open, persist, files, clock } = newFolder();
+  await persist("alice");
+  await clock.advance(parcels.ttlMs);
+  await persist("bob");
   expect(files()).toHaveLength(1);
   const store = open();
   expect(await store.table(parcels).list("")).toEqual(["bob"]);
@@ -49,11 +49,11 @@ test("expired entries leave the disk, at a start and while the server runs", asy
   expect(files()).toEqual([]);
 });
 
-test("damaged and unfinished files are removed with one log line", async () => {
-  const { open, keep, files, lines } = newFolder();
-  await keep("alice", "carol", "dylan");
-  const [cut = "", empty = "", good = ""] = files();
-  fs.truncateSync(cut, fs.statSync(cut).size - 1);
+test("corrupt and temporary files are removed with one log line", async () => {
+  const { open, persist, files, lines } = newFolder();
+  await persist("alice", "carol", "dylan");
+  const [truncated = "", empty = "", good = ""] = files();
+  fs.truncateSync(truncated, fs.statSync(truncated).size - 1);
   fs.truncateSync(empty);
   fs.copyFileSync(good, `${good}.part`);
   expect(await open().table(parcels).list("")).toHaveLength(1);
@@ -61,9 +61,9 @@ test("damaged and unfinished files are removed with one log line", async () => {
   expect(lines).toEqual([expect.stringContaining("ignored (3)")]);
 });
 
-test("an altered value is not returned, and then no longer listed", async () => {
-  const { open, keep, files } = newFolder();
-  await keep("alice");
+test("a corrupt value is not returned, and is no longer listed afterwards", async () => {
+  const { open, persist, files } = newFolder();
+  await persist("alice");
   const [file = ""] = files();
   fs.writeFileSync(file, fs.readFileSync(file, "utf8").replace(/e$/, "a"));
   const table = open().table(parcels);
@@ -71,13 +71,13 @@ test("an altered value is not returned, and then no longer listed", async () => 
   expect(await table.list("")).toEqual([]);
 });
 
-test("writes that fail leave the old value, and are logged once", async () => {
-  const { open, keep, files, lines } = newFolder();
-  await keep("alice");
+test("failed writes preserve the old value, and are logged once", async () => {
+  const { open, persist, files, lines } = newFolder();
+  await persist("alice");
   const table = open().table(parcels);
   await table.list("");
   fs.mkdirSync(`${files()[0]}.part`);
   for (const text of ["one", "two"]) expect(await table.put("alice", bytesOf(text))).toBe("failed");
   expect(await table.get("alice")).toEqual(bytesOf("alice"));
-  expect(lines).toEqual([expect.stringContaining("cannot write")]);
+  expect(lines).toEqual([expect.stringContaining("failed to write")]);
 });

@@ -1,7 +1,7 @@
 /**
- * A store in a folder: one subfolder for each table, one file for each key. The name of a file is the
- * SHA-256 of its key, which every file system accepts. A file has one line of JSON (`FileHead`), and
- * then the value.
+ * The file system adapter of `Store`, with one subfolder per table and one file per entry. A file
+ * is named after the SHA-256 of its key, so that any key yields a valid file name. It contains one
+ * line of JSON (`FileHead`), followed by the value.
  */
 import { createHash } from "node:crypto";
 import { closeSync, fstatSync, openSync, readSync } from "node:fs";
@@ -11,8 +11,8 @@ import { join } from "node:path";
 import { setImmediate } from "node:timers/promises";
 import pLimit from "p-limit";
 import * as v from "valibot";
-import { accept, type Outcome, refuse } from "../../nara/base/outcome.ts";
 import type { Clock, Log } from "../../nara/base/ports.ts";
+import { err, ok, type Result } from "../../nara/base/result.ts";
 import { firstVillage } from "../../tunnel/handshake.ts";
 import type { ServerContext } from "../base/context.ts";
 import {
@@ -28,6 +28,7 @@ import { openVillageSouls, readFirstSouls } from "./records.ts";
 import { decodeJson, type Store } from "./store.ts";
 
 type FolderDeps = Pick<ServerContext, "clock" | "log">;
+/** Serves an admin command (such as `nara-tab status`) that has connected to the folder's lock. */
 export type ServeCommand = (connection: Socket, store: Store) => void;
 
 export type FolderAccess =
@@ -37,48 +38,53 @@ export type FolderAccess =
 export const storeFolderIn = (dataFolder: string): string => join(dataFolder, "store");
 
 /**
- * Opens the store for a server. A folder that the operator has named must be usable. Otherwise the store is in
- * memory, with a warning. A read-only folder still provides the souls of the first village.
+ * Opens the store of a single server. If the default data folder is unusable, it logs a warning and
+ * falls back to an in-memory store. If the folder is merely read-only, the souls of the first
+ * village's residents are copied into that store.
  *
  * @param dataFolder undefined stores everything in memory
+ * @param isExplicit the operator has chosen the folder, so an unusable folder is an error
  */
 export async function openStore(
   deps: FolderDeps,
   dataFolder: string | undefined,
-  isNamed: boolean,
+  isExplicit: boolean,
   serve: ServeCommand,
-): Promise<Outcome<Store>> {
-  if (dataFolder === undefined) return accept(createMemoryStore(deps.clock));
-  const unusable = (why: string): Outcome<Store> => {
-    if (isNamed) return refuse(`${why}: choose another folder with --data-dir`);
-    const text = `${why}, so new souls, names and looks last until the end`;
+): Promise<Result<Store>> {
+  if (dataFolder === undefined) return ok(createMemoryStore(deps.clock));
+  const fallBack = (reason: string): Result<Store> => {
+    if (isExplicit) return err(`${reason}: choose another folder with --data-dir`);
+    const text = `${reason}, so new data is stored in memory only, and is lost on exit`;
     deps.log({ level: "warn", service: "store", text });
-    return accept(createMemoryStore(deps.clock));
+    return ok(createMemoryStore(deps.clock));
   };
   const writable = await createWritableFolder(storeFolderIn(dataFolder));
   if (!writable.ok) {
-    const inMemory = unusable(writable.refusal);
+    const inMemory = fallBack(writable.error);
     if (inMemory.ok) await copyFirstSouls(deps.clock, dataFolder, inMemory.value);
     return inMemory;
   }
   const opened = await openDataFolder(deps, dataFolder, serve);
-  if (!opened.ok) return unusable(opened.refusal);
-  if (opened.value.type === "direct") return accept(opened.value.store);
+  if (!opened.ok) return fallBack(opened.error);
+  if (opened.value.type === "direct") return ok(opened.value.store);
   opened.value.connection.destroy();
-  return unusable(`another server uses ${storeFolderIn(dataFolder)}`);
+  return fallBack(`another server uses ${storeFolderIn(dataFolder)}`);
 }
 
-async function createWritableFolder(folder: string): Promise<Outcome<void>> {
+async function createWritableFolder(folder: string): Promise<Result<void>> {
   try {
     await mkdir(folder, { recursive: true, mode: 0o700 });
     await access(folder, constants.W_OK);
-    return accept(undefined);
+    return ok(undefined);
   } catch (error) {
-    return refuse(`${folder} cannot be written (${errorReason(error)})`);
+    return err(`${folder} cannot be written (${errorReason(error)})`);
   }
 }
 
-/** Logs nothing, because the operator has already been warned about the folder. */
+/**
+ * Copies the souls of the first village's residents from a read-only data folder into `target`.
+ * Logs nothing, because the operator has already been warned about the folder.
+ */
 async function copyFirstSouls(clock: Clock, dataFolder: string, target: Store): Promise<void> {
   const source = createFolderStore({ clock, folder: storeFolderIn(dataFolder), log() {} });
   const souls = await readFirstSouls(source, dataFolder).finally(source.close);
@@ -86,21 +92,23 @@ async function copyFirstSouls(clock: Clock, dataFolder: string, target: Store): 
 }
 
 /**
- * Opens the store in the data folder (`--data-dir`). Only the holder of its lock may touch the files. The holder
- * greets each connection with its role: others wait for a command to end, and a server serves commands.
+ * Opens the store in the data folder (`--data-dir`). Only the holder of the folder's lock may
+ * access the files, and the holder sends its role to every process that connects to the lock's
+ * socket. If the holder is an admin command, this function waits until the command ends. If the
+ * holder is a server, the result is the connection to that server.
  *
- * @param serve undefined in the process of a command
+ * @param serve handles connecting admin commands. Undefined if the caller is itself a command
  */
 export async function openDataFolder(
   deps: FolderDeps,
   dataFolder: string,
   serve?: ServeCommand,
-): Promise<Outcome<FolderAccess>> {
+): Promise<Result<FolderAccess>> {
   const warn = (text: string): void => deps.log({ level: "warn", service: "store", text });
   const folder = storeFolderIn(dataFolder);
   const writable = await createWritableFolder(folder);
   if (!writable.ok) return writable;
-  // It touches no file until a table is opened.
+  // Creating the store before locking is safe, because it touches no file until a table is opened.
   const store = createFolderStore({ ...deps, folder });
   const lock = await lockFile(folder, (connection) => {
     connection.write(serve ? "server" : "command");
@@ -111,15 +119,15 @@ export async function openDataFolder(
     if (!lock.protects)
       warn(`${folder} cannot be locked, so make sure that no other server uses it`);
     const close = () => store.close().finally(lock.release);
-    return accept({ type: "direct", store: { ...store, close } });
+    return ok({ type: "direct", store: { ...store, close } });
   }
 
   const connection = await connectToHolder(folder);
   const role = connection && (await readGreeting(connection));
-  if (connection && role === "server") return accept({ type: "through-server", connection });
+  if (connection && role === "server") return ok({ type: "through-server", connection });
   if (connection === undefined || role !== "command") {
     connection?.destroy();
-    return refuse(`another server uses ${folder}, and it hangs or has an older version`);
+    return err(`another server uses ${folder}, and it is unresponsive or has an older version`);
   }
   warn(`waiting for an administration command that uses ${folder}`);
   if (!connection.closed) await new Promise((resolve) => connection.once("close", resolve));
@@ -134,7 +142,7 @@ const readGreeting = (connection: Socket): Promise<string | undefined> =>
   }).finally(() => connection.setTimeout(0));
 
 export interface FolderStoreDeps {
-  /** The caller makes sure that no other process uses it. */
+  /** The caller must ensure that no other process uses this folder. */
   readonly folder: string;
   readonly clock: Clock;
   readonly log: Log;
@@ -146,31 +154,39 @@ const FileHead = v.object({
   bytes: v.number(),
   sha256: v.string(),
 });
-/** Also matches unfinished files. Files with other names are left alone. */
+/** Matches the store's files, including temporary ones. Other files in the folder are ignored. */
 const ownFileName = /^[0-9a-f]{64}/;
 const maxHeadBytes = 4096;
-/** For each table, so that a newcomer does not wait for backups and looks. */
+/** The limit is per table, so that bulk writes to one table do not delay requests for another. */
 const maxOpenFiles = 8;
+/** While loading a table, yield to the event loop after this many files. */
 const filesPerTurn = 100;
 const logFailureEveryMs = 60_000;
 
-/** Returns at once. Each table reads its keys in the background, and its operations wait for that. */
+/**
+ * Creates the store without blocking. Each table loads its keys in the background, and its
+ * operations wait until that is done.
+ */
 export function createFolderStore({ folder, clock, log }: FolderStoreDeps): Store {
   let quietUntilMs = Number.NEGATIVE_INFINITY;
 
   function logFailure(text: string): void {
     if (clock.monotonicMs() < quietUntilMs) return;
     quietUntilMs = clock.monotonicMs() + logFailureEveryMs;
-    log({ level: "error", service: "store", text: `${text}. This is logged once a minute` });
+    log({
+      level: "error",
+      service: "store",
+      text: `${text}. Such errors are logged at most once a minute`,
+    });
   }
 
   const store = createLocalStore(clock, (name): TableMedium => {
     const table = join(folder, name);
     const limit = pLimit(maxOpenFiles);
     const fileOf = (key: string): string => join(table, fileNameOf(key));
-    const attempt = <Result>(verb: string, fallback: Result, task: () => Promise<Result>) =>
+    const attempt = <Output>(verb: string, fallback: Output, task: () => Promise<Output>) =>
       limit(task).catch((error) => {
-        logFailure(`cannot ${verb} in ${table} (${errorReason(error) ?? error})`);
+        logFailure(`failed to ${verb} in ${table} (${errorReason(error) ?? error})`);
         return fallback;
       });
     let isIncomplete = true;
@@ -190,7 +206,7 @@ export function createFolderStore({ folder, clock, log }: FolderStoreDeps): Stor
           });
           const { head, rest } = splitFile(content);
           if (head?.sha256 === sha256(rest)) return new Uint8Array(rest);
-          logFailure(`a file in ${table} is damaged or missing, so its entry is deleted`);
+          logFailure(`a file in ${table} is corrupt or missing, so its entry is deleted`);
           return "lost";
         }),
       write: (key, value, writtenMs) =>
@@ -211,7 +227,10 @@ export function createFolderStore({ folder, clock, log }: FolderStoreDeps): Stor
   return { ...store, folder };
 }
 
-/** Deletes damaged and unfinished files, because they would never expire. */
+/**
+ * Reads the key and write time of every file of a table. Deletes corrupt and temporary files,
+ * because they would never expire.
+ */
 async function loadTable(table: string, log: Log) {
   await mkdir(table, { recursive: true, mode: 0o700 });
   const names = (await readdir(table)).filter((name) => ownFileName.test(name));
@@ -224,17 +243,20 @@ async function loadTable(table: string, log: Log) {
       if (head && fileNameOf(head.key) === name) entries.push([head.key, head.writtenMs]);
       else await rm(join(table, name));
     } catch {
-      // The file stays, because it may be readable at the next start.
+      // Do not delete the file: the error may be transient.
       unreadable += 1;
     }
   }
   const ignored = names.length - entries.length;
-  const text = `${table} has damaged or unfinished files, which are ignored (${ignored})`;
+  const text = `${table} has corrupt or incomplete files, which are ignored (${ignored})`;
   if (ignored > 0) log({ level: "warn", service: "store", text });
   return { entries, unreadable };
 }
 
-/** Undefined for a damaged file. Synchronous calls are several times faster for many small files. */
+/**
+ * Reads the header line of a file, and returns undefined if the file is corrupt. It uses
+ * synchronous I/O, which is several times faster for many small files.
+ */
 function readHead(file: string): v.InferOutput<typeof FileHead> | undefined {
   const descriptor = openSync(file, "r");
   try {
@@ -253,5 +275,7 @@ function splitFile(content: Buffer) {
 }
 
 const sha256 = (data: Uint8Array): string => createHash("sha256").update(data).digest("hex");
-/** UTF-8 would give the same bytes for different lone surrogates. */
+/**
+ * Hashes the key as UTF-16, because UTF-8 encodes all lone surrogates alike, so keys could collide.
+ */
 const fileNameOf = (key: string): string => sha256(Buffer.from(key, "utf16le"));

@@ -1,6 +1,7 @@
 /**
- * A store that only this process uses. It decides about order, room and expiry, and has the keys and
- * their times in memory. The values are in a `TableMedium`: memory or a folder.
+ * The `Store` of a single process. This module implements ordering, capacity and expiry, and holds
+ * all keys and their write times in memory. The values are delegated to a `TableMedium`, which is
+ * either memory or a folder.
  */
 
 import { msOf } from "../../nara/base/nanoseconds.ts";
@@ -17,19 +18,24 @@ import {
   type WriteResult,
 } from "./store.ts";
 
-/** Holds the values of one table. It gets one call at a time for each key, and never rejects. */
+/** The storage backend of one table. Calls for the same key never overlap. No method may reject. */
 export interface TableMedium {
-  /** The keys from earlier runs, each with the Unix time of its last write. */
+  /**
+   * Returns the keys from earlier runs, each with the time of its last write in Unix milliseconds.
+   */
   load(): Promise<[key: string, writtenMs: number][]>;
-  /** Whether `load` has left out entries that it could not read. */
+  /** Returns whether `load` has skipped entries that it could not read. */
   isIncomplete?(): boolean;
-  /** `lost`: the value is damaged or missing for good. Undefined: it cannot be read now. */
+  /**
+   * Returns the value, `lost` if it is permanently corrupt or missing, or undefined after a
+   * transient error.
+   */
   read(key: string): Promise<Uint8Array | "lost" | undefined>;
-  /** @returns false if it failed. Then the old value stays. */
+  /** Returns false if the write failed, in which case the old value is unchanged. */
   write(key: string, value: Uint8Array, writtenMs: number): Promise<boolean>;
-  /** @returns false if it failed */
+  /** Returns false if the deletion failed. */
   remove(key: string): Promise<boolean>;
-  /** The used part of the medium's own limit on bytes, if it has one. */
+  /** Returns the used fraction (0 to 1) of the medium's byte limit, if it has one. */
   usedRatio?(): number;
 }
 
@@ -48,7 +54,7 @@ export function createLocalStore(clock: Clock, mediumOf: (name: string) => Table
       return table;
     },
     usage: async () => new Map([...tables].map(([name, table]) => [name, table.usage()])),
-    trouble: () => "",
+    outage: () => "",
     async close() {
       isClosed = true;
       await Promise.all([...tables.values()].map((table) => table.close()));
@@ -57,30 +63,30 @@ export function createLocalStore(clock: Clock, mediumOf: (name: string) => Table
 }
 
 function openTable(
-  { name, keptMs, maxEntries }: TableSpec,
+  { name, ttlMs, maxEntries }: TableSpec,
   medium: TableMedium,
   clock: Clock,
 ): Table & Pick<Store, "close"> & { usage(): TableUsage } {
   /** The time of the last write of each key, oldest first. */
   const times = new Map<string, number>();
-  /** An index for `list`: the keys by their first word. */
+  /** An index for `list`: all keys, grouped by their prefix up to the first space or slash. */
   const groups = new Map<string, Set<string>>();
-  let waitingBytes = 0;
+  let pendingBytes = 0;
   let isClosed = false;
   let cancelSweep: Cancel = () => {};
 
   const nowMs = (): number => msOf(clock.nowNs());
   const has = (key: string, atMs = nowMs()): boolean =>
-    atMs < (times.get(key) ?? Number.NEGATIVE_INFINITY) + keptMs;
+    atMs < (times.get(key) ?? Number.NEGATIVE_INFINITY) + ttlMs;
 
-  function remember(key: string, writtenMs: number): void {
+  function addToIndex(key: string, writtenMs: number): void {
     times.delete(key);
     times.set(key, writtenMs);
     const group = groupOf(key);
     if (group !== undefined) groups.set(group, (groups.get(group) ?? new Set<string>()).add(key));
   }
 
-  function forget(key: string): void {
+  function removeFromIndex(key: string): void {
     times.delete(key);
     const group = groupOf(key);
     if (group === undefined) return;
@@ -91,23 +97,23 @@ function openTable(
   const loaded = medium.load().then((entries) => {
     const startMs = nowMs();
     entries.sort((a, b) => a[1] - b[1]);
-    for (const [key, writtenMs] of entries) remember(key, Math.min(writtenMs, startMs));
+    for (const [key, writtenMs] of entries) addToIndex(key, Math.min(writtenMs, startMs));
     sweep();
   });
-  const { inOrder, settled, isIdle } = createKeyQueues(loaded);
+  const { enqueue, settled, isIdle } = createKeyQueues(loaded);
 
   function expire(key: string): void {
-    forget(key);
-    void inOrder(key, async () => times.has(key) || medium.remove(key));
+    removeFromIndex(key);
+    void enqueue(key, async () => times.has(key) || medium.remove(key));
   }
 
   function sweep(): void {
     const atMs = nowMs();
-    for (const [key, writtenMs] of times) if (writtenMs + keptMs <= atMs) expire(key);
+    for (const [key, writtenMs] of times) if (writtenMs + ttlMs <= atMs) expire(key);
     if (!isClosed) cancelSweep = clock.after(sweepEveryMs, sweep);
   }
 
-  function makeRoom(): boolean {
+  function ensureCapacity(): boolean {
     for (const key of times.keys()) {
       if (times.size < maxEntries || has(key)) break;
       expire(key);
@@ -121,18 +127,20 @@ function openTable(
     writtenMs = nowMs(),
   ): Promise<WriteResult> {
     const oldMs = times.get(key);
-    if (oldMs === undefined && !makeRoom()) return "full";
-    // Take the room before the write, because other keys are written at the same time.
-    remember(key, writtenMs);
+    if (oldMs === undefined && !ensureCapacity()) return "full";
+    // Reserve the slot before writing, because concurrent writes to other keys could exceed the
+    // capacity.
+    addToIndex(key, writtenMs);
     if (await medium.write(key, value, writtenMs)) return "stored";
-    if (oldMs === undefined) forget(key);
+    if (oldMs === undefined) removeFromIndex(key);
     else times.set(key, oldMs);
     return "failed";
   }
 
   const read = async (key: string): Promise<Uint8Array | undefined> => {
     const value = has(key) ? await medium.read(key) : undefined;
-    // Once a lost entry is no longer listed, its owner notices and stores it again.
+    // Drop a lost entry from the index, so that the caller sees the entry as missing and can store
+    // it again.
     return value === "lost" ? void expire(key) : value;
   };
   const hasValue = async (key: string, expected: Uint8Array): Promise<boolean> => {
@@ -146,14 +154,14 @@ function openTable(
     mayWrite: () => Promise<boolean>,
     writtenMs?: number,
   ) {
-    if (isClosed || waitingBytes > limits.server.backlogBytes) return "failed";
+    if (isClosed || pendingBytes > limits.server.backlogBytes) return "failed";
     if (Buffer.byteLength(key) > maxKeyBytes) return "failed";
     const copy = new Uint8Array(value);
-    waitingBytes += copy.length + bookkeepingBytes;
-    const result = await inOrder(key, async () =>
+    pendingBytes += copy.length + bookkeepingBytes;
+    const result = await enqueue(key, async () =>
       (await mayWrite()) ? writeNow(key, copy, writtenMs) : "exists",
     );
-    waitingBytes -= copy.length + bookkeepingBytes;
+    pendingBytes -= copy.length + bookkeepingBytes;
     return result;
   }
 
@@ -162,15 +170,15 @@ function openTable(
       entries: times.size,
       ratio: Math.max(times.size / maxEntries, medium.usedRatio?.() ?? 0),
     }),
-    get: (key) => inOrder(key, () => read(key)),
+    get: (key) => enqueue(key, () => read(key)),
     put: (key, value, writtenMs) => write(key, value, async () => true, writtenMs),
     create: (key, value) => write(key, value, async () => !has(key)),
     replace: (key, expected, value) => write(key, value, () => hasValue(key, expected)),
     async delete(key) {
       if (isClosed) return false;
-      return inOrder(key, async () => {
+      return enqueue(key, async () => {
         const isRemoved = has(key) && (await medium.remove(key));
-        if (isRemoved) forget(key);
+        if (isRemoved) removeFromIndex(key);
         return isRemoved;
       });
     },
@@ -185,30 +193,32 @@ function openTable(
       await settled();
       if (medium.isIncomplete?.())
         throw new Error(`some files of the table ${name} cannot be read`);
-      // A write moves its key to the end of the map, where the iterator finds it again.
+      // A write moves its key to the end of the map, so this iterator also visits keys that are
+      // rewritten during the scan.
       for (const key of times.keys()) {
-        const entry = await inOrder(key, async () => {
+        const entry = await enqueue(key, async () => {
           const writtenMs = times.get(key);
           return writtenMs !== undefined && has(key)
             ? { writtenMs, value: await read(key) }
             : undefined;
         });
         if (entry?.value) yield { key, writtenMs: entry.writtenMs, value: entry.value };
-        else if (entry && nowMs() < entry.writtenMs + keptMs)
+        else if (entry && nowMs() < entry.writtenMs + ttlMs)
           throw new Error(`an entry of the table ${name} is damaged or cannot be read`);
       }
     },
     async close() {
       isClosed = true;
       cancelSweep();
-      // Loading and writing can start the removal of expired entries.
+      // Loop, because a load or write that is still pending can enqueue deletions of expired
+      // entries.
       do await settled();
       while (!isIdle());
     },
   };
 }
 
-/** A store that forgets everything when the process ends. */
+/** Creates an in-memory store, whose data is lost when the process exits. */
 export function createMemoryStore(clock: Clock): Store {
   const maxTableBytes = limits.server.memoryTableBytes;
   const store = createLocalStore(clock, () => {

@@ -1,11 +1,13 @@
 /**
- * The stored records that identify a nara, for all parts of the server and for its commands: the owner of a name,
- * a registration, the looks, and the souls of residents.
+ * Formats and accessors for the stored records that identify a nara: name reservations,
+ * registrations (year-long reservations for naras with a mailbox or synced data), appearances (the
+ * data needed to draw a nara), and the souls of residents. Both the server and the admin commands
+ * use them.
  */
 import { existsSync, mkdirSync, readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import * as v from "valibot";
-import { accept, type Outcome, refuse } from "../../nara/base/outcome.ts";
+import { err, ok, type Result } from "../../nara/base/result.ts";
 import { parseJsonAs } from "../../nara/base/schemas.ts";
 import { fromUtf8, utf8 } from "../../nara/codec/utf8.ts";
 import { type Identity, identityNamed } from "../../nara/identity/identity.ts";
@@ -17,16 +19,20 @@ import { limits } from "../base/limits.ts";
 import { compareAndSwap, decodeJson, type Store, tables } from "./store.ts";
 
 /**
- * The key that has proven this name, according to the store. Commands and reports attribute no other key to a name.
- * Naras without a tunnel, such as Go naras, have no reservation, so only their looks contain their key.
+ * Returns the public key that has proven ownership of a name with a signature, if the store knows
+ * one. Admin commands and abuse reports attribute only this key to the name.
+ *
+ * Only naras that authenticate to this server reserve their name. For other naras, such as those
+ * that run the reference implementation, the key comes from the stored appearance.
  */
 export async function readProvenKey(store: Store, name: string): Promise<string | undefined> {
   const reserved = await readReservedKey(store, name);
   if (reserved !== undefined) return reserved;
-  const looks = await readLooks(store, name);
-  return looks?.isKeyProven ? looks.publicKey : undefined;
+  const appearance = await readAppearance(store, name);
+  return appearance?.isKeyProven ? appearance.publicKey : undefined;
 }
 
+/** Returns the public key (base64) for which a name is reserved or registered. */
 export async function readReservedKey(store: Store, name: string): Promise<string | undefined> {
   const stored = await store.table(tables.names).get(name);
   return stored ? fromUtf8(stored) : (await readRegistration(store, name))?.key;
@@ -42,11 +48,14 @@ export const readRegistration = async (store: Store, name: string) =>
   decodeJson(registrationSchema, await store.table(tables.registrations).get(name));
 
 export interface KnownNara extends EmbeddedNara {
-  /** The signature of a newspaper does not cover the name, so anybody can replay one under another name. */
+  /**
+   * Whether `publicKey` has signed this name. A newspaper is no proof: its signature does not cover
+   * the name, so anybody can replay it under another name.
+   */
   readonly isKeyProven: boolean;
 }
 
-const storedLooks = v.object({
+const appearanceSchema = v.object({
   name: v.string(),
   id: v.string(),
   publicKey: v.string(),
@@ -63,104 +72,116 @@ const storedLooks = v.object({
   isKeyProven: v.optional(v.boolean(), false),
 });
 
-/** Reads the stored looks of a nara, also while no server runs. */
-export async function readLooks(store: Store, name: string): Promise<KnownNara | undefined> {
+/** Reads the stored appearance of a nara. It needs only the store, not a running server. */
+export async function readAppearance(store: Store, name: string): Promise<KnownNara | undefined> {
   const stored =
     (await store.table(tables.metLooks).get(name)) ??
     (await store.table(tables.embeddedLooks).get(name));
-  return stored && parseLooks(fromUtf8(stored));
+  return stored && parseAppearance(fromUtf8(stored));
 }
 
-/** A nara that is only known from its stored looks is asleep. */
-export function parseLooks(stored: string): KnownNara | undefined {
-  const looks = parseJsonAs(storedLooks, stored);
-  return looks && { ...looks, isOnline: false, lastAction: null };
+/** Parses a stored appearance. The store has no live state, so the nara is reported as offline. */
+export function parseAppearance(stored: string): KnownNara | undefined {
+  const appearance = parseJsonAs(appearanceSchema, stored);
+  return appearance && { ...appearance, isOnline: false, lastAction: null };
 }
 
-/** An entry of the table `souls`, whose key is a village. A souls file has the same syntax. */
+/**
+ * Formats souls as `name soul` lines: the syntax of a souls file, and of the table `souls`, which
+ * has one entry per village.
+ */
 export const formatSouls = (residents: readonly Identity[]): string =>
   residents.map(({ name, soulText }) => `${name} ${soulText}\n`).join("");
 
 /**
- * A file that does not exist has no souls. A refusal names the file and the line, never the soul.
+ * Reads a souls file. A missing file yields an empty list. Errors name the file and the line, but
+ * never quote a soul, because souls are secret.
  */
-export function readSoulsFile(file: string): Outcome<readonly Identity[]> {
+export function readSoulsFile(file: string): Result<readonly Identity[]> {
   const text = readTextFile(file, "");
-  if (!text.ok) return refuse(`souls file ${file} ${text.refusal}`);
+  if (!text.ok) return err(`souls file ${file} ${text.error}`);
   const parsed = parseSouls(text.value);
-  return parsed.ok ? parsed : refuse(`souls file ${file}, ${parsed.refusal}`);
+  return parsed.ok ? parsed : err(`souls file ${file}, ${parsed.error}`);
 }
 
-/** Each line is `soul` or `name soul`, is empty, or begins with `#`. A refusal begins with the number of the line. */
-export function parseSouls(text: string): Outcome<readonly Identity[]> {
+/**
+ * Parses lines of the form `soul` or `name soul`, and skips empty lines and `#` comments. Errors
+ * start with the line number.
+ */
+export function parseSouls(text: string): Result<readonly Identity[]> {
   const residents: Identity[] = [];
   for (const [index, line] of text.split("\n").entries()) {
     const words = line.trim().split(/\s+/);
     if (words[0] === "" || words[0]?.startsWith("#")) continue;
-    const resident = residentOf(words);
+    const resident = parseResident(words);
     const at = `line ${index + 1}`;
-    if (!resident.ok) return refuse(`${at}: ${resident.refusal}`);
+    if (!resident.ok) return err(`${at}: ${resident.error}`);
     const { name } = resident.value;
     if (residents.some((other) => other.name === name)) {
-      return refuse(`${at}: "${name}" lives here already`);
+      return err(`${at}: duplicate name "${name}"`);
     }
     residents.push(resident.value);
-    const most = limits.server.residents;
-    if (residents.length > most) return refuse(`${at}: more than ${most} souls`);
+    const maxResidents = limits.server.residents;
+    if (residents.length > maxResidents) return err(`${at}: more than ${maxResidents} souls`);
   }
-  return accept(residents);
+  return ok(residents);
 }
 
-function residentOf(words: readonly string[]): Outcome<Identity> {
-  if (words.length > 2) return refuse("wanted `soul` or `name soul`");
+function parseResident(words: readonly string[]): Result<Identity> {
+  if (words.length > 2) return err("expected `soul` or `name soul`");
   const parsed = parseSoul(words.at(-1) ?? "");
-  if (!parsed.ok) return refuse(`not a soul (${parsed.refusal})`);
+  if (!parsed.ok) return err(`not a soul (${parsed.error})`);
   const [givenName = ""] = words.slice(0, -1);
   const resident = identityNamed(parsed.value, givenName);
-  return resident === undefined
-    ? refuse("its name is not 1 to 63 of a–z, 0–9 and “-”")
-    : accept(resident);
+  return resident === undefined ? err("its name is not 1 to 63 of a–z, 0–9 and “-”") : ok(resident);
 }
 
-/** Reads the souls of a village. `write` is a compare-and-swap, so it never replaces an entry that was unreadable. */
+/**
+ * Reads the souls of a village's residents, and returns them with a function, `write`, that
+ * replaces them. `write` is a compare-and-swap, so it cannot overwrite an entry that merely failed
+ * to load.
+ */
 export async function openVillageSouls(store: Store, village: number) {
   const table = store.table(tables.souls);
   const key = String(village);
   const stored = await table.get(key);
   const parsed = stored && parseSouls(fromUtf8(stored));
   return {
-    /** Undefined if there is no entry. */
+    /** Undefined if the village has no entry. */
     souls: parsed && (parsed.ok ? parsed.value : []),
     write: (souls: readonly Identity[]) =>
       compareAndSwap(table, key, stored, utf8(formatSouls(souls))),
   };
 }
 
-/** A new file, and a new folder for it, can be read only by their owner. */
+/** Writes a souls file atomically. If the file or its folder is new, only the owner can read it. */
 export async function writeSoulsFile(
   file: string,
   souls: readonly Identity[],
   mode: "append" | "replace",
-): Promise<Outcome<void>> {
+): Promise<Result<void>> {
   try {
-    // The last line of an existing file may have no end.
+    // Add a newline, because the existing file may not end with one.
     const start =
       mode === "append" && existsSync(file)
         ? `${readFileSync(file, "utf8")}\n`
         : "# Whoever has one of these souls is that nara.\n";
     mkdirSync(dirname(file), { recursive: true, mode: 0o700 });
     await replaceFile(file, start + formatSouls(souls), 0o600);
-    return accept(undefined);
+    return ok(undefined);
   } catch (error) {
-    return refuse(`souls file ${file} cannot be written (${errorReason(error)})`);
+    return err(`souls file ${file} cannot be written (${errorReason(error)})`);
   }
 }
 
-/** Where a data folder had the souls of the first village before format 2. */
+/** Returns the path at which a data folder stored the first village's souls before format 2. */
 export const legacySoulsFile = (dataFolder: string): string => join(dataFolder, "souls");
 
-/** The souls of the first village in a data folder, whether or not it has been migrated. */
+/**
+ * Reads the first village's souls from the store, or from the legacy file if the data folder has
+ * not been migrated.
+ */
 export async function readFirstSouls(store: Store, dataFolder: string) {
   const { souls } = await openVillageSouls(store, firstVillage);
-  return souls ? accept(souls) : readSoulsFile(legacySoulsFile(dataFolder));
+  return souls ? ok(souls) : readSoulsFile(legacySoulsFile(dataFolder));
 }

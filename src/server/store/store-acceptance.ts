@@ -1,14 +1,14 @@
-/** What every `Store` must do. */
+/** The contract tests that every `Store` adapter must pass. */
 import { describe, expect, onTestFinished, test } from "vitest";
 import type { Store, TableSpec } from "./store.ts";
 
 export interface StoreUnderTest {
   readonly store: Store;
-  /** Lets the time of the store pass. */
+  /** Advances the store's clock. */
   pass(ms: number): Promise<void>;
 }
 
-export const parcels: TableSpec = { name: "parcels", keptMs: 4_000, maxEntries: 20 };
+export const parcels: TableSpec = { name: "parcels", ttlMs: 4_000, maxEntries: 20 };
 export const bytesOf = (text: string): Uint8Array => new TextEncoder().encode(text);
 
 export function storeAcceptance(name: string, start: () => Promise<StoreUnderTest>): void {
@@ -41,7 +41,7 @@ export function storeAcceptance(name: string, start: () => Promise<StoreUnderTes
       ]);
     });
 
-    test("keys are any text, and are listed by prefix", async () => {
+    test("keys can be any string, and are listed by prefix", async () => {
       const { table } = await open();
       const keys = ["", "a", "A", "a/b", "a.b", "../a", "CON", "*", "\u00e9", "e\u0301"];
       keys.push("🐈".repeat(100), "\0".repeat(400));
@@ -75,14 +75,14 @@ export function storeAcceptance(name: string, start: () => Promise<StoreUnderTes
       expect(await store.table({ ...parcels, name: "looks" }).get("alice")).toBeUndefined();
     });
 
-    test("of two who create the same key, the first wins", async () => {
+    test("of two concurrent creates of the same key, the first wins", async () => {
       const { table } = await open();
       const results = await Promise.all([table.create("alice", one), table.create("alice", two)]);
       expect(results).toEqual(["stored", "exists"]);
       expect(await table.get("alice")).toEqual(one);
     });
 
-    test("of two who replace the same value, the first wins, and an absent entry is not replaced", async () => {
+    test("replace is a compare-and-swap: the first of two wins, and a missing entry is not replaced", async () => {
       const { table } = await open();
       expect(await table.replace("alice", one, two)).toBe("exists");
       await table.create("alice", one);
@@ -91,7 +91,7 @@ export function storeAcceptance(name: string, start: () => Promise<StoreUnderTes
       expect(await table.get("alice")).toEqual(two);
     });
 
-    test("operations on a key keep their order, also if nobody awaits them", async () => {
+    test("operations on a key run in call order, even if they are not awaited", async () => {
       const { table } = await open();
       void table.put("alice", one);
       const between = table.get("alice");
@@ -100,7 +100,7 @@ export function storeAcceptance(name: string, start: () => Promise<StoreUnderTes
       expect([await table.get("alice"), await between]).toEqual([two, one]);
     });
 
-    test("a full table refuses new keys, but replaces old ones and reuses freed room", async () => {
+    test("a full table rejects new keys, but updates existing ones and reuses freed slots", async () => {
       const { table } = await open(2);
       const results = await Promise.all(["a", "b", "c"].map((key) => table.put(key, one)));
       expect(results).toEqual(["stored", "stored", "full"]);
@@ -109,20 +109,20 @@ export function storeAcceptance(name: string, start: () => Promise<StoreUnderTes
       expect(await table.create("c", one)).toBe("stored");
     });
 
-    test("an entry expires after its last write, and frees its key and its room", async () => {
+    test("an entry expires one TTL after its last write, which frees its key and its slot", async () => {
       const { table, pass } = await open(2);
       await Promise.all([table.put("a", one), table.put("b", one)]);
-      await pass(parcels.keptMs * 0.7);
+      await pass(parcels.ttlMs * 0.7);
       await table.put("a", two);
-      await pass(parcels.keptMs * 0.7);
+      await pass(parcels.ttlMs * 0.7);
       expect(await table.list("")).toEqual(["a"]);
       expect([await table.get("b"), await table.delete("b")]).toEqual([undefined, false]);
       expect(await table.create("c", one)).toBe("stored");
-      await pass(parcels.keptMs * 0.7);
+      await pass(parcels.ttlMs * 0.7);
       expect(await table.create("a", one)).toBe("stored");
     });
 
-    test("a scan follows the writes that happen meanwhile, so data that moves is not missed", async () => {
+    test("a scan includes concurrent writes, so data that moves is not missed", async () => {
       const { table } = await open();
       expect((await table.scan()[Symbol.asyncIterator]().next()).done).toBe(true);
       for (const key of ["a", "b/ 🐈", "old"]) await table.put(key, one);

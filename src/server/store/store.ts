@@ -1,6 +1,6 @@
 /**
- * The port for everything that the server keeps: tables of keys and bytes that expire.
- * Every adapter passes store-acceptance.ts.
+ * The interface to all of the server's persistent data: key-value tables whose entries have a TTL.
+ * There are adapters for memory, a folder and NATS, and each must pass store-acceptance.ts.
  */
 import type * as v from "valibot";
 import { parseJsonAs } from "../../nara/base/schemas.ts";
@@ -8,52 +8,62 @@ import { fromUtf8, utf8 } from "../../nara/codec/utf8.ts";
 import { limits } from "../base/limits.ts";
 
 export interface TableSpec {
-  /** Letters a–z, digits and "-". It becomes the name of a folder, or of a bucket in NATS. */
+  /** Consists of a–z, digits and "-", because it is used as the name of a folder or NATS bucket. */
   readonly name: string;
-  /** How long an entry is kept after its last put or create. Then it is deleted. */
-  readonly keptMs: number;
-  /** A full table refuses new keys. It never evicts an entry that has not expired. */
+  /** The time after its last write at which an entry is deleted. */
+  readonly ttlMs: number;
+  /** A full table rejects new keys. Entries are never evicted before they expire. */
   readonly maxEntries: number;
 }
 
 export const maxKeyBytes = 400;
-/** What an operation that waits takes besides its value. */
+/** The estimated memory overhead of a pending operation, in addition to its value. */
 export const bookkeepingBytes = 1024;
 
-/** After any result but "stored", the table is as it was before. */
+/** The result of a write. Any result other than "stored" leaves the table unchanged. */
 export type WriteResult = "stored" | "exists" | "full" | "failed";
 
 export interface StoredEntry {
   readonly key: string;
   readonly value: Uint8Array;
-  /** The Unix time of its last write. */
+  /** The time of the entry's last write, in Unix milliseconds. */
   readonly writtenMs: number;
 }
 
 /**
- * A key is any text of up to 400 bytes in UTF-8, and is compared exactly. Operations on one key take
- * effect in the order of their calls, also if nobody awaits them. Only `scan` can throw.
+ * A key-value table. A key is any string of up to 400 UTF-8 bytes, and is compared exactly.
+ * Operations on the same key take effect in call order, even if they are not awaited. Only `scan`
+ * can throw.
  */
 export interface Table {
-  /** Undefined if the entry is absent, has expired or cannot be read. */
+  /** Returns the value, or undefined if the entry is missing, expired or unreadable. */
   get(key: string): Promise<Uint8Array | undefined>;
   /**
    * Adds or replaces an entry.
-   *
-   * @param writtenMs backdates an imported entry, so that it expires when it would have. NATS ignores it
+   * @param writtenMs backdates an imported entry, so that it keeps its original expiry time. The
+   *   NATS adapter ignores it
    */
   put(key: string, value: Uint8Array, writtenMs?: number): Promise<WriteResult>;
-  /** Adds an entry only if it is absent. Of several calls at the same time, one succeeds. */
+  /**
+   * Adds an entry only if the key does not exist. Of several concurrent calls, only one succeeds.
+   */
   create(key: string, value: Uint8Array): Promise<WriteResult>;
-  /** Replaces an entry only if it has the expected value. Otherwise the result is "exists", also if it is absent. */
+  /**
+   * Compare-and-swap: replaces an entry only if it has the expected value. Returns "exists" if the
+   * value differs or the entry is missing.
+   */
   replace(key: string, expected: Uint8Array, value: Uint8Array): Promise<WriteResult>;
-  /** @returns whether this call removed the entry */
+  /** Deletes an entry, and returns whether this call removed it. */
   delete(key: string): Promise<boolean>;
-  /** The keys that begin with `prefix`, in any order. Without a space or a slash in `prefix`, it scans the table. */
+  /**
+   * Returns the keys that start with `prefix`, in any order. The lookup is indexed if `prefix`
+   * contains a space or a slash, and otherwise scans all keys.
+   */
   list(prefix: string): Promise<readonly string[]>;
   /**
-   * Yields the entries in the order of their writes, including writes during the scan, until it has caught up.
-   * So it has seen every entry that exists when it ends, and a key may appear again with a newer value.
+   * Yields all entries in write order, including those that are written during the scan. Every
+   * entry that exists when the scan ends has therefore been yielded, and a key may appear again
+   * with a newer value.
    *
    * @throws if an entry cannot be read
    */
@@ -62,30 +72,34 @@ export interface Table {
 
 export interface TableUsage {
   readonly entries: number;
-  /** From 0 to 1, measured against the nearest limit on entries or bytes. */
+  /** The utilisation from 0 to 1, by entries or by bytes, whichever is higher. */
   readonly ratio: number;
 }
 
 export interface Store {
-  /** Undefined unless this process has the store in a folder. */
+  /** The store's folder, if this process accesses one directly. */
   readonly folder?: string;
-  /** The capacity of each table. Undefined if only the disk limits it. */
+  /** The byte limit of each table. Undefined if only the disk limits the size. */
   readonly maxTableBytes?: number;
-  /** The same name gives the same table, with the first spec. */
+  /** Opens a table. Later calls with the same name return the same table, and ignore the spec. */
   table(spec: TableSpec): Table;
-  /** The approximate usage of each open table, by name. It omits unreachable tables instead of waiting for them. */
+  /** Returns the approximate usage of each open table, by name. Unreachable tables are omitted. */
   usage(): Promise<ReadonlyMap<string, TableUsage>>;
-  /** "" or why the store cannot be reached, for /readyz. Operations wait meanwhile. */
-  trouble(): string;
-  /** Waits for all writes. Later writes fail. */
+  /**
+   * Describes the current outage for /readyz, or returns "" if the store is available. Operations
+   * block during an outage.
+   */
+  outage(): string;
+  /** Waits for all pending writes. Later writes fail. */
   close(): Promise<void>;
 }
 
 export type TableId = keyof typeof limits.store;
 
 /**
- * The catalogue of all tables. A row in `limits.store` adds one, and export, erasure and metrics find it here.
- * The name of a table is its id in kebab case. It is part of the stored format, so renaming needs a migration.
+ * The catalogue of all tables, derived from `limits.store`. Export, erasure and metrics iterate
+ * over it. A table's name is its id in kebab case, and is part of the stored format, so renaming an
+ * id needs a migration.
  */
 export const tables = Object.fromEntries(
   Object.entries(limits.store).map(([id, capacity]): [string, TableSpec] => [
@@ -96,13 +110,16 @@ export const tables = Object.fromEntries(
 
 export const encodeJson = (value: unknown): Uint8Array => utf8(JSON.stringify(value));
 
-/** Returns undefined if the entry is absent or damaged. */
+/** Parses and validates a JSON entry. Returns undefined if the entry is missing or invalid. */
 export const decodeJson = <Value>(
   schema: v.GenericSchema<unknown, Value>,
   bytes: Uint8Array | undefined,
 ): Value | undefined => bytes && parseJsonAs(schema, fromUtf8(bytes));
 
-/** Writes an entry only if it still has the value that was read. `previous` is undefined if it was absent. */
+/**
+ * Writes an entry only if it still has the value `previous`. If `previous` is undefined, the entry
+ * must not exist.
+ */
 export const compareAndSwap = (
   table: Table,
   key: string,
@@ -112,23 +129,23 @@ export const compareAndSwap = (
   previous ? table.replace(key, previous, value) : table.create(key, value);
 
 /**
- * Runs the operations on each key one after the other, as `Table` promises.
- *
- * @param opened no operation runs before it
+ * Creates one serial queue per key (a keyed mutex): operations on the same key run one at a time,
+ * in call order.
+ * @param opened no operation starts before this promise resolves
  */
 export function createKeyQueues(opened: Promise<unknown> = Promise.resolve()) {
-  /** The last operation of each key that has unfinished ones. */
+  /** The tail of each non-empty queue. */
   const queues = new Map<string, Promise<unknown>>();
   return {
-    /** @param operation never rejects */
-    inOrder<Result>(key: string, operation: () => Promise<Result>): Promise<Result> {
+    /** Runs `operation` after all earlier operations on the key. `operation` must not reject. */
+    enqueue<Output>(key: string, operation: () => Promise<Output>): Promise<Output> {
       const result = (queues.get(key) ?? opened).then(operation).finally(() => {
         if (queues.get(key) === result) queues.delete(key);
       });
       queues.set(key, result);
       return result;
     },
-    /** Waits for the operations so far on the keys that begin with `prefix`. */
+    /** Waits for the operations that are already queued for keys that start with `prefix`. */
     settled: (prefix = ""): Promise<unknown> =>
       Promise.all([opened, ...[...queues].map(([key, last]) => key.startsWith(prefix) && last)]),
     isIdle: () => queues.size === 0,

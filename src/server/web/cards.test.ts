@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import { type Card, cardPixels, loadCardDrawing } from "./cards.ts";
 
 const card = {
-  looks: {
+  appearance: {
     name: "alice",
     id: "",
     aura: { primary: "#2FB5A0", secondary: "#0E6E8C" },
@@ -33,14 +33,14 @@ test("the creature has the colour of its aura, and the corners are transparent",
   expect(pixelAt(0, 0)).toEqual([0, 0, 0, 0]);
 });
 
-test("a nara can publish any looks, and is drawn all the same", async () => {
+test("a nara with an invalid appearance is still drawn", async () => {
   const draw = await loadCardDrawing();
   const aura = { primary: "url(https://nara.example)", secondary: "" };
   const personality = { agreeableness: 1e308, sociability: -5, chill: Number.NaN };
-  await pixelsOf(await draw({ ...card, looks: { ...card.looks, aura, personality } }));
+  await pixelsOf(await draw({ ...card, appearance: { ...card.appearance, aura, personality } }));
 });
 
-test("names of any length and script are drawn, without letters that the font lacks", async () => {
+test("names of any length are drawn, and names in scripts that the font lacks are omitted", async () => {
   const draw = await loadCardDrawing();
   const withoutTitle = Buffer.from(await draw({ ...card, title: "" }));
   expect(withoutTitle.equals(await draw({ ...card, title: "名前" }))).toBe(true);

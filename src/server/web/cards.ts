@@ -1,12 +1,13 @@
 /**
- * Answers with pictures of naras, for READMEs, forums and link previews.
+ * Renders and serves cards: pictures of naras for READMEs, forums and link previews.
  *
- * | request | answer |
+ * | request | response |
  * |---|---|
- * | `GET /card/NAME.png` | 200 and the picture; 404 and a general picture if the looks of the nara are unknown |
- * | `GET /card/NAME.svg` | the same picture in an SVG, for websites that accept only these |
+ * | `GET /card/NAME.png` | 200 and the picture; 404 and a placeholder if the server does not know what the nara looks like |
+ * | `GET /card/NAME.svg` | the same picture wrapped in an SVG, for websites that accept only SVG |
  *
- * If too many pictures must be drawn, the answer is the last picture, or 429 if there is none.
+ * If the render queue is full or the client is rate limited, the response is the stale cached
+ * picture, or 429 if there is none.
  */
 import { createRequire } from "node:module";
 import type { SKRSContext2D } from "@napi-rs/canvas";
@@ -19,14 +20,18 @@ import { buzzLevel } from "../../locales/formats.ts";
 import type { Clock } from "../../nara/base/ports.ts";
 import { charactersOf } from "../../nara/codec/written-text.ts";
 import type { EmbeddedNara } from "../../nara/view/view.ts";
-import { type CreatureLooks, creatureSvg, unknownLooks } from "../../shared/creature/drawing.ts";
+import {
+  type CreatureAppearance,
+  creatureSvg,
+  unknownAppearance,
+} from "../../shared/creature/drawing.ts";
 import { scenerySvg } from "../../shared/creature/scenery.ts";
 import { escapeHtml } from "../../shared/escape-html.ts";
 import { shortName } from "../../shared/short-name.ts";
 import { defaultAura, type Tokens, tokensFromAura } from "../../shared/tokens.ts";
 import { limits } from "../base/limits.ts";
-import type { Source } from "../entry/sources.ts";
-import { inPieces, type WebRoutes } from "./web-routes.ts";
+import type { ClientIp } from "../entry/client-ips.ts";
+import { streamInChunks, type WebRoutes } from "./web-routes.ts";
 
 export interface CardsDeps {
   readonly clock: Pick<Clock, "monotonicMs">;
@@ -39,35 +44,40 @@ interface CachedPicture {
   readonly drawnAtMs: number;
 }
 
-/** The same bytes go to everybody, so slow readers need no memory of their own. */
+/**
+ * The encoded picture. All responses share these buffers, so slow clients use no additional memory.
+ */
 type Files = Readonly<Record<"png" | "svg", Uint8Array<ArrayBuffer>>>;
 
-/** A picture is drawn again after this time. Drawing takes 50 ms. */
-const freshMs = 60_000;
+/** How long a picture is cached. Rendering takes about 50 ms. */
+const cacheTtlMs = 60_000;
 
 export function createCards({ clock, findNara }: CardsDeps): WebRoutes {
-  /** By name. All unknown naras share the picture with the name "". */
+  /** The cache, by nara name. All unknown naras share the placeholder under the key "". */
   const pictures = new LRUCache<string, CachedPicture>({ max: limits.server.pictures });
-  const oneAtATime = pLimit(1);
+  const renderQueue = pLimit(1);
   let loaded: Promise<DrawCard> | undefined;
 
   const draw = async (card: Card): Promise<Files> => {
     loaded ??= loadCardDrawing();
     const png = await (await loaded)(card);
-    return { png, svg: svgAround(png, `${card.title}: ${card.caption}`) };
+    return { png, svg: wrapInSvg(png, `${card.title}: ${card.caption}`) };
   };
 
-  const pictureOf = async (name: string, source: Source): Promise<CachedPicture | undefined> => {
+  const getPicture = async (
+    name: string,
+    clientIp: ClientIp,
+  ): Promise<CachedPicture | undefined> => {
     const found = await findNara(name);
     const nara = found?.aura.primary ? found : undefined;
     const key = nara === undefined ? "" : name;
-    const kept = pictures.get(key);
-    if (kept !== undefined && clock.monotonicMs() - kept.drawnAtMs < freshMs) return kept;
-    const isBusy = oneAtATime.pendingCount >= limits.server.pictures;
-    if (isBusy || !source.mayRequest(limits.cost.file)) return kept;
+    const cached = pictures.get(key);
+    if (cached !== undefined && clock.monotonicMs() - cached.drawnAtMs < cacheTtlMs) return cached;
+    const isBusy = renderQueue.pendingCount >= limits.server.pictures;
+    if (isBusy || !clientIp.mayRequest(limits.cost.file)) return cached;
     const picture: CachedPicture = {
       status: nara === undefined ? 404 : 200,
-      files: oneAtATime(draw, nara === undefined ? cardOfUnknown : cardOf(nara)),
+      files: renderQueue(draw, nara === undefined ? placeholderCard : cardOf(nara)),
       drawnAtMs: clock.monotonicMs(),
     };
     pictures.set(key, picture);
@@ -78,23 +88,23 @@ export function createCards({ clock, findNara }: CardsDeps): WebRoutes {
   return routes.get("/card/:file", async ({ req, env }, next) => {
     const [, name, format] = /^(.+)\.(png|svg)$/s.exec(req.param("file")) ?? [];
     if (name === undefined) return next();
-    const picture = await pictureOf(name, env.source);
+    const picture = await getPicture(name, env.clientIp);
     if (picture === undefined) return tooManyPictures();
     const { png, svg } = await picture.files;
     const [body, type] = format === "svg" ? [svg, "image/svg+xml"] : [png, "image/png"];
-    return new Response(inPieces(body), {
+    return new Response(streamInChunks(body), {
       status: picture.status,
       headers: {
-        ...headersForAll,
+        ...commonHeaders,
         "content-type": type,
         "content-length": String(body.length),
-        "cache-control": `public, max-age=${freshMs / 1000}`,
+        "cache-control": `public, max-age=${cacheTtlMs / 1000}`,
       },
     });
   });
 }
 
-const headersForAll = {
+const commonHeaders = {
   "content-security-policy": "default-src 'none'; img-src data:",
   "cross-origin-resource-policy": "cross-origin",
   "x-content-type-options": "nosniff",
@@ -103,24 +113,24 @@ const headersForAll = {
 const tooManyPictures = (): Response =>
   new Response("Too many pictures are being drawn. Try again in a minute.\n", {
     status: 429,
-    headers: { ...headersForAll, "content-type": "text/plain; charset=utf-8", "retry-after": "60" },
+    headers: { ...commonHeaders, "content-type": "text/plain; charset=utf-8", "retry-after": "60" },
   });
 
 const cardOf = (nara: EmbeddedNara): Card => ({
-  looks: nara,
+  appearance: nara,
   isAsleep: !nara.isOnline,
   title: shortName(nara.name),
   caption: nara.isOnline ? commonTexts.buzz[buzzLevel(nara.buzz)] : frameTexts.asleep,
 });
 
-const cardOfUnknown: Card = {
-  looks: undefined,
+const placeholderCard: Card = {
+  appearance: undefined,
   isAsleep: false,
   title: "Who is this?",
   caption: "Nobody here has met this nara yet.",
 };
 
-function svgAround(png: Uint8Array, description: string): Uint8Array<ArrayBuffer> {
+function wrapInSvg(png: Uint8Array, description: string): Uint8Array<ArrayBuffer> {
   const data = Buffer.from(png).toString("base64");
   return new TextEncoder().encode(
     `<svg xmlns="http://www.w3.org/2000/svg" width="320" height="240" role="img">` +
@@ -130,54 +140,58 @@ function svgAround(png: Uint8Array, description: string): Uint8Array<ArrayBuffer
 }
 
 export interface Card {
-  /** Undefined shows an egg. */
-  readonly looks: CreatureLooks | undefined;
+  /** If undefined, the card shows an egg. */
+  readonly appearance: CreatureAppearance | undefined;
   readonly isAsleep: boolean;
   readonly title: string;
   readonly caption: string;
 }
 
-/** Returns a PNG file. */
+/** Renders a card as a PNG file. */
 export type DrawCard = (card: Card) => Promise<Uint8Array<ArrayBuffer>>;
 
-/** Twice the size at which pages show the picture, for sharp screens. */
+/** Twice the display size, for high-density screens. */
 export const cardPixels = { width: 640, height: 480 };
 const { width, height } = cardPixels;
 const cornerRadius = 32;
-/** Link previews often cut off the lower edge, so the name is not at the bottom. */
+/** Link previews often crop the bottom edge, so the name is not on the last line. */
 const title = { y: 394, size: 50, smallest: 34, weight: 600, colour: "ink" } as const;
 const caption = { y: 438, size: 28, smallest: 26, weight: 400, colour: "ink-soft" } as const;
-const textRoom = width - 80;
+const maxTextWidth = width - 80;
 
-/** As in the frame that replaces the picture (public/embed.css). */
+/**
+ * Websites may replace the picture with a live iframe, so the layout matches that iframe
+ * (public/embed.css).
+ */
 const sceneryHeight = 348;
 const creatureSide = 354;
 const creatureMiddleY = 211;
 
-/** The files of the font, each for some scripts. */
-const fontParts = ["latin", "latin-ext", "cyrillic", "vietnamese"];
-const fontFamilies = fontParts.map((part) => `"Lora ${part}"`).join(", ");
+/** The font's subsets, each in a file of its own. */
+const fontSubsets = ["latin", "latin-ext", "cyrillic", "vietnamese"];
+const fontFamilies = fontSubsets.map((subset) => `"Lora ${subset}"`).join(", ");
 const lettersOfFont = /^[\p{Script=Latin}\p{Script=Cyrillic}\p{Script=Common}]*$/u;
 
 /**
- * Draws the picture of a nara for other websites: its creature between hills, in the colours of its
- * aura. By day it is awake, and at night it sleeps.
+ * Loads the canvas library and the font, and returns a function that renders a card: the nara as a
+ * creature between hills, in the colours of its aura. A sleeping nara gets a night scene.
  *
- * Loads the canvas and the font. Only servers that draw cards need their memory.
+ * The library is imported lazily, so that servers that never render a card do not pay for its
+ * memory.
  */
 export async function loadCardDrawing(): Promise<DrawCard> {
   const { createCanvas, GlobalFonts, loadImage } = await import("@napi-rs/canvas");
   const { resolve } = createRequire(import.meta.url);
-  for (const part of fontParts) {
-    const file = resolve(`@fontsource-variable/lora/files/lora-${part}-wght-normal.woff2`);
-    GlobalFonts.registerFromPath(file, `Lora ${part}`);
+  for (const subset of fontSubsets) {
+    const file = resolve(`@fontsource-variable/lora/files/lora-${subset}-wght-normal.woff2`);
+    GlobalFonts.registerFromPath(file, `Lora ${subset}`);
   }
 
   return async (card) => {
     const canvas = createCanvas(width, height);
     const context = canvas.getContext("2d");
-    const { looks, isAsleep } = card;
-    const aura = looks?.aura ?? defaultAura;
+    const { appearance, isAsleep } = card;
+    const aura = appearance?.aura ?? defaultAura;
     const { light, dark } = tokensFromAura(aura);
     const tokens = isAsleep ? dark : light;
     context.roundRect(0, 0, width, height, cornerRadius);
@@ -187,7 +201,7 @@ export async function loadCardDrawing(): Promise<DrawCard> {
     const scenery = scenerySvg(aura, isAsleep ? "night" : "day", width, sceneryHeight);
     context.drawImage(await loadImage(Buffer.from(scenery)), 0, 0);
     const mood = isAsleep ? "asleep" : "awake";
-    const svg = creatureSvg(looks ?? unknownLooks, { mood }, creatureSide);
+    const svg = creatureSvg(appearance ?? unknownAppearance, { mood }, creatureSide);
     const corner = [(width - creatureSide) / 2, creatureMiddleY - creatureSide / 2] as const;
     context.drawImage(await loadImage(Buffer.from(svg)), ...corner);
     drawLine(context, card.title, title, tokens);
@@ -197,8 +211,8 @@ export async function loadCardDrawing(): Promise<DrawCard> {
 }
 
 /**
- * Draws a line of text in the middle. A long one is smaller, and may lose its end. Texts with letters
- * that the font lacks are omitted.
+ * Draws a centred line of text. Long text is scaled down, and then truncated with an ellipsis. Text
+ * with characters that the font lacks is omitted.
  */
 function drawLine(
   context: SKRSContext2D,
@@ -212,10 +226,10 @@ function drawLine(
   };
   const widthOf = (line: string): number => context.measureText(line).width;
   setSize(style.size);
-  setSize(Math.max(style.smallest, style.size * Math.min(1, textRoom / widthOf(text))));
+  setSize(Math.max(style.smallest, style.size * Math.min(1, maxTextWidth / widthOf(text))));
   const letters = charactersOf(text);
   let line = text;
-  while (widthOf(line) > textRoom + 1) {
+  while (widthOf(line) > maxTextWidth + 1) {
     letters.pop();
     line = `${letters.join("")}…`;
   }

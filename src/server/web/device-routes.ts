@@ -1,4 +1,7 @@
-/** The routes through which a new device gets its soul: recovery and the rendezvous. */
+/**
+ * The HTTP routes through which a new device obtains its soul: by recovery, or from another device.
+ * Souls are always wrapped (encrypted) by the client.
+ */
 import { type Context, Hono } from "hono";
 import { getCookie, setCookie } from "hono/cookie";
 import type { Clock } from "../../nara/base/ports.ts";
@@ -17,8 +20,9 @@ const cookieLifetimeS = 365 * 86_400;
 const keyPattern = /^[0-9a-f]{64}$/;
 
 /**
- * Returns wrapped souls to devices that have no soul yet, and manages the recovery cookie
- * (docs/explanation/devices.md). Its key passes through these handlers, and is never stored or logged.
+ * Creates the routes that return wrapped souls to devices without a soul, and that manage the
+ * recovery cookie (docs/explanation/devices.md). The cookie holds a recovery key, which passes
+ * through these handlers but is never stored or logged.
  *
  * | request | response |
  * |---|---|
@@ -29,8 +33,9 @@ const keyPattern = /^[0-9a-f]{64}$/;
  *
  * The body of a 410 is `erased` if the nara has been erased.
  *
- * Cookies are not isolated by port (RFC 6265 §8.5), so the path contains the port of the page. Reading
- * uses POST because browsers then always send `Origin`, which request-rules.ts checks against CSRF.
+ * Cookies are not isolated by port (RFC 6265 §8.5), so the path contains the page's port. Reading
+ * uses POST because browsers then always send `Origin`, which request-rules.ts validates to prevent
+ * CSRF.
  */
 export function createRecoveryRoutes(store: Store): WebRoutes {
   const routes: WebRoutes = new Hono();
@@ -39,7 +44,7 @@ export function createRecoveryRoutes(store: Store): WebRoutes {
   routes.use("/recovery/*", scriptsOnly);
   routes.get("/recovery/souls/:id{[0-9a-f]{64}}", async (context) => {
     const { req, env, body } = context;
-    if (!env.source.mayRequest(limits.cost.lookUp)) return body(null, 429);
+    if (!env.clientIp.mayRequest(limits.cost.lookUp)) return body(null, 429);
     const wrappedSoul = await readWrappedSoul(store, req.param("id"));
     return wrappedSoul === undefined ? gone(context, req.param("id")) : body(wrappedSoul);
   });
@@ -57,7 +62,7 @@ export function createRecoveryRoutes(store: Store): WebRoutes {
   return routes.post(cookieRoute, async (context) => {
     const key = getCookie(context, cookieName);
     if (key === undefined || !keyPattern.test(key)) return context.body(null, 204);
-    if (!context.env.source.mayRequest(limits.cost.lookUp)) return context.body(null, 429);
+    if (!context.env.clientIp.mayRequest(limits.cost.lookUp)) return context.body(null, 429);
     const wrappedSoul = await readWrappedSoul(store, sha256Hex(key));
     return wrappedSoul === undefined
       ? gone(context, sha256Hex(key))
@@ -65,7 +70,10 @@ export function createRecoveryRoutes(store: Store): WebRoutes {
   });
 }
 
-/** Stricter than the request rules, which also admit `--origin` pages and clients without an origin. */
+/**
+ * Returns whether the request is strictly same-origin. The general request rules are not enough,
+ * because they also allow pages listed in `--origin`, and clients that send no `Origin`.
+ */
 function isFromOwnPage({ req }: Context): boolean {
   const { origin, "sec-fetch-site": site = "same-origin" } = req.header();
   if (origin === undefined || !URL.canParse(origin) || site !== "same-origin") return false;
@@ -73,7 +81,7 @@ function isFromOwnPage({ req }: Context): boolean {
 }
 
 function writeCookie(context: Context, key: string, maxAge: number): Response {
-  // The page's origin has the right scheme even behind a proxy that terminates TLS.
+  // Take the scheme from `Origin`, which is correct even behind a proxy that terminates TLS.
   const secure = context.req.header("origin")?.startsWith("https:") === true;
   setCookie(context, cookieName, key, {
     path: context.req.path,
@@ -94,33 +102,35 @@ const path = "/rendezvous/:id{[0-9a-f]{64}}";
 const statusOfWrite = { stored: 201, exists: 409, full: 503, failed: 503 } as const;
 
 /**
- * The rendezvous for linking devices: one device uploads its wrapped soul, and the other one downloads it
- * (docs/explanation/devices.md). The id is the hash of a link code that the server never learns.
+ * Creates the routes that link two devices: one device uploads its wrapped soul, and the other
+ * downloads it (docs/explanation/devices.md). The id is the hash of a one-time code that both
+ * devices know, and that the server never learns.
  *
  * | request | response |
  * |---|---|
- * | `PUT /rendezvous/ID` | 201; 409 if the id is taken, 413 if the body is too large, 429 or 503 without capacity |
+ * | `PUT /rendezvous/ID` | 201; 409 if the id is taken, 413 if the body is too large, 429 or 503 if a limit is reached |
  * | `GET /rendezvous/ID` | 200 and the body, which is then deleted; 204 if there is none yet |
  */
 export function createRendezvous({ clock, store }: RendezvousDeps): WebRoutes {
-  const { keptMs, maxEntries } = tables.rendezvous;
+  const { ttlMs, maxEntries } = tables.rendezvous;
   const table = store.table(tables.rendezvous);
   const routes: WebRoutes = new Hono();
   routes.use(path, scriptsOnly);
   routes.put(path, async ({ req, env, body }) => {
     if (env.body.length === 0) return body(null, 411);
     const release =
-      env.source.mayRequest(limits.cost.file) && env.source.takePlace("rendezvous", maxEntries);
+      env.clientIp.mayRequest(limits.cost.file) &&
+      env.clientIp.acquireSlot("rendezvous", maxEntries);
     if (!release) return body(null, 429);
     const written = await table.create(req.param("id"), env.body);
-    if (written === "stored") clock.after(keptMs, release);
+    if (written === "stored") clock.after(ttlMs, release);
     else release();
     return body(null, statusOfWrite[written]);
   });
   return routes.all(path, async ({ req, body }) => {
     if (req.method !== "GET") return body(null, 405);
     const wrappedSoul = await table.get(req.param("id"));
-    // Only the request that deletes the entry receives it.
+    // An entry can be downloaded only once: of concurrent requests, the one that deletes it wins.
     if (wrappedSoul === undefined || !(await table.delete(req.param("id")))) return body(null, 204);
     return body(new Uint8Array(wrappedSoul));
   });

@@ -24,7 +24,7 @@ test.each([
   ["http://nas:8080", "http://192.168.1.5:8080"],
   ["https://nara.lan", "https://nara.example"],
   ["http://new.example", "https://old.example"],
-])("beside %s, %s is an alias", (current, other) => {
+])("with the primary URL %s, %s is an alias", (current, other) => {
   expect(change(current, other)).toBeUndefined();
 });
 

@@ -1,4 +1,7 @@
-/** Decides which `--public-url` values are old domains, and tells pages. The handover itself runs in the browser. */
+/**
+ * Supports moving a server to a new domain. It determines which `--public-url` values are retired
+ * domains, and tells the pages. The browser then hands the user's nara over to the new domain.
+ */
 import { isIP } from "node:net";
 import { Hono } from "hono";
 import { escapeHtml } from "../../shared/escape-html.ts";
@@ -12,10 +15,13 @@ import { hostOfUrl, isInRanges, isPublic, loopbackRanges } from "../base/network
 import type { Options } from "../options/options.ts";
 import type { WebRoutes } from "./web-routes.ts";
 
-/** Names without a dot, and top-level domains that public DNS does not resolve. */
+/** Matches single-label names, and top-level domains that public DNS does not resolve. */
 const privateName = /^[^.]+$|\.(local|lan|home|home\.arpa|internal|onion)$/;
 
-/** Every public URL after the first is retired, unless it is an alias. Undefined if none is retired. */
+/**
+ * Returns the current and the retired origins, or undefined if none is retired. Every public URL
+ * after the first is retired, unless it is an alias.
+ */
 export function findDomainChange({
   publicUrl: [current, ...others],
   origin: allowedOrigins,
@@ -27,7 +33,7 @@ export function findDomainChange({
   return retired.length === 0 ? undefined : { current, retired };
 }
 
-/** Writes the change into the page, so that a first visit needs no request for it. */
+/** Inlines the domain change as a meta tag, which saves a request on the first visit. */
 export function withDomainChange(page: string, change: DomainChange | undefined): string {
   if (change === undefined) return page;
   const tag = `<meta name="${domainChangeMeta}" content="${escapeHtml(formatDomainChange(change))}" />`;
@@ -36,7 +42,8 @@ export function withDomainChange(page: string, change: DomainChange | undefined)
 
 export function createDomainChangeRoutes(change: DomainChange | undefined): WebRoutes {
   const routes: WebRoutes = new Hono();
-  // A nara that is still running at a retired origin must not restore the cookie that its handover has deleted.
+  // Ignore cookie writes from a retired origin, because the handover deletes the recovery cookie
+  // there, and a tab that is still open could otherwise restore it.
   routes.put("/recovery/cookie/*", async ({ req, body }, next) =>
     change?.retired.includes(req.header("origin") ?? "") ? body(null, 204) : next(),
   );
@@ -45,7 +52,11 @@ export function createDomainChangeRoutes(change: DomainChange | undefined): WebR
   );
 }
 
-/** Users stay where they are if they might not reach the first URL, would lose HTTPS, or only differ by `www.`. */
+/**
+ * Returns whether `url` is an alias, which means that its users are not moved to `current`. That is
+ * the case if they might be unable to reach `current`, if they would lose HTTPS, or if the URLs
+ * differ only by `www.`.
+ */
 function isAlias(url: string, current: string): boolean {
   const [from, to] = [new URL(url), new URL(current)];
   const withoutWww = (origin: string): string => origin.replace("//www.", "//");

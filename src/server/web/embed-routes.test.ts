@@ -16,14 +16,14 @@ function startCounting() {
   return { clock, store, restart, pats: restart() };
 }
 
-test("pats at the same time count once for each source and nara, and are collected once", async () => {
+test("concurrent pats count once per client IP and nara, and are collected once", async () => {
   const { pats } = startCounting();
-  await Promise.all([ana, ana, ben].map((source) => pats.add("alice", source)));
+  await Promise.all([ana, ana, ben].map((clientIp) => pats.add("alice", clientIp)));
   await pats.add("bob", ana);
   expect(await Promise.all(["alice", "alice", "bob"].map(pats.take))).toEqual([2, 0, 1]);
 });
 
-test("a source counts again on the next day, but not after a collection or a restart", async () => {
+test("a client IP can pat again on the next day, but not after a collection or a restart", async () => {
   const { clock, pats, restart } = startCounting();
   await pats.add("alice", ana);
   const restarted = restart();
@@ -35,18 +35,18 @@ test("a source counts again on the next day, but not after a collection or a res
   expect(await restarted.take("alice")).toBe(1);
 });
 
-test("one source cannot fill the table, and others still count when it has reached its limit", async () => {
+test("one client IP cannot fill the table, and its limit does not affect others", async () => {
   const { pats } = startCounting();
-  const { pattedNaras } = limits.source;
+  const { pattedNaras } = limits.clientIp;
   for (let number = 1; number <= pattedNaras; number++) await pats.add(`nara ${number}`, ana);
   await pats.add("alice", ana);
   await pats.add("alice", ben);
   expect([await pats.take(`nara ${pattedNaras}`), await pats.take("alice")]).toEqual([1, 1]);
-  const days = limits.store.pats.keptMs / limits.store.patters.keptMs;
+  const days = limits.store.pats.ttlMs / limits.store.patters.ttlMs;
   expect(pattedNaras * days).toBeLessThan(limits.store.pats.maxEntries / 2);
 });
 
-test("the store does not name who has patted whom, and forgets the source after a day", async () => {
+test("the store does not reveal who has patted whom, and forgets the client IP after a day", async () => {
   const { clock, store, pats } = startCounting();
   await pats.add("alice", ana);
   const patters = store.table(tables.patters);

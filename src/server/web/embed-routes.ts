@@ -1,4 +1,8 @@
-/** The routes of naras that are embedded in other websites: their news and their pats (docs/explanation/embedding.md). */
+/**
+ * The routes for naras that are embedded in other websites (docs/explanation/embedding.md): a
+ * stream of updates, and pats. A pat is a friendly click on a nara. The nara's user later sees the
+ * number of pats.
+ */
 import { createHmac } from "node:crypto";
 import { RESPONSE_ALREADY_SENT } from "@hono/node-server/utils/response";
 import { Hono } from "hono";
@@ -9,7 +13,7 @@ import { fromUtf8, utf8 } from "../../nara/codec/utf8.ts";
 import { isValidPeerName } from "../../nara/identity/names.ts";
 import type { EmbeddedNara } from "../../nara/view/view.ts";
 import { limits } from "../base/limits.ts";
-import { type Connection, eventStream } from "../entry/connection.ts";
+import { type Connection, openEventStream } from "../entry/connection.ts";
 import { type Store, type Table, tables } from "../store/store.ts";
 import type { WebRoutes } from "./web-routes.ts";
 
@@ -18,57 +22,59 @@ export interface EmbedDeps {
   findNara(name: string): Promise<EmbeddedNara | undefined>;
 }
 
-/** Time between two look-ups of a watched nara, while few are watched. */
-const lookUpEveryMs = 1000;
+/**
+ * The minimum interval between two polls of a watched nara. It grows when many naras are watched.
+ */
+const minPollIntervalMs = 1000;
 
 /**
- * Tells embedded naras on other websites what is new: `GET /embed/NAME/news` answers with server-sent
- * events (docs/explanation/embedding.md). The data is a `EmbeddedNara`, or null while no resident has met it.
- * Before each comes an event `time`, with the Unix milliseconds of the server.
+ * Creates the route `GET /embed/NAME/news`, which streams a nara's state as server-sent events. The
+ * data of each event is an `EmbeddedNara`, or null while no resident has met the nara. Each is
+ * preceded by a `time` event with the server's time in Unix milliseconds.
  */
 export function createEmbedNews({ clock, findNara }: EmbedDeps): WebRoutes {
   const watchers = new Map<string, Set<Connection>>();
   const eventAbout = async (name: string): Promise<string> =>
     `data: ${JSON.stringify((await findNara(name)) ?? null)}\n\n`;
-  /** The clock of the reader may be wrong. */
+  /** Prepends the server's time, because the client's clock may be wrong. */
   const withTime = (event: string): string =>
     `event: time\ndata: ${msOf(clock.nowNs())}\n\n${event}`;
 
-  const follow = async (name: string, ofNara: ReadonlySet<Connection>, lastEvent: string) => {
+  const poll = async (name: string, connections: ReadonlySet<Connection>, lastEvent: string) => {
     const event = await eventAbout(name);
-    if (ofNara.size === 0) return void watchers.delete(name);
-    if (event !== lastEvent) for (const watcher of ofNara) watcher.send(withTime(event));
-    const pauseMs = Math.max(
-      lookUpEveryMs,
+    if (connections.size === 0) return void watchers.delete(name);
+    if (event !== lastEvent) for (const watcher of connections) watcher.send(withTime(event));
+    const intervalMs = Math.max(
+      minPollIntervalMs,
       (1000 * watchers.size) / limits.server.lookUpsPerSecond,
     );
-    clock.after(pauseMs, () => void follow(name, ofNara, event));
+    clock.after(intervalMs, () => void poll(name, connections, event));
   };
 
   const routes: WebRoutes = new Hono();
-  return routes.get("/embed/:name/news", async ({ req, env: { response, source } }, next) => {
+  return routes.get("/embed/:name/news", async ({ req, env: { response, clientIp } }, next) => {
     const name = req.param("name");
     if (req.method !== "GET" || !isValidPeerName(name)) return next();
-    // The frame has no origin, so it can read the news only if all origins can.
+    // The sandboxed iframe has an opaque origin, so CORS must allow all origins.
     response.setHeader("access-control-allow-origin", "*");
     response.setHeader("cache-control", "no-store");
     response.setHeader("x-content-type-options", "nosniff");
     const event = await eventAbout(name);
     if (response.closed) return RESPONSE_ALREADY_SENT;
-    const watcher = eventStream(response, source);
-    const ofNara = watchers.get(name) ?? new Set();
-    ofNara.add(watcher);
-    watcher.onClose(() => ofNara.delete(watcher));
+    const watcher = openEventStream(response, clientIp);
+    const connections = watchers.get(name) ?? new Set();
+    connections.add(watcher);
+    watcher.onClose(() => connections.delete(watcher));
     watcher.send(withTime(event));
     if (!watchers.has(name)) {
-      watchers.set(name, ofNara);
-      void follow(name, ofNara, event);
+      watchers.set(name, connections);
+      void poll(name, connections, event);
     }
     return RESPONSE_ALREADY_SENT;
   });
 }
 
-/** Each `key` is the public key of a nara, in Base64. No promise rejects. */
+/** Counts pats by the nara's public key in base64. Its promises never reject. */
 export type PatCounter = ReturnType<typeof openPatCounter>;
 
 export interface PatCounterDeps {
@@ -78,66 +84,76 @@ export interface PatCounterDeps {
 }
 
 /**
- * Counts the pats that naras get in embeds and on their profiles, until their owners collect them through the server API
- * (docs/explanation/embedding.md).
- *
- * `POST /embed/NAME/pat` answers 204, or 404 if no resident has met the nara. The answer does not wait for
- * the count. Otherwise a website could find out which naras its reader has patted elsewhere.
+ * Counts the pats that naras receive in embeds and on their profiles, until their users collect
+ * them through the server API. Each client IP counts once per nara and day, and is stored only as a
+ * keyed hash.
  *
  * | table | key | value |
  * |---|---|---|
- * | `pats` | the key of a nara | the number of pats that wait for it |
- * | `patters` | `secret DAY` | random bytes for the hashes of this day (UTC) |
- * | `patters` | the hash of a source | a hash for each nara that it has patted on that day |
+ * | `pats` | a nara's public key | the number of uncollected pats |
+ * | `patters` | `secret DAY` | the random HMAC key of that day (UTC) |
+ * | `patters` | the hash of a client IP | one hash for each nara that the IP has patted that day |
  */
 export function openPatCounter({ clock, random, store }: PatCounterDeps) {
   const counts = store.table(tables.pats);
   const patters = store.table(tables.patters);
-  const countOf = async (key: string): Promise<number> => Number(await textAt(counts, key)) || 0;
+  const countOf = async (key: string): Promise<number> => Number(await readText(counts, key)) || 0;
 
-  /** Undefined if the store cannot keep it. */
-  const secretOfToday = async (): Promise<Uint8Array | undefined> => {
-    const key = `secret ${Math.floor(msOf(clock.nowNs()) / limits.store.patters.keptMs)}`;
+  /**
+   * Returns today's HMAC key, and creates it if necessary. Returns undefined if it cannot be
+   * stored.
+   */
+  const getDailySecret = async (): Promise<Uint8Array | undefined> => {
+    const key = `secret ${Math.floor(msOf(clock.nowNs()) / limits.store.patters.ttlMs)}`;
     await patters.create(key, random.bytes(32));
     return patters.get(key);
   };
 
-  /** Counts a pat, unless the source has patted this nara or too many others today. */
+  /**
+   * Counts a pat, unless the client IP has already patted this nara today, or has reached its daily
+   * limit.
+   */
   const add = async (key: string, network: string): Promise<void> => {
-    const secret = await secretOfToday();
+    const secret = await getDailySecret();
     if (secret === undefined) return;
-    const [source, pat] = [hashOf(secret, network), hashOf(secret, `${network} ${key}`)];
-    const earlier = (await textAt(patters, source))?.split(" ") ?? [];
-    if (earlier.includes(pat) || earlier.length >= limits.source.pattedNaras) return;
-    if ((await patters.put(source, utf8([...earlier, pat].join(" ")))) !== "stored") return;
+    const [ipHash, patHash] = [hashOf(secret, network), hashOf(secret, `${network} ${key}`)];
+    const earlier = (await readText(patters, ipHash))?.split(" ") ?? [];
+    if (earlier.includes(patHash) || earlier.length >= limits.clientIp.pattedNaras) return;
+    if ((await patters.put(ipHash, utf8([...earlier, patHash].join(" ")))) !== "stored") return;
     await counts.put(key, utf8(String((await countOf(key)) + 1)));
   };
 
-  /** The number of pats since the last call for this key. */
+  /** Returns and resets a nara's count. */
   const take = async (key: string): Promise<number> => {
     const count = await countOf(key);
     return count > 0 && (await counts.delete(key)) ? count : 0;
   };
 
-  /** Each change reads before it writes, so one runs at a time. */
-  const inTurn = pLimit(1);
+  /** Both operations are read-modify-write, so they must not overlap. */
+  const mutex = pLimit(1);
   return {
-    add: (key: string, network: string) => inTurn(() => add(key, network)),
-    take: (key: string) => inTurn(() => take(key)),
+    add: (key: string, network: string) => mutex(() => add(key, network)),
+    take: (key: string) => mutex(() => take(key)),
   };
 }
 
+/**
+ * Creates the route `POST /embed/NAME/pat`, which responds with 204, or with 404 if no resident has
+ * met the nara. It responds before the pat is counted, because the timing would otherwise tell a
+ * website which naras its visitor has patted elsewhere.
+ */
 export function createPatRoute({ findNara }: EmbedDeps, pats: PatCounter): WebRoutes {
-  // The frame has no origin, so it can read the status only if all origins can.
+  // The sandboxed iframe has an opaque origin, so CORS must allow all origins.
   const headers = { "access-control-allow-origin": "*" };
   const routes: WebRoutes = new Hono();
-  return routes.post("/embed/:name/pat", async ({ req, env: { source }, body }) => {
+  return routes.post("/embed/:name/pat", async ({ req, env: { clientIp }, body }) => {
     const key = (await findNara(req.param("name")))?.publicKey;
     if (!key) return body(null, 404, headers);
-    // Only a few pats of one source may wait for the disk (`limits.source.leastPlaces`).
-    const leavePlace = source.takePlace("pats", 0);
-    if (leavePlace === undefined) return body(null, 429, headers);
-    void pats.add(key, source.network).then(leavePlace);
+    // Bound the pending writes per client IP. With a pool size of 0, the limit is
+    // `limits.clientIp.minSlots`.
+    const releaseSlot = clientIp.acquireSlot("pats", 0);
+    if (releaseSlot === undefined) return body(null, 429, headers);
+    void pats.add(key, clientIp.network).then(releaseSlot);
     return body(null, 204, headers);
   });
 }
@@ -145,7 +161,7 @@ export function createPatRoute({ findNara }: EmbedDeps, pats: PatCounter): WebRo
 const hashOf = (secret: Uint8Array, text: string): string =>
   createHmac("sha256", secret).update(text).digest("hex").slice(0, 16);
 
-async function textAt(table: Table, key: string): Promise<string | undefined> {
+async function readText(table: Table, key: string): Promise<string | undefined> {
   const bytes = await table.get(key);
   return bytes && fromUtf8(bytes);
 }

@@ -1,13 +1,13 @@
 import { readFileSync } from "node:fs";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { viewAt } from "../../shared/addresses.ts";
-import { answerOembed, withLinkPreview } from "./link-preview.ts";
+import { handleOembed, withLinkPreview } from "./link-preview.ts";
 
 const index = readFileSync("index.html", "utf8");
 const previewOf = (path: string, origin = "https://nara.example"): string =>
   withLinkPreview(index, viewAt(path)!, origin);
 
-/** The tags of Open Graph in a page. */
+/** Returns the Open Graph properties of a page. */
 const propertiesIn = (page: string): Readonly<Record<string, string>> =>
   Object.fromEntries(
     [...page.matchAll(/<meta property="og:([^"]+)" content="([^"]*)" \/>/g)].map(
@@ -15,7 +15,7 @@ const propertiesIn = (page: string): Readonly<Record<string, string>> =>
     ),
   );
 
-test("the preview of a nara has its name and picture, and says how to embed it", () => {
+test("a nara's preview has its name, its picture and an oEmbed link", () => {
   const page = previewOf("/nara/r%C3%ADo-7");
   expect(page).toContain("<title>río-7</title>");
   expect(propertiesIn(page)).toEqual({
@@ -33,7 +33,7 @@ test("the preview of a nara has its name and picture, and says how to embed it",
   expect(new URL(link).searchParams.get("url")).toBe("https://nara.example/nara/r%C3%ADo-7");
 });
 
-test("other views have the general picture, and cannot be embedded", () => {
+test("other views have the default picture and no oEmbed link", () => {
   for (const path of ["/", "/nara/alice/game", "/nara/%3Cb%3E"]) {
     const page = previewOf(path);
     expect(propertiesIn(page).image).toBe("https://nara.example/install/link-preview.jpg");
@@ -41,25 +41,29 @@ test("other views have the general picture, and cannot be embedded", () => {
   }
 });
 
-test("a text that cannot be a name is not shown", () => {
+test("a subject that is not a valid name is not shown", () => {
   for (const text of ["<script>alert(1)</script>", '"onload="x', "$&$`", "call 555 now", "%E0%"])
     expect(previewOf(`/nara/${encodeURIComponent(text)}/game`)).toContain(
       "<title>Game with nara</title>",
     );
 });
 
-test("an origin cannot leave its attribute", () => {
+test("the origin is escaped in attributes", () => {
   expect(previewOf("/", 'http://a"><b>')).toContain('content="http://a&#34;&#62;&#60;b&#62;/');
 });
 
-const ask = (query: Readonly<Record<string, string>>): Response =>
-  answerOembed(new URLSearchParams(query), "https://nara.example");
+const requestOembed = (query: Readonly<Record<string, string>>): Response =>
+  handleOembed(new URLSearchParams(query), "https://nara.example");
 
-test("an editor learns how to embed the nara behind a link", async () => {
-  const answer = ask({ url: "https://nara.example/nara/r%C3%ADo-7?from=chat" });
-  expect(answer.headers.get("content-type")).toBe("application/json");
-  expect(await answer.json()).toMatchObject({
-    ...{ version: "1.0", type: "rich", title: "río-7", width: 320, height: 240 },
+test("oEmbed returns an iframe for the link to a nara", async () => {
+  const response = requestOembed({ url: "https://nara.example/nara/r%C3%ADo-7?from=chat" });
+  expect(response.headers.get("content-type")).toBe("application/json");
+  expect(await response.json()).toMatchObject({
+    version: "1.0",
+    type: "rich",
+    title: "río-7",
+    width: 320,
+    height: 240,
     html: expect.stringMatching(
       /^<iframe src="https:\/\/nara\.example\/embed\/r%C3%ADo-7" [^<>]*><\/iframe>$/,
     ),
@@ -67,24 +71,24 @@ test("an editor learns how to embed the nara behind a link", async () => {
   });
 });
 
-test("the frame is not larger than the editor allows", async () => {
+test("the iframe respects maxwidth and maxheight", async () => {
   const url = "https://nara.example/nara/alice";
-  const small = await ask({ url, maxwidth: "280", maxheight: "200" }).json();
+  const small = await requestOembed({ url, maxwidth: "280", maxheight: "200" }).json();
   expect(small).toMatchObject({ width: 280, height: 200 });
   expect(small.html).toContain('width="280" height="200"');
-  const any = await ask({ url, maxwidth: '9" onload="x', maxheight: "-1" }).json();
+  const any = await requestOembed({ url, maxwidth: '9" onload="x', maxheight: "-1" }).json();
   expect(any).toMatchObject({ width: 320, height: 240 });
   expect(any.html).not.toContain("onload");
 });
 
-test("an address of another host is not parsed, because a long host name takes 150 ms", () => {
+test("a URL on another host is not parsed, because parsing a long host name takes 150 ms", () => {
   const canParse = vi.spyOn(URL, "canParse");
   onTestFinished(() => canParse.mockRestore());
   for (const start of ["http://", "https://nara.example.", "https://nara.example@"]) {
-    expect(ask({ url: `${start}xn--${"a".repeat(10_000)}/nara/alice` }).status).toBe(404);
+    expect(requestOembed({ url: `${start}xn--${"a".repeat(10_000)}/nara/alice` }).status).toBe(404);
   }
   expect(canParse).not.toHaveBeenCalled();
-  expect(ask({ url: "HTTP://Nara.Example/nara/alice" }).status).toBe(200);
+  expect(requestOembed({ url: "HTTP://Nara.Example/nara/alice" }).status).toBe(200);
 });
 
 test("only pages of naras on this server can be embedded", () => {
@@ -97,7 +101,7 @@ test("only pages of naras on this server can be embedded", () => {
     "https://nara.example/nara/alice/game",
     "https://nara.example/nara/%22%3E%3Cscript%3E",
   ]) {
-    expect([url, ask({ url }).status]).toEqual([url, 404]);
+    expect([url, requestOembed({ url }).status]).toEqual([url, 404]);
   }
-  expect(ask({ url: "https://nara.example/nara/alice", format: "xml" }).status).toBe(501);
+  expect(requestOembed({ url: "https://nara.example/nara/alice", format: "xml" }).status).toBe(501);
 });

@@ -1,4 +1,8 @@
-/** What messengers, search engines and editors show instead of a link: title, description and picture. */
+/**
+ * Link previews: Open Graph tags for messengers and search engines, and oEmbed for content editors.
+ *
+ * A view is a screen of the app with its own URL, such as a nara's profile.
+ */
 import { titles as titlesTexts } from "../../locales/en/common.ts";
 import { isValidPeerName } from "../../nara/identity/names.ts";
 import { addressOf, type View, viewAt } from "../../shared/addresses.ts";
@@ -12,15 +16,15 @@ interface PreviewPicture {
   readonly height: number;
 }
 
-const generalPicture: PreviewPicture = {
+const defaultPicture: PreviewPicture = {
   path: "/install/link-preview.jpg",
   width: 1200,
   height: 630,
 };
 
 /**
- * The view without a subject that cannot be a name. Anybody can write any text into an address, and all of
- * these texts have the same preview.
+ * Returns the view, but clears its subject (the variable part of the path) if that is not a valid
+ * nara name. Otherwise anybody could craft a link whose preview shows arbitrary text.
  */
 export const viewInPreview = ({ name, subject }: View): View => ({
   name,
@@ -28,12 +32,11 @@ export const viewInPreview = ({ name, subject }: View): View => ({
 });
 
 /**
- * Writes the preview of a view into the page (https://ogp.me). The page of a nara has its picture, and
- * a link with which editors embed it.
+ * Inserts a view's title and Open Graph tags (https://ogp.me) into the page. A nara's profile also
+ * gets the nara's picture and an oEmbed discovery link.
  *
- * @param page the text of `index.html`.
- * @param view its subject is shown only if it can be the name of a nara.
- * @param origin where browsers find this server, because the preview needs complete addresses.
+ * @param page the text of `index.html`
+ * @param origin the server's public origin, because the tags need absolute URLs
  */
 export function withLinkPreview(page: string, view: View, origin: string): string {
   const { name, subject } = viewInPreview(view);
@@ -41,7 +44,7 @@ export function withLinkPreview(page: string, view: View, origin: string): strin
   const path = addressOf(name, subject);
   const address = origin + path;
   const isNara = name === "nara" && subject !== "";
-  const picture = isNara ? cardOf(subject) : generalPicture;
+  const picture = isNara ? cardOf(subject) : defaultPicture;
   const property = (name: string, content: string): string =>
     `<meta property="og:${name}" content="${escapeHtml(content)}" />`;
   const tags = [
@@ -50,7 +53,7 @@ export function withLinkPreview(page: string, view: View, origin: string): strin
     property("site_name", "nara"),
     property("title", title),
     `<meta property="og:description" content="${descriptionIn(page)}" />`,
-    // Without the subject that it needs, a view has no address.
+    // Omit the URL if the view needs a subject, and that subject was removed as invalid.
     ...(viewAt(path) === undefined ? [] : [property("url", address)]),
     property("image", origin + picture.path),
     property("image:width", String(picture.width)),
@@ -72,28 +75,28 @@ function oembedLink(address: string, title: string, origin: string): string {
   return `<link rel="alternate" type="application/json+oembed" title="${escapeHtml(title)}" href="${href}" />`;
 }
 
-/** The description of the whole page, as it is written in `index.html`. */
+/** Extracts the meta description from `index.html`, still HTML-escaped. */
 const descriptionIn = (page: string): string =>
   /name="description"\s+content="([^"]*)"/.exec(page)?.[1] ?? "";
 
-const frame = { width: 320, height: 240 };
+const iframeSize = { width: 320, height: 240 };
 
 /**
- * Tells editors such as WordPress how to embed the nara behind a pasted link (https://oembed.com). They
- * find this address in the page of the nara.
+ * Handles an oEmbed request (https://oembed.com), with which editors such as WordPress turn a
+ * pasted link to a nara into an iframe.
  *
- * @param query `url`, `format`, `maxwidth` and `maxheight` (§2.2).
- * @param origin where browsers find this server.
+ * @param query `url`, `format`, `maxwidth` and `maxheight` (§2.2)
+ * @param origin the server's public origin
  */
-export function answerOembed(query: URLSearchParams, origin: string): Response {
+export function handleOembed(query: URLSearchParams, origin: string): Response {
   const name = nameAt(query.get("url") ?? "", origin);
   if (name === undefined) return new Response("No nara has this address.\n", { status: 404 });
   if ((query.get("format") ?? "json") !== "json") {
-    return new Response("This server answers only in JSON.\n", { status: 501 });
+    return new Response("Only the JSON format is supported.\n", { status: 501 });
   }
   const path = encodeURIComponent(name);
-  const width = atMost(query.get("maxwidth"), frame.width);
-  const height = atMost(query.get("maxheight"), frame.height);
+  const width = atMost(query.get("maxwidth"), iframeSize.width);
+  const height = atMost(query.get("maxheight"), iframeSize.height);
   return Response.json(
     {
       version: "1.0",
@@ -103,7 +106,7 @@ export function answerOembed(query: URLSearchParams, origin: string): Response {
       provider_url: origin,
       width,
       height,
-      // WordPress removes other attributes than these, and hides a frame that has a quote beside it.
+      // WordPress strips all other attributes, and hides an iframe that comes with a blockquote.
       html:
         `<iframe src="${escapeHtml(`${origin}/embed/${path}`)}" title="${escapeHtml(shortName(name))}" ` +
         `width="${width}" height="${height}" frameborder="0" ` +
@@ -116,9 +119,9 @@ export function answerOembed(query: URLSearchParams, origin: string): Response {
   );
 }
 
-/** The name of the nara whose page has this address. Undefined for all other addresses. */
+/** Returns the name of the nara whose profile is at this URL, or undefined for any other URL. */
 function nameAt(address: string, origin: string): string | undefined {
-  // The host is compared first, because parsing a long one can take 150 ms.
+  // Compare the host before parsing the URL, because parsing a long host name can take 150 ms.
   const [, host] = /^https?:\/\/([^/]*)\//i.exec(address) ?? [];
   if (host?.toLowerCase() !== new URL(origin).host || !URL.canParse(address)) return undefined;
   const view = viewAt(new URL(address).pathname);

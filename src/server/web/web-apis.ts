@@ -1,43 +1,49 @@
 /**
- * Serves the web API of each resident on a port of its own, with a stream of events
+ * Serves each resident's web API, including its stream of server-sent events, on a separate port
  * (docs/reference/protocol/ui-and-api.md §b; docs/reference/server.md, Web API).
  */
 import type { IncomingMessage, Server } from "node:http";
 import { maxBatchBytes } from "../../nara/base/limits.ts";
-import { accept, refuse } from "../../nara/base/outcome.ts";
-import { sourceHeader } from "../../nara/mesh/wire/http.ts";
+import { err, ok } from "../../nara/base/result.ts";
+import { clientIpHeader } from "../../nara/mesh/wire/http.ts";
 import { maxListeners, streamPath, type WebApi } from "../../nara/web-api/web-api.ts";
 import { fromFieldText, toFieldText } from "../../tunnel/frames.ts";
-import { eventStream } from "../entry/connection.ts";
+import { type ClientIps, limitMessages } from "../entry/client-ips.ts";
+import { openEventStream } from "../entry/connection.ts";
 import {
   createHttpServer,
   dataOnlyHeaders,
-  type HttpCall,
+  type HttpExchange,
   holdUntilClosed,
   hostAndPort,
   listenOn,
-  refuseRequest,
+  rejectRequest,
 } from "../entry/http-server.ts";
 import type { RequestRules } from "../entry/request-rules.ts";
-import { overLimit, type Sources } from "../entry/sources.ts";
 
 export interface WebApisDeps {
-  readonly sources: Sources;
+  readonly clientIps: ClientIps;
   readonly rules: RequestRules;
   readonly host: string;
-  /** Of the first resident. The others get the next ones. 0 takes any free ports. */
+  /** The port of the first resident. The others get consecutive ports. 0 selects any free ports. */
   readonly port: number;
-  /** Each resolves when its resident has joined. Requests wait for that. */
+  /**
+   * One promise per resident, which resolves when the resident has started. Requests wait until
+   * then.
+   */
   readonly apis: readonly Promise<WebApi>[];
 }
 
 const highestPort = 65_535;
 
-/** Starts all servers or none, and returns their URLs in order. A refusal says which option to change. */
+/**
+ * Starts one HTTP server per resident, and returns their URLs in order. If one fails, all are
+ * stopped, and the error names the option to change.
+ */
 export async function startWebApis(deps: WebApisDeps) {
-  const { sources, rules, host, port, apis } = deps;
+  const { clientIps, rules, host, port, apis } = deps;
   if (port + apis.length - 1 > highestPort)
-    return refuse(`--api ${port} leaves no ports for ${apis.length} residents: choose a lower one`);
+    return err(`--api ${port} leaves no ports for ${apis.length} residents: choose a lower one`);
   const servers: Server[] = [];
   const urls: string[] = [];
   const stop = (): void => {
@@ -45,10 +51,10 @@ export async function startWebApis(deps: WebApisDeps) {
   };
   for (const [index, api] of apis.entries()) {
     const server = createHttpServer({
-      sources,
+      clientIps,
       maxBodyBytes: maxBatchBytes,
-      refusalOf: ({ headers }) => rules.refusalOf(headers),
-      answer: (call) => void api.then((joined) => answer(joined, call)),
+      validate: ({ headers }) => rules.validate(headers),
+      handle: (exchange) => void api.then((joined) => handleRequest(joined, exchange)),
     });
     servers.push(server);
     const opened = await listenOn(server, {
@@ -62,42 +68,43 @@ export async function startWebApis(deps: WebApisDeps) {
     }
     urls.push(`http://${hostAndPort(host, opened.value)}/`);
   }
-  return accept({ urls, stop });
+  return ok({ urls, stop });
 }
 
-async function answer(api: WebApi, call: HttpCall): Promise<void> {
-  const { request, response, source, body } = call;
+async function handleRequest(api: WebApi, exchange: HttpExchange): Promise<void> {
+  const { request, response, clientIp, body } = exchange;
   if (request.socket.destroyed) return;
   for (const [name, value] of Object.entries(dataOnlyHeaders)) response.setHeader(name, value);
-  // Pages of other websites get this far only if `--origin` lists them.
+  // Reflecting the origin is safe, because the request rules have already rejected origins that are
+  // not allowed.
   const { origin } = request.headers;
   response.setHeader("vary", "origin");
   if (origin !== undefined) response.setHeader("access-control-allow-origin", origin);
   const { method = "", url: target = "" } = request;
-  if (method === "GET" && target.split("?")[0] === streamPath) return sendEvents(api, call);
+  if (method === "GET" && target.split("?")[0] === streamPath) return sendEvents(api, exchange);
 
-  const headers = new Map([...headersOf(request), [sourceHeader, source.code]]);
-  const answered = await api.handle({ method, target, headers, body });
-  if (!holdUntilClosed(source, response)(answered.body.length))
-    return refuseRequest(response, 503, overLimit.memory);
-  for (const [name, value] of answered.headers) response.setHeader(name, toFieldText(value));
-  response
-    .writeHead(answered.status, { "content-length": answered.body.length })
-    .end(answered.body);
+  const headers = new Map([...headersOf(request), [clientIpHeader, clientIp.code]]);
+  const result = await api.handle({ method, target, headers, body });
+  if (!holdUntilClosed(clientIp, response)(result.body.length))
+    return rejectRequest(response, 503, limitMessages.memory);
+  for (const [name, value] of result.headers) response.setHeader(name, toFieldText(value));
+  response.writeHead(result.status, { "content-length": result.body.length }).end(result.body);
 }
 
-/** Sends events as they happen. A slow reader misses some, as in the reference. */
-function sendEvents(api: WebApi, { response, source }: HttpCall) {
-  const leavePlace = source.takePlace("streams of events", maxListeners);
-  if (leavePlace === undefined) return refuseRequest(response, 503, overLimit.places);
-  response.once("close", leavePlace).setHeader("cache-control", "no-cache");
-  // The first event comes at once, and only if there is room for this listener.
-  let stream: ReturnType<typeof eventStream> | undefined;
+/** Streams events as they happen. A slow client misses events, as in the Go implementation. */
+function sendEvents(api: WebApi, { response, clientIp }: HttpExchange) {
+  const releaseSlot = clientIp.acquireSlot("streams of events", maxListeners);
+  if (releaseSlot === undefined) return rejectRequest(response, 503, limitMessages.slots);
+  response.once("close", releaseSlot).setHeader("cache-control", "no-cache");
+  // Open the stream on the first event. `subscribe` sends one immediately, unless it rejects the
+  // listener.
+  let stream: ReturnType<typeof openEventStream> | undefined;
   const unsubscribe = api.subscribe((text) => {
-    stream ??= eventStream(response, source);
-    if (stream.hasRoom()) stream.send(text);
+    stream ??= openEventStream(response, clientIp);
+    if (stream.hasCapacity()) stream.send(text);
   });
-  if (unsubscribe === undefined) refuseRequest(response, 503, "Too many programs read the events.");
+  if (unsubscribe === undefined)
+    rejectRequest(response, 503, "Too many clients are subscribed to the event stream.");
   else response.once("close", unsubscribe);
 }
 

@@ -1,13 +1,14 @@
-/** What the routes of the page's port share. */
+/** Types and helpers that the routes of the main HTTP port share. */
 import type { Hono, MiddlewareHandler } from "hono";
-import type { HttpCall } from "../entry/http-server.ts";
+import type { HttpExchange } from "../entry/http-server.ts";
 
-/** Each handler finds the source and the body of its request in `env`. */
-export type WebRoutes = Hono<{ Bindings: HttpCall }>;
+/** A Hono app whose handlers get the client IP and the request body in `env`. */
+export type WebRoutes = Hono<{ Bindings: HttpExchange }>;
 
 /**
- * For private data that only the page's scripts may fetch. Anybody can upload it, so navigations are
- * rejected: a link would offer it as a download from the operator's host name.
+ * Middleware for private data that only the page's scripts may fetch. It rejects navigations,
+ * because anybody can upload such data, and a link would offer it as a download from the operator's
+ * domain.
  */
 export const scriptsOnly: MiddlewareHandler = async ({ req, header, body }, next) => {
   header("content-type", "application/octet-stream");
@@ -17,21 +18,23 @@ export const scriptsOnly: MiddlewareHandler = async ({ req, header, body }, next
   return req.header("accept")?.includes("text/html") ? body(null, 406) : next();
 };
 
-/** The size of a TLS record (RFC 8446 §5.1). */
-const pieceBytes = 16 * 1024;
+/** The maximum size of a TLS record (RFC 8446 §5.1). */
+const chunkBytes = 16 * 1024;
 
 /**
- * A body that many readers share. It sends the next piece when the system has taken the last one, because
- * TLS keeps an encrypted copy of what it has been given.
+ * Returns a response body that streams a shared buffer in chunks, with backpressure. Writing it all
+ * at once would cost memory per client, because TLS buffers an encrypted copy.
  */
-export function inPieces(bytes: Uint8Array<ArrayBuffer>): Uint8Array<ArrayBuffer> | ReadableStream {
-  if (bytes.length <= pieceBytes) return bytes;
-  let at = 0;
+export function streamInChunks(
+  bytes: Uint8Array<ArrayBuffer>,
+): Uint8Array<ArrayBuffer> | ReadableStream {
+  if (bytes.length <= chunkBytes) return bytes;
+  let offset = 0;
   return new ReadableStream({
     pull(stream) {
-      stream.enqueue(bytes.subarray(at, at + pieceBytes));
-      at += pieceBytes;
-      if (at >= bytes.length) stream.close();
+      stream.enqueue(bytes.subarray(offset, offset + chunkBytes));
+      offset += chunkBytes;
+      if (offset >= bytes.length) stream.close();
     },
   });
 }

@@ -1,11 +1,15 @@
-/** The page's port: its routes, and the WebSockets to plazas and tunnels. */
+/**
+ * The server on the main HTTP port: its routes, and the WebSocket endpoints for plazas and tunnels.
+ *
+ * A tunnel is the WebSocket over which a nara in a browser sends and receives mesh requests.
+ */
 
 import type { IncomingMessage, Server } from "node:http";
 import type { SecureContextOptions } from "node:tls";
 import { getRequestListener } from "@hono/node-server";
 import { Hono } from "hono";
 import { WebSocketServer } from "ws";
-import { messageBounds } from "../../adapters/plaza/mqtt-node.ts";
+import { messageLimits } from "../../adapters/plaza/mqtt-node.ts";
 import { maxWrappedSoulBytes } from "../../nara/base/limits.ts";
 import { copyText } from "../../nara/codec/json-reader.ts";
 import type { EmbeddedNara } from "../../nara/view/view.ts";
@@ -20,15 +24,15 @@ import { maxFrameBytes } from "../../tunnel/frames.ts";
 import { firstVillage, noMeshReason, tunnelProtocol } from "../../tunnel/handshake.ts";
 import type { ServerContext } from "../base/context.ts";
 import { limits } from "../base/limits.ts";
+import type { ClientIp, ClientIps } from "../entry/client-ips.ts";
 import {
   type Connection,
   closeCode,
+  createWebSocketConnection,
   maxReasonBytes,
-  webSocketConnection,
 } from "../entry/connection.ts";
-import { createHttpServer, type HttpCall, refuseRequest } from "../entry/http-server.ts";
-import type { RequestRefusal, RequestRules } from "../entry/request-rules.ts";
-import type { Source, Sources } from "../entry/sources.ts";
+import { createHttpServer, type HttpExchange, rejectRequest } from "../entry/http-server.ts";
+import type { AccessError, RequestRules } from "../entry/request-rules.ts";
 import type { VillageId } from "../plaza/plaza.ts";
 import type { Store } from "../store/store.ts";
 import { createCards } from "./cards.ts";
@@ -39,7 +43,7 @@ import { errorPage, isForEmbeds } from "./static-pages.ts";
 import type { WebRoutes } from "./web-routes.ts";
 
 export interface WebServerDeps extends ServerContext {
-  readonly sources: Sources;
+  readonly clientIps: ClientIps;
   readonly rules: RequestRules;
   readonly store: Store;
   readonly pages: Hono;
@@ -47,20 +51,26 @@ export interface WebServerDeps extends ServerContext {
   readonly pats: PatCounter;
   readonly strangers: StrangerPolicy;
   readonly operator: OperatorInfo;
-  /** With it, the server uses HTTPS. */
+  /** If set, the server uses HTTPS. */
   readonly tls: SecureContextOptions | undefined;
   admitToPlaza(village: VillageId, connection: Connection): void;
-  /** Undefined: this server has no tunnels. */
+  /** Undefined if this server offers no tunnels. */
   readonly admitTunnel: ((connection: Connection, host: string) => void) | undefined;
-  /** What the residents know about a nara, for other websites. */
+  /** Returns what the residents know about a nara, for embeds and pictures. */
   findNara(name: string): Promise<EmbeddedNara | undefined>;
-  /** Why the server should get no visitors now, in a line for each part. */
-  troubles(): readonly string[];
-  /** The text of `/metrics`. Undefined: the path does not exist. */
+  /**
+   * Returns one line for each component that is unavailable. An empty list means that the server is
+   * ready.
+   */
+  outages(): readonly string[];
+  /** Renders `/metrics`. Undefined if that endpoint is disabled. */
   readonly metricsText: (() => Promise<string>) | undefined;
 }
 
-/** `/mqtt` is the first village, `/mqtt?village=2` the second, and `/mqtt/NAME` that of a website. */
+/**
+ * Returns the village that a WebSocket URL selects: `/mqtt` is the first village, `/mqtt?village=2`
+ * the second, and `/mqtt/NAME` the village of an embedding website.
+ */
 function villageAt(request: IncomingMessage): VillageId | undefined {
   const [isPlaza, website] = /^\/mqtt(?:\/([^/]+))?$/.exec(pathOf(request)) ?? [];
   if (isPlaza === undefined || website !== undefined) return website && copyText(website);
@@ -69,63 +79,66 @@ function villageAt(request: IncomingMessage): VillageId | undefined {
   return Number(number);
 }
 
-/** The server does not listen yet. */
+/** Creates the server without listening. */
 export function createWebServer(deps: WebServerDeps): Server {
-  const { sources, rules, tls } = deps;
+  const { clientIps, rules, tls } = deps;
   const routes = createRoutes(deps);
-  const calls = new WeakMap<object, HttpCall>();
+  const exchanges = new WeakMap<object, HttpExchange>();
   const listener = getRequestListener(
-    (request, { incoming }) => routes.fetch(request, calls.get(incoming)),
-    // Health checks over HTTP/1.0 send no `Host`.
+    (request, { incoming }) => routes.fetch(request, exchanges.get(incoming)),
+    // The fallback host for HTTP/1.0 health checks, which send no `Host`.
     { hostname: "localhost" },
   );
   return createHttpServer({
-    sources,
+    clientIps,
     tls,
     maxBodyBytes: maxWrappedSoulBytes,
     upgrade: createUpgrade(deps),
-    refusalOf: (request) => refusalOf(rules, request),
-    answer(call) {
-      const { request, response } = call;
-      // A whole URL could name another host than the one that is checked.
-      if (!request.url?.startsWith("/")) return refuseRequest(response, 400, "not a path");
-      calls.set(request, call);
+    validate: (request) => validateRequest(rules, request),
+    handle(exchange) {
+      const { request, response } = exchange;
+      // Reject absolute URLs, which could name a different host than the validated `Host` header.
+      if (!request.url?.startsWith("/")) return rejectRequest(response, 400, "not a path");
+      exchanges.set(request, exchange);
       void listener(request, response);
     },
   });
 }
 
-function refusalOf(rules: RequestRules, request: IncomingMessage): RequestRefusal | undefined {
+function validateRequest(rules: RequestRules, request: IncomingMessage): AccessError | undefined {
   const path = pathOf(request);
-  // Health checks use internal names. They only learn whether the server works.
+  // Health checks are exempt, because they use internal host names and reveal nothing sensitive.
   if (path === "/healthz" || path === "/readyz") return undefined;
-  if (path === "/metrics") return rules.refusalOf(request.headers);
-  // Frames on other websites have no origin, and may load everything that is for embeds.
+  if (path === "/metrics") return rules.validate(request.headers);
+  // Ignore `Origin` for embed resources, because sandboxed iframes on other websites have an opaque
+  // origin.
   const { origin, ...withoutOrigin } = request.headers;
-  return rules.refusalOfPageRequest(isForEmbeds(path) ? withoutOrigin : request.headers);
+  return rules.validatePageRequest(isForEmbeds(path) ? withoutOrigin : request.headers);
 }
 
 function createRoutes(deps: WebServerDeps): WebRoutes {
-  const { metricsText, troubles, log } = deps;
-  // Pages take the time and the policy for strangers from `/healthz`, so no cache may keep these answers.
-  const fresh = { "cache-control": "no-store" };
+  const { metricsText, outages, log } = deps;
+  // These responses must not be cached: pages read the server's current time and the value of
+  // `--strangers` from `/healthz`.
+  const noStore = { "cache-control": "no-store" };
   const routes: WebRoutes = new Hono();
   routes.all("/healthz", ({ text }) =>
-    text("ok\n", 200, { ...fresh, [strangerPolicyHeader]: deps.strangers }),
+    text("ok\n", 200, { ...noStore, [strangerPolicyHeader]: deps.strangers }),
   );
   routes.all("/readyz", ({ text }) => {
-    const lines = troubles();
+    const lines = outages();
     return lines.length === 0
-      ? text("ok\n", 200, fresh)
-      : text(`${lines.join("\n")}\n`, 503, fresh);
+      ? text("ok\n", 200, noStore)
+      : text(`${lines.join("\n")}\n`, 503, noStore);
   });
   routes.get("/metrics", async ({ env, body }, next) => {
-    // Only this way of writing the path was checked by the stricter rules.
+    // Require the exact path, because other spellings of it bypass the stricter validation of
+    // `/metrics`.
     if (metricsText === undefined || pathOf(env.request) !== "/metrics") return next();
     const type = "text/plain; version=0.0.4; charset=utf-8";
     return body(await metricsText(), 200, { "content-type": type });
   });
-  routes.get(`/${operatorPath}`, ({ json }) => json(deps.operator, 200, fresh));
+  routes.get(`/${operatorPath}`, ({ json }) => json(deps.operator, 200, noStore));
   routes.route("/", createEmbedNews(deps));
   routes.route("/", createPatRoute(deps, deps.pats));
   routes.route("/", createRendezvous(deps));
@@ -140,42 +153,48 @@ function createRoutes(deps: WebServerDeps): WebRoutes {
 }
 
 function createUpgrade({ rules, admitTunnel, admitToPlaza, warn }: WebServerDeps) {
-  // The second name is the one that clients of MQTT 3.1 request.
+  // MQTT 3.1 clients request the subprotocol `mqttv3.1`.
   const plazaSockets = webSocketServer(limits.connection.bodyBytes, "mqtt", "mqttv3.1");
   const tunnelSockets = webSocketServer(maxFrameBytes, tunnelProtocol);
 
   const admit = (connection: Connection, request: IncomingMessage, village?: VillageId) => {
-    const refusal = rules.refusalOf(request.headers);
-    if (refusal !== undefined) return closeRefused(connection, refusal);
+    const error = rules.validate(request.headers);
+    if (error !== undefined) return closeWithError(connection, error);
     if (village !== undefined) return admitToPlaza(village, connection);
     if (admitTunnel === undefined) return connection.close(closeCode.noAddress, noMeshReason);
-    const called = rules.calledHost(request.headers);
-    if (called.ok) admitTunnel(connection, called.value);
-    else closeRefused(connection, called.refusal);
+    const host = rules.requestedHost(request.headers);
+    if (host.ok) admitTunnel(connection, host.value);
+    else closeWithError(connection, host.error);
   };
 
-  return (request: IncomingMessage, head: Buffer, source: Source, overLimit?: string): void => {
+  return (
+    request: IncomingMessage,
+    head: Buffer,
+    clientIp: ClientIp,
+    limitError?: string,
+  ): void => {
     const { socket } = request;
     const isTunnel = pathOf(request) === "/tunnel";
     const village = villageAt(request);
     if (!isTunnel && village === undefined) {
-      warn("web", `refused a WebSocket from ${source.network}: the path of the plaza is /mqtt`);
-      const answer = "HTTP/1.1 404 Not Found\r\nConnection: close\r\nContent-Length: 0\r\n\r\n";
-      return void socket.end(answer, () => socket.destroy());
+      warn("web", `rejected a WebSocket from ${clientIp.network}: the path of the plaza is /mqtt`);
+      const response = "HTTP/1.1 404 Not Found\r\nConnection: close\r\nContent-Length: 0\r\n\r\n";
+      return void socket.end(response, () => socket.destroy());
     }
-    // Browsers show pages the reason of a close frame, but not the body of a refused handshake.
+    // Complete the handshake even to reject the client: browsers expose the reason of a close frame
+    // to the page, but not the body of a failed handshake.
     (isTunnel ? tunnelSockets : plazaSockets).handleUpgrade(request, socket, head, (ws) => {
-      const connection = webSocketConnection(ws, socket, source);
-      if (overLimit !== undefined) connection.close(closeCode.tryLater, overLimit);
+      const connection = createWebSocketConnection(ws, socket, clientIp);
+      if (limitError !== undefined) connection.close(closeCode.tryLater, limitError);
       else admit(connection, request, village);
     });
   };
 }
 
-function closeRefused(connection: Connection, { sentence }: RequestRefusal): void {
+function closeWithError(connection: Connection, { message }: AccessError): void {
   const tooLong = "This server does not accept this page. Its log says which option is missing.";
-  const fits = Buffer.byteLength(sentence) <= maxReasonBytes;
-  connection.close(closeCode.policy, fits ? sentence : tooLong);
+  const fits = Buffer.byteLength(message) <= maxReasonBytes;
+  connection.close(closeCode.policy, fits ? message : tooLong);
 }
 
 function webSocketServer(
@@ -183,15 +202,16 @@ function webSocketServer(
   ...protocols: readonly string[]
 ): WebSocketServer {
   const options = {
-    ...messageBounds(maxMessageBytes),
+    ...messageLimits(maxMessageBytes),
     noServer: true,
     clientTracking: false,
     perMessageDeflate: false,
-    // Each pong that waits keeps all bytes in memory that were read with its ping.
+    // Each queued pong retains the whole buffer in which its ping arrived, so bound their number.
     maxPendingAutoPongs: 4,
-    // For a client that closes, and then leaves its end open.
+    // Bounds the wait for a client that sends a close frame, but leaves its socket open.
     closeTimeout: 1000,
-    handleProtocols: (offered: Set<string>) => protocols.find((one) => offered.has(one)) ?? false,
+    handleProtocols: (offered: Set<string>) =>
+      protocols.find((protocol) => offered.has(protocol)) ?? false,
   };
   return new WebSocketServer(options);
 }

@@ -7,11 +7,11 @@ import { bindSoul, formatSoul } from "../../nara/identity/soul.ts";
 import { trendEmojis } from "../../nara/neighbours/status.ts";
 import { hexToOklch, type Oklch } from "../oklch.ts";
 import { type TokenName, tokensFromAura } from "../tokens.ts";
-import { type CreatureLooks, creatureColours, creatureSvg, hueNameOf } from "./drawing.ts";
+import { type CreatureAppearance, creatureColours, creatureSvg, hueNameOf } from "./drawing.ts";
 import { moods } from "./face.ts";
 import { silhouetteOf } from "./silhouette.ts";
 
-const alice: CreatureLooks = {
+const alice: CreatureAppearance = {
   name: "alice",
   id: "",
   aura: { primary: "#8E6BB5", secondary: "#A87315" },
@@ -19,8 +19,8 @@ const alice: CreatureLooks = {
 };
 const coloursIn = (svg: string) => new Set(svg.match(/stop-color="#\w+"/g));
 
-test("all five shapes of the reference occur, and each fits into its box", () => {
-  const all = Array.from({ length: 300 }, (_, at) => silhouetteOf(`nara-${at}`));
+test("all five shapes of the reference implementation occur, and each fits its bounding box", () => {
+  const all = Array.from({ length: 300 }, (_, index) => silhouetteOf(`nara-${index}`));
   expect(new Set(all.map(({ shape }) => shape)).size).toBe(5);
   const numbers = all.flatMap(({ path }) => path.match(/[\d.]+/g)!.map(Number));
   expect(Math.max(...numbers)).toBeLessThan(52);
@@ -37,8 +37,8 @@ test("each mood and each trend looks different", () => {
 test("four personalities sulk in four ways", () => {
   const changes = [{}, { chill: 90 }, { sociability: 10 }, { agreeableness: 10 }];
   const faces = changes.map((change) => {
-    const looks = { ...alice, personality: { ...alice.personality, ...change } };
-    return creatureSvg(looks, { mood: "sulking" }).split("gaze")[1]!.replace(/#\w+/g, "");
+    const appearance = { ...alice, personality: { ...alice.personality, ...change } };
+    return creatureSvg(appearance, { mood: "sulking" }).split("gaze")[1]!.replace(/#\w+/g, "");
   });
   expect(new Set(faces).size).toBe(4);
 });
@@ -50,7 +50,7 @@ test("a sleeping nara keeps its colours, and so does one without eyes", () => {
   expect(creatureSvg(alice, { withoutEyes: true })).not.toContain("gaze");
 });
 
-test("nothing that a stranger says gets into the markup", () => {
+test("untrusted strings never reach the markup", () => {
   const text = fc.string().map((words) => `${words}"><script>`);
   fc.assert(
     fc.property(text, fc.integer(), (evil, trait) => {
@@ -66,16 +66,16 @@ test("nothing that a stranger says gets into the markup", () => {
   );
 });
 
-/** Everything that can be behind a creature. */
-const grounds: readonly TokenName[] = [
+/** The tokens of all backgrounds on which a creature can appear. */
+const backgrounds: readonly TokenName[] = [
   ...(["sky-top", "sky-low", "hill-far", "hill-mid", "hill-near"] as const),
   ...(["lit", "unlit", "card", "surface"] as const),
 ];
 
-/** The aura changes a little with the uptime. */
+/** Several uptimes are sampled, because uptime slightly changes the aura. */
 const uptimesS = [0, 600, 86_400, 2_592_000];
 
-const looksOf = (number: number) => {
+const appearanceOf = (number: number) => {
   const seed = sha256(String(number));
   const name = `nara-${number}`;
   const soulText = formatSoul(bindSoul(seed, name));
@@ -87,30 +87,31 @@ const looksOf = (number: number) => {
 
 const isGrey = ({ c }: Oklch): boolean => c < 0.085;
 
-/** Brown and olive are red, orange and yellow that are dull or dark. */
+/** Detects brown and olive, which are dull or dark shades of red, orange and yellow. */
 const isBrown = ({ l, c, h }: Oklch): boolean =>
   (h > 25 && h < 120 && c < 0.125) || (h > 50 && h < 120 && l < 0.69);
 
-test("10,000 souls are neither brown nor grey, and stand out from every ground", () => {
-  const naras = Array.from({ length: 10_000 }, (_, number) => looksOf(number));
+test("10,000 souls are neither brown nor grey, and contrast with every background", () => {
+  const naras = Array.from({ length: 10_000 }, (_, number) => appearanceOf(number));
   const colours = naras.map(creatureColours);
   const bodies = colours.map(({ body }) => hexToOklch(body)!);
   const outlines = colours.map(({ outline }) => hexToOklch(outline)!);
-  // An aura only tints the ground, and does not change its lightness. So a part of them is enough.
+  // A sample is enough here, because an aura changes only the hue of a background, not its
+  // lightness.
   const pages = naras.slice(0, 300).map(({ aura }) => tokensFromAura(aura));
-  const groundLightness = (scheme: "light" | "dark"): number[] => {
-    const colours = new Set(pages.flatMap((page) => grounds.map((name) => page[scheme][name])));
-    return [...colours].map((hex) => hexToOklch(hex)!.l).sort((one, other) => one - other);
+  const backgroundLightness = (scheme: "light" | "dark"): number[] => {
+    const colours = new Set(pages.flatMap((page) => backgrounds.map((name) => page[scheme][name])));
+    return [...colours].map((hex) => hexToOklch(hex)!.l).sort((a, b) => a - b);
   };
-  const darkestByDay = groundLightness("light")[0]!;
-  const lightestByNight = groundLightness("dark").at(-1)!;
-  const leastDifference = 0.15;
+  const darkestByDay = backgroundLightness("light")[0]!;
+  const lightestByNight = backgroundLightness("dark").at(-1)!;
+  const minDifference = 0.15;
 
   expect({
     brown: bodies.filter(isBrown).length,
     grey: bodies.filter(isGrey).length,
-    faintByDay: outlines.filter(({ l }) => darkestByDay - l < leastDifference).length,
-    faintByNight: bodies.filter(({ l }) => l - lightestByNight < leastDifference).length,
+    faintByDay: outlines.filter(({ l }) => darkestByDay - l < minDifference).length,
+    faintByNight: bodies.filter(({ l }) => l - lightestByNight < minDifference).length,
   }).toEqual({ brown: 0, grey: 0, faintByDay: 0, faintByNight: 0 });
 });
 

@@ -1,6 +1,9 @@
 /**
- * How a creature shows a mood. It has no mouth, so its eyes, its cheeks and its posture say everything.
- * Each of the four tempers does it in its own way.
+ * Defines and draws the expressions of a creature, the SVG avatar of a nara.
+ *
+ * A creature has no mouth, so it shows its mood with its eyes, cheeks and posture. The expression
+ * also depends on its temper, one of four character types that are derived from the nara's
+ * personality.
  */
 import type { Personality } from "../../nara/view/view.ts";
 
@@ -12,7 +15,10 @@ export const temperOf = ({ agreeableness, sociability, chill }: Personality): Te
   return agreeableness < 40 ? "proud" : "lively";
 };
 
-/** `stirring` is half asleep: a sleeper that somebody has touched, or a nara that yawns. */
+/**
+ * The moods that can be drawn. `stirring` means half asleep: the user has touched a sleeping
+ * creature, or the creature yawns.
+ */
 export const moods = [
   "awake",
   "happy",
@@ -24,7 +30,10 @@ export const moods = [
 ] as const;
 export type Mood = (typeof moods)[number];
 
-/** The left eye around (0, 0), with +x towards the other eye. The right one is its mirror image. */
+/**
+ * The SVG of the left eye, centred on (0, 0), with +x pointing towards the other eye. The right eye
+ * is mirrored.
+ */
 const eyeShapes = {
   open: (ink) => openEye(ink, 4, 5.2),
   large: (ink) => openEye(ink, 4.7, 5.9),
@@ -45,7 +54,7 @@ const eyeShapes = {
 
 type EyeShape = keyof typeof eyeShapes;
 
-/** The height of the reflection in the eyes that have one. */
+/** The y position of the highlight, for the eye shapes that have one. */
 const glintY: Partial<Record<EyeShape, number>> = {
   open: -2,
   large: -2.2,
@@ -63,15 +72,15 @@ const line = (path: string, colour: string, width = 2.3): string =>
   `<path d="${path}" fill="none" stroke="${colour}" stroke-width="${width}"/>`;
 
 export interface Expression {
-  /** One shape for both eyes, or the left and the right one. */
+  /** One shape for both eyes, or a pair of [left, right]. */
   readonly eyes: EyeShape | readonly [EyeShape, EyeShape];
-  /** How red the cheeks are, from 0 to 1. */
+  /** The redness of the cheeks, from 0 to 1. */
   readonly blush?: number;
-  /** How far the face is turned to the right, and down. */
+  /** The offset of the face, to the right and down. */
   readonly turn?: readonly [x: number, y: number];
-  /** The body is higher by this factor, and thinner. */
+  /** The vertical scale of the body. A taller body also gets thinner. */
   readonly stretch?: number;
-  /** Degrees, clockwise. */
+  /** The rotation of the body, in degrees clockwise. */
   readonly tilt?: number;
   readonly drop?: "tear" | "sweat";
 }
@@ -125,14 +134,15 @@ export const expressionOf = (mood: Mood, personality: Personality): Expression =
   expressions[mood][temperOf(personality)];
 
 /**
- * Eyes and cheeks around (0, 0). A page moves the group `gaze`, and flattens each `eye` to blink.
+ * Draws the eyes and cheeks, centred on (0, 0). The page animates them by class: it moves `gaze` to
+ * look around, and flattens each `eye` to blink.
  *
  * @param eyeX half the distance between the eyes
  */
 export function drawFace(expression: Expression, eyeX: number, ink: string): string {
   const { eyes, blush = 0, drop } = expression;
-  const pair = (typeof eyes === "string" ? [eyes, eyes] : eyes).map((shape, at) => {
-    const side = at === 0 ? -1 : 1;
+  const pair = (typeof eyes === "string" ? [eyes, eyes] : eyes).map((shape, index) => {
+    const side = index === 0 ? -1 : 1;
     const y = glintY[shape];
     const glint = y === undefined ? "" : `<circle cx="-1.2" cy="${y}" r="1.45" fill="#fff"/>`;
     const eye = `<g transform="scale(${-side} 1)">${eyeShapes[shape](ink)}</g>${glint}`;
@@ -140,7 +150,7 @@ export function drawFace(expression: Expression, eyeX: number, ink: string): str
     const lid = y === undefined ? "" : ' class="eye"';
     return `<g transform="translate(${side * eyeX})">${cheek}<g${lid}>${eye}</g></g>`;
   });
-  const place = drop === "tear" ? `${eyeX + 6} 3` : `${eyeX + 11} -15`;
-  const water = `<path transform="translate(${place})" d="M0 0c4.6 6 2.6 8.4 0 8.4S-4.6 6 0 0z" fill="#dff4ff" stroke="#4f93c9" stroke-width="1"/>`;
+  const position = drop === "tear" ? `${eyeX + 6} 3` : `${eyeX + 11} -15`;
+  const water = `<path transform="translate(${position})" d="M0 0c4.6 6 2.6 8.4 0 8.4S-4.6 6 0 0z" fill="#dff4ff" stroke="#4f93c9" stroke-width="1"/>`;
   return `<g class="gaze">${pair.join("")}${drop === undefined ? "" : water}</g>`;
 }

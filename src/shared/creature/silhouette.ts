@@ -1,26 +1,37 @@
 /**
- * The shape of a creature. It follows from the nara's id as in the reference, and never changes
- * (docs/reference/protocol/ui-and-api.md §a Avatar). Lengths are in the units of drawing.ts.
+ * Computes the outline of a nara's avatar. The shape is derived deterministically from the nara's
+ * id, with the same random numbers as the reference implementation
+ * (docs/reference/protocol/ui-and-api.md §a, "Avatar"). Lengths are SVG user units, as in
+ * drawing.ts.
  */
 
 export type Shape = "round" | "tall" | "wide" | "ring" | "cluster";
 
 export interface Silhouette {
   readonly shape: Shape;
-  /** The outline as an SVG path, around (0, 0). */
+  /** The outline as an SVG path, centred on (0, 0). */
   readonly path: string;
   readonly halfWidth: number;
-  /** Distances from (0, 0) to the top of the head, and to the lowest point. */
+  /**
+   * `top` and `bottom` are the distances from (0, 0) to the top of the head and to the lowest
+   * point.
+   */
   readonly top: number;
   readonly bottom: number;
-  /** Radius of the light disc that is the hole of a ring in the reference; 0 for other shapes. */
+  /**
+   * For a ring, the radius of the pale central disc, which the reference implementation draws as a
+   * hole. 0 for other shapes.
+   */
   readonly hole: number;
-  /** From −1 to 1. The reference moves the body up or down by it. Here it moves the eyes. */
+  /**
+   * A random offset from −1 to 1 that shifts the eyes. The reference implementation shifts the
+   * whole body instead.
+   */
   readonly bias: number;
 }
 
 const shapes: readonly Shape[] = ["round", "tall", "wide", "ring", "cluster"];
-/** Half width and half height. */
+/** The half width and half height of each shape. */
 const sizes: Readonly<Record<Shape, readonly [number, number]>> = {
   round: [37, 36],
   tall: [30, 43],
@@ -30,7 +41,10 @@ const sizes: Readonly<Record<Shape, readonly [number, number]>> = {
 };
 const pointCount = 60;
 
-/** @param seed the nara's id, or its name while the id is unknown */
+/**
+ * Returns the silhouette of a nara.
+ * @param seed the nara's id, or its name while the id is unknown
+ */
 export function silhouetteOf(seed: string): Silhouette {
   const random = createAvatarRandom(avatarSeed("geometry", seed));
   const shape = shapes[Math.floor(random() * shapes.length)] ?? "round";
@@ -45,8 +59,8 @@ export function silhouetteOf(seed: string): Silhouette {
     if (shape === "ring") return 1;
     return shape === "cluster" ? lobed(angle, lobes, phase) : rippled(angle, wobble, phase);
   };
-  const points = Array.from({ length: pointCount }, (_, at): Corner => {
-    const angle = (at / pointCount) * Math.PI * 2;
+  const points = Array.from({ length: pointCount }, (_, index): Corner => {
+    const angle = (index / pointCount) * Math.PI * 2;
     const radius = radiusAt(angle);
     return [Math.cos(angle) * radius * halfWidth, Math.sin(angle) * radius * halfHeight];
   });
@@ -61,24 +75,31 @@ export function silhouetteOf(seed: string): Silhouette {
   };
 }
 
-/** The ripples are flatter than those of the reference, whose edge is blurred. */
+/**
+ * Returns the relative radius of a rippled outline at an angle. The ripples are shallower than in
+ * the reference implementation, which blurs its edge.
+ */
 function rippled(angle: number, wobble: number, phase: number): number {
   const ripples = 3 + wobble * 8;
   const whole = Math.floor(ripples);
   const rest = ripples - whole;
-  // Mixes two whole numbers of ripples, so that the edge has no gap where it closes.
+  // Blend two integer frequencies, because a fractional one would leave a seam where the outline
+  // closes.
   const ripple =
     (1 - rest) * Math.sin(angle * whole + phase) +
     rest * Math.sin(angle * (whole + 1) + phase * 2.3);
   return 1 + ripple * wobble * 0.36;
 }
 
-/** How far a ray from the middle reaches through a wreath of circles. */
+/**
+ * Returns the relative radius of a cluster at an angle: the distance from the centre to the outer
+ * edge of a ring of overlapping circles.
+ */
 function lobed(angle: number, lobes: number, phase: number): number {
-  const reaches = Array.from({ length: lobes }, (_, at) => {
-    const radius = 0.56 + 0.04 * Math.sin(phase + at * 1.7) - 0.025 * (lobes - 4);
+  const reaches = Array.from({ length: lobes }, (_, index) => {
+    const radius = 0.56 + 0.04 * Math.sin(phase + index * 1.7) - 0.025 * (lobes - 4);
     const distance = 1 - radius;
-    const turn = angle - (at / lobes) * Math.PI * 2 - phase;
+    const turn = angle - (index / lobes) * Math.PI * 2 - phase;
     const squaredHalfChord = radius ** 2 - (distance * Math.sin(turn)) ** 2;
     return squaredHalfChord < 0 ? 0 : distance * Math.cos(turn) + Math.sqrt(squaredHalfChord);
   });
@@ -87,34 +108,38 @@ function lobed(angle: number, lobes: number, phase: number): number {
 
 type Corner = readonly [x: number, y: number];
 
-/** Joins the middles between the points with curves, so that the outline has no corners. */
+/**
+ * Returns a smooth, closed SVG path of quadratic Bézier curves through the midpoints between
+ * consecutive points.
+ */
 function smoothPath(points: readonly Corner[]): string {
   const write = (corner: readonly number[]): string => corner.map((n) => n.toFixed(1)).join(" ");
-  const middleAfter = (at: number): string => {
+  const middleAfter = (index: number): string => {
     const [[x, y], [nextX, nextY]] = [
-      points.at(at) ?? [0, 0],
-      points[(at + 1) % points.length] ?? [0, 0],
+      points.at(index) ?? [0, 0],
+      points[(index + 1) % points.length] ?? [0, 0],
     ];
     return write([(x + nextX) / 2, (y + nextY) / 2]);
   };
-  const curves = points.map((corner, at) => `Q${write(corner)} ${middleAfter(at)}`);
+  const curves = points.map((corner, index) => `Q${write(corner)} ${middleAfter(index)}`);
   return `M${middleAfter(-1)}${curves.join("")}Z`;
 }
 
 /**
- * Seeds one random stream (`geometry`, `noise`, `field`, `motion`) from the id of a nara, so that it looks
- * the same everywhere: FNV-1a 32 over the UTF-16 units of `label:id`.
+ * Returns the seed of one of a nara's random streams (`geometry`, `noise`, `field` or `motion`):
+ * the 32-bit FNV-1a hash of the UTF-16 code units of `label:id`. All implementations must agree on
+ * it, so that a nara looks the same everywhere.
  */
 export const avatarSeed = (label: string, id: string): number => {
   const text = `${label}:${id}`;
   let hash = 0x811c9dc5;
-  for (let at = 0; at < text.length; at++) {
-    hash = Math.imul(hash ^ text.charCodeAt(at), 0x01000193);
+  for (let index = 0; index < text.length; index++) {
+    hash = Math.imul(hash ^ text.charCodeAt(index), 0x01000193);
   }
   return hash >>> 0;
 };
 
-/** mulberry32: each call returns the next number in [0, 1). */
+/** Creates a mulberry32 PRNG, which returns numbers in [0, 1). */
 export const createAvatarRandom = (seed: number): (() => number) => {
   let state = seed;
   return () => {
@@ -125,7 +150,7 @@ export const createAvatarRandom = (seed: number): (() => number) => {
   };
 };
 
-/** The height, 0–1, of lattice point (x, y); integers. */
+/** Returns the value noise, from 0 to 1, at the integer lattice point (x, y). */
 export const latticeNoise = (x: number, y: number, seed: number): number => {
   let hash = seed ^ Math.imul(x, 374761393) ^ Math.imul(y, 668265263);
   hash = Math.imul(hash ^ (hash >>> 13), 1274126177);

@@ -1,13 +1,17 @@
-/** The whole page: shows home or why there is none, and creates what all components share. */
+/**
+ * The root component. Creates the context that all components share, and shows the app while the
+ * nara runs, or else a screen that explains why the nara is not running. The nara runs in a worker,
+ * which this file calls the "host".
+ */
 
 import { createEffect, createMemo, Match, Show, Switch } from "solid-js";
 import type { Catalogue } from "../../locales/catalogue.ts";
 import { addressOf } from "../../shared/addresses.ts";
 import { shortName } from "../../shared/short-name.ts";
-import { collectMemories, followUpdates, onBeforeUpdate } from "../../worker/page/app-updates.ts";
-import { applyAura, tintBrowserFrame } from "../base/apply-aura.ts";
+import { collectLedger, followUpdates, onBeforeUpdate } from "../../worker/page/app-updates.ts";
+import { writeLastAppearance } from "../base/appearance-cache.ts";
+import { applyAura, setThemeColour } from "../base/apply-aura.ts";
 import type { Installer } from "../base/installer.ts";
-import { writeLastLooks } from "../base/known-looks.ts";
 import type { NaraConnection } from "../base/nara-client.ts";
 import { linkTo } from "../base/navigation.tsx";
 import { unsubscribeBrowser } from "../base/notifications.ts";
@@ -20,10 +24,10 @@ import {
 } from "../base/page-context.ts";
 import { createSessionValues } from "../base/page-values.ts";
 import { createTakeOver } from "../base/page-visibility.ts";
-import { InTurn, Part } from "../components/part.tsx";
+import { Boundary, Deferred } from "../components/boundary.tsx";
 import { AfterNaraChoice } from "../features/handover/handover-hooks.tsx";
 import { guardNote } from "../features/notebook/note-status.ts";
-import { Views, WithLaterViews } from "./views.tsx";
+import { Views, WithLazyViews } from "./views.tsx";
 
 interface AppProps {
   readonly host: NaraConnection;
@@ -35,33 +39,39 @@ export const App = (props: AppProps) => {
   const context = createPageContext(props.host, props.catalogue, props.installer);
   guardNote(context);
   clearOnSignOut(context);
-  keepUpToDate(context);
+  setUpUpdates(context);
   createEffect(createTakeOver(context.client, document));
   return (
     <PageContextProvider.Provider value={context}>
-      <Part>
+      <Boundary>
         <Screen />
-      </Part>
+      </Boundary>
     </PageContextProvider.Provider>
   );
 };
 
 const Screen = () => {
-  const { client, lastLooks, startQueue, values } = usePage();
+  const { client, lastAppearance, startQueue, values } = usePage();
   createEffect(() => {
     const isRunning = client.host().status === "running";
-    const { name, aura } = isRunning ? client.view.me : (lastLooks ?? {});
+    const { name, aura } = isRunning ? client.view.me : (lastAppearance ?? {});
     if (!name || !aura?.primary) return;
     const { primary, secondary } = aura;
     startQueue.add("first", () =>
-      tintBrowserFrame(document, applyAura(document.documentElement.style, { primary, secondary })),
+      setThemeColour(document, applyAura(document.documentElement.style, { primary, secondary })),
     );
-    if (isRunning) writeLastLooks(values, { name, aura: { primary, secondary } });
+    if (isRunning) writeLastAppearance(values, { name, aura: { primary, secondary } });
   });
-  const waking = (
-    <Waking name={lastLooks && shortName(lastLooks.name)} trouble={client.trouble()} />
+  const startingScreen = (
+    <StartingScreen
+      name={lastAppearance && shortName(lastAppearance.name)}
+      error={client.hostError()}
+    />
   );
-  /** The website whose readers the nara meets, if it is not at home. */
+  /**
+   * A third-party website can embed a village that has its own plaza, and the user's nara can visit
+   * that village. Returns the website during such a visit, and "" or undefined otherwise.
+   */
   const website = (): string | undefined => {
     const host = client.host();
     return host.status === "running" ? host.village : undefined;
@@ -69,55 +79,59 @@ const Screen = () => {
   const Current = () => (
     <Switch
       fallback={
-        <InTurn isFirst fallback={waking}>
+        <Deferred isFirst fallback={startingScreen}>
           <AfterNaraChoice>
-            <Views fallback={waking} />
+            <Views fallback={startingScreen} />
           </AfterNaraChoice>
-        </InTurn>
+        </Deferred>
       }
     >
-      <Match when={["starting", "signed-out"].includes(client.host().status)}>{waking}</Match>
+      <Match when={["starting", "signed-out"].includes(client.host().status)}>
+        {startingScreen}
+      </Match>
       <Match when={client.host().status !== "running"}>
-        <WithLaterViews>{({ WithoutNara }) => <WithoutNara />}</WithLaterViews>
+        <WithLazyViews>{({ WithoutNara }) => <WithoutNara />}</WithLazyViews>
       </Match>
       <Match when={website()}>
         {(name) => (
-          <WithLaterViews>{({ AmongReaders }) => <AmongReaders website={name()} />}</WithLaterViews>
+          <WithLazyViews>{({ AmongGuests }) => <AmongGuests website={name()} />}</WithLazyViews>
         )}
       </Match>
     </Switch>
   );
-  // A failure of one screen does not hide the next one.
+  // Keyed by status, so that each status gets a new error boundary, and an error in one screen does
+  // not hide the next screen.
   return (
     <Show when={client.host().status} keyed>
-      <Part>
+      <Boundary>
         <Current />
-      </Part>
+      </Boundary>
     </Show>
   );
 };
 
-interface WakingProps {
-  /** Undefined at the first start. */
+interface StartingScreenProps {
+  /** The name of the nara. Undefined on the first visit. */
   readonly name: string | undefined;
-  readonly trouble: string | undefined;
+  readonly error: string | undefined;
 }
 
-const Waking = (props: WakingProps) => {
+/** The splash screen that is shown until the nara runs. */
+const StartingScreen = (props: StartingScreenProps) => {
   const texts = useTexts("firstScreen");
   return (
     <main class="waking">
       <h1>{props.name ?? texts.starting}</h1>
-      <p role="status">{props.trouble ?? (props.name && texts.isStarting)}</p>
+      <p role="status">{props.error ?? (props.name && texts.isStarting)}</p>
     </main>
   );
 };
 
 /**
- * Updates the page, and carries its drafts and the nara's memories across the reload
- * (docs/explanation/updates.md).
+ * Reloads the page when a new build is available, and preserves the user's drafts and the nara's
+ * ledger across the reload (docs/explanation/updates.md).
  */
-function keepUpToDate(page: PageContext): void {
+function setUpUpdates(page: PageContext): void {
   const { client, startQueue } = page;
   const isRunning = (): boolean => client.host().status === "running";
   const hasStarted = createMemo((before) => before || isRunning());
@@ -125,55 +139,66 @@ function keepUpToDate(page: PageContext): void {
 
   void followUpdates({
     firstScreenShown: started.then(() => new Promise((resolve) => startQueue.add("rest", resolve))),
-    exportMemories: async () => {
+    exportLedger: async () => {
       if (!isRunning()) return undefined;
-      const exported = await client.ask("exportEvents", []);
+      const exported = await client.request("exportEvents", []);
       return exported.ok ? exported.value.dump : undefined;
     },
   });
   void started.then(async () => {
     preserveDrafts(page);
-    const dump = await collectMemories();
-    if (dump !== undefined) await client.ask("importEvents", [dump]);
+    const dump = await collectLedger();
+    if (dump !== undefined) await client.request("importEvents", [dump]);
   });
 }
 
 /**
- * Restores the drafts that the previous build saved in this tab, and saves them before the next update.
- * Drafts of letters need no help, because they are always stored.
+ * Restores the drafts that the previous build saved in session storage, and saves the current
+ * drafts before the next update. Drafts of letters are not handled here, because they are always
+ * persisted.
  */
 function preserveDrafts({ client, ...page }: PageContext): void {
   const [note, setNote] = page.noteDraft;
   const [postcard, setPostcard] = page.postcardDraft;
-  const tabValues = createSessionValues();
+  const session = createSessionValues();
   const keyOf = (name: string): string => `draft:${client.view.me.id}:${name}`;
-  const save = (name: string, text: string): boolean => tabValues.write(keyOf(name), text);
-  const read = (name: string): string | undefined => tabValues.read(keyOf(name));
+  const save = (name: string, text: string): boolean => session.write(keyOf(name), text);
+  const read = (name: string): string | undefined => session.read(keyOf(name));
 
   const text = read("note");
   if (text !== undefined) setNote({ text, basedOn: read("note-base") ?? "" });
   setPostcard(read("postcard") ?? postcard());
-  tabValues.clearExcept([]);
+  session.clearExcept([]);
 
   onBeforeUpdate(() => {
     if (postcard() !== "") save("postcard", postcard());
     const draft = note();
-    // Without a draft, the browser does not ask whether to leave the page.
+    // Once the draft is in session storage, clear it from memory. A draft in memory would make the
+    // browser ask for confirmation before the reload.
     if (draft && save("note-base", draft.basedOn) && save("note", draft.text)) setNote(undefined);
   });
 }
 
-/** The language belongs to the browser, and the flag to the guest of an embed on the same site. */
+/**
+ * Local storage entries that survive signing out, because they do not belong to the user's nara.
+ * The language is a setting of the browser. `guest-kept` belongs to the iframe that other websites
+ * embed, which runs a separate "guest" nara. It records that the user has started to move that
+ * guest into the app.
+ */
 const retainedValues = ["language", "guest-kept"];
 
-/** The page's part of signing out, which runs in every tab. The host has already cleared its database. */
+/**
+ * Clears the page's state and reloads after the user has signed out. Runs in every tab. The host
+ * has already cleared its database.
+ */
 function clearOnSignOut({ client, values, noteDraft: [, setNoteDraft] }: PageContext): void {
   createEffect(() => {
     const host = client.host();
     if (host.status !== "signed-out") return;
     setNoteDraft(undefined);
     values.clearExcept(retainedValues);
-    // The state of the history outlives the reload, and leaves nothing in storage.
+    // Pass `isErased` in `history.state`, which survives the reload without leaving anything in
+    // storage.
     history.replaceState({ sheets: 0, isErased: host.isErased }, "", linkTo(addressOf("signIn")));
     // Reloading discards the drafts and caches that are in memory.
     void unsubscribeBrowser().then(() => location.reload());

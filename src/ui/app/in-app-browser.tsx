@@ -1,6 +1,7 @@
 /**
- * Suggests the real browser before a nara is born inside another app. An in-app browser has its own
- * storage, so the user would not find that nara again. This file and its texts are loaded on demand.
+ * Suggests opening the page in the system browser before a nara is created in an in-app browser. An
+ * in-app browser has separate storage, so the user would not find that nara again. This module and
+ * its texts are loaded on demand.
  */
 
 import { createSignal, Show } from "solid-js";
@@ -12,7 +13,10 @@ import { CardScreen } from "../components/layout.tsx";
 
 const textsIn = { en, es } satisfies Record<Language, typeof en>;
 
-/** Resolves when the user chooses to continue here. */
+/**
+ * Renders the suggestion into `root`, and resolves when the user chooses to continue in the in-app
+ * browser.
+ */
 export const suggestRealBrowser = (root: HTMLElement, language: Language): Promise<void> =>
   new Promise((resolve) => {
     root.replaceChildren();
@@ -26,7 +30,7 @@ const Suggestion = (props: { readonly language: Language; onContinue(): void }) 
   let field!: HTMLInputElement;
   const copy = (): void => {
     field.select();
-    // In-app browsers often lack the Clipboard API, or deny it.
+    // Use `execCommand`, because in-app browsers often lack or deny the Clipboard API.
     setCopied(document.execCommand("copy"));
   };
   return (
@@ -53,9 +57,13 @@ const Suggestion = (props: { readonly language: Language; onContinue(): void }) 
   );
 };
 
-/** Some apps block these schemes, so the page also offers the link for copying. */
+/**
+ * Returns a URL that opens this page in the system browser on Android or iOS, and undefined on
+ * other platforms. Some apps block these URL schemes, so the page also offers the plain link for
+ * copying.
+ */
 function linkToRealBrowser({ href, protocol }: Location, userAgent: string): string | undefined {
-  // Android parses an intent from its last `#`, so the link keeps its own fragment.
+  // Android parses an intent URL from its last `#`, so the page's own fragment is preserved.
   if (userAgent.includes("Android"))
     return `intent:${href.slice(protocol.length)}#Intent;scheme=${protocol.slice(0, -1)};end`;
   return /iPhone|iPad/.test(userAgent) ? `x-safari-${href}` : undefined;

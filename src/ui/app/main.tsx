@@ -1,12 +1,15 @@
-/** Entry of the page: connects to the host and renders the page. */
+/**
+ * The entry point of the app: connects to the host (the worker that runs the nara) and renders the
+ * page.
+ */
 import { createRoot } from "solid-js";
 import { render } from "solid-js/web";
 import { findInvitationCode, withDecodedHash } from "../../shared/addresses.ts";
 import { handoverPath } from "../../shared/server-contract.ts";
-import { ownWorker } from "../../worker/base/worker-names.ts";
+import { mainWorkerName } from "../../worker/base/worker-names.ts";
 import { connectToHost } from "../../worker/page/connect.ts";
+import { readLastAppearance } from "../base/appearance-cache.ts";
 import { createInstaller, isInAppBrowser, isIosApp } from "../base/installer.ts";
-import { readLastLooks } from "../base/known-looks.ts";
 import { isSignInAddress } from "../base/navigation.tsx";
 import { preferredLanguage, translateDocument } from "../base/page-context.ts";
 import { createPageValues } from "../base/page-values.ts";
@@ -16,10 +19,13 @@ import { App } from "./app.tsx";
 const address = withDecodedHash(location.href);
 if (address !== location.href) history.replaceState(history.state, "", address);
 
-// The browser may offer its install prompt before the page is rendered.
+// Created first, because the browser may fire `beforeinstallprompt` before the page is rendered.
 const installer = createRoot(() => createInstaller(window));
 
-/** Evaluating the scripts, reading the storage and rendering would be one long task on a slow phone. */
+/**
+ * Yields to the event loop. Without yielding, evaluating the scripts, reading storage and rendering
+ * would be one long task on a slow phone.
+ */
 const nextTask = () => new Promise((resolve) => setTimeout(resolve));
 
 void translateDocument(window, preferredLanguage(window)).then(async (catalogue) => {
@@ -28,16 +34,21 @@ void translateDocument(window, preferredLanguage(window)).then(async (catalogue)
   if (root === null) return;
   const { language } = catalogue;
   if (location.pathname === handoverPath) return startHandoverPage(root, language);
-  const bringsNara = isSignInAddress() || isIosApp(window);
-  const hasNara = readLastLooks(createPageValues(window)) !== undefined;
+  const hasNaraElsewhere = isSignInAddress() || isIosApp(window);
+  const hasNara = readLastAppearance(createPageValues(window)) !== undefined;
   if (await leaveRetiredOrigin(!hasNara || isSignInAddress())) return;
   if (!hasNara && !isIosApp(window) && isInAppBrowser(navigator.userAgent)) {
-    // If the script fails to load, the nara is born here.
+    // If the module fails to load, skip the suggestion and create the nara in the in-app browser.
     const screen = await import("./in-app-browser.tsx").catch(() => undefined);
     await screen?.suggestRealBrowser(root, language);
   }
   await nextTask();
-  const host = connectToHost(ownWorker, bringsNara, language, findInvitationCode(location.hash));
+  const host = connectToHost(
+    mainWorkerName,
+    hasNaraElsewhere,
+    language,
+    findInvitationCode(location.hash),
+  );
   root.replaceChildren();
   render(() => <App host={host} catalogue={catalogue} installer={installer} />, root);
 });

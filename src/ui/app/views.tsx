@@ -1,4 +1,7 @@
-/** Shows the view at the current address: a page with the navigation bar, and perhaps a sheet over it. */
+/**
+ * The router. Each route is either a page, which has the navigation bar, or a sheet: a modal dialog
+ * over the current page.
+ */
 import { HashRouter, type RouteDefinition, Router, type RouteSectionProps } from "@solidjs/router";
 import {
   createEffect,
@@ -19,41 +22,50 @@ import {
   type ViewName,
 } from "../../shared/addresses.ts";
 import { useNameOf } from "../base/friend-names.ts";
-import { basePath, isBehindHash, Link, putPageBelowSheet, useView } from "../base/navigation.tsx";
+import {
+  basePath,
+  Link,
+  putPageBelowSheet,
+  usesHashRouting,
+  useView,
+} from "../base/navigation.tsx";
 import { followNotifications } from "../base/notifications.ts";
 import { usePage, useTexts } from "../base/page-context.ts";
 import { watchHiddenTime, waveOnReturn } from "../base/page-visibility.ts";
 import { dayOf } from "../base/time.ts";
+import { Boundary, Deferred, onDemand } from "../components/boundary.tsx";
 import { Dialog } from "../components/layout.tsx";
-import { InTurn, onDemand, Part } from "../components/part.tsx";
 import { reportVisits } from "../features/dreams/load-dreams.tsx";
 import { AuraSheet, Home } from "../features/home/home.tsx";
+import { collectAlbumItems } from "../features/post/album-items.ts";
 import { showOnAppIcon, UnreadCount } from "../features/post/letters/unread-letters.tsx";
-import { keepSouvenirs } from "../features/post/souvenir.ts";
 import { recordMeetings } from "../features/residents/residents.tsx";
 import { StorageNotice } from "../features/settings/storage-notice.tsx";
 
-export const WithLaterViews = onDemand(() => import("./later-views.tsx"));
+export const WithLazyViews = onDemand(() => import("./lazy-views.tsx"));
 
-/** The later views are loaded this long after the first paint, so that they open without a delay. */
+/**
+ * Delay after the first paint before the lazy views are prefetched, so that they later open
+ * instantly.
+ */
 const preloadDelayMs = 2500;
 
 interface ViewProps {
-  /** It is read once. */
+  /** Not reactive: read only when the component is created. */
   readonly name: ViewName;
   readonly subject: string;
 }
 
-/** A page or a sheet. Each one fails alone. */
+/** Renders a page or a sheet inside its own error boundary. */
 const View = (props: ViewProps) => {
   const { name } = props;
-  const frame = isPage(name) ? undefined : BrokenSheet;
+  const wrapper = isPage(name) ? undefined : BrokenSheet;
   if (name === "home" || name === "aura")
-    return <Part frame={frame}>{name === "home" ? <Home /> : <AuraSheet />}</Part>;
+    return <Boundary wrapper={wrapper}>{name === "home" ? <Home /> : <AuraSheet />}</Boundary>;
   return (
-    <WithLaterViews frame={frame}>
+    <WithLazyViews wrapper={wrapper}>
       {({ views }) => <Dynamic component={views[name]} subject={props.subject} />}
-    </WithLaterViews>
+    </WithLazyViews>
   );
 };
 
@@ -74,7 +86,7 @@ const sheetRoutes = (Object.keys(addresses) as ViewName[])
     }),
   );
 
-/** The page stays as it is while a sheet lies over it. */
+/** The root layout. The current page stays mounted while a sheet is open over it. */
 const PageWithSheet = (props: RouteSectionProps) => {
   const { catalogue, client, names, startQueue } = usePage();
   const texts = useTexts("firstScreen");
@@ -91,12 +103,12 @@ const PageWithSheet = (props: RouteSectionProps) => {
     const shown = names.shownName(name === "home" ? client.view.me.name : subjectName());
     document.title = `${name === "home" ? shown : titles.views[name](shown)} · nara`;
   });
-  const preload = (): void => WithLaterViews.preload(catalogue.language);
+  const preload = (): void => WithLazyViews.preload(catalogue.language);
   onMount(() => window.setTimeout(() => startQueue.add("rest", preload), preloadDelayMs));
   let content!: HTMLElement;
   return (
     <>
-      <InTurn>
+      <Deferred>
         <button type="button" class="skip-link" onClick={() => content.focus()}>
           {texts.skipToContent}
         </button>
@@ -111,19 +123,19 @@ const PageWithSheet = (props: RouteSectionProps) => {
             ?
           </Link>
         </header>
-      </InTurn>
+      </Deferred>
       <div class="dock">
         <div class="announcements">
-          <InTurn>
+          <Deferred>
             <Announcements />
-          </InTurn>
+          </Deferred>
         </div>
-        <InTurn>
+        <Deferred>
           <NavigationBar page={page()} />
-        </InTurn>
+        </Deferred>
       </div>
       <main tabindex="-1" ref={content}>
-        {/* A nara that replaces another one gets a new page. */}
+        {/* Keyed by the nara's id too, so that the page is rebuilt when the nara is replaced. */}
         <Show when={`${client.view.me.id} ${page()}`} keyed>
           <View name={untrack(page)} subject="" />
         </Show>
@@ -133,14 +145,17 @@ const PageWithSheet = (props: RouteSectionProps) => {
   );
 };
 
-/** @param props.fallback is shown until the page is built. */
+/**
+ * Renders the view for the current URL.
+ * @param props.fallback shown until the page has been rendered
+ */
 export const Views = (props: { readonly fallback: JSX.Element }) => {
-  const AnyRouter = isBehindHash ? HashRouter : Router;
+  const AnyRouter = usesHashRouting ? HashRouter : Router;
   putPageBelowSheet();
   const Root = (section: RouteSectionProps) => (
-    <InTurn isFirst fallback={props.fallback}>
+    <Deferred isFirst fallback={props.fallback}>
       <PageWithSheet {...section} />
-    </InTurn>
+    </Deferred>
   );
   return (
     <AnyRouter base={basePath} root={Root} explicitLinks>
@@ -151,29 +166,31 @@ export const Views = (props: { readonly fallback: JSX.Element }) => {
 
 const destinations: readonly {
   readonly page: PageName;
-  /** The path of its picture, 24 units wide and high. */
-  readonly picture: string;
+  /** SVG path data of the icon, in a 24×24 view box. */
+  readonly icon: string;
 }[] = [
   {
     page: "home",
-    picture: "M3 12.5C5 8 8 4 12 4s7 4 9 8.5q-9-2-18 0zM5.5 12v8h13v-8M10 20v-3a2 2 0 0 1 4 0v3",
+    icon: "M3 12.5C5 8 8 4 12 4s7 4 9 8.5q-9-2-18 0zM5.5 12v8h13v-8M10 20v-3a2 2 0 0 1 4 0v3",
   },
   {
     page: "neighbours",
-    picture:
-      "M8.5 8c5 0 6.5 4 6.5 7s-2.5 5-6.5 5S2 18 2 15s1.5-7 6.5-7zM12.5 6c2-3 9.5-3 9.5 5 0 3-1.5 4.5-4 5M6.5 13.5v1M10.5 13.5v1M18 8.5v1",
+    icon: "M8.5 8c5 0 6.5 4 6.5 7s-2.5 5-6.5 5S2 18 2 15s1.5-7 6.5-7zM12.5 6c2-3 9.5-3 9.5 5 0 3-1.5 4.5-4 5M6.5 13.5v1M10.5 13.5v1M18 8.5v1",
   },
   {
     page: "post",
-    picture: "M3 6h18v12H3zM15.5 9h2.5v3h-2.5zM6 10h5M6 13.5h5",
+    icon: "M3 6h18v12H3zM15.5 9h2.5v3h-2.5zM6 10h5M6 13.5h5",
   },
   {
     page: "me",
-    picture: "M12 4c6 0 8 4.5 7.5 8.5S17 20 12 20s-8-3.5-7.5-8S7 4 12 4ZM9.5 10v1.5M14.5 10v1.5",
+    icon: "M12 4c6 0 8 4.5 7.5 8.5S17 20 12 20s-8-3.5-7.5-8S7 4 12 4ZM9.5 10v1.5M14.5 10v1.5",
   },
 ];
 
-/** Links to the four pages: at the bottom of a phone, at the top of a wide screen. */
+/**
+ * The links to the four pages. The bar is at the bottom on a phone, and at the top on a wide
+ * screen.
+ */
 const NavigationBar = (props: { readonly page: PageName }) => {
   const texts = useTexts("firstScreen");
   const { view } = usePage().client;
@@ -181,10 +198,10 @@ const NavigationBar = (props: { readonly page: PageName }) => {
   return (
     <nav class="navigation" aria-label={texts.navigation}>
       <For each={destinations}>
-        {({ page, picture }) => (
+        {({ page, icon }) => (
           <Link view={page} isCurrent={props.page === page}>
             <svg viewBox="0 0 24 24" aria-hidden="true">
-              <path d={picture} />
+              <path d={icon} />
             </svg>
             {texts.pages[page]}
             <Show when={page === "post"}>
@@ -198,15 +215,16 @@ const NavigationBar = (props: { readonly page: PageName }) => {
 };
 
 /**
- * Short notices beside the navigation bar. This component also starts the page's background work, because it
- * is built after the first screen.
+ * Shows short notices beside the navigation bar. This component also starts the page's background
+ * tasks, because the component is rendered after the first screen, which those tasks must not
+ * delay.
  */
 export const Announcements = () => {
   const { client, ...page } = usePage();
   const [absence, setAbsence] = page.absence;
   watchHiddenTime(document, setAbsence, client.nowMs);
   waveOnReturn(client, absence);
-  keepSouvenirs();
+  collectAlbumItems();
   reportVisits();
   followNotifications();
   recordMeetings(createMemo(() => dayOf(page.now())));

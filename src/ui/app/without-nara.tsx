@@ -1,4 +1,7 @@
-/** The screens that are shown instead of the page while no nara runs in it. */
+/**
+ * The screens that replace the app while no nara is running, one for each status of the host (the
+ * worker that runs the nara).
+ */
 
 import { Match, onCleanup, type ParentProps, Show, Switch } from "solid-js";
 import { shortName } from "../../shared/short-name.ts";
@@ -6,8 +9,8 @@ import type { HostState } from "../../worker/protocol.ts";
 import { isIosApp } from "../base/installer.ts";
 import { homeHref, isKeepAddress, isSignInAddress } from "../base/navigation.tsx";
 import { usePage, useTexts } from "../base/page-context.ts";
-import { Answer, createAnswer } from "../components/answer.tsx";
 import { Fold } from "../components/controls.tsx";
+import { createFeedback, Feedback } from "../components/feedback.tsx";
 import { CardScreen } from "../components/layout.tsx";
 import { UnsavedText } from "../features/notebook/data-loss-warnings.tsx";
 import { fetchReplacedNaras } from "../features/settings/backups.ts";
@@ -25,7 +28,7 @@ export const WithoutNara = () => {
     <Switch>
       <Match when={hostIf("no-nara")}>{(host) => <NoNara reason={host().reason} />}</Match>
       <Match when={hostIf("soul-unreadable")}>
-        {(host) => <SoulUnreadable stored={host().stored} why={host().why} />}
+        {(host) => <SoulUnreadable stored={host().stored} reason={host().message} />}
       </Match>
       <Match when={hostIf("erased")}>{(host) => <Erased name={host().name} />}</Match>
       <Match when={hostIf("elsewhere")}>{(host) => <Elsewhere name={host().name} />}</Match>
@@ -36,13 +39,17 @@ export const WithoutNara = () => {
   );
 };
 
-/** Shown in a browser without a nara if the user may have one already. */
+/**
+ * Offers to sign in or to create a nara. Shown when this browser has no nara but the user may have
+ * one elsewhere.
+ */
 const NoNara = (props: Pick<Extract<HostState, { status: "no-nara" }>, "reason">) => {
-  const { noNara: texts, kept, signIn } = useTexts("devices");
-  // The address stays until there is a nara, so that a reload does not create one.
+  const { noNara: texts, adoption, signIn } = useTexts("devices");
+  // Stay at the sign-in URL until a nara exists, because a reload at any other URL would create a
+  // new nara.
   onCleanup(() => isSignInAddress() && history.replaceState({ sheets: 0 }, "", homeHref));
   return (
-    <CardScreen title={isKeepAddress() ? kept.title : "nara"}>
+    <CardScreen title={isKeepAddress() ? adoption.title : "nara"}>
       <p role="status">{texts.reasons[history.state?.isErased ? "erased" : props.reason]}</p>
       <NewNara>{texts.startAnew}</NewNara>
       <Show when={!isKeepAddress()}>
@@ -53,10 +60,10 @@ const NoNara = (props: Pick<Extract<HostState, { status: "no-nara" }>, "reason">
   );
 };
 
-/** Shown instead of the nara while it runs on another device. */
+/** Shown while the nara is running on another device. Offers to take it over. */
 const OnOtherDevice = (props: { readonly name: string; readonly isSyncOff: boolean }) => {
   const { otherDevice: texts, signOut } = useTexts("devices");
-  const answer = createAnswer();
+  const feedback = createFeedback();
   return (
     <CardScreen title={texts.title} footer={<UnsavedText />}>
       <p>{texts.explanation(shortName(props.name))}</p>
@@ -66,12 +73,12 @@ const OnOtherDevice = (props: { readonly name: string; readonly isSyncOff: boole
       <button
         type="button"
         class="primary"
-        disabled={answer.busy()}
-        onClick={() => void answer.ask("useHere", [])}
+        disabled={feedback.busy()}
+        onClick={() => void feedback.request("useHere", [])}
       >
         {texts.useHere}
       </button>
-      <Answer answer={answer} />
+      <Feedback feedback={feedback} />
       <Fold title={signOut.title}>
         <SignOut />
       </Fold>
@@ -79,28 +86,34 @@ const OnOtherDevice = (props: { readonly name: string; readonly isSyncOff: boole
   );
 };
 
-/** Shown on the other devices of an erased nara, and after one of its backup files was restored. */
+/**
+ * Shown when the user has deleted the nara on another device, or has restored a backup of a deleted
+ * nara.
+ */
 const Erased = (props: { readonly name: string }) => {
   const { client } = usePage();
   const { erased: texts } = useTexts("devices");
-  const answer = createAnswer();
+  const feedback = createFeedback();
   const replaced = fetchReplacedNaras(client);
   return (
     <CardScreen title={texts.title(shortName(props.name))}>
       <p role="status">{texts.explanation}</p>
       <ReplacedNaras />
-      {/* Signing out would delete the replaced naras too. Bringing one back removes only the erased one. */}
+      {/*
+       * Signing out would also delete the earlier naras that this browser can still restore, so it
+       * is offered only if there are none. Restoring an earlier nara removes only the erased one.
+       */}
       <Show when={replaced()?.length === 0}>
         <button
           type="button"
           class="danger"
-          disabled={answer.busy()}
-          onClick={() => void answer.ask("signOut", [])}
+          disabled={feedback.busy()}
+          onClick={() => void feedback.request("signOut", [])}
         >
           {texts.remove}
         </button>
       </Show>
-      <Answer answer={answer} />
+      <Feedback feedback={feedback} />
     </CardScreen>
   );
 };
@@ -116,20 +129,23 @@ const Elsewhere = (props: { readonly name: string }) => {
   );
 };
 
-/** Shown when the stored soul cannot be read. Nothing is overwritten until the person decides. */
-const SoulUnreadable = (props: { readonly stored: string; readonly why: string }) => {
+/**
+ * Shown when the stored soul cannot be parsed. The stored value is not overwritten until the user
+ * imports or creates a nara.
+ */
+const SoulUnreadable = (props: { readonly stored: string; readonly reason: string }) => {
   const texts = useTexts("unreadable");
   return (
     <CardScreen title={texts.title}>
       <p>
-        {props.why} {texts.nothingChanges}
+        {props.reason} {texts.nothingChanges}
       </p>
       <Show when={props.stored !== ""}>
         <label for="stored-soul">{texts.stored}</label>
         <textarea translate="no" id="stored-soul" readonly rows="3" value={props.stored} />
       </Show>
       <h2>{texts.importTitle}</h2>
-      <ImportSoul presentName="" />
+      <ImportSoul currentName="" />
       <Fold title={texts.createTitle}>
         <p>{texts.warning}</p>
         <NewNara class="danger">{texts.confirm}</NewNara>
@@ -138,21 +154,21 @@ const SoulUnreadable = (props: { readonly stored: string; readonly why: string }
   );
 };
 
-/** Lets a person who has no nara on this device begin with a new one. */
+/** A button that creates a new nara, for a user who has none on this device. */
 const NewNara = (props: ParentProps<{ readonly class?: string }>) => {
   const { flags } = usePage();
-  const answer = createAnswer();
+  const feedback = createFeedback();
   const startAnew = async (): Promise<void> => {
-    // The home page shows its birth.
+    // Make the home page play the birth animation for the new nara.
     flags.set("birth-shown", false);
-    await answer.ask("startAnew", []);
+    await feedback.request("startAnew", []);
   };
   return (
     <div class="buttons">
-      <button type="button" class={props.class} disabled={answer.busy()} onClick={startAnew}>
+      <button type="button" class={props.class} disabled={feedback.busy()} onClick={startAnew}>
         {props.children}
       </button>
-      <Answer answer={answer} />
+      <Feedback feedback={feedback} />
     </div>
   );
 };

@@ -1,27 +1,27 @@
 import { expect, test } from "vitest";
-import { games as gameTexts, deedResults as texts } from "../../locales/en/neighbours.ts";
+import { games as gameTexts, interactionResults as texts } from "../../locales/en/neighbours.ts";
 import { jokes as jokeTexts } from "../../locales/en/scene.ts";
 import { jokeKeyOfIndex } from "../../worker/protocol.ts";
 import { gameResult, teaseResult } from "./action-results.ts";
 
-test("a tease says how it travelled", () => {
-  const teased = { words: "hey, fox", isKept: true };
-  expect(teaseResult(texts, jokeTexts, { ...teased, way: "direct" }, "fox")).toBe(
+test("the result of a tease names the route by which it was delivered", () => {
+  const teased = { words: "hey, fox", isStored: true };
+  expect(teaseResult(texts, jokeTexts, { ...teased, route: "direct" }, "fox")).toBe(
     "“hey, fox”, you whisper to fox.",
   );
-  expect(teaseResult(texts, jokeTexts, { ...teased, way: "direct", isKept: false }, "fox")).toBe(
-    "“hey, fox”, you whisper to fox. In one ear and out the other.",
-  );
-  expect(teaseResult(texts, jokeTexts, { ...teased, way: "plaza" }, "fox")).toBe(
+  expect(
+    teaseResult(texts, jokeTexts, { ...teased, route: "direct", isStored: false }, "fox"),
+  ).toBe("“hey, fox”, you whisper to fox. In one ear and out the other.");
+  expect(teaseResult(texts, jokeTexts, { ...teased, route: "plaza" }, "fox")).toBe(
     "“hey, fox”, you call out to fox.",
   );
-  expect(teaseResult(texts, jokeTexts, { ...teased, way: "zine" }, "fox")).toMatch(
+  expect(teaseResult(texts, jokeTexts, { ...teased, route: "zine" }, "fox")).toMatch(
     /neighbours will pass it on/,
   );
 });
 
-test("a plain tease is told with its joke", () => {
-  const teased = { words: jokeKeyOfIndex(0), isKept: true, way: "direct" } as const;
+test("the result of a plain tease contains its joke", () => {
+  const teased = { words: jokeKeyOfIndex(0), isStored: true, route: "direct" } as const;
   expect(teaseResult(texts, jokeTexts, teased, "fox")).toContain(jokeTexts.plain[0]);
 });
 
@@ -39,7 +39,7 @@ test("a neighbour that does not show its hand loses", () => {
   expect(gameResult(gameTexts, played)).toBe("bob never showed its hand, so you win.");
 });
 
-test("the standing between friends names the leader first", () => {
+test("the score between friends names the leader first", () => {
   const standing = (won: number, lost: number) =>
     gameTexts.standing("Ben", { won, lost, drawn: 1 });
   expect([standing(3, 2), standing(2, 3), standing(1, 1)]).toEqual([

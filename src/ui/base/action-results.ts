@@ -1,4 +1,7 @@
-/** The results of a tease, a wave and a game of rock-paper-scissors, and the sentences that report them. */
+/**
+ * Formats the result of a tease, a wave or a game of rock-paper-scissors as a sentence for the
+ * user.
+ */
 import type { Catalogue } from "../../locales/catalogue.ts";
 import type { Hand } from "../../nara/events/gestures.ts";
 import type { GameResult } from "../../nara/services/rock-paper-scissors/rock-paper-scissors.ts";
@@ -6,26 +9,29 @@ import { type CommandResults, compareHands, handIcons, hands } from "../../worke
 import { withJoke } from "./spoken-lines.ts";
 
 export const teaseResult = (
-  texts: Catalogue["deedResults"],
+  texts: Catalogue["interactionResults"],
   jokes: Catalogue["jokes"],
-  { words, way, isKept }: CommandResults["tease"],
+  { words, route, isStored }: CommandResults["tease"],
   name: string,
 ): string => {
-  const direct = isKept ? texts.whispered : texts.notRemembered;
+  const direct = isStored ? texts.whispered : texts.notRemembered;
   const joke = withJoke(jokes, { action: "tease", detail: words });
-  return { direct, plaza: texts.called, zine: texts.passedOn }[way](joke, name);
+  return { direct, plaza: texts.called, zine: texts.passedOn }[route](joke, name);
 };
 
 export const waveResult = (
-  texts: Catalogue["deedResults"],
-  { way }: CommandResults["wave"],
+  texts: Catalogue["interactionResults"],
+  { route }: CommandResults["wave"],
   name: string,
-): string => (way === "direct" ? texts.waved(name) : texts.waveOnItsWay(name));
+): string => (route === "direct" ? texts.waved(name) : texts.waveOnItsWay(name));
 
 export const handOf = (icon: string): Hand | undefined =>
   hands.find((hand) => handIcons[hand] === icon);
 
-/** @param theirs undefined if the opponent did not show its hand */
+/**
+ * Returns the result of a game against the nara `name`.
+ * @param theirs undefined if the opponent forfeited by not revealing its hand
+ */
 export const gameWith = (name: string, mine: Hand, theirs: Hand | undefined): GameResult => ({
   name,
   mine,
@@ -33,7 +39,7 @@ export const gameWith = (name: string, mine: Hand, theirs: Hand | undefined): Ga
   outcome: theirs ? compareHands(mine, theirs) : "forfeited",
 });
 
-/** The result of a game with a neighbour's nara, and how that nara takes it. */
+/** Describes the result of a game against a neighbour's nara, followed by that nara's reaction. */
 export function gameResult(
   texts: Catalogue["games"],
   { name, mine, theirs, outcome }: GameResult,
@@ -42,7 +48,7 @@ export function gameResult(
   return `${describeHands(texts, name, mine, theirs)} ${texts.reactions[outcome]}`;
 }
 
-/** "Your paper wraps Ben's rock." */
+/** Describes which hand beats which, for example "Your paper wraps Ben's rock." */
 export function describeHands(
   texts: Catalogue["games"],
   name: string,

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import type { SocialPayload } from "../../nara/events/social.ts";
 import { describeEvent, newSyncEvent, type SyncEvent } from "../../nara/events/sync-event.ts";
-import { lineOf } from "../../nara/services/recall/event-entries.ts";
+import { entryFieldsOf } from "../../nara/services/recall/event-entries.ts";
 import type { TimelineEntry } from "../../nara/view/view.ts";
 import { type NaraView, withDelta } from "../../nara/view/view-parts.ts";
 import { sampleFriend } from "../testing/sample-friends.ts";
@@ -15,7 +15,7 @@ const me = view.me.name;
 
 const entryOf = (event: SyncEvent, atMs = nowMs): TimelineEntry => ({
   ...describeEvent(event),
-  ...lineOf(event, me),
+  ...entryFieldsOf(event, me),
   id: event.id,
   atMs,
   signed: true,
@@ -33,21 +33,21 @@ test("a stamp names its sender, the writer of the postcard, and the stamp", () =
   ]);
 });
 
-test("reasons that somebody has made up, and the routine of the protocol, are no activities", () => {
+test("unknown reasons and routine protocol events produce no activities", () => {
   const reasons = ["toString", "constructor", "anything", "offline", "journey-timeout"];
   expect(feedOf(reasons.map((reason) => social({ actor: "fox", target: "owl", reason })))).toEqual(
     [],
   );
 });
 
-test("a report is about its subject, and my nara's own absence is no activity", () => {
+test("the actor of an observation is its subject, and the user's own nara is never listed as missing", () => {
   const missing = (observer: string, subject: string) =>
     feedOf([report("status-change", observer, subject, "MISSING")]);
   expect(missing(me, "fox")).toMatchObject([{ type: "missing", actor: "fox", isMine: false }]);
   expect(missing("fox", me)).toEqual([]);
 });
 
-test("a restart that was reported after an arrival is the same activity", () => {
+test("a restart that is reported shortly after an arrival is deduplicated", () => {
   const typesAfter = (agoMs: number) =>
     feedOf([
       entryOf(newSyncEvent("hey-there", 1n, { From: "fox" }), nowMs - agoMs),
@@ -57,7 +57,7 @@ test("a restart that was reported after an arrival is the same activity", () => 
   expect(typesAfter(600_000)).toEqual(["arrival", "restart"]);
 });
 
-test("the hops of a postcard that my nara has carried are not listed again", () => {
+test("the hops of a postcard that the user's nara has carried are deduplicated", () => {
   const carried = withDelta(view, sampleNews("postcard-passes", view, nowMs));
   const target = carried.postcards.carriedCards[0]!.from.name;
   const hop = social({ actor: "owl", target, reason: "journey-pass" });
@@ -65,7 +65,7 @@ test("the hops of a postcard that my nara has carried are not listed again", () 
   expect(feedOf([hop], carried)).toMatchObject([{ type: "postcard-carried", actor: target }]);
 });
 
-test("mail names the friend by key, and a game waits for my hand before it has a result", () => {
+test("mail identifies the friend by key, and a game has no result until the user has moved", () => {
   const ben = sampleNeighbour(1, nowMs);
   const feed = (...friend: Parameters<typeof sampleFriend>) =>
     listActivities({ ...view, friends: { ...view.friends, ...sampleFriend(...friend) } });
@@ -73,16 +73,16 @@ test("mail names the friend by key, and a game waits for my hand before it has a
     { type: "wave", actor: ben.name, mail: { friendKey: ben.publicKey, isUnread: true } },
   ]);
   const [game, moves] = [{ id: "game", atMs: 0 }, [{ type: "move", text: "game" }]] as const;
-  expect(feed(ben, moves, { game: { ...game, is: "my turn" } })).toMatchObject([
+  expect(feed(ben, moves, { game: { ...game, state: "my turn" } })).toMatchObject([
     { type: "my-turn" },
   ]);
-  const over = { ...game, is: "over", mine: "rock", theirs: "paper", outcome: "lost" } as const;
+  const over = { ...game, state: "over", mine: "rock", theirs: "paper", outcome: "lost" } as const;
   expect(feed(ben, moves, { lastResult: over })).toMatchObject([
     { type: "game", game: { outcome: "lost" }, isPlayedByUser: true },
   ]);
 });
 
-test("what a blocked nara does is left out", () => {
+test("activities of a blocked nara are omitted", () => {
   const { name, publicKey: key } = view.neighbours[0]!;
   const blocking = { ...view, friends: { ...view.friends, blocked: [{ name, key }] } };
   expect(feedOf([social({ actor: name, target: me, reason: "wave" })], blocking)).toEqual([]);

@@ -1,13 +1,14 @@
 /**
- * The activity feed: what has happened around my nara, as typed facts without wording. It is the only place
- * that interprets the timeline, the postcards and the news of friends. The scene, the diary and the album
- * read it (docs/explanation/living-scene.md).
+ * Builds the activity feed: what has happened around the user's nara, as typed records without
+ * wording. This is the only module that interprets the timeline (the nara's recent events), the
+ * postcards and the mail of friends. The animation on the home page, the diary and the album all
+ * consume the feed (docs/explanation/living-scene.md).
  */
 import type { GameResult } from "../../nara/services/rock-paper-scissors/rock-paper-scissors.ts";
 import type {
   CarriedPostcard,
+  FriendMessageView,
   FriendView,
-  MomentView,
   PostcardHome,
   TimelineEntry,
 } from "../../nara/view/view.ts";
@@ -23,23 +24,33 @@ interface ActivityBase {
   /** Stable for as long as the activity is in the feed. */
   readonly id: string;
   readonly atMs: number;
-  /** The nara that acts, or that the activity is about. In a game, it is the opponent. */
+  /**
+   * The name of the nara that acts, or that the activity is about. In a game, the actor is the
+   * opponent.
+   */
   readonly actor: string;
   readonly target?: string;
-  /** My nara takes part. */
+  /** Whether the user's nara takes part. */
   readonly isMine: boolean;
-  /** Set if a friend has sent it. */
+  /** Present if the activity arrived as mail from a friend. */
   readonly mail?: { readonly friendKey: string; readonly isUnread: boolean };
 }
 
 type ActivityDetails =
   | { readonly type: "howdy" | "arrival" | "goodbye" | "restart" | "missing" }
-  /** The hop and the end are those of a postcard whose text my nara has not seen. The target wrote it. */
+  /**
+   * `postcard-hop` (a nara forwarded a postcard) and `postcard-end` (the journey ended) concern a
+   * postcard whose text the user's nara has not seen. For these two types, `target` is the
+   * postcard's author.
+   */
   | {
       readonly type: "wave" | "note-kept" | "postcard-hop" | "postcard-end";
       readonly target: string;
     }
-  /** `joke` is a key or a text (spoken-lines.ts). `isOwnIdea`: no user has asked for the tease. */
+  /**
+   * `joke` is either the key of a joke (spoken-lines.ts) or literal text. `isOwnIdea` is true if
+   * the nara teased autonomously, and false if its user sent the tease.
+   */
   | {
       readonly type: "tease";
       readonly target: string;
@@ -49,16 +60,24 @@ type ActivityDetails =
   | { readonly type: "stamp"; readonly target: string; readonly stamp: string }
   | { readonly type: "postcard-home"; readonly card: PostcardHome }
   | { readonly type: "postcard-carried"; readonly card: CarriedPostcard }
-  /** If a neighbour starts a game, my nara chooses the hand without its user. */
+  /**
+   * `isPlayedByUser` is false if a neighbour started the game, because the nara then chooses its
+   * hand autonomously.
+   */
   | { readonly type: "game"; readonly game: GameResult; readonly isPlayedByUser: boolean }
-  /** Only my nara's own trends come with words. */
+  /** `words` is present only when the user's own nara joins or leaves a trend. */
   | { readonly type: "trend"; readonly isJoined: boolean; readonly words?: TrendWords }
   | { readonly type: "checkpoint"; readonly uptimeS: number }
-  /** The actor has brought word of a tease between others. */
+  /**
+   * The actor has sent a zine that contains a tease between other naras. `rumour` describes that
+   * tease.
+   */
   | { readonly type: "zine"; readonly rumour: string }
-  /** `isSealed`: some letter of this friend is unread. */
+  /** `isSealed` is true while any letter from this friend is unread. */
   | { readonly type: "letter"; readonly isSealed: boolean }
   | { readonly type: "new-friend" | "my-turn" }
+  // A pat is a click on the nara by an anonymous visitor, on its profile page or on a website that
+  // embeds it.
   | { readonly type: "pats"; readonly count: number; readonly isUnread: boolean };
 
 interface TrendWords extends Pick<TimelineEntry, "text" | "detail"> {
@@ -72,9 +91,10 @@ export type ActivitySources = Pick<
 >;
 
 /**
- * Oldest first, without what blocked naras did.
+ * Returns all activities, oldest first. Omits duplicates, and the activities of blocked naras
+ * unless they are mail.
  *
- * @param earlier timeline entries that were stored at the last visit
+ * @param earlier timeline entries that were stored during the user's previous visit
  */
 export function listActivities(
   view: ActivitySources,
@@ -88,9 +108,9 @@ export function listActivities(
     ...fromTimeline.filter((activity) => !isDuplicate(activity, fromTimeline, view)),
     ...postcards.home.map((card) => fromReturnedCard(card, me.name)),
     ...postcards.carriedCards.map(fromCarriedCard),
-    ...friends.news.flatMap((moment) => {
-      const friend = friends.all.find(({ key }) => key === moment.key);
-      return (friend && fromMail(moment, friend, me.name)) ?? [];
+    ...friends.news.flatMap((message) => {
+      const friend = friends.all.find(({ key }) => key === message.key);
+      return (friend && fromMail(message, friend, me.name)) ?? [];
     }),
     ...friends.pats.map(({ atMs, count, isRead }): Activity => {
       const base = { id: `pats ${atMs}`, atMs, actor: me.name, isMine: true };
@@ -121,7 +141,10 @@ const fromCarriedCard = (card: CarriedPostcard): Activity => ({
   card,
 });
 
-/** Undefined for the routine of the protocol, which is shown under the hood. */
+/**
+ * Converts a timeline entry to an activity. Returns undefined for routine protocol events, which
+ * only the inspector shows.
+ */
 function fromEntry(entry: TimelineEntry, myName: string): Activity | undefined {
   const { id, atMs, isMine, about, action } = entry;
   const base = { id, atMs, isMine, actor: about };
@@ -150,7 +173,10 @@ function fromEntry(entry: TimelineEntry, myName: string): Activity | undefined {
   }
 }
 
-/** The entry has my hand and the outcome, from which the other hand follows. */
+/**
+ * Reconstructs a game from its timeline entry. The entry holds only the rock-paper-scissors hand of
+ * the user's nara and the outcome, so the opponent's hand is inferred from them.
+ */
 function gameOf({ about: name, icon, action }: TimelineEntry): GameResult {
   const mine = handOf(icon) ?? "rock";
   const theirs = hands.find((hand) => compareHands(mine, hand) === action);
@@ -178,12 +204,19 @@ function fromSocialEntry(entry: TimelineEntry): Activity | undefined {
   }
 }
 
-/** A restart that is reported within this time of an arrival is the same start. */
+/** A restart that is reported within this time of an arrival refers to the same start. */
 const sameStartMs = 300_000;
-/** Most journeys take less than a second, but the clocks of naras differ. */
+/**
+ * The time tolerance for matching a neighbour's report of a postcard to a postcard that the user's
+ * nara has forwarded. Most postcard journeys take less than a second, but the clocks of naras are
+ * skewed.
+ */
 const sameJourneyMs = 15_000;
 
-/** Neighbours also report what my nara has seen for itself: an arrival, or the journey of a postcard. */
+/**
+ * Returns whether the activity is a neighbour's report of something that the user's nara has
+ * observed directly: an arrival, or the journey of a postcard.
+ */
 function isDuplicate(
   { type, actor, target, atMs }: Activity,
   all: readonly Activity[],
@@ -192,8 +225,10 @@ function isDuplicate(
   const isWithin = (spanMs: number, otherMs: number) => Math.abs(otherMs - atMs) < spanMs;
   if (type === "restart") {
     return all.some(
-      (other) =>
-        other.type === "arrival" && other.actor === actor && isWithin(sameStartMs, other.atMs),
+      (candidate) =>
+        candidate.type === "arrival" &&
+        candidate.actor === actor &&
+        isWithin(sameStartMs, candidate.atMs),
     );
   }
   if (type !== "postcard-hop" && type !== "postcard-end") return false;
@@ -203,18 +238,25 @@ function isDuplicate(
   );
 }
 
-/** Undefined for a move in an earlier game, and while a game waits for the friend. */
-function fromMail(moment: MomentView, friend: FriendView, myName: string): Activity | undefined {
-  const { id, atMs, type, text } = moment;
-  const mail = { friendKey: friend.key, isUnread: moment.state === "unread" };
+/**
+ * Converts a message from a friend to an activity. Returns undefined for a move in an older game,
+ * and for a game in which it is the friend's turn.
+ */
+function fromMail(
+  message: FriendMessageView,
+  friend: FriendView,
+  myName: string,
+): Activity | undefined {
+  const { id, atMs, type, text } = message;
+  const mail = { friendKey: friend.key, isUnread: message.state === "unread" };
   const base = { id, atMs, actor: friend.name, target: myName, isMine: true, mail };
   if (type === "letter") return { ...base, type, isSealed: friend.unreadLetters > 0 };
   if (type === "wave") return { ...base, type };
   if (type === "tease") return { ...base, type, joke: text, isOwnIdea: false };
   if (type === "accept") return { ...base, type: "new-friend" };
   const game = [friend.game, friend.lastResult].find((candidate) => candidate?.id === text);
-  if (game?.is === "my turn") return { ...base, id: game.id, type: "my-turn" };
-  if (game?.is !== "over") return undefined;
+  if (game?.state === "my turn") return { ...base, id: game.id, type: "my-turn" };
+  if (game?.state !== "over") return undefined;
   const { mine, theirs, outcome } = game;
   const result = { name: friend.name, mine, theirs, outcome };
   return { ...base, id: game.id, type: "game", game: result, isPlayedByUser: true };

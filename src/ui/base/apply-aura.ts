@@ -1,4 +1,7 @@
-/** Writes the colours of an aura to the page. The browser chooses between light and dark. */
+/**
+ * Applies the colour theme that derives from an aura. Both the light and the dark variant are
+ * written, and the browser selects one.
+ */
 import type { Aura } from "../../nara/view/view.ts";
 import { type SchemeTokens, tokenNames, tokensFromAura } from "../../shared/tokens.ts";
 
@@ -6,7 +9,10 @@ interface StyleTarget {
   setProperty(name: string, value: string): void;
 }
 
-/** Writes each token as a custom property: `--surface: light-dark(#…, #…)`. Returns the tokens. */
+/**
+ * Sets each design token as a CSS custom property, such as `--surface: light-dark(#…, #…)`, and
+ * returns the tokens.
+ */
 export const applyAura = (style: StyleTarget, aura: Aura): SchemeTokens => {
   const { light, dark } = tokensFromAura(aura);
   for (const name of tokenNames) {
@@ -15,8 +21,11 @@ export const applyAura = (style: StyleTarget, aura: Aura): SchemeTokens => {
   return { light, dark };
 };
 
-/** Colours the browser's own toolbar like the sky (`theme-color` in index.html). */
-export const tintBrowserFrame = (page: Document, tokens: SchemeTokens): void => {
+/**
+ * Sets the `theme-color` meta tags of index.html, so that the browser's toolbar matches the sky at
+ * the top of the page.
+ */
+export const setThemeColour = (page: Document, tokens: SchemeTokens): void => {
   for (const scheme of ["light", "dark"] as const) {
     page
       .querySelector(`meta[name="theme-color"][media*="${scheme}"]`)

@@ -4,19 +4,19 @@ import type { NaraView } from "../../nara/view/view-parts.ts";
 import { sampleView } from "../testing/sample-view.ts";
 import { clockSkewText, offlineText, shownOnline } from "./connection-status.ts";
 
-test("while the nara is cut off, no neighbour is shown as online", () => {
+test("while the nara is disconnected, no neighbour is shown as online", () => {
   const view = sampleView(1, 1e12);
   const [neighbour] = view.neighbours;
   expect(shownOnline(neighbour!, view)).toBe("ONLINE");
   const cutOff: NaraView = {
     ...view,
     plaza: { state: "connecting", address: "ws://localhost", attempt: 2 },
-    mesh: { ...view.mesh, trouble: "the relay does not answer" },
+    mesh: { ...view.mesh, error: "the relay does not answer" },
   };
   expect(shownOnline(neighbour!, cutOff)).toBe("UNKNOWN");
 });
 
-test("the text about a lost connection says since when, and when the next try is", () => {
+test("the offline notice shows the duration of the outage and the time until the next retry", () => {
   const plaza = { sinceMs: 1_000_000, nextTryAtMs: 1_100_000 };
   expect(offlineText(texts, 1_090_000, plaza)).toBe("Offline for 1 min. Retrying in 10 s.");
   expect(offlineText(texts, 1_100_000, plaza)).toBe("Offline for 1 min. Retrying now…");
@@ -25,7 +25,7 @@ test("the text about a lost connection says since when, and when the next try is
   );
 });
 
-test("only a wrong clock is mentioned", () => {
+test("clock skew is reported only above the threshold", () => {
   expect(clockSkewText(texts, null)).toBeUndefined();
   expect(clockSkewText(texts, -900)).toBeUndefined();
   expect(clockSkewText(texts, 125_000)).toMatch(/2 min fast/);

@@ -1,6 +1,6 @@
 /**
- * What the page shows about connectivity: who is online, and warnings about a silent worker, a lost connection
- * and a wrong clock.
+ * Derives what the page shows about connectivity: who is online, and warnings about an unresponsive
+ * worker, a lost connection and clock skew.
  */
 import type { Catalogue } from "../../locales/catalogue.ts";
 import type { FriendView, NeighbourView, OnlineState, PlazaView } from "../../nara/view/view.ts";
@@ -9,14 +9,17 @@ import { parseBlockedReason } from "../../shared/server-contract.ts";
 import type { NaraClient } from "./nara-client.ts";
 
 /**
- * Whether the nara has lost the plaza and cannot be called over the mesh. Then it does not know who
- * is online. False while it connects for the first time.
+ * Returns whether the nara has lost the plaza and is also unreachable over the mesh, in which case
+ * it cannot know who is online. Returns false during the first connection attempt.
  */
 export const isCutOff = ({ plaza, mesh }: Pick<NaraView, "plaza" | "mesh">): boolean =>
-  mesh.trouble !== "" &&
+  mesh.error !== "" &&
   (plaza.state === "offline" || (plaza.state === "connecting" && plaza.attempt > 1));
 
-/** `UNKNOWN`: it was online when the nara was cut off. */
+/**
+ * The displayed online state. `UNKNOWN` means that the neighbour was online when the user's nara
+ * lost its connection.
+ */
 export type ShownOnline = OnlineState | "UNKNOWN";
 
 export const shownOnline = (
@@ -24,6 +27,7 @@ export const shownOnline = (
   view: Parameters<typeof isCutOff>[0],
 ): ShownOnline => (online === "ONLINE" && isCutOff(view) ? "UNKNOWN" : online);
 
+/** Returns whether the friend is online, either as a neighbour or in another village. */
 export const isFriendAwake = (
   { neighbours }: Pick<NaraView, "neighbours">,
   { key, elsewhere }: FriendView,
@@ -31,50 +35,63 @@ export const isFriendAwake = (
   elsewhere === "awake" ||
   neighbours.some(({ publicKey, online }) => publicKey === key && online === "ONLINE");
 
-/** The person chose to stay off the plaza, so the nara does not try to connect. */
-export const isLeftOnPurpose = (offline: { readonly nextTryAtMs: number } | undefined): boolean =>
+/**
+ * Returns whether the user has disconnected from the plaza deliberately. `nextTryAtMs` is then 0,
+ * because no retry is scheduled.
+ */
+export const isOfflineByChoice = (offline: { readonly nextTryAtMs: number } | undefined): boolean =>
   offline?.nextTryAtMs === 0;
 
 type OfflinePlaza = Extract<PlazaView, { state: "offline" }>;
 
-/** Texts round down to whole seconds. With this they round up, so a countdown never shows 0 s. */
+/**
+ * Durations are formatted by rounding down to whole seconds. Adding this makes a countdown round
+ * up, so that it never shows 0 s.
+ */
 const roundUpToSecondMs = 999;
-/** A smaller difference between clocks does no harm. Events more than 60 s ahead are refused. */
+/**
+ * Smaller clock skew is harmless, because naras only reject events that are more than 60 s in the
+ * future.
+ */
 const minShownSkewMs = 20_000;
 
-/** All reasons why the nara cannot do its work now, the most important first. */
-export const troublesOf = (
+/**
+ * Returns a user-facing warning for each problem that currently impairs the nara, the most
+ * important first.
+ */
+export const listConnectionWarnings = (
   texts: Catalogue["notices"],
-  { trouble, view }: Pick<NaraClient, "trouble" | "view">,
+  { hostError, view }: Pick<NaraClient, "hostError" | "view">,
 ): readonly string[] => {
-  const [why, { plaza }] = [trouble(), view];
+  const [error, { plaza }] = [hostError(), view];
   return [
-    why && texts.notUpToDate(why),
-    plaza.state === "offline" && absenceText(texts, plaza),
+    error && texts.notUpToDate(error),
+    plaza.state === "offline" && disconnectedText(texts, plaza),
     clockSkewText(texts, view.clockSkewMs),
   ].filter((line) => typeof line === "string");
 };
 
-function absenceText(texts: Catalogue["notices"], plaza: OfflinePlaza): string {
-  if (isLeftOnPurpose(plaza)) return texts.switchedOff;
+function disconnectedText(texts: Catalogue["notices"], plaza: OfflinePlaza): string {
+  if (isOfflineByChoice(plaza)) return texts.switchedOff;
   const block = parseBlockedReason(plaza.reason);
   if (block !== undefined) return texts.blocked(block.contact);
   return plaza.isRefused ? texts.refused(plaza.reason) : texts.noConnection;
 }
 
+/** Returns a notice that says how long the nara has been offline, and when it will retry. */
 export const offlineText = (
   texts: Catalogue["notices"],
   nowMs: number,
   plaza: Pick<OfflinePlaza, "sinceMs" | "nextTryAtMs">,
 ): string => {
-  if (isLeftOnPurpose(plaza)) return texts.offlineOnPurpose;
+  if (isOfflineByChoice(plaza)) return texts.offlineOnPurpose;
   const { sinceMs, nextTryAtMs } = plaza;
   return nextTryAtMs > nowMs
     ? texts.nextTryIn(nowMs - sinceMs, nextTryAtMs - nowMs + roundUpToSecondMs)
     : texts.nextTryNow(nowMs - sinceMs);
 };
 
-/** Undefined for a small difference. */
+/** Returns a warning about the device's clock, or undefined if the skew is unknown or small. */
 export const clockSkewText = (
   texts: Catalogue["notices"],
   skewMs: number | null,

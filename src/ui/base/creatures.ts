@@ -1,15 +1,21 @@
 /**
- * Brings the drawn creatures of a page to life: they blink, look around, watch the pointer, and show moods.
+ * Animates the creatures (the SVG avatars of naras): they blink, look around, follow the pointer
+ * and show moods.
  *
- * Frames cost battery (docs/explanation/battery.md). Eyes move in jumps, so they need one frame each. While
- * nobody touches the page, all creatures share one beat, which costs one frame, or two with a blink. A body
- * breathes only while the person is active. Without animations, only the moods change.
+ * Every rendered frame costs battery (docs/explanation/battery.md), so frames are minimised:
+ *
+ * - Eyes jump instead of gliding, which takes one frame for each movement.
+ * - While the user is idle, all creatures move on one shared timer tick, the beat. A beat costs one
+ *   frame, or two with a blink.
+ * - A body breathes only in response to pointer events.
+ *
+ * With `prefers-reduced-motion`, only the moods change.
  */
 import { clamp } from "../../shared/clamp.ts";
-import { bodyBox, type CreatureLooks, drawCreature } from "../../shared/creature/drawing.ts";
+import { bodyBox, type CreatureAppearance, drawCreature } from "../../shared/creature/drawing.ts";
 import { type Mood, type Temper, temperOf } from "../../shared/creature/face.ts";
 
-/** Pixels in the viewport. */
+/** A position in the viewport, in CSS pixels. */
 export interface Spot {
   readonly x: number;
   readonly y: number;
@@ -18,16 +24,21 @@ export interface Spot {
 export type Creatures = ReturnType<typeof createCreatures>;
 type LivingCreature = ReturnType<typeof createCreature>;
 
-interface Ways {
-  /** How far its eyes turn, in units of the drawing. */
+/** Animation parameters. They depend on the nara's temper, which derives from its personality. */
+interface MotionStyle {
+  /** How far the eyes can move, in SVG user units. */
   readonly gazeReach: number;
-  /** Degrees that it leans towards the pointer; away from it if negative. */
+  /**
+   * How far the body leans towards the pointer, in degrees. A negative value leans away from the
+   * pointer.
+   */
   readonly lean: number;
   readonly breathMs: number;
+  /** The mood after the user has tapped ("patted") the creature. */
   readonly whenPatted: Mood;
 }
 
-const waysOf: Readonly<Record<Temper, Ways>> = {
+const motionStyles: Readonly<Record<Temper, MotionStyle>> = {
   calm: {
     gazeReach: 3.5,
     lean: 1,
@@ -55,16 +66,24 @@ const waysOf: Readonly<Record<Temper, Ways>> = {
 };
 
 const beatMs = 3500;
-/** All eyes reopen in the same frame. */
+/**
+ * Duration of a blink. All creatures use the same one, so that their eyes reopen in a single frame.
+ */
 const blinkMs = 150;
-/** Smaller creatures, such as the faces in lists, keep still. They would enlarge the area that a beat redraws. */
+/**
+ * Creatures narrower than this, such as the avatars in lists, do not move on beats, because they
+ * would enlarge the repainted area.
+ */
 const blinksFromPx = 50;
-/** Eyes stay on the pointer for this long after it has moved. */
+/** How long the eyes stay on the pointer after its last movement. */
 const attentionMs = 2500;
-/** A smaller creature only moves its eyes. */
+/** Creatures narrower than this do not breathe or lean, and only move their eyes. */
 const breathesFromPx = 120;
 const pattedMs = 1500;
-/** Where a creature looks between its blinks. Most of the time it looks at the person. */
+/**
+ * The cycle of gaze directions `[x, y]` while idle, one for each beat. `[0, 0]` looks straight at
+ * the user.
+ */
 const glances = [
   [0, 0],
   [0, 0],
@@ -80,14 +99,19 @@ const glances = [
 const wobble = ["1", "1.13 0.84", "0.94 1.08", "1.03 0.97", "1"].map((scale) => ({ scale }));
 const breath = ["1", "0.985 1.035", "1"].map((scale) => ({ scale, easing: "ease-in-out" }));
 
-/** @param onBeat gets the number of each beat on which a creature moves, so that slow things share its frames */
+/**
+ * Creates the registry and the shared timer for all creatures of a page.
+ *
+ * @param onBeat called with the beat's number whenever creatures move, so that other slow
+ *   animations can update in the same frame
+ */
 export function createCreatures(
   page: Window & typeof globalThis,
   onBeat: (beat: number) => void = () => {},
 ) {
   const all = new WeakMap<Element, LivingCreature>();
   const visible = new Map<Element, LivingCreature>();
-  const stillness = page.matchMedia("(prefers-reduced-motion: reduce)");
+  const reducedMotion = page.matchMedia("(prefers-reduced-motion: reduce)");
   let count = 0;
 
   const visibility = new page.IntersectionObserver((entries) => {
@@ -100,7 +124,7 @@ export function createCreatures(
 
   let beat = 0;
   page.setInterval(() => {
-    if (page.document.hidden || stillness.matches) return;
+    if (page.document.hidden || reducedMotion.matches) return;
     const moving = [...visible].flatMap(([element, creature]) =>
       element.clientWidth < blinksFromPx ? [] : creature,
     );
@@ -108,7 +132,7 @@ export function createCreatures(
     beat += 1;
     for (const creature of moving) creature.glance();
     onBeat(beat);
-    // Blinks need a second frame, so they all happen on even beats.
+    // A blink needs a second frame, so all blinks are batched on even beats.
     if (beat % 2 !== 0) return;
     const blinking = moving.filter((creature) => creature.wantsToBlink(beat / 2));
     for (const creature of blinking) creature.setEyesShut(true);
@@ -118,8 +142,8 @@ export function createCreatures(
   }, beatMs);
 
   const watchPointer = ({ clientX: x, clientY: y }: PointerEvent): void => {
-    if (stillness.matches) return;
-    // All boxes are read before anything is changed, so that the page is laid out once.
+    if (reducedMotion.matches) return;
+    // Read all boxes before writing any style, to avoid layout thrashing.
     const boxes = [...visible].map(
       ([element, creature]) => [creature, element.getBoundingClientRect()] as const,
     );
@@ -132,7 +156,7 @@ export function createCreatures(
     /** Draws a creature into an empty element with the class `creature` (creature.css). */
     add(element: HTMLElement) {
       count += 1;
-      const creature = createCreature(page, element, count, () => stillness.matches);
+      const creature = createCreature(page, element, count, () => reducedMotion.matches);
       all.set(element, creature);
       visibility.observe(element);
       return creature;
@@ -142,12 +166,15 @@ export function createCreatures(
       visible.delete(element);
       all.delete(element);
     },
-    /** The creature that is this element, or the first one inside it. */
+    /** Returns the first creature inside the element, or the creature of the element itself. */
     in: (element: Element) => all.get(element.querySelector(".creature") ?? element),
   };
 }
 
-/** @param number unique in the page */
+/**
+ * Creates one animated creature.
+ * @param number unique within the page. Prefixes the SVG ids, and staggers glances and blinks
+ */
 function createCreature(
   page: Window,
   element: HTMLElement,
@@ -155,12 +182,15 @@ function createCreature(
   isStill: () => boolean,
 ) {
   const [ground, body] = [addLayer(element, "ground"), addLayer(element, "body")];
-  let shown: { readonly looks: CreatureLooks; readonly mood: Mood } | undefined;
+  let shown: { readonly appearance: CreatureAppearance; readonly mood: Mood } | undefined;
   let passingMood: Mood | undefined;
   let drawn = { ground: "", body: "" };
-  let ways = waysOf.calm;
+  let motion = motionStyles.calm;
   let gaze = "translate(0 0)";
-  /** Each creature begins at another beat, so that they do not all look the same way. */
+  /**
+   * Index into `glances`. Each creature starts at a different offset, so that they do not all look
+   * the same way.
+   */
   let beats = number;
   let attentiveUntilMs = 0;
   let moodTimer: number | undefined;
@@ -173,7 +203,7 @@ function createCreature(
   const draw = (): void => {
     if (shown === undefined) return;
     const mood = passingMood ?? shown.mood;
-    const layers = drawCreature(shown.looks, { mood, idPrefix: `creature-${number}` });
+    const layers = drawCreature(shown.appearance, { mood, idPrefix: `creature-${number}` });
     if (layers.ground !== drawn.ground) ground.innerHTML = layers.ground;
     if (layers.body !== drawn.body) body.innerHTML = layers.body;
     drawn = layers;
@@ -181,14 +211,17 @@ function createCreature(
     setOn(".gaze", isAsleep() ? "" : gaze);
   };
 
-  /** @param x from −1 to 1, like `y` */
+  /** Turns the eyes in a direction. `x` and `y` range from −1 to 1. */
   const turnEyes = (x: number, y: number): void => {
     const before = gaze;
-    gaze = `translate(${(x * ways.gazeReach).toFixed(1)} ${(y * ways.gazeReach * 0.7).toFixed(1)})`;
+    gaze = `translate(${(x * motion.gazeReach).toFixed(1)} ${(y * motion.gazeReach * 0.7).toFixed(1)})`;
     if (gaze !== before && !isAsleep()) setOn(".gaze", gaze);
   };
 
-  /** @returns how far the eyes have turned to the right, from −1 to 1 */
+  /**
+   * Turns the eyes towards `spot`, and returns the horizontal direction, from −1 (left) to 1
+   * (right).
+   */
   const turnEyesTo = (spot: Spot, { x, y, width, height }: DOMRect): number => {
     const [right, down] = [spot.x - x - width / 2, spot.y - y - height / 2];
     const reach = Math.max(Math.hypot(right, down), width / 2, 1);
@@ -196,34 +229,43 @@ function createCreature(
     return clamp(right / reach, -1, 1);
   };
 
-  const feel = (mood: Mood | undefined, lastsMs?: number): void => {
+  const feel = (mood: Mood | undefined, durationMs?: number): void => {
     page.clearTimeout(moodTimer);
     passingMood = mood;
-    if (lastsMs !== undefined) moodTimer = page.setTimeout(() => feel(undefined), lastsMs);
+    if (durationMs !== undefined) moodTimer = page.setTimeout(() => feel(undefined), durationMs);
     draw();
   };
 
   return {
-    /** @param mood lasts until the next call */
-    show(looks: CreatureLooks, mood: Mood) {
-      shown = { looks, mood };
-      ways = waysOf[temperOf(looks.personality)];
+    /** Sets the appearance and the base mood, which lasts until the next call. */
+    show(appearance: CreatureAppearance, mood: Mood) {
+      shown = { appearance, mood };
+      motion = motionStyles[temperOf(appearance.personality)];
       draw();
     },
-    /** Shows another mood for a while. Undefined ends it early. */
+    /** Overrides the mood, for `durationMs` if given. Passing undefined restores the base mood. */
     feel,
-    /** Turns its eyes there, until the next call or the next move of the pointer. Undefined is straight ahead. */
+    /**
+     * Turns the eyes towards `spot` until the next call or pointer movement. Passing undefined
+     * looks straight ahead.
+     */
     lookAt(spot: Spot | undefined) {
       attentiveUntilMs = spot === undefined ? 0 : Number.POSITIVE_INFINITY;
       if (spot === undefined) turnEyes(0, 0);
       else turnEyesTo(spot, element.getBoundingClientRect());
     },
-    /** It wobbles, and shows how it likes that. A sleeper stirs. */
+    /**
+     * Reacts to a tap: the creature wobbles and briefly shows a happy mood, or stirs if it is
+     * asleep.
+     */
     pat() {
-      feel(shown?.mood === "asleep" ? "stirring" : ways.whenPatted, pattedMs);
+      feel(shown?.mood === "asleep" ? "stirring" : motion.whenPatted, pattedMs);
       if (!isStill()) body.animate(wobble, { duration: 650, easing: "ease-out" });
     },
-    /** Each creature skips one round in three, so that they do not all blink together. */
+    /**
+     * Returns whether to blink in this round. Each creature skips a different round in three, so
+     * that they do not all blink together.
+     */
     wantsToBlink: (round: number) => (round + number) % 3 !== 0,
     setEyesShut: (areShut: boolean) => setOn(".eye", areShut ? "scale(1.1 0.14)" : ""),
     glance() {
@@ -237,10 +279,10 @@ function createCreature(
       attentiveUntilMs = Date.now() + attentionMs;
       const right = turnEyesTo(pointer, box);
       if (box.width < breathesFromPx) return;
-      if (!isAsleep()) body.style.rotate = `${(right * ways.lean).toFixed(1)}deg`;
+      if (!isAsleep()) body.style.rotate = `${(right * motion.lean).toFixed(1)}deg`;
       const isBreathing = body.getAnimations().some(({ id }) => id === "breath");
       if (!isBreathing)
-        body.animate(breath, { id: "breath", duration: ways.breathMs, composite: "add" });
+        body.animate(breath, { id: "breath", duration: motion.breathMs, composite: "add" });
     },
   };
 }
@@ -252,17 +294,20 @@ function addLayer(element: HTMLElement, name: string): SVGSVGElement {
   return element.appendChild(layer);
 }
 
-/** A step redraws the whole sky, so most beats have none. */
+/** The sky moves only on every fifth beat, because each step repaints the whole sky. */
 const beatsPerStep = 5;
-/** Moves the clouds by three pixels at most. */
+/**
+ * Animation time that each step advances, in seconds. It moves the clouds by at most three pixels.
+ */
 const stepS = 3;
 
 /**
- * Moves the clouds and the stars of the landscape (styles/landscape.css).
- * Returns a function to call on each beat of the creatures.
+ * Animates the clouds and stars of the background illustration (styles/landscape.css). Returns the
+ * `onBeat` callback for `createCreatures`.
  */
 export const createLandscapeMotion = (page: Document): ((beat: number) => void) => {
-  // Setting --time on the whole landscape would compute the styles of everything inside anew.
+  // Set `--time` only on the moving elements. Setting it on their ancestor would recompute the
+  // styles of all descendants.
   const moving = page.querySelectorAll<SVGElement>(".landscape :is(.stars, .clouds)");
   return (beat) => {
     if (beat % beatsPerStep !== 0) return;

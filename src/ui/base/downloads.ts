@@ -1,4 +1,4 @@
-/** Files and pictures that the user saves or shares. */
+/** Helpers for the files and images that the user downloads or shares. */
 
 import { charactersOf } from "../../nara/codec/written-text.ts";
 
@@ -18,7 +18,7 @@ export async function shareImage(canvas: HTMLCanvasElement, fileName: string): P
   if (content === null) return;
   const file = new File([content], fileName, { type: content.type });
   if (navigator.canShare?.({ files: [file] })) {
-    // It rejects if the user cancels.
+    // `share` rejects if the user cancels, which is not an error.
     await navigator.share({ files: [file] }).catch(() => {});
   } else downloadFile(file.name, file);
 }

@@ -1,6 +1,6 @@
 /**
- * Naras on other websites: the HTML snippets that embed them, and the stream of their news
- * (docs/how-to/embedding.md).
+ * Embedding naras in other websites: the HTML snippets, and the client for the server-sent events
+ * that report the state of an embedded nara (docs/how-to/embedding.md).
  */
 import type { Language } from "../../locales/languages.ts";
 import type { Cancel } from "../../nara/base/ports.ts";
@@ -8,18 +8,23 @@ import type { EmbeddedNara } from "../../nara/view/view.ts";
 import { addressOf } from "../../shared/addresses.ts";
 import { escapeHtml } from "../../shared/escape-html.ts";
 
-/** The page that shows the nara in a frame. */
-export const addressOfFrame = (name: string): string => `/embed/${encodeURIComponent(name)}`;
+/** Returns the path of the iframe document that shows the nara. */
+export const iframePathOf = (name: string): string => `/embed/${encodeURIComponent(name)}`;
 
-/** Browsers do not send what stands behind `#`, so all languages share one answer of the server. */
+/**
+ * Appends the language as a URL fragment. Fragments are not sent to the server, so all languages
+ * share one cached response.
+ */
 export const withLanguage = (address: string, language: Language): string =>
   `${address}#${language}`;
 
 /**
- * @param name any text, because it comes from the address.
- * @param origin of the server.
+ * Returns the HTML snippet that embeds one nara.
+ *
+ * @param name untrusted, because it may come from the URL. It is escaped here
+ * @param origin the origin of the server
  */
-export const embedLine = (name: string, origin: string): string => {
+export const naraSnippet = (name: string, origin: string): string => {
   const subject = encodeURIComponent(name);
   const text = escapeHtml(name);
   return [
@@ -30,23 +35,29 @@ export const embedLine = (name: string, origin: string): string => {
 };
 
 /**
- * Shows the readers of the website. The style keeps their place until the script has loaded, and the link stays
- * if it cannot load.
+ * Returns the HTML snippet that embeds a website's village, in which each visitor of the website
+ * appears as a nara. The inline style reserves the space until the script has loaded, and the link
+ * is the fallback if the script fails.
  */
 export const villageLine = (origin: string, linkText: string): string =>
   `<nara-embed style="display:grid;min-height:240px"><a href="${origin}/">${escapeHtml(linkText)}</a></nara-embed>${scriptOf(origin)}`;
 
 const scriptOf = (origin: string): string => `<script src="${origin}/embed.js" async></script>`;
 
-/** Shortest pause after an error. A random time is added, so that not all readers reconnect at once. */
-const minPauseMs = 5000;
+/**
+ * Minimum delay before reconnecting. Jitter is added, so that not all clients reconnect at once.
+ */
+const minRetryDelayMs = 5000;
 
 /**
- * Follows what the server knows about one nara (`src/server/web/embed-routes.ts`).
+ * Subscribes to the server-sent events about one nara (src/server/web/embed-routes.ts), and
+ * reconnects after errors. Returns a function that unsubscribes.
  *
- * @param onNews gets null while no resident has met the nara, and the time of the server.
+ * @param onNews called with the nara's state and the server's time. The state is null if no
+ *   resident of the server has met the nara
+ * @param onLost called when reconnecting has failed
  */
-export function followNews(
+export function subscribeToNara(
   frameAddress: string,
   onNews: (nara: EmbeddedNara | null, nowMs: number) => void,
   onLost: () => void = () => {},
@@ -67,12 +78,14 @@ export function followNews(
       onNews(JSON.parse(data), serverMs ?? Date.now()),
     );
     news.addEventListener("error", () => {
-      // One error is only the end of a stream.
+      // The first error also fires when a stream ends normally, so only a second one in a row means
+      // that the connection is lost.
       errors += 1;
       if (errors > 1) onLost();
-      // Browsers reconnect by themselves, but not after an error status such as the 502 of a proxy.
+      // `EventSource` reconnects automatically, except after an HTTP error status such as a proxy's
+      // 502.
       if (news.readyState !== EventSource.CLOSED) return;
-      timer = setTimeout(open, minPauseMs * (1 + Math.random()));
+      timer = setTimeout(open, minRetryDelayMs * (1 + Math.random()));
     });
   };
   open();

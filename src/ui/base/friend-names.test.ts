@@ -11,7 +11,7 @@ const all = [present, { ...present, publicKey: "old+/=" }].flatMap(
 const friends = { ...sampleView(0, 0).friends, all, blocked: [{ key: "old+/=", name: "alice" }] };
 const view = { friends, neighbours: withFriends([present], friends) };
 
-test("friends who share a name are found by key, and the name finds the one who is here", () => {
+test("friends who share a name are found by key, and the name resolves to the friend who is a neighbour", () => {
   expect(all.map(subjectOf)).toEqual(["new-_", "old-_"]);
   const keys = ["old-_", "old+/=", "new-_", "alice", "bob"].map(
     (subject) => findFriend(view, subject)?.key,
@@ -19,11 +19,11 @@ test("friends who share a name are found by key, and the name finds the one who 
   expect(keys).toEqual(["old+/=", "old+/=", "new+/=", "new+/=", undefined]);
 });
 
-test("blocking a nara does not block the one who has its name now", () => {
+test("blocking a nara does not block the current holder of its name", () => {
   expect(isBlockedName(view, "alice")).toBe(false);
   expect(isBlockedName({ friends, neighbours: [] }, "alice")).toBe(true);
 });
 
-test("a name that two friends share stands for neither nickname", () => {
+test("no nickname is shown for a name that two friends share", () => {
   expect(view.neighbours).toMatchObject([{ name: "alice", nickname: "" }]);
 });

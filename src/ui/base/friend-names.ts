@@ -1,6 +1,9 @@
 /**
- * A friend is identified by key, because a name can pass to another nara after it has expired. Events,
- * postcards and old links have only a name, which stands for the neighbour who has it (neighbour-list.ts).
+ * Looks up friends and blocked naras, and formats their names.
+ *
+ * A friend is identified by its public key, because the name of a long-absent nara expires, and
+ * another nara can then take it. Events, postcards and old links contain only a name, which
+ * resolves to the neighbour that currently holds the name (neighbour-list.ts).
  */
 import { type Accessor, createMemo } from "solid-js";
 import type { BlockedView } from "../../nara/services/friends/friends-view.ts";
@@ -12,11 +15,14 @@ import { usePage } from "./page-context.ts";
 
 type FriendsAndNeighbours = Pick<NaraView, "friends" | "neighbours">;
 
-/** The subject of an address that identifies a friend: its key in base64url. */
+/** Returns the route parameter that identifies a friend: its key in base64url. */
 export const subjectOf = ({ key }: Pick<NaraCard, "key">): string =>
   key.replaceAll("+", "-").replaceAll("/", "_").replace("=", "");
 
-/** @param subject a key in base64 or base64url, or a name */
+/**
+ * Finds a friend by key, or else by name.
+ * @param subject a key in base64 or base64url, or a name
+ */
 export function findFriend(view: FriendsAndNeighbours, subject: string): FriendView | undefined {
   const { all } = view.friends;
   const byKey = all.find((friend) => [friend.key, subjectOf(friend)].includes(subject));
@@ -26,11 +32,14 @@ export function findFriend(view: FriendsAndNeighbours, subject: string): FriendV
 export const isBlockedName = (view: FriendsAndNeighbours, name: string | undefined): boolean =>
   view.friends.blocked.some((blocked) => hasName(view, blocked, name));
 
-/** Decides what the user can do with a nara. `deleted` is a friend whose nara has been erased. */
+/**
+ * The user's relation to a nara, which determines the available actions. `deleted` is a friend
+ * whose nara has been erased.
+ */
 export type Relation = "deleted" | "blocked" | "friend" | "stranger";
 
 export function relationTo(view: Pick<NaraView, "friends">, key: string | undefined): Relation {
-  const friend = view.friends.all.find((other) => other.key === key);
+  const friend = view.friends.all.find((candidate) => candidate.key === key);
   if (friend?.lastSentState === "erased") return "deleted";
   if (findBlocked(view, key) !== undefined) return "blocked";
   return friend === undefined ? "stranger" : "friend";
@@ -39,11 +48,17 @@ export function relationTo(view: Pick<NaraView, "friends">, key: string | undefi
 export const findBlocked = ({ friends }: Pick<NaraView, "friends">, key: string | undefined) =>
   friends.blocked.find((blocked) => blocked.key === key);
 
-/** What the user knew a blocked nara as. Its current nickname is hidden (neighbour-list.ts). */
+/**
+ * Returns the label of a blocked nara: the nickname that was stored with the block, and its name.
+ * The nara's current nickname is never shown (neighbour-list.ts).
+ */
 export const blockedName = ({ name, card }: BlockedView): string =>
   card?.nickname ? `${isolated(card.nickname)} (${shortName(name)})` : shortName(name);
 
-/** The name of the nara in an address. It stays the same when that friend is removed. */
+/**
+ * Resolves a route parameter (a friend's key, or a name) to the nara's name. The name is cached, so
+ * it remains available after the friend has been removed.
+ */
 export function useNameOf(subject: Accessor<string>): Accessor<string> {
   const { view } = usePage().client;
   const known = new Map<string, string>();
@@ -54,7 +69,10 @@ export function useNameOf(subject: Accessor<string>): Accessor<string> {
   });
 }
 
-/** Like `shownName`, but friends who share a name are told apart by the start of their keys. */
+/**
+ * Returns a function that formats a friend's display name. Friends who share a name are
+ * distinguished by a prefix of their keys.
+ */
 export function useFriendName(): (friend: NaraCard) => string {
   const { client, names } = usePage();
   return (friend) => {
@@ -66,10 +84,14 @@ export function useFriendName(): (friend: NaraCard) => string {
   };
 }
 
+/** Returns whether another friend has the same name. */
 export const hasNamesake = ({ friends }: FriendsAndNeighbours, { key, name }: NaraCard): boolean =>
-  friends.all.some((other) => other.name === name && other.key !== key);
+  friends.all.some((candidate) => candidate.name === name && candidate.key !== key);
 
-/** False if the name now belongs to a neighbour with another key. */
+/**
+ * Returns whether `name` refers to the given `nara`. Returns false if the name has passed to a
+ * neighbour with a different key.
+ */
 function hasName(
   view: FriendsAndNeighbours,
   nara: Pick<NaraCard, "key" | "name">,

@@ -1,20 +1,28 @@
-/** Whether and how this page can be installed as an app, in the browser that shows it. */
+/**
+ * Detects whether and how the page can be installed as a progressive web app, and triggers the
+ * installation.
+ */
 
 import { createEffect, createSignal } from "solid-js";
 import { listen } from "./scoped.ts";
 
 /**
- * | | |
+ * How the app can be installed.
+ *
+ * | value | meaning |
  * |---|---|
- * | `button` | the browser can install it when the person presses a button |
- * | `ios` | only the person can do it, in the menu of the browser |
- * | `no` | it is installed, or the browser cannot install it |
+ * | `button` | the page can open the browser's install prompt |
+ * | `ios` | the user must install it manually from the browser's menu |
+ * | `no` | it is already installed, or the browser does not support installation |
  */
-export type WayToInstall = "button" | "ios" | "no";
+export type InstallMethod = "button" | "ios" | "no";
 
 export type Installer = ReturnType<typeof createInstaller>;
 
-/** Chromium sends this event soon after the page has loaded. The page must keep it. */
+/**
+ * Chromium's `beforeinstallprompt` event. It fires soon after the page has loaded, and must be
+ * retained to open the prompt later.
+ */
 interface InstallPrompt extends Event {
   prompt(): Promise<unknown>;
 }
@@ -30,33 +38,38 @@ export const createInstaller = (page: Window) => {
   createEffect(() => {
     if (!isInstalled()) return;
     page.navigator.storage?.persist?.().catch(() => {
-      // The browser may then delete the soul. The recovery cookie brings it back.
+      // Without persistent storage, the browser may evict the soul. The recovery cookie then
+      // restores the soul.
     });
   });
   return {
-    way(): WayToInstall {
+    way(): InstallMethod {
       if (isInstalled()) return "no";
       if (prompt() !== undefined) return "button";
       return isIos(page) ? "ios" : "no";
     },
-    /** Asks the browser to install the page. The browser then asks the person. */
+    /** Opens the browser's install prompt. */
     async install(): Promise<void> {
       await prompt()?.prompt();
-      // A prompt works only once.
+      // The event's `prompt()` can be called only once.
       setPrompt(undefined);
     },
   };
 };
 
 /**
- * Whether this is an app on iOS. It does not share the storage of Safari, so the person may have a nara
- * there.
+ * Returns whether the page runs as an installed app on iOS. Such an app does not share Safari's
+ * storage, so the user may already have a nara in Safari.
  */
 export const isIosApp = (page: Window): boolean => isIos(page) && isStandalone(page);
 
 /**
- * Whether the page is open inside another app, such as Instagram. Android marks a WebView with `wv`. On iOS, a
- * web view lacks the `Safari` token, and so does an installed app. Other apps add their own name.
+ * Returns whether the page is open in the built-in browser of a native app, such as Instagram. The
+ * user agent of such a browser contains `wv` (Android) or the native app's name, or lacks `Safari`
+ * (iOS).
+ *
+ * The installed PWA on iOS is a false positive, because it also lacks `Safari`. Exclude it with
+ * `isIosApp`.
  */
 export const isInAppBrowser = (userAgent: string): boolean =>
   /; wv\)|FBAN|FB_IAB|Instagram|musical_ly|Bytedance|Snapchat|LinkedInApp|MicroMessenger| Line\/|\(iP(?!.*Safari)/.test(
@@ -66,5 +79,5 @@ export const isInAppBrowser = (userAgent: string): boolean =>
 const isStandalone = (page: Window): boolean =>
   page.matchMedia("(display-mode: standalone)").matches;
 
-/** Only browsers on iOS have this property. */
+/** Detects iOS by `navigator.standalone`, which only browsers on iOS define. */
 const isIos = (page: Window): boolean => "standalone" in page.navigator;

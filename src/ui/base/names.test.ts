@@ -1,12 +1,12 @@
 import { expect, test } from "vitest";
 import { kindOfNeighbour, shortened, withShownNames } from "./names.ts";
 
-/** The first nara is mine. */
+/** Returns the display names for these naras. The first nara is the user's own. */
 const shown = (nicknames: Record<string, string>): string[] => {
   const naras = Object.entries(nicknames).map(
     ([name, nickname], at) => ({ name, nickname, kind: at === 0 ? "me" : "person" }) as const,
   );
-  return [...withShownNames(naras).values()].map((one) => one.shown);
+  return [...withShownNames(naras).values()].map((nara) => nara.shown);
 };
 
 test("a nara is shown by its nickname, or by its name if it has none", () => {
@@ -18,7 +18,7 @@ test("a generated name loses its number unless another nara has the same words",
   expect(shown(naras)).toEqual(["Calm Owl", "Salty Donut", "Calm Owl 002", "Pi.local"]);
 });
 
-test("a nickname and a short name cannot pass for each other", () => {
+test("a nickname and a short name cannot be mistaken for each other", () => {
   expect(shown({ alice: "", "salty-donut-996": "", eve: "Salty Donut" }).slice(1)).toEqual([
     "Salty Donut 996",
     "Salty Donut (eve)",
@@ -29,7 +29,7 @@ test("a nickname and a short name cannot pass for each other", () => {
   ]);
 });
 
-test("plain nicknames stand alone in every script, also with emoji", () => {
+test("a plain nickname is shown without the real name, in any script and with emoji", () => {
   const nicknames = { alice: "", bob: "José María", carol: "Аня", dave: "さくら 🌸" };
   expect(shown(nicknames)).toEqual(["alice", "José María", "Аня", "さくら 🌸"]);
 });
@@ -50,7 +50,7 @@ test.each([
   "\u0441alm\u2010berry\u2010495",
   "B\u0435n",
   "\u3164",
-])("the nickname %s cannot pass for another nara", (nickname) => {
+])("the nickname %s cannot impersonate another nara", (nickname) => {
   expect(shown({ alice: "Mochi", bob: "", eve: nickname })).toEqual([
     "Mochi",
     "bob",
@@ -58,25 +58,25 @@ test.each([
   ]);
 });
 
-test("a nickname that is written from right to left does not turn the words around it", () => {
+test("a right-to-left nickname is isolated from the surrounding text", () => {
   expect(shown({ alice: "שלום" })).toEqual(["\u2068שלום\u2069"]);
 });
 
-test("only a nara that lives in a browser belongs to a person", () => {
-  expect(kindOfNeighbour({ isGuide: false, flair: "💎🪟📱" })).toBe("person");
-  expect(kindOfNeighbour({ isGuide: false, flair: "💎🍓" })).toBe("resident");
-  expect(kindOfNeighbour({ isGuide: true, flair: "" })).toBe("resident");
-  expect(kindOfNeighbour({ isGuide: false, flair: "" })).toBe("unknown");
+test("only a nara that runs in a browser belongs to a user", () => {
+  expect(kindOfNeighbour({ isBootstrapPeer: false, flair: "💎🪟📱" })).toBe("person");
+  expect(kindOfNeighbour({ isBootstrapPeer: false, flair: "💎🍓" })).toBe("resident");
+  expect(kindOfNeighbour({ isBootstrapPeer: true, flair: "" })).toBe("resident");
+  expect(kindOfNeighbour({ isBootstrapPeer: false, flair: "" })).toBe("unknown");
 });
 
-test("a joiner is spelling in a Persian nickname, and makes no second nickname", () => {
+test("a zero-width non-joiner is allowed in a Persian nickname, but does not make it distinct", () => {
   const ali = { name: "a-b-1", nickname: "علی\u200cرضا", kind: "person" } as const;
   const twin = { ...ali, name: "a-b-2", nickname: "علیرضا" };
   expect(withShownNames([ali]).get(ali.name)?.shown).not.toContain(ali.name);
   expect(withShownNames([ali, twin]).get(ali.name)?.shown).toContain(ali.name);
 });
 
-test("a character keeps its name, and a user who takes it is shown with the real one", () => {
+test("a character keeps its name, and a user with the same nickname is shown with the real name", () => {
   const names = withShownNames([
     { name: "calm-owl-001", nickname: "Pim", kind: "resident", character: "pim" },
     { name: "eve", nickname: "pim", kind: "person" },
@@ -84,7 +84,7 @@ test("a character keeps its name, and a user who takes it is shown with the real
   expect([...names.values()].map(({ shown }) => shown)).toEqual(["Pim", "pim (eve)"]);
 });
 
-test("a stranger cannot pass for a character by its real name or by its nickname", () => {
+test("a stranger cannot impersonate a character by real name or by nickname", () => {
   const naras = withShownNames([
     { name: "nara-fox-121", nickname: "Pim", kind: "resident", character: "pim" },
     { name: "Pim", nickname: "", kind: "resident", publicKey: "q3Zx9" },

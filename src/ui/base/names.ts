@@ -1,24 +1,27 @@
 /**
- * What the page calls each nara, and whether a person is behind it.
+ * Computes the display name of each nara, and whether the nara belongs to a user.
  *
- * A nickname stands first, but anybody can choose any nickname. So it stands alone only if it is plain
- * and no other nara has a similar one. Otherwise the real name follows it. Without a nickname,
- * `salty-donut-996` is "Salty Donut", or "Salty Donut 996" if another nara could be meant.
+ * The nickname is preferred, but anybody can choose any nickname. To prevent impersonation, a
+ * nickname is shown alone only if it is plain (see `isPlain`) and no other nara has a similar name.
+ * Otherwise the real name is appended. Without a nickname, `salty-donut-996` is shown as "Salty
+ * Donut", or as "Salty Donut 996" if the short form is ambiguous.
  */
 
 import { createMemo } from "solid-js";
 import { rightToLeft } from "../../nara/codec/written-text.ts";
 import type { NeighbourView } from "../../nara/view/view.ts";
 import type { NaraView } from "../../nara/view/view-parts.ts";
-import { generatedName, numberedName, shortName } from "../../shared/short-name.ts";
+import { generatedNamePattern, numberedName, shortName } from "../../shared/short-name.ts";
 
 /**
- * | kind | how the page knows |
+ * Who operates a nara. A nara's flair is the string of emoji that it publishes about itself.
+ *
+ * | kind | how it is detected |
  * |---|---|
- * | me | it is the nara of this page |
- * | person | it says in its flair that it lives in a browser, so somebody has opened a page for it |
- * | resident | it says that it runs elsewhere (also a Go nara), or my server names it as a guide: a program |
- * | unknown | it has not told my nara about itself yet |
+ * | `me` | it is the nara of this page |
+ * | `person` | its flair has the browser badge, so another user runs it in a page |
+ * | `resident` | its flair lacks the browser badge (as for a Go nara), or the server lists it as a resident |
+ * | `unknown` | its flair has not been received yet |
  */
 export type NaraKind = "me" | "person" | "resident" | "unknown";
 
@@ -28,16 +31,29 @@ interface Named {
   readonly name: string;
   readonly nickname: string;
   readonly kind: NaraKind;
-  /** The name of a character comes from the server, so a namesake cannot make it ambiguous. */
+  /**
+   * Set for a resident that plays a character: a named persona that the server assigns. The
+   * character's name is the resident's nickname. It is always shown unchanged, even if another nara
+   * copies it.
+   */
   readonly character?: NeighbourView["character"];
-  /** Base64. It tells a namesake from a character. */
+  /**
+   * In base64. If the nara's real name equals a character's name, the first four characters of this
+   * key are appended to tell the two apart.
+   */
   readonly publicKey?: string;
 }
 
-/** docs/reference/differences.md, Social life */
+/**
+ * The emoji in the flair of a nara that runs in a browser (docs/reference/differences.md, Social
+ * life).
+ */
 export const browserBadge = "🪟";
 
-/** Residents have only their own ideas, so only those of a person's nara are worth a word. */
+/**
+ * Returns whether to point out that a nara acted autonomously (`isOwnIdea`). Residents always act
+ * autonomously, so this is noted only for other naras.
+ */
 export const isNotableOwnIdea = (
   {
     isOwnIdea = false,
@@ -46,13 +62,20 @@ export const isNotableOwnIdea = (
   kindOf: NaraNames["kindOf"],
 ): boolean => isOwnIdea && kindOf(actor) !== "resident";
 
-export const kindOfNeighbour = (one: Pick<NeighbourView, "isGuide" | "flair">): NaraKind => {
-  if (one.isGuide) return "resident";
-  if (one.flair === "") return "unknown";
-  return one.flair.includes(browserBadge) ? "person" : "resident";
+export const kindOfNeighbour = (
+  nara: Pick<NeighbourView, "isBootstrapPeer" | "flair">,
+): NaraKind => {
+  if (nara.isBootstrapPeer) return "resident";
+  if (nara.flair === "") return "unknown";
+  return nara.flair.includes(browserBadge) ? "person" : "resident";
 };
 
-/** @param remembered naras from earlier visits. What my nara knows now comes first */
+/**
+ * Creates the reactive lookup of display names.
+ *
+ * @param remembered naras cached from earlier visits. Used only for names that are not among the
+ *   current neighbours
+ */
 export const createNames = (
   client: {
     readonly view: NaraView;
@@ -66,15 +89,15 @@ export const createNames = (
       const { me, neighbours, friends } = client.view;
       return [
         { name: me.name, nickname: client.view.preferences.nickname, kind: "me" },
-        ...neighbours.map((one) => ({
-          name: one.name,
-          nickname: one.nickname,
-          kind: kindOfNeighbour(one),
-          character: one.character,
-          publicKey: one.publicKey,
+        ...neighbours.map((nara) => ({
+          name: nara.name,
+          nickname: nara.nickname,
+          kind: kindOfNeighbour(nara),
+          character: nara.character,
+          publicKey: nara.publicKey,
         })),
         ...remembered
-          .filter(({ name }) => ![me, ...neighbours].some((one) => one.name === name))
+          .filter(({ name }) => ![me, ...neighbours].some((nara) => nara.name === name))
           .map(
             ({ name, nickname, character }): Named => ({
               name,
@@ -86,8 +109,9 @@ export const createNames = (
       ];
     },
     [],
-    // Flair changes often, and then no name has to be drawn again.
-    { equals: (one, other) => JSON.stringify(one) === JSON.stringify(other) },
+    // Compare by value. Neighbours change often, for example in their flair, and that should not
+    // re-render every name.
+    { equals: (a, b) => JSON.stringify(a) === JSON.stringify(b) },
   );
   const byName = createMemo(() => withShownNames(naras()));
   const anyName = createMemo(() => {
@@ -96,49 +120,65 @@ export const createNames = (
       .filter((word) => word !== "");
     const choices = words.map((word) => word.replace(/[$()*+./?[\\\]^{|}]/g, "\\$&"));
     return new RegExp(
-      `(?<![\\p{L}\\d-])(${[generatedName, ...choices].join("|")})(?![\\p{L}\\d-])`,
+      `(?<![\\p{L}\\d-])(${[generatedNamePattern, ...choices].join("|")})(?![\\p{L}\\d-])`,
       "u",
     );
   });
   const kindOf = (name: string): NaraKind => byName().get(name)?.kind ?? "unknown";
   const rank = (item: string | { readonly name: string }): number =>
     ["me", "person"].includes(kindOf(typeof item === "string" ? item : item.name)) ? 0 : 1;
-  /** Events also mention naras that mine has not met. These must not pass for one that it knows. */
+  /**
+   * The normalised names and nicknames of all known naras. Events may also mention an unknown nara.
+   * If its short name is in this set, its numbered name is shown instead.
+   */
   const usedWords = createMemo(() => new Set(naras().flatMap(wordsFor)));
   const plainName = (name: string): string =>
     byName().get(name)?.plain ??
-    (usedWords().has(simplified(shortName(name))) ? numberedName(name) : shortName(name));
+    (usedWords().has(normalise(shortName(name))) ? numberedName(name) : shortName(name));
   return {
-    /** The nickname, or else `plainName`. "Ben (noisy-bear-189)" if "Ben" is ambiguous. */
+    /**
+     * Returns the nickname, or else `plainName`. An ambiguous nickname is followed by the real
+     * name: "Ben (noisy-bear-189)".
+     */
     shownName: (name: string) => byName().get(name)?.shown ?? plainName(name),
-    /** Ignores the nickname: "Salty Donut", or "Salty Donut 996" if that is ambiguous. */
+    /**
+     * Returns the name without regard to the nickname: "Salty Donut", or "Salty Donut 996" if that
+     * is ambiguous.
+     */
     plainName,
-    /** "" for none. Never show it without the real name beside it. */
+    /**
+     * Returns the nickname, or "" if there is none. Nicknames can be spoofed, so always show the
+     * real name beside it.
+     */
     nicknameOf: (name: string) => byName().get(name)?.nickname ?? "",
     kindOf,
-    /** Whether it is the nara of another person. */
+    /** Returns whether the nara belongs to another user. */
     isPerson: (name: string) => kindOf(name) === "person",
-    /** Whether it is my nara or a neighbour. */
+    /** Returns whether the name belongs to the user's nara, a neighbour or a cached nara. */
     isKnown: (name: string) => byName().has(name),
-    /** Splits a sentence so that every second part is a name or a nickname. */
+    /** Splits a sentence so that the parts at odd indices are names or nicknames. */
     splitAtNames: (text: string) => text.split(anyName()),
-    /** Sorts people before all others, and keeps the order within both groups. */
+    /** Moves the naras of users before all others. The sort is stable. */
     peopleFirst: <Item extends string | { readonly name: string }>(items: readonly Item[]) =>
-      items.toSorted((one, other) => rank(one) - rank(other)),
+      items.toSorted((a, b) => rank(a) - rank(b)),
   };
 };
 
+/**
+ * Maps each real name to the nara with its display names: `shown` uses the nickname, and `plain`
+ * does not.
+ */
 export function withShownNames(
   naras: readonly Named[],
 ): Map<string, Named & { shown: string; plain: string }> {
-  const users = new Map<string, number>();
-  for (const word of naras.flatMap(wordsFor)) users.set(word, (users.get(word) ?? 0) + 1);
+  const useCounts = new Map<string, number>();
+  for (const word of naras.flatMap(wordsFor)) useCounts.set(word, (useCounts.get(word) ?? 0) + 1);
   const characterNames = naras.flatMap(({ character, nickname }) =>
-    character === undefined ? [] : simplified(nickname),
+    character === undefined ? [] : normalise(nickname),
   );
   const plain = ({ name, kind, publicKey = "" }: Named): string => {
-    if (kind === "me" || users.get(simplified(shortName(name))) === 1) return shortName(name);
-    return characterNames.includes(simplified(name))
+    if (kind === "me" || useCounts.get(normalise(shortName(name))) === 1) return shortName(name);
+    return characterNames.includes(normalise(name))
       ? `${name} #${publicKey.slice(0, 4)}`
       : numberedName(name);
   };
@@ -146,7 +186,7 @@ export function withShownNames(
     const { name, nickname, kind } = nara;
     if (nickname === "" || nickname === name) return plain(nara);
     if (nara.character !== undefined) return nickname;
-    const isAmbiguous = users.get(simplified(nickname)) !== 1 || !isPlain(nickname);
+    const isAmbiguous = useCounts.get(normalise(nickname)) !== 1 || !isPlain(nickname);
     return isAmbiguous && kind !== "me" ? `${isolated(nickname)} (${name})` : isolated(nickname);
   };
   return new Map(
@@ -154,14 +194,15 @@ export function withShownNames(
   );
 }
 
-/** Everything that this nara may be called, simplified. */
+/** Returns all names under which the nara may appear, normalised. */
 const wordsFor = ({ name, nickname }: Named): string[] => [
-  ...new Set([name, shortName(name), nickname].map(simplified)),
+  ...new Set([name, shortName(name), nickname].map(normalise)),
 ];
 
 /**
- * Words without digits or signs, all in Latin letters or none, and perhaps emoji. So it can neither look like
- * a generated name, nor hide a foreign letter among Latin ones.
+ * Returns whether a nickname consists only of letters, spaces and emoji, and does not mix Latin
+ * with other scripts. Such a nickname can neither imitate a generated name nor hide a homoglyph
+ * among Latin letters.
  */
 const isPlain = (nickname: string): boolean => {
   const letters = nickname.normalize("NFC").replace(spacesAndEmoji, "").replace(spellingAids, "");
@@ -169,20 +210,29 @@ const isPlain = (nickname: string): boolean => {
 };
 const spacesAndEmoji =
   / |\p{Extended_Pictographic}|\p{Emoji_Modifier}|\p{RI}|\p{VS}|[\u{e0020}-\u{e007f}]|\u200d/gu;
-/** Invisible, but part of the spelling after a letter that is not Latin. */
+/**
+ * Invisible characters, such as the zero-width non-joiner, that are legitimate spelling after a
+ * non-Latin letter.
+ */
 const spellingAids = /(?<!\p{Script=Latin})[\u180e\u200b\u200c\u202f]/gu;
 
-/** The same for "Ben", "ben!" and "Bén". */
-const simplified = (text: string): string =>
+/** Normalises a name for comparison, so that "Ben", "ben!" and "Bén" are equal. */
+const normalise = (text: string): string =>
   text
     .normalize("NFKD")
     .toLowerCase()
     .replace(/[^\p{L}\p{N}]/gu, "") || text;
 
-/** Does the work of `<bdi>` in plain text, such as a title: the words around it keep their order. */
+/**
+ * Wraps right-to-left text in Unicode bidi isolates, so that it does not reorder the surrounding
+ * words. This is the equivalent of `<bdi>` for plain text, such as a title.
+ */
 export const isolated = (text: string): string =>
   rightToLeft.test(text) ? `\u2068${text}\u2069` : text;
 
-/** The beginning and the end of a long key or id, enough for people to compare it. */
+/**
+ * Abbreviates a long key or id to its first and last characters, which suffice for a visual
+ * comparison.
+ */
 export const shortened = (text: string): string =>
   text.length <= 20 ? text : `${text.slice(0, 8)}…${text.slice(-8)}`;

@@ -3,17 +3,17 @@ import { client as clientTexts } from "../../locales/en/common.ts";
 import type { NeighbourView } from "../../nara/view/view.ts";
 import { buildId, type ToHost, type ToPage } from "../../worker/protocol.ts";
 import { runningState } from "../testing/fake-host.ts";
-import { openBrowser } from "../testing/memory-page-values.ts";
+import { createMemoryValues } from "../testing/memory-page-values.ts";
 import { sampleNeighbour, sampleSettings, sampleView } from "../testing/sample-view.ts";
-import { createKnownLooks } from "./known-looks.ts";
-import { applyMessage, createNaraClient, emptyCopy, type HostCopy } from "./nara-client.ts";
+import { createAppearanceCache } from "./appearance-cache.ts";
+import { applyMessage, createNaraClient, emptyReplica, type HostReplica } from "./nara-client.ts";
 
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());
 
 const now = 1e12;
 
-/** A host that sends only the messages of the test. */
+/** Creates a stub host that sends only the messages that the test passes to `say`. */
 const createQuietHost = () => {
   let listener: (message: ToPage) => void = () => undefined;
   const posted: ToHost[] = [];
@@ -23,10 +23,10 @@ const createQuietHost = () => {
     heard,
     say: (message: ToPage) => listener(message),
     post: (message: ToHost) => void posted.push(message),
-    onMessage: (heardBy: typeof listener) => {
-      listener = heardBy;
+    onMessage: (next: typeof listener) => {
+      listener = next;
     },
-    onTrouble: () => undefined,
+    onError: () => undefined,
     hello: () => {
       heard.hellos += 1;
     },
@@ -43,7 +43,7 @@ const alive = (epoch: string, seq = 0): ToPage => ({
   state: runningState(3, now),
 });
 
-test("a page says hello once, and shows what the host sends", () => {
+test("a page sends one hello, and exposes the state that the host sends", () => {
   const host = createQuietHost();
   const client = createNaraClient(host, clientTexts);
   expect(host.heard.hellos).toBe(1);
@@ -56,9 +56,9 @@ test("a page says hello once, and shows what the host sends", () => {
   expect(client.view.clockSkewMs).toBe(7);
 });
 
-test("a stranger without looks becomes a neighbour when it is first seen online", () => {
+test("a stranger without a known appearance is listed once it has been seen online", () => {
   const host = createQuietHost();
-  const client = createNaraClient(host, clientTexts, createKnownLooks(openBrowser()));
+  const client = createNaraClient(host, clientTexts, createAppearanceCache(createMemoryValues()));
   host.say(alive("a"));
   const personality = { agreeableness: 0, sociability: 0, chill: 0 };
   const stranger = { ...sampleNeighbour(8, now), personality };
@@ -70,19 +70,19 @@ test("a stranger without looks becomes a neighbour when it is first seen online"
   expect(counts).toEqual([3, 4, 4]);
 });
 
-test("changed neighbours keep their places, new ones come last, and removed ones disappear", () => {
+test("changed neighbours keep their positions, new ones are appended, and removed ones disappear", () => {
   const host = createQuietHost();
   const client = createNaraClient(host, clientTexts);
   host.say(alive("a"));
-  const [one, two, three] = client.view.neighbours.map(({ name }) => name);
+  const [first, second, third] = client.view.neighbours.map(({ name }) => name);
   const changed = { ...sampleNeighbour(1, now), restarts: 77 };
   const newcomer = sampleNeighbour(8, now);
   host.say({ type: "delta", epoch: "a", seq: 1, delta: { neighbours: byName(changed, newcomer) } });
   const known = () => client.view.neighbours.map(({ name }) => name);
-  expect(known()).toEqual([one, two, three, newcomer.name]);
+  expect(known()).toEqual([first, second, third, newcomer.name]);
   expect(client.view.neighbours[1]?.restarts).toBe(77);
-  host.say({ type: "delta", epoch: "a", seq: 2, delta: { neighbours: new Map([[one!, null]]) } });
-  expect(known()).toEqual([two, three, newcomer.name]);
+  host.say({ type: "delta", epoch: "a", seq: 2, delta: { neighbours: new Map([[first!, null]]) } });
+  expect(known()).toEqual([second, third, newcomer.name]);
 });
 
 test("old neighbours are removed when the nara comes back from another host", () => {
@@ -105,7 +105,7 @@ test("the page stays as it is while another host starts the nara again", () => {
   expect(client.view.neighbours).toHaveLength(1);
 });
 
-test("after a gap the page says hello again, once until the answer", () => {
+test("after a sequence gap, the page sends one hello until the snapshot arrives", () => {
   const host = createQuietHost();
   createNaraClient(host, clientTexts);
   host.say(alive("a"));
@@ -117,47 +117,47 @@ test("after a gap the page says hello again, once until the answer", () => {
   expect(host.heard.hellos).toBe(3);
 });
 
-test("a command gets its own answer", async () => {
+test("responses are matched to commands by id", async () => {
   const host = createQuietHost();
   const client = createNaraClient(host, clientTexts);
-  const one = client.ask("exportSoul", []);
-  const other = client.ask("readNote", []);
+  const exporting = client.request("exportSoul", []);
+  const reading = client.request("readNote", []);
   host.say({ type: "result", id: 2, result: { ok: true, value: 7 } });
-  host.say({ type: "result", id: 1, result: { ok: false, refusal: "no" } });
-  expect(await one).toEqual({ ok: false, refusal: "no" });
-  expect((await other).ok).toBe(true);
+  host.say({ type: "result", id: 1, result: { ok: false, error: "no" } });
+  expect(await exporting).toEqual({ ok: false, error: "no" });
+  expect((await reading).ok).toBe(true);
 });
 
-test("a command is refused when the host restarts or does not answer", async () => {
+test("a command fails when the host restarts or times out", async () => {
   const host = createQuietHost();
   const client = createNaraClient(host, clientTexts);
   host.say(alive("a"));
-  const asked = client.ask("exportSoul", []);
+  const interrupted = client.request("exportSoul", []);
   host.say(alive("b"));
-  expect((await asked).ok).toBe(false);
-  const unheard = client.ask("exportSoul", []);
+  expect((await interrupted).ok).toBe(false);
+  const timedOut = client.request("exportSoul", []);
   vi.advanceTimersByTime(20_000);
-  expect((await unheard).ok).toBe(false);
+  expect((await timedOut).ok).toBe(false);
 });
 
 test("the page learns that the stored soul cannot be read", () => {
   const host = createQuietHost();
   const client = createNaraClient(host, clientTexts);
-  const state = { status: "soul-unreadable", stored: "x", why: "too short" } as const;
+  const state = { status: "soul-unreadable", stored: "x", message: "too short" } as const;
   host.say({ type: "state", epoch: "a", seq: 0, state });
   expect(client.host()).toEqual(state);
 });
 
-test("neighbours are shown with the looks that this browser knows", () => {
+test("neighbours are shown with their cached appearance", () => {
   const host = createQuietHost();
   const client = createNaraClient(host, clientTexts, (neighbours) =>
-    neighbours.map((one) => ({ ...one, id: "known" })),
+    neighbours.map((neighbour) => ({ ...neighbour, id: "known" })),
   );
   host.say(alive("first"));
   expect(client.view.neighbours.map(({ id }) => id)).toEqual(["known", "known", "known"]);
 });
 
-test("a part of a service that is a list without ids can become shorter", () => {
+test("a list without ids in the view can shrink", () => {
   const host = createQuietHost();
   const client = createNaraClient(host, clientTexts);
   host.say({ type: "welcome", protocol: buildId, epoch: "a" });
@@ -169,7 +169,7 @@ test("a part of a service that is a list without ids can become shorter", () => 
   expect(client.view).toMatchObject({ guests: ["bob"] });
 });
 
-test("neighbours that arrive with the same default looks get their own copies", () => {
+test("neighbours that arrive with the same default aura get separate copies", () => {
   const host = createQuietHost();
   const client = createNaraClient(host, clientTexts);
   host.say(alive("a"));
@@ -195,11 +195,11 @@ const snapshot: ToPage = {
     storage: "working",
   },
 };
-const after = (...messages: readonly ToPage[]): HostCopy => {
-  let known = emptyCopy;
+const after = (...messages: readonly ToPage[]): HostReplica => {
+  let known = emptyReplica;
   for (const message of messages) {
     const step = applyMessage(known, message);
-    if (step.kind === "changed") known = step.copy;
+    if (step.kind === "changed") known = step.replica;
   }
   return known;
 };
@@ -211,13 +211,13 @@ const delta = (seq: number, epoch = "a"): ToPage => ({
   delta: { clockSkewMs: seq },
 });
 
-test("the copy takes a snapshot and the deltas after it", () => {
+test("the replica applies a snapshot and the deltas after it", () => {
   const known = after(welcome, snapshot, delta(4), delta(5));
   expect(known.seq).toBe(5);
   expect(known.host.status === "running" && known.host.view.clockSkewMs).toBe(5);
 });
 
-test("a gap, another epoch or a delta before any snapshot means saying hello again", () => {
+test("a sequence gap, a different epoch or a delta before any snapshot is reported as a gap", () => {
   const known = after(welcome, snapshot);
   expect(applyMessage(known, delta(5)).kind).toBe("gap");
   expect(applyMessage(known, delta(4, "b")).kind).toBe("gap");
@@ -228,7 +228,7 @@ test("an old delta changes nothing", () => {
   expect(applyMessage(after(welcome, snapshot), delta(3)).kind).toBe("same");
 });
 
-test("a snapshot of a new epoch replaces the copy", () => {
+test("a snapshot of a new epoch replaces the replica", () => {
   const known = after(welcome, snapshot, { ...snapshot, epoch: "b", seq: 0 } as ToPage);
   expect(known.epoch).toBe("b");
   expect(applyMessage(known, delta(1, "b")).kind).toBe("changed");

@@ -1,14 +1,18 @@
 /**
- * The page's end of the page protocol: keeps the host's state in a Solid store and sends commands.
- * When a message is missing, it says hello again and gets a new snapshot.
+ * The client side of the page protocol (src/worker/protocol.ts), by which a page talks to its host:
+ * the worker that runs the nara.
+ *
+ * The client replicates the host's state, including the view (all that a page may know about the
+ * nara), into a Solid store, and sends commands. The host sends one snapshot and then numbered
+ * deltas. After a sequence gap, the client sends another hello to get a new snapshot.
  */
 import { batch, createComputed, createSignal, untrack } from "solid-js";
 import { createStore, reconcile } from "solid-js/store";
 import type { Catalogue } from "../../locales/catalogue.ts";
-import type { Outcome } from "../../nara/base/outcome.ts";
+import type { Result } from "../../nara/base/result.ts";
 import type { CarriedPostcard } from "../../nara/view/view.ts";
 import type { NaraView, ViewPartName } from "../../nara/view/view-parts.ts";
-import type { HostTrouble } from "../../worker/page/connect.ts";
+import type { HostError } from "../../worker/page/connect.ts";
 import {
   type CommandInputs,
   type CommandName,
@@ -23,20 +27,23 @@ import {
   viewPartOf,
   withDelta,
 } from "../../worker/protocol.ts";
-import type { WithKnownLooks } from "./known-looks.ts";
+import type { WithCachedAppearance } from "./appearance-cache.ts";
 import { withFriends, withoutHiddenNicknames } from "./neighbour-list.ts";
 
 /** The connection to the host (src/worker/page/connect.ts). */
 export interface NaraConnection {
   post(message: ToHost): void;
   onMessage(listener: (message: ToPage) => void): void;
-  /** Says why the nara does not answer; undefined when it answers again. */
-  onTrouble(listener: (trouble: HostTrouble | undefined) => void): void;
-  /** Asks the host for a welcome and a snapshot. */
+  /**
+   * Registers a listener that is called with the reason when the host stops responding, and with
+   * undefined when the host recovers.
+   */
+  onError(listener: (error: HostError | undefined) => void): void;
+  /** Requests a welcome message and a snapshot from the host. */
   hello(): void;
 }
 
-/** A carried postcard as its sender wrote it. */
+/** A postcard that the nara has forwarded, with its original, untranslated message. */
 export type WrittenPostcard = Pick<CarriedPostcard, "from" | "message">;
 
 export type NaraClient = ReturnType<typeof createNaraClient>;
@@ -48,7 +55,7 @@ type HostStatus =
 export const createNaraClient = (
   connection: NaraConnection,
   texts: Catalogue["client"],
-  withKnownLooks: WithKnownLooks = (neighbours) => neighbours,
+  withCachedAppearance: WithCachedAppearance = (neighbours) => neighbours,
 ) => {
   const [host, setHost] = createSignal<HostStatus>({ status: "starting" });
   const [view, setView] = createStore<Partial<NaraView>>({});
@@ -57,17 +64,20 @@ export const createNaraClient = (
   const [storage, setStorage] = createSignal<StorageState>("working");
   const [writtenCards, setWrittenCards] = createSignal<readonly WrittenPostcard[]>([]);
   const notRunningYet = (): Error => new Error("no nara has run here yet");
-  const [trouble, setTrouble] = createSignal<string | undefined>();
-  const openCommands = new Map<number, (result: Outcome<unknown>) => void>();
-  let copy: HostCopy = emptyCopy;
+  const [hostError, setHostError] = createSignal<string | undefined>();
+  const pendingCommands = new Map<number, (result: Result<unknown>) => void>();
+  let replica: HostReplica = emptyReplica;
   let shownNeighbours: NaraView["neighbours"] = [];
   let lastId = 0;
   let isHelloSent = false;
 
-  // Solid's types do not accept a path that is found in a loop.
+  // Solid's types for `setView` do not accept a path that is computed at runtime.
   const writeView = setView as (...pathAndValue: readonly unknown[]) => void;
 
-  /** If all items keep their places, only the changed ones are written, because a delta changes few. */
+  /**
+   * Writes a list to the store. If no item has moved or been removed, only the changed items are
+   * written, because a delta usually changes few.
+   */
   const showList = (name: ViewPartName, key: string, next: Items, before: Items): void => {
     if (next.length < before.length || before.some((item, at) => next[at]?.[key] !== item[key])) {
       writeView(name, reconcile(deepCopy(next), { key }));
@@ -79,7 +89,7 @@ export const createNaraClient = (
   };
 
   const neighboursIn = ({ neighbours, friends }: NaraView) =>
-    withoutHiddenNicknames(withKnownLooks(withFriends(neighbours, friends)), friends);
+    withoutHiddenNicknames(withCachedAppearance(withFriends(neighbours, friends)), friends);
 
   const showView = (next: NaraView, before: NaraView | undefined): void => {
     for (const name of Object.keys(next) as ViewPartName[]) {
@@ -100,7 +110,8 @@ export const createNaraClient = (
 
   const show = (state: HostState, before: HostState): void => {
     if (state.status !== "running") {
-      // Another host continues the nara in a moment. Open dialogs stay open.
+      // Ignore a return to "starting": a new host is about to resume the nara, and open dialogs
+      // should stay open.
       if (state.status !== "starting") setHost(state);
       return;
     }
@@ -114,82 +125,103 @@ export const createNaraClient = (
     });
   };
 
-  /** A host that restarted does not answer earlier commands. */
-  const refuseOpenCommands = (): void => {
-    for (const answer of openCommands.values()) {
-      answer({ ok: false, refusal: texts.restarted });
+  /** Fails all pending commands, because a restarted host never responds to them. */
+  const failPendingCommands = (): void => {
+    for (const resolve of pendingCommands.values()) {
+      resolve({ ok: false, error: texts.restarted });
     }
-    openCommands.clear();
+    pendingCommands.clear();
   };
 
   connection.onMessage((message) => {
     if (message.type === "result") {
-      openCommands.get(message.id)?.(message.result);
-      openCommands.delete(message.id);
+      pendingCommands.get(message.id)?.(message.result);
+      pendingCommands.delete(message.id);
       return;
     }
-    const step = applyMessage(copy, message);
+    const step = applyMessage(replica, message);
     if (step.kind === "gap") {
       if (!isHelloSent) connection.hello();
       isHelloSent = true;
     } else if (step.kind === "changed") {
-      if (copy.epoch !== "" && step.copy.epoch !== copy.epoch) refuseOpenCommands();
-      const before = copy.host;
-      copy = step.copy;
+      if (replica.epoch !== "" && step.replica.epoch !== replica.epoch) failPendingCommands();
+      const before = replica.host;
+      replica = step.replica;
       if (message.type === "state") setClockOffsetMs(message.clockOffsetMs ?? 0);
-      if (message.type !== "welcome") show(copy.host, before);
+      if (message.type !== "welcome") show(replica.host, before);
       isHelloSent = false;
     }
   });
-  connection.onTrouble((found) => setTrouble(found && texts.trouble[found.type]));
+  connection.onError((error) => setHostError(error && texts.hostErrors[error.type]));
   connection.hello();
 
   return {
     /** The state of the host, without the view. */
     host,
-    /** Why the nara does not answer, in a sentence; undefined while it answers. */
-    trouble,
-    /** The time of the nara minus that of the device. */
-    clockOffsetMs,
-    /** The time of the nara, Unix milliseconds. Use it instead of `Date.now()`: the device may be wrong. */
-    nowMs: () => Date.now() + untrack(clockOffsetMs),
-    /** Unless it is "working", the nara and all changes are only in memory. */
-    storage,
-    /** See `HostState`. */
-    isRestored: () => copy.host.status === "running" && copy.host.isRestored === true,
     /**
-     * A Solid store: components read fields, and only what changed is rendered again. Throws before
-     * `host().status` was "running" for the first time; so does `settings`.
+     * A user-facing message that says why the host does not respond, or undefined while it is
+     * healthy.
+     */
+    hostError,
+    /** The nara's clock minus the device's clock, in milliseconds. */
+    clockOffsetMs,
+    /**
+     * Returns the nara's time in Unix milliseconds. Use this instead of `Date.now()`, because the
+     * device's clock may be wrong.
+     */
+    nowMs: () => Date.now() + untrack(clockOffsetMs),
+    /**
+     * The state of the host's storage. Unless it is `"working"`, the nara and all changes exist
+     * only in memory.
+     */
+    storage,
+    /**
+     * Returns whether the host has restored the nara after the browser lost its storage. Not
+     * reactive.
+     */
+    isRestored: () => replica.host.status === "running" && replica.host.isRestored === true,
+    /**
+     * The view as a Solid store, so components re-render only for the properties that they read.
+     * This getter and `settings` throw until `host().status` has been `"running"` once.
      */
     get view() {
       if (untrack(settings) === undefined) throw notRunningYet();
       return view as PageView;
     },
-    /** What the person chose. The view shows what is in effect. */
+    /**
+     * Returns the settings that the user has chosen. The view contains the values that are in
+     * effect.
+     */
     settings: () => {
       const chosen = settings();
       if (chosen === undefined) throw notRunningYet();
       return chosen;
     },
-    /** From now on, the view shows carried postcards with these messages. `translate` is tracked. */
+    /**
+     * Replaces the message of each forwarded postcard in the view with the result of `translate`,
+     * now and after every change. `translate` runs in a tracking scope.
+     */
     translatePostcards: (translate: (card: WrittenPostcard) => string) =>
-      // A computation runs before effects, so these never see the original message.
+      // `createComputed` runs before effects, so no effect ever sees the untranslated message.
       createComputed(() => {
         for (const [index, card] of writtenCards().entries())
           writeView("postcards", "carriedCards", index, "message", translate(card));
       }),
-    /** Resolves with the host's answer. A refusal is a sentence for a person. Never rejects. */
-    ask<Name extends CommandName>(name: Name, input: CommandInputs[Name]) {
+    /**
+     * Sends a command to the host, and resolves with its result. Never rejects: a failure, a
+     * timeout or a restart of the host resolves with a user-facing error message.
+     */
+    request<Name extends CommandName>(name: Name, input: CommandInputs[Name]) {
       lastId += 1;
       const id = lastId;
-      return new Promise<Outcome<CommandResults[Name]>>((answer) => {
+      return new Promise<Result<CommandResults[Name]>>((resolve) => {
         const timer = setTimeout(() => {
-          openCommands.delete(id);
-          answer({ ok: false, refusal: texts.noAnswer });
+          pendingCommands.delete(id);
+          resolve({ ok: false, error: texts.noResponse });
         }, commandTimeoutMs(name));
-        openCommands.set(id, (result) => {
+        pendingCommands.set(id, (result) => {
           clearTimeout(timer);
-          answer(result as Outcome<CommandResults[Name]>);
+          resolve(result as Result<CommandResults[Name]>);
         });
         connection.post({ type: "command", id, name, input });
       });
@@ -201,8 +233,9 @@ type Items = readonly Readonly<Record<string, unknown>>[];
 const isList = (part: unknown): part is Items => Array.isArray(part);
 
 /**
- * The store updates its objects in place, so none may appear in it twice. Unlike `structuredClone`, this
- * also separates objects that are shared within the value, such as the default aura of new neighbours.
+ * Copies plain objects and arrays recursively. The store mutates its objects in place, so no object
+ * may appear in the store twice. Unlike `structuredClone`, this function also duplicates objects
+ * that are shared within the value, such as the default aura of new neighbours.
  */
 function deepCopy(value: unknown): unknown {
   if (Array.isArray(value)) return value.map(deepCopy);
@@ -210,42 +243,42 @@ function deepCopy(value: unknown): unknown {
   return Object.fromEntries(Object.entries(value).map(([key, member]) => [key, deepCopy(member)]));
 }
 
-// The page's copy of the host's state: one snapshot, then deltas without a gap (src/worker/protocol.ts). Pure
-// functions.
+// Pure functions that maintain the page's replica of the host's state.
 
-export interface HostCopy {
-  /** "" until the host's first welcome. */
+export interface HostReplica {
+  /** Identifies one run of the host. "" until the first welcome message. */
   readonly epoch: string;
-  /** Number of the last state or delta. */
+  /** The sequence number of the last snapshot or delta. */
   readonly seq: number;
   readonly host: HostState;
 }
 
 export type ApplyResult =
   | { readonly kind: "same" }
-  | { readonly kind: "changed"; readonly copy: HostCopy }
-  /** A message is missing, or the host is another one: the page must say hello again. */
+  | { readonly kind: "changed"; readonly replica: HostReplica }
+  /** A message was lost, or comes from a different host. The page must request a new snapshot. */
   | { readonly kind: "gap" };
 
-export const emptyCopy: HostCopy = { epoch: "", seq: 0, host: { status: "starting" } };
+export const emptyReplica: HostReplica = { epoch: "", seq: 0, host: { status: "starting" } };
 
-export const applyMessage = (copy: HostCopy, message: ToPage): ApplyResult => {
+export const applyMessage = (replica: HostReplica, message: ToPage): ApplyResult => {
   switch (message.type) {
     case "welcome":
-      return message.epoch === copy.epoch
+      return message.epoch === replica.epoch
         ? { kind: "same" }
-        : { kind: "changed", copy: { ...copy, epoch: message.epoch, seq: 0 } };
+        : { kind: "changed", replica: { ...replica, epoch: message.epoch, seq: 0 } };
     case "state":
       return {
         kind: "changed",
-        copy: { epoch: message.epoch, seq: message.seq, host: message.state },
+        replica: { epoch: message.epoch, seq: message.seq, host: message.state },
       };
     case "delta": {
-      if (message.epoch !== copy.epoch) return { kind: "gap" };
-      if (message.seq <= copy.seq) return { kind: "same" };
-      if (message.seq !== copy.seq + 1 || copy.host.status !== "running") return { kind: "gap" };
-      const host = { ...copy.host, view: withDelta(copy.host.view, message.delta) };
-      return { kind: "changed", copy: { ...copy, seq: message.seq, host } };
+      if (message.epoch !== replica.epoch) return { kind: "gap" };
+      if (message.seq <= replica.seq) return { kind: "same" };
+      if (message.seq !== replica.seq + 1 || replica.host.status !== "running")
+        return { kind: "gap" };
+      const host = { ...replica.host, view: withDelta(replica.host.view, message.delta) };
+      return { kind: "changed", replica: { ...replica, seq: message.seq, host } };
     }
     case "result":
       return { kind: "same" };

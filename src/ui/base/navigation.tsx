@@ -1,6 +1,7 @@
 /**
- * Links between views, and how a sheet is closed. A sheet is a view that lies over a page, as a
- * dialog. The history counts the sheets above a page, so that closing one goes back to the page.
+ * Links and navigation between views. A view is either a page or a sheet: a modal dialog over a
+ * page. `history.state.sheets` counts the sheets that are open above the page, so that closing them
+ * can go back to the page's history entry.
  */
 
 import { useHref, useLocation, useNavigate } from "@solidjs/router";
@@ -8,47 +9,54 @@ import type { Accessor, JSX, ParentProps } from "solid-js";
 import { addressOf, isPage, type View, type ViewName, viewAt } from "../../shared/addresses.ts";
 import { useTexts } from "./page-context.ts";
 
-/** Builds for static hosts have a relative base. There, addresses stand behind `#`. */
-export const isBehindHash = import.meta.env.BASE_URL.startsWith(".");
-export const basePath = isBehindHash ? "" : import.meta.env.BASE_URL.slice(0, -1);
-/** The link to the home page. */
-export const homeHref = isBehindHash ? "#/" : `${basePath}/`;
+/**
+ * Whether the app uses hash routing. Builds for static hosts do, and are recognised by their
+ * relative base URL.
+ */
+export const usesHashRouting = import.meta.env.BASE_URL.startsWith(".");
+export const basePath = usesHashRouting ? "" : import.meta.env.BASE_URL.slice(0, -1);
+/** The `href` of the home page. */
+export const homeHref = usesHashRouting ? "#/" : `${basePath}/`;
 
-/** The whole link to an address of the page, for other people. */
+/** Returns the absolute URL of a route, for sharing. */
 export const linkTo = (address: string): string =>
-  new URL(isBehindHash ? `#${address}` : basePath + address, location.href).href;
+  new URL(usesHashRouting ? `#${address}` : basePath + address, location.href).href;
 
 /**
- * A link that signs in with a link code or a recovery key.
+ * Returns a sign-in URL that carries a link code or a recovery key in its fragment.
  *
- * @param view `keep` if the nara is the guest of a website
+ * @param view `signIn` for an ordinary sign-in, or `keep` to make a guest the user's own nara in
+ *   the app. A guest is the nara that a visitor gets on a third-party website that embeds naras
  */
 export const linkWithSecret = (view: "signIn" | "keep", secret: string): string =>
   `${linkTo(addressOf(view))}#${secret.replaceAll(" ", "")}`;
 
 const currentAddress = (): string =>
-  isBehindHash ? location.hash.slice(1) : location.pathname.slice(basePath.length);
+  usesHashRouting ? location.hash.slice(1) : location.pathname.slice(basePath.length);
 
-/** Whether the user opened this page to keep the guest of a website. */
+/** Returns whether the user opened this page to make a website's guest nara their own. */
 export const isKeepAddress = (): boolean => currentAddress() === addressOf("keep");
 
-/** Whether the user opened this page for a nara that exists already. */
+/**
+ * Returns whether the user opened this page to sign in to an existing nara, or to make a guest nara
+ * their own.
+ */
 export const isSignInAddress = (): boolean =>
   currentAddress() === addressOf("signIn") || isKeepAddress();
 
 export const hasSecretInAddress = (): boolean =>
-  !isBehindHash && isSignInAddress() && location.hash !== "";
+  !usesHashRouting && isSignInAddress() && location.hash !== "";
 
 interface LinkProps extends ParentProps {
   readonly view: ViewName;
-  /** What the view is about: a name, an id or a tab. */
+  /** The route parameter: a name, an id or a tab. */
   readonly subject?: string | undefined;
-  /** The query of the address, with its "?". */
+  /** The query string, including its "?". */
   readonly search?: string;
   readonly class?: string;
-  /** The name for screen readers, if it differs from the text. */
+  /** The accessible name, if it differs from the link's text. */
   readonly label?: string;
-  /** It leads to the present page. */
+  /** Whether the link points to the current page (`aria-current`). */
   readonly isCurrent?: boolean;
 }
 
@@ -58,7 +66,7 @@ export const Link = (props: LinkProps) => {
     () => basePath + addressOf(props.view, props.subject) + (props.search ?? ""),
   );
   const onClick = (event: MouseEvent): void => {
-    // Browsers open a new tab if one of these keys is pressed.
+    // Leave clicks with a modifier key to the browser, which opens a new tab or window.
     if (event.ctrlKey || event.metaKey || event.shiftKey || event.altKey) return;
     event.preventDefault();
     open(props.view, props.subject, props.search);
@@ -76,25 +84,29 @@ export const Link = (props: LinkProps) => {
   );
 };
 
-/** A button inside a sentence, which looks like a link. */
+/** A button that is styled as a link, for use inside a sentence. */
 export const LinkButton = (props: ParentProps<{ readonly onClick: () => unknown }>) => (
   <button type="button" class="link" onClick={() => props.onClick()}>
     {props.children}
   </button>
 );
 
+/** The tabs of the inspector, which users know as "Under the hood". */
 export type HoodTab = "nara" | "events" | "table" | "map" | "connection" | "memory";
 
-/** The query of an address of the inspector. */
+/** Returns the query string that selects a nara in the inspector, or "" if the name is empty. */
 export const nameSearch = (name: string): string => name && `?name=${encodeURIComponent(name)}`;
 
 interface HoodLinkProps {
-  /** By default the part about one nara. */
+  /** Default: `"nara"`, the tab about a single nara. */
   readonly tab?: HoodTab;
-  /** The nara to inspect, or whose events are listed. By default my own, or all events. */
+  /**
+   * The nara to inspect, or whose events to list. Without it, the inspector shows the user's nara,
+   * or all events.
+   */
   readonly name?: string;
   readonly class?: string;
-  /** By default "Under the hood". */
+  /** The link's text. Default: "Under the hood". */
   readonly children?: JSX.Element;
 }
 
@@ -110,7 +122,7 @@ export const HoodLink = (props: HoodLinkProps) => (
   </Link>
 );
 
-/** The view at the present address. An unknown address leads home. */
+/** Returns an accessor for the view at the current URL. An unknown URL maps to the home page. */
 export const useView = (): Accessor<View> => {
   const location = useLocation();
   return () => viewAt(location.pathname.slice(basePath.length)) ?? { name: "home", subject: "" };
@@ -125,7 +137,7 @@ export const useViews = () => {
         scroll: isPage(view),
         state: { sheets: isPage(view) ? 0 : sheetsOpen() + 1 },
       }),
-    /** Shows another tab of the present sheet. */
+    /** Replaces the current sheet, or its tab, without adding a history entry. */
     replace: (view: ViewName, subject?: string, search = "") =>
       navigate(addressOf(view, subject) + search, {
         replace: true,
@@ -138,7 +150,10 @@ export const useViews = () => {
   };
 };
 
-/** Adds the home page to the history, below a sheet with which the app was opened. */
+/**
+ * If the app was opened at the URL of a sheet, inserts the home page before it in the history, so
+ * that closing the sheet does not leave the app.
+ */
 export const putPageBelowSheet = (): void => {
   const view = viewAt(currentAddress().split(/[?#]/)[0] ?? "")?.name ?? "home";
   if (isPage(view) || sheetsOpen() > 0) return;

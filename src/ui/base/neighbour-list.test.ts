@@ -4,8 +4,8 @@ import { sortNeighbours } from "./neighbour-list.ts";
 
 test("online neighbours come first, offline ones last", () => {
   const now = 1e12;
-  const street = sortNeighbours(Array.from({ length: 14 }, (_, at) => sampleNeighbour(at, now)));
-  const states = street.map(({ online }) => online);
+  const sorted = sortNeighbours(Array.from({ length: 14 }, (_, at) => sampleNeighbour(at, now)));
+  const states = sorted.map(({ online }) => online);
   expect(states.slice(0, 8)).toEqual(Array(8).fill("ONLINE"));
   expect(states.at(-1)).toBe("OFFLINE");
 });
@@ -13,7 +13,9 @@ test("online neighbours come first, offline ones last", () => {
 test("a newspaper does not change the order of neighbours", () => {
   const now = 1e12;
   const before = Array.from({ length: 6 }, (_, at) => sampleNeighbour(at, now));
-  const after = before.map((one, at) => (at === 2 ? { ...one, lastSeenAtMs: now + 5000 } : one));
+  const after = before.map((neighbour, at) =>
+    at === 2 ? { ...neighbour, lastSeenAtMs: now + 5000 } : neighbour,
+  );
   expect(sortNeighbours(after).map(({ name }) => name)).toEqual(
     sortNeighbours(before).map(({ name }) => name),
   );

@@ -1,29 +1,52 @@
 /**
- * The list of neighbours as the page shows it.
+ * Prepares the list of neighbours for display.
  *
- * Friends are always among the neighbours, also if my nara has forgotten them or they live in another village.
- * Blocked naras and hidden strangers have no nickname, except the name of a character.
+ * Invariants:
+ *
+ * - Friends are always listed, even if the user's nara has forgotten them or they live in another
+ *   village.
+ * - Blocked naras have no nickname. Nor do strangers, if the server's policy hides them. A resident
+ *   with a character (a persona that the server assigns) always keeps its nickname.
  */
 import type { FriendsView, FriendView, NeighbourView } from "../../nara/view/view.ts";
-import { isCharacterKnown } from "./known-looks.ts";
+import { isPersonalityKnown } from "./appearance-cache.ts";
 import { browserBadge } from "./names.ts";
 
+/** Default values for a friend that is not among the neighbours. */
 const asleep: Omit<
   NeighbourView,
   "name" | "publicKey" | "id" | "aura" | "personality" | "nickname"
 > = {
-  ...{ online: "OFFLINE", flair: browserBadge, barrio: { name: "", emoji: "" } },
-  ...{ trend: "", trendEmoji: "", buzz: 0, chattiness: 0, version: "", memoryMode: "" },
-  ...{ lastSeenAtMs: 0, firstSeenAtMs: 0, lastRestartAtMs: 0, restarts: 0 },
-  ...{ greetedMe: false, ownerMayTeaseAtMs: 0, isGuide: false, keyConflicts: 0 },
+  online: "OFFLINE",
+  flair: browserBadge,
+  barrio: { name: "", emoji: "" },
+  trend: "",
+  trendEmoji: "",
+  buzz: 0,
+  chattiness: 0,
+  version: "",
+  memoryMode: "",
+  lastSeenAtMs: 0,
+  firstSeenAtMs: 0,
+  lastRestartAtMs: 0,
+  restarts: 0,
+  greetedMe: false,
+  userMayTeaseAtMs: 0,
+  isBootstrapPeer: false,
+  keyConflicts: 0,
 };
 
-/** A friend is known by key. If another nara has its name now, the friend is shown instead. */
+/**
+ * Converts a friend to a neighbour entry.
+ *
+ * @param named the matching neighbour, if any. It is used only if it has the friend's key, because
+ *   a name can pass to another nara
+ */
 export function asNeighbour(friend: FriendView, named?: NeighbourView): NeighbourView {
   const { key: publicKey, name, id, aura, personality, nickname, elsewhere } = friend;
   const known = named?.publicKey === publicKey && elsewhere === null ? named : undefined;
-  if (known !== undefined && isCharacterKnown(known)) return known;
-  const looks = { id, aura: { ...aura }, personality: { ...personality }, nickname };
+  if (known !== undefined && isPersonalityKnown(known)) return known;
+  const appearance = { id, aura: { ...aura }, personality: { ...personality }, nickname };
   const awake = elsewhere === "awake" && { online: "ONLINE" as const };
   return {
     ...asleep,
@@ -33,22 +56,28 @@ export function asNeighbour(friend: FriendView, named?: NeighbourView): Neighbou
     name,
     publicKey,
     flair: browserBadge,
-    ...looks,
+    ...appearance,
   };
 }
 
+/**
+ * Merges the friends into the list of neighbours. The result has one entry for each name, and a
+ * friend replaces a stranger with the same name.
+ */
 export function withFriends(
   neighbours: readonly NeighbourView[],
   { all }: Pick<FriendsView, "all">,
 ): readonly NeighbourView[] {
-  const byName = new Map(neighbours.map((one) => [one.name, one]));
-  // Of friends who share a name, the one who is a neighbour comes last, and so keeps the name.
+  const byName = new Map(neighbours.map((nara) => [nara.name, nara]));
+  // If several friends share a name, the friend who is a neighbour is inserted last, and so wins
+  // the entry.
   const present = new Map(neighbours.map((nara) => [nara.publicKey, nara]));
   for (const friend of all.toSorted(
     (a, b) => Number(present.has(a.key)) - Number(present.has(b.key)),
   ))
     byName.set(friend.name, asNeighbour(friend, present.get(friend.key)));
-  // Sentences identify a nara by name, so a nickname could attribute them to the wrong friend.
+  // Events identify a nara only by name. If friends share a name, clear the nickname, which could
+  // attribute an event to the wrong friend.
   const isShared = (name: string): boolean =>
     all.filter((friend) => friend.name === name).length > 1;
   return [...byName.values()].map((nara) =>
@@ -56,7 +85,10 @@ export function withFriends(
   );
 }
 
-/** The host sends no nicknames of hidden strangers, but this browser may remember them (known-looks.ts). */
+/**
+ * Clears the nicknames of blocked naras and hidden strangers. The host already omits the nicknames
+ * of hidden strangers, but the appearance cache may have restored them.
+ */
 export const withoutHiddenNicknames = (
   neighbours: readonly NeighbourView[],
   { all, blocked, hidesStrangers }: Pick<FriendsView, "all" | "blocked" | "hidesStrangers">,
@@ -68,18 +100,19 @@ export const withoutHiddenNicknames = (
   });
 
 /**
- * Online neighbours first, then missing, not seen yet, offline. Online ones are sorted by their start,
- * earliest first. Of the others, the last seen comes first.
+ * Sorts neighbours by state: online, missing, not seen yet, offline. Online neighbours are ordered
+ * by their first start, oldest first. All others are ordered by when they were last seen, most
+ * recent first.
  */
 export const sortNeighbours = (neighbours: readonly NeighbourView[]): NeighbourView[] => {
   const rank = { ONLINE: 0, MISSING: 1, "": 2, OFFLINE: 3 };
-  // Rounded to ten minutes, so that a newspaper does not change the order.
+  // The last-seen time is rounded to ten minutes, so that a newspaper does not change the order.
   const seen = ({ online, lastSeenAtMs, firstSeenAtMs }: NeighbourView): number =>
     online === "ONLINE"
       ? -firstSeenAtMs || Number.MIN_SAFE_INTEGER
       : Math.floor(lastSeenAtMs / 600_000);
   return neighbours
-    .map((one) => ({ one, rank: rank[one.online], seen: seen(one), name: one.name }))
+    .map((nara) => ({ nara, rank: rank[nara.online], seen: seen(nara), name: nara.name }))
     .sort((a, b) => a.rank - b.rank || b.seen - a.seen || (a.name < b.name ? -1 : 1))
-    .map(({ one }) => one);
+    .map(({ nara }) => nara);
 };

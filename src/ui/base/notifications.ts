@@ -1,20 +1,23 @@
 /**
- * The page's side of push notifications (docs/explanation/notifications.md). They are on while the nara
- * has a subscription for this device, so all tabs agree, and another nara in this browser starts without them.
+ * The page's side of Web Push notifications (docs/explanation/notifications.md).
+ *
+ * Notifications count as enabled while the nara has a push subscription for this device. Because
+ * the nara holds this state, all tabs agree on it, and a different nara in the same browser starts
+ * with notifications off.
  */
 
 import { type Accessor, createEffect, createMemo, createSignal, on } from "solid-js";
-import type { Outcome } from "../../nara/base/outcome.ts";
+import type { Result } from "../../nara/base/result.ts";
 import type { PushDevice } from "../../nara/base/server-api.ts";
 import { viewAt } from "../../shared/addresses.ts";
 import { useViews } from "./navigation.tsx";
 import { type PageContext, usePage } from "./page-context.ts";
 import { listen } from "./scoped.ts";
 
-/** Browsers wait without end for a service worker or a push service. */
+/** Browsers have no timeout of their own when they wait for a service worker or a push service. */
 const subscribeTimeoutMs = 20_000;
 
-/** For the offer and the switch. */
+/** Returns the state and the actions for the controls that turn notifications on and off. */
 export function useNotifications() {
   const page = usePage();
   const { client, flags, installer } = page;
@@ -23,43 +26,50 @@ export function useNotifications() {
   return {
     isOn: (): boolean => client.view.notifications.endpoint !== undefined,
     isOverQuota: (): boolean => client.view.notifications.error === "quota",
-    /** Why they cannot be turned on; undefined if they can. */
+    /** Returns why notifications cannot be turned on, or undefined if they can. */
     obstacle(): keyof typeof texts.obstacles | undefined {
       if (installer.way() === "ios") return "not-installed";
       if (permission() === undefined) return "unsupported";
       if (permission() === "denied") return "denied";
       return client.view.notifications.serverKey === undefined ? "no-server" : undefined;
     },
-    /** Call it in the handler of a tap, or the browser does not ask the person. */
-    async turnOn(): Promise<Outcome<void>> {
+    /**
+     * Requests permission and subscribes. Must be called during a user gesture, or the browser
+     * shows no permission prompt.
+     */
+    async turnOn(): Promise<Result<void>> {
       setPermission(await Notification.requestPermission());
-      if (permission() !== "granted") return { ok: false, refusal: texts.notAllowed };
+      if (permission() !== "granted") return { ok: false, error: texts.notAllowed };
       const device = await subscribeDevice(page);
-      if (device === undefined) return { ok: false, refusal: texts.failed };
+      if (device === undefined) return { ok: false, error: texts.failed };
       flags.set("notifications-offered", true);
-      return client.ask("subscribePush", [device]);
+      return client.request("subscribePush", [device]);
     },
-    async turnOff(): Promise<Outcome<void>> {
-      const result = await client.ask("unsubscribePush", []);
+    async turnOff(): Promise<Result<void>> {
+      const result = await client.request("unsubscribePush", []);
       if (result.ok) void unsubscribeBrowser();
       return result;
     },
   };
 }
 
-/** Reports the focus, renews the subscription, and opens tapped notifications. Call it once in a page. */
+/**
+ * Reports the page's focus to the nara, renews the push subscription, and navigates when the user
+ * taps a notification. Call once for each page.
+ */
 export function followNotifications(): void {
   const page = usePage();
   const { client } = page;
   const { open } = useViews();
   const hasFocus = trackFocus();
 
-  // The host combines the reports of all tabs. A restarted nara has forgotten the focus, and is told again.
+  // The nara's worker combines the focus reports of all tabs, and passes the result to the nara. A
+  // nara forgets the result when it restarts, so a focused tab then reports again.
   const isReportedFocused = createMemo(() => client.view.notifications.isFocused);
   createEffect(
     on([hasFocus, isReportedFocused], ([focused, reported], before) => {
       const hasChanged = focused !== (before?.[0] ?? false);
-      if (hasChanged || (focused && !reported)) void client.ask("setFocused", [focused]);
+      if (hasChanged || (focused && !reported)) void client.request("setFocused", [focused]);
     }),
   );
   if (permissionNow() === undefined) return;
@@ -68,9 +78,9 @@ export function followNotifications(): void {
   const isGone = createMemo(() => client.view.notifications.error === "gone");
   const serverKey = createMemo(() => client.view.notifications.serverKey);
   const renew = async (): Promise<void> => {
-    if (permissionNow() !== "granted") return void client.ask("unsubscribePush", []);
+    if (permissionNow() !== "granted") return void client.request("unsubscribePush", []);
     const device = await subscribeDevice(page);
-    if (device !== undefined) await client.ask("renewPush", [device]);
+    if (device !== undefined) await client.request("renewPush", [device]);
   };
   createEffect(
     on([isOn, serverKey, hasFocus, isGone], () => {
@@ -78,7 +88,8 @@ export function followNotifications(): void {
     }),
   );
   createEffect(() => {
-    // A starting nara looks unsubscribed until it has loaded its data, which precedes fetching the key.
+    // A starting nara appears unsubscribed until it has loaded its data. It fetches the server's
+    // push key only after loading, so the key's presence shows that `isOn` is reliable.
     if (serverKey() !== undefined && !isOn()) void unsubscribeBrowser();
   });
   createEffect(() => {
@@ -92,13 +103,16 @@ export function followNotifications(): void {
   listen(navigator.serviceWorker, "message", openTapped);
 }
 
-/** Undefined if this browser has no Web Push. */
+/** Returns the notification permission, or undefined if the browser does not support Web Push. */
 const permissionNow = (): NotificationPermission | undefined =>
   "PushManager" in window && "Notification" in window && navigator.serviceWorker !== undefined
     ? Notification.permission
     : undefined;
 
-/** A window that is visible behind another one does not have the focus. */
+/**
+ * Tracks whether the page is both visible and focused. A window that is visible behind another
+ * window is not focused.
+ */
 function trackFocus(): Accessor<boolean> {
   const read = (): boolean => document.visibilityState === "visible" && document.hasFocus();
   const [hasFocus, setHasFocus] = createSignal(read());
@@ -108,7 +122,10 @@ function trackFocus(): Accessor<boolean> {
   return hasFocus;
 }
 
-/** Subscribes if necessary. Undefined if that fails. */
+/**
+ * Returns this device's push subscription, time zone and language, and subscribes first if
+ * necessary. Returns undefined on failure or timeout.
+ */
 async function subscribeDevice({
   client,
   catalogue,
@@ -132,17 +149,21 @@ async function subscribeBrowser(applicationServerKey: string, goneEndpoint: stri
   const { pushManager } = await navigator.serviceWorker.ready;
   const options = { userVisibleOnly: true, applicationServerKey };
   const current = await pushManager.subscribe(options).catch((error: unknown) => {
-    // The browser has a subscription for another key (Push API §7.1).
+    // The browser already has a subscription with a different server key (Push API §7.1).
     if (error instanceof DOMException && error.name === "InvalidStateError") return undefined;
     throw error;
   });
-  // The browser returns its cached subscription even after the push service has dropped it.
+  // The browser returns its cached subscription even after the push service has expired it, so an
+  // endpoint that is known to be gone must be replaced.
   if (current !== undefined && current.endpoint !== goneEndpoint) return current;
   await unsubscribeBrowser();
   return pushManager.subscribe(options);
 }
 
-/** Stops notifications on this device even if the server is unreachable. Never rejects. */
+/**
+ * Cancels the browser's push subscription, which stops notifications even if the server is
+ * unreachable. Never rejects.
+ */
 export async function unsubscribeBrowser(): Promise<void> {
   if (permissionNow() === undefined) return;
   await navigator.serviceWorker
@@ -157,5 +178,5 @@ async function closeNotifications(): Promise<void> {
   for (const shown of (await registration?.getNotifications()) ?? []) shown.close();
 }
 
-/** Some private windows forbid service workers. */
+/** Swallows errors of the service worker API, which some private windows deny. */
 const ignore = (): undefined => undefined;

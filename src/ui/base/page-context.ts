@@ -1,4 +1,7 @@
-/** What all components of the page share: the client, the language, the creatures, and the clock. */
+/**
+ * The context that all components of the page share: the nara's client, the translated texts, local
+ * storage, the animated avatars (creatures) and the clock.
+ */
 
 import {
   type Accessor,
@@ -12,9 +15,9 @@ import { createStore } from "solid-js/store";
 import { type Catalogue, languages, loadCatalogue } from "../../locales/catalogue.ts";
 import { firstLanguageIn } from "../../locales/language-tags.ts";
 import type { Language } from "../../locales/languages.ts";
+import { createAppearanceCache, readLastAppearance, rememberedNaras } from "./appearance-cache.ts";
 import { createCreatures, createLandscapeMotion } from "./creatures.ts";
 import { createInstaller } from "./installer.ts";
-import { createKnownLooks, readLastLooks, rememberedNaras } from "./known-looks.ts";
 import { createNames } from "./names.ts";
 import { createNaraClient, type NaraConnection } from "./nara-client.ts";
 import { createPageValues, type PageValues } from "./page-values.ts";
@@ -25,16 +28,19 @@ import { betweenFrames, createStartQueue } from "./start-queue.ts";
 
 export type PageContext = ReturnType<typeof createPageContext>;
 
-/** Text in the notebook that is not saved yet. */
+/** Unsaved text in the notebook. */
 export interface NoteDraft {
   readonly text: string;
-  /** The saved text that the person saw while typing. */
+  /** The saved text on which the draft is based, for detecting concurrent changes. */
   readonly basedOn: string;
 }
 
 export type PageFlags = ReturnType<typeof createPageFlags>;
 
-/** What this browser has seen already, and what the person has chosen in it. */
+/**
+ * Boolean flags in local storage: which one-time screens the user has seen, and the user's settings
+ * for this browser.
+ */
 export type PageFlag =
   | "birth-shown"
   | "name-asked"
@@ -42,16 +48,22 @@ export type PageFlag =
   | "trend-explained"
   | "install-offer-closed"
   | "notifications-offered"
-  /** With the time at which the nara was replaced, so that the next replacement has its notice. */
+  /**
+   * The suffix is the time at which the nara was replaced, so that each replacement gets its own
+   * notice.
+   */
   | `undo-notice-closed-${number}`
-  /** The reader of a website wanted to keep the guest, which may live on the reader's own page by now. */
+  /**
+   * A website's embed creates a "guest" nara for each visitor. This flag is set when the visitor
+   * starts to move the guest into the app as their own nara. The move may since have completed.
+   */
   | "guest-kept"
-  /** In the village of a website, only the own nara is drawn. */
+  /** A website's embedded village shows only the visitor's own nara. */
   | "others-hidden"
-  /** The person wants to hear or feel their nara. */
+  /** The user has enabled sound or vibration. */
   | "sound"
   | "vibration"
-  /** Creatures are drawn as in the reference. */
+  /** Creatures are drawn without eyes, as in the Go reference implementation. */
   | "without-eyes";
 
 export const PageContextProvider = createContext<PageContext>();
@@ -62,14 +74,14 @@ export const createPageContext = (
   installer = createInstaller(window),
 ) => {
   const values = createPageValues(window);
-  const lastLooks = readLastLooks(values);
+  const lastAppearance = readLastAppearance(values);
   const flags = createPageFlags(values);
   createEffect(() =>
     document.documentElement.toggleAttribute("data-without-eyes", flags.has("without-eyes")),
   );
   const deviceNow = createClock(window);
   const remembered = rememberedNaras(values);
-  const client = createNaraClient(host, catalogue.client, createKnownLooks(values));
+  const client = createNaraClient(host, catalogue.client, createAppearanceCache(values));
   const names = createNames(client, remembered);
   const { jokes, identifyPostcard } = loadResidentLines(
     client,
@@ -84,25 +96,31 @@ export const createPageContext = (
     catalogue: { ...catalogue, jokes } satisfies Catalogue,
     identifyPostcard,
     creatures: createCreatures(window, createLandscapeMotion(document)),
-    /** It outlives the scene, which is rebuilt on each return to Home. */
+    /**
+     * The lines that naras have said recently. Held here because the home page's components are
+     * rebuilt on each navigation to Home.
+     */
     recentLines: createRecentLines(client.nowMs),
-    // Only the first visit may wait. Later visits show the stored colours immediately.
-    startQueue: createStartQueue(betweenFrames(window, lastLooks === undefined)),
-    /** How my nara looked before this page was loaded. Undefined at the first visit. */
-    lastLooks,
-    /** `client.nowMs()`, updated each second while the page is visible. */
+    // On the first visit, rendering may wait until the nara's worker has started. Later visits
+    // render immediately, with the stored colours.
+    startQueue: createStartQueue(betweenFrames(window, lastAppearance === undefined)),
+    /** The nara's name and aura as stored by the previous visit. Undefined on the first visit. */
+    lastAppearance,
+    /** A reactive `client.nowMs()`, updated every second while the page is visible. */
     now: () => deviceNow() + client.clockOffsetMs(),
-    /** The person wants no animations. */
+    /** Whether the user prefers reduced motion. */
     reducedMotion: window.matchMedia("(prefers-reduced-motion: reduce)").matches,
-    /** What the page remembers between visits. */
+    /** Boolean flags that persist between visits. */
     flags,
     values,
     installer,
-    /** The latest time in which this page was hidden for long. Undefined if there was none. */
+    /**
+     * The most recent long interval during which the page was hidden. Undefined if there was none.
+     */
     absence: createSignal<Absence>(),
-    /** The draft stays when the notebook closes. */
+    /** Held here so that the draft survives closing the notebook. */
     noteDraft: createSignal<NoteDraft>(),
-    /** It stays while the person looks at other views. */
+    /** Held here so that the draft survives navigation to other views. */
     postcardDraft: createSignal(""),
   };
 };
@@ -113,7 +131,7 @@ export const usePage = (): PageContext => {
   return page;
 };
 
-/** The texts of one topic, in the language of the page. */
+/** Returns the texts of one topic, in the language of the page. */
 export const useTexts = <Topic extends keyof Catalogue>(topic: Topic): Catalogue[Topic] =>
   usePage().catalogue[topic];
 
@@ -132,12 +150,15 @@ const createClock = (page: Window): Accessor<number> => {
   return now;
 };
 
-/** Yes-or-no values that are stored in this browser. Components follow their changes. */
+/** Creates reactive boolean flags that are persisted in local storage. */
 function createPageFlags(values: PageValues) {
   const [changed, setChanged] = createStore<Partial<Record<PageFlag, boolean>>>({});
   return {
     has: (flag: PageFlag) => changed[flag] ?? values.read(flag) !== undefined,
-    /** @returns false if it lasts only until the page closes */
+    /**
+     * Sets a flag. Returns false if it could not be persisted, in which case it lasts until the
+     * page closes.
+     */
     set(flag: PageFlag, yes: boolean): boolean {
       setChanged(flag, yes);
       return values.write(flag, yes ? "yes" : undefined);
@@ -145,27 +166,30 @@ function createPageFlags(values: PageValues) {
   };
 }
 
-/** The page value with the language that the user has chosen. */
+/** The local storage key of the language that the user has chosen. */
 const languageKey = "language";
 
-/** What the person has chosen, or else what the browser prefers. */
+/**
+ * Returns the language that the user has chosen, or else the first supported language that the
+ * browser prefers.
+ */
 export const preferredLanguage = (page: Window): Language =>
   firstLanguageIn(languages, [
     createPageValues(page).read(languageKey) ?? "",
     ...page.navigator.languages,
   ]);
 
-/** Loads the texts, and tells the browser the language and the direction of the document. */
+/** Loads the texts of a language, and sets the document's `lang` and `dir` attributes. */
 export async function translateDocument(page: Window, language: Language): Promise<Catalogue> {
   const catalogue = await loadCatalogue(language);
   const root = page.document.documentElement;
   const { direction } = languages[catalogue.language];
-  // The browser computes all styles anew even if it gets the same values.
+  // Write only on change, because even an unchanged value makes the browser recompute all styles.
   if (root.lang !== catalogue.language) root.lang = catalogue.language;
   if (root.dir !== direction) root.dir = direction;
   return catalogue;
 }
 
-/** It applies to pages that are loaded afterwards. @returns false if the browser forbids storage */
+/** Stores the language for subsequent page loads. Returns false if storage is denied or full. */
 export const storeLanguage = (values: PageValues, language: Language): boolean =>
   values.write(languageKey, language);

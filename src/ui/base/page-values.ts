@@ -1,13 +1,22 @@
-/** Small texts that a page keeps in local storage. Nothing here throws, whatever the browser forbids. */
+/**
+ * A string key-value store on top of Web Storage, with all keys prefixed. No method throws, even if
+ * the browser denies access to storage.
+ */
 
 export interface PageValues {
   read(name: string): string | undefined;
   readAll(): Readonly<Record<string, string>>;
-  /** Undefined deletes it. @returns false if storage is denied or full */
+  /**
+   * Stores a value, or deletes it if `text` is undefined. Returns false if storage is denied or
+   * full.
+   */
   write(name: string, text: string | undefined): boolean;
-  /** Writes all that was stored when this page opened, and its changes, after the browser has deleted it. */
+  /**
+   * Restores the values after the browser has cleared its storage: writes everything that was
+   * stored when this store was created, including later changes by this store.
+   */
   storeAgain(): void;
-  /** Deletes all other values, including those that other tabs wrote. */
+  /** Deletes all values except the named ones, including values that other tabs have written. */
   clearExcept(names: readonly string[]): void;
 }
 
@@ -56,7 +65,7 @@ export function createPageValues(page: {
   };
 }
 
-/** Undefined if the text is missing or damaged. */
+/** Parses JSON. Returns undefined if the text is missing or malformed. */
 export function parseJson(text: string | undefined): unknown {
   try {
     return JSON.parse(text ?? "");
@@ -65,7 +74,9 @@ export function parseJson(text: string | undefined): unknown {
   }
 }
 
-/** Values that end with the tab. */
+/**
+ * Creates a store that is backed by `sessionStorage`, so its values last only as long as the tab.
+ */
 export const createSessionValues = () =>
   createPageValues({
     get localStorage() {

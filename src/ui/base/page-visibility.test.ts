@@ -3,7 +3,7 @@ import { expect, test, vi } from "vitest";
 import type { NaraClient } from "./nara-client.ts";
 import { type Absence, createTakeOver, watchHiddenTime } from "./page-visibility.ts";
 
-test("a person was away if the page was hidden for five minutes or more", () => {
+test("an absence is reported if the page was hidden for five minutes or more", () => {
   const page = Object.assign(new EventTarget(), {
     visibilityState: "visible" as DocumentVisibilityState,
   });
@@ -35,9 +35,9 @@ function openPage(first: Host) {
   const page = Object.assign(new EventTarget(), {
     visibilityState: "visible" as DocumentVisibilityState,
   });
-  const ask = vi.fn();
+  const request = vi.fn();
   let nowMs = 0;
-  const check = createTakeOver({ host: () => host, ask, nowMs: () => nowMs }, page as Document);
+  const check = createTakeOver({ host: () => host, request, nowMs: () => nowMs }, page as Document);
   check();
   const setHost = (next: Host): void => {
     host = next;
@@ -50,24 +50,24 @@ function openPage(first: Host) {
       page.dispatchEvent(new Event("visibilitychange"));
     }
   };
-  return { ask, setHost, resumeAfterAnHour };
+  return { request, setHost, resumeAfterAnHour };
 }
 
-test("a page that is loaded takes over", () => {
-  expect(openPage(replaced).ask).toHaveBeenCalledWith("useHere", []);
+test("a freshly loaded page takes the nara over from another device", () => {
+  expect(openPage(replaced).request).toHaveBeenCalledWith("useHere", []);
 });
 
-test("an open page yields, and takes over when it is resumed", () => {
-  const { ask, setHost, resumeAfterAnHour } = openPage(running);
+test("an open page yields to another device, and takes over when it is resumed", () => {
+  const { request, setHost, resumeAfterAnHour } = openPage(running);
   setHost(replaced);
-  expect(ask).not.toHaveBeenCalled();
+  expect(request).not.toHaveBeenCalled();
   resumeAfterAnHour();
-  expect(ask).toHaveBeenCalledOnce();
+  expect(request).toHaveBeenCalledOnce();
 });
 
 test("a phone that learns of another device only after resuming takes over once", () => {
-  const { ask, setHost, resumeAfterAnHour } = openPage(running);
+  const { request, setHost, resumeAfterAnHour } = openPage(running);
   resumeAfterAnHour();
   for (const host of [replaced, running, replaced]) setHost(host);
-  expect(ask).toHaveBeenCalledOnce();
+  expect(request).toHaveBeenCalledOnce();
 });

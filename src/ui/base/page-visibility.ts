@@ -1,6 +1,7 @@
 /**
- * Whether the page is visible, and absences: times in which it was hidden for five minutes or more. Phones
- * freeze hidden pages and their nara, and continue them later.
+ * Tracks the page's visibility, and reacts when the user returns from an absence: an interval of
+ * five minutes or more during which the page was hidden. Phones freeze a hidden page together with
+ * its nara, and resume both later.
  */
 
 import { type Accessor, createEffect, createSignal } from "solid-js";
@@ -13,7 +14,7 @@ export interface Absence {
   readonly returnedAtMs: number;
 }
 
-/** Calls `onReturn` after each absence, until the component that called this is removed. */
+/** Calls `onReturn` after each absence, until the calling component is unmounted. */
 export const watchHiddenTime = (
   page: Pick<Document, "visibilityState" | "addEventListener" | "removeEventListener">,
   onReturn: (absence: Absence) => void,
@@ -28,48 +29,61 @@ export const watchHiddenTime = (
     }
     leftAtMs = isHidden ? nowMs() : undefined;
   };
-  // It runs before the listener that starts the next scene, which greets the person.
+  // Listen in the capture phase, so that the absence is recorded before the home page starts its
+  // next animation, which greets the returning user.
   listen(page, "visibilitychange", check, { capture: true });
 };
 
 /**
- * A nara in a hidden page stays online, so residents cannot know when its owner is back. It tells one
- * of them with a wave as soon as it can, and they welcome it (docs/explanation/residents.md).
+ * Waves at one of the server's residents after each absence, as soon as the plaza is connected, so
+ * that the residents welcome the user back. They cannot detect the return otherwise, because a nara
+ * stays online while its page is hidden (docs/explanation/residents.md).
  */
 export const waveOnReturn = (
-  { view, ask }: Pick<NaraClient, "view" | "ask">,
+  { view, request }: Pick<NaraClient, "view" | "request">,
   absence: Accessor<Absence | undefined>,
 ): void => {
   let wavedAfter: Absence | undefined;
   createEffect(() => {
     if (absence() === wavedAfter || view.plaza.state !== "open") return;
-    const guide = view.neighbours.find(({ isGuide, online }) => isGuide && online === "ONLINE");
-    if (guide === undefined) return;
+    const resident = view.neighbours.find(
+      ({ isBootstrapPeer, online }) => isBootstrapPeer && online === "ONLINE",
+    );
+    if (resident === undefined) return;
     wavedAfter = absence();
-    void ask("wave", [guide.name, "wave-on-return"]);
+    void request("wave", [resident.name, "wave-on-return"]);
   });
 };
 
-/** False while the page is hidden. What it shows then does not count as read. */
-export function createPageInSight(page: Document): Accessor<boolean> {
+/**
+ * Returns a signal that is false while the page is hidden. Content that is rendered while hidden
+ * must not be marked as read.
+ */
+export function createPageVisibility(page: Document): Accessor<boolean> {
   const [isInSight, setInSight] = createSignal(!page.hidden);
   listen(page, "visibilitychange", () => setInSight(!page.hidden));
   return isInSight;
 }
 
-/** A resumed nara may need this long to reconnect, and to learn that it was replaced while it was frozen. */
+/**
+ * Time allowed for a resumed nara to reconnect and learn that another device took over while it was
+ * frozen.
+ */
 const reconnectWindowMs = 60_000;
 
 /**
- * Opening the nara takes it over from other devices. A new worker does that by starting. This covers the
- * cases in which the worker is old: a reload, a second tab, and an app that a phone has resumed.
+ * Takes the nara over from another device when the user opens it here. A nara runs on one device at
+ * a time, and a newly started worker takes it over automatically. This function covers the cases in
+ * which the worker is already running: a reload, a second tab, and an app that the phone has
+ * resumed.
  *
- * Takes over at most once for each load or return, so that two open devices never alternate.
+ * It takes over at most once for each load or return, so that two open devices do not keep taking
+ * the nara from each other.
  *
- * @returns the function to call whenever the status of the host changes
+ * @returns a function to call whenever the status of the host (the worker) changes
  */
 export function createTakeOver(
-  client: Pick<NaraClient, "host" | "ask" | "nowMs">,
+  client: Pick<NaraClient, "host" | "request" | "nowMs">,
   page: Parameters<typeof watchHiddenTime>[0],
 ): () => void {
   let isFirstStatus = true;
@@ -83,8 +97,8 @@ export function createTakeOver(
     isFirstStatus = false;
     if (status !== "on-other-device" || !isOpening) return;
     returnedAtMs = undefined;
-    // After a failure, the page still offers "Use here".
-    void client.ask("useHere", []);
+    // Errors are ignored, because the page still offers its "Use here" button.
+    void client.request("useHere", []);
   };
   const onReturn = (): void => {
     returnedAtMs = client.nowMs();

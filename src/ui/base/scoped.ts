@@ -1,4 +1,7 @@
-/** Event listeners and timers that end when the calling component is removed, or the calling effect runs again. */
+/**
+ * Event listeners and timers that are disposed with their Solid owner: when the calling component
+ * unmounts, or the calling effect runs again.
+ */
 import { onCleanup } from "solid-js";
 
 export function listen<Received extends Event>(

@@ -6,7 +6,7 @@ import * as spanish from "../../locales/es/resident-lines.ts";
 import * as spanishScene from "../../locales/es/scene.ts";
 import { jokeKeyOfReason } from "../../nara/events/gestures.ts";
 import { withTarget } from "../../nara/events/quips.ts";
-import { characters } from "../../nara/identity/looks.ts";
+import { characters } from "../../nara/identity/appearance.ts";
 import { createRecentLines, translatePostcard, withJoke } from "./spoken-lines.ts";
 
 const shownName = (name: string): string => (name === "salty-donut-996" ? "Ana $&" : name);
@@ -27,14 +27,14 @@ test.each(characters)("each postcard of %s is translated, and uses the shown nam
   }
 });
 
-test("a postcard from another version of the server stays as it is", () => {
+test("a postcard that matches no known template is left unchanged", () => {
   expect(translatePostcard([english, spanish], "pim", "soup?", shownName)).toBe("soup?");
 });
 
 const jokeTexts = { ...englishScene.jokes, about: englishLines.jokes };
 const spanishJokes = { ...spanishScene.jokes, about: spanish.jokes };
 
-test("the topic of a tease becomes a joke, and all other details stay as they are", () => {
+test("the topic of a tease is resolved to a joke, and all other details are left unchanged", () => {
   expect(withJoke(jokeTexts, { action: "tease", detail: "soup" })).toBe(jokeTexts.about.soup);
   expect(withJoke(jokeTexts, { action: "tease", detail: "toString" })).toBe("toString");
   expect(withJoke(jokeTexts, { action: "journey-pass", detail: "soup" })).toBe("soup");
@@ -48,19 +48,19 @@ test("a joke is short enough to be read during its scene", () => {
   expect(jokes.filter((joke) => joke.split(" ").length > 12)).toEqual([]);
 });
 
-test("the ids of plain teases lead to all plain jokes, in each language", () => {
+test("the ids of plain teases cover all plain jokes, in each language", () => {
   const ids = Array.from({ length: 400 }, (_, at) =>
     at.toString(16).padStart(8, "0").padEnd(32, "f"),
   );
   for (const jokes of [jokeTexts, spanishJokes]) {
-    const told = ids.map((id) =>
+    const resolved = ids.map((id) =>
       withJoke(jokes, { action: "tease", detail: jokeKeyOfReason("random", id) ?? "" }),
     );
-    expect(new Set(told)).toEqual(new Set(jokes.plain));
+    expect(new Set(resolved)).toEqual(new Set(jokes.plain));
   }
 });
 
-test("each line is said once in half an hour, whichever list it comes from", () => {
+test("a line is used at most once in half an hour, whichever list it comes from", () => {
   let nowMs = 7;
   const { take } = createRecentLines(() => nowMs);
   const lines = ["hello", "howdy"];

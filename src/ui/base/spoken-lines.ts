@@ -1,15 +1,18 @@
 /**
- * The jokes and postcards of residents, and which lines were said recently.
+ * Localises what naras say: jokes, and the postcards of residents. Also tracks recently used lines,
+ * to avoid repeats.
  *
- * The jokes are texts of the page. The nara gives only a key as the detail of a tease: the topic of a
- * resident, or the number of a plain joke, such as `joke-17`. The residents' lines are loaded when the nara
- * has met a neighbour, which is some seconds before the first resident speaks (docs/explanation/residents.md).
+ * A tease carries only a key, which the page resolves to a joke in its own language. The key is
+ * either a resident's topic, or the number of a generic joke such as `joke-17`. Residents with a
+ * character (a named persona) have their own lines. Those are loaded lazily once the nara has met a
+ * neighbour, which is a few seconds before the first resident speaks
+ * (docs/explanation/residents.md).
  */
 import { createEffect, createMemo, createSignal, onCleanup } from "solid-js";
 import type { Catalogue } from "../../locales/catalogue.ts";
 import type { Language } from "../../locales/languages.ts";
 import { withTarget } from "../../nara/events/quips.ts";
-import type { CharacterId } from "../../nara/identity/looks.ts";
+import type { CharacterId } from "../../nara/identity/appearance.ts";
 import type { Accountable } from "../../nara/view/view.ts";
 import { retryDownload } from "../../shared/retry-download.ts";
 import { jokeKeyOfIndex } from "../../worker/protocol.ts";
@@ -18,7 +21,10 @@ import type { NaraClient, WrittenPostcard } from "./nara-client.ts";
 
 type Lines = typeof import("../../locales/en/resident-lines.ts");
 
-/** Residents write their postcards in English, so a translation needs both. */
+/**
+ * Residents send their postcards in English, so translating one needs the English templates as well
+ * as the translated ones.
+ */
 export type LinesWithOriginal = readonly [original: Lines, translated: Lines];
 
 const loaders: Readonly<Record<Language, () => Promise<Lines>>> = {
@@ -27,9 +33,11 @@ const loaders: Readonly<Record<Language, () => Promise<Lines>>> = {
 };
 
 /**
- * Also makes the view show the residents' postcards in the page's language, with shown names.
+ * Loads the residents' lines when they are first needed. From then on, the view shows the
+ * residents' postcards in the page's language, with display names.
  *
- * @param knowsCharacters from an earlier visit, whose jokes the diary shows even without a connection
+ * @param knowsCharacters whether the user met a character on an earlier visit. The lines are then
+ *   loaded immediately, because the diary shows earlier jokes even while offline
  */
 export function loadResidentLines(
   client: Pick<NaraClient, "host" | "view" | "translatePostcards">,
@@ -40,7 +48,7 @@ export function loadResidentLines(
   const [lines, setLines] = createSignal<LinesWithOriginal>();
   const areNeeded = createMemo((wereNeeded) => {
     const host = client.host();
-    // The villages of websites have no characters.
+    // The village of a website's embed has no characters, so the lines are not needed there.
     const isAtHome = host.status === "running" && !host.village;
     return wereNeeded || (isAtHome && (knowsCharacters || client.view.neighbours.length > 0));
   }, false);
@@ -61,14 +69,20 @@ export function loadResidentLines(
     return character && loaded ? translatePostcard(loaded, character, message, shownName) : message;
   });
   return {
-    /** The catalogue's jokes. Those of the residents appear in them reactively. */
+    /**
+     * The catalogue's jokes. `about` holds the residents' jokes, and updates reactively once they
+     * have loaded.
+     */
     jokes: {
       ...jokes,
       get about() {
         return lines()?.[1].jokes;
       },
     },
-    /** Identifies one of the cards that a character writes. Undefined for greetings to others, and all other text. */
+    /**
+     * Returns a stable id for the template from which a character wrote this postcard. Returns
+     * undefined if the text matches no template, or if it greets another nara.
+     */
     identifyPostcard({ from, message }: WrittenPostcard): string | undefined {
       const [character, translated] = [characterOf(from), lines()?.[1]];
       const found = character && translated && findPostcard(translated, character, message);
@@ -79,7 +93,10 @@ export function loadResidentLines(
   };
 }
 
-/** A message that this version does not know stays as it is. */
+/**
+ * Translates a character's postcard. Returns the message unchanged if it matches no template of
+ * this build.
+ */
 export function translatePostcard(
   [original, translated]: LinesWithOriginal,
   character: CharacterId,
@@ -92,7 +109,7 @@ export function translatePostcard(
   return withTarget(translated.postcards[character][occasion][index], shownName(name));
 }
 
-/** Finds the template of a message, and the name that was filled in. */
+/** Finds the template that produced a message, and the name that was substituted into it. */
 function findPostcard({ postcards }: Lines, character: CharacterId, message: string) {
   for (const occasion of ["welcome", "welcomeBack", "news"] as const) {
     for (const [index, template] of postcards[character][occasion].entries()) {
@@ -111,7 +128,9 @@ export const keyedJokes = ({ about = {}, plain }: Catalogue["jokes"]): readonly 
   ...plain.map((joke, at): KeyedJoke => [jokeKeyOfIndex(at), joke]),
 ];
 
-/** The joke if the detail of a tease is a key; otherwise the detail itself. */
+/**
+ * Resolves the key in the `detail` of a tease to its joke. Returns any other `detail` unchanged.
+ */
 export const withJoke = (
   jokes: Catalogue["jokes"],
   { action, detail }: { readonly action?: string; readonly detail: string },
@@ -122,7 +141,10 @@ export type RecentLines = ReturnType<typeof createRecentLines>;
 
 const repeatAfterMs = 30 * 60_000;
 
-/** Remembers what was said on the hill, so that no line repeats within half an hour. */
+/**
+ * Tracks the lines that naras have said in the animation on the home page, so that no line repeats
+ * within half an hour.
+ */
 export function createRecentLines(nowMs: () => number) {
   const saidAtMs = new Map<string, number>();
   const isRecent = (atMs: number | undefined): boolean =>
@@ -130,11 +152,14 @@ export function createRecentLines(nowMs: () => number) {
   const has = (line: string): boolean => isRecent(saidAtMs.get(line));
   return {
     has,
-    /** Chooses a line that was not said recently, and records it. Undefined if all of them were. */
+    /**
+     * Chooses a line that was not used recently, and records it. Returns undefined if all lines
+     * were used recently.
+     */
     take(lines: readonly string[]): string | undefined {
       for (const [line, atMs] of saidAtMs) if (!isRecent(atMs)) saidAtMs.delete(line);
       const unused = lines.filter((line) => !has(line));
-      // The clock varies the choice between visits.
+      // The current time serves as a random index, so that the choice varies between visits.
       const line = unused[Math.floor(nowMs()) % unused.length];
       if (line !== undefined) saidAtMs.set(line, nowMs());
       return line;

@@ -10,7 +10,7 @@ const setUp = () => {
   return { queue, done, add, runNextTask: () => tasks.shift()?.() };
 };
 
-test("each part gets a task of its own, and what a person sees first is built first", () => {
+test("each task runs separately, and high-priority tasks run first", () => {
   const { queue, done, add, runNextTask } = setUp();
   queue.add("first", () => {
     add("rest", "diary");
@@ -24,7 +24,7 @@ test("each part gets a task of its own, and what a person sees first is built fi
   expect(done).toEqual(["nara", "diary"]);
 });
 
-test("the rest waits during a pause", () => {
+test("low-priority tasks wait while the queue is paused", () => {
   const { queue, done, add, runNextTask } = setUp();
   add("rest", "diary");
   queue.setPaused(true);
@@ -37,7 +37,7 @@ test("the rest waits during a pause", () => {
   expect(done).toEqual(["nara", "diary"]);
 });
 
-test("a part is built immediately only when the rest of the page is there", () => {
+test("a task runs synchronously only after the queue has drained", () => {
   const { done, add, runNextTask } = setUp();
   add("first", "colours");
   runNextTask();
@@ -48,7 +48,7 @@ test("a part is built immediately only when the rest of the page is there", () =
   expect(done).toEqual(["colours", "diary", "roster"]);
 });
 
-test("an error in one part does not stop the others", () => {
+test("an error in one task does not stop the others", () => {
   const { queue, done, add, runNextTask } = setUp();
   queue.add("rest", () => {
     throw new Error("broken");
@@ -59,7 +59,7 @@ test("an error in one part does not stop the others", () => {
   expect(done).toEqual(["diary"]);
 });
 
-/** A page that draws a frame after `frameMs`. */
+/** Simulates a page that renders a frame after `frameMs`. */
 const openPage = ({ cores = 4, isFirstVisit = true, frameMs = 16 }) => {
   vi.useFakeTimers();
   onTestFinished(() => void vi.useRealTimers());
@@ -70,18 +70,18 @@ const openPage = ({ cores = 4, isFirstVisit = true, frameMs = 16 }) => {
     requestAnimationFrame: (draw: () => void) => setTimeout(draw, frameMs),
     cancelAnimationFrame: clearTimeout,
   };
-  const later = betweenFrames(page as unknown as Window, isFirstVisit);
-  /** When a task runs, in milliseconds from now. */
+  const scheduleTask = betweenFrames(page as unknown as Window, isFirstVisit);
+  /** Schedules a task, and returns the delays after which it ran, in milliseconds. */
   return (): readonly number[] => {
     const startMs = Date.now();
     const timesMs: number[] = [];
-    later(() => timesMs.push(Date.now() - startMs));
+    scheduleTask(() => timesMs.push(Date.now() - startMs));
     vi.runAllTimers();
     return timesMs;
   };
 };
 
-/** The fake clock gives a timer without a delay one millisecond. */
+/** One frame of 16 ms, plus the 1 ms that fake timers give a timeout without a delay. */
 const afterFrameMs = 17;
 
 test("a task runs once, after the next frame", () => {

@@ -1,13 +1,20 @@
 /**
- * Builds the page part by part when it starts, each part in a task of its own. So the browser can draw
- * and answer in between (docs/explanation/loading.md).
+ * A cooperative scheduler for the initial render. Each part of the page is rendered in a separate
+ * event loop task, so that the browser can paint and handle input in between
+ * (docs/explanation/loading.md).
  */
 
-/** `first` is what a person sees first. It is built before the rest, and also during a pause. */
+/**
+ * `first` is for content that the user sees first. Those tasks run before all `rest` tasks, and
+ * also while the queue is paused.
+ */
 export type StartPriority = "first" | "rest";
 
-/** @param later calls its argument in a new task of the event loop. */
-export const createStartQueue = (later: (run: () => void) => void) => {
+/**
+ * Creates the queue.
+ * @param scheduleTask runs its argument in a new task of the event loop
+ */
+export const createStartQueue = (scheduleTask: (run: () => void) => void) => {
   const waiting: Record<StartPriority, (() => void)[]> = { first: [], rest: [] };
   let isPaused = false;
   let isScheduled = false;
@@ -18,18 +25,21 @@ export const createStartQueue = (later: (run: () => void) => void) => {
     const priority = waiting.first.length > 0 || isPaused ? "first" : "rest";
     const task = waiting[priority].shift();
     if (task === undefined) return;
-    // Before the task, so that an error in one part does not stop the others.
+    // Schedule the next task first, so that an exception in this task does not stall the queue.
     schedule();
     task();
     isComplete = priority === "rest" && waiting.first.length + waiting.rest.length === 0;
   };
   const schedule = (): void => {
-    if (!isScheduled) later(runNext);
+    if (!isScheduled) scheduleTask(runNext);
     isScheduled = true;
   };
 
   return {
-    /** Runs the task after the earlier ones of its priority. Once the page is complete, it runs immediately. */
+    /**
+     * Queues a task behind those of the same priority. Once the initial render is complete, tasks
+     * run synchronously.
+     */
     add(priority: StartPriority, task: () => void): void {
       if (isComplete) {
         task();
@@ -45,15 +55,19 @@ export const createStartQueue = (later: (run: () => void) => void) => {
   };
 };
 
-/** A hidden page draws no frames. */
-const longestWaitMs = 100;
+/** Fallback timeout, because `requestAnimationFrame` does not fire in a hidden page. */
+const frameTimeoutMs = 100;
 
-/** For this time after its first answer, the worker loads mqtt.js and sends its hey_there. */
+/**
+ * How long the nara's worker stays busy after its first message, while it loads mqtt.js and
+ * publishes its hey_there.
+ */
 const workerBusyMs = 400;
 
 /**
- * Runs each task after the next frame. With only two cores, the first task waits for the worker, because
- * both would be slow together.
+ * Returns a scheduler that runs each task after the next frame. On the first visit on a device with
+ * at most two cores, the first task is delayed until the worker is idle, because page and worker
+ * would compete for the CPU.
  */
 export const betweenFrames = (page: Window, isFirstVisit: boolean): ((run: () => void) => void) => {
   let waitsForWorker = isFirstVisit && page.navigator.hardwareConcurrency <= 2;
@@ -64,7 +78,7 @@ export const betweenFrames = (page: Window, isFirstVisit: boolean): ((run: () =>
   };
 };
 
-/** Calls `run` when the browser has drawn what was built so far. */
+/** Calls `run` after the browser has painted the next frame. */
 const afterNextFrame = (page: Window, run: () => void): void => {
   const frame = page.requestAnimationFrame(() => {
     page.clearTimeout(timer);
@@ -73,5 +87,5 @@ const afterNextFrame = (page: Window, run: () => void): void => {
   const timer = page.setTimeout(() => {
     page.cancelAnimationFrame(frame);
     run();
-  }, longestWaitMs);
+  }, frameTimeoutMs);
 };

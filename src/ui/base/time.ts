@@ -1,4 +1,7 @@
-/** Days of the user's calendar, numbered from 1970, and countdowns. */
+/**
+ * Helpers for calendar days and countdowns. A day is the number of days since 1 January 1970 in the
+ * user's time zone.
+ */
 
 import type { PageContext } from "./page-context.ts";
 
@@ -9,13 +12,16 @@ export const dayOf = (atMs: number): number =>
 
 export const daysBetween = (fromMs: number, toMs: number): number => dayOf(toMs) - dayOf(fromMs);
 
-/** A time on that day, in Unix milliseconds, for formatting its date. */
+/** Returns local noon of the day in Unix milliseconds, for formatting its date. */
 export function noonOf(day: number): number {
   const date = new Date(day * dayMs);
   return new Date(date.getUTCFullYear(), date.getUTCMonth(), date.getUTCDate(), 12).getTime();
 }
 
-/** Whole minutes, rounded up; 0 or less if the time has come. `now` triggers updates, but may be behind. */
+/**
+ * Returns the minutes until `atMs`, rounded up. The result is 0 or less once that time has passed.
+ * `now` makes the result reactive but may lag, so the exact `client.nowMs()` is read too.
+ */
 export const minutesUntil = (
   atMs: number,
   { now, client }: Pick<PageContext, "now" | "client">,

@@ -22,7 +22,7 @@ test("a window that was covered until the first click of a double-click ignores 
   expect(isReady).toBe(false);
 });
 
-test("a reader who goes on clicking or pressing keys accepts nothing", () => {
+test("the button stays inactive while the user keeps clicking or pressing keys", () => {
   const page = new EventTarget();
   let isReady = true;
   guardClicks(page as Window, (next) => {

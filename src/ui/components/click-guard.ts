@@ -1,18 +1,21 @@
 /**
- * Another website can open this page in a window, cover it, and remove the cover between the two clicks of a
- * double-click. So a button that accepts something important must ignore clicks for a moment. A game on that
- * website can make its reader click quickly, so the moment begins again with each ignored click.
+ * Protects important buttons against double-clickjacking.
+ *
+ * A malicious website can open this page in a window, cover the window, and remove the cover
+ * between the two clicks of a double-click. A guarded button therefore ignores clicks for a moment
+ * after the window gains the focus. The website could also use a game to make the user click
+ * repeatedly, so each ignored click restarts the delay.
  */
 
-/** Longer than a double-click. */
+/** How long clicks are ignored. Must exceed the interval of a double-click. */
 const ignoredMs = 1000;
 
 /**
- * Calls `setReady` with false now and each time the window gets the focus, and with true after a second
- * without clicks and key presses. The button needs `aria-disabled`, because browsers do not report clicks on
- * disabled buttons.
+ * Calls `setReady(false)` now and whenever the window gains the focus, and `setReady(true)` after
+ * one second without clicks or key presses. The button must use `aria-disabled` instead of
+ * `disabled`, because browsers dispatch no click events for disabled buttons.
  *
- * @returns stops this
+ * @returns a function that removes the guard
  */
 export function guardClicks(
   page: Pick<Window, "addEventListener">,

@@ -1,4 +1,7 @@
-/** Form controls. Switches and lists apply at once, and then show what is really in effect. */
+/**
+ * Form controls. Toggles and selects submit a change immediately, and afterwards display the value
+ * that is actually in effect. A control therefore reverts if its change fails.
+ */
 
 import {
   createSignal,
@@ -10,21 +13,24 @@ import {
   type ParentProps,
   Show,
 } from "solid-js";
-import type { Manners } from "../../nara/identity/manners.ts";
+import type { NaraPreferences } from "../../nara/identity/preferences.ts";
 import { clamp } from "../../shared/clamp.ts";
 import type { SettingChange } from "../../worker/protocol.ts";
 import { useTexts } from "../base/page-context.ts";
-import { createAnswer } from "./answer.tsx";
 import { guardClicks } from "./click-guard.ts";
+import { createFeedback } from "./feedback.tsx";
 
-/** Both functions resolve with false after an error, which `answer` shows. */
+/**
+ * Returns functions that change a setting or the nara's preferences. Both resolve with false on
+ * failure, and report the error through `feedback`.
+ */
 export function createSettingChanges() {
-  const answer = createAnswer();
+  const feedback = createFeedback();
   return {
-    answer,
-    change: async (change: SettingChange) => (await answer.ask("changeSetting", [change])).ok,
-    setPreferences: async (changes: Partial<Manners>) =>
-      (await answer.ask("setPreferences", [changes])).ok,
+    feedback,
+    change: async (change: SettingChange) => (await feedback.request("changeSetting", [change])).ok,
+    setPreferences: async (changes: Partial<NaraPreferences>) =>
+      (await feedback.request("setPreferences", [changes])).ok,
   };
 }
 
@@ -56,7 +62,7 @@ interface SelectProps<Value extends string> {
   readonly values: readonly Value[];
   readonly labelOf: (value: Value) => string;
   readonly chosen: Value;
-  /** "no" for a list of names. */
+  /** Set to "no" for a list of names, which the browser must not translate. */
   readonly translate?: "no";
   readonly onChoose: (value: Value) => unknown;
 }
@@ -87,8 +93,8 @@ interface TextFieldProps {
   readonly value: string;
   readonly onInput: (value: string) => void;
   readonly hint?: string;
-  /** What is wrong with the value. It replaces the hint. */
-  readonly trouble?: string | undefined;
+  /** A validation error, which is shown instead of the hint. */
+  readonly error?: string | undefined;
   /** Buttons beside the field. */
   readonly children?: JSX.Element;
 }
@@ -107,20 +113,23 @@ export const TextField = (props: TextFieldProps) => {
           autocomplete="off"
           autocapitalize="none"
           spellcheck={false}
-          aria-invalid={props.trouble !== undefined}
+          aria-invalid={props.error !== undefined}
           aria-describedby={`${id}-help`}
           onInput={({ currentTarget }) => props.onInput(currentTarget.value)}
         />
         {props.children}
       </div>
-      <p id={`${id}-help`} class="help" classList={{ trouble: !!props.trouble }} aria-live="polite">
-        {props.trouble ?? props.hint}
+      <p id={`${id}-help`} class="help" classList={{ trouble: !!props.error }} aria-live="polite">
+        {props.error ?? props.hint}
       </p>
     </div>
   );
 };
 
-/** A row that opens. Its content exists only while it is open, so it may begin work when it appears. */
+/**
+ * A collapsible section. Its children are mounted only while it is open, so they can start work on
+ * mount.
+ */
 export const Fold = (props: ParentProps<{ readonly title: JSX.Element }>) => {
   const [isOpen, setOpen] = createSignal(false);
   return (
@@ -139,14 +148,14 @@ interface Segment<Value extends string> {
 }
 
 interface SegmentsProps<Value extends string> {
-  /** For screen readers. */
+  /** The accessible name of the group. */
   readonly label: string;
   readonly options: readonly Segment<Value>[];
   readonly chosen: Value;
   readonly onChoose: (value: Value) => void;
 }
 
-/** A few buttons of which exactly one is pressed. They choose what a view shows. */
+/** A segmented control: a row of buttons of which exactly one is selected. */
 export const Segments = <Value extends string>(props: SegmentsProps<Value>) => (
   <fieldset class="segments">
     <legend class="hidden">{props.label}</legend>
@@ -169,7 +178,7 @@ interface GuardedButtonProps extends ParentProps {
   readonly onClick: () => void;
 }
 
-/** A button that accepts something important, and that no other website can make a person click. */
+/** A confirmation button that is protected against double-clickjacking (click-guard.ts). */
 export const GuardedButton = (props: GuardedButtonProps) => {
   const [isReady, setReady] = createSignal(false);
   onCleanup(guardClicks(window, setReady));
@@ -187,13 +196,14 @@ export const GuardedButton = (props: GuardedButtonProps) => {
 };
 
 /**
- * A bar that shows a share. The number is always beside it, so it is hidden from screen readers.
+ * A bar that visualises a percentage. It is hidden from screen readers, because the number is
+ * always shown beside it.
  *
- * @param props.percent from 0 to 100. For 0, a thin line is shown.
+ * @param props.percent from 0 to 100. For 0, a thin line is shown
  */
 export const Bar = (props: { readonly percent: number }) => (
   <span class="bar-track" aria-hidden="true">
-    {/* An attribute, because the page allows no inline styles. */}
+    {/* The width is an SVG attribute, because the content security policy forbids inline styles. */}
     <svg aria-hidden="true">
       <rect width={`${clamp(props.percent, 2, 100)}%`} />
     </svg>
@@ -202,15 +212,15 @@ export const Bar = (props: { readonly percent: number }) => (
 
 interface ConfirmationProps {
   readonly warning: string;
-  /** The label of the button that confirms. */
+  /** The label of the confirm button. */
   readonly action: string;
-  /** How it is aligned when it scrolls into view. */
+  /** The vertical alignment for `scrollIntoView`. */
   readonly block: ScrollLogicalPosition;
   readonly onConfirm: () => unknown;
   readonly onCancel: () => void;
 }
 
-/** Asks before a destructive action. */
+/** An inline prompt that asks the user to confirm a destructive action. */
 export const Confirmation = (props: ConfirmationProps) => (
   <div class="found" ref={(box) => onMount(() => box.scrollIntoView({ block: props.block }))}>
     <p role="alert">{props.warning}</p>

@@ -1,43 +1,51 @@
-/** Creatures are hidden from screen readers, because a name always stands beside them. */
+/**
+ * Components that render a creature: the animated avatar of a nara. Creatures are hidden from
+ * screen readers, because the nara's name is always shown beside them.
+ */
 import { createEffect, onCleanup } from "solid-js";
-import { type CreatureLooks, unknownLooks } from "../../shared/creature/drawing.ts";
+import { type CreatureAppearance, unknownAppearance } from "../../shared/creature/drawing.ts";
 import type { Mood } from "../../shared/creature/face.ts";
 import { usePage } from "../base/page-context.ts";
 
 interface CreatureProps {
-  readonly looks: CreatureLooks;
+  readonly appearance: CreatureAppearance;
   readonly asleep?: boolean;
-  /** While it is awake. */
+  /** Ignored while `asleep` is set. */
   readonly mood?: Mood;
 }
 
-/** As wide as its container. It reacts to a touch. `usePage().creatures.in(…)` gives it other moods. */
+/**
+ * Renders a creature as wide as its container. The creature reacts to taps. Use
+ * `usePage().creatures.in(element)` to change its mood temporarily.
+ */
 export const Creature = (props: CreatureProps) => {
   const { creatures } = usePage();
   const element = (<span class="creature" aria-hidden="true" />) as HTMLElement;
   const creature = creatures.add(element);
   element.addEventListener("pointerdown", creature.pat);
-  createEffect(() => creature.show(props.looks, props.asleep ? "asleep" : (props.mood ?? "awake")));
+  createEffect(() =>
+    creature.show(props.appearance, props.asleep ? "asleep" : (props.mood ?? "awake")),
+  );
   onCleanup(() => creatures.remove(element));
   return element;
 };
 
-/** The small picture of a nara, by its name. If my nara has not met it, it shows an egg. */
+/** Renders a small avatar for the nara with this name, or an egg if the nara is unknown. */
 export const Face = (props: {
   readonly name: string;
   readonly size: number;
-  /** Overrides the name, which two friends may share. */
-  readonly looks?: CreatureLooks | undefined;
+  /** Used instead of the lookup by name, which is ambiguous if two friends share a name. */
+  readonly appearance?: CreatureAppearance | undefined;
 }) => {
   const { client, rememberedNaras } = usePage();
-  const looks = (): CreatureLooks | undefined =>
-    props.looks ??
+  const appearance = (): CreatureAppearance | undefined =>
+    props.appearance ??
     [client.view.me, ...client.view.neighbours, ...rememberedNaras].find(
       ({ name }) => name === props.name,
     );
   return (
     <span class="face" style={{ width: `${props.size}px`, height: `${props.size}px` }}>
-      <Creature looks={looks() ?? unknownLooks} />
+      <Creature appearance={appearance() ?? unknownAppearance} />
     </span>
   );
 };

@@ -1,36 +1,45 @@
-/** What the page of a friend and the game with a friend have in common. */
+/**
+ * Helpers for the views that send mail to a friend: the friend's profile, and the game with a
+ * friend.
+ */
 import { type Accessor, createEffect, createMemo, on, Show } from "solid-js";
 import type { FriendView } from "../../nara/view/view.ts";
 import { useFriendName } from "../base/friend-names.ts";
 import { usePage, useTexts } from "../base/page-context.ts";
 
-/** Says why mail does not wait for this friend at the post office. Shows nothing if it does. */
-export const MailTrouble = (props: { readonly friend: FriendView }) => {
+/**
+ * Explains why mail for this friend cannot be stored in the server's mailbox. Renders nothing if
+ * mail is working.
+ */
+export const MailErrorNotice = (props: { readonly friend: FriendView }) => {
   const { client } = usePage();
   const friendName = useFriendName();
-  const { troubles } = useTexts("friendship");
-  const trouble = (): keyof typeof troubles | undefined => {
-    const { postOffice } = client.view.friends;
+  const { mailErrors } = useTexts("friendship");
+  const errorKey = (): keyof typeof mailErrors | undefined => {
+    const { mailbox } = client.view.friends;
     const state = props.friend.lastSentState;
-    if (state === "rejected") return "refused";
+    if (state === "rejected") return "rejected";
     if (state === "no-mailbox" || state === "full" || state === "erased") return state;
-    if (postOffice === "full") return "serverFull";
-    return postOffice === "open" ? undefined : postOffice;
+    if (mailbox === "full") return "serverFull";
+    return mailbox === "open" ? undefined : mailbox;
   };
   return (
-    <Show when={trouble()}>
+    <Show when={errorKey()}>
       {(found) => (
         <p class="notice" role="status">
-          {troubles[found()](friendName(props.friend))}
+          {mailErrors[found()](friendName(props.friend))}
         </p>
       )}
     </Show>
   );
 };
 
-/** While the calling component is shown, the waves, teases and moves of the friend count as seen. */
-export function markOthersRead(friend: Accessor<FriendView>): void {
+/**
+ * Marks the friend's waves, teases and game moves (all mail except letters) as read while the
+ * calling component is mounted.
+ */
+export function markNonLettersRead(friend: Accessor<FriendView>): void {
   const { client } = usePage();
   const revision = createMemo(() => `${friend().key} ${friend().revision}`);
-  createEffect(on(revision, () => void client.ask("markRead", [friend().key, "others"])));
+  createEffect(on(revision, () => void client.request("markRead", [friend().key, "others"])));
 }

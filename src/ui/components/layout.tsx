@@ -1,4 +1,7 @@
-/** The containers of a view: a sheet, a page with its sections, and a screen with one card. */
+/**
+ * Layout containers: a modal dialog (also called a sheet), a page with sections, and a full-screen
+ * card.
+ */
 import { type JSX, onCleanup, onMount, type ParentProps, Show } from "solid-js";
 import { useViews } from "../base/navigation.tsx";
 import { useTexts } from "../base/page-context.ts";
@@ -10,8 +13,8 @@ interface DialogProps extends ParentProps {
 }
 
 /**
- * A sheet: a native modal dialog with a heading. Escape, the close button, a click outside, a swipe down
- * and the browser's own "Back" close it.
+ * A native modal dialog with a heading. The user closes it with Escape, the close button, a click
+ * on the backdrop, a downward swipe or the browser's Back button.
  */
 export const Dialog = (props: DialogProps) => {
   const { closeSheets } = useViews();
@@ -28,14 +31,15 @@ export const Dialog = (props: DialogProps) => {
   });
   onCleanup(() => {
     isMounted = false;
-    // Closing it returns the focus to the link that opened it.
+    // Closing the dialog returns the focus to the element that opened it.
     dialog.close();
     queueMicrotask(() => {
       if (hasLostFocus(opener)) document.querySelector("main")?.focus({ preventScroll: true });
     });
   });
-  // A drag between the content and the backdrop, such as a text selection, also fires a click on the
-  // dialog, which is their common ancestor. So the press and the release must both be on the backdrop.
+  // A drag between the content and the backdrop, such as a text selection, also fires a click on
+  // the dialog, which is their common ancestor. To avoid closing in that case, both the press and
+  // the release must be on the backdrop.
   let isOnBackdrop = false;
   return (
     // biome-ignore lint/a11y/useKeyWithClickEvents: Esc closes a dialog natively
@@ -72,7 +76,10 @@ export const Dialog = (props: DialogProps) => {
   );
 };
 
-/** The element has been removed, and no other one has taken the focus. */
+/**
+ * Returns whether the element has been removed from the DOM and no other element has taken the
+ * focus.
+ */
 const hasLostFocus = (element: Element | null): boolean =>
   element?.isConnected === false && document.activeElement === document.body;
 
@@ -92,10 +99,10 @@ function keepFocusInside(dialog: HTMLDialogElement): void {
   onCleanup(() => observer.disconnect());
 }
 
-/** Dragged this far, in px, it closes when the finger leaves the screen. */
-const closesAfterPx = 90;
+/** The dialog closes if it is released after being dragged down by more than this distance. */
+const swipeThresholdPx = 90;
 
-/** Closes a sheet that is dragged down by its head. */
+/** Lets the user close the dialog by dragging its header down on a touch screen. */
 const closeWhenSwipedDown = (sheet: HTMLDialogElement, head: HTMLElement): void => {
   let startY: number | undefined;
   const move = (distancePx: number): void => {
@@ -112,7 +119,7 @@ const closeWhenSwipedDown = (sheet: HTMLDialogElement, head: HTMLElement): void 
   });
   const end = ({ type, clientY }: PointerEvent): void => {
     if (startY === undefined) return;
-    const isFar = type === "pointerup" && clientY - startY > closesAfterPx;
+    const isFar = type === "pointerup" && clientY - startY > swipeThresholdPx;
     startY = undefined;
     if (isFar) sheet.close();
     else move(0);
@@ -126,7 +133,7 @@ interface PageProps extends ParentProps {
   readonly class?: string;
 }
 
-/** A page with a heading, below a strip of the landscape. */
+/** A page with a heading. It is laid out below the illustrated banner at the top. */
 export const Page = (props: PageProps) => (
   <section class={`view ${props.class ?? ""}`} aria-labelledby="page-title">
     <h1 id="page-title">{props.title}</h1>
@@ -134,7 +141,7 @@ export const Page = (props: PageProps) => (
   </section>
 );
 
-/** A heading and a card in place of the whole page, for example while no nara runs. */
+/** A heading and a card that replace the whole page, for example while no nara is running. */
 export const CardScreen = (
   props: ParentProps<{ readonly title: string; readonly footer?: JSX.Element }>,
 ) => (

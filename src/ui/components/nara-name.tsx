@@ -1,4 +1,7 @@
-/** Shows the names of naras: nickname first, and people different from residents (base/names.ts). */
+/**
+ * Components that render the display names of naras (base/names.ts). Nicknames are preferred, and
+ * the naras of other users are styled differently from residents.
+ */
 
 import { Index, Show } from "solid-js";
 import type { NaraCard } from "../../nara/view/view.ts";
@@ -7,8 +10,9 @@ import { hasNamesake, useFriendName } from "../base/friend-names.ts";
 import { usePage } from "../base/page-context.ts";
 
 /**
- * The name of one nara. That of another person's nara is a filled pill. Tests read the full name from
- * `data-name`, and that of the page's own nara from `data-me`.
+ * Renders the display name of a nara. If the nara belongs to another user, the name has a filled,
+ * rounded background. The attributes `data-name` (the real name) and `data-me` (the name of the
+ * user's own nara) exist for tests.
  */
 export const NaraName = (props: { readonly name: string; readonly withRealName?: boolean }) => {
   const { shownName, nicknameOf, kindOf } = usePage().names;
@@ -35,15 +39,15 @@ export const NaraName = (props: { readonly name: string; readonly withRealName?:
   );
 };
 
-/** Everything that can be a name (`isValidPeerName`), without a full stop after it. */
+/** Matches a word that could be a name (`isValidPeerName`), excluding a trailing full stop. */
 const word = /([\p{L}\p{Nd}._-]*[\p{L}\p{Nd}_-])/u;
 
 /**
- * A sentence of the nara or the catalogue, with each nara in it in bold and by its nickname. Never use it for
- * text that people wrote.
+ * Renders a sentence with each nara's name replaced by its display name in bold. Use it only for
+ * text that the app generates, never for text that a user wrote.
  *
- * @param props.among the naras that the sentence is about. Give them if you know them: a nara can be named
- *   like an ordinary word.
+ * @param props.among the names to replace. Pass them whenever they are known, because a nara can be
+ *   named like an ordinary word. By default, all known names are replaced
  */
 export const NamesIn = (props: {
   readonly text: string;
@@ -66,10 +70,14 @@ export const NamesIn = (props: {
   );
 };
 
-/** Like {@link NamesIn}, but the names look like the other words. They are only kept from being translated. */
+/**
+ * Renders a sentence unchanged and unstyled, but marks the names in it with `translate="no"`, so
+ * that the browser does not translate them.
+ */
 export const PlainNamesIn = (props: { readonly text: string }) => {
   const { splitAtNames } = usePage().names;
-  // `Index` keeps the nodes, so a screen reader does not say the sentence again when a nara arrives.
+  // `Index` reuses the DOM nodes, so a screen reader does not repeat the sentence when the set of
+  // known names changes.
   return (
     <Index each={splitAtNames(props.text)}>
       {(part, at) => (
@@ -81,7 +89,10 @@ export const PlainNamesIn = (props: { readonly text: string }) => {
   );
 };
 
-/** Like `NaraName`, for a nara that may be one of several friends with the same name. */
+/**
+ * Renders a name like `NaraName`. If several friends share the name, appends the first characters
+ * of the friend's public key.
+ */
 export const FriendOrNaraName = (
   props: Parameters<typeof NaraName>[0] & { readonly friend: NaraCard | undefined },
 ) => {
@@ -101,7 +112,7 @@ export const FriendOrNaraName = (
   );
 };
 
-/** The part of a text that only screen readers say. */
+/** Renders text that is visually hidden and read only by screen readers. */
 export const hiddenWords = (words: string) => (
   <span class="hidden">
     <PlainNamesIn text={words} />

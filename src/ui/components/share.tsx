@@ -1,13 +1,17 @@
-/** Ways to share a nara: a link, copied text, and the snippet that embeds it. An installed app has no address bar. */
+/**
+ * Controls for sharing a nara: a share button, a copy button, and the HTML snippet for embedding.
+ * The share button is needed because an installed app has no address bar from which to copy the
+ * link.
+ */
 
 import { createSignal, type JSX, type ParentProps, Show } from "solid-js";
 import { addressOf } from "../../shared/addresses.ts";
 import { shortName } from "../../shared/short-name.ts";
 import { hasServer } from "../../worker/base/own-server.ts";
-import { addressOfFrame, embedLine, villageLine, withLanguage } from "../base/embedding.ts";
+import { iframePathOf, naraSnippet, villageLine, withLanguage } from "../base/embedding.ts";
 import { LinkButton, linkTo } from "../base/navigation.tsx";
 import { usePage, useTexts } from "../base/page-context.ts";
-import { Answer, createAnswer } from "./answer.tsx";
+import { createFeedback, Feedback } from "./feedback.tsx";
 
 export const ShareNara = (props: { readonly name: string }) => (
   <ShareLink title={shortName(props.name)} url={linkTo(addressOf("nara", props.name))}>
@@ -21,20 +25,23 @@ interface ShareLinkProps extends Pick<ShareData, "title" | "text"> {
   readonly children: JSX.Element;
 }
 
-/** Opens the share sheet of the device. Without one, it copies the link. */
+/**
+ * A button that shares a link through the Web Share API, or copies the link where that API is
+ * unavailable. If this fails, the link is shown as text.
+ */
 export const ShareLink = (props: ShareLinkProps) => {
   const texts = useTexts("sharing");
-  const answer = createAnswer();
+  const feedback = createFeedback();
   const share = async (): Promise<void> => {
     const { title, text, url } = props;
     try {
       if (navigator.share !== undefined)
         return await navigator.share({ ...(title && { title }), ...(text && { text }), url });
       await navigator.clipboard.writeText(url);
-      answer.show(texts.linkCopied);
-    } catch (why) {
-      const isCancelled = why instanceof DOMException && why.name === "AbortError";
-      if (!isCancelled) answer.show(url);
+      feedback.show(texts.linkCopied);
+    } catch (error) {
+      const isCancelled = error instanceof DOMException && error.name === "AbortError";
+      if (!isCancelled) feedback.show(url);
     }
   };
   return (
@@ -42,19 +49,22 @@ export const ShareLink = (props: ShareLinkProps) => {
       <button type="button" class={props.class} onClick={() => void share()}>
         {props.children}
       </button>
-      <Answer answer={answer} />
+      <Feedback feedback={feedback} />
     </>
   );
 };
 
-/** A button that copies a text. Browsers offer no clipboard on pages without HTTPS, so there is no button. */
+/**
+ * A button that copies text to the clipboard. Renders nothing if the Clipboard API is unavailable,
+ * as on pages without HTTPS.
+ */
 export const CopyButton = (props: { readonly text: string }) => {
   const texts = useTexts("sharing");
   const [isCopied, setCopied] = createSignal(false);
   const copy = (): Promise<void> =>
     navigator.clipboard.writeText(props.text).then(
       () => void setCopied(true),
-      // The browser does not allow it. The person can still select the text.
+      // The browser has denied clipboard access. The user can still select the text manually.
       () => {},
     );
   return (
@@ -65,19 +75,19 @@ export const CopyButton = (props: { readonly text: string }) => {
 };
 
 /**
- * Shows how a nara looks on another website, and the line of HTML that shows it there. Static hosts cannot
- * answer other websites, so there it shows nothing.
+ * Shows a preview of the embedded nara, and the HTML snippet to copy. Renders nothing in a build
+ * for a static host, because embeds need the server.
  */
 export const EmbedOffer = (props: ParentProps<{ readonly name: string }>) => {
   const { language } = usePage().catalogue;
   const texts = useTexts("sharing");
-  const lineOfVillage = villageLine(location.origin, texts.villageLink);
+  const villageHtml = villageLine(location.origin, texts.villageLink);
   return (
     <Show when={hasServer}>
       <details class="embed-offer">
         <summary class="button">{texts.embed}</summary>
         <iframe
-          src={withLanguage(addressOfFrame(props.name), language)}
+          src={withLanguage(iframePathOf(props.name), language)}
           title={texts.preview(props.name)}
           loading="lazy"
           width="320"
@@ -92,14 +102,14 @@ export const EmbedOffer = (props: ParentProps<{ readonly name: string }>) => {
             rows="5"
             onFocus={(event) => event.currentTarget.select()}
           >
-            {embedLine(props.name, location.origin)}
+            {naraSnippet(props.name, location.origin)}
           </textarea>
         </label>
-        <CopyButton text={embedLine(props.name, location.origin)} />
+        <CopyButton text={naraSnippet(props.name, location.origin)} />
         <p>{texts.sleepsWhileClosed}</p>
         <p>
-          {texts.villageLine(<code translate="no">{lineOfVillage}</code>)}{" "}
-          <CopyButton text={lineOfVillage} />
+          {texts.villageLine(<code translate="no">{villageHtml}</code>)}{" "}
+          <CopyButton text={villageHtml} />
         </p>
       </details>
     </Show>

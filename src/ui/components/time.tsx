@@ -1,3 +1,4 @@
+/** A component that displays a timestamp. */
 import { type ParentProps, Show } from "solid-js";
 import { usePage, useTexts } from "../base/page-context.ts";
 
@@ -6,8 +7,8 @@ interface TimeProps extends ParentProps {
 }
 
 /**
- * A time with its date for programs, and as a tooltip. Other naras can send times that JavaScript dates
- * cannot hold.
+ * Renders a `<time>` element with the full date as its tooltip. Renders a placeholder if the
+ * timestamp, which may come from another nara, is outside the range of `Date`.
  */
 export const Time = (props: TimeProps) => {
   const { language } = usePage().catalogue;
@@ -17,7 +18,7 @@ export const Time = (props: TimeProps) => {
     <Show when={isDate()} fallback={common.unknownTime}>
       <time
         datetime={new Date(props.atMs).toISOString()}
-        // To format the first date takes a browser long, so it waits until somebody wants to see it.
+        // Format the tooltip lazily, because the first call to `toLocaleString` is slow.
         onPointerEnter={({ currentTarget }) => {
           currentTarget.title = new Date(props.atMs).toLocaleString(language);
         }}

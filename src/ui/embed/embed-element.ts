@@ -1,20 +1,27 @@
-/** `<nara-embed>` for the scripts of a website (docs/how-to/embedding.md). The npm package has these types, too. */
+/**
+ * The public types of the `<nara-embed>` custom element, for the scripts of an embedding website
+ * (docs/how-to/embedding.md). The npm package exports them too.
+ */
 
 export interface NaraEmbedEvents {
-  /** The naras are visible now. */
+  /** Fired when the embed has loaded and shows its naras. */
   readonly ready: Event;
+  /** Fired whenever the embed's status text changes. */
   readonly news: CustomEvent<EmbedNews>;
 }
 
 export interface EmbedNews {
-  /** The last words or the mood of a single nara. In a village, how many readers are there. */
+  /**
+   * For an embed of a single nara, the text of its speech bubble, or else its mood. For a village
+   * embed, a sentence that states the number of visitors on the website.
+   */
   readonly text: string;
 }
 
 type AllEvents = HTMLElementEventMap & NaraEmbedEvents;
 
 export interface NaraEmbedElement extends HTMLElement {
-  /** The nara waves. Only this reader sees it. */
+  /** Makes the nara wave. The animation is local, so other visitors do not see it. */
   wave(): void;
   addEventListener<Type extends keyof AllEvents>(
     type: Type,

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { wordsOf } from "./frame-actions.ts";
 
-test("what an embedded nara did is put into words in each language", () => {
+test("the last action of an embedded nara is described in each language", () => {
   const tease = {
     action: "tease",
     reason: "random",

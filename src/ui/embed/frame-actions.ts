@@ -1,7 +1,10 @@
 /**
- * What an embedded nara does and says in its own part of a scene. The others are outside its frame.
+ * The animation and the speech bubble for the last action of a nara that is embedded in another
+ * website. Only this nara is animated, because the iframe shows no other naras. In this file, the
+ * stage is the area in which animations are drawn.
  *
- * Only that frame may import this file, because it contains the nara's texts in all languages.
+ * Only the iframe's entry point (frame.ts) may import this module, because the module bundles the
+ * nara's texts in all languages.
  */
 
 import { events, quips } from "../../locales/en/nara.ts";
@@ -14,39 +17,41 @@ import type { Temper } from "../../shared/creature/face.ts";
 import { arc, bows, moveTo, wave, windUp } from "../features/scene/movements.ts";
 import type { Stage } from "../features/scene/stage.ts";
 
-export const ownPartLastsMs = 4000;
+export const actionDurationMs = 4000;
 
-export const playOwnPart = (
+export const playAction = (
   stage: Stage,
   body: HTMLElement,
   action: LastAction["action"],
   temper: Temper,
 ): void => {
   const home = stage.centreOf(body);
-  stage.feel(body, action === "tease" ? "laughing" : "happy", { atMs: 300, lastsMs: 2600 });
+  stage.feel(body, action === "tease" ? "laughing" : "happy", { atMs: 300, durationMs: 2600 });
   switch (action) {
     case "hey-there":
-      stage.move(body, bows[temper], { atMs: 300, lastsMs: 1700 });
+      stage.move(body, bows[temper], { atMs: 300, durationMs: 1700 });
       return;
     case "tease":
-      stage.move(body, windUp, { atMs: 300, lastsMs: 900 });
+      stage.move(body, windUp, { atMs: 300, durationMs: 900 });
       stage.add("pebble", "", arc(home, { x: stage.width + 10, y: home.y }, stage.scaled(50)), {
         atMs: 900,
-        lastsMs: 800,
+        durationMs: 800,
         easing: "linear",
       });
       return;
     case "wave":
-      stage.move(body, wave, { atMs: 0, lastsMs: 1900 });
+      stage.move(body, wave, { atMs: 0, durationMs: 1900 });
       return;
     case "chau": {
       const away = moveTo({ x: stage.width - home.x + body.offsetWidth / 2, y: 0 });
-      stage.move(body, wave, { atMs: 300, lastsMs: 1600 });
-      // It must not be back before the scene ends. In a still picture, it has only begun to go.
+      stage.move(body, wave, { atMs: 300, durationMs: 1600 });
+      // This animation lasts longer than `actionDurationMs`, so that the nara does not reappear
+      // before the stage is cleared. If the user prefers reduced motion, the stage shows a single
+      // frame, in which the nara has only begun to leave.
       const steps = [{ translate: "0 0" }, { translate: "15% 0", offset: 0.5 }];
       stage.move(body, [...steps, { ...away, offset: 0.75 }, away], {
         atMs: 0,
-        lastsMs: ownPartLastsMs + 500,
+        durationMs: actionDurationMs + 500,
       });
     }
   }
@@ -57,7 +62,10 @@ const textsIn: Readonly<Record<Language, Pick<Texts, "events" | "quips">>> = {
   es: { events: spanishEvents, quips: spanishQuips },
 };
 
-/** @param unnamedTarget stands for a teased nara whose name the server does not tell */
+/**
+ * Returns the text of the speech bubble for an action.
+ * @param unnamedTarget replaces the name of a teased nara if the server withholds that name
+ */
 export function wordsOf(last: LastAction, language: Language, unnamedTarget: string): string {
   const texts = textsIn[language];
   if (last.action === "tease")

@@ -1,7 +1,10 @@
 /**
- * Shows one nara inside a frame on any website. It has no worker, no storage and no origin. It follows
- * the news of the server, reports a pat to it, and tells the host page only its height and these news
+ * The entry point of the iframe that shows a single nara on another website
  * (docs/explanation/embedding.md).
+ *
+ * The iframe is sandboxed with an opaque origin, so it has no worker and no storage. It follows the
+ * nara's state through server-sent events, and reports a pat (a visitor's click on the nara) to the
+ * server. It sends the embedding page only its height and its status text.
  */
 
 import { common as commonEn } from "../../locales/en/common.ts";
@@ -12,23 +15,23 @@ import { buzzLevel } from "../../locales/formats.ts";
 import type { Cancel } from "../../nara/base/ports.ts";
 import type { EmbeddedNara, LastAction } from "../../nara/view/view.ts";
 import { addressOf, decodeSubject } from "../../shared/addresses.ts";
-import { unknownLooks } from "../../shared/creature/drawing.ts";
+import { unknownAppearance } from "../../shared/creature/drawing.ts";
 import { temperOf } from "../../shared/creature/face.ts";
 import { scenerySvg } from "../../shared/creature/scenery.ts";
 import { shortName } from "../../shared/short-name.ts";
 import { defaultAura } from "../../shared/tokens.ts";
 import { applyAura } from "../base/apply-aura.ts";
 import { createCreatures } from "../base/creatures.ts";
-import { followNews } from "../base/embedding.ts";
+import { subscribeToNara } from "../base/embedding.ts";
 import creatureStyles from "../components/creature.css?inline";
 import { outdatedAfterMs } from "../features/scene/scene-queue.ts";
 import { createStage, writeWords } from "../features/scene/stage.ts";
 import thingStyles from "../features/scene/things.css?inline";
-import { ownPartLastsMs, playOwnPart, wordsOf } from "./frame-actions.ts";
-import { followHostPage, languageOfFrame, observeLeastHeight, tellHostPage } from "./host-page.ts";
+import { actionDurationMs, playAction, wordsOf } from "./frame-actions.ts";
+import { followHostPage, languageOfFrame, observeMinHeight, postToHostPage } from "./host-page.ts";
 
-/** How long it answers a touch. */
-const answerMs = 2800;
+/** How long the reaction to a pat is shown. */
+const reactionMs = 2800;
 const stillHeart = { visibility: ["visible", "visible"] };
 const risingHeart = {
   ...stillHeart,
@@ -62,47 +65,54 @@ styles.replaceSync(creatureStyles + thingStyles);
 document.adoptedStyleSheets = [styles];
 
 function createPlayer() {
-  /** What the server said last. Null while it does not know the looks of the nara. */
+  /**
+   * The latest state from the server. Null while the server does not know the nara's appearance.
+   */
   let latest: EmbeddedNara | null = null;
-  /** When the server said it, by its own clock. */
-  let toldAtMs = 0;
+  /** The server's time when it sent `latest`. */
+  let receivedAtMs = 0;
   let isConnected = true;
   let shownActionAtMs: number | undefined;
   let isPlaying = false;
   let words = "";
-  /** Defined while the bubble shows an answer to the reader, and not `words`. */
-  let answerTimer: number | undefined;
+  /** Defined while the speech bubble shows a reaction to the visitor instead of `words`. */
+  let reactionTimer: number | undefined;
   let touches = 0;
   let isPatReported = false;
-  let toldNews = "";
-  let leastHeight = 0;
-  observeLeastHeight(main, main.children, (height) => {
-    leastHeight = height;
-    // Until the first news, the host page must go on showing its picture.
-    if (toldNews !== "") tellHostPage(toldNews, leastHeight);
+  /** The status text that was last posted to the embedding page, or "" if none was posted yet. */
+  let postedNews = "";
+  let minHeight = 0;
+  observeMinHeight(main, main.children, (height) => {
+    minHeight = height;
+    // The first message makes the embedding page replace its fallback image with this iframe, so
+    // post nothing before there is content.
+    if (postedNews !== "") postToHostPage(postedNews, minHeight);
   });
 
-  /** News waits for the end of a scene. Only the latest one is played then. */
+  /**
+   * Renders the latest state. Updates that arrive during an animation are coalesced, and rendered
+   * when the animation ends.
+   */
   function showLatest(): void {
     if (isPlaying) return;
     const { aura = defaultAura, buzz = 0, isOnline, lastAction: last = null } = latest ?? {};
     const isNew =
-      last !== null && last.atMs !== shownActionAtMs && toldAtMs - last.atMs < outdatedAfterMs;
+      last !== null && last.atMs !== shownActionAtMs && receivedAtMs - last.atMs < outdatedAfterMs;
     shownActionAtMs = last?.atMs;
-    // A nara that leaves falls asleep after its scene.
+    // A nara that has just gone offline is shown asleep only after its goodbye animation.
     const isAsleep = isOnline === false && !isNew;
     words = last === null || isAsleep ? "" : wordsOf(last, language, texts.unnamedTarget);
     const mood = latest === null ? texts.notMet : isOnline ? moods[buzzLevel(buzz)] : texts.asleep;
     applyAura(document.documentElement.style, aura);
     main.className = isAsleep ? "asleep" : "";
     main.hidden = false;
-    creature.show(latest ?? unknownLooks, isAsleep ? "asleep" : "awake");
-    if (answerTimer === undefined) writeWords(bubble, words);
+    creature.show(latest ?? unknownAppearance, isAsleep ? "asleep" : "awake");
+    if (reactionTimer === undefined) writeWords(bubble, words);
     find("#scenery").innerHTML = scenerySvg(aura, "auto");
     find("#mood").textContent = isConnected ? mood : texts.noConnection;
     find("#visit").textContent = latest === null ? "" : texts.visit;
-    toldNews = words || mood;
-    tellHostPage(toldNews, leastHeight);
+    postedNews = words || mood;
+    postToHostPage(postedNews, minHeight);
     if (isNew) play(last.action);
   }
 
@@ -111,23 +121,23 @@ function createPlayer() {
     isPlaying = true;
     const [area, things] = [find("#stage"), find(".things")];
     const stage = createStage({ area, things, isReducedMotion, creatures, body: () => body });
-    playOwnPart(stage, body, action, temperOf(latest.personality));
+    playAction(stage, body, action, temperOf(latest.personality));
     setTimeout(() => {
       stage.end();
       isPlaying = false;
       showLatest();
-    }, ownPartLastsMs);
+    }, actionDurationMs);
   }
 
-  function answer(text: string): void {
+  function react(text: string): void {
     bubble.textContent = text;
     creature.pat();
-    if (main.className === "asleep") creature.feel("stirring", answerMs);
-    clearTimeout(answerTimer);
-    answerTimer = window.setTimeout(() => {
-      answerTimer = undefined;
+    if (main.className === "asleep") creature.feel("stirring", reactionMs);
+    clearTimeout(reactionTimer);
+    reactionTimer = window.setTimeout(() => {
+      reactionTimer = undefined;
       writeWords(bubble, words);
-    }, answerMs);
+    }, reactionMs);
   }
 
   function touch(): void {
@@ -135,10 +145,13 @@ function createPlayer() {
       latest === null
         ? texts.egg
         : texts[main.className === "asleep" ? "stirring" : "patted"][temperOf(latest.personality)];
-    answer(lines[touches++ % lines.length] ?? "");
+    react(lines[touches++ % lines.length] ?? "");
   }
 
-  /** The server counts a reader once, so one report that arrives is enough. */
+  /**
+   * Reports a pat to the server. The server counts each visitor once, so no more requests are sent
+   * after one has succeeded.
+   */
   async function reportPat(): Promise<void> {
     if (isPatReported) return;
     isPatReported = true;
@@ -150,26 +163,30 @@ function createPlayer() {
     pat(): void {
       touch();
       if (latest === null) return;
-      find("#heart").animate(isReducedMotion ? stillHeart : risingHeart, answerMs);
+      find("#heart").animate(isReducedMotion ? stillHeart : risingHeart, reactionMs);
       void reportPat();
     },
-    /** A nara that is awake only watches the pointer. */
+    /**
+     * Handles `pointerenter` on the nara. Only an offline nara reacts, because an online nara
+     * already follows the pointer with its eyes.
+     */
     pointAt(): void {
-      if (!latest?.isOnline && answerTimer === undefined) touch();
+      if (!latest?.isOnline && reactionTimer === undefined) touch();
     },
     showLost(): void {
       isConnected = false;
-      if (toldNews !== "") showLatest();
+      if (postedNews !== "") showLatest();
     },
     show(nara: EmbeddedNara | null, nowMs: number): void {
-      toldAtMs = nowMs;
+      receivedAtMs = nowMs;
       isConnected = true;
-      // After a restart, the server may not know the looks. So keep the last ones, and show the nara asleep.
+      // After a server restart, the appearance may be unknown. In that case, keep the previous
+      // appearance and show the nara asleep.
       latest = nara?.aura.primary ? nara : latest && { ...latest, isOnline: false };
       showLatest();
     },
     wave(): void {
-      answer("👋");
+      react("👋");
       if (latest?.isOnline) play("wave");
     },
   };
@@ -181,19 +198,22 @@ button.addEventListener("pointerenter", ({ pointerType }) => {
   if (pointerType !== "touch") player.pointAt();
 });
 button.addEventListener("click", () => {
-  // From now on, screen readers read the bubble. Before, it would interrupt those who read the website.
+  // Make the speech bubble an ARIA live region only after the first click. Otherwise its
+  // announcements would interrupt screen reader users who are just reading the website.
   bubble.role = "status";
   player.pat();
 });
 
-/** Defined while somebody sees the frame. */
+/** Defined while the iframe is visible. The event stream is closed at all other times. */
 let stopFollowing: Cancel | undefined;
 let isInView = false;
 function followWhileSeen(): void {
   const isSeen = isInView && document.visibilityState === "visible";
   if (isSeen === (stopFollowing !== undefined)) return;
   stopFollowing?.();
-  stopFollowing = isSeen ? followNews(location.pathname, player.show, player.showLost) : undefined;
+  stopFollowing = isSeen
+    ? subscribeToNara(location.pathname, player.show, player.showLost)
+    : undefined;
 }
 document.addEventListener("visibilitychange", followWhileSeen);
 new IntersectionObserver((entries) => {

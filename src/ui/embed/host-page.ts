@@ -1,6 +1,7 @@
 /**
- * What a frame and the page of the website around it tell each other: language, colour scheme, height and
- * news (docs/explanation/embedding.md).
+ * The communication between an embed's iframe and the host page (the website that embeds it). The
+ * host page provides the language and the colour scheme, and the iframe reports its height and a
+ * status text (docs/explanation/embedding.md).
  */
 import type { Catalogue } from "../../locales/catalogue.ts";
 import { embed as en } from "../../locales/en/embed.ts";
@@ -8,22 +9,24 @@ import { embed as es } from "../../locales/es/embed.ts";
 import { firstLanguageIn } from "../../locales/language-tags.ts";
 import type { Language } from "../../locales/languages.ts";
 
-/** What the frame tells the host page. */
+/** The message that the iframe posts to the host page. */
 export interface FromFrame {
-  /** The height that its content needs, CSS pixels; 0 if any height is enough. */
+  /** The minimum height of the content in CSS pixels, or 0 if any height suffices. */
   readonly height: number;
-  /** See `EmbedNews`; "" for none yet. */
+  /** The status text (`EmbedNews.text`), or "" if there is none yet. */
   readonly news: string;
 }
 
-/** What the host page tells the frame. */
+/** The message that the host page posts to the iframe. */
 export interface ToFrame {
   readonly colorScheme: "light" | "dark";
-  /** The nara shall wave. */
+  /** True to make the nara wave. */
   readonly isWaving: boolean;
 }
 
-/** Follows the colour scheme of the host page. */
+/**
+ * Listens for messages from the host page: applies its colour scheme, and calls `wave` on request.
+ */
 export const followHostPage = (wave: () => void): void =>
   addEventListener("message", ({ source, data }: MessageEvent<ToFrame | null>) => {
     if (source !== parent) return;
@@ -31,16 +34,26 @@ export const followHostPage = (wave: () => void): void =>
     if (data?.isWaving === true) wave();
   });
 
-/** The host page shows the frame after the first message. */
-export const tellHostPage = (news: string, height: number): void => {
+/**
+ * Posts the status text and the height to the host page. The first message makes the host page
+ * reveal the iframe.
+ */
+export const postToHostPage = (news: string, height: number): void => {
   const message: FromFrame = { height, news };
   parent.postMessage(message, "*");
 };
 
-/** Scripts for other websites are one file each, so they cannot load a language later. */
+/**
+ * The texts of all languages. They are bundled, because each embed script is a single file that
+ * cannot load a translation later.
+ */
 export const embedTextsIn: Readonly<Record<Language, Catalogue["embed"]>> = { en, es };
 
-/** @param tag the language of the host page. If it is "" or does not exist here, that of the browser applies */
+/**
+ * Selects the language for an iframe.
+ * @param tag the language tag of the host page. If it is empty or unsupported, the browser's
+ *   language is used
+ */
 export const languageForFrame = (page: Window, tag: string): Language =>
   firstLanguageIn(embedTextsIn, [tag, ...page.navigator.languages]);
 
@@ -48,12 +61,13 @@ export const languageOfFrame = (frame: Window): Language =>
   languageForFrame(frame, frame.location.hash.slice(1));
 
 /**
- * Reports the height that a frame needs, in CSS pixels, whenever one of the parts changes its size. It only
- * shrinks when the width or the font size changes. Otherwise the website would move up and down with each new sentence.
+ * Reports the minimum height of the iframe in CSS pixels whenever an element in `parts` is resized.
+ * The reported height shrinks only when the width or the font size changes. Otherwise every change
+ * of the iframe's text would shift the website's layout.
  *
- * @param content the element that fills the frame
+ * @param content the element that fills the iframe
  */
-export const observeLeastHeight = (
+export const observeMinHeight = (
   content: HTMLElement,
   parts: Iterable<Element>,
   onHeight: (height: number) => void,
@@ -64,7 +78,8 @@ export const observeLeastHeight = (
     const layout = `${innerWidth} ${getComputedStyle(content).fontSize}`;
     const before = layout === measuredFor ? height : 0;
     measuredFor = layout;
-    // Measures without the height of the frame. Otherwise the result could never become smaller.
+    // Measure with automatic height. Otherwise the content would be as tall as the iframe, and the
+    // result could never shrink.
     content.style.height = "auto";
     height = Math.max(before, content.offsetHeight);
     content.style.height = "";

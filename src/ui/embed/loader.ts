@@ -1,14 +1,14 @@
 /**
- * `/embed.js`, which runs in the pages of other websites. It defines `<nara-embed>`, which shows naras in a
- * frame (docs/how-to/embedding.md). Everything inside the element, such as a picture, stays visible until the frame
- * shows them.
+ * `/embed.js`, the script that other websites include. It defines the `<nara-embed>` custom
+ * element, which shows naras in an iframe (docs/how-to/embedding.md). The element's children, such
+ * as an image, are fallback content that stays visible until the iframe is ready.
  *
- * | element | what the frame shows |
+ * | markup | what it shows |
  * |---|---|
  * | `<nara-embed nara="NAME">` | that nara |
- * | `<nara-embed village="NAME">` | the readers of this website, as naras. Without a name, it is that of the website |
- * | `<nara-embed count>` | how many they are |
- * | none, only the script | the readers, at the place of the script |
+ * | `<nara-embed village="NAME">` | the website's current visitors as guest naras. The name defaults to the host name |
+ * | `<nara-embed count>` | the number of current visitors |
+ * | only the script | the current visitors, at the position of the script |
  */
 
 import { withLanguage } from "../base/embedding.ts";
@@ -16,15 +16,24 @@ import type { EmbedNews, NaraEmbedElement } from "./embed-element.ts";
 import { embedTextsIn, type FromFrame, languageForFrame, type ToFrame } from "./host-page.ts";
 
 const script = document.currentScript as HTMLScriptElement;
-/** CSS pixels. The frame cannot cover more of the host page. */
+/**
+ * The maximum height that the iframe can request, in CSS pixels, so that it cannot cover the
+ * embedding page.
+ */
 const maxHeight = 1000;
-/** A frame that says nothing for this time has failed, and is loaded again. The time doubles. */
-const firstPatienceMs = 10_000;
+/**
+ * If the iframe posts no message within this time after loading, it is reloaded. The timeout
+ * doubles with each attempt.
+ */
+const initialTimeoutMs = 10_000;
 
 /**
- * The host page can change the size. The frame covers the other content, so that nothing moves. Its
- * colour is not visible. It shows whether the host page is dark, and the transition causes an event
- * when this changes.
+ * The element's styles. The embedding page can override the size. The iframe overlays the fallback
+ * content, so revealing the iframe causes no layout shift.
+ *
+ * The iframe's `color` is never visible, and serves to detect the embedding page's colour scheme:
+ * `light-dark()` resolves to black or white, and the transition fires `transitionend` when the
+ * scheme changes.
  */
 const styles = `
 :host { display: inline-grid; width: 320px; max-width: 100%; min-height: 240px; vertical-align: bottom }
@@ -42,22 +51,23 @@ class NaraEmbed extends HTMLElement implements NaraEmbedElement {
   #address = "";
   #frameOrigin = "";
   #news = "";
-  #patienceMs = firstPatienceMs;
-  #hasHeardFrame = false;
-  #nextAttempt: number | undefined;
+  #timeoutMs = initialTimeoutMs;
+  #hasReceivedMessage = false;
+  #retryTimer: number | undefined;
 
   constructor() {
     super();
     const root = this.attachShadow({ mode: "open" });
-    // A strict content security policy forbids style elements, but not this.
+    // Use a constructed style sheet, because a strict content security policy blocks `<style>`
+    // elements.
     const sheet = new CSSStyleSheet();
     sheet.replaceSync(styles);
     root.adoptedStyleSheets = [sheet];
     this.#frame.loading = "lazy";
     for (const event of ["load", "transitionend"]) {
-      this.#frame.addEventListener(event, () => this.#tellFrame(false));
+      this.#frame.addEventListener(event, () => this.#postToFrame(false));
     }
-    this.#frame.addEventListener("load", () => this.#loadAgainIfSilent());
+    this.#frame.addEventListener("load", () => this.#reloadIfUnresponsive());
     root.append(this.#content);
   }
 
@@ -68,7 +78,7 @@ class NaraEmbed extends HTMLElement implements NaraEmbedElement {
 
   disconnectedCallback(): void {
     removeEventListener("message", this.#receive);
-    clearTimeout(this.#nextAttempt);
+    clearTimeout(this.#retryTimer);
   }
 
   attributeChangedCallback(): void {
@@ -82,7 +92,8 @@ class NaraEmbed extends HTMLElement implements NaraEmbedElement {
       nara === null
         ? `village/${encodeURIComponent(village)}${this.hasAttribute("count") ? "?count" : ""}`
         : `embed/${encodeURIComponent(nara)}`;
-    // Inside a shadow root, `closest` does not reach the document.
+    // Fall back to the document's language, because `closest` does not cross the boundary of a
+    // shadow root.
     const tag = this.closest("[lang]")?.getAttribute("lang") ?? document.documentElement.lang;
     const language = languageForFrame(window, tag);
     const { href, origin } = new URL(withLanguage(path, language), script.src);
@@ -91,10 +102,11 @@ class NaraEmbed extends HTMLElement implements NaraEmbedElement {
     this.#content.name = "";
     this.#frame.remove();
     this.#news = "";
-    this.#hasHeardFrame = false;
+    this.#hasReceivedMessage = false;
     if (nara === "") return;
     this.#frame.title = nara ?? embedTextsIn[language].villageTitle;
-    // A guest needs storage and a worker. The frame of another nara has no origin, so it has neither.
+    // A village embed runs a nara for the visitor, which needs storage and a worker, and therefore
+    // `allow-same-origin`. The embed of a single nara needs neither, so it gets an opaque origin.
     this.#frameOrigin = nara === null ? origin : "null";
     this.#frame.setAttribute(
       "sandbox",
@@ -105,26 +117,30 @@ class NaraEmbed extends HTMLElement implements NaraEmbedElement {
     this.#content.after(this.#frame);
   }
 
-  /** Browsers also report `load` for an error page. */
-  #loadAgainIfSilent(): void {
-    clearTimeout(this.#nextAttempt);
-    this.#nextAttempt = window.setTimeout(() => {
-      if (this.#hasHeardFrame || !this.#frame.isConnected) return;
-      this.#patienceMs *= 2;
-      // The browser's cache may keep a wrong answer for the last address.
+  /**
+   * Reloads the iframe if it posts no message in time. The `load` event does not prove success,
+   * because browsers also fire it for an error page.
+   */
+  #reloadIfUnresponsive(): void {
+    clearTimeout(this.#retryTimer);
+    this.#retryTimer = window.setTimeout(() => {
+      if (this.#hasReceivedMessage || !this.#frame.isConnected) return;
+      this.#timeoutMs *= 2;
+      // Add a cache-busting parameter, because the browser may have cached a bad response for the
+      // previous URL.
       const next = new URL(this.#address);
       next.searchParams.set("try", String(Date.now()));
       this.#frame.remove();
       this.#frame.src = next.href;
       this.#content.after(this.#frame);
-    }, this.#patienceMs);
+    }, this.#timeoutMs);
   }
 
   wave(): void {
-    this.#tellFrame(true);
+    this.#postToFrame(true);
   }
 
-  #tellFrame(isWaving: boolean): void {
+  #postToFrame(isWaving: boolean): void {
     const { color } = getComputedStyle(this.#frame);
     const colorScheme = color === "rgb(0, 0, 0)" ? "light" : "dark";
     const message: ToFrame = { colorScheme, isWaving };
@@ -133,9 +149,10 @@ class NaraEmbed extends HTMLElement implements NaraEmbedElement {
 
   readonly #receive = ({ source, origin, data }: MessageEvent): void => {
     if (source !== this.#frame.contentWindow || origin !== this.#frameOrigin) return;
-    this.#hasHeardFrame = true;
-    // A frame that loads a translation does not listen yet at its `load` event.
-    this.#tellFrame(false);
+    this.#hasReceivedMessage = true;
+    // Send the colour scheme again. The iframe misses the message sent at its `load` event if it is
+    // still downloading a translation at that time.
+    this.#postToFrame(false);
     const { height, news } = data as FromFrame;
     if (this.hasAttribute("count")) this.#showText(news);
     else {
@@ -148,7 +165,11 @@ class NaraEmbed extends HTMLElement implements NaraEmbedElement {
     this.dispatchEvent(new CustomEvent<EmbedNews>("news", { detail: { text: news } }));
   };
 
-  /** Shows the text in the font of the website. With a name, the slot shows its own text, not that of the website. */
+  /**
+   * Shows the text directly in the embedding page, so that the text uses the website's font. Once
+   * the slot has a name, the element's children are no longer assigned to it, and it displays its
+   * own text instead.
+   */
   #showText(text: string): void {
     if (text === "") return;
     this.#content.name = "text";
@@ -156,7 +177,8 @@ class NaraEmbed extends HTMLElement implements NaraEmbedElement {
   }
 
   #setVisible(isFrameVisible: boolean): void {
-    // Browsers do not draw frames with `visibility: hidden`.
+    // Hide the iframe with opacity, because browsers suspend rendering in an iframe with
+    // `visibility: hidden`.
     this.#frame.style.opacity = isFrameVisible ? "1" : "0";
     this.#frame.inert = !isFrameVisible;
     this.#content.style.visibility = isFrameVisible ? "hidden" : "visible";
@@ -165,13 +187,16 @@ class NaraEmbed extends HTMLElement implements NaraEmbedElement {
 
 if (customElements.get("nara-embed") === undefined) customElements.define("nara-embed", NaraEmbed);
 
-/** The script alone shows the readers of the website at its own place. */
-const replaceMissingElement = (): void => {
+/**
+ * If the page includes the script but no `<nara-embed>`, inserts a village embed at the position of
+ * the script.
+ */
+const insertDefaultElement = (): void => {
   if (document.querySelector("nara-embed") === null && document.body.contains(script))
     script.after(document.createElement("nara-embed"));
 };
 const [navigation] = performance.getEntriesByType("navigation") as PerformanceNavigationTiming[];
-// Until then, the scripts of the website may still add an element.
+// Wait for `DOMContentLoaded`, because the website's scripts may add an element until then.
 const isPageComplete = navigation === undefined || navigation.domContentLoadedEventEnd > 0;
-if (isPageComplete) replaceMissingElement();
-else addEventListener("DOMContentLoaded", replaceMissingElement);
+if (isPageComplete) insertDefaultElement();
+else addEventListener("DOMContentLoaded", insertDefaultElement);

@@ -1,6 +1,7 @@
 /**
- * A contact sheet of all dreams, each with its four captions and four casts: `/dreams` in `npm run dev`.
- * `?seed=7` chooses other creatures, and `?language=es` the Spanish captions.
+ * A development page (`/dreams` in `npm run dev`) that shows every dream illustration, each with
+ * its four captions and four sets of sample creatures. `?seed=7` selects other creatures, and
+ * `?language=es` selects the Spanish captions.
  */
 import { For } from "solid-js";
 import { render } from "solid-js/web";
@@ -8,7 +9,7 @@ import * as english from "../../locales/en/dreams.ts";
 import * as spanish from "../../locales/es/dreams.ts";
 import { type Place, placeNames } from "../../nara/services/dreams/places.ts";
 import { drawDream } from "../features/dreams/pictures/draw-dream.ts";
-import { sampleLooks } from "./sample-view.ts";
+import { sampleAppearance } from "./sample-view.ts";
 
 const query = new URLSearchParams(location.search);
 const seed = Number(query.get("seed") ?? 0);
@@ -24,8 +25,11 @@ function dreamsOf(place: Place) {
   ];
   return variants.map(({ caption, companionCount }, index) => {
     const first = seed + 3 * (variants.length * placeNames.indexOf(place) + index);
-    const companions = [sampleLooks(first + 1), sampleLooks(first + 2)].slice(0, companionCount);
-    const cast = { dreamer: sampleLooks(first), companions };
+    const companions = [sampleAppearance(first + 1), sampleAppearance(first + 2)].slice(
+      0,
+      companionCount,
+    );
+    const cast = { dreamer: sampleAppearance(first), companions };
     return { caption, picture: drawDream(place, cast, { idPrefix: `${place}-${index}` }) };
   });
 }

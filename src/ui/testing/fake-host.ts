@@ -1,5 +1,8 @@
-/** A host with a made-up nara, for the gallery and for tests of the page. */
-import { accept, type Outcome, refuse } from "../../nara/base/outcome.ts";
+/**
+ * A fake host (the worker that runs the nara) with sample data, for the development gallery and for
+ * UI tests.
+ */
+import { err, ok, type Result } from "../../nara/base/result.ts";
 import type { PlazaView } from "../../nara/view/view.ts";
 import type { NaraViewDelta } from "../../nara/view/view-parts.ts";
 import {
@@ -10,21 +13,21 @@ import {
   withDelta,
 } from "../../worker/protocol.ts";
 import type { NaraConnection } from "../base/nara-client.ts";
-import { type FakeCommands, memoryAnswers } from "./sample-memory.ts";
+import { type FakeCommands, memoryHandlers } from "./sample-memory.ts";
 import {
   sampleAcquaintance,
+  sampleAppearance,
   sampleChain,
   sampleClout,
   sampleEntry,
   sampleLife,
-  sampleLooks,
   sampleNeighbour,
   sampleSettings,
   sampleView,
 } from "./sample-view.ts";
 
 export interface FakeHost extends NaraConnection {
-  /** Sends the next delta. */
+  /** Applies a delta to the view, and sends it to the page with the next sequence number. */
   sendDelta(delta: NaraViewDelta): void;
   setState(state: HostState): void;
 }
@@ -40,22 +43,22 @@ export const createFakeHost = (first: HostState): FakeHost => {
   };
   const snapshot = (): void => send({ type: "state", epoch: "fake", seq, state });
 
-  const answers = (): FakeCommands => {
+  const handlers = (): FakeCommands => {
     const view = state.status === "running" ? state.view : sampleView(0, Date.now());
     return {
-      ...memoryAnswers(view),
-      listSouvenirs: () => accept([]),
-      exportUserData: () => accept(""),
-      exportSoul: () => accept({ soul, name: view.me.name }),
+      ...memoryHandlers(view),
+      listAlbumItems: () => ok([]),
+      exportUserData: () => ok(""),
+      exportSoul: () => ok({ soul, name: view.me.name }),
       listCheckpoints: (name) =>
-        accept(sampleChain([name, ...view.neighbours.map((one) => one.name)], Date.now())),
-      describeAcquaintance: (name) => accept(sampleAcquaintance(name, view, Date.now())),
-      describeLife: (name) => accept(sampleLife(name, view, Date.now())),
-      wave: () => accept({ way: "direct", isKept: true }),
+        ok(sampleChain([name, ...view.neighbours.map((nara) => nara.name)], Date.now())),
+      describeAcquaintance: (name) => ok(sampleAcquaintance(name, view, Date.now())),
+      describeLife: (name) => ok(sampleLife(name, view, Date.now())),
+      wave: () => ok({ route: "direct", isStored: true }),
       tease: () =>
-        accept({ way: "direct", isKept: true, words: "a small pebble, thrown with affection" }),
+        ok({ route: "direct", isStored: true, words: "a small pebble, thrown with affection" }),
       listDistances: () =>
-        accept(
+        ok(
           view.neighbours
             .filter(({ online }) => online === "ONLINE")
             .map(({ name }, at) => ({
@@ -65,29 +68,29 @@ export const createFakeHost = (first: HostState): FakeHost => {
               direction: at * 2.4,
             })),
         ),
-      describeClout: () => accept(sampleClout(view)),
-      readLastVisit: () => accept(null),
+      describeClout: () => ok(sampleClout(view)),
+      readLastVisit: () => ok(null),
       readNote: () => {
         const note = { text: "the key is under the third stone", savedAtMs: Date.now() - 90_000 };
-        return accept({ note, earlier: undefined });
+        return ok({ note, earlier: undefined });
       },
       play: (name, hand) => {
         const outcome = ({ rock: "won", paper: "lost", scissors: "drawn" } as const)[hand];
-        return accept({ name, mine: hand, theirs: "scissors", outcome });
+        return ok({ name, mine: hand, theirs: "scissors", outcome });
       },
-      queuePostcard: () => accept(undefined),
+      queuePostcard: () => ok(undefined),
       inspectSoul: (typed) => {
-        if (typed.soul.length < 40) return refuse("That isn't a soul: it's too short.");
-        return accept({
+        if (typed.soul.length < 40) return err("That isn't a soul: it's too short.");
+        return ok({
           ...inspectedNara(typed.name || "velvet-otter-204"),
           bondValid: typed.name === "",
           same: typed.soul === soul,
         });
       },
-      wrapSoul: () => accept(""),
-      previewRename: (name) => accept(inspectedNara(name)),
+      wrapSoul: () => ok(""),
+      previewRename: (name) => ok(inspectedNara(name)),
       listReplacedNaras: () =>
-        accept([
+        ok([
           {
             ...inspectedNara("mellow-fern-020"),
             nickname: "Fern",
@@ -104,17 +107,15 @@ export const createFakeHost = (first: HostState): FakeHost => {
     };
   };
 
-  /** Commands without an answer here succeed and do nothing. */
-  const answer = async (name: string, input: unknown): Promise<Outcome<unknown>> => {
-    const run = answers()[name as keyof FakeCommands];
-    return run === undefined
-      ? accept(undefined)
-      : Reflect.apply(run, undefined, input as unknown[]);
+  /** Runs a command. Commands without a handler succeed and do nothing. */
+  const runCommand = async (name: string, input: unknown): Promise<Result<unknown>> => {
+    const run = handlers()[name as keyof FakeCommands];
+    return run === undefined ? ok(undefined) : Reflect.apply(run, undefined, input as unknown[]);
   };
 
   return {
     onMessage: (listener) => void listeners.push(listener),
-    onTrouble: () => undefined,
+    onError: () => undefined,
     hello() {
       queueMicrotask(() => {
         send({ type: "welcome", protocol: buildId, epoch: "fake" });
@@ -123,7 +124,7 @@ export const createFakeHost = (first: HostState): FakeHost => {
     },
     post(message) {
       if (message.type !== "command") return;
-      void answer(message.name, message.input).then((result) =>
+      void runCommand(message.name, message.input).then((result) =>
         send({ type: "result", id: message.id, result }),
       );
     },
@@ -141,11 +142,13 @@ export const createFakeHost = (first: HostState): FakeHost => {
 };
 
 const inspectedNara = (name: string): CommandResults["inspectSoul"] => {
-  const { id, aura, personality } = sampleLooks(name.length);
+  const { id, aura, personality } = sampleAppearance(name.length);
   return { name, id, aura, personality, bondValid: true, same: false };
 };
 
-/** A running nara with `count` neighbours. `mine` is the seed of its looks. */
+/**
+ * Returns the state of a running nara with `count` neighbours. `mine` seeds the nara's appearance.
+ */
 export const runningState = (count: number, nowMs: number, mine?: number): HostState => {
   const view = sampleView(count, nowMs, mine);
   const outbox = [
@@ -161,7 +164,10 @@ export const runningState = (count: number, nowMs: number, mine?: number): HostS
   };
 };
 
-/** A new nara without neighbours. `sendDelta(greeting(…))` adds them one by one. */
+/**
+ * Returns the state of a new nara without neighbours. Add neighbours one at a time with
+ * `sendDelta(greeting(…))`.
+ */
 export const newbornState = (nowMs: number, mine?: number): HostState => {
   const view = sampleView(0, nowMs, mine);
   return {

@@ -1,7 +1,11 @@
 /**
- * The page with a made-up nara, for development: gallery.html?scene=home&count=12&mine=5.
- * Scenes: home, birth, offline, alone, busy, games, starting, no-nara, unreadable,
- * elsewhere, other-device. Not part of a build.
+ * A development page that renders the app with sample data, for example
+ * `gallery.html?scene=home&count=12&mine=5`. It is not part of a build.
+ *
+ * - `scene`: home, birth, offline, alone, busy, games, starting, no-nara, unreadable, elsewhere or
+ *   other-device.
+ * - `count`: the number of neighbours.
+ * - `mine`: the seed for the appearance of the user's nara.
  */
 import { render } from "solid-js/web";
 import type { HostState } from "../../worker/protocol.ts";
@@ -10,13 +14,13 @@ import { preferredLanguage, translateDocument } from "../base/page-context.ts";
 import { createFakeHost, greeting, newbornState, offlinePlaza, runningState } from "./fake-host.ts";
 import { sampleEntry, sampleNeighbour } from "./sample-view.ts";
 
-const asked = new URLSearchParams(location.search);
-const scene = asked.get("scene") ?? "home";
-const count = Number(asked.get("count") ?? 12);
-const mine = Number(asked.get("mine") ?? 5);
+const query = new URLSearchParams(location.search);
+const scene = query.get("scene") ?? "home";
+const count = Number(query.get("count") ?? 12);
+const mine = Number(query.get("mine") ?? 5);
 const now = Date.now();
 
-const first = (): HostState => {
+const initialState = (): HostState => {
   switch (scene) {
     case "birth":
     case "alone":
@@ -27,7 +31,7 @@ const first = (): HostState => {
       return {
         status: "soul-unreadable",
         stored: "not!a!soul",
-        why: "It contains characters that no soul has.",
+        message: "It contains characters that no soul has.",
       };
     case "no-nara":
       return { status: "no-nara", reason: "requested" };
@@ -46,7 +50,7 @@ const page = await (await fetch("/index.html")).text();
 const landscape = new DOMParser().parseFromString(page, "text/html").querySelector(".landscape");
 if (landscape !== null) document.querySelector("#landscape")?.replaceWith(landscape);
 
-const host = createFakeHost(first());
+const host = createFakeHost(initialState());
 const root = document.querySelector("#page");
 const catalogue = await translateDocument(window, preferredLanguage(window));
 if (root !== null) render(() => <App host={host} catalogue={catalogue} />, root);
@@ -66,18 +70,20 @@ if (scene === "birth") {
     setTimeout(() => host.sendDelta(greeting(at, Date.now())), 6500 + at * 900);
 }
 
-/** Twenty deltas a second, and another nara after five seconds, to see how the page performs. */
+/**
+ * A rendering stress test: sends 20 deltas per second, and replaces the nara after five seconds.
+ */
 if (scene === "busy") {
-  let told = 0;
+  let sentCount = 0;
   setInterval(() => {
-    told += 1;
-    const at = (told * 7) % count;
+    sentCount += 1;
+    const at = (sentCount * 7) % count;
     const neighbour = {
       ...sampleNeighbour(at, Date.now()),
-      buzz: told % 100,
+      buzz: sentCount % 100,
       lastSeenAtMs: Date.now(),
     };
-    const timeline = [sampleEntry(1000 + told, neighbour.name, Date.now())];
+    const timeline = [sampleEntry(1000 + sentCount, neighbour.name, Date.now())];
     host.sendDelta({ neighbours: new Map([[neighbour.name, neighbour]]), timeline });
   }, 50);
   setTimeout(() => host.setState(runningState(count, Date.now(), mine + 1)), 5000);

@@ -1,7 +1,10 @@
-/** The values of a page in a browser that stores them, and in one that forbids it. */
+/**
+ * Test doubles for `PageValues`: one that stores in memory, and one for a browser that denies
+ * access to storage.
+ */
 import { createPageValues, type PageValues } from "../base/page-values.ts";
 
-export function openBrowser(): PageValues {
+export function createMemoryValues(): PageValues {
   const stored = new Map<string, string>();
   return createPageValues({
     localStorage: {
@@ -12,7 +15,7 @@ export function openBrowser(): PageValues {
   });
 }
 
-export const openForbiddingBrowser = (): PageValues =>
+export const createDeniedValues = (): PageValues =>
   createPageValues({
     get localStorage(): Storage {
       throw new Error("forbidden");

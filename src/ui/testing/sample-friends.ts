@@ -1,32 +1,53 @@
-/** A made-up friend and what it has done. */
-import type { FriendsView, FriendView, MomentView, NeighbourView } from "../../nara/view/view.ts";
+/** Sample data for a friend and the messages from that friend. */
+import type {
+  FriendMessageView,
+  FriendsView,
+  FriendView,
+  NeighbourView,
+} from "../../nara/view/view.ts";
 
-type SampleDeed = Pick<MomentView, "type"> & Partial<MomentView>;
+type SampleMessage = Pick<FriendMessageView, "type"> & Partial<FriendMessageView>;
 
 const never = { mine: 0, theirs: 0 };
 
-/** The deeds are unread, unless they say otherwise. */
+/** Returns a friend with these messages. Messages are unread unless they specify a `state`. */
 export function sampleFriend(
   { publicKey, name, nickname, id, aura, personality }: NeighbourView,
-  deeds: readonly SampleDeed[],
-  more: Partial<FriendView> = {},
+  messages: readonly SampleMessage[],
+  overrides: Partial<FriendView> = {},
 ): Pick<FriendsView, "all" | "news"> {
   const key = publicKey;
-  const news = deeds.map(
-    (deed, at): MomentView => ({
-      ...{ id: `deed-${at}`, key, atMs: at, isMine: false, state: "unread", text: "" },
-      ...deed,
+  const news = messages.map(
+    (message, at): FriendMessageView => ({
+      id: `deed-${at}`,
+      key,
+      atMs: at,
+      isMine: false,
+      state: "unread",
+      text: "",
+      ...message,
     }),
   );
   const friend: FriendView = {
-    ...{ key, name, nickname, id, aura, personality, sinceMs: 0, standing: "friend" },
-    ...{ isBlocked: false, lastLetter: null, game: null, lastResult: null, revision: 0 },
+    key,
+    name,
+    nickname,
+    id,
+    aura,
+    personality,
+    sinceMs: 0,
+    standing: "friend",
+    isBlocked: false,
+    lastLetter: null,
+    game: null,
+    lastResult: null,
+    revision: 0,
     unreadLetters: news.filter(({ type, state }) => type === "letter" && state === "unread").length,
     elsewhere: null,
     lastSentState: undefined,
     score: { won: 0, lost: 0, drawn: 0 },
     counts: { letter: never, wave: never, tease: never },
-    ...more,
+    ...overrides,
   };
   return { all: [friend], news };
 }

@@ -1,5 +1,5 @@
-/** Made-up answers to commands about memories, for the gallery. */
-import { accept, type Outcome } from "../../nara/base/outcome.ts";
+/** Fake handlers for the commands that inspect the ledger, for the development gallery. */
+import { ok, type Result } from "../../nara/base/result.ts";
 import type {
   Belief,
   BeliefView,
@@ -13,28 +13,28 @@ import type { NaraView } from "../../nara/view/view-parts.ts";
 import type { CommandInputs, CommandName, CommandResults } from "../../worker/protocol.ts";
 
 export type FakeCommands = {
-  readonly [Name in CommandName]?: (...args: CommandInputs[Name]) => Outcome<CommandResults[Name]>;
+  readonly [Name in CommandName]?: (...args: CommandInputs[Name]) => Result<CommandResults[Name]>;
 };
 
 const newestAtMs = 1_795_000_000_000;
 
-export const memoryAnswers = (view: NaraView) =>
+export const memoryHandlers = (view: NaraView) =>
   ({
-    recallEvents: (query) => accept(samplePage(query, view)),
+    recallEvents: (query) => ok(samplePage(query, view)),
     explainEvent: (id) => {
-      const entry = view.timeline.find((one) => one.id === id);
-      return accept(entry === undefined ? null : sampleEvent(entry));
+      const entry = view.timeline.find((candidate) => candidate.id === id);
+      return ok(entry === undefined ? null : sampleEvent(entry));
     },
-    explainBeliefs: (name) => accept(sampleBeliefs(name)),
-    exportEvents: () => accept({ dump: new Blob(["{}\n"]), events: 1 }),
+    explainBeliefs: (name) => ok(sampleBeliefs(name)),
+    exportEvents: () => ok({ dump: new Blob(["{}\n"]), events: 1 }),
     importEvents: () =>
-      accept({
+      ok({
         lines: 1210,
         events: 1207,
         bad: { malformed: 3 },
         firstBad: [{ line: 17, reason: "malformed" }],
-        remembered: 1090,
-        refused: { duplicate: 96, invalid_signature: 21 },
+        stored: 1090,
+        dropped: { duplicate: 96, invalid_signature: 21 },
       }),
   }) satisfies FakeCommands;
 
@@ -54,7 +54,7 @@ const sampleEvent = (entry: TimelineEntry): EventView => ({
 const samplePage = (query: MemoryQuery, view: NaraView): MemoryPage => {
   const { kinds, cursor, limit } = query;
   const name = query.name || query.words;
-  const names = view.neighbours.map((one) => one.name);
+  const names = view.neighbours.map((nara) => nara.name);
   const isAll = kinds.length === 0 && name === "";
   const everything = Array.from({ length: view.memory.held }, (_, at) => at);
   const all = everything.filter((at) => {
@@ -73,23 +73,23 @@ const samplePage = (query: MemoryQuery, view: NaraView): MemoryPage => {
 };
 
 const sampleAt = (at: number, names: readonly string[]) => {
-  const one = names[at % names.length] ?? "nobody";
-  const other = names[(at * 7 + 3) % names.length] ?? "nobody";
+  const actor = names[at % names.length] ?? "nobody";
+  const target = names[(at * 7 + 3) % names.length] ?? "nobody";
   const kinds = [
-    ["social", "😈", `${one} teases ${other}`, "back again? we kept your chair warm"],
-    ["ping", "🏓", `${one} pinged ${other}`, "23.4 ms, a stone's throw"],
-    ["observation", "🔄", `${one} woke up again`, "for the 4th time"],
-    ["hey-there", "👋", `${one} says hey there`, "one more chair"],
-    ["seen", "👀", `${one} came across ${other}`, "between the lines of a zine"],
-    ["chau", "👋", `${one} says chau`, "see you later"],
-    ["checkpoint", "📸", `5 naras agreed on ${one}'s uptime`, "7 restarts, 12 h awake"],
+    ["social", "😈", `${actor} teases ${target}`, "back again? we kept your chair warm"],
+    ["ping", "🏓", `${actor} pinged ${target}`, "23.4 ms, a stone's throw"],
+    ["observation", "🔄", `${actor} woke up again`, "for the 4th time"],
+    ["hey-there", "👋", `${actor} says hey there`, "one more chair"],
+    ["seen", "👀", `${actor} came across ${target}`, "between the lines of a zine"],
+    ["chau", "👋", `${actor} says chau`, "see you later"],
+    ["checkpoint", "📸", `5 naras agreed on ${actor}'s uptime`, "7 restarts, 12 h awake"],
   ] as const;
   const [kind, icon, text, detail] = kinds[(at * 5 + (at >> 3)) % kinds.length] ?? kinds[0];
-  return [kind, one, icon, text, detail] as const;
+  return [kind, actor, icon, text, detail] as const;
 };
 
 const sampleBeliefs = (name: string): readonly BeliefView[] => {
-  const said = (belief: Belief, values: readonly (number | undefined)[]): BeliefView => ({
+  const sampleBelief = (belief: Belief, values: readonly (number | undefined)[]): BeliefView => ({
     belief,
     value: values[0] ?? 0,
     summary:
@@ -116,11 +116,11 @@ const sampleBeliefs = (name: string): readonly BeliefView[] => {
   });
   const startS = newestAtMs / 1000 - 400_000;
   return [
-    said("online", [1, 0, undefined]),
-    said("start-time", [startS, undefined]),
-    said("restarts", [4, 3, undefined]),
-    said("last-restart", [startS + 100_000, undefined]),
-    said("uptime", [93_000, undefined]),
-    said("clout", []),
+    sampleBelief("online", [1, 0, undefined]),
+    sampleBelief("start-time", [startS, undefined]),
+    sampleBelief("restarts", [4, 3, undefined]),
+    sampleBelief("last-restart", [startS + 100_000, undefined]),
+    sampleBelief("uptime", [93_000, undefined]),
+    sampleBelief("clout", []),
   ];
 };

@@ -1,4 +1,4 @@
-/** For each scene, a change of the view that causes it. */
+/** Sample view deltas, one to trigger each animation ("scene") of the home page. */
 
 import { quip } from "../../nara/events/quips.ts";
 import type { NaraView, NaraViewDelta } from "../../nara/view/view-parts.ts";
@@ -8,7 +8,10 @@ import { hasScene, type News } from "../features/scene/scenes.ts";
 import { sampleFriend } from "./sample-friends.ts";
 import { sampleNeighbour, sampleView } from "./sample-view.ts";
 
-/** The kind of a timeline entry and its action, or the name of another change of the view. */
+/**
+ * The available samples. A name is either the kind and the action of a timeline entry, or names a
+ * change to another part of the view.
+ */
 export const sampleNames = [
   "howdy",
   "hey-there",
@@ -38,7 +41,10 @@ const stamps = ["🌟", "🎉", "🚀", "💫", "🌈", "🌸"];
 const icons: Readonly<Record<string, string>> = { game: "✂️", trend: "🎩", social: "💌" };
 let played = 0;
 
-/** @param isMine it happens to my nara, if that is possible */
+/**
+ * Returns the delta that triggers a sample's scene.
+ * @param isMine whether the user's nara takes part, where the scene allows that
+ */
 export const sampleNews = (
   name: SampleName,
   view: NaraView,
@@ -47,7 +53,7 @@ export const sampleNews = (
 ): NaraViewDelta => {
   played += 1;
   const { me } = view;
-  const online = view.neighbours.filter((one) => one.online === "ONLINE");
+  const online = view.neighbours.filter((nara) => nara.online === "ONLINE");
   const [first, second] = [online[played % online.length], online[(played + 1) % online.length]];
   if (first === undefined || second === undefined) return {};
   if (name === "letter") {
@@ -55,7 +61,8 @@ export const sampleNews = (
     return { friends: { ...view.friends, ...sampleFriend(first, [letter]) } };
   }
   if (name === "zine") {
-    // The tease is from before the start of my nara, so it has no scene of its own.
+    // Date the tease before the start of the user's nara, so that the tease does not trigger a
+    // scene of its own.
     const [tease] = sampleNews("social tease", view, me.lastStartAtMs - 1, false).timeline ?? [];
     if (tease === undefined) return {};
     const zines = { ...view.mesh.zines, lastTease: { eventId: tease.id, from: first.name } };
@@ -109,7 +116,7 @@ export const sampleNews = (
   return { timeline: [entry] };
 };
 
-/** A view with neighbours, in which nothing has happened yet. */
+/** Returns a view with neighbours, but without any activity. */
 export const quietView = (nowMs: number): NaraView => {
   const view = sampleView(8, nowMs);
   return {
@@ -120,7 +127,7 @@ export const quietView = (nowMs: number): NaraView => {
   };
 };
 
-/** The news that a sample adds to a quiet view, and the view afterwards. */
+/** Applies a sample to a view without activity, and returns the resulting activity and view. */
 export const playedNews = (name: SampleName, quiet: NaraView, isMine = true) => {
   const view = withDelta(quiet, sampleNews(name, quiet, quiet.me.lastStartAtMs, isMine));
   const news: News | undefined = listActivities(view).findLast(hasScene);
@@ -128,14 +135,17 @@ export const playedNews = (name: SampleName, quiet: NaraView, isMine = true) => 
   return { news, view };
 };
 
-/** Two changes: friends fill the hill, and then a stranger teases another one. */
+/**
+ * Returns two deltas. The first adds enough neighbours to fill the home page's scene. In the
+ * second, a nara that is not drawn teases another such nara.
+ */
 export const sampleFarNews = (view: NaraView, nowMs: number): readonly NaraViewDelta[] => {
   const online = (seed: number, greetedMe: boolean) =>
     ({ ...sampleNeighbour(seed, nowMs), online: "ONLINE", greetedMe }) as const;
-  const friends = [0, 1, 2, 3, 4, 5].map((seed) => online(seed, true));
+  const drawn = [0, 1, 2, 3, 4, 5].map((seed) => online(seed, true));
   const strangers = [100, 101].map((seed) => online(seed + played * 2, false));
   return [
-    { neighbours: new Map([...friends, ...strangers].map((one) => [one.name, one])) },
+    { neighbours: new Map([...drawn, ...strangers].map((nara) => [nara.name, nara])) },
     sampleNews("social tease", { ...view, neighbours: strangers }, nowMs, false),
   ];
 };

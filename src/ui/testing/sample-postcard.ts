@@ -1,4 +1,4 @@
-/** A carried postcard for tests and the gallery. */
+/** A sample postcard that the user's nara has forwarded, for tests and the development gallery. */
 import type { CarriedPostcard } from "../../nara/view/view.ts";
 
 export const samplePostcard = (

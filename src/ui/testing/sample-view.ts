@@ -1,3 +1,4 @@
+/** Deterministic sample data for the view of a nara, for tests and the development gallery. */
 import { createIdleNara } from "../../nara/testing/idle-nara.ts";
 import type {
   AcquaintanceView,
@@ -6,7 +7,7 @@ import type {
   CloutView,
   LifeView,
   MemoryView,
-  NaraLooks,
+  NaraAppearance,
   NeighbourView,
   OnlineState,
   PostcardsView,
@@ -17,7 +18,7 @@ import { createAvatarRandom } from "../../shared/creature/silhouette.ts";
 import { oklchToHex } from "../../shared/oklch.ts";
 import type { PageView, Settings } from "../../worker/protocol.ts";
 
-const first = [
+const adjectives = [
   "mystic",
   "quirky",
   "neon",
@@ -29,7 +30,7 @@ const first = [
   "dizzy",
   "velvet",
 ];
-const second = [
+const nouns = [
   "waffle",
   "otter",
   "comet",
@@ -54,7 +55,7 @@ const barrios = [
 ];
 const alphabet = "123456789ABCDEFGHJKLMNPQRSTUVWXYZabcdefghijkmnopqrstuvwxyz";
 
-export const sampleLooks = (seed: number): NaraLooks => {
+export const sampleAppearance = (seed: number): NaraAppearance => {
   const draw = createAvatarRandom(seed * 7919 + 11);
   const pick = (words: readonly string[]): string => words[Math.floor(draw() * words.length)] ?? "";
   const [emoji = "", name = ""] = pick(barrios).split(" ");
@@ -63,8 +64,8 @@ export const sampleLooks = (seed: number): NaraLooks => {
   const hue = draw() * 360;
   const c = 0.06 + (0.22 * personality.sociability) / 100;
   const l = 0.52 + (0.18 * personality.chill) / 100;
-  const looks = {
-    name: `${pick(first)}-${pick(second)}-${String(trait() * 10 + (seed % 10)).padStart(3, "0")}`,
+  const appearance = {
+    name: `${pick(adjectives)}-${pick(nouns)}-${String(trait() * 10 + (seed % 10)).padStart(3, "0")}`,
     id: Array.from({ length: 44 }, () => alphabet[Math.floor(draw() * 58)]).join(""),
     aura: {
       primary: oklchToHex({ l, c, h: hue }).toUpperCase(),
@@ -73,11 +74,11 @@ export const sampleLooks = (seed: number): NaraLooks => {
     personality,
     flair: `${pick(gems)}${pick(charms)}${pick(charms)}👶`,
     barrio: { name, emoji },
-    trend: draw() > 0.7 ? `${pick(first)}-${pick(second)}-style` : "",
+    trend: draw() > 0.7 ? `${pick(adjectives)}-${pick(nouns)}-style` : "",
     buzz: Math.floor(draw() * 120),
     chattiness: 50,
   };
-  return { ...looks, trendEmoji: looks.trend === "" ? "" : "🌈" };
+  return { ...appearance, trendEmoji: appearance.trend === "" ? "" : "🌈" };
 };
 
 export const sampleNeighbour = (seed: number, nowMs: number): NeighbourView => {
@@ -93,7 +94,7 @@ export const sampleNeighbour = (seed: number, nowMs: number): NeighbourView => {
   const isPerson = [2, 3, 5].includes(seed);
   const online = states[seed % states.length] ?? "ONLINE";
   return {
-    ...sampleLooks(seed + 1),
+    ...sampleAppearance(seed + 1),
     nickname: { 2: "Ben", 3: "Ana" }[seed] ?? "",
     ...(isPerson && { flair: "💎🪟" }),
     publicKey: "b7mpkEBtaCYqdAUUSPhFjVCiYsR6CDcfAzYBdtpV08U=",
@@ -105,8 +106,8 @@ export const sampleNeighbour = (seed: number, nowMs: number): NeighbourView => {
     version: "0.2.0",
     memoryMode: "short",
     greetedMe: seed < 4,
-    ownerMayTeaseAtMs: 0,
-    isGuide: !isPerson,
+    userMayTeaseAtMs: 0,
+    isBootstrapPeer: !isPerson,
     keyConflicts: seed === 3 ? 2 : 0,
   };
 };
@@ -174,7 +175,7 @@ const samplePostcards = (
   mine: number,
   nowMs: number,
 ): PostcardsView => {
-  const me = sampleLooks(mine).name;
+  const me = sampleAppearance(mine).name;
   const names = neighbours.map(({ name }) => name);
   if (names.length === 0) return { underWay: [], home: [], carried: 0, carriedCards: [] };
   return {
@@ -226,7 +227,7 @@ const samplePostcards = (
   };
 };
 
-const figures = (restarts: number, nowMs: number) => ({
+const sampleStatistics = (restarts: number, nowMs: number) => ({
   restarts,
   uptimeS: 1_893_600,
   firstSeenAtMs: nowMs - 86_400_000 * 40,
@@ -238,35 +239,35 @@ const sampleCheckpoints = (
 ): CheckpointsView => ({
   ballot: {
     round: 1,
-    proposed: figures(7, nowMs),
+    proposed: sampleStatistics(7, nowMs),
     expected: 9,
     outcome: null,
     endsAtMs: nowMs + 48_000,
     votes: neighbours.slice(0, 4).map(({ name }, at) => ({
       name,
       agrees: at !== 2,
-      signed: figures(at === 2 ? 31 : 7, nowMs),
+      signed: sampleStatistics(at === 2 ? 31 : 7, nowMs),
     })),
   },
-  answers: neighbours.slice(0, 3).map(({ name }, at) => ({
+  castVotes: neighbours.slice(0, 3).map(({ name }, at) => ({
     subject: name,
     atMs: nowMs - at * 4_000_000,
     round: 1 + (at % 2),
     agreed: at !== 1,
-    signed: figures(at * 3, nowMs),
+    signed: sampleStatistics(at * 3, nowMs),
   })),
 });
 
-/** Three checkpoints, one for each of the last three days. */
+/** Returns a chain of three checkpoints, one for each of the last three days. */
 export const sampleChain = (names: readonly string[], nowMs: number): readonly CheckpointView[] =>
   [0, 1, 2].map((day) => ({
     id: `${day}`.repeat(32),
     asOfMs: nowMs - (day + 1) * 86_400_000,
-    figures: { ...figures(7 - day, nowMs), uptimeS: 1_893_600 - day * 80_000 },
+    stats: { ...sampleStatistics(7 - day, nowMs), uptimeS: 1_893_600 - day * 80_000 },
     previousId: day === 2 ? "" : `${day + 1}`.repeat(32),
     voters: names.slice(0, 8 - day).map((name, at) => ({
       name: at === 5 ? "" : name,
-      id: sampleLooks(at).id,
+      id: sampleAppearance(at).id,
       isSubject: at === 0,
     })),
   }));
@@ -326,7 +327,7 @@ export const sampleClout = ({ me, neighbours }: Pick<NaraView, "me" | "neighbour
   };
 };
 
-/** Parts without a sample look as in a new nara. */
+/** The view of a new nara, which supplies the defaults for all parts that have no sample. */
 const firstView = createIdleNara().view();
 
 export const sampleView = (count: number, nowMs: number, mine = 5): PageView => {
@@ -335,11 +336,11 @@ export const sampleView = (count: number, nowMs: number, mine = 5): PageView => 
   return {
     ...structuredClone(firstView),
     me: {
-      ...sampleLooks(mine),
+      ...sampleAppearance(mine),
       gemstone: "🔮",
       publicKey: "r8uXyMiSrvEVD/ZQYBG8lbNOzwk9FQ+5X9emkjTVRCQ=",
       bondValid: true,
-      guideCount: 7,
+      bootstrapPeerCount: 7,
       booting: false,
       lastStartAtMs: nowMs - 260_000,
       restarts: 0,
@@ -351,7 +352,7 @@ export const sampleView = (count: number, nowMs: number, mine = 5): PageView => 
     plaza: { state: "open", address: "ws://localhost:8080/plaza", sinceMs: nowMs - 255_000 },
     mesh: {
       address: "localhost:7500",
-      trouble: "",
+      error: "",
       chosen: "auto",
       mode: "hybrid",
       village: 1,
@@ -378,7 +379,7 @@ export const sampleView = (count: number, nowMs: number, mine = 5): PageView => 
       hasEarlier: false,
       confidants: neighbours.slice(0, 3).map(({ name }) => name),
       wanted: 3,
-      keeping: { owners: 2, bytes: 4100, room: 5 },
+      keeping: { owners: 2, bytes: 4100, capacity: 5 },
     },
     checkpoints: sampleCheckpoints(neighbours, nowMs),
     games: {

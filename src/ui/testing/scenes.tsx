@@ -1,6 +1,7 @@
 /**
- * Plays every scene of the first screen on demand, with a made-up nara: `/scenes` in `npm run dev`.
- * `?mine=7` chooses another nara, and `?count=30` the number of neighbours.
+ * A development page (`/scenes` in `npm run dev`) that plays each animation ("scene") of the home
+ * page on demand, with sample data. `?mine=7` selects another nara, and `?count=30` sets the number
+ * of neighbours.
  */
 import { render } from "solid-js/web";
 import type { NaraView, NaraViewDelta } from "../../nara/view/view-parts.ts";
@@ -10,7 +11,7 @@ import { preferredLanguage, translateDocument } from "../base/page-context.ts";
 import { createFakeHost, runningState } from "./fake-host.ts";
 import { sampleFarNews, sampleNames, sampleNews } from "./sample-news.ts";
 
-const asked = new URLSearchParams(location.search);
+const query = new URLSearchParams(location.search);
 for (const flag of ["birth-shown", "name-asked"]) localStorage.setItem(`nara-tab:${flag}`, "yes");
 localStorage.setItem("nara-tab:introduced", "yes");
 const page = await (await fetch("/index.html")).text();
@@ -18,16 +19,18 @@ const landscape = new DOMParser().parseFromString(page, "text/html").querySelect
 if (landscape !== null) document.querySelector("#landscape")?.replaceWith(landscape);
 
 let state = runningState(
-  Number(asked.get("count") ?? 8),
+  Number(query.get("count") ?? 8),
   Date.now(),
-  Number(asked.get("mine") ?? 5),
+  Number(query.get("mine") ?? 5),
 );
 const host = createFakeHost(state);
 const root = document.querySelector("#page");
 const catalogue = await translateDocument(window, preferredLanguage(window));
 if (root !== null) render(() => <App host={host} catalogue={catalogue} />, root);
 
-/** Each change has a task of its own, so that the page shows it before the next one. */
+/**
+ * Sends each delta in a separate task, so that the page renders it before the next delta arrives.
+ */
 const send = (changesOf: (view: NaraView) => readonly NaraViewDelta[]): void => {
   if (state.status !== "running") return;
   for (const delta of changesOf(state.view)) {
@@ -36,12 +39,13 @@ const send = (changesOf: (view: NaraView) => readonly NaraViewDelta[]): void => 
   }
 };
 
-// Each choice loads the page anew, because an open page paces its scenes and repeats none.
-const isMine = !asked.has("others");
-const chosen = sampleNames.find((name) => name === asked.get("play"));
+// Each button reloads the page, because a running page rate-limits its scenes and does not repeat
+// them.
+const isMine = !query.has("others");
+const chosen = sampleNames.find((name) => name === query.get("play"));
 setTimeout(() => {
   if (chosen !== undefined) send((view) => [sampleNews(chosen, view, Date.now(), isMine)]);
-  if (asked.get("play") === "far away") send((view) => sampleFarNews(view, Date.now()));
+  if (query.get("play") === "far away") send((view) => sampleFarNews(view, Date.now()));
 }, 1000);
 
 const choice = document.querySelector("#choice");
@@ -51,7 +55,7 @@ if (choice !== null) {
       <>
         {["mine", "count"].map(
           (name) =>
-            asked.has(name) && <input type="hidden" name={name} value={asked.get(name) ?? ""} />,
+            query.has(name) && <input type="hidden" name={name} value={query.get(name) ?? ""} />,
         )}
         <label>
           <input type="checkbox" name="others" checked={!isMine} /> without my nara

@@ -1,67 +1,73 @@
-/** Exclusive locks across the tabs and workers of one browser profile. */
+/** Exclusive locks that are shared by all tabs and workers of one browser profile. */
 import type { Cancel } from "../../nara/base/ports.ts";
 
 export interface Locks {
-  /** Takes the lock if it is free, and resolves with its release, else with undefined. Never rejects. */
-  tryTake(name: string): Promise<Cancel | undefined>;
   /**
-   * Waits for the lock, then calls `onTaken` once with its release, but never before `take` returned.
-   *
-   * @returns stops waiting. It does nothing after `onTaken` was called.
+   * Acquires the lock without waiting. Resolves with a function that releases it, or with undefined
+   * if the lock is held. Never rejects.
    */
-  take(name: string, onTaken: (release: Cancel) => void, options?: TakeOptions): Cancel;
+  tryAcquire(name: string): Promise<Cancel | undefined>;
+  /**
+   * Waits for the lock, and then calls `onAcquired` with a function that releases it. The callback
+   * runs at most once, and never synchronously.
+   *
+   * @returns a function that cancels the wait. It has no effect once the lock has been acquired.
+   */
+  acquire(name: string, onAcquired: (release: Cancel) => void, options?: AcquireOptions): Cancel;
 }
 
-export interface TakeOptions {
-  /** Takes the lock away from its holder instead of waiting. */
+export interface AcquireOptions {
+  /** Steals the lock from its current holder instead of waiting. */
   readonly steals?: boolean;
-  /** Called when another tab has stolen the lock. */
+  /** Called if another tab steals the lock. */
   onStolen?(): void;
 }
 
-/** The Web Locks API. */
+/** Implements `Locks` with the Web Locks API. */
 export function createWebLocks(manager: LockManager): Locks {
   return {
-    tryTake: (name) =>
+    tryAcquire: (name) =>
       new Promise((resolve) => {
         manager
           .request(name, { ifAvailable: true }, (lock) => {
             if (lock === null) return resolve(undefined);
-            return held(resolve);
+            return holdUntilReleased(resolve);
           })
           .catch(() => resolve(undefined));
       }),
-    take: (name, onTaken, { steals = false, onStolen } = {}) => {
-      const waiting = new AbortController();
-      const { signal } = waiting;
-      let isTaken = false;
-      // A request cannot have a signal if it steals.
+    acquire: (name, onAcquired, { steals = false, onStolen } = {}) => {
+      const controller = new AbortController();
+      const { signal } = controller;
+      let isAcquired = false;
+      // The API does not allow `signal` together with `steal`.
       manager
         .request(name, steals ? { steal: true } : { signal }, () => {
           if (signal.aborted) return undefined;
-          isTaken = true;
-          return held(onTaken);
+          isAcquired = true;
+          return holdUntilReleased(onAcquired);
         })
         .catch(() => {
-          // Otherwise we stopped waiting, or the worker is ending.
-          if (isTaken) onStolen?.();
+          // A rejection before the lock was acquired only means that the wait was cancelled or that
+          // the worker is terminating.
+          if (isAcquired) onStolen?.();
         });
-      return () => waiting.abort();
+      return () => controller.abort();
     },
   };
 }
 
 /**
- * For browsers without Web Locks, as on pages without HTTPS: every lock is free. With a SharedWorker
- * there is still only one nara in a profile. With dedicated workers each tab has its own.
+ * Returns locks that can always be acquired, for browsers without Web Locks, such as on pages
+ * without HTTPS. A SharedWorker still ensures one nara per profile. With dedicated workers, each
+ * tab runs its own nara.
  */
-export function createOpenLocks(): Locks {
+export function createNoopLocks(): Locks {
   return {
-    tryTake: async () => () => {},
-    take: (_name, onTaken) => {
+    tryAcquire: async () => () => {},
+    acquire: (_name, onAcquired) => {
       let waiting = true;
       queueMicrotask(() => {
-        if (waiting) onTaken(() => {});
+        if (waiting) onAcquired(() => {});
       });
       return () => {
         waiting = false;
@@ -70,11 +76,15 @@ export function createOpenLocks(): Locks {
   };
 }
 
-/** Uses Web Locks if the browser has them. */
+/** Returns Web Locks if the browser supports them, and no-op locks otherwise. */
 export function chooseLocks(navigator: { readonly locks?: LockManager }): Locks {
-  return navigator.locks === undefined ? createOpenLocks() : createWebLocks(navigator.locks);
+  return navigator.locks === undefined ? createNoopLocks() : createWebLocks(navigator.locks);
 }
 
-function held(onTaken: (release: Cancel) => void): Promise<void> {
-  return new Promise((release) => onTaken(release));
+/**
+ * Returns a promise that stays pending until the lock is released. The Web Locks API holds the lock
+ * for that long.
+ */
+function holdUntilReleased(onAcquired: (release: Cancel) => void): Promise<void> {
+  return new Promise((release) => onAcquired(release));
 }

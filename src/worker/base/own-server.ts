@@ -1,13 +1,17 @@
 /**
- * The page's own server: whether there is one, and small HTTP requests to it. A static host has neither a
- * plaza nor a relay (docs/how-to/hosting.md).
+ * Detects whether the page is served by a nara server, and sends small HTTP requests to that
+ * server. The alternative is static hosting, which provides neither a plaza nor access to the mesh
+ * (docs/how-to/hosting.md).
  */
 
-/** The plaza for a page on a static host. It is chosen when the page is built; "" for pages on a nara server. */
-export const plazaOfStaticPage: string = import.meta.env.VITE_PLAZA_URL ?? "";
+/**
+ * The broker URL of a statically hosted page, set at build time. "" if a nara server serves the
+ * page.
+ */
+export const staticPlazaUrl: string = import.meta.env.VITE_PLAZA_URL ?? "";
 
-/** Whether the page has a nara server, which also answers the requests of other websites. */
-export const hasServer: boolean = plazaOfStaticPage === "";
+/** True if a nara server serves the page. Features such as embeds on other websites require one. */
+export const hasServer: boolean = staticPlazaUrl === "";
 
 export interface TextResponse {
   readonly status: number;
@@ -16,7 +20,10 @@ export interface TextResponse {
 
 const timeoutMs = 8000;
 
-/** Resolves with undefined after a network error or a timeout. @param path relative to the app's folder */
+/**
+ * Sends an uncached request. Resolves with undefined on a network error or a timeout.
+ * @param path relative to the app's base URL
+ */
 export async function fetchText(
   path: string,
   method = "GET",

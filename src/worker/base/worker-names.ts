@@ -1,19 +1,22 @@
 /**
- * The name of a worker says whose nara it hosts. The worker's database, locks and channels have the same
- * name. So a guest on another website never meets the nara of this browser, even if both websites belong
- * to the same server (docs/explanation/embedding.md).
+ * Defines the names of the workers that host naras.
+ *
+ * A worker's name also namespaces its database, locks and channels. This isolates the user's own
+ * nara from guests: the separate naras that run for visitors of a website which embeds a village.
+ * The isolation holds even if that website and the app share a server
+ * (docs/explanation/embedding.md).
  */
 
-/** The worker of the page, for the nara of this browser. */
-export const ownWorker = "nara";
+/** The name of the worker that hosts the user's own nara. */
+export const mainWorkerName = "nara";
 
 /** The BroadcastChannel on which a worker asks all pages to check for an update. */
 export const updateChannel = "nara: check for update";
 
 const guestPrefix = "guest in ";
 
-export const guestWorker = (village: string): string => guestPrefix + village;
+export const guestWorkerName = (village: string): string => guestPrefix + village;
 
-/** The village in which the nara of this worker is a guest; "" for the nara of this browser. */
+/** Returns the website village of a guest's worker, or "" for the worker of the user's own nara. */
 export const villageOf = (workerName: string): string =>
   workerName.startsWith(guestPrefix) ? workerName.slice(guestPrefix.length) : "";

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { createSystemRandom } from "../../adapters/random.ts";
-import { accept, refuse } from "../../nara/base/outcome.ts";
+import { err, ok } from "../../nara/base/result.ts";
 import { english } from "../../nara/base/texts.ts";
 import { type Identity, mintIdentity } from "../../nara/identity/identity.ts";
 import { createRecord } from "../../nara/user-data/records.ts";
@@ -8,10 +8,10 @@ import { handoverUrl, parseHandoverFragment } from "../../shared/server-contract
 import type { RestoreError } from "../storage/recovery-cookie.ts";
 import { parseSettings } from "../storage/settings.ts";
 import {
+  archiveReplacedSoul,
   createSoulStore,
-  keepReplaced,
+  listReplacedSouls,
   namedSoulOf,
-  recentlyReplaced,
 } from "../storage/soul-store.ts";
 import { createHostStorage } from "../storage/storage.ts";
 import { createMemoryValues } from "../testing/memory-values.ts";
@@ -41,7 +41,7 @@ function createOrigin(entries: Entries) {
   const database = createMemoryValues(entries);
   const jar: { cookie?: Identity | undefined; error?: RestoreError | undefined } = {};
   const cookie = {
-    restore: async () => (jar.error ? refuse(jar.error) : accept(jar.cookie)),
+    restore: async () => (jar.error ? err(jar.error) : ok(jar.cookie)),
     async remove() {
       jar.cookie = undefined;
       return true;
@@ -51,20 +51,20 @@ function createOrigin(entries: Entries) {
   return { database, jar, data, contents: () => Object.fromEntries(database.stored) };
 }
 
-/** A browser with one tab. */
+/** Simulates a browser with one tab, and separate storage for the old and the new origin. */
 function createBrowser(atOld: Entries, atNew: Entries = {}) {
   const [old, current] = [createOrigin(atOld), createOrigin(atNew)];
   const steps: HandoverStep[] = [];
   let secret: string | undefined;
 
-  /** Follows the handover, and returns the URL at which it has stopped. */
+  /** Follows the handover's navigations, and returns the final URL. */
   const open = async (url: string, maxSteps = 100): Promise<string> => {
     const { origin, pathname, hash: fragment } = new URL(url);
     if (pathname !== "/handover" || maxSteps === 0) return url;
     const { data } = origin === oldUrl ? old : current;
     const input = { change, origin, fragment, secret, pageValues: {} };
     const step = await stepHandover({ data, random }, input);
-    if (!step.ok) throw new Error(step.refusal);
+    if (!step.ok) throw new Error(step.error);
     steps.push(step.value);
     if (step.value.effect === "store-secret") secret = step.value.secret;
     return open(step.value.url, maxSteps - 1);
@@ -72,7 +72,7 @@ function createBrowser(atOld: Entries, atNew: Entries = {}) {
   return { old, current, steps, open };
 }
 
-test("a large album moves in URLs that every browser accepts, and that reveal nothing", async () => {
+test("a large album is transferred in URLs that every browser accepts and that contain no plaintext", async () => {
   const entries = withAlice({ ...largeAlbum, settings: { transport: "plaza" } });
   const browser = createBrowser({ ...entries, "data of KEY local push": "{}" });
   expect(await browser.open(start)).toBe(newUrl + path);
@@ -91,13 +91,16 @@ test("a visitor without a nara goes straight to the new domain", async () => {
   expect([browser.old.contents(), browser.current.contents()]).toEqual([{}, {}]);
 });
 
-test.each(["not-found", "erased"] as const)("so does one whose cookie is %s", async (error) => {
-  const browser = createBrowser({});
-  browser.old.jar.error = error;
-  expect(await browser.open(start, 1)).toBe(newUrl + path);
-});
+test.each(["not-found", "erased"] as const)(
+  "a visitor whose cookie is %s goes straight to the new domain",
+  async (error) => {
+    const browser = createBrowser({});
+    browser.old.jar.error = error;
+    expect(await browser.open(start, 1)).toBe(newUrl + path);
+  },
+);
 
-test("a nara that has only its cookie moves once the server is reachable", async () => {
+test("a nara that exists only as a cookie is transferred once the server is reachable", async () => {
   const browser = createBrowser({});
   Object.assign(browser.old.jar, { cookie: alice, error: "unavailable" });
   await expect(browser.open(start)).rejects.toThrow("unreachable");
@@ -107,21 +110,24 @@ test("a nara that has only its cookie moves once the server is reachable", async
   expect(browser.old.jar.cookie).toBeUndefined();
 });
 
-test.each([1, 2, 3, 4, 5])("a handover that ends after %i steps can be repeated", async (steps) => {
-  const browser = createBrowser(withAlice());
-  await browser.open(start, steps);
-  await browser.open(start);
-  expect([browser.old.contents(), browser.current.contents()]).toEqual([{}, withAlice()]);
-});
+test.each([1, 2, 3, 4, 5])(
+  "a handover that is interrupted after %i steps can be repeated",
+  async (steps) => {
+    const browser = createBrowser(withAlice());
+    await browser.open(start, steps);
+    await browser.open(start);
+    expect([browser.old.contents(), browser.current.contents()]).toEqual([{}, withAlice()]);
+  },
+);
 
-test("a nara does not start with a part of its data", async () => {
+test("the soul is not stored until all data has arrived", async () => {
   const browser = createBrowser(withAlice(largeAlbum));
   await browser.open(start, 4);
   expect(browser.current.contents()).not.toEqual({});
   expect(browser.current.contents()).not.toHaveProperty("soul");
 });
 
-test("what another tab writes during the handover moves too", async () => {
+test("changes that another tab makes during the handover are transferred too", async () => {
   const browser = createBrowser(withAlice());
   const acknowledgement = await browser.open(start, 4);
   await browser.old.database.write(Object.entries(record("1", "changed", 2)));
@@ -136,7 +142,7 @@ test("nothing is deleted if the new domain cannot store it", async () => {
   expect(browser.old.contents()).toEqual(withAlice());
 });
 
-test("the same nara at both domains keeps the later version of each record, and all postcards", async () => {
+test("merging the same nara keeps the newer version of each record, and all postcards", async () => {
   const outbox = (messages: string[], left: string[] = []) => ({
     "unsent postcards": { naraId: alice.id, messages, left },
   });
@@ -154,7 +160,7 @@ test("the same nara at both domains keeps the later version of each record, and 
   );
 });
 
-test("a different nara at the new domain stays, and neither of the two expires", async () => {
+test("a different nara at the new domain stays active, and both are pinned", async () => {
   const browser = createBrowser(withAlice());
   browser.current.jar.cookie = bob;
   await browser.open(start);
@@ -163,12 +169,12 @@ test("a different nara at the new domain stays, and neither of the two expires",
 
   const store = createSoulStore(createHostStorage(browser.current.database), () => english);
   const replacedBob = { ...namedSoulOf(bob), settings: parseSettings({}), replacedAtMs: 1 };
-  await keepReplaced(store, replacedBob, namedSoulOf(alice), english);
-  const nextYear = await recentlyReplaced(store, 365 * 86_400_000);
+  await archiveReplacedSoul(store, replacedBob, namedSoulOf(alice), english);
+  const nextYear = await listReplacedSouls(store, 365 * 86_400_000);
   expect(nextYear.map(({ name }) => name)).toEqual([bob.name, alice.name]);
 });
 
-test("a website cannot plant its soul with a chunk from its own handover", async () => {
+test("a website cannot inject its soul by replaying a chunk from its own handover", async () => {
   const planted = await createBrowser({ soul: namedSoulOf(bob) }).open(start, 3);
   const victim = createBrowser(withAlice());
   await expect(victim.open(planted)).rejects.toThrow("not for this tab");
@@ -177,7 +183,7 @@ test("a website cannot plant its soul with a chunk from its own handover", async
   expect(victim.current.contents()).toEqual({});
 });
 
-test("forged messages neither delete a nara nor lead to another website", async () => {
+test("forged messages neither delete a nara nor redirect to another website", async () => {
   const attacker = createBrowser({ soul: namedSoulOf(bob), ...record("1", "hello") });
   const urls = [await attacker.open(start, 1), await attacker.open(start, 2)];
   urls.push(await attacker.open(start, 4));

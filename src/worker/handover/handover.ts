@@ -1,26 +1,29 @@
 /**
- * Moves a browser's nara from a retired origin to the current one (docs/explanation/devices.md).
+ * Implements the handover: after a server has changed its domain, it transfers the user's nara from
+ * the browser storage of the retired origin to that of the current origin
+ * (docs/explanation/devices.md).
  *
- * The tab navigates back and forth between both origins. Each navigation carries one message in its
- * fragment, which browsers send to no server and show to no other website.
+ * The tab navigates back and forth between the two origins. Each navigation carries one message in
+ * the URL fragment, which browsers reveal neither to servers nor to other websites.
  *
- * | message | arrives at | effect |
+ * | message | received by | action |
  * |---|---|---|
- * | none | the retired origin | offers its nara. Without one, the tab continues to `path` at the current origin |
- * | `offer` | the current origin | creates an ephemeral key pair for this tab, and requests the first chunk |
- * | `request` | the retired origin | seals a chunk. After the last one, it deletes its data and continues to `path` |
- * | `chunk` | the current origin | stores it, and requests the next one |
+ * | none | retired origin | sends `offer`. If there is no nara, continues to `path` at the current origin |
+ * | `offer` | current origin | creates an ephemeral key pair for this tab, and requests the first chunk |
+ * | `request` | retired origin | sends the next chunk in a sealed box. Once the last one is acknowledged, deletes its data and continues to `path` |
+ * | `chunk` | current origin | stores the chunk, and requests the next one |
  *
- * Any website can forge a message, but the tab only navigates to origins that the server lists. So only
- * the retired origin learns the public key, and can seal a chunk. Only the current origin learns the
- * digest of the data, and can acknowledge it. The browser's history keeps only ciphertext.
+ * Any website can forge a message, but the tab only navigates to origins that the server lists.
+ * Therefore only the retired origin learns the public key that is needed to seal a chunk, and only
+ * the current origin learns the digest that is needed to acknowledge one. The browser history
+ * contains only ciphertext.
  *
- * Every step is idempotent, and nothing is deleted before the last acknowledgement.
+ * Every step is idempotent, and nothing is deleted before the final acknowledgement.
  */
 import { ed25519 } from "@noble/curves/ed25519.js";
 import * as v from "valibot";
-import { accept, type Outcome, refuse } from "../../nara/base/outcome.ts";
 import type { Random } from "../../nara/base/ports.ts";
+import { err, ok, type Result } from "../../nara/base/result.ts";
 import { parseJsonAs, wholeNumber } from "../../nara/base/schemas.ts";
 import { decodeBase64, encodeBase64 } from "../../nara/codec/base64.ts";
 import { sha256Hex } from "../../nara/codec/sha256.ts";
@@ -51,25 +54,30 @@ import {
   storedOutbox,
 } from "../storage/storage.ts";
 
-/** What the page knows. A worker has no access to its address or to Web Storage. */
+/**
+ * The state that the page passes to the worker, which cannot access the page's URL or Web Storage.
+ */
 export interface HandoverInput {
   readonly change: DomainChange;
   readonly origin: string;
   readonly fragment: string;
-  /** The tab's private key, from the step that created it. */
+  /** The tab's ephemeral private key, if an earlier `store-secret` step has created it. */
   readonly secret: string | undefined;
-  /** Drafts and flags from local storage. */
+  /** The drafts and flags in localStorage, which are transferred too. */
   readonly pageValues: Readonly<Record<string, string>>;
 }
 
-/** The page applies the effect, and then navigates to `url`. */
+/** The result of a step. The page applies the effect, and then navigates to `url`. */
 export type HandoverStep = { readonly url: string } & (
   | { readonly effect: "none" }
   | { readonly effect: "store-secret"; readonly secret: string }
   | {
       readonly effect: "received";
       readonly pageValues: HandoverInput["pageValues"];
-      /** The id of the nara that has arrived, if the user must choose between it and another one. */
+      /**
+       * The id of the transferred nara, if this origin already has a different nara and the user
+       * must choose.
+       */
       readonly conflictId: string | undefined;
     }
   | { readonly effect: "cleared" }
@@ -85,7 +93,7 @@ const messageSchema = v.variant("type", [
   v.object({
     type: v.literal("request"),
     publicKey: v.string(),
-    /** The first `count` entries of the data with this digest are stored. */
+    /** Acknowledges that the first `count` entries of the snapshot with this digest are stored. */
     ack: v.optional(v.object({ digest: v.string(), count: wholeNumber(0) })),
   }),
   v.object({ type: v.literal("chunk"), sealed: v.string() }),
@@ -95,20 +103,27 @@ type HandoverMessage = v.InferOutput<typeof messageSchema>;
 const chunkSchema = v.object({
   digest: v.string(),
   entries: v.array(v.tuple([v.string(), v.unknown()])),
-  /** The number of entries in this chunk and all earlier ones. */
+  /** The total number of entries sent so far, including this chunk. */
   count: v.number(),
-  /** Only in the last chunk, so that a nara never starts with a part of its data. */
+  /**
+   * The soul is sent only with the last chunk, so that a nara never starts with incomplete data.
+   */
   last: v.optional(v.object({ soul: namedSoul, pageValues: v.record(v.string(), v.string()) })),
 });
 
-/** Encoded, a chunk stays well below Firefox's limit for a URL, 1 MB. */
+/**
+ * The target size of a chunk. After encoding, it is still well below Firefox's URL limit of 1 MB.
+ */
 const chunkBytes = 256 * 1024;
 
-/** Handles the message in the page's address. The error is for the console. */
+/**
+ * Handles the message in the URL fragment, and returns the next step. Errors are for the console,
+ * not for the user.
+ */
 export async function stepHandover(
   deps: HandoverDeps,
   input: HandoverInput,
-): Promise<Outcome<HandoverStep>> {
+): Promise<Result<HandoverStep>> {
   const { change, origin } = input;
   const { path, from, message: json } = parseHandoverFragment(input.fragment);
   const message = parseJsonAs(messageSchema, json);
@@ -120,13 +135,13 @@ export async function stepHandover(
   const isFromRetired = origin === change.current && from && change.retired.includes(from);
   if (isFromRetired && message !== undefined && message.type !== "request")
     return receive(deps, input, routeTo(from), message);
-  return accept({ effect: "none", url: origin + path });
+  return ok({ effect: "none", url: origin + path });
 }
 
 interface Route {
-  /** Where the user wanted to go, at the current origin. */
+  /** The user's original destination, as a URL at the current origin. */
   readonly destination: string;
-  /** The URL that carries a message to the other origin. */
+  /** Returns the URL that delivers a message to the other origin. */
   urlOf(message: HandoverMessage): string;
 }
 
@@ -135,29 +150,30 @@ async function send(
   { pageValues }: HandoverInput,
   { destination, urlOf }: Route,
   message: HandoverMessage | undefined,
-): Promise<Outcome<HandoverStep>> {
+): Promise<Result<HandoverStep>> {
   const snapshot = await data.read();
   if (!snapshot.ok) return snapshot;
-  if (snapshot.value === undefined) return accept({ effect: "none", url: destination });
+  if (snapshot.value === undefined) return ok({ effect: "none", url: destination });
   const { soul, entries, digest } = snapshot.value;
-  // Another tab may have changed the data since the last chunk. Then the handover starts again.
+  // A different digest means that another tab has changed the data since the last chunk, so restart
+  // the handover.
   if (message?.type !== "request" || (message.ack && message.ack.digest !== digest))
-    return accept({ effect: "none", url: urlOf({ type: "offer" }) });
+    return ok({ effect: "none", url: urlOf({ type: "offer" }) });
   if (message.ack?.count === entries.length) {
     const cleared = await data.clear();
-    return cleared.ok ? accept({ effect: "cleared", url: destination }) : cleared;
+    return cleared.ok ? ok({ effect: "cleared", url: destination }) : cleared;
   }
 
   const offset = message.ack?.count ?? 0;
-  const part = takeChunk(entries.slice(offset));
-  const count = offset + part.length;
+  const chunk = takeChunk(entries.slice(offset));
+  const count = offset + chunk.length;
   const last = count === entries.length ? { soul, pageValues } : undefined;
   const sealed = await sealFor(
     decodeBase64(message.publicKey) ?? new Uint8Array(),
-    utf8(JSON.stringify({ digest, entries: part, count, last })),
+    utf8(JSON.stringify({ digest, entries: chunk, count, last })),
   );
-  if (sealed === undefined) return refuse("the public key is invalid");
-  return accept({ effect: "none", url: urlOf({ type: "chunk", sealed: encodeBase64(sealed) }) });
+  if (sealed === undefined) return err("the public key is invalid");
+  return ok({ effect: "none", url: urlOf({ type: "chunk", sealed: encodeBase64(sealed) }) });
 }
 
 async function receive(
@@ -165,27 +181,27 @@ async function receive(
   { secret }: HandoverInput,
   { urlOf }: Route,
   message: Extract<HandoverMessage, { type: "offer" | "chunk" }>,
-): Promise<Outcome<HandoverStep>> {
+): Promise<Result<HandoverStep>> {
   const request = (seed: Uint8Array, ack?: { digest: string; count: number }): string => {
     const publicKey = encodeBase64(ed25519.getPublicKey(seed));
     return urlOf({ type: "request", publicKey, ack });
   };
   if (message.type === "offer") {
     const seed = random.bytes(32);
-    return accept({ effect: "store-secret", secret: encodeBase64(seed), url: request(seed) });
+    return ok({ effect: "store-secret", secret: encodeBase64(seed), url: request(seed) });
   }
 
   const seed = secret === undefined ? undefined : decodeBase64(secret);
   const opened = seed && (await openWith(seed, decodeBase64(message.sealed) ?? new Uint8Array()));
   const chunk = opened && parseJsonAs(chunkSchema, fromUtf8(opened));
-  if (seed === undefined || chunk === undefined) return refuse("the chunk is not for this tab");
+  if (seed === undefined || chunk === undefined) return err("the chunk is not for this tab");
   const { digest, entries, count, last } = chunk;
   await data.merge(entries);
   const url = request(seed, { digest, count });
-  if (last === undefined) return accept({ effect: "none", url });
+  if (last === undefined) return ok({ effect: "none", url });
   const adopted = await data.adopt(last.soul);
   if (!adopted.ok) return adopted;
-  return accept({
+  return ok({
     effect: "received",
     pageValues: last.pageValues,
     conflictId: adopted.value,
@@ -193,7 +209,10 @@ async function receive(
   });
 }
 
-/** Takes entries until they fill a chunk. The last one may exceed it. */
+/**
+ * Returns the leading entries that fill one chunk. Entries are not split, so the last one may
+ * exceed `chunkBytes`.
+ */
 function takeChunk(entries: readonly DatabaseEntry[]): readonly DatabaseEntry[] {
   let bytes = 0;
   const lastIndex = entries.findIndex((entry) => {
@@ -207,7 +226,10 @@ export interface Snapshot {
   readonly soul: NamedSoul;
   /** Sorted by key. */
   readonly entries: readonly DatabaseEntry[];
-  /** Changes with the soul, the keys and the user data, but not with the caches that a running nara rewrites. */
+  /**
+   * A hash of the soul, the keys and the user data. It ignores the values of caches, which a
+   * running nara rewrites constantly.
+   */
   readonly digest: string;
 }
 
@@ -220,84 +242,91 @@ export interface OriginDataDeps {
 export type OriginData = ReturnType<typeof createOriginData>;
 
 /**
- * Reads, merges and deletes the database of one origin for a handover. No nara runs for this, so none is
- * born, and none takes over from the user's other devices. Entries move unchanged, so the host at the
- * current origin migrates those of older versions. Methods reject if the database fails.
+ * Provides the operations of a handover on one origin's database. Methods reject if the database
+ * fails.
+ *
+ * The database is accessed directly, because starting a nara could create a new one, or displace
+ * the user's nara on another device. Entries are copied verbatim. Those of older versions are
+ * migrated later, when the nara starts at the current origin.
  */
 export function createOriginData({ database, cookie, nowMs }: OriginDataDeps) {
-  // It tells a browser that denies storage, and so has no nara, from a damaged database.
+  // Read the soul through `HostStorage`, which distinguishes denied storage (there is no nara) from
+  // a damaged database.
   const storage = createHostStorage(database);
 
-  const findSoul = async (): Promise<Outcome<NamedSoul | undefined>> => {
+  const findSoul = async (): Promise<Result<NamedSoul | undefined>> => {
     const stored = await storage.get(soulKey);
-    if (v.is(namedSoul, stored) && identityOf(stored).ok) return accept(stored);
-    if (stored !== undefined) return refuse("the stored soul is unreadable");
+    if (v.is(namedSoul, stored) && identityOf(stored).ok) return ok(stored);
+    if (stored !== undefined) return err("the stored soul is unreadable");
     const restored = await cookie.restore();
-    if (restored.ok) return accept(restored.value && namedSoulOf(restored.value));
-    return restored.refusal === "unavailable"
-      ? refuse("the server is unreachable")
-      : accept(undefined);
+    if (restored.ok) return ok(restored.value && namedSoulOf(restored.value));
+    return restored.error === "unavailable" ? err("the server is unreachable") : ok(undefined);
   };
 
   return {
-    /** Undefined if this origin has no nara. */
-    async read(): Promise<Outcome<Snapshot | undefined>> {
+    /** Returns a snapshot of this origin's nara, or undefined if there is none. */
+    async read(): Promise<Result<Snapshot | undefined>> {
       const found = await findSoul();
       if (!found.ok) return found;
       const soul = found.value;
-      if (soul === undefined) return accept(undefined);
-      // Local values describe this origin's push subscription and its progress of sync.
+      if (soul === undefined) return ok(undefined);
+      // Skip device-local values: the push subscription and the sync progress are valid only for
+      // this origin.
       const entries = (await database.list(""))
         .filter(([key]) => key !== soulKey && !isLocalKey(key))
         .sort(([a], [b]) => (a < b ? -1 : 1));
       const content = entries.map(([key, value]) => [key, typeof value === "string" && value]);
-      return accept({ soul, entries, digest: sha256Hex(JSON.stringify([soul, content])) });
+      return ok({ soul, entries, digest: sha256Hex(JSON.stringify([soul, content])) });
     },
 
-    /** Adds entries of another origin. It is idempotent, and never undoes a later change. */
+    /** Merges entries from another origin. Idempotent, and never overwrites a newer value. */
     async merge(entries: readonly DatabaseEntry[]): Promise<void> {
-      const present = new Map(await database.list(""));
+      const existing = new Map(await database.list(""));
       await database.write(
-        entries.map(([key, value]) => [key, mergeValues(key, present.get(key), value)]),
+        entries.map(([key, value]) => [key, mergeValues(key, existing.get(key), value)]),
       );
     },
 
     /**
-     * Makes the soul this origin's nara. If there is a different one, that one stays, both are pinned among
-     * the replaced naras, and the result is the id of the adopted one.
+     * Stores the soul as this origin's nara. If a different nara is already stored, that nara stays
+     * active. Both naras are then added, without expiry, to the list of naras that the user can
+     * restore. In that case, returns the id of the incoming nara, so that the user can choose.
      */
-    async adopt(soul: NamedSoul): Promise<Outcome<string | undefined>> {
+    async adopt(soul: NamedSoul): Promise<Result<string | undefined>> {
       const [identity, found] = [identityOf(soul), await findSoul()];
       if (!identity.ok) return identity;
       if (!found.ok) return found;
-      const present = found.value ?? soul;
-      await database.update(soulKey, (stored) => stored ?? present);
+      const current = found.value ?? soul;
+      await database.update(soulKey, (stored) => stored ?? current);
       // Another tab may have created a nara in the meantime.
       const stored = v.parse(namedSoul, await database.get(soulKey));
-      if (isSameSoul(stored, soul)) return accept(undefined);
+      if (isSameSoul(stored, soul)) return ok(undefined);
       const shared = { settings: await database.get(settingsKey), replacedAtMs: nowMs() };
       const pinned = [soul, stored].map((named) => ({ ...named, ...shared, isPinned: true }));
       await database.update(replacedSoulsKey, (replaced) => mergeSouls(pinned, replaced));
-      return accept(identity.value.id);
+      return ok(identity.value.id);
     },
 
     /** Deletes the recovery cookie and the database. */
-    async clear(): Promise<Outcome<void>> {
-      if (!(await cookie.remove())) return refuse("the server is unreachable");
-      return (await storage.clear()) ? accept(undefined) : refuse("the database was not cleared");
+    async clear(): Promise<Result<void>> {
+      if (!(await cookie.remove())) return err("the server is unreachable");
+      return (await storage.clear()) ? ok(undefined) : err("the database was not cleared");
     },
   };
 }
 
-function mergeValues(key: string, present: unknown, incoming: unknown): unknown {
-  if (present === undefined) return incoming;
-  if (key === replacedSoulsKey) return mergeSouls(present, incoming);
-  if (key === outboxKey) return mergeOutboxes(present, incoming);
+function mergeValues(key: string, existing: unknown, incoming: unknown): unknown {
+  if (existing === undefined) return incoming;
+  if (key === replacedSoulsKey) return mergeSouls(existing, incoming);
+  if (key === outboxKey) return mergeOutboxes(existing, incoming);
   const record = parseRecord(incoming);
-  return record !== undefined && supersedes(record, parseRecord(present)) ? incoming : present;
+  return record !== undefined && supersedes(record, parseRecord(existing)) ? incoming : existing;
 }
 
-/** Joins two stored outboxes. The user decides whether to send the postcards of the second one. */
+/**
+ * Merges two stored outboxes of postcards. The postcards of `second` are not sent automatically:
+ * the user must resend them.
+ */
 function mergeOutboxes(first: unknown, second: unknown): unknown {
   const [a, b] = [v.safeParse(storedOutbox, first), v.safeParse(storedOutbox, second)];
   if (!a.success || !b.success) return a.success ? first : second;
@@ -308,7 +337,7 @@ function mergeOutboxes(first: unknown, second: unknown): unknown {
 const parseRecord = (value: unknown) =>
   typeof value === "string" ? parseJsonAs(recordSchema, value) : undefined;
 
-/** Concatenates lists of replaced souls, and keeps the first entry of each soul. */
+/** Concatenates lists of replaced souls, and removes duplicates after the first occurrence. */
 const mergeSouls = (...lists: readonly unknown[]): readonly NamedSoul[] =>
   lists
     .flat()

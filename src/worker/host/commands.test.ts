@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { accept, refuse } from "../../nara/base/outcome.ts";
+import { err, ok } from "../../nara/base/result.ts";
 import { english } from "../../nara/base/texts.ts";
 import { mintIdentity } from "../../nara/identity/identity.ts";
 import { createIdleNara } from "../../nara/testing/idle-nara.ts";
@@ -8,10 +8,10 @@ import { eventFilesService } from "../hosted-nara/event-files.ts";
 import { outboxService } from "../hosted-nara/outbox.ts";
 import { visitsService } from "../hosted-nara/visits.ts";
 import { createMemoryValues } from "../testing/memory-values.ts";
-import { ask, createTestHost, visit } from "../testing/test-host.ts";
+import { createTestHost, openPage, runCommand } from "../testing/test-host.ts";
 import { createHostCommands } from "./commands.ts";
 
-test("no command of the host hides one of a service", () => {
+test("no host command shadows a service command", () => {
   const values = createMemoryValues();
   const ofDevice = [
     visitsService(values),
@@ -20,15 +20,15 @@ test("no command of the host hides one of a service", () => {
   ];
   const ofServices = [...createIdleNara(ofDevice).runtime.commands.keys()];
   expect(ofServices).toContain("play");
-  // Declaring the commands calls nothing of the runner.
+  // Declaring the commands does not call the runner, so empty stubs are enough.
   const ofHost = createHostCommands({} as never, {} as never);
   expect(ofServices.filter((name) => name in ofHost)).toEqual([]);
 });
 
-test("a command that neither the host nor a service has is refused", async () => {
+test("an unknown command is rejected", async () => {
   const host = createTestHost();
-  const answer = await ask(host, await visit(host), "dance" as "wave", ["fox"]);
-  expect(answer).toEqual(refuse("There is no command “dance”."));
+  const result = await runCommand(host, await openPage(host), "dance" as "wave", ["fox"]);
+  expect(result).toEqual(err("There is no command “dance”."));
 });
 
 test.each([
@@ -41,56 +41,59 @@ test.each([
   "signing in discards only an empty newborn: %o",
   async ({ steps, replaced, ...sync }) => {
     const host = createTestHost();
-    const page = await visit(host);
+    const page = await openPage(host);
     host.naras
       .running()
       .at(-1)
       ?.change({ sync: { ...sync, isEnabled: true, syncedAtMs: undefined }, plant: { steps } });
     const { soulText: soul, name } = mintIdentity(new Uint8Array(32).fill(7));
-    expect(await ask(host, page, "signIn", [{ soul, name }])).toEqual(accept(undefined));
-    expect(await ask(host, page, "listReplacedNaras", [])).toHaveProperty("value.length", replaced);
+    expect(await runCommand(host, page, "signIn", [{ soul, name }])).toEqual(ok(undefined));
+    expect(await runCommand(host, page, "listReplacedNaras", [])).toHaveProperty(
+      "value.length",
+      replaced,
+    );
   },
 );
 
-test("a command that fails with an error is answered too", async () => {
+test("a command that throws returns an error result", async () => {
   const host = createTestHost();
-  const answer = await ask(host, await visit(host), "play", ["defect", "rock"]);
-  expect(answer).toEqual(refuse(english.host.error));
+  const result = await runCommand(host, await openPage(host), "play", ["defect", "rock"]);
+  expect(result).toEqual(err(english.host.error));
 });
 
-test("the answer to a game has its result, or says why there was none", async () => {
+test("a game returns its outcome, or the reason why it failed", async () => {
   const host = createTestHost();
-  const page = await visit(host);
+  const page = await openPage(host);
   const played = { name: "fox", mine: "rock", theirs: "scissors", outcome: "won" };
-  expect(await ask(host, page, "play", ["fox", "rock"])).toEqual(accept(played));
-  const refused = refuse("nobody is not here");
-  expect(await ask(host, page, "play", ["nobody", "rock"])).toEqual(refused);
-  expect((await ask(host, page, "play", ["fox", "well" as "rock"])).ok).toBe(false);
+  expect(await runCommand(host, page, "play", ["fox", "rock"])).toEqual(ok(played));
+  const rejected = err("nobody is not here");
+  expect(await runCommand(host, page, "play", ["nobody", "rock"])).toEqual(rejected);
+  expect((await runCommand(host, page, "play", ["fox", "well" as "rock"])).ok).toBe(false);
 });
 
-test("a command of a service waits for earlier changes, and goes to the nara that runs then", async () => {
+test("a service command waits for queued changes, and runs on the resulting nara", async () => {
   const host = createTestHost();
-  const page = await visit(host);
+  const page = await openPage(host);
   page.send({ type: "command", id: 1, name: "rename", input: ["fox"] });
-  expect(await ask(host, page, "readNote", [])).toEqual(accept({ note: { text: "fox" } }));
+  expect(await runCommand(host, page, "readNote", [])).toEqual(ok({ note: { text: "fox" } }));
 });
 
-test("commands that change the nara run one after the other", async () => {
+test("commands that change the nara are serialised", async () => {
   const host = createTestHost();
-  const page = await visit(host);
+  const page = await openPage(host);
   const names = ["a1", "b2", "c3"];
-  names.forEach((name, at) => {
-    page.send({ type: "command", id: at, name: "rename", input: [name] });
+  names.forEach((name, index) => {
+    page.send({ type: "command", id: index, name: "rename", input: [name] });
   });
   await host.pass(100);
   expect(host.naras.running().map((nara) => nara.identity.name)).toEqual(["c3"]);
   expect(host.naras.all.slice(0, -1).every((nara) => nara.calls.at(-1) === "stop")).toBe(true);
 });
 
-test("a connection that dies during a game is named, not the neighbour", async () => {
+test("if the connection dies during a game, the error blames the connection and not the neighbour", async () => {
   const host = createTestHost();
-  const page = await visit(host);
+  const page = await openPage(host);
   host.naras.first().loseConnectionAfter(1);
-  const answer = await ask(host, page, "play", ["nobody", "rock"]);
-  expect(answer).toEqual(refuse(english.refusals.notConnected));
+  const result = await runCommand(host, page, "play", ["nobody", "rock"]);
+  expect(result).toEqual(err(english.commandErrors.notConnected));
 });

@@ -1,11 +1,13 @@
 /**
- * The commands that only a host can carry out, because they choose, store or replace the soul and its
- * settings. They are declared like those of services, and one dispatcher runs both kinds.
+ * Declares the commands that pages send to the host (the worker that runs the nara) in order to
+ * choose, store or replace the soul and its settings. A service of the nara cannot implement these,
+ * because they outlive or replace the nara. One dispatcher runs both host commands and service
+ * commands.
  */
 
 import * as v from "valibot";
 import { msOf } from "../../nara/base/nanoseconds.ts";
-import { accept, type Outcome, refuse } from "../../nara/base/outcome.ts";
+import { err, ok, type Result } from "../../nara/base/result.ts";
 import { auraOf } from "../../nara/identity/aura.ts";
 import {
   type Identity,
@@ -22,14 +24,14 @@ import {
 } from "../../nara/runtime/service-api.ts";
 import { parseSnapshot } from "../../nara/services/backup.ts";
 import type { ServiceCommands } from "../../nara/services/service-list.ts";
-import type { NaraLooks } from "../../nara/view/view.ts";
+import type { NaraAppearance } from "../../nara/view/view.ts";
 import type { DeviceCommands, HostedNara } from "../hosted-nara/hosted-nara.ts";
 import { settingChange } from "../storage/settings.ts";
 import {
   isSameIdentity,
+  listReplacedSouls,
   type NamedSoul,
   namedSoulOf,
-  recentlyReplaced,
 } from "../storage/soul-store.ts";
 import {
   copyForRename,
@@ -47,7 +49,7 @@ type Commands = ServiceCommands &
 export type CommandName = keyof Commands;
 /** The arguments of each command. */
 export type CommandInputs = { readonly [Name in CommandName]: Parameters<Commands[Name]> };
-/** The result of each command, unless it is refused. */
+/** The value that each command returns on success. */
 export type CommandResults = {
   readonly [Name in CommandName]: Extract<
     Awaited<ReturnType<Commands[Name]>>,
@@ -55,30 +57,37 @@ export type CommandResults = {
   >["value"];
 };
 
-export interface InspectedSoul extends Pick<NaraLooks, "name" | "id" | "aura" | "personality"> {
+export interface InspectedSoul
+  extends Pick<NaraAppearance, "name" | "id" | "aura" | "personality"> {
   readonly bondValid: boolean;
-  /** It is the soul of the present nara. */
+  /** True if this is the soul of the current nara. */
   readonly same: boolean;
 }
 
 export interface ReplacedNara extends InspectedSoul {
-  /** "" for none. */
+  /** "" if the nara has no nickname. */
   readonly nickname: string;
   readonly friendCount: number;
   readonly replacedAtMs: number;
-  /** It does not expire. */
+  /** True if the entry never expires. */
   readonly isPinned?: boolean;
 }
 
 const soulSchema = v.object({ soul: shortText, name: shortText });
-/** `name` "" stands for the name that the soul itself generates. `userData` is from `exportUserData`. */
+/**
+ * A backup to import. An empty `name` selects the name that is generated from the soul. `userData`
+ * is the output of `exportUserData`.
+ */
 const backupSchema = v.object({ ...soulSchema.entries, userData: v.optional(v.string()) });
 type Backup = v.InferOutput<typeof backupSchema>;
 
 type CommandDeps = StoredUserDataDeps & Pick<NaraRunnerDeps, "random">;
-type MaybeAsync<Result> = Outcome<Result> | Promise<Outcome<Result>>;
+type MaybeAsync<Output> = Result<Output> | Promise<Result<Output>>;
 
-/** Returns a function that runs a command of the host or of a service, with unchecked arguments. */
+/**
+ * Returns a function that validates untrusted arguments, and runs the host command or service
+ * command with the given name.
+ */
 export function createDispatcher(runner: NaraRunner, deps: CommandDeps) {
   const { texts } = deps;
   const hostCommands = checkedCommands(
@@ -87,24 +96,28 @@ export function createDispatcher(runner: NaraRunner, deps: CommandDeps) {
     () => false,
   );
 
-  /** For what the user does to others now. It must not seem to succeed, or blame a neighbour. */
+  /**
+   * Runs a command that sends to other naras. When offline, it returns a connection error, instead
+   * of appearing to succeed or blaming the neighbour.
+   */
   const whileConnected = async (nara: HostedNara, run: () => MaybeAsync<unknown>) => {
-    const notConnected = refuse(texts().refusals.notConnected);
-    if (!(await nara.reachesOthers())) return notConnected;
+    const notConnected = err(texts().commandErrors.notConnected);
+    if (!(await nara.canReachPeers())) return notConnected;
     const result = await run();
-    // The connection may have died meanwhile.
-    return result.ok || (await nara.reachesOthers()) ? result : notConnected;
+    // After a failure, check again, because the connection may have died during the command.
+    return result.ok || (await nara.canReachPeers()) ? result : notConnected;
   };
 
-  return async (name: string, args: unknown): Promise<Outcome<unknown>> => {
+  return async (name: string, args: unknown): Promise<Result<unknown>> => {
     const hostCommand = hostCommands.get(name);
     if (hostCommand !== undefined) return hostCommand.run(args);
-    // It goes to the nara that runs after all earlier changes. Later commands do not wait for it.
+    // Wait for queued changes, which may replace the nara. The command itself runs outside the
+    // queue, so it does not block later commands.
     await runner.settled();
     const nara = runner.nara();
     if (!nara.ok) return nara;
     const found = nara.value.commands.get(name);
-    if (found === undefined) return refuse(`There is no command “${name}”.`);
+    if (found === undefined) return err(`There is no command “${name}”.`);
     return found.sends ? whileConnected(nara.value, () => found.run(args)) : found.run(args);
   };
 }
@@ -112,82 +125,97 @@ export function createDispatcher(runner: NaraRunner, deps: CommandDeps) {
 export function createHostCommands(runner: NaraRunner, deps: CommandDeps) {
   const { clock, random, store, texts } = deps;
 
-  /** Commands that read or change the soul or the settings run in the runner's serial queue. */
-  const queued = <Args extends readonly unknown[], Result>(
+  /**
+   * Declares a command that runs in the runner's serial queue, as every command that accesses the
+   * soul or the settings must.
+   */
+  const queued = <Args extends readonly unknown[], Output>(
     takes: SchemasOf<Args>,
-    run: (...args: Args) => MaybeAsync<Result>,
+    run: (...args: Args) => MaybeAsync<Output>,
   ) =>
-    command<Args, Result>({
+    command<Args, Output>({
       takes,
       sends: false,
       run: async (...args) =>
-        (await runner.enqueue(async () => run(...args))) ?? refuse(texts().host.error),
+        (await runner.enqueue(async () => run(...args))) ?? err(texts().host.error),
     });
 
   const describeSoul = (identity: Identity): InspectedSoul => {
     const { name, id, personality, bondValid } = identity;
-    const present = runner.identity();
-    const same = present.ok && isSameIdentity(identity, present.value);
+    const current = runner.identity();
+    const same = current.ok && isSameIdentity(identity, current.value);
     return { name, id, personality, aura: auraOf({ ...identity, uptimeS: 0 }), bondValid, same };
   };
 
-  /** Others know a neighbour's name with its key, and would reject another nara with this name. */
-  const renamed = (typed: string): Outcome<Identity> => {
-    const present = runner.identity();
-    if (!present.ok) return present;
-    const next = renamedIdentity(present.value, typed.trim(), texts());
+  /**
+   * Returns the identity that a rename would produce. A neighbour's name is rejected, because other
+   * naras have already bound that name to the neighbour's key.
+   */
+  const resolveRename = (input: string): Result<Identity> => {
+    const current = runner.identity();
+    if (!current.ok) return current;
+    const next = renamedIdentity(current.value, input.trim(), texts());
     if (!next.ok) return next;
     const { name, id } = next.value;
     const nara = runner.nara();
     const neighbours = nara.ok ? nara.value.view().neighbours : [];
     return neighbours.some((neighbour) => neighbour.name === name && neighbour.id !== id)
-      ? refuse(texts().host.takenName(name))
+      ? err(texts().host.takenName(name))
       : next;
   };
 
   const validateBackup = async ({ soul, name, userData }: Backup) => {
     const identity = identityOf({ soul: soul.trim(), name: name.trim() }, texts());
     if (!identity.ok || userData === undefined) return identity;
-    const parsed = parseSnapshot(userData, (await deps.maker).publicKeyOf(identity.value), texts());
+    const parsed = parseSnapshot(
+      userData,
+      (await deps.naraFactory).publicKeyOf(identity.value),
+      texts(),
+    );
     return parsed.ok ? identity : parsed;
   };
 
-  /** Those that can be brought back. The present nara may have been replaced and brought back before. */
+  /**
+   * Returns the replaced naras that can be restored. Excludes the current nara, which is in the
+   * list if it was replaced and restored earlier.
+   */
   const replacedNaras = async () =>
-    (await recentlyReplaced(store, msOf(clock.nowNs()))).flatMap((replaced) => {
+    (await listReplacedSouls(store, msOf(clock.nowNs()))).flatMap((replaced) => {
       const identity = identityOf(replaced);
       if (!identity.ok || describeSoul(identity.value).same) return [];
       return [{ ...replaced, identity: identity.value }];
     });
 
   return {
-    /** Says how the nara would look under another name, and changes nothing. */
+    /** Describes how the nara would look under a new name, without changing anything. */
     previewRename: queued([shortText], (name: string) => {
-      const next = renamed(name);
-      return next.ok ? accept(describeSoul(next.value)) : next;
+      const next = resolveRename(name);
+      return next.ok ? ok(describeSoul(next.value)) : next;
     }),
-    /** Starts over under another name, with another key. */
+    /** Replaces the nara with a new nara, which has the new name and therefore a new key. */
     rename: queued([shortText], async (name: string) => {
-      const [present, next] = [runner.identity(), renamed(name)];
-      if (!present.ok) return present;
+      const [current, next] = [runner.identity(), resolveRename(name)];
+      if (!current.ok) return current;
       if (!next.ok) return next;
-      const copied = await copyForRename(deps, present.value, next.value);
+      const copied = await copyForRename(deps, current.value, next.value);
       const changed = copied.ok ? await runner.changeIdentity(next.value) : copied;
       const nara = runner.nara();
-      // Choosing a name starts sync. If this write fails, the state of the storage says so.
+      // Once the user has chosen a name, the nara is worth backing up. Adding a recovery key turns
+      // on the sync of user data with the server. A failed write is reported through the storage
+      // state.
       if (changed.ok && nara.ok) await nara.value.addCookieKey();
       return changed;
     }),
     exportSoul: queued([], () => {
-      const present = runner.identity();
-      return present.ok ? accept(namedSoulOf(present.value)) : present;
+      const current = runner.identity();
+      return current.ok ? ok(namedSoulOf(current.value)) : current;
     }),
-    /** Says what importing a soul would do, and changes nothing. */
+    /** Validates and describes a backup, without importing it. */
     inspectSoul: queued([backupSchema], async (backup: Backup) => {
       const identity = await validateBackup(backup);
-      return identity.ok ? accept(describeSoul(identity.value)) : identity;
+      return identity.ok ? ok(describeSoul(identity.value)) : identity;
     }),
-    /** Replaces the stored soul, and merges the user data of its backup. */
+    /** Replaces the stored soul with that of a backup, and merges the backup's user data. */
     importSoul: queued([backupSchema], async (backup: Backup) => {
       const next = await validateBackup(backup);
       const changed = next.ok ? await runner.changeIdentity(next.value) : next;
@@ -195,15 +223,18 @@ export function createHostCommands(runner: NaraRunner, deps: CommandDeps) {
       const nara = runner.nara();
       return nara.ok ? nara.value.importUserData(backup.userData) : nara;
     }),
-    /** Replaces the stored soul too, but an empty newborn is discarded and cannot be brought back. */
+    /**
+     * Replaces the stored soul. If the current nara is new and has no data, it is discarded instead
+     * of archived.
+     */
     signIn: queued([soulSchema], (soul: NamedSoul) => {
       const next = identityOf(soul, texts());
       return next.ok ? runner.changeIdentity(next.value, { discardsNewborn: true }) : next;
     }),
-    /** Mints a new soul in place of the stored one. */
+    /** Replaces the stored soul with a newly minted one. */
     startAnew: queued([], () => runner.changeIdentity(mintIdentity(random.bytes(32)))),
-    /** The naras that were replaced in the last day, the newest one first. */
-    listReplacedNaras: queued([], async (): Promise<Outcome<readonly ReplacedNara[]>> => {
+    /** Lists the naras that were replaced in the last day or are pinned, newest first. */
+    listReplacedNaras: queued([], async (): Promise<Result<readonly ReplacedNara[]>> => {
       const described = (await replacedNaras()).map(
         async ({ identity, replacedAtMs, isPinned }) => ({
           ...describeSoul(identity),
@@ -212,28 +243,34 @@ export function createHostCommands(runner: NaraRunner, deps: CommandDeps) {
           ...(isPinned && { isPinned }),
         }),
       );
-      return accept(await Promise.all(described));
+      return ok(await Promise.all(described));
     }),
-    /** Brings back one of them, or the newest one without an id. The present nara joins the replaced ones. */
+    /**
+     * Restores the replaced nara with this id, or the newest one if no id is given. The current
+     * nara is archived in its place.
+     */
     bringBackReplaced: queued([v.optional(shortText)], async (id: string | undefined) => {
       const replaced = (await replacedNaras()).find(
         ({ identity }) => id === undefined || identity.id === id,
       );
-      if (replaced === undefined) return refuse(texts().host.tooLate);
+      if (replaced === undefined) return err(texts().host.tooLate);
       return runner.changeIdentity(replaced.identity, {
         continuation: { settings: replaced.settings },
       });
     }),
-    /** Encrypts the soul for another device that knows the link code. */
+    /**
+     * Encrypts the soul for transfer to another device. `key` is the link code that the user enters
+     * there.
+     */
     wrapSoul: queued([shortText], (key: string) => {
-      const present = runner.identity();
-      return present.ok ? accept(wrapSoul(present.value, key, random)) : present;
+      const current = runner.identity();
+      return current.ok ? ok(wrapSoul(current.value, key, random)) : current;
     }),
-    /** Decrypts a soul with a link code or a recovery key, and changes nothing. */
+    /** Decrypts a soul with a link code or a recovery key, without storing it. */
     unwrapSoul: queued([shortText, shortText], (key: string, wrappedSoul: string) => {
       const identity = unwrapSoul(wrappedSoul, key, random);
-      if (identity === undefined) return refuse(texts().host.badWrappedSoul);
-      return accept({ ...describeSoul(identity), soul: identity.soulText });
+      if (identity === undefined) return err(texts().host.badWrappedSoul);
+      return ok({ ...describeSoul(identity), soul: identity.soulText });
     }),
     useHere: queued([], runner.useHere),
     signOut: queued([], () => runner.signOut()),
@@ -241,11 +278,14 @@ export function createHostCommands(runner: NaraRunner, deps: CommandDeps) {
     goToVillage: queued([shortText], runner.goToVillage),
     changeSetting: queued([settingChange], runner.changeSetting),
 
-    /** Stores the nara after the browser has deleted it. The state of the host says whether that worked. */
+    /**
+     * Persists the nara again after the browser has cleared its storage. The outcome is reported
+     * through the host's state.
+     */
     storeAgain: command({
       takes: [],
       sends: false,
-      run: async () => accept(await deps.storage.storeAgain()),
+      run: async () => ok(await deps.storage.storeAgain()),
     }),
   };
 }

@@ -3,14 +3,14 @@ import type { Language } from "../../locales/languages.ts";
 import { english, withDetail } from "../../nara/base/texts.ts";
 import { hostAcceptance } from "../testing/host-acceptance.ts";
 import {
-  ask,
   createProfile,
   createTestHost,
   hello,
+  openPage,
+  runCommand,
   stateOf,
   type TestHost,
   type TestPage,
-  visit,
 } from "../testing/test-host.ts";
 import { createTestTabs } from "../testing/test-tabs.ts";
 import { createHostLanguage } from "./host.ts";
@@ -26,25 +26,25 @@ async function visitIn(language: Language, host: TestHost): Promise<TestPage> {
   return page;
 }
 
-const refusalFor = (page: TestPage, host: TestHost) =>
-  ask(host, page, "inspectSoul", [{ soul: "", name: "" }]);
+const provokeError = (page: TestPage, host: TestHost) =>
+  runCommand(host, page, "inspectSoul", [{ soul: "", name: "" }]);
 
-test("a Spanish page gets refusals in Spanish, and a later English one in English", async () => {
+test("errors are in the language of the page that said hello last", async () => {
   const host = createTestHost();
-  expect(await refusalFor(await visitIn("es", host), host)).toEqual({
+  expect(await provokeError(await visitIn("es", host), host)).toEqual({
     ok: false,
-    refusal: "Eso no es un alma: está vacío.",
+    error: "Eso no es un alma: está vacío.",
   });
-  expect(await refusalFor(await visitIn("en", host), host)).toEqual({
+  expect(await provokeError(await visitIn("en", host), host)).toEqual({
     ok: false,
-    refusal: "That isn't a soul: it's empty.",
+    error: "That isn't a soul: it's empty.",
   });
   expect(host.naras.all).toHaveLength(1);
 });
 
-test("after a page in another language has come, the other pages get a new state", async () => {
+test("when a page in another language connects, the other pages get a new snapshot", async () => {
   const host = createTestHost();
-  const first = await visit(host);
+  const first = await openPage(host);
   const before = first.received.length;
   const second = host.open();
   second.send({ ...hello, language: "es" });
@@ -53,21 +53,21 @@ test("after a page in another language has come, the other pages get a new state
   expect(first.received.slice(before).map(({ type }) => type)).toEqual(["state"]);
 });
 
-test("a person reads a refusal without its detail, which the log and the library keep", () => {
+test("the user sees an error without its technical detail, which is kept for the log and the library", () => {
   const logged: string[] = [];
   const texts = createHostLanguage((text) => logged.push(text)).texts();
   const sentence = "No one took your postcard. Try again in a minute.";
-  expect(withDetail(texts, texts.refusals.notTaken, "server returned 400")).toBe(sentence);
+  expect(withDetail(texts, texts.commandErrors.notTaken, "server returned 400")).toBe(sentence);
   expect(logged).toEqual([`${sentence} (server returned 400)`]);
   expect(withDetail(english, sentence, "server returned 400")).toBe(logged[0]);
 });
 
 test("a page gets pending changes of the view before the result of a command", async () => {
   const host = createTestHost();
-  const page = await visit(host);
+  const page = await openPage(host);
   const before = page.received.length;
   const nara = host.naras.all[0]!;
   nara.hosted.flushView = () => nara.change({ clockSkewMs: 5000 });
-  await ask(host, page, "exportSoul", []);
+  await runCommand(host, page, "exportSoul", []);
   expect(page.received.slice(before).map(({ type }) => type)).toEqual(["delta", "result"]);
 });

@@ -1,24 +1,27 @@
 /**
- * Connects pages to one nara. It works the same in a SharedWorker, in the worker of one tab and in
- * tests. Each page gets one snapshot, then at most one delta per frame or command result.
- * Everything that a page gets passes the stranger filter.
+ * The host: connects any number of pages to one nara. The same code runs in a SharedWorker, in a
+ * tab's dedicated worker, and in tests.
  *
- * | what happens | what the host does |
+ * The view is all that a page may know about the nara. Each page receives a snapshot of the view,
+ * followed by at most one delta per display frame or command result. All outgoing data passes a
+ * filter for content from strangers (stranger-filter.ts).
+ *
+ * | event | reaction |
  * |---|---|
- * | the first page says hello | starts the nara |
- * | a page says hello in another language | changes its language, and sends all pages a new snapshot |
- * | the last page leaves, and the worker outlives it | waits {@link reloadWaitMs}, says chau, closes the worker |
- * | the last page leaves, and the worker ends with it | says chau immediately |
- * | the page that owns the worker leaves, and others remain | closes the worker without a chau; another page continues the nara |
- * | the server's first answer shows that the nara has started with a wrong time | starts the nara again |
- * | a page of another build, loaded after the host, says hello | tells its pages to reload, says chau and closes |
+ * | the first page says hello | start the nara |
+ * | a page says hello in another language | switch the language, and send a new snapshot to all pages |
+ * | the last page leaves, and the worker outlives it | wait {@link reloadWaitMs}, say chau, and close the worker |
+ * | the last page leaves, and the worker ends with it | say chau immediately |
+ * | the page that owns the worker leaves, and others remain | close the worker without a chau; another page resumes the nara |
+ * | the server's first response shows that the nara started with a skewed clock | restart the nara |
+ * | a page of another build, loaded later than the host, says hello | tell the existing pages to reload, say chau, and close |
  */
 import { bytesToHex } from "@noble/hashes/utils.js";
 import * as v from "valibot";
 import type { ServerTime } from "../../adapters/server-time.ts";
 import { type Language, textsByLanguage } from "../../locales/languages.ts";
-import { accept, refuse } from "../../nara/base/outcome.ts";
 import type { Cancel, Clock } from "../../nara/base/ports.ts";
+import { err, ok } from "../../nara/base/result.ts";
 import { wholeNumber } from "../../nara/base/schemas.ts";
 import type { Texts } from "../../nara/base/texts.ts";
 import { shortText } from "../../nara/runtime/service-api.ts";
@@ -37,23 +40,30 @@ import { createNaraRunner, type NaraRunner, type NaraRunnerDeps } from "./nara-r
 import { filterDelta, filterResult, filterView } from "./stranger-filter.ts";
 
 interface HostDeps extends NaraRunnerDeps, Pick<HostLanguage, "chooseLanguage"> {
-  /** How the clock is corrected, if it is. */
+  /** The clock's correction by server time. Absent if the clock is not corrected. */
   readonly time?: Pick<ServerTime, "offsetMs" | "onChange">;
-  /** When the worker was loaded, by the clock of the device. */
+  /** When the worker was loaded, in Unix milliseconds of the uncorrected device clock. */
   readonly loadedAtMs: number;
-  /** Ends the worker. */
+  /** Terminates the worker. */
   close(): void;
 }
 
-/** A frame of a 60 Hz display, in whole milliseconds. */
+/** The duration of one frame at 60 Hz, rounded down. */
 const frameMs = 16;
-/** A page that is reloaded comes back within this time, so the nara does not say chau before. */
+/**
+ * The grace period after the last page has left. A reloading page returns within this time, so a
+ * reload causes no chau.
+ */
 const reloadWaitMs = 3000;
-/** A page that connected but never says hello does not keep the nara alive. */
+/**
+ * A page that does not say hello within this time is dropped, so that it cannot keep the nara
+ * alive.
+ */
 const helloTimeoutMs = 10_000;
 
 const messageSchema = v.union([
-  // The hello of another build may look different, but it has these members. Legacy pages send no time.
+  // A hello from another build. Only these fields are stable across builds, and legacy pages omit
+  // `loadedAtMs`.
   v.object({
     type: v.literal("hello"),
     protocol: v.pipe(wholeNumber(), v.notValue(buildId)),
@@ -70,7 +80,8 @@ const messageSchema = v.union([
       v.check((origin) => /^https?:\/\//.test(origin) && URL.canParse(origin)),
     ),
     bringsNara: v.boolean(),
-    // It comes from the address, so it may be too long.
+    // The code comes from the page's URL and may be too long. Ignore it in that case, instead of
+    // dropping the hello.
     invitation: v.optional(v.fallback(shortText, "")),
     language: v.picklist(Object.keys(textsByLanguage) as Language[]),
     copy: v.optional(
@@ -87,15 +98,17 @@ const messageSchema = v.union([
     ),
   }),
   v.object({ type: v.literal("leaving") }),
-  // The command parses its own arguments.
+  // Each command validates its own `input`.
   v.object({ type: v.literal("command"), id: wholeNumber(), name: shortText, input: v.unknown() }),
 ]);
 
 interface ConnectedPage {
   readonly port: PagePort;
-  /** `waiting`: the page gets its snapshot with the next frame. */
+  /**
+   * Which updates the page receives. `waiting` means that its snapshot is due with the next frame.
+   */
   updates: "nothing" | "waiting" | "everything";
-  /** Stops waiting for the hello or the lock of the page. */
+  /** Cancels the hello timeout, or the wait for the page's lock. */
   stopWatching: Cancel;
   hasFocus?: boolean;
 }
@@ -156,9 +169,9 @@ export function createHost(deps: HostDeps) {
     onState: sendStateToAll,
   });
 
-  deps.time?.onChange(({ isFirstAnswer }) => {
+  deps.time?.onChange(({ isFirstResponse }) => {
     sendStateToAll();
-    if (isFirstAnswer && runner.nara().ok) void runner.enqueue(runner.restart);
+    if (isFirstResponse && runner.nara().ok) void runner.enqueue(runner.restart);
   });
   deps.storage.onState(sendStateToAll);
 
@@ -167,7 +180,10 @@ export function createHost(deps: HostDeps) {
     pages.size > 1 ? [...pages].map(({ port }) => port) : [],
   );
 
-  /** The nara has the focus while any page has it, in whatever order the pages report. */
+  /**
+   * Records a page's focus. The nara counts as focused while any page is, regardless of the order
+   * of the reports.
+   */
   const setFocus = (page: ConnectedPage, hasFocus: boolean) => {
     page.hasFocus = hasFocus;
     return dispatch("setFocused", [[...pages].some((other) => other.hasFocus)]);
@@ -177,7 +193,7 @@ export function createHost(deps: HostDeps) {
     page.stopWatching();
     page.updates = "nothing";
     if (!pages.delete(page)) return;
-    // A page that crashes cannot report that it has lost the focus.
+    // A crashed page cannot report that it has lost the focus, so clear it here.
     if (page.hasFocus) void setFocus(page, false);
     if (pages.size > 0) {
       if (page.port.ownsWorker) deps.close();
@@ -205,7 +221,8 @@ export function createHost(deps: HostDeps) {
     page.stopWatching();
     page.stopWatching = watchPage(page, hello.pageLock);
     if (deps.chooseLanguage(hello.language)) sendStateToAll();
-    // A page also says hello when it becomes visible.
+    // Pages also say hello when they become visible, which is a good time to check whether the
+    // browser has cleared the storage.
     if (runner.nara().ok) void deps.storage.check();
     runner.start(hello);
     copies.receiveHello(page.port, hello.copy);
@@ -213,16 +230,22 @@ export function createHost(deps: HostDeps) {
     else page.updates = "waiting";
   };
 
-  /** The page holds the lock while it is open, so the host gets the lock when the page is closed. */
+  /**
+   * Detects when a page closes or crashes. The page holds its lock for its whole lifetime, so
+   * acquiring the lock means that the page is gone.
+   */
   const watchPage = (page: ConnectedPage, pageLock: string): Cancel => {
     if (pageLock === "") return () => {};
-    return locks.take(pageLock, (release) => {
+    return locks.acquire(pageLock, (release) => {
       release();
       removePage(page);
     });
   };
 
-  /** Pages of this build reload. All that have not said hello open a new worker. */
+  /**
+   * Shuts down in favour of another build. Pages that have said hello are told to reload, and all
+   * others to open a new worker.
+   */
   const yieldToBuild = (protocol: number): void => {
     for (const page of pages) {
       const shownProtocol = page.updates === "nothing" ? hostIsEnding : protocol;
@@ -244,19 +267,18 @@ export function createHost(deps: HostDeps) {
         ? setFocus(page, input[0] === true)
         : dispatch(name, input));
       const nara = runner.nara();
-      // The page must see what a command has changed before it gets the result. Queries do not flush:
-      // pages repeat them when the view changes, which would defeat its throttling.
+      // Flush the view first, so that the page sees a command's effects before its result. Skip
+      // this for read-only commands: pages repeat them whenever the view changes, so flushing would
+      // defeat the view's throttling.
       if (nara.ok && !nara.value.commands.get(name)?.onlyReads) {
         nara.value.flushView();
         sendFrame();
       }
       const filtered =
-        result.ok && nara.ok
-          ? accept(filterResult(name, result.value, nara.value.strangers))
-          : result;
+        result.ok && nara.ok ? ok(filterResult(name, result.value, nara.value.strangers)) : result;
       page.port.post({ type: "result", id, result: filtered });
     } catch (error) {
-      page.port.post({ type: "result", id, result: refuse(deps.texts().host.error) });
+      page.port.post({ type: "result", id, result: err(deps.texts().host.error) });
       deps.log({ level: "warn", service: "host", text: `${name}: ${String(error)}` });
     }
   };
@@ -268,7 +290,8 @@ export function createHost(deps: HostDeps) {
     if (message.type === "command") void runCommand(page, message.id, message.name, message.input);
     else if (message.type === "leaving") removePage(page);
     else if ("origin" in message) receiveHello(page, message);
-    // Of two builds, the one that was loaded later is served now.
+    // The page and the host have different builds. Whichever was loaded later has the server's
+    // current build.
     else if (message.loadedAtMs > deps.loadedAtMs) yieldToBuild(message.protocol);
     else {
       page.port.post({ type: "welcome", protocol: buildId, epoch });
@@ -287,15 +310,20 @@ export function createHost(deps: HostDeps) {
   };
 }
 
-const periodMs = 60_000;
-/** Copies of a large memory are made less often, so that they take at most half a percent of the time. */
-const pausePerWork = 200;
+/** The minimum interval between the copies of the nara's state that `createNaraCopies` sends. */
+const minCopyIntervalMs = 60_000;
+/**
+ * The interval is at least this multiple of the time that the last copy took, so that copying a
+ * large ledger uses at most 0.5 % of the time.
+ */
+const idleRatio = 200;
 
 /**
- * Gives the pages copies of the nara's life and memories while there are several pages. If the host ends
- * without notice, the next one gets a copy from a page and continues the nara (docs/explanation/hosts.md).
+ * Periodically sends the pages a copy of the nara's ledger and life (its start time, restarts and
+ * uptime). If the host terminates unexpectedly, a page passes its copy to the next host, which
+ * resumes the nara (docs/explanation/hosts.md).
  *
- * @param receivers no copies are made while there are none
+ * @param receivers returns the pages that need copies. Copying pauses while there are none.
  */
 function createNaraCopies(clock: Clock, runner: NaraRunner, receivers: () => readonly PagePort[]) {
   let isCopying = false;
@@ -303,7 +331,7 @@ function createNaraCopies(clock: Clock, runner: NaraRunner, receivers: () => rea
 
   const copyNow = async (): Promise<void> => {
     const startedMs = clock.monotonicMs();
-    // Waits until the nara has started.
+    // Wait until the nara has started.
     await runner.settled();
     const copy = await runner.copy();
     if (copy !== undefined) {
@@ -311,17 +339,20 @@ function createNaraCopies(clock: Clock, runner: NaraRunner, receivers: () => rea
       for (const page of receivers()) page.post({ type: "copy", copy });
     }
     const tookMs = clock.monotonicMs() - startedMs;
-    clock.after(Math.max(periodMs, pausePerWork * tookMs), keepCopying);
+    clock.after(Math.max(minCopyIntervalMs, idleRatio * tookMs), continueCopying);
   };
 
-  const keepCopying = (): void => {
+  const continueCopying = (): void => {
     isCopying = receivers().length > 0;
     if (isCopying) void copyNow();
     else latest = undefined;
   };
 
   return {
-    /** @param copy the one that the page has */
+    /**
+     * Sends the latest copy to a page that has said hello, and starts copying if necessary.
+     * @param copy the copy that the page holds from an earlier host, if any
+     */
     receiveHello(page: PagePort, copy: NaraCopy | undefined): void {
       if (latest !== undefined) page.post({ type: "copy", copy: latest });
       if (isCopying || receivers().length === 0) return;
@@ -330,9 +361,10 @@ function createNaraCopies(clock: Clock, runner: NaraRunner, receivers: () => rea
         void copyNow();
         return;
       }
-      // The nara may still be importing this copy, so a new one would be incomplete.
+      // Reuse the page's copy for now. The nara may still be importing it, so a fresh copy would be
+      // incomplete.
       latest = copy;
-      clock.after(periodMs, keepCopying);
+      clock.after(minCopyIntervalMs, continueCopying);
     },
   };
 }
@@ -340,16 +372,16 @@ function createNaraCopies(clock: Clock, runner: NaraRunner, receivers: () => rea
 type HostLanguage = ReturnType<typeof createHostLanguage>;
 
 /**
- * The language of a host and its nara (docs/explanation/texts.md).
+ * Holds the current language of a host and its nara (docs/explanation/texts.md).
  *
- * @param logDetail gets the technical details of refusals, which the user does not see
+ * @param logDetail receives the technical details of errors, which are hidden from the user
  */
 export function createHostLanguage(logDetail: (detail: string) => void) {
   let chosen: Language = "en";
   let texts = { ...textsByLanguage[chosen], logDetail };
   return {
     texts: (): Texts => texts,
-    /** @returns whether the language has changed */
+    /** Switches the language, and returns whether it has changed. */
     chooseLanguage(language: Language): boolean {
       const isChanged = language !== chosen;
       chosen = language;

@@ -1,15 +1,22 @@
 /**
- * Decides which nara runs in this browser profile: the one whose soul is stored. An exclusive lock
- * on its key keeps two hosts from running it at the same time; a host that finds the lock taken
- * waits, and takes over when the other host ends.
+ * Manages the lifecycle of the nara whose soul is stored in this browser profile: starting,
+ * stopping, replacing and erasing it.
  *
- * All changes run in one serial queue. Only `stop` does not wait for it, because the worker may end at
- * once. So work checks `isStopped` after it has waited, and before it starts a nara.
+ * A host is a worker that runs a nara for pages. An exclusive lock on the nara's public key
+ * prevents two hosts from running the same nara. A host that cannot acquire the lock waits, and
+ * takes over when its holder terminates.
+ *
+ * All state changes run in one serial queue. Only `stop` bypasses the queue, because the worker may
+ * be terminated immediately. Queued tasks must therefore check `isStopped` after awaiting, and
+ * before they start a nara.
+ *
+ * Two terms recur: a nara's life is its start time, restarts and uptime, and a website village is
+ * the separate plaza of a third-party site that embeds naras.
  */
 
 import { msOf } from "../../nara/base/nanoseconds.ts";
-import { accept, type Outcome, refuse } from "../../nara/base/outcome.ts";
 import type { Cancel, Clock, Log, Random } from "../../nara/base/ports.ts";
+import { err, ok, type Result } from "../../nara/base/result.ts";
 import { backoffMs, waitAtMost } from "../../nara/base/retry.ts";
 import type { CurrentTexts, Texts } from "../../nara/base/texts.ts";
 import { type Identity, identityOf } from "../../nara/identity/identity.ts";
@@ -21,11 +28,11 @@ import type { Locks } from "../base/locks.ts";
 import { createWorkQueue } from "../base/work-queue.ts";
 import { villageOf } from "../base/worker-names.ts";
 import {
-  checkPlazaUrl,
   type HostedNara,
-  howToApply,
-  type NaraMaker,
+  type NaraFactory,
+  settingAppliers,
   startSettings,
+  validatePlazaUrl,
 } from "../hosted-nara/hosted-nara.ts";
 import {
   type HostState,
@@ -36,19 +43,22 @@ import {
 import type { RecoveryCookie } from "../storage/recovery-cookie.ts";
 import type { SettingChange, Settings } from "../storage/settings.ts";
 import {
+  archiveReplacedSoul,
   isSameIdentity,
-  keepReplaced,
   type LoadedIdentity,
+  listReplacedSouls,
   loadIdentity,
   namedSoulOf,
-  recentlyReplaced,
   type SoulStore,
 } from "../storage/soul-store.ts";
 import type { HostStorage } from "../storage/storage.ts";
 import { deleteUserData, migrateDevice } from "../storage/stored-user-data.ts";
 
 export interface NaraRunnerDeps {
-  /** See worker-names.ts. */
+  /**
+   * Namespaces the locks. For a worker in a third-party site, it also identifies the website
+   * village (worker-names.ts).
+   */
   readonly workerName: string;
   readonly clock: Clock;
   readonly random: Random;
@@ -58,14 +68,14 @@ export interface NaraRunnerDeps {
   readonly store: SoulStore;
   readonly locks: Locks;
   readonly cookie: RecoveryCookie;
-  /** A promise, because it takes time to find out which cryptography the browser supports. */
-  readonly maker: Promise<NaraMaker>;
-  /** Memory of the device, GiB, rounded; undefined if the browser does not say it. */
+  /** A promise, because detecting the browser's crypto support is asynchronous. */
+  readonly naraFactory: Promise<NaraFactory>;
+  /** The device's approximate RAM in GiB, or undefined if the browser does not report it. */
   readonly deviceGib: number | undefined;
 }
 
 interface RunnerListeners {
-  /** Called when the status or a setting has changed, or another nara runs. */
+  /** Called when the status, a setting or the running nara has changed. */
   onState(): void;
   onDelta(delta: NaraViewDelta, nara: HostedNara): void;
 }
@@ -76,25 +86,25 @@ type StartingHello = Pick<
 >;
 
 interface ChangeIdentityOptions {
-  /** With it, the nara goes on with its settings, life and memories. */
+  /** The settings and state with which the next nara resumes. */
   readonly continuation?: Continuation;
-  /** If the current nara is an empty newborn, it is not stored among the replaced ones. */
+  /** Discards the current nara instead of archiving it, if it is new and has no data. */
   readonly discardsNewborn?: boolean;
 }
 
-/** What a nara takes along when it goes on here. */
+/** The state that a nara resumes from. `memories` is its exported ledger. */
 interface Continuation extends Partial<Pick<NaraCopy, "life" | "memories">> {
   readonly settings?: Settings;
 }
 
-/** The nara of this browser is in the village of a website. This is not stored. */
+/** A temporary stay of the user's nara in a website village. It is not persisted. */
 interface VillageVisit {
   readonly village: string;
-  /** What it remembered before. */
+  /** The ledger from before the visit, which is restored afterwards. */
   readonly memories: Blob;
 }
 
-/** The state of the host, with the identity and the lock that belong to it. */
+/** The internal state of the host, including the identity and the lock that each status holds. */
 type Phase =
   | Extract<HostState, { status: "starting" | "signed-out" | "no-nara" | "soul-unreadable" }>
   | { readonly status: "erased"; readonly identity: Identity; readonly unlock: Cancel }
@@ -103,7 +113,7 @@ type Phase =
       readonly status: "on-other-device";
       readonly identity: Identity;
       readonly isSyncOff: boolean;
-      /** For the case that the person brings the nara back. */
+      /** Lets the nara resume if the user chooses to use it on this device again. */
       readonly continuation: Continuation;
       readonly unlock: Cancel;
     }
@@ -118,28 +128,42 @@ type Phase =
     };
 type Running = Extract<Phase, { status: "running" }>;
 
-/** How long a nara may take to say chau and disconnect. */
+/** Timeout for a nara to say chau and disconnect. */
 const stopTimeoutMs = 3000;
-/** How long a replaced nara may take to upload its last changes. It may have to reconnect its tunnel. */
+/**
+ * Timeout for uploading the last changes when another device takes over. It allows for reconnecting
+ * to the server first.
+ */
 const finalSyncTimeoutMs = 10_000;
 const restoreBackoff = { firstMs: 1000, maxMs: 15_000 };
-/** The server forgets an erasure after a year, and the device must not upload the nara even then. */
-const erasedFlagOf = ({ id }: Identity): string => `erased ${id}`;
+/**
+ * Returns the storage key of a nara's local tombstone. The server forgets an erasure after a year,
+ * and the tombstone prevents this device from uploading the nara again after that.
+ */
+const tombstoneKeyOf = ({ id }: Identity): string => `erased ${id}`;
 
 export type NaraRunner = ReturnType<typeof createNaraRunner>;
 
 export function createNaraRunner(deps: NaraRunnerDeps, { onState, onDelta }: RunnerListeners) {
   const { clock, random, store, locks, cookie, texts } = deps;
-  const queue = createWorkQueue((why) => deps.log({ level: "error", service: "host", text: why }));
+  const queue = createWorkQueue((stack) =>
+    deps.log({ level: "error", service: "host", text: stack }),
+  );
   let phase: Phase = { status: "starting" };
-  /** The hello for which the nara is started. Undefined before that, and after a stop. */
+  /** The hello that triggered the start. Undefined before a start and after a stop. */
   let startedBy: StartingHello | undefined;
   let origin = "";
-  /** A nara whose name is new to the server joins the village of the nara with this name. */
+  /**
+   * The name of the inviting nara. A nara that has no village yet asks to join the inviter's
+   * village.
+   */
   let invitedBy: string | undefined;
-  /** A start resets it only in the queue, so the work that a stop has interrupted still sees it. */
+  /**
+   * Reset only from within the queue, so that tasks which were interrupted by a stop still see
+   * `true` after a quick restart.
+   */
   let isStopped = true;
-  /** The id of the nara that the recovery cookie has restored. */
+  /** The id of the nara that was restored from the recovery cookie, if any. */
   let restoredId: string | undefined;
 
   const enter = (next: Phase): void => {
@@ -148,16 +172,20 @@ export function createNaraRunner(deps: NaraRunnerDeps, { onState, onDelta }: Run
   };
 
   const lockOf = async (identity: Identity): Promise<string> =>
-    `${deps.workerName} ${(await deps.maker).publicKeyOf(identity)}`;
+    `${deps.workerName} ${(await deps.naraFactory).publicKeyOf(identity)}`;
 
   const hasSameLock = async (a: Identity, b: Identity): Promise<boolean> =>
     (await lockOf(a)) === (await lockOf(b));
 
   const load = (): Promise<LoadedIdentity> => loadIdentity(store, random, texts());
 
-  /** No nara is born while there may be a cookie, because the newborn's cookie would overwrite it. */
+  /**
+   * Runs the stored nara. If none is stored, restores the nara from the recovery cookie, which
+   * holds the key to a backup on the server. While the server is unreachable, retries with backoff.
+   * Creating a new nara instead would overwrite the cookie.
+   */
   const restoreAndRun = async (hello: StartingHello, retries = 0): Promise<void> => {
-    if ((await store.read()).is !== "none") return runStored(hello.copy);
+    if ((await store.read()).status !== "none") return runStored(hello.copy);
     const restored = await cookie.restore();
     if (isStopped) return;
     if (restored.ok) {
@@ -166,34 +194,37 @@ export function createNaraRunner(deps: NaraRunnerDeps, { onState, onDelta }: Run
       else if (hello.bringsNara) return enter({ status: "no-nara", reason: "requested" });
       return runStored(hello.copy);
     }
-    const waiting: Phase = { status: "no-nara", reason: restored.refusal };
+    const waiting: Phase = { status: "no-nara", reason: restored.error };
     enter(waiting);
-    if (restored.refusal === "erased") return void cookie.remove();
+    if (restored.error === "erased") return void cookie.remove();
     const retry = async (): Promise<void> => {
       if (phase === waiting) await restoreAndRun(hello, retries + 1);
     };
     clock.after(backoffMs(restoreBackoff, retries), () => void queue.run(retry));
   };
 
-  /** Runs the stored nara. If another host runs it, waits until that host ends. */
+  /** Runs the stored nara. If another host holds its lock, waits for that host to terminate. */
   const runStored = async (copy?: NaraCopy): Promise<void> => {
     const loaded = await load();
     if (isStopped) return;
-    if (!loaded.ok) return enter({ status: "soul-unreadable", ...loaded.refusal });
+    if (!loaded.ok) return enter({ status: "soul-unreadable", ...loaded.error });
     const identity = loaded.value;
     const lock = await lockOf(identity);
-    const unlock = await locks.tryTake(lock);
+    const unlock = await locks.tryAcquire(lock);
     if (isStopped) return unlock?.();
     const continuation = copy?.naraId === identity.id ? copy : undefined;
     if (unlock !== undefined) return run(identity, unlock, continuation);
-    const stopWaiting = locks.take(
+    const stopWaiting = locks.acquire(
       lock,
-      (taken) => void queue.run(() => takeOver(identity, taken)),
+      (release) => void queue.run(() => takeOver(identity, release)),
     );
     enter({ status: "elsewhere", identity, stopWaiting });
   };
 
-  /** The other host ended. It may have stored another identity since this one began to wait. */
+  /**
+   * Runs the nara once the previous lock holder has terminated. Reloads the identity first, because
+   * that host may have replaced it.
+   */
   const takeOver = async (expected: Identity, unlock: Cancel): Promise<void> => {
     const loaded = await load();
     const isExpected = loaded.ok && (await hasSameLock(loaded.value, expected));
@@ -210,26 +241,27 @@ export function createNaraRunner(deps: NaraRunnerDeps, { onState, onDelta }: Run
   ): Promise<void> => {
     await migrateDevice(deps, identity);
     const stored = await store.readSettings();
-    const maker = await deps.maker;
-    const isErased = (await deps.storage.get(erasedFlagOf(identity))) !== undefined;
+    const naraFactory = await deps.naraFactory;
+    const isErased = (await deps.storage.get(tombstoneKeyOf(identity))) !== undefined;
     if (isStopped) return unlock();
     if (isErased) return enter({ status: "erased", identity, unlock });
-    const plaza = checkPlazaUrl(stored.plazaUrl, origin, texts());
+    const plaza = validatePlazaUrl(stored.plazaUrl, origin, texts());
     const settings = { ...stored, plazaUrl: plaza.ok ? plaza.value : "" };
-    const nara = maker.create(identity, startSettingsOf(settings, villageVisit), {
+    const nara = naraFactory.create(identity, startSettingsOf(settings, villageVisit), {
       earlierLife: life,
-      onReplaced: () => void queue.run(() => leaveToOtherDevice(nara)),
-      onErased: () => void queue.run(() => noticeErasure(nara)),
+      onReplaced: () => void queue.run(() => yieldToOtherDevice(nara)),
+      onErased: () => void queue.run(() => handleErasure(nara)),
     });
     nara.start();
-    // The first view must contain the user data. If loading fails, the state of the storage says so.
+    // Load the user data now, because the first view must include it. A failure is reported through
+    // the storage state.
     await nara.userData.load();
     if (isStopped) {
       await waitAtMost(clock, stopTimeoutMs, nara.stop());
       return unlock();
     }
-    // Deletes replaced souls that nobody wanted back.
-    void recentlyReplaced(store, msOf(clock.nowNs()));
+    // Called for its side effect: it deletes expired replaced souls.
+    void listReplacedSouls(store, msOf(clock.nowNs()));
     const watches = [
       nara.watch((delta) => onDelta(delta, nara)),
       nara.strangers.onChange(onState),
@@ -250,19 +282,22 @@ export function createNaraRunner(deps: NaraRunnerDeps, { onState, onDelta }: Run
   const copyOf = async ({ identity, nara, villageVisit }: Running): Promise<NaraCopy> => ({
     naraId: identity.id,
     life: nara.life(),
-    memories: villageVisit?.memories ?? (await exportMemories(nara)),
+    memories: villageVisit?.memories ?? (await exportLedger(nara)),
   });
 
-  /** Makes work that needs a running nara refuse in all other phases. */
+  /** Wraps a task that needs a running nara, so that it returns an error in all other phases. */
   const whileRunning =
     <Args extends readonly unknown[]>(
-      work: (old: Running, ...args: Args) => Promise<Outcome<void>>,
+      task: (old: Running, ...args: Args) => Promise<Result<void>>,
     ) =>
-    async (...args: Args): Promise<Outcome<void>> =>
-      phase.status === "running" ? work(phase, ...args) : refuse(whyNoNara(phase, texts()));
+    async (...args: Args): Promise<Result<void>> =>
+      phase.status === "running" ? task(phase, ...args) : err(noNaraError(phase, texts()));
 
-  /** The lock stays taken. Otherwise another host of this browser would run the nara again. */
-  const leaveToOtherDevice = async (nara: HostedNara): Promise<void> => {
+  /**
+   * Stops the nara because another device has opened it. The lock stays held, so that no other host
+   * in this browser restarts the nara.
+   */
+  const yieldToOtherDevice = async (nara: HostedNara): Promise<void> => {
     const old = phase;
     if (old.status !== "running" || old.nara !== nara) return;
     const { identity, unlock } = old;
@@ -272,14 +307,19 @@ export function createNaraRunner(deps: NaraRunnerDeps, { onState, onDelta }: Run
     const { state, isEnabled } = nara.view().sync;
     const isSyncOff = !isEnabled || state === "unsupported";
     enter({ status: "on-other-device", identity, isSyncOff, continuation, unlock });
-    // The device may have been offline until now. The other one pulls when it gets its tunnel back.
+    // Upload changes that were made offline. The other device pulls them when it reconnects to the
+    // server.
     if (state === "syncing" || state === "offline")
       await waitAtMost(clock, finalSyncTimeoutMs, nara.syncNow());
     await waitAtMost(clock, stopTimeoutMs, nara.stopWithoutChau());
   };
 
-  /** Nothing is deleted yet: the operator may have erased the nara, and replaced naras would be lost too. */
-  const noticeErasure = async (nara: HostedNara): Promise<void> => {
+  /**
+   * Stops a nara that the server reports as erased. Local data is kept until the user signs out,
+   * for two reasons. The erasure may have been the operator's decision, not the user's. Clearing
+   * the storage would also delete the earlier naras that the user can still restore.
+   */
+  const handleErasure = async (nara: HostedNara): Promise<void> => {
     const old = phase;
     if (old.status !== "running" || old.nara !== nara) return;
     await stopNara(old);
@@ -288,49 +328,52 @@ export function createNaraRunner(deps: NaraRunnerDeps, { onState, onDelta }: Run
   };
 
   const markErased = async ({ identity, unlock }: Running): Promise<void> => {
-    await deps.storage.set(erasedFlagOf(identity), true);
+    await deps.storage.set(tombstoneKeyOf(identity), true);
     if (isStopped) unlock();
     else phase = { status: "erased", identity, unlock };
   };
 
-  /** Erases the nara at its server, and then signs out. */
-  const erase = async (old: Running): Promise<Outcome<void>> => {
+  /** Erases the nara on its server, and then signs out. */
+  const erase = async (old: Running): Promise<Result<void>> => {
     if (old.villageVisit !== undefined || old.nara.serverState() === "disconnected")
-      return refuse(whyNotErased(old.nara, texts()));
+      return err(eraseUnavailableError(old.nara, texts()));
     if (old.nara.serverState() === "unsupported") return signOut(true);
     old.stopWatching();
     phase = { status: "starting" };
     const erased = await old.nara.erase();
     if (!erased.ok) {
-      // If only the response was lost, the nara learns of its erasure when it reconnects.
+      // Restart the nara. If the erasure succeeded and only the response was lost, the nara finds
+      // out when it reconnects.
       await run(old.identity, old.unlock);
-      return refuse(texts().host[erased.refusal === "quota" ? "eraseQuota" : "eraseOffline"]);
+      return err(texts().host[erased.error === "quota" ? "eraseQuota" : "eraseOffline"]);
     }
     await markErased(old);
     return signOut();
   };
 
-  /** Runs the nara here again that another device has taken over. */
-  const useHere = async (): Promise<Outcome<void>> => {
+  /** Resumes the nara on this device after another device has taken it over. */
+  const useHere = async (): Promise<Result<void>> => {
     const old = phase;
     if (old.status === "on-other-device") await run(old.identity, old.unlock, old.continuation);
-    return accept(undefined);
+    return ok(undefined);
   };
 
   /** Stops the nara, and deletes the cookie and all stored data. */
-  const signOut = async (isErased = phase.status === "erased"): Promise<Outcome<void>> => {
+  const signOut = async (isErased = phase.status === "erased"): Promise<Result<void>> => {
     const old = phase;
-    if (!("unlock" in old)) return refuse(whyNoNara(old, texts()));
-    // Only the server can delete the cookie. If it stayed, it would sign the next visitor in.
+    if (!("unlock" in old)) return err(noNaraError(old, texts()));
+    // Only the server can delete the HttpOnly cookie. Abort if that fails, because the cookie would
+    // sign in the next user of this browser.
     const isCookieHarmless = (await cookie.remove()) || old.status === "erased";
-    if (!isCookieHarmless) return refuse(texts().host.signOutOffline);
+    if (!isCookieHarmless) return err(texts().host.signOutOffline);
     if (old.status === "running") {
-      // Pages also cancel the browser's subscription, so a failure only leaves a dead entry at the server.
+      // A failure is harmless: pages also cancel the browser's push subscription, so the server
+      // only retains a stale entry.
       await waitAtMost(clock, stopTimeoutMs, old.nara.unsubscribePush());
       if (!isStopped) await stopNara(old);
     }
     const isCleared = await deps.storage.clear();
-    const result = isCleared ? accept(undefined) : refuse(texts().host.signOutFailed);
+    const result = isCleared ? ok(undefined) : err(texts().host.signOutFailed);
     if (isStopped) return result;
     if (isCleared) {
       old.unlock();
@@ -341,24 +384,24 @@ export function createNaraRunner(deps: NaraRunnerDeps, { onState, onDelta }: Run
   };
 
   /**
-   * Brings the nara to the village of a website, or back to its plaza if that is "". Back on its plaza,
-   * it has its earlier memories, and none from the village.
+   * Moves the nara to a website village, or back to its usual plaza if `village` is "". On return,
+   * the nara's earlier ledger is restored, and the events from the village are discarded.
    */
-  const goToVillage = async (old: Running, village: string): Promise<Outcome<void>> => {
-    if (village === (old.villageVisit?.village ?? "")) return accept(undefined);
+  const goToVillage = async (old: Running, village: string): Promise<Result<void>> => {
+    if (village === (old.villageVisit?.village ?? "")) return ok(undefined);
     if (village !== "" && !isGeneratedName(old.identity.name)) {
-      return refuse(texts().host.hiddenName(old.identity.name));
+      return err(texts().host.hiddenName(old.identity.name));
     }
     const { memories } = await copyOf(old);
-    if (isStopped) return refuse(whyNoNara(phase, texts()));
+    if (isStopped) return err(noNaraError(phase, texts()));
     await stopNara(old);
     const [continuation, villageVisit] =
       village === "" ? [{ memories }, undefined] : [{}, { village, memories }];
     await run(old.identity, old.unlock, continuation, villageVisit);
-    return accept(undefined);
+    return ok(undefined);
   };
 
-  /** Stops the nara but keeps its lock, which the caller releases or hands on. */
+  /** Stops the nara without releasing its lock. The caller must release or reuse the lock. */
   const stopNara = async (
     { nara, stopWatching }: Running,
     continuesElsewhere = false,
@@ -372,23 +415,23 @@ export function createNaraRunner(deps: NaraRunnerDeps, { onState, onDelta }: Run
     );
   };
 
-  /** Stores another identity and runs it instead. */
+  /** Replaces the stored identity, and runs the new nara. */
   const changeIdentity = async (
     next: Identity,
     { continuation, discardsNewborn }: ChangeIdentityOptions = {},
-  ): Promise<Outcome<void>> => {
+  ): Promise<Result<void>> => {
     const old = phase;
     if (old.status === "starting" || old.status === "elsewhere")
-      return refuse(whyNoNara(old, texts()));
+      return err(noNaraError(old, texts()));
     const isSame = "identity" in old && isSameIdentity(next, old.identity);
-    if (isSame && old.status === "running" && continuation === undefined) return accept(undefined);
+    if (isSame && old.status === "running" && continuation === undefined) return ok(undefined);
     if (!("identity" in old) && (await isReadableNow())) {
       await runStored();
-      return refuse(texts().host.storedMeanwhile);
+      return err(texts().host.storedMeanwhile);
     }
     const keepsLock = "identity" in old && (await hasSameLock(old.identity, next));
-    const unlock = keepsLock ? old.unlock : await locks.tryTake(await lockOf(next));
-    if (unlock === undefined) return refuse(texts().host.closeOtherTab(next.name));
+    const unlock = keepsLock ? old.unlock : await locks.tryAcquire(await lockOf(next));
+    if (unlock === undefined) return err(texts().host.closeOtherTab(next.name));
     const replaced = isSame || !("identity" in old) ? undefined : old.identity;
     const isDiscarded =
       old.status === "erased" ||
@@ -410,58 +453,65 @@ export function createNaraRunner(deps: NaraRunnerDeps, { onState, onDelta }: Run
       if (!keepsLock) old.unlock();
     }
     if (old.status === "erased" && !keepsLock) await deleteUserData(deps, old.identity);
-    // The next nara sets its own cookie once it syncs, which also repairs a failure of this request.
+    // Delete the obsolete cookie. A failure can be ignored, because the new nara overwrites the
+    // cookie when it first syncs its user data with the server.
     if (replaced !== undefined || (old.status === "no-nara" && old.reason === "not-found"))
       void cookie.remove();
-    // The server remembers villages by name, and a renamed nara wants to stay in its own.
+    // The server assigns villages by name. Pass the old name as the inviter, so that a renamed nara
+    // stays in its village.
     invitedBy = replaced?.name ?? invitedBy;
     await run(next, unlock, continuation);
-    return accept(undefined);
+    return ok(undefined);
   };
 
-  /** Keeps the old soul and its settings for a while, because the person may want it back. */
+  /**
+   * Stores the next soul. The old soul and its settings are archived first, so that the user can
+   * undo the replacement.
+   */
   const replaceSoul = async (
     next: Identity,
     old: Identity | undefined,
     nextSettings: Settings | undefined,
-  ): Promise<Outcome<undefined>> => {
+  ): Promise<Result<undefined>> => {
     if (old !== undefined) {
       const replacedAtMs = msOf(clock.nowNs());
       const settings = await store.readSettings();
       const replaced = { ...namedSoulOf(old), settings, replacedAtMs };
-      const kept = await keepReplaced(store, replaced, namedSoulOf(next), texts());
-      if (!kept.ok) return kept;
+      const archived = await archiveReplacedSoul(store, replaced, namedSoulOf(next), texts());
+      if (!archived.ok) return archived;
     }
     await store.write(namedSoulOf(next));
     if (nextSettings !== undefined) await store.writeSettings(nextSettings);
-    return accept(undefined);
+    return ok(undefined);
   };
 
-  /** Another tab may have stored a soul in the meantime. */
+  /**
+   * Returns whether a valid soul is stored now, which another tab may have written in the meantime.
+   */
   const isReadableNow = async (): Promise<boolean> => {
     const read = await store.read();
-    return read.is === "kept" && identityOf(read.kept).ok;
+    return read.status === "found" && identityOf(read.value).ok;
   };
 
-  /** Starts the nara again, without its memories. */
-  const restart = async (old: Running): Promise<Outcome<void>> => {
+  /** Restarts the nara with an empty ledger. */
+  const restart = async (old: Running): Promise<Result<void>> => {
     await stopNara(old);
-    return accept(await run(old.identity, old.unlock, {}, old.villageVisit));
+    return ok(await run(old.identity, old.unlock, {}, old.villageVisit));
   };
 
   /** Stores a setting and applies it to the running nara. */
   const changeSetting = async (old: Running, { setting, value }: SettingChange) => {
     const settings: Settings = { ...old.settings, [setting]: value };
-    const plaza = checkPlazaUrl(settings.plazaUrl, origin, texts());
+    const plaza = validatePlazaUrl(settings.plazaUrl, origin, texts());
     if (!plaza.ok) return plaza;
-    const apply = howToApply[setting];
-    if (apply === "restart" && value === old.settings[setting]) return accept(undefined);
+    const apply = settingAppliers[setting];
+    if (apply === "restart" && value === old.settings[setting]) return ok(undefined);
     await store.writeSettings(settings);
-    if (isStopped) return accept(undefined);
+    if (isStopped) return ok(undefined);
     if (apply === "restart") return restart(old);
     apply(old.nara, startSettingsOf(settings, old.villageVisit));
     enter({ ...old, settings });
-    return accept(undefined);
+    return ok(undefined);
   };
 
   return {
@@ -482,9 +532,11 @@ export function createNaraRunner(deps: NaraRunnerDeps, { onState, onDelta }: Run
     },
 
     /**
-     * Starts the stored nara if it was not started yet. If none is stored, it tries the recovery cookie,
-     * and then creates one, unless the person brings one.
-     * If the copy is of this nara, the nara continues with its life and memories.
+     * Starts the nara, unless it has already been started.
+     *
+     * Without a stored soul, tries the recovery cookie. If there is no cookie, creates a new nara,
+     * unless the user is about to sign in (`bringsNara`). If `hello.copy` belongs to the same nara,
+     * the nara resumes from that copy.
      */
     start: (hello: StartingHello) => {
       if (startedBy !== undefined) return;
@@ -498,7 +550,10 @@ export function createNaraRunner(deps: NaraRunnerDeps, { onState, onDelta }: Run
       });
     },
 
-    /** Says chau before it returns, because the worker may end now. Then disconnects and unlocks. */
+    /**
+     * Stops the nara. The chau is sent synchronously, because the worker may be terminated
+     * immediately. The promise resolves after disconnecting and releasing the lock.
+     */
     stop: async (): Promise<void> => {
       const old = phase;
       phase = { status: "starting" };
@@ -515,18 +570,21 @@ export function createNaraRunner(deps: NaraRunnerDeps, { onState, onDelta }: Run
       });
     },
 
-    /** The nara that runs here. The refusal says why there is none. */
-    nara: (): Outcome<HostedNara> =>
-      phase.status === "running" ? accept(phase.nara) : refuse(whyNoNara(phase, texts())),
-    /** The identity of the nara that runs here or in another host. The refusal says why there is none. */
-    identity: (): Outcome<Identity> =>
-      "identity" in phase ? accept(phase.identity) : refuse(whyNoNara(phase, texts())),
-    /** With it, another host continues the nara. Undefined if it does not run here. */
+    /** Returns the running nara, or an error for the user that explains why there is none. */
+    nara: (): Result<HostedNara> =>
+      phase.status === "running" ? ok(phase.nara) : err(noNaraError(phase, texts())),
+    /** Returns the current identity, even if its nara runs elsewhere, or an error for the user. */
+    identity: (): Result<Identity> =>
+      "identity" in phase ? ok(phase.identity) : err(noNaraError(phase, texts())),
+    /**
+     * Returns a copy from which another host can resume the nara, or undefined if the nara is not
+     * running here.
+     */
     copy: async (): Promise<NaraCopy | undefined> =>
       phase.status === "running" ? copyOf(phase) : undefined,
-    /** Resolves when all work that is in the queue now has ended. */
+    /** Resolves when all currently queued tasks have finished. */
     settled: () => queue.run(async () => {}),
-    /** Adds work to the serial queue. The members below may be called only from such work. */
+    /** Adds a task to the serial queue. The methods below must be called only from such a task. */
     enqueue: queue.run,
     changeIdentity,
     useHere,
@@ -538,13 +596,16 @@ export function createNaraRunner(deps: NaraRunnerDeps, { onState, onDelta }: Run
   };
 }
 
-async function exportMemories(nara: HostedNara): Promise<Blob> {
+async function exportLedger(nara: HostedNara): Promise<Blob> {
   const exported = await nara.exportEvents();
   return exported.ok ? exported.value.dump : new Blob();
 }
 
-/** Why the server cannot be reached for an erasure. The operator may have blocked this nara. */
-function whyNotErased(nara: HostedNara, { host }: Texts): string {
+/**
+ * Returns the error message for an erasure that cannot reach the server. If the operator has
+ * blocked the nara, the message says so.
+ */
+function eraseUnavailableError(nara: HostedNara, { host }: Texts): string {
   const { plaza } = nara.view();
   const block = plaza.state === "offline" ? parseBlockedReason(plaza.reason) : undefined;
   if (block === undefined) return host.eraseOffline;
@@ -552,7 +613,7 @@ function whyNotErased(nara: HostedNara, { host }: Texts): string {
   return `${host.eraseBlocked} ${host.operatorContact} ${block.contact}`;
 }
 
-function whyNoNara(phase: Phase, { host }: Texts): string {
+function noNaraError(phase: Phase, { host }: Texts): string {
   if (phase.status === "elsewhere") return host.useOtherTab(phase.identity.name);
   if (phase.status === "on-other-device") return host.onOtherDevice(phase.identity.name);
   return phase.status === "starting" || phase.status === "signed-out" ? host.starting : host.noNara;

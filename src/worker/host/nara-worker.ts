@@ -1,4 +1,7 @@
-/** Hosts the nara (docs/explanation/hosts.md). All kinds of workers run this script, so it is built only once. */
+/**
+ * The entry point of the worker that hosts a nara for its pages (docs/explanation/hosts.md). Shared
+ * and dedicated workers run the same script, so that only one bundle is needed.
+ */
 
 import { after, createSystemClock, systemTime } from "../../adapters/clock.ts";
 import { loadMqttJs } from "../../adapters/plaza/mqtt-plaza.ts";
@@ -7,13 +10,13 @@ import { createServerTime, fetchTime } from "../../adapters/server-time.ts";
 import type { Log } from "../../nara/base/ports.ts";
 import { recoveryCookiePath } from "../../shared/addresses.ts";
 import { strangerPolicyHeader } from "../../shared/server-contract.ts";
-import { chooseLocks, createOpenLocks, type Locks } from "../base/locks.ts";
+import { chooseLocks, createNoopLocks, type Locks } from "../base/locks.ts";
 import { fetchText, hasServer } from "../base/own-server.ts";
-import { ownWorker } from "../base/worker-names.ts";
-import { createNaraMaker } from "../hosted-nara/browser-nara.ts";
+import { mainWorkerName } from "../base/worker-names.ts";
+import { createNaraFactory } from "../hosted-nara/browser-nara.ts";
 import { trackStrangerPolicy } from "../hosted-nara/strangers.ts";
 import { acceptOtherTabs, openBroadcastChannel } from "../messaging/leading-tab.ts";
-import { createIndexedDbValues } from "../storage/database.ts";
+import { createIndexedDbStore } from "../storage/database.ts";
 import { createRecoveryCookie, noRecoveryCookie } from "../storage/recovery-cookie.ts";
 import { createSoulStore } from "../storage/soul-store.ts";
 import { createHostStorage } from "../storage/storage.ts";
@@ -22,7 +25,10 @@ import { createHost, createHostLanguage, type Host } from "./host.ts";
 if ("SharedWorkerGlobalScope" in self) hostForAllTabs(self as unknown as SharedWorkerGlobalScope);
 else hostForOneTab(self as unknown as DedicatedWorkerGlobalScope);
 
-/** It sets `onconnect` synchronously, because a missed connect event is not sent again. */
+/**
+ * Runs the host in a SharedWorker. `onconnect` must be set synchronously, because a missed
+ * `connect` event is not dispatched again.
+ */
 function hostForAllTabs(scope: SharedWorkerGlobalScope): void {
   const host = createBrowserHost(scope, chooseLocks(scope.navigator));
   scope.onconnect = ({ ports }) => {
@@ -37,12 +43,17 @@ function hostForAllTabs(scope: SharedWorkerGlobalScope): void {
   };
 }
 
-/** If the tab leads, it also hosts the nara for the other tabs. */
+/**
+ * Runs the host in a tab's dedicated worker. With Web Locks, that tab is the elected leader, and
+ * its worker also serves the other tabs.
+ */
 function hostForOneTab(scope: DedicatedWorkerGlobalScope): void {
   const host = createBrowserHost(scope, {
     ...chooseLocks(scope.navigator),
-    // The leading tab has a lock already. A frozen worker would keep another one.
-    tryTake: createOpenLocks().tryTake,
+    // Skip the nara's own lock. The lock of the leader election already ensures exclusivity.
+    // Another tab can steal that lock from a frozen leader, but the frozen worker would never
+    // release the nara's lock.
+    tryAcquire: createNoopLocks().tryAcquire,
   });
   host.connect({
     ownsWorker: true,
@@ -55,26 +66,27 @@ function hostForOneTab(scope: DedicatedWorkerGlobalScope): void {
     acceptOtherTabs(openBroadcastChannel, scope.name, host.connect);
 }
 
-/** The scope of a shared or a dedicated worker. */
+/** The members of the global scope that shared and dedicated workers have in common. */
 type WorkerScope = Pick<WorkerGlobalScope, "addEventListener" | "crypto" | "navigator"> & {
   readonly name: string;
   close(): void;
 };
 
 function createBrowserHost(scope: WorkerScope, locks: Locks): Host {
-  // Starts to load it early. If this fails, the plaza loads it again and reports the error.
+  // Preload mqtt.js. A failure is ignored here, because connecting to the plaza retries the import
+  // and reports the error.
   loadMqttJs().catch(() => {});
   const { texts, chooseLanguage } = createHostLanguage((text) =>
     logToConsole({ level: "warn", service: "host", text }),
   );
-  const storage = createHostStorage(createIndexedDbValues(scope.name, () => void storage.check()));
+  const storage = createHostStorage(createIndexedDbStore(scope.name, () => void storage.check()));
   const policy = trackStrangerPolicy(storage);
-  const askServer = () =>
+  const fetchServerTime = () =>
     fetchTime("/healthz", (headers) => policy.update(headers.get(strangerPolicyHeader)));
   const time = createServerTime({
     device: systemTime,
     after,
-    askServer: async () => (hasServer ? askServer() : Date.now()),
+    fetchServerTime: async () => (hasServer ? fetchServerTime() : Date.now()),
   });
   const shared = {
     clock: createSystemClock(time),
@@ -91,16 +103,18 @@ function createBrowserHost(scope: WorkerScope, locks: Locks): Host {
     storage,
     store: createSoulStore(storage, texts),
     locks,
-    // An embed on the same site would be sent the cookie too, so its worker never makes these requests.
+    // Only the app's own worker uses the recovery cookie, which restores the user's nara. The
+    // browser would also send the cookie from an embed on the same site, but an embed must run a
+    // separate nara.
     cookie:
-      hasServer && scope.name === ownWorker
+      hasServer && scope.name === mainWorkerName
         ? createRecoveryCookie({
             ...shared,
             request: (method, body) => fetchText(recoveryCookiePath(location), method, body),
           })
         : noRecoveryCookie,
     time,
-    maker: createNaraMaker(
+    naraFactory: createNaraFactory(
       { ...shared, values: storage, texts, policy },
       scope.crypto.subtle,
       time,
@@ -114,7 +128,10 @@ function logToConsole({ level, service, text }: Parameters<Log>[0]): void {
   console[level](`${service}: ${text}`);
 }
 
-/** An error in one handler must not end the nara, so it is only logged. */
+/**
+ * Logs uncaught errors and marks them as handled, so that a failing handler does not take down the
+ * nara.
+ */
 function logUncaughtErrors(scope: WorkerScope, log: Log): void {
   const logError = (text: string): void => log({ level: "error", service: "host", text });
   scope.addEventListener("error", (event) => {

@@ -1,25 +1,30 @@
 /**
- * Applies the policy for strangers to everything that a host sends to its pages: the view, its deltas and
- * the results of commands. The types require a decision for each new part of the view and each new result.
- * The page also hides the nicknames that it remembers by itself (ui/base/names.ts, ui/base/neighbour-list.ts).
+ * Applies the server's stranger policy to everything that the worker sends to its pages: the view
+ * (all that a page may know about the nara), its deltas, and command results. A stranger is any
+ * nara other than the user's own, its friends and the server's residents.
  *
- * | a stranger's… | `folded` | `hidden` |
+ * The types are exhaustive: each new view part or command result must either get a filter or be
+ * listed as unfiltered. Nicknames that the page has cached are hidden by the page itself
+ * (ui/base/names.ts, ui/base/neighbour-list.ts).
+ *
+ * | content from a stranger | policy `folded` | policy `hidden` |
  * |---|---|---|
- * | postcard | its text moves to `foldedMessage` | dropped |
- * | stamp that is not one of the protocol's | replaced | replaced |
- * | nickname, version, text in its flair, reason for a tease | | removed, or replaced by a stock joke |
- * | self-chosen name | | the nara, its trend and all events with it are dropped. Elsewhere the name is masked |
+ * | postcard | the text moves to `foldedMessage`, which is shown after a tap | dropped |
+ * | postcard stamp (an emoji) that the protocol does not define | replaced | replaced |
+ * | nickname, version, text in the flair (a nara's string of emoji), reason for a tease | shown | removed, or replaced with a stock joke |
+ * | custom (not generated) name | shown | the nara, its trend and its events are dropped; other mentions are masked |
  *
- * A postcard without a proven author is a stranger's, whoever has passed it on.
+ * A postcard whose author cannot be verified counts as a stranger's, regardless of who forwarded
+ * it.
  */
 
 import { jokeKeyOfReason, stamps } from "../../nara/events/gestures.ts";
-import { founderOf } from "../../nara/identity/looks.ts";
+import { founderOf } from "../../nara/identity/appearance.ts";
 import { isGeneratedName, isVillageResidentName } from "../../nara/identity/names.ts";
-import type { Souvenir } from "../../nara/services/user-data/album.ts";
+import type { AlbumItem } from "../../nara/services/user-data/album.ts";
 import type {
   CarriedPostcard,
-  NaraLooks,
+  NaraAppearance,
   NeighbourView,
   PostcardHop,
   PostcardsView,
@@ -57,7 +62,10 @@ export function filterResult(command: string, result: unknown, strangers: Rules)
   return filter === undefined ? result : filter(result, strangers);
 }
 
-/** The parts that are the same in a view and in a delta. */
+/**
+ * The view parts that a delta replaces as a whole, and which therefore have the same shape in views
+ * and deltas.
+ */
 type WholeParts = Partial<Omit<PageView, "neighbours" | "drops">>;
 
 function filterParts(parts: WholeParts, strangers: Rules): WholeParts {
@@ -75,7 +83,10 @@ function filterParts(parts: WholeParts, strangers: Rules): WholeParts {
 
 type Filter<Value> = (value: Value, strangers: Rules) => Value;
 
-/** These contain no free text of strangers, or their service omits it. */
+/**
+ * View parts that need no filter: they contain no free text from strangers, or their service
+ * already omits it.
+ */
 type UnfilteredPart =
   | "acquaintances"
   | "album"
@@ -104,7 +115,10 @@ const partFilters: {
   checkpoints: maskNames,
 };
 
-/** These results are about the user's own naras, about friends or about a nara that the user named, or are exports. */
+/**
+ * Commands whose results need no filter: they are exports, or concern only the user's own naras,
+ * friends, or a nara that the user has asked about by name.
+ */
 type UnfilteredCommand =
   | "acceptInvitation"
   | "describeAcquaintance"
@@ -172,8 +186,8 @@ const resultFilters: {
       neighbours: dropHidden(visit.neighbours, strangers),
       news: filterEntries(visit.news, strangers),
     },
-  listSouvenirs: (album, strangers) => album.map((souvenir) => filterSouvenir(souvenir, strangers)),
-  // The inviter's name stays, because it is part of the link that the user has opened.
+  listAlbumItems: (album, strangers) => album.map((item) => filterAlbumItem(item, strangers)),
+  // Keep the inviter's name, because the user has already seen it in the invitation link.
   inspectInvitation: (invitation, strangers) =>
     strangers.isStrangerKey(invitation.from.key)
       ? { ...invitation, from: { ...invitation.from, nickname: "" } }
@@ -191,7 +205,7 @@ function filterPostcards(postcards: PostcardsView, strangers: Rules): PostcardsV
   const filterCard = (card: CarriedPostcard): CarriedPostcard | [] => {
     if (card.from.role === "author" && !strangers.isStrangerKey(card.from.key)) return card;
     if (hidesStrangers) return [];
-    // The user had to unfold the card to answer it.
+    // Do not fold a card that the user has replied to, and has therefore already read.
     return card.answer === "" ? { ...card, message: "", foldedMessage: card.message } : card;
   };
   return {
@@ -205,7 +219,10 @@ function filterPostcards(postcards: PostcardsView, strangers: Rules): PostcardsV
 const withKnownStamp = <Hop extends { readonly stamp: string }>(hop: Hop): Hop =>
   stamps.some((stamp) => stamp === hop.stamp) ? hop : { ...hop, stamp: stamps[0] };
 
-/** Undefined if the page must not know of this nara. */
+/**
+ * Removes a stranger's free text from a neighbour. Returns undefined if the neighbour must be
+ * hidden entirely.
+ */
 function filterNeighbour(neighbour: NeighbourView, strangers: Rules): NeighbourView | undefined {
   if (strangers.policy() !== "hidden") return neighbour;
   if (isHidden(neighbour.name, strangers)) return undefined;
@@ -224,9 +241,17 @@ function filterNeighbour(neighbour: NeighbourView, strangers: Rules): NeighbourV
 const base58Id = /^[1-9A-HJ-NP-Za-km-z]{42,44}$/;
 const exceptEmoji = /(?!\p{VS}|\u200d)\P{Extended_Pictographic}/gu;
 
-/** A trend is named after its founder, and any nara may follow it. */
-function filterTrend<Looks extends NaraLooks>(looks: Looks, strangers: Rules): Looks {
-  return isHidden(founderOf(looks.trend), strangers) ? { ...looks, trend: "" } : looks;
+/**
+ * Removes a nara's trend (a fashion that naras join) if the trend's founder is hidden. The trend's
+ * name contains the founder's name, and even a trusted nara may have joined the trend.
+ */
+function filterTrend<Appearance extends NaraAppearance>(
+  appearance: Appearance,
+  strangers: Rules,
+): Appearance {
+  return isHidden(founderOf(appearance.trend), strangers)
+    ? { ...appearance, trend: "" }
+    : appearance;
 }
 
 function filterEntries<Entry extends TimelineEntry>(
@@ -242,19 +267,26 @@ function filterEntries<Entry extends TimelineEntry>(
   });
 }
 
-/** A stamp's souvenir quotes the postcard that the user answered. */
-function filterSouvenir(souvenir: Souvenir, strangers: Rules): Souvenir {
-  const { kind, authorKey, nara } = souvenir;
+/**
+ * Filters an album item. An item of kind `stamp` quotes the postcard that the user replied to,
+ * which a stranger may have written.
+ */
+function filterAlbumItem(item: AlbumItem, strangers: Rules): AlbumItem {
+  const { kind, authorKey, nara } = item;
   const quotesStranger =
     kind === "stamp" && (authorKey === undefined || strangers.isStrangerKey(authorKey));
-  // `nara` is the user's nara as it was then, which may have had another name.
-  const marks = souvenir.marks
+  // Never mask `nara.name`. It is the name that the user's own nara had at the time, which may look
+  // like a stranger's after a rename.
+  const marks = item.marks
     .map((mark) => (mark.nara === nara.name ? mark : maskNames(mark, strangers)))
     .map((mark) => (kind === "postcard" ? withKnownStamp(mark) : mark));
-  return { ...souvenir, marks, text: quotesStranger ? "" : souvenir.text };
+  return { ...item, marks, text: quotesStranger ? "" : item.text };
 }
 
-/** A generated name consists of known words. Any other name is free text. */
+/**
+ * Returns whether a name is a stranger's custom name. Generated names are safe to show, because
+ * they consist of words from a fixed list.
+ */
 const isHidden = (name: string, strangers: Rules): boolean =>
   name !== "" &&
   !isGeneratedName(name) &&
@@ -268,11 +300,17 @@ function dropHidden<Item extends { readonly name: string }>(
   return items.filter(({ name }) => !isHidden(name, strangers));
 }
 
-/** The properties that hold a nara's name, or a list of names, in the data that {@link maskNames} gets. */
+/**
+ * Matches the properties that hold a nara's name or a list of names. It must cover all data that is
+ * passed to {@link maskNames}.
+ */
 const nameProperty =
   /^(name|nara|subject|from|author|about|takenBy|seenBy|vouchers|confidants|sources)$/;
 
-/** For data in which a nara must still be counted, such as the stops of a postcard. */
+/**
+ * Recursively replaces hidden names with "?". Used where dropping an entry would falsify a count,
+ * such as the hops of a postcard.
+ */
 function maskNames<Value>(value: Value, strangers: Rules): Value {
   const mask = (member: unknown, property: string): unknown => {
     if (typeof member === "string")

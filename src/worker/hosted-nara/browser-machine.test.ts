@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { createBrowserMachine, createLoadMeter } from "./browser-machine.ts";
 
-test("a loop that is always half a second late is half busy, and a suspended machine does not count", () => {
+test("a constant event loop lag of 500 ms is a load of 0.5, and a system sleep is ignored", () => {
   const meter = createLoadMeter();
   expect(meter.load()).toBeUndefined();
   meter.record(0);
@@ -14,24 +14,24 @@ test("a loop that is always half a second late is half busy, and a suspended mac
   expect(meter.load()).toBe(before);
 });
 
-test("the memory is reported only if the browser knows it", () => {
+test("heap statistics are reported only if the browser provides them", () => {
   const ticks: (() => void)[] = [];
   const scope = {
     navigator: { userAgent: "Mozilla/5.0 (Linux; Android 14) Mobile" },
     setInterval: (task: () => void) => ticks.push(task),
   };
   let nowMs = 0;
-  const silent = createBrowserMachine({ ...scope, performance: { now: () => nowMs } });
-  expect(silent.figures()).toEqual({});
-  expect(silent.badges).toMatchObject({ browser: true, phone: true, hostname: "" });
+  const withoutMemory = createBrowserMachine({ ...scope, performance: { now: () => nowMs } });
+  expect(withoutMemory.metrics()).toEqual({});
+  expect(withoutMemory.badges).toMatchObject({ browser: true, phone: true, hostname: "" });
   nowMs = 5250;
   ticks[0]?.();
-  expect(silent.load()).toBe(0.25);
+  expect(withoutMemory.load()).toBe(0.25);
 
   const memory = { usedJSHeapSize: 3 << 20, totalJSHeapSize: 5 << 20 };
-  const telling = createBrowserMachine({
+  const withMemory = createBrowserMachine({
     ...scope,
     performance: { now: () => 0, memory } as never,
   });
-  expect(telling.figures()).toEqual({ memAllocMb: 3, memHeapMb: 3, memSysMb: 5 });
+  expect(withMemory.metrics()).toEqual({ memAllocMb: 3, memHeapMb: 3, memSysMb: 5 });
 });

@@ -1,28 +1,35 @@
 /**
- * Describes the machine to the nara, as far as a browser knows it: the load, which follows from late
- * timers, the memory of the JavaScript engine, and whether it is a phone.
+ * Provides the information that a nara publishes about its machine, as far as a browser can
+ * determine it: the load (estimated from event loop lag), the JavaScript heap size, and whether the
+ * device is a phone.
  */
-import { type HostFigures, type HostInfo, noBadges } from "../../nara/identity/host.ts";
+import { type HostInfo, type HostMetrics, noBadges } from "../../nara/identity/host.ts";
 
-/** The used part of the global scope of a worker. */
+/** The subset of a worker's global scope that this module uses. */
 export interface BrowserScope {
   readonly navigator: { readonly userAgent?: string };
   readonly performance: PerformanceWithMemory & { now(): number };
   setInterval(task: () => void, ms: number): unknown;
 }
 
-/** Only Chromium has `performance.memory`. Bytes. */
+/** The non-standard `performance.memory`, which only Chromium provides. Sizes are in bytes. */
 interface PerformanceWithMemory {
   readonly memory?: { readonly usedJSHeapSize?: number; readonly totalJSHeapSize?: number };
 }
 
-/** Linux also samples its load every 5 s. Each tick wakes the worker, which costs battery. */
+/**
+ * The sampling interval, equal to that of Linux's load average. Sampling more often would drain the
+ * battery.
+ */
 const tickMs = 5000;
-/** A tick that is this late counts as full load. */
+/** The event loop lag that counts as full load. */
 const fullLoadMs = 1000;
-/** If a tick is later than this, the machine was suspended, not busy. */
+/** A longer lag means that the machine was asleep, not busy, so the sample is ignored. */
 const suspendedMs = 5000;
-/** The reference reports the load average of one minute (docs/reference/protocol/identity.md §8). */
+/**
+ * The averaging window. The reference implementation reports the one-minute load average
+ * (docs/reference/protocol/identity.md §8).
+ */
 const windowMs = 60_000;
 const mib = 1024 * 1024;
 
@@ -38,7 +45,7 @@ export function createBrowserMachine(scope: BrowserScope): HostInfo {
 
   return {
     load: meter.load,
-    figures: () => heapOf(performance),
+    metrics: () => heapOf(performance),
     badges: {
       ...noBadges,
       browser: true,
@@ -51,23 +58,26 @@ export function createBrowserMachine(scope: BrowserScope): HostInfo {
   };
 }
 
-/** Averages over a minute for how much of the time the event loop was busy. */
+/** Estimates the load as an exponentially weighted moving average of event loop lag. */
 export function createLoadMeter() {
   let load: number | undefined;
   const weight = 1 - Math.exp(-tickMs / windowMs);
   return {
-    /** @param lateMs the delay of a tick */
+    /**
+     * Records a sample.
+     * @param lateMs how much later than scheduled the timer fired
+     */
     record(lateMs: number): void {
       if (lateMs > suspendedMs) return;
       const busy = Math.min(1, Math.max(0, lateMs / fullLoadMs));
       load = load === undefined ? busy : load + weight * (busy - load);
     },
-    /** From 0 to 1; undefined before the first tick. */
+    /** Returns the load from 0 to 1, or undefined before the first sample. */
     load: () => load,
   };
 }
 
-function heapOf(performance: PerformanceWithMemory): HostFigures {
+function heapOf(performance: PerformanceWithMemory): HostMetrics {
   const { usedJSHeapSize: used, totalJSHeapSize: total } = performance.memory ?? {};
   return {
     ...(used !== undefined && { memAllocMb: used / mib, memHeapMb: used / mib }),

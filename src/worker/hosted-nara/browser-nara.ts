@@ -1,11 +1,18 @@
-/** Creates naras with this browser's cryptography, connections and storage. */
+/**
+ * Creates naras with the browser's implementations of their ports: cryptography, network
+ * connections and storage.
+ *
+ * A nara may run as a guest in a website village, the separate plaza of a third-party site that
+ * embeds naras. It then persists nothing about other guests, and publishes nothing about the
+ * device.
+ */
 
 import * as v from "valibot";
 import { chooseCrypto } from "../../adapters/crypto/web-crypto.ts";
-import { connectToServer, subscribingAfter } from "../../adapters/server-connection.ts";
+import { connectToServer, delaySubscriptions } from "../../adapters/server-connection.ts";
 import type { ServerTime } from "../../adapters/server-time.ts";
-import { accept, errorMessage, type Outcome, refuse } from "../../nara/base/outcome.ts";
 import type { Clock, Log, Plaza, PlazaLink, Ports } from "../../nara/base/ports.ts";
+import { err, errorMessage, ok, type Result } from "../../nara/base/result.ts";
 import { waitAtMost } from "../../nara/base/retry.ts";
 import { noServer } from "../../nara/base/server-api.ts";
 import type { CurrentTexts } from "../../nara/base/texts.ts";
@@ -13,35 +20,41 @@ import { encodeBase64 } from "../../nara/codec/base64.ts";
 import { unknownHost } from "../../nara/identity/host.ts";
 import { createNara, type Nara } from "../../nara/nara.ts";
 import { createNaraWebApi } from "../../nara/nara-web-api.ts";
-import { hasServer, plazaOfStaticPage } from "../base/own-server.ts";
+import { hasServer, staticPlazaUrl } from "../base/own-server.ts";
 import { updateChannel } from "../base/worker-names.ts";
-import { createValuesInMemory } from "../storage/database.ts";
+import { createInMemoryStore } from "../storage/database.ts";
 import type { HostStorage } from "../storage/storage.ts";
 import { createBrowserMachine } from "./browser-machine.ts";
 import { eventFilesService } from "./event-files.ts";
-import type { DeviceNara, HostedNara, NaraMaker } from "./hosted-nara.ts";
+import type { DeviceNara, HostedNara, NaraFactory } from "./hosted-nara.ts";
 import { outboxService } from "./outbox.ts";
 import { identifyStrangers, type PolicyTracker } from "./strangers.ts";
 import { isConnected, visitsService } from "./visits.ts";
 
-/** If the server tells its time later and the clock was wrong, the nara starts again (host.ts). */
+/**
+ * How long startup waits for the server's time. If the response arrives later and reveals clock
+ * skew, host.ts restarts the nara.
+ */
 const maxWaitForTimeMs = 300;
-/** After this time without the time of the server, the nara speaks with that of the device. */
-const maxSilentForTimeMs = 30_000;
+/**
+ * How long the nara postpones publishing while the server's time is unknown. After that, it uses
+ * the device's clock.
+ */
+const maxPublishDelayMs = 30_000;
 
 const maxWaitForChauMs = 3000;
 
-interface NaraMakerDeps extends Pick<Ports, "clock" | "random" | "log"> {
+interface NaraFactoryDeps extends Pick<Ports, "clock" | "random" | "log"> {
   readonly values: HostStorage;
   readonly texts: CurrentTexts;
   readonly policy: PolicyTracker;
 }
 
-export async function createNaraMaker(
-  { values, texts, policy, ...shared }: NaraMakerDeps,
+export async function createNaraFactory(
+  { values, texts, policy, ...shared }: NaraFactoryDeps,
   subtle: SubtleCrypto | undefined,
   time: ServerTime,
-): Promise<NaraMaker> {
+): Promise<NaraFactory> {
   const timeIsChecked = waitAtMost(shared.clock, maxWaitForTimeMs, time.check());
   const crypto = await chooseCrypto(subtle, shared.clock);
   await Promise.all([timeIsChecked, policy.loaded]);
@@ -64,14 +77,16 @@ export async function createNaraMaker(
         texts,
         ...shared,
       });
-      // Go naras would believe a hey_there with a wrong time for as long as the clock was ahead.
-      const timedPlaza = subscribingAfter(connection.plaza, () =>
-        waitAtMost(shared.clock, maxSilentForTimeMs, time.known),
+      // Publish nothing until the clock is verified. Go naras would treat a future-dated hey_there
+      // as the nara's latest state until its timestamp has passed.
+      const timedPlaza = delaySubscriptions(connection.plaza, () =>
+        waitAtMost(shared.clock, maxPublishDelayMs, time.known),
       );
       const { plaza, ...reachability } = watchReachability(timedPlaza, shared.clock);
-      const reachesOthers = (): Promise<boolean> => reachability.reachesOthers(nara);
-      // The browser stores nothing about other readers.
-      const serviceValues = isOnWebsite ? createValuesInMemory() : values;
+      const canReachPeers = (): Promise<boolean> => reachability.canReachPeers(nara);
+      // In a website village, use in-memory storage, so that nothing about other guests is
+      // persisted.
+      const serviceValues = isOnWebsite ? createInMemoryStore() : values;
       const visits = visitsService(serviceValues);
       const nara = createNara({
         identity,
@@ -80,19 +95,22 @@ export async function createNaraMaker(
         ...continuation,
         device: values,
         hidesStrangers: () => policy.current() === "hidden",
-        // The readers of a website learn nothing about the machines of others.
+        // In a website village, reveal nothing about the device to other guests.
         host: isOnWebsite ? unknownHost : machine,
-        // Checkpoints are kept for a long time, and most pages are soon closed.
+        // Do not propose checkpoints periodically: other naras store them for a long time, whereas
+        // most pages are short-lived.
         checkpointSchedule: "when-asked",
         ports: { ...shared, crypto, ...connection, plaza },
         extraServices: [
           visits,
-          outboxService(serviceValues, reachesOthers),
+          outboxService(serviceValues, canReachPeers),
           eventFilesService(shared.clock, isOnWebsite),
         ],
       }) as DeviceNara;
       nara.runtime.apiOf(visits).record(nara);
-      // Two devices displace each other's tunnels until they agree on the plaza which of them stops.
+      // The server allows one mesh connection per nara, so two devices with the same soul displace
+      // each other until one device stops. They decide on the plaza which device stops, so
+      // reconnect to the plaza immediately.
       connection.mesh.onChange(() => {
         if (connection.mesh.isDisplaced()) nara.runtime.reconnectPlazaNow();
         if (connection.mesh.isErased()) onErased?.();
@@ -101,20 +119,21 @@ export async function createNaraMaker(
       const setPublicWebApi = (isPublic: boolean): void =>
         nara.setWebApi(isPublic ? createNaraWebApi : undefined);
       setPublicWebApi(settings.publicWebApi);
-      // The relay refuses a nara with a wrong time.
+      // The server rejects a mesh handshake with a skewed timestamp, so retry as soon as the clock
+      // is corrected.
       const stopFollowingTime = time.onChange(connection.mesh.reconnectNow);
       const stopWatching = nara.watch(({ plaza }) => plaza?.state === "open" && void time.check());
-      const endWith = <Result>(stopped: Promise<Result>): Promise<Result> => {
+      const endWith = <Output>(stopped: Promise<Output>): Promise<Output> => {
         stopFollowingTime();
         stopWatching();
         return stopped.finally(connection.mesh.stop);
       };
       const { server = noServer } = connection;
       const erase: HostedNara["erase"] = async () => {
-        // The chau goes first, because the plaza drops all messages of an erased nara.
+        // Say chau first, because the server's broker drops all messages from an erased nara.
         await waitAtMost(shared.clock, maxWaitForChauMs, nara.stop());
         const response = await server.request("nara.erase", {});
-        return connection.mesh.isErased() ? accept(undefined) : response;
+        return connection.mesh.isErased() ? ok(undefined) : response;
       };
       return {
         ...nara,
@@ -122,7 +141,7 @@ export async function createNaraMaker(
         userData: nara.runtime.userData,
         strangers: identifyStrangers(nara, policy),
         setPublicWebApi,
-        reachesOthers,
+        canReachPeers,
         serverState: server.state,
         erase: () => endWith(erase()),
         stop: () => endWith(nara.stop()),
@@ -132,20 +151,25 @@ export async function createNaraMaker(
   };
 }
 
-/** Without a connection, the address that the page was built with is the best guess. */
+/**
+ * Returns the broker URL of a statically hosted page from its `config.json`. Falls back to the URL
+ * from build time, for example when offline.
+ */
 async function findPlazaOfStaticHost(log: Log): Promise<string> {
-  const found = await fetchPlazaOfConfig(new URL("config.json", location.href));
+  const found = await fetchConfiguredPlazaUrl(new URL("config.json", location.href));
   if (found.ok) return found.value;
-  log({ level: "warn", service: "host", text: found.refusal });
-  return plazaOfStaticPage;
+  log({ level: "warn", service: "host", text: found.error });
+  return staticPlazaUrl;
 }
 
 const pingTimeoutMs = 4000;
 
 /**
- * Finds out whether the nara can reach others now. A connection can die without notice, for example
- * during a sleep, and then counts as open for up to 45 s. So the plaza must answer a ping.
- * The nara must use the returned plaza.
+ * Provides an active check of whether the nara can currently reach other naras. A connection can
+ * die silently, for example during sleep, and then appears open for up to 45 s. The check therefore
+ * pings the broker.
+ *
+ * The nara must use the returned `plaza`, through which the check tracks the current connection.
  */
 function watchReachability(plaza: Plaza, clock: Pick<Clock, "after">) {
   let link: PlazaLink | undefined;
@@ -157,42 +181,46 @@ function watchReachability(plaza: Plaza, clock: Pick<Clock, "after">) {
         return link;
       },
     } satisfies Plaza,
-    async reachesOthers(nara: Pick<Nara, "view">): Promise<boolean> {
+    async canReachPeers(nara: Pick<Nara, "view">): Promise<boolean> {
       const view = nara.view();
       if (view.plaza.state !== "open" || link?.ping === undefined) return isConnected(view);
-      let hasAnswered = false;
-      const answered = link.ping().then(() => {
-        hasAnswered = true;
+      let hasResponded = false;
+      const responded = link.ping().then(() => {
+        hasResponded = true;
       });
-      await waitAtMost(clock, pingTimeoutMs, answered);
-      return hasAnswered;
+      await waitAtMost(clock, pingTimeoutMs, responded);
+      return hasResponded;
     },
   };
 }
 
 const config = v.object({ plaza: v.string() });
-/** The nara starts only after this request. */
+/** The timeout for `config.json` is short, because the request blocks the nara's start. */
 const timeoutMs = 3_000;
 
 /**
- * Reads `config.json`, which lies beside a page on a static host and names its broker (docs/how-to/hosting.md).
+ * Fetches `config.json`, which is deployed next to a statically hosted page and names its broker
+ * (docs/how-to/hosting.md).
  *
- * @returns the address of the broker, not checked yet
+ * @returns the broker URL, which is not validated yet
  */
-export async function fetchPlazaOfConfig(url: URL, load = fetch): Promise<Outcome<string>> {
+export async function fetchConfiguredPlazaUrl(url: URL, load = fetch): Promise<Result<string>> {
   try {
-    const answer = await load(url, { cache: "no-cache", signal: AbortSignal.timeout(timeoutMs) });
-    if (!answer.ok) return refuse(`${url} was answered with ${answer.status}.`);
-    const parsed = v.safeParse(config, await answer.json());
+    const response = await load(url, { cache: "no-cache", signal: AbortSignal.timeout(timeoutMs) });
+    if (!response.ok) return err(`${url} returned HTTP ${response.status}.`);
+    const parsed = v.safeParse(config, await response.json());
     return parsed.success
-      ? accept(parsed.output.plaza)
-      : refuse(`${url} must look like {"plaza": "wss://broker.example/mqtt"}.`);
+      ? ok(parsed.output.plaza)
+      : err(`${url} must look like {"plaza": "wss://broker.example/mqtt"}.`);
   } catch (error) {
-    return refuse(`${url} could not be read: ${errorMessage(error)}`);
+    return err(`${url} could not be read: ${errorMessage(error)}`);
   }
 }
 
-/** Only pages can reach the registration of the service worker. */
+/**
+ * Asks the pages to check for an update, because only they can access the service worker
+ * registration.
+ */
 function requestUpdateCheck(): void {
   const channel = new BroadcastChannel(updateChannel);
   channel.postMessage(undefined);

@@ -1,19 +1,24 @@
-/** The service that exports the nara's events to a file, and imports them from one. */
+/** The service that exports the nara's ledger to a file, and imports events from such a file. */
 
 import * as v from "valibot";
 import { maxDumpBytes } from "../../nara/base/limits.ts";
-import { accept, errorMessage, refuse } from "../../nara/base/outcome.ts";
 import type { Clock } from "../../nara/base/ports.ts";
+import { err, errorMessage, ok } from "../../nara/base/result.ts";
 import { withDetail } from "../../nara/base/texts.ts";
 import { mentionsOf, type SyncEvent, withKnownId } from "../../nara/events/sync-event.ts";
 import { exportableEvents } from "../../nara/ledger/queries.ts";
 import { builtInService } from "../../nara/runtime/service.ts";
 import { command } from "../../nara/runtime/service-api.ts";
-import { dumpLines, restoreMemories } from "../../nara/sync/dump.ts";
+import { dumpLines, restoreDump } from "../../nara/sync/dump.ts";
 
-/** JSON lines, one event each (docs/reference/protocol/ui-and-api.md §c, Backup tool). */
+/**
+ * JSON Lines, with one event per line (docs/reference/protocol/ui-and-api.md §c, "Backup tool").
+ */
 const fileType = "application/x-ndjson";
-/** Events that are written in one step: a few milliseconds of work. */
+/**
+ * The number of events to serialise before yielding to the event loop, which takes a few
+ * milliseconds.
+ */
 const eventsPerChunk = 500;
 
 export const eventFileSchema = v.pipe(
@@ -24,7 +29,11 @@ export const eventFileSchema = v.pipe(
   ),
 );
 
-/** @param isGuest the nara is in the village of a website */
+/**
+ * Creates the service.
+ * @param isGuest true if the nara is in the village of a third-party website, which restricts its
+ *   exports
+ */
 export const eventFilesService = (clock: Pick<Clock, "yieldToEventLoop">, isGuest: boolean) =>
   builtInService({
     name: "event-files",
@@ -40,17 +49,17 @@ export const eventFilesService = (clock: Pick<Clock, "yieldToEventLoop">, isGues
           chunks.push([...dumpLines(events.slice(from, from + eventsPerChunk))].join(""));
           await clock.yieldToEventLoop();
         }
-        return accept({ dump: new Blob(chunks, { type: fileType }), events: events.length });
+        return ok({ dump: new Blob(chunks, { type: fileType }), events: events.length });
       };
 
-      const remember = async (events: readonly SyncEvent[]) => {
+      const ingest = async (events: readonly SyncEvent[]) => {
         if (isStopped) throw new Error("the nara has stopped");
-        return nara.intake.take(events, { path: "import", from: me.name });
+        return nara.ingestion.ingest(events, { path: "import", from: me.name });
       };
 
       const importEvents = (dump: Blob) =>
-        restoreMemories(() => readText(dump), remember).then(accept, (error: unknown) =>
-          refuse(withDetail(texts(), texts().host.importStopped, errorMessage(error))),
+        restoreDump(() => readText(dump), ingest).then(ok, (error: unknown) =>
+          err(withDetail(texts(), texts().host.importStopped, errorMessage(error))),
         );
 
       return {
@@ -59,20 +68,29 @@ export const eventFilesService = (clock: Pick<Clock, "yieldToEventLoop">, isGues
         },
         commands: {
           exportEvents: command({ takes: [], sends: false, onlyReads: true, run: exportEvents }),
-          /** Also reads the files of the reference's backup tool. After an error, the earlier events stay. */
+          /**
+           * Also accepts files from the reference implementation's backup tool. If the import fails
+           * midway, the events so far remain in the ledger.
+           */
           importEvents: command({ takes: [eventFileSchema], sends: false, run: importEvents }),
         },
       };
     },
   });
 
-/** What a guest may export. All other events would tell naras elsewhere who reads the website. */
+/**
+ * Returns the events that a nara on a third-party website may export: its own events that mention
+ * nobody else. Any other event would reveal who else visits the website.
+ */
 export const eventsAboutItself = (name: string, events: readonly SyncEvent[]) =>
   events.filter(
-    (event) => event.emitter === name && mentionsOf(event).every((other) => other === name),
+    (event) => event.emitter === name && mentionsOf(event).every((mentioned) => mentioned === name),
   );
 
-/** Uses a reader, because not every browser can iterate over a stream with `for await`. */
+/**
+ * Streams a file as text. Uses a reader, because some browsers do not support `for await` on
+ * streams.
+ */
 async function* readText(file: Blob): AsyncIterable<string> {
   const [reader, decoder] = [file.stream().getReader(), new TextDecoder()];
   for (let next = await reader.read(); !next.done; next = await reader.read())

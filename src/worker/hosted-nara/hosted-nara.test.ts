@@ -1,11 +1,11 @@
 import { expect, test } from "vitest";
 import { english } from "../../nara/base/texts.ts";
-import { checkPlazaUrl, plazaAddresses, villageAddresses } from "./hosted-nara.ts";
+import { plazaAddresses, validatePlazaUrl, villageAddresses } from "./hosted-nara.ts";
 
 const secure = "https://nara.example";
 const plain = "http://192.168.1.5:8080";
 
-test("wss is always allowed, ws only from a page without https or to the same machine", () => {
+test("wss is always allowed, and ws only from an http page or to a loopback address", () => {
   for (const [url, origin] of [
     ["wss://broker.example/mqtt", secure],
     ["wss://user:word@broker.example:9001/", secure],
@@ -14,7 +14,7 @@ test("wss is always allowed, ws only from a page without https or to the same ma
     ["ws://[::1]:9001/mqtt", secure],
     ["ws://192.168.1.7:9001/mqtt", plain],
   ] as const) {
-    expect(checkPlazaUrl(`  ${url}\n`, origin, english)).toEqual({ ok: true, value: url });
+    expect(validatePlazaUrl(`  ${url}\n`, origin, english)).toEqual({ ok: true, value: url });
   }
 });
 
@@ -26,23 +26,23 @@ test.each([
   ["ws://broker.example/mqtt", secure],
   ["ws://127.evil.example/mqtt", secure],
   ["ws://10.0.0.1/mqtt", secure],
-])("%s from a page of %s is refused", (url, origin) => {
-  const checked = checkPlazaUrl(url, origin, english);
-  expect(checked).toMatchObject({ ok: false, refusal: expect.stringContaining("wss://") });
+])("%s is rejected on a page at %s", (url, origin) => {
+  const checked = validatePlazaUrl(url, origin, english);
+  expect(checked).toMatchObject({ ok: false, error: expect.stringContaining("wss://") });
 });
 
-test("an address with a fragment is refused", () => {
-  expect(checkPlazaUrl("wss://broker.example/mqtt#x", secure, english).ok).toBe(false);
+test("an address with a fragment is rejected", () => {
+  expect(validatePlazaUrl("wss://broker.example/mqtt#x", secure, english).ok).toBe(false);
 });
 
-test("without a choice it is the server of the page", () => {
-  expect(checkPlazaUrl("  ", secure, english)).toEqual({ ok: true, value: "" });
+test("the plaza defaults to the page's server", () => {
+  expect(validatePlazaUrl("  ", secure, english)).toEqual({ ok: true, value: "" });
   expect(plazaAddresses("", secure).plazaUrl).toBe("wss://nara.example/mqtt");
   expect(plazaAddresses("", plain).plazaUrl).toBe("ws://192.168.1.5:8080/mqtt");
   expect(plazaAddresses("wss://broker.example/", plain).plazaUrl).toBe("wss://broker.example/");
 });
 
-test("in a village, the nara is on the server of the page, and has no relay", () => {
+test("in a website village, the nara uses the page's server and has no relay", () => {
   const plazaUrl = "wss://nara.example/mqtt/blog.example%2Fa";
   expect(villageAddresses("blog.example/a", secure)).toEqual({ plazaUrl, relayUrl: "" });
 });

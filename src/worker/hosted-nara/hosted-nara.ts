@@ -1,9 +1,13 @@
 /**
- * What a host needs of a nara, the settings and addresses that it starts with, and how changed settings are applied.
+ * Defines the interface between the host (the worker that serves pages) and the nara that it runs.
+ * Also resolves the nara's start settings and addresses, and specifies how a changed setting is
+ * applied.
+ *
+ * A website village is the separate plaza of a third-party site that embeds naras.
  */
 import { parsePlazaUrl } from "../../adapters/plaza/plaza-url.ts";
 import { socketUrl } from "../../adapters/server-connection.ts";
-import { accept, type Outcome, refuse } from "../../nara/base/outcome.ts";
+import { err, ok, type Result } from "../../nara/base/result.ts";
 import type { ApiError, ServerApi } from "../../nara/base/server-api.ts";
 import { type Texts, withDetail } from "../../nara/base/texts.ts";
 import type { MemoryProfile } from "../../nara/identity/host.ts";
@@ -12,18 +16,18 @@ import type { Nara, NaraDeps } from "../../nara/nara.ts";
 import type { CommandsOf, ViewsOf } from "../../nara/runtime/service-api.ts";
 import type { NaraView } from "../../nara/view/view-parts.ts";
 import { hasServer } from "../base/own-server.ts";
-import { chosenMemory, type SettingName, type Settings } from "../storage/settings.ts";
+import { resolveMemoryProfile, type SettingName, type Settings } from "../storage/settings.ts";
 import type { eventFilesService } from "./event-files.ts";
 import type { outboxService } from "./outbox.ts";
 import type { Strangers } from "./strangers.ts";
 import type { visitsService } from "./visits.ts";
 
-/** The services that only a nara in a browser has, because they use its files or its database. */
+/** The services that exist only in a browser, because they use its file API or its database. */
 type DeviceService = ReturnType<
   typeof eventFilesService | typeof outboxService | typeof visitsService
 >;
 export type DeviceCommands = CommandsOf<DeviceService>;
-/** The view of a nara in a browser. */
+/** The state that pages see of a nara in a browser. */
 export type PageView = NaraView & ViewsOf<DeviceService>;
 export type DeviceNara = Omit<Nara, "view"> & { view(): PageView } & DeviceCommands;
 
@@ -38,45 +42,50 @@ export interface HostedNara extends Pick<DeviceNara, MethodsUsedByHost> {
   readonly commands: Nara["runtime"]["commands"];
   readonly userData: Pick<Nara["runtime"]["userData"], "load">;
   readonly strangers: Strangers;
-  /** Switches the public web API on or off. */
+  /** Enables or disables the public web API. */
   setPublicWebApi(isPublic: boolean): void;
-  /** Pings the plaza, because a connection can die without notice. */
-  reachesOthers(): Promise<boolean>;
   /**
-   * Stops the nara, and erases it at its server. After an error, the server may or may not have done so.
-   * `unsupported`: there is no server that could.
+   * Returns whether other naras are reachable now. Pings the broker, because a connection can die
+   * silently.
    */
-  erase(): Promise<Outcome<unknown, ApiError>>;
+  canReachPeers(): Promise<boolean>;
+  /**
+   * Stops the nara, and erases it on its server. After an error, it is unknown whether the server
+   * has erased it. The error `unsupported` means that there is no server with this API.
+   */
+  erase(): Promise<Result<unknown, ApiError>>;
   serverState: ServerApi["state"];
 }
 
-/** Creates naras with the cryptography and the connections of this browser. */
-export interface NaraMaker {
-  /** Base64 of the key that the soul signs with. */
+/** Creates naras with the browser's cryptography and network connections. */
+export interface NaraFactory {
+  /** Returns the soul's public key in base64. */
   publicKeyOf(identity: Identity): string;
   create(
     identity: Identity,
     settings: StartSettings,
     continuation: Pick<NaraDeps, "earlierLife" | "onReplaced"> & {
-      /** The server reports that this nara has been erased. */
+      /** Called when the server reports that this nara has been erased. */
       onErased?(): void;
     },
   ): HostedNara;
 }
 
-/** The settings, completed with what depends on the device and on the server of the page. */
+/** The stored settings, resolved for this device and for the page's server. */
 export interface StartSettings extends Omit<Settings, "memory" | "plazaUrl">, NaraAddresses {
   readonly memory: MemoryProfile;
-  /** The village of a website in which the nara is; "" while it is on its plaza. */
+  /** The website village that the nara joins, or "" for its usual plaza. */
   readonly village: string;
-  /** See `ServerConnectionOptions`. */
+  /** The name of the inviting nara, whose village a new nara asks to join. */
   readonly invitedBy?: string | undefined;
 }
 
 /**
- * @param pageOrigin web origin of the pages.
- * @param deviceGib memory of the device, GiB; undefined if the browser does not say it.
- * @param village see {@link StartSettings}.
+ * Resolves the stored settings into those that a nara starts with.
+ *
+ * @param pageOrigin the origin of the pages
+ * @param deviceGib the device's RAM in GiB, or undefined if the browser does not report it
+ * @param village a website village, or "" for the usual plaza
  */
 export function startSettings(
   settings: Settings,
@@ -89,50 +98,56 @@ export function startSettings(
     ...(village === ""
       ? plazaAddresses(settings.plazaUrl, pageOrigin)
       : villageAddresses(village, pageOrigin)),
-    memory: chosenMemory(settings.memory, deviceGib),
+    memory: resolveMemoryProfile(settings.memory, deviceGib),
     village,
   };
 }
 
-/** `restart`: the nara must be stopped and created again. */
+/** A function that updates the running nara, or `restart` if the nara must be recreated. */
 type ApplySetting = "restart" | ((nara: HostedNara, settings: StartSettings) => void);
 
-/** How a changed setting is applied to a running nara. */
-export const howToApply: { readonly [Name in SettingName]: ApplySetting } = {
+/** How a change of each setting is applied. */
+export const settingAppliers: { readonly [Name in SettingName]: ApplySetting } = {
   plazaUrl: "restart",
   memory: (nara, { memory }) => nara.setMemory(memory),
   transport: (nara, { transport }) => nara.setTransport(transport),
   publicWebApi: (nara, { publicWebApi }) => nara.setPublicWebApi(publicWebApi),
 };
 
-/** A nara server has a plaza and a relay at these paths. */
+/**
+ * The paths of the plaza and the relay on a nara server. The relay forwards mesh requests for naras
+ * in browsers.
+ */
 const plazaPath = `${import.meta.env.BASE_URL}mqtt`;
 const relayPath = `${import.meta.env.BASE_URL}tunnel`;
 
 /**
- * Checks the address of a broker that a person typed. "" stands for the server of the page.
+ * Validates a broker URL that the user has entered. An empty string selects the page's server.
  *
- * @param pageOrigin web origin of the page. Pages with https can open only `wss://`, or `ws://` to
- *   the same machine (mixed content).
+ * @param pageOrigin the page's origin. Because of mixed content rules, an HTTPS page may use
+ *   `ws://` only for loopback hosts.
  */
-export function checkPlazaUrl(typed: string, pageOrigin: string, texts: Texts): Outcome<string> {
-  const text = typed.trim();
-  if (text === "") return accept("");
+export function validatePlazaUrl(input: string, pageOrigin: string, texts: Texts): Result<string> {
+  const text = input.trim();
+  if (text === "") return ok("");
   const parsed = parsePlazaUrl(text, ["wss", "ws"]);
-  if (!parsed.ok) return refuse(withDetail(texts, texts.host.badAddress, parsed.refusal));
+  if (!parsed.ok) return err(withDetail(texts, texts.host.badAddress, parsed.error));
   const { scheme, host, address } = parsed.value;
-  if (text.includes("#")) return refuse(texts.host.hashInAddress(address));
+  if (text.includes("#")) return err(texts.host.hashInAddress(address));
   if (pageOrigin.startsWith("https:") && scheme === "ws" && !isLoopback(host)) {
-    return refuse(texts.host.insecureAddress(address));
+    return err(texts.host.insecureAddress(address));
   }
-  return accept(text);
+  return ok(text);
 }
 
-/** The addresses to which a nara connects. The relay is "" for none. */
+/** The URLs to which a nara connects. */
 export interface NaraAddresses {
-  /** "" for the one that a static host names in its `config.json`. */
+  /** "" on a static host means the broker that is named in `config.json`. */
   readonly plazaUrl: string;
-  /** That of the server that serves the pages (docs/reference/tunnel.md §1). A static host has none. */
+  /**
+   * The relay of the page's server (docs/reference/tunnel.md §1), or "" if there is none, as on a
+   * static host.
+   */
   readonly relayUrl: string;
 }
 
@@ -141,13 +156,16 @@ export const plazaAddresses = (plazaUrl: string, pageOrigin: string): NaraAddres
   relayUrl: hasServer ? socketUrl(relayPath, pageOrigin) : "",
 });
 
-/** Without a relay, nothing that is said in the village of a website leaves it. */
+/**
+ * Returns the addresses for a website village. It has no relay, so that its events cannot spread
+ * over the mesh.
+ */
 export const villageAddresses = (village: string, pageOrigin: string): NaraAddresses => ({
   plazaUrl: socketUrl(`${plazaPath}/${encodeURIComponent(village)}`, pageOrigin),
   relayUrl: "",
 });
 
-/** Hosts that browsers trust without TLS (W3C Secure Contexts, §3.1). */
+/** Returns whether browsers trust the host without TLS (W3C Secure Contexts §3.1). */
 function isLoopback(host: string): boolean {
   return (
     host === "localhost" ||

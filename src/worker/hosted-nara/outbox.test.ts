@@ -1,24 +1,24 @@
 import { expect, test } from "vitest";
 import { createListeners } from "../../nara/base/listeners.ts";
-import { accept, refuse } from "../../nara/base/outcome.ts";
+import { err, ok } from "../../nara/base/result.ts";
 import { alwaysEnglish } from "../../nara/base/texts.ts";
 import { createIdleNara } from "../../nara/testing/idle-nara.ts";
 import { createVirtualClock } from "../../nara/testing/virtual-clock.ts";
 import { createMemoryValues } from "../testing/memory-values.ts";
 import { outboxService } from "./outbox.ts";
 
-/** A nara whose connection and neighbours a test can change. */
+/** Starts the outbox on a fake nara, whose connectivity and postcard outcomes the test controls. */
 function openPage(clock = createVirtualClock(), values = createMemoryValues(), id = "id") {
   const sent: string[] = [];
-  const world = { isConnected: false, answer: "comes home" as "comes home" | "none" | "refusal" };
+  const world = { isConnected: false, outcome: "home" as "home" | "lost" | "rejected" };
   const changes = createListeners<void>();
   const postcards = {
     onChange: changes.add,
-    progressOf: () => (world.answer === "none" ? "lost" : "home"),
+    progressOf: () => (world.outcome === "lost" ? "lost" : "home"),
     async send(message: string) {
-      if (world.answer === "refusal") return refuse("nobody is here");
+      if (world.outcome === "rejected") return err("nobody is here");
       sent.push(message);
-      return accept({ id: message });
+      return ok({ id: message });
     },
   };
   const nara = {
@@ -26,7 +26,7 @@ function openPage(clock = createVirtualClock(), values = createMemoryValues(), i
     clock,
     after: clock.after,
     texts: alwaysEnglish,
-    settings: { manners: { readOnly: false } },
+    settings: { preferences: { readOnly: false } },
     plaza: { isOpen: () => false, onOpen() {} },
     viewChanged() {},
   };
@@ -43,26 +43,26 @@ test("postcards wait for a connection and for neighbours, and are sent once each
   await first.clock.advance(600_000);
   first.outbox.stop();
   const { outbox, sent, world, clock } = openPage(first.clock, first.values);
-  Object.assign(world, { isConnected: true, answer: "refusal" });
+  Object.assign(world, { isConnected: true, outcome: "rejected" });
   await clock.advance(20_000);
-  world.answer = "comes home";
+  world.outcome = "home";
   await clock.advance(60_000);
   expect([first.sent, sent, outbox.postcards()]).toEqual([[], ["one", "two"], []]);
 });
 
-test("a postcard that may have arrived is not sent again, and is kept until it comes home", async () => {
+test("a postcard that may have been delivered is not resent, and is stored until it returns", async () => {
   const { outbox, sent, world, clock, notify } = openPage();
-  Object.assign(world, { isConnected: true, answer: "none" });
+  Object.assign(world, { isConnected: true, outcome: "lost" });
   await outbox.send("one");
   await clock.advance(600_000);
   expect([sent, outbox.postcards()]).toMatchObject([["one"], [{ state: "failed" }]]);
-  world.answer = "comes home";
+  world.outcome = "home";
   notify();
   await clock.advance(1);
   expect(outbox.postcards()).toEqual([]);
 });
 
-test("after a rename, unsent postcards are kept, but only the person sends them", async () => {
+test("after a rename, unsent postcards are preserved but not sent automatically", async () => {
   const first = openPage();
   await first.outbox.send("one");
   first.outbox.stop();
@@ -75,7 +75,7 @@ test("after a rename, unsent postcards are kept, but only the person sends them"
   ]);
 });
 
-test("invalid postcards and too many are refused, but not those that cannot be stored", async () => {
+test("invalid postcards and those above the limit are rejected, but a storage failure is tolerated", async () => {
   const { outbox, values } = openPage();
   values.failWith("no space");
   expect((await outbox.send(" ")).ok).toBe(false);
@@ -83,7 +83,7 @@ test("invalid postcards and too many are refused, but not those that cannot be s
   expect(outbox.postcards()).toHaveLength(10);
 });
 
-test("a nara shows the postcards that were stored before it started, and tells pages of changes", async () => {
+test("the view includes previously stored postcards, and changes are sent as deltas", async () => {
   const clock = createVirtualClock();
   const stored = { naraId: "earlier", messages: ["one"] };
   const service = outboxService(

@@ -1,43 +1,50 @@
 /**
- * The service that stores each of the user's postcards until it is home, also when the page is closed.
+ * The persistent outbox for the user's postcards. A postcard travels from nara to nara and finally
+ * returns home to its sender. The outbox stores it until then, across page loads.
  *
- * | state | meaning | what follows |
+ * | state | meaning | next |
  * |---|---|---|
- * | waiting | no nara has taken it | `travelling` when others can be reached |
- * | travelling | the nara sends it, or has sent it | it comes home and is deleted. If it is refused, it waits again, a few times. Otherwise `failed` |
- * | failed | it was refused, or has not come home | the user sends it again or deletes it. It is deleted if it still comes home |
+ * | waiting | no nara has accepted it yet | `travelling`, once other naras are reachable |
+ * | travelling | it is being sent, or has been sent | deleted when it returns; `waiting` after a rejection, for a limited number of retries; otherwise `failed` |
+ * | failed | it was rejected too often, or is lost | the user resends or deletes it; also deleted if it returns late |
  *
- * A postcard that may have arrived is never sent again without the user.
+ * Delivery is at most once: a postcard that may have been delivered is never resent automatically.
  */
 
 import * as v from "valibot";
-import { accept, type Outcome, refuse } from "../../nara/base/outcome.ts";
+import { err, ok, type Result } from "../../nara/base/result.ts";
 import { backoffMs, sleep } from "../../nara/base/retry.ts";
-import { cleanText, whyInvalidMessage } from "../../nara/codec/written-text.ts";
+import { cleanText, validatePostcardMessage } from "../../nara/codec/written-text.ts";
 import { builtInService } from "../../nara/runtime/service.ts";
 import { command, shortText } from "../../nara/runtime/service-api.ts";
 import { postcardsService } from "../../nara/services/postcards/postcards.ts";
-import type { KeyValues } from "../storage/database.ts";
+import type { KeyValueStore } from "../storage/database.ts";
 import { outboxKey, storedOutbox } from "../storage/storage.ts";
 
 export interface QueuedPostcard {
-  /** It is unique within the outbox. */
+  /** The postcard's text, which is also its unique key in the outbox. */
   readonly message: string;
   readonly state: "waiting" | "travelling" | "failed";
-  /** Why no nara has taken it, for the user. */
-  readonly refusal?: string;
-  /** The id of the postcard, once it has left. */
+  /** The reason why no nara accepted the postcard, for display to the user. */
+  readonly error?: string;
+  /** The postcard's id, which is assigned when it is sent. */
   readonly cardId?: string;
 }
 
 const maxQueued = 10;
 const offlineDelayMs = 3000;
-/** A nara says hey_there within five seconds. Before that, the last carrier would not find the way home. */
+/**
+ * How long to wait after the plaza opens. The nara announces itself with hey_there within five
+ * seconds. Before that, the last nara on a postcard's route could not return the postcard.
+ */
 const introductionMs = 6000;
-/** A nara that has just started or woken up needs up to a minute until others know it. */
+/**
+ * The retries span about a minute, which is how long other naras may need to discover a nara that
+ * has just started or woken up.
+ */
 const backoff = { firstMs: 2000, maxMs: 30_000, maxRetries: 5 };
 
-export const outboxService = (values: KeyValues, reachesOthers: () => Promise<boolean>) =>
+export const outboxService = (values: KeyValueStore, canReachPeers: () => Promise<boolean>) =>
   builtInService({
     name: "outbox",
     needs: { postcards: postcardsService },
@@ -58,7 +65,7 @@ export const outboxService = (values: KeyValues, reachesOthers: () => Promise<bo
         queue = next;
         const messages = next.filter(({ state }) => state === "waiting").map(messageOf);
         const left = next.filter(({ state }) => state !== "waiting").map(messageOf);
-        // If the storage fails, the postcards stay in memory.
+        // Ignore storage errors: the postcards remain in memory.
         values.set(outboxKey, { naraId: nara.me.id, messages, left }).catch(() => {});
         nara.viewChanged();
       };
@@ -70,7 +77,8 @@ export const outboxService = (values: KeyValues, reachesOthers: () => Promise<bo
         if (!v.is(storedOutbox, stored)) return;
         const { naraId, left = [], messages } = stored;
         if (left.length + messages.length === 0) return;
-        // The texts belong to the user, who decides whether another nara sends them.
+        // Postcards that were queued under another identity still belong to the user, but must not
+        // be sent automatically.
         const state = naraId === nara.me.id ? "waiting" : "failed";
         store([
           ...left.map((message) => ({ message, state: "failed" }) as const),
@@ -89,13 +97,13 @@ export const outboxService = (values: KeyValues, reachesOthers: () => Promise<bo
         }
       };
 
-      /** Sends one postcard after the other until none waits. */
+      /** Sends the waiting postcards sequentially until none is left. */
       const sendWaiting = async (): Promise<void> => {
         if (isSending) return;
         isSending = true;
         let retries = 0;
         while (firstWaiting() !== undefined) {
-          const isConnected = isIntroduced() && (await reachesOthers());
+          const isConnected = isIntroduced() && (await canReachPeers());
           if (isStopped) return;
           const message = firstWaiting()?.message;
           if (!isConnected || message === undefined) {
@@ -104,13 +112,13 @@ export const outboxService = (values: KeyValues, reachesOthers: () => Promise<bo
             continue;
           }
           update({ message, state: "travelling" });
-          const sent = settings.manners.readOnly
-            ? refuse(texts().refusals.readOnly)
+          const sent = settings.preferences.readOnly
+            ? err(texts().commandErrors.readOnly)
             : await postcards.send(message, texts());
           if (isStopped) return;
           if (sent.ok) update({ message, state: "travelling", cardId: sent.value.id });
           else if (retries === backoff.maxRetries)
-            update({ message, state: "failed", refusal: sent.refusal });
+            update({ message, state: "failed", error: sent.error });
           else {
             update({ message, state: "waiting" });
             await sleep(nara, backoffMs(backoff, retries++));
@@ -122,22 +130,22 @@ export const outboxService = (values: KeyValues, reachesOthers: () => Promise<bo
         isSending = false;
       };
 
-      const enqueue = async (text: string): Promise<Outcome<void>> => {
-        if (settings.manners.readOnly) return refuse(texts().refusals.readOnly);
+      const enqueue = async (text: string): Promise<Result<void>> => {
+        if (settings.preferences.readOnly) return err(texts().commandErrors.readOnly);
         const message = cleanText(text).trim();
-        const error = whyInvalidMessage(message, texts());
-        if (error !== undefined) return refuse(error);
+        const error = validatePostcardMessage(message, texts());
+        if (error !== undefined) return err(error);
         await loaded;
-        if (isStopped) return refuse(texts().refusals.notSent);
+        if (isStopped) return err(texts().commandErrors.notSent);
         const others = without(message);
-        if (others.length >= maxQueued) return refuse(texts().host.outboxFull(maxQueued));
+        if (others.length >= maxQueued) return err(texts().host.outboxFull(maxQueued));
         if (!queue.some((card) => card.message === message && card.state !== "failed")) {
           store([...others, { message, state: "waiting" }]);
           void sendWaiting();
         }
-        return accept(undefined);
+        return ok(undefined);
       };
-      const discard = (message: string): Outcome<void> => accept(store(without(message)));
+      const discard = (message: string): Result<void> => ok(store(without(message)));
 
       postcards.onChange(followJourneys);
       nara.plaza.onOpen(() => {
@@ -150,11 +158,14 @@ export const outboxService = (values: KeyValues, reachesOthers: () => Promise<bo
           isStopped = true;
         },
         views: {
-          /** The postcards that are not home yet, oldest first. A page identifies list items by `id`. */
+          /**
+           * The postcards that have not returned yet, oldest first. The page needs `id` as the key
+           * of list items.
+           */
           outbox: () => queue.map((card) => ({ ...card, id: card.message })),
         },
         commands: {
-          /** Adds a postcard, or sends a failed one again. It works without a connection. */
+          /** Queues a new postcard, or retries a failed one. Works offline. */
           queuePostcard: command({ takes: [shortText], sends: false, run: enqueue }),
           discardPostcard: command({ takes: [shortText], sends: false, run: discard }),
         },

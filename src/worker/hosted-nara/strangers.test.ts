@@ -1,9 +1,9 @@
 import { expect, test } from "vitest";
-import { createValuesInMemory } from "../storage/database.ts";
+import { createInMemoryStore } from "../storage/database.ts";
 import { trackStrangerPolicy } from "./strangers.ts";
 
-test("the last policy of the server applies without a connection, and after an error page", async () => {
-  const values = createValuesInMemory();
+test("the last known policy applies when offline, and after a response without the header", async () => {
+  const values = createInMemoryStore();
   const online = trackStrangerPolicy(values);
   expect(online.current()).toBe("folded");
   await new Promise<void>((resolve) => {

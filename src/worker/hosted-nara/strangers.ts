@@ -1,4 +1,7 @@
-/** Tracks the server's policy for strangers, and who counts as one. stranger-filter.ts applies both. */
+/**
+ * Tracks the server's policy for content from strangers, and determines which naras are strangers.
+ * host/stranger-filter.ts uses both to filter what pages receive.
+ */
 import { createListeners } from "../../nara/base/listeners.ts";
 import type { Cancel } from "../../nara/base/ports.ts";
 import type { Nara } from "../../nara/nara.ts";
@@ -8,16 +11,19 @@ import {
   parseStrangerPolicy,
   type StrangerPolicy,
 } from "../../shared/server-contract.ts";
-import type { KeyValues } from "../storage/database.ts";
+import type { KeyValueStore } from "../storage/database.ts";
 
-/** Everybody is a stranger except the user's own nara, its friends and the server's residents. */
+/**
+ * Classifies naras. Every nara is a stranger, except the user's own nara, its friends and the
+ * server's residents.
+ */
 export interface Strangers {
   policy(): StrangerPolicy;
   /** @param key a public key in base64 */
   isStrangerKey(key: string): boolean;
-  /** For data that has only a name, such as an event. */
+  /** Classifies a nara by name, for data without a key, such as events. */
   isStrangerName(name: string): boolean;
-  /** The answer of any other member may have changed. */
+  /** Adds a listener that is called when the policy or any classification may have changed. */
   onChange(listener: () => void): Cancel;
 }
 
@@ -25,8 +31,10 @@ const storageKey = "stranger policy";
 
 export type PolicyTracker = ReturnType<typeof trackStrangerPolicy>;
 
-/** The policy is stored, so that it also applies when the cached app opens without a connection. */
-export function trackStrangerPolicy(values: Pick<KeyValues, "get" | "set">) {
+/**
+ * Tracks the current policy. It is persisted, so that it also applies when the app starts offline.
+ */
+export function trackStrangerPolicy(values: Pick<KeyValueStore, "get" | "set">) {
   const changes = createListeners<void>();
   let policy = defaultStrangerPolicy;
   const loaded = values.get(storageKey).then(
@@ -38,15 +46,18 @@ export function trackStrangerPolicy(values: Pick<KeyValues, "get" | "set">) {
   const apply = (next: StrangerPolicy | undefined): void => {
     if (next === undefined || next === policy) return;
     policy = next;
-    // If this fails, the server tells the policy again at the next start.
+    // Ignore storage errors: the server sends the policy again on the next start.
     values.set(storageKey, next).catch(() => {});
     changes.notify();
   };
   return {
-    /** Resolves when the stored policy has been read. */
+    /** Resolves when the stored policy has been loaded. */
     loaded,
     current: (): StrangerPolicy => policy,
-    /** Takes the header of a response. Without a valid one, as in a proxy's error page, the policy stays. */
+    /**
+     * Updates the policy from a response header. A missing or invalid header, as on a proxy's error
+     * page, is ignored.
+     */
     update: (header: string | null) => void loaded.then(() => apply(parseStrangerPolicy(header))),
     onChange: changes.add,
   };
@@ -60,14 +71,15 @@ export function identifyStrangers(
   const isStrangerKey = (key: string): boolean =>
     key !== me.publicKey &&
     userData.get(friendships, key) === undefined &&
-    !mesh.guides().some(({ publicKey }) => publicKey === key);
+    !mesh.bootstrapPeers().some(({ publicKey }) => publicKey === key);
   return {
     policy: policy.current,
     isStrangerKey,
     isStrangerName(name) {
       const key = name === me.name ? me.publicKey : keyring.keyOf(name);
       if (key !== undefined) return isStrangerKey(key);
-      // No other key has claimed the name here, so it stands for a friend who is asleep or far away.
+      // No known key is bound to this name. If a friend has the name, assume that it refers to that
+      // friend, who may be offline or in another village.
       return !listFriends(userData).some(({ card }) => card.name === name);
     },
     onChange(listener) {

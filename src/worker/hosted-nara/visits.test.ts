@@ -9,7 +9,7 @@ import { visitsService } from "./visits.ts";
 
 const minuteMs = 60_000;
 
-/** A nara whose page is opened on a device. */
+/** Starts the service on a fake nara, as if the user had opened the page. */
 function openPage(
   clock: VirtualClock,
   values: MemoryValues,
@@ -19,7 +19,7 @@ function openPage(
   const sample = sampleView(7, 1e12);
   const view = {
     ...sample,
-    mesh: { ...sample.mesh, trouble: "no relay" },
+    mesh: { ...sample.mesh, error: "no relay" },
     plaza: state === "open" ? sample.plaza : { state, address: "wss://plaza.example", attempt: 1 },
   };
   const catchUp = (sinceNs: bigint) => void caughtUpFromNs.push(sinceNs);
@@ -53,12 +53,12 @@ function openPage(
   return { visits, caughtUpFromNs, addLine };
 }
 
-test("the first visit has no last one", async () => {
+test("there is no last visit on the first visit", async () => {
   const { visits } = openPage(createVirtualClock(), createMemoryValues());
   expect(await visits.last()).toBeNull();
 });
 
-test("the next visit knows the neighbours of the last one, and asks for what happened since", async () => {
+test("the next visit has the neighbours of the last one, and catches up on missed events", async () => {
   const clock = createVirtualClock();
   const values = createMemoryValues();
   const first = openPage(clock, values);
@@ -74,7 +74,7 @@ test("the next visit knows the neighbours of the last one, and asks for what hap
   expect(caughtUpFromNs).toEqual([BigInt(endedAtMs) * 1_000_000n]);
 });
 
-test("later visits know a tease that came just before the browser was closed", async () => {
+test("a tease just before the browser closes is available on later visits", async () => {
   const clock = createVirtualClock();
   const values = createMemoryValues();
   const first = openPage(clock, values);
@@ -88,7 +88,7 @@ test("later visits know a tease that came just before the browser was closed", a
   expect((await openPage(clock, values).visits.last())?.news.at(-1)).toMatchObject(tease);
 });
 
-test("the greetings of the first seconds do not replace the last visit", async () => {
+test("events in the first seconds do not trigger a save", async () => {
   const clock = createVirtualClock();
   const values = createMemoryValues();
   const { addLine } = openPage(clock, values);
@@ -97,7 +97,7 @@ test("the greetings of the first seconds do not replace the last visit", async (
   expect(await openPage(clock, values).visits.last()).toBeNull();
 });
 
-test("a short visit is remembered, too", async () => {
+test("a short visit is stored too", async () => {
   const clock = createVirtualClock();
   const values = createMemoryValues();
   const { visits } = openPage(clock, values);
@@ -106,7 +106,7 @@ test("a short visit is remembered, too", async () => {
   expect(await openPage(clock, values).visits.last()).toMatchObject({ naraId: "id" });
 });
 
-test("a page that is only reloaded fetches nothing", async () => {
+test("a reload does not trigger a catch-up", async () => {
   const clock = createVirtualClock();
   const values = createMemoryValues();
   openPage(clock, values).visits.stop();
@@ -117,7 +117,7 @@ test("a page that is only reloaded fetches nothing", async () => {
   expect(caughtUpFromNs).toEqual([]);
 });
 
-test("a visit without a connection does not replace the last one", async () => {
+test("an offline visit does not overwrite the last one", async () => {
   const clock = createVirtualClock();
   const values = createMemoryValues();
   const first = openPage(clock, values);
@@ -130,7 +130,7 @@ test("a visit without a connection does not replace the last one", async () => {
   expect(values.stored.get("last visit")).toEqual(stored);
 });
 
-test("visits of another nara, broken entries and broken storage count as none", async () => {
+test("another nara's visit, an invalid entry and a storage failure all read as no visit", async () => {
   const clock = createVirtualClock();
   const values = createMemoryValues();
   const first = openPage(clock, values);

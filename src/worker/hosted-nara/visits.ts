@@ -1,27 +1,30 @@
 /**
- * The service that stores on this device what the nara knew at the end of the last visit,
- * so that the page can show it without a connection, and the nara can fetch what happened since. Only one
- * visit is stored, with limited size.
+ * The service that persists a bounded summary of the user's last visit to the app: the neighbours,
+ * and the latest interactions. The page displays the summary while offline, and the nara uses its
+ * end time to catch up on missed events. The service also caches the nara's clout.
  */
 
 import * as v from "valibot";
 import { minAbsenceMs } from "../../nara/base/limits.ts";
 import { msOf, nsOfMs } from "../../nara/base/nanoseconds.ts";
-import { accept } from "../../nara/base/outcome.ts";
 import type { Cancel } from "../../nara/base/ports.ts";
+import { ok } from "../../nara/base/result.ts";
 import type { Nara } from "../../nara/nara.ts";
 import { builtInService } from "../../nara/runtime/service.ts";
 import { command } from "../../nara/runtime/service-api.ts";
 import { historyService } from "../../nara/services/history/history.ts";
 import { ownCloutService, ownCloutView } from "../../nara/services/own-clout/own-clout.ts";
 import { isPersonal, type NaraView } from "../../nara/view/view-parts.ts";
-import type { KeyValues } from "../storage/database.ts";
+import type { KeyValueStore } from "../storage/database.ts";
 
 const visitKey = "last visit";
-/** Early, because many visits on a phone are short. */
+/** The first save happens early, because visits on phones are often short. */
 const firstSaveMs = 10_000;
 const saveIntervalMs = 60_000;
-/** Neighbours say howdy within three seconds. Then they can be asked what happened. */
+/**
+ * Delay before requesting the missed events. By then the nara knows which neighbours to ask,
+ * because they respond to its hey_there with howdy within three seconds.
+ */
 const catchUpAfterMs = 4000;
 const maxNeighbours = 60;
 const maxNews = 10;
@@ -34,7 +37,7 @@ const neighbour = v.object({
   personality: v.object({ agreeableness: v.number(), sociability: v.number(), chill: v.number() }),
   isOnline: v.boolean(),
 });
-/** A tease, a wave or a stamp, as a line of the timeline. */
+/** An interaction: a tease, a wave or a stamp on a postcard. */
 const line = v.object({
   id: text,
   kind: v.literal("social"),
@@ -52,17 +55,20 @@ const line = v.object({
   isOwnIdea: v.exactOptional(v.boolean()),
 });
 const lastVisit = v.object({
-  /** Id of the nara that the person visited. */
+  /** The id of the nara that was running. */
   naraId: text,
   endedAtMs: v.number(),
-  /** Those that were online come first. */
+  /** Sorted with the online neighbours first. */
   neighbours: v.array(neighbour),
-  /** The latest ones in which my nara took part, oldest first. Earlier versions stored other lines. */
+  /**
+   * The latest interactions of the user's nara, oldest first. The fallback discards the
+   * incompatible entries of earlier versions.
+   */
   news: v.fallback(v.array(line), []),
 });
 export type LastVisit = v.InferOutput<typeof lastVisit>;
 
-export const visitsService = (values: KeyValues) =>
+export const visitsService = (values: KeyValueStore) =>
   builtInService({
     name: "visits",
     needs: { history: historyService, ownClout: ownCloutService },
@@ -75,7 +81,7 @@ export const visitsService = (values: KeyValues) =>
       let cancelSave: Cancel | undefined;
       let stopWatching: Cancel | undefined;
 
-      // Without storage, each visit counts as the first one. Everything else works.
+      // Storage errors are ignored. Their only effect is that every visit looks like the first.
       const read = async <Value>(key: string, schema: v.GenericSchema<unknown, Value>) => {
         const parsed = v.safeParse(schema, await values.get(key).catch(() => undefined));
         return parsed.success ? parsed.output : undefined;
@@ -95,13 +101,15 @@ export const visitsService = (values: KeyValues) =>
       };
 
       /**
-       * Stores the present visit after ten seconds. Then it stores it once a minute and with all news
-       * about this nara, because a browser that closes leaves no time for that.
+       * Starts saving the current visit: first after ten seconds, then every minute and after each
+       * event that involves this nara. Saving on exit is not possible, because a closing browser
+       * leaves no time for it.
        */
       const record = (source: Pick<Nara, "view" | "watch">): void => {
         const save = (): void => {
           const view = source.view();
-          // A nara without a connection knows less than at its last visit, which therefore stays stored.
+          // Do not overwrite the stored visit while offline, because an offline nara knows less
+          // than the stored summary.
           if (isConnected(view) && view.neighbours.length > 0)
             write(visitKey, { naraId, endedAtMs: nowMs(), ...summarise(view, earlierNews) });
           cancelSave = nara.after(saveIntervalMs, save);
@@ -110,7 +118,7 @@ export const visitsService = (values: KeyValues) =>
         stopWatching = source.watch(({ timeline, clout }) => {
           if (clout?.isCurrent) write(cloutKey, clout);
           if (cancelSave === undefined || !timeline?.some(({ isMine }) => isMine)) return;
-          // News that arrives together is stored once.
+          // Debounce, so that a burst of events causes one write.
           cancelSave();
           cancelSave = nara.after(0, save);
         });
@@ -120,20 +128,21 @@ export const visitsService = (values: KeyValues) =>
         record,
         start() {
           nara.after(catchUpAfterMs, catchUp);
-          // The page shows the stored clout until neighbours have answered.
+          // Restore the cached clout, which the page shows until neighbours have responded.
           void read(cloutKey, ownCloutView).then(ownClout.follow);
         },
         stop: () => void stopWatching?.(),
         commands: {
-          /** What the nara knew at the end of the last visit; null if there was none. */
-          readLastVisit: command({ takes: [], sends: false, run: async () => accept(await last) }),
+          /** Returns the summary of the last visit, or null if there is none. */
+          readLastVisit: command({ takes: [], sends: false, run: async () => ok(await last) }),
         },
       };
     },
   });
 
 function summarise({ neighbours, timeline }: NaraView, earlierNews: LastVisit["news"]) {
-  // The guides also tell of absent strangers, which have no looks.
+  // Skip offline naras without a known appearance. The user's nara has never met them, and only
+  // knows them from reports by the server's residents.
   const met = neighbours.filter(({ online, aura }) => online === "ONLINE" || aura.primary !== "");
   const known = met.map(({ name, id, aura, personality, online }) => ({
     name,
@@ -152,6 +161,6 @@ function summarise({ neighbours, timeline }: NaraView, earlierNews: LastVisit["n
   };
 }
 
-/** Whether the nara can reach others, over the plaza or the mesh. */
+/** Returns whether the nara is connected to the plaza or the mesh. */
 export const isConnected = ({ plaza, mesh }: NaraView): boolean =>
-  plaza.state === "open" || (mesh.address !== "" && mesh.trouble === "");
+  plaza.state === "open" || (mesh.address !== "" && mesh.error === "");

@@ -1,4 +1,4 @@
-/** Tabs of a browser without SharedWorker: how the nara moves from one to the next. */
+/** Tests leader election and failover between tabs in a browser without SharedWorker. */
 import { expect, test, vi } from "vitest";
 import { newSyncEvent } from "../../nara/events/sync-event.ts";
 import { createHostLink, type HostLink } from "../page/host-link.ts";
@@ -6,7 +6,7 @@ import { createProfile } from "../testing/test-host.ts";
 import { createTestTabs } from "../testing/test-tabs.ts";
 import type { HostState } from "./messages.ts";
 
-test("when the leading tab closes, the next one continues the nara without a chau", async () => {
+test("when the leading tab closes, the next one resumes the nara without a chau", async () => {
   const { openTab, host } = setUp();
   const [first, second, third] = [await openTab(), await openTab(), await openTab()];
   expect(host.workers).toHaveLength(1);
@@ -22,21 +22,21 @@ test("when the leading tab closes, the next one continues the nara without a cha
   expect(second.epoch()).not.toBe(first.epoch());
 });
 
-test("the next tab continues with the memories of the latest copy", async () => {
+test("the next tab resumes with the ledger of the latest copy", async () => {
   const { openTab, host } = setUp();
   const first = await openTab();
   const passUntilRestored = async (): Promise<void> => {
     await host.pass(100);
-    // The code that restores memories is loaded in real time.
+    // The import code is loaded dynamically, outside virtual time.
     await vi.dynamicImportSettled();
     await host.pass(100);
   };
-  const remember = (at: number) => host.naras.first().memories.push(tease(at));
-  remember(1);
+  const addEvent = (timeNs: number) => host.naras.first().memories.push(tease(timeNs));
+  addEvent(1);
   const second = await openTab();
-  remember(2);
+  addEvent(2);
   await host.pass(60_000);
-  remember(3);
+  addEvent(3);
   first.link.leave();
   await passUntilRestored();
   expect(host.naras.all.at(-1)?.memories).toEqual([tease(1), tease(2)]);
@@ -86,7 +86,7 @@ test("a visible tab takes the lead from a frozen one, which follows when it is r
   expect(host.naras.all.map(({ calls }) => calls)).toEqual([["start"], ["start"]]);
 });
 
-test("a nara does not get the memories of another one", async () => {
+test("a nara does not resume from another nara's copy", async () => {
   const { openTab, host } = setUp();
   const [first] = [await openTab(), await openTab()];
   host.naras.first().memories.push(tease(1));
@@ -106,8 +106,8 @@ test("a tab that opens while the leading one still loads its worker gets the sam
   expect(host.workers).toHaveLength(1);
 });
 
-const tease = (at: number) =>
-  newSyncEvent("social", BigInt(at), { type: "tease", actor: "alice", target: "bob" });
+const tease = (timeNs: number) =>
+  newSyncEvent("social", BigInt(timeNs), { type: "tease", actor: "alice", target: "bob" });
 
 function setUp() {
   const profile = createProfile();

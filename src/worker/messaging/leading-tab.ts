@@ -1,35 +1,42 @@
 /**
- * The worker that all tabs use where there is no SharedWorker. It belongs to the leading tab, which holds a
- * lock. When this tab closes, the next one gets the lock and opens another worker
+ * Emulates a SharedWorker by leader election, for browsers that have none
  * (docs/explanation/hosts.md).
  *
- * Each other tab has its own BroadcastChannel to that worker. It announces the name of this channel on one
- * that all tabs and the worker share.
+ * The tab that holds a Web Lock is the leader, and runs the dedicated worker that all tabs use.
+ * When the leader closes, the next tab acquires the lock and starts a new worker.
+ *
+ * Each follower talks to the worker over its own BroadcastChannel. It announces the name of that
+ * channel on a discovery channel, which all tabs and the worker share.
  */
 import type { Cancel } from "../../nara/base/ports.ts";
 import type { Locks } from "../base/locks.ts";
 import type { PagePort, ToHost, ToLink, WorkerPort } from "./messages.ts";
 
 export interface LeadingTabDeps {
-  /** See worker-names.ts. */
+  /** Namespaces the lock and the channels (worker-names.ts). */
   readonly workerName: string;
   readonly locks: Locks;
-  /** Takes the lead at once, because the worker of the leading tab does not answer. */
+  /**
+   * Steals the leader lock instead of waiting, because the current leader's worker is unresponsive.
+   */
   readonly takesLead: boolean;
-  /** Opens a worker that belongs to this tab. */
+  /** Starts a dedicated worker in this tab. */
   openWorker(): WorkerPort;
   connectToOtherTab(): WorkerPort;
 }
 
-/** This tab leads or waits for the lead until it posts `leaving`. */
+/**
+ * Returns a port to the current leader's worker, which survives changes of leader. The tab takes
+ * part in the election until it posts `leaving`.
+ */
 export function openLeadingTabWorker(deps: LeadingTabDeps): WorkerPort {
   const leadLock = `${deps.workerName}: leading tab`;
   let worker: WorkerPort | undefined;
-  /** The worker has said `started`. */
+  /** True once the current worker has sent `started`. */
   let isConnected = false;
-  /** For the next worker that starts. */
+  /** Messages that are buffered until a worker has started. */
   const unsent: ToHost[] = [];
-  /** Gives up the lead, or stops waiting for it. */
+  /** Releases the leader lock, or stops waiting for it. */
   let resign: Cancel;
   let onMessage: (message: ToLink) => void = () => {};
   let reportError = (): void => {};
@@ -58,7 +65,7 @@ export function openLeadingTabWorker(deps: LeadingTabDeps): WorkerPort {
 
   const follow = (steals: boolean): void => {
     use(deps.connectToOtherTab());
-    resign = deps.locks.take(leadLock, lead, { steals, onStolen: () => follow(false) });
+    resign = deps.locks.acquire(leadLock, lead, { steals, onStolen: () => follow(false) });
   };
 
   follow(deps.takesLead);
@@ -81,7 +88,7 @@ export function openLeadingTabWorker(deps: LeadingTabDeps): WorkerPort {
   };
 }
 
-/** A BroadcastChannel: all others that opened the same name get what is posted. */
+/** A BroadcastChannel: a posted message reaches all other channels with the same name. */
 export interface Channel {
   post(message: unknown): void;
   onMessage(listener: (message: unknown) => void): void;
@@ -90,8 +97,11 @@ export interface Channel {
 
 export type OpenChannel = (name: string) => Channel;
 
-const sharedNameOf = (workerName: string): string => `${workerName}: tabs`;
-/** The worker posts it on the shared channel when it starts. Everything else there is a name. */
+const discoveryChannelName = (workerName: string): string => `${workerName}: tabs`;
+/**
+ * The sentinel that a starting worker posts on the discovery channel. Every other message there is
+ * the name of a tab's channel.
+ */
 const workerStarted = "";
 
 export const openBroadcastChannel: OpenChannel = (name) => {
@@ -106,45 +116,45 @@ export const openBroadcastChannel: OpenChannel = (name) => {
 };
 
 /**
- * The tab's end.
+ * Connects a follower to the leader's worker.
  *
- * @param name different for each call in a browser profile.
+ * @param name the name of the follower's channel, which must be unique in the browser profile
  */
 export function connectToOtherTab(
   openChannel: OpenChannel,
   workerName: string,
   name: string,
 ): WorkerPort {
-  const shared = openChannel(sharedNameOf(workerName));
+  const discovery = openChannel(discoveryChannelName(workerName));
   const own = openChannel(name);
-  shared.onMessage((message) => {
-    if (message === workerStarted) shared.post(name);
+  discovery.onMessage((message) => {
+    if (message === workerStarted) discovery.post(name);
   });
-  shared.post(name);
+  discovery.post(name);
   return {
     outlivesPages: false,
     post: own.post,
     onMessage: (listener) => own.onMessage((message) => listener(message as ToLink)),
     onError: () => {},
     close: () => {
-      shared.close();
+      discovery.close();
       own.close();
     },
   };
 }
 
-/** The worker's end. `connect` is called once for each tab. */
+/** Accepts followers in the leader's worker. Calls `connect` once for each tab. */
 export function acceptOtherTabs(
   openChannel: OpenChannel,
   workerName: string,
   connect: (port: PagePort) => void,
 ): void {
-  const shared = openChannel(sharedNameOf(workerName));
+  const discovery = openChannel(discoveryChannelName(workerName));
   const names = new Set<unknown>([workerStarted]);
-  shared.onMessage((name) => {
+  discovery.onMessage((name) => {
     if (typeof name !== "string" || names.has(name)) return;
     names.add(name);
     connect(openChannel(name));
   });
-  shared.post(workerStarted);
+  discovery.post(workerStarted);
 }

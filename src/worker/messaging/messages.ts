@@ -1,25 +1,30 @@
 /**
- * The messages between pages and the worker that hosts their nara. Commands and parts of the view are
- * declared by the services and in host/commands.ts.
+ * The protocol between pages and their host, the worker that runs their nara. Pages send commands,
+ * and receive the view: all that a page may know about the nara. The commands and the parts of the
+ * view are declared by the nara's services and in host/commands.ts.
  *
- * | page says | host answers |
+ * | page sends | host responds |
  * |---|---|
- * | nothing: it only connects | `started`. If the page knew another host, it says `hello` |
- * | `hello` | `welcome`, then one `state` (snapshot) |
- * | `hello` of another build, loaded before the host | only `welcome`; the page is outdated and reloads |
- * | `hello` of another build, loaded after the host | the host is outdated and ends. Its pages get a `welcome` of the other build and reload. Others get `hostIsEnding` and open a new worker |
+ * | nothing (it only connects) | `started`. A page that was connected to an earlier host then repeats its `hello` |
+ * | `hello` | `welcome`, followed by a `state` snapshot |
+ * | `hello` from another build, loaded before the host | only `welcome`. The page is outdated, and reloads |
+ * | `hello` from another build, loaded after the host | the host is outdated, and terminates. Its pages get a `welcome` with the new build id, and reload. Pages without an accepted `hello` get `hostIsEnding`, and open a new worker |
  * | `command` | `result` with the same `id` |
  * | `leaving` | nothing |
- * After the snapshot come `delta`s, at most one per frame, numbered by `seq` without gaps.
- * `epoch` is random for each start of a host. A page that sees a new one says hello again.
- * While there are several pages, each gets a `copy` of the nara every minute, for the next host
- * (docs/explanation/hosts.md).
- * `protocol` identifies the build. Pages and hosts of different builds exchange only `hello` and `welcome`,
- * so `protocol` and `loadedAtMs` must keep their meaning in all builds (docs/explanation/updates.md).
+ *
+ * After the snapshot, the host sends at most one `delta` per display frame, with consecutive `seq`
+ * numbers. `epoch` is a random id of the host instance. A page that sees a new epoch repeats its
+ * `hello`.
+ *
+ * While several pages are open, each receives a `copy` of the nara every minute, from which the
+ * next host can resume (docs/explanation/hosts.md).
+ *
+ * `protocol` is the build id. Different builds exchange only `hello` and `welcome`, so `protocol`
+ * and `loadedAtMs` must keep their meaning in all builds (docs/explanation/updates.md).
  */
 
 import type { Language } from "../../locales/languages.ts";
-import type { Outcome } from "../../nara/base/outcome.ts";
+import type { Result } from "../../nara/base/result.ts";
 import type { EarlierLife } from "../../nara/runtime/settings.ts";
 import type { NaraView, NaraViewDelta } from "../../nara/view/view-parts.ts";
 import type { PageView } from "../hosted-nara/hosted-nara.ts";
@@ -27,38 +32,57 @@ import type { RestoreError } from "../storage/recovery-cookie.ts";
 import type { Settings } from "../storage/settings.ts";
 import type { StorageState } from "../storage/storage.ts";
 
-/** Set by vite.config.ts. There is no such constant in tests. */
+/** Injected by vite.config.ts, and undefined in tests. */
 declare const injectedBuildId: number;
 
-/** Identifies the build. Only equality matters: after a rollback, an earlier build is the current one. */
+/**
+ * Identifies the build. Compare it only for equality: builds have no order, because a rollback
+ * makes an earlier build current.
+ */
 export const buildId = typeof injectedBuildId === "undefined" ? 1 : injectedBuildId;
 
-/** The version in the `welcome` of a host that is ending, for pages that should open another one. */
+/**
+ * Sentinel for `protocol` in a `welcome`: the host is terminating, and the page should open a new
+ * worker.
+ */
 export const hostIsEnding = 0;
 
 export type ToHost =
   | {
       readonly type: "hello";
       readonly protocol: number;
-      /** When the page was loaded, by the clock of the device. */
+      /** When the page was loaded, in Unix milliseconds of the uncorrected device clock. */
       readonly loadedAtMs: number;
-      /** Name of the Web Lock that the page holds while it is open; "" where there are no locks. */
+      /**
+       * The name of the Web Lock that the page holds while it is open, or "" if Web Locks are
+       * unavailable.
+       */
       readonly pageLock: string;
-      /** The worker runs on for a while after its last page has closed (`extendedLifetime`). */
+      /**
+       * True if the worker keeps running for a while after its last page has closed
+       * (`extendedLifetime`).
+       */
       readonly outlivesPages: boolean;
-      /** Web origin of the page. The addresses of its server's plaza and relay follow from it. */
+      /**
+       * The page's origin, from which the URLs of the server's plaza and mesh endpoint are derived.
+       */
       readonly origin: string;
-      /** The person may bring a nara from another device, so do not create one. */
+      /**
+       * True if the user may be about to sign in with an existing nara, so the host must not create
+       * one.
+       */
       readonly bringsNara: boolean;
-      /** The code of the invitation that the page shows. A new nara joins the village of the inviter. */
+      /**
+       * The invitation code that the page was opened with. A new nara joins the inviter's village.
+       */
       readonly invitation?: string | undefined;
-      /** The host uses the language of the last hello for all its pages. */
+      /** The page's language. The most recent hello sets the language for all pages. */
       readonly language: Language;
-      /** The latest one that the page got. */
+      /** The latest copy of the nara that the page has received. */
       readonly copy?: NaraCopy | undefined;
     }
   | { readonly type: "leaving" }
-  /** `input` is the list of the command's arguments. */
+  /** `input` is the array of the command's arguments. */
   | {
       readonly type: "command";
       readonly id: number;
@@ -66,11 +90,12 @@ export type ToHost =
       readonly input: unknown;
     };
 
-/** With it, the next host continues the nara if this one ends without notice. */
+/** The state from which a new host resumes the nara if the current host terminates unexpectedly. */
 export interface NaraCopy {
   readonly naraId: string;
+  /** The nara's start time, restarts and uptime. */
   readonly life: EarlierLife;
-  /** One event per line, as in a file with memories. */
+  /** The ledger, as JSON Lines. */
   readonly memories: Blob;
 }
 
@@ -81,7 +106,7 @@ export type ToPage =
       readonly epoch: string;
       readonly seq: number;
       readonly state: HostState;
-      /** The time of the nara is that of the device plus this. The default is 0. */
+      /** The offset from the device's clock to the nara's clock. Defaults to 0. */
       readonly clockOffsetMs?: number;
     }
   | {
@@ -90,35 +115,41 @@ export type ToPage =
       readonly seq: number;
       readonly delta: NaraViewDelta;
     }
-  /** The result has the type that the command declares. */
-  | { readonly type: "result"; readonly id: number; readonly result: Outcome<unknown> };
+  /** The type of `result` is the return type of the command. */
+  | { readonly type: "result"; readonly id: number; readonly result: Result<unknown> };
 
-/** All messages to a page. The first two are for its connection to the host (host-link.ts). */
+/**
+ * Every message that a host sends. `started` and `copy` are consumed by page/host-link.ts, and
+ * never reach the UI.
+ */
 export type ToLink =
   | { readonly type: "started" }
   | { readonly type: "copy"; readonly copy: NaraCopy }
   | ToPage;
 
-/** A host's connection to one page. */
+/** The host's end of the connection to one page. */
 export interface PagePort {
-  /** The worker ends when this page closes. */
+  /** True if the worker is terminated when this page closes. */
   readonly ownsWorker?: boolean;
   post(message: ToLink): void;
   onMessage(listener: (message: unknown) => void): void;
 }
 
-/** A page's connection to a worker, shared or dedicated. */
+/** The page's end of the connection to a shared or dedicated worker. */
 export interface WorkerPort {
-  /** The worker runs on for a while after its last page has closed. */
+  /** True if the worker keeps running for a while after its last page has closed. */
   readonly outlivesPages: boolean;
   post(message: ToHost): void;
   onMessage(listener: (message: ToLink) => void): void;
-  /** Called when the script of the worker cannot be loaded or run. */
+  /** Sets the listener for a worker script that fails to load or run. */
   onError(listener: () => void): void;
   close(): void;
 }
 
-/** The state of the host. It is sent when the status, a setting or the clock changes. Deltas change only the view. */
+/**
+ * The host's state. It is resent in full when the status, a setting or the clock offset changes.
+ * Deltas update only `view`.
+ */
 export type HostState =
   | { readonly status: "starting" }
   | {
@@ -126,27 +157,36 @@ export type HostState =
       readonly view: PageView;
       readonly settings: Settings;
       readonly storage: StorageState;
-      /** The village of a website to which the person has brought the nara; "" for none. */
+      /** The village of a third-party website that the nara is visiting, or "" if there is none. */
       readonly village: string;
-      /** This host has restored the nara with the recovery cookie. */
+      /**
+       * True if the browser had lost the nara, and this host has restored it from the server with
+       * the recovery cookie.
+       */
       readonly isRestored?: boolean;
     }
   /** The server has erased this nara. Its data stays on this device until the user signs out. */
   | { readonly status: "erased"; readonly name: string }
-  /** There is no nara yet. The user signs in, or asks for a new one. `requested`: by `bringsNara`. */
+  /**
+   * There is no nara yet, and the user must sign in or create one. `requested` means that
+   * `bringsNara` suppressed the automatic creation.
+   */
   | { readonly status: "no-nara"; readonly reason: "requested" | RestoreError }
-  /** Pages must delete what they have stored. It is followed by `no-nara`. */
+  /**
+   * The user has signed out, and pages must clear their own storage. `no-nara` follows immediately.
+   */
   | { readonly status: "signed-out"; readonly isErased: boolean }
-  /** The stored soul cannot be read. Nothing is overwritten until the person decides. */
-  | { readonly status: "soul-unreadable"; readonly stored: string; readonly why: string }
-  /** Another host of this browser profile runs this nara. */
+  /** The stored soul is unreadable. It is not overwritten until the user decides what to do. */
+  | { readonly status: "soul-unreadable"; readonly stored: string; readonly message: string }
+  /** Another host in this browser profile is running the nara. */
   | { readonly status: "elsewhere"; readonly name: string }
-  /** Another device has opened the soul later, and runs this nara. */
+  /** Another device has opened the same soul more recently, and is running the nara. */
   | { readonly status: "on-other-device"; readonly name: string; readonly isSyncOff: boolean };
 
 /**
- * Whether a nara can be discarded without loss: it has no user data, here or at the server, and its
- * plant shows that the user has not come back on a second day.
+ * Returns whether a nara can be discarded without loss. That requires that it has no user data,
+ * locally or on the server, and that the user has visited on only one day. The nara's plant counts
+ * those days.
  */
 export const isEmptyNewborn = ({ sync, plant }: NaraView): boolean =>
   !sync.hasUserData &&

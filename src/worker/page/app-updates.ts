@@ -1,24 +1,36 @@
 /**
- * The page's side of updates (docs/explanation/updates.md). The page installs the service worker and checks
- * for a new build. A new service worker activates by itself, and every page then reloads.
+ * The page's side of app updates (docs/explanation/updates.md). The page registers the service
+ * worker, and checks for new builds. A new service worker activates without waiting, and every page
+ * then reloads.
+ *
+ * To preserve the nara's ledger across that reload, the page sends it to the new service worker,
+ * and the reloaded page collects it. `ToServiceWorker` calls the ledger `memories`.
  */
 import { retryDownload } from "../../shared/retry-download.ts";
 import { updateChannel } from "../base/worker-names.ts";
 
-/** Pages of one build send these messages to the service worker of the next, so only add to them. */
+/**
+ * Messages to the service worker. A page may send them to the service worker of a different build,
+ * so this type may only be extended.
+ */
 export type ToServiceWorker =
   | { readonly type: "store-missing" }
   | { readonly type: "hold-memories"; readonly memories: Blob }
-  /** The response goes to the port that comes with the message. */
+  /** The service worker responds on the port that is transferred with this message. */
   | { readonly type: "collect-memories" };
 
 const beforeUpdateEvent = "nara-before-update";
 
-/** Browsers have no service workers on pages without HTTPS, and `npm run dev` has none. */
+/**
+ * Returns undefined where there is no service worker: on pages without HTTPS, and in `npm run dev`.
+ */
 const container = (): ServiceWorkerContainer | undefined =>
   import.meta.env.PROD ? navigator.serviceWorker : undefined;
 
-/** Some private windows forbid service workers. The page works without one. */
+/**
+ * Returns the registration, if any. Errors are ignored, because some private windows forbid service
+ * workers, and the page works without one.
+ */
 const findRegistration = async (): Promise<ServiceWorkerRegistration | undefined> =>
   container()
     ?.getRegistration()
@@ -27,7 +39,10 @@ const findRegistration = async (): Promise<ServiceWorkerRegistration | undefined
 const post = (worker: ServiceWorker | null, message: ToServiceWorker): void =>
   worker?.postMessage(message);
 
-/** The listener can save state that would be lost in {@link reloadForUpdate}. It must be synchronous. */
+/**
+ * Adds a listener that can save state before {@link reloadForUpdate} reloads the page. The listener
+ * must be synchronous.
+ */
 export const onBeforeUpdate = (listener: () => void): void =>
   addEventListener(beforeUpdateEvent, listener);
 
@@ -37,25 +52,33 @@ export function reloadForUpdate(): void {
 }
 
 export interface UpdateDeps {
-  /** Delays the first install, whose downloads would slow down the first visit. */
+  /**
+   * The first install waits for this promise, so that its downloads do not slow down the first
+   * visit.
+   */
   readonly firstScreenShown: Promise<void>;
-  /** The page of the new build gets them from {@link collectMemories}. */
-  exportMemories(): Promise<Blob | undefined>;
+  /**
+   * Exports the nara's ledger. After the reload, the new page retrieves it with {@link
+   * collectLedger}.
+   */
+  exportLedger(): Promise<Blob | undefined>;
 }
 
-/** Keeps the page on the build that the server has. Call it once for each page. */
+/** Keeps the page up to date with the server's build. Call it once per page. */
 export async function followUpdates(deps: UpdateDeps): Promise<void> {
   const serviceWorkers = container();
   if (serviceWorkers === undefined) return;
-  // The memories are handed over during the install, because the first tab that reloads ends the nara.
+  // Transfer the ledger during the install. After activation it would be too late, because the
+  // first tab that reloads stops the nara.
   void serviceWorkers.ready.then((registration) =>
     registration.addEventListener("updatefound", async () => {
       const next = registration.installing;
-      const memories = await deps.exportMemories();
+      const memories = await deps.exportLedger();
       if (memories !== undefined) post(next, { type: "hold-memories", memories });
     }),
   );
-  // A page has no controller after a forced reload, although a service worker is installed.
+  // Also check the registration, because a page has no controller after a hard reload, even if a
+  // service worker is installed.
   let isInstalled = Boolean(serviceWorkers.controller ?? (await findRegistration())?.active);
   serviceWorkers.addEventListener("controllerchange", () => {
     if (isInstalled) reloadForUpdate();
@@ -72,15 +95,16 @@ export async function followUpdates(deps: UpdateDeps): Promise<void> {
   checkForUpdate();
   addEventListener("online", checkForUpdate);
   new BroadcastChannel(updateChannel).onmessage = checkForUpdate;
-  // Installed apps are often only resumed, and browsers do not check for updates then.
+  // Installed apps are often resumed instead of reloaded, and browsers do not check for updates on
+  // resume.
   document.addEventListener("visibilitychange", () => {
     if (document.visibilityState === "visible") checkForUpdate();
   });
 }
 
 /**
- * Resolves unless an update is about to reload the page. Await it before using a link that works only
- * once.
+ * Checks for an update. If the update is going to reload the page, the promise never resolves.
+ * Await it before consuming a single-use link, which the reload would lose.
  */
 export async function waitForPendingUpdate(): Promise<void> {
   const registration = await findRegistration();
@@ -90,8 +114,11 @@ export async function waitForPendingUpdate(): Promise<void> {
   if (next !== null) await reachState(next, ["redundant"]);
 }
 
-/** The memories that the previous build handed over. Only one page gets them. */
-export async function collectMemories(): Promise<Blob | undefined> {
+/**
+ * Retrieves the ledger that the previous build left with the service worker. Only the first caller
+ * receives it.
+ */
+export async function collectLedger(): Promise<Blob | undefined> {
   const serviceWorker = container()?.controller;
   if (!serviceWorker) return undefined;
   return new Promise((resolve) => {
@@ -101,9 +128,13 @@ export async function collectMemories(): Promise<Blob | undefined> {
   });
 }
 
-/** Rejects if the check or the install fails. */
+/**
+ * Installs the server's current build if it differs, and otherwise repairs the cache. Rejects if
+ * the check or the install fails.
+ */
 async function installLatest(serviceWorkers: ServiceWorkerContainer): Promise<void> {
-  // Registers each time, because the browser removes a registration whose first install has failed.
+  // Register on every attempt, because the browser removes a registration whose first install
+  // failed.
   const registration = await serviceWorkers.register(
     `${import.meta.env.BASE_URL}service-worker.js`,
   );
@@ -112,7 +143,7 @@ async function installLatest(serviceWorkers: ServiceWorkerContainer): Promise<vo
   const next = registration.installing;
   if (next === null) return post(registration.active, { type: "store-missing" });
   await reachState(next, ["installed", "redundant"]);
-  if (next.state === "redundant") throw new Error("The install has failed.");
+  if (next.state === "redundant") throw new Error("Failed to install the service worker.");
 }
 
 const reachState = (worker: ServiceWorker, states: readonly ServiceWorkerState[]): Promise<void> =>

@@ -1,4 +1,7 @@
-/** Connects a page to the host of its nara, in the best kind of worker that the browser allows. */
+/**
+ * Connects a page to its host, the worker that runs the nara. Chooses the best kind of worker that
+ * the browser supports.
+ */
 import { after } from "../../adapters/clock.ts";
 import type { Language } from "../../locales/languages.ts";
 import { createWebLocks, type Locks } from "../base/locks.ts";
@@ -12,18 +15,23 @@ import type { ToHost, ToLink, WorkerPort } from "../messaging/messages.ts";
 import { reloadForUpdate } from "./app-updates.ts";
 import { createHostLink, type HostLink } from "./host-link.ts";
 
-export type { HostTrouble } from "./host-link.ts";
+export type { HostError } from "./host-link.ts";
 
-/** If a reload has not brought the current build, the next one follows after this time. */
+/**
+ * The minimum interval between reloads of an outdated page. It prevents a tight loop if a reload
+ * does not fetch the current build.
+ */
 const reloadIntervalMs = 15_000;
 
 /**
- * The first `hello()` opens the worker. After that, the host learns when this page closes or returns.
+ * Creates the page's link to its host. The first `hello()` opens the worker. From then on, the host
+ * is notified automatically when the page is closed or restored.
  *
- * @param workerName whose nara it is (worker-names.ts).
- * @param bringsNara the person may bring a nara from another device. So the host creates none.
- * @param language in which the nara makes its texts.
- * @param invitation the code in the address of the page, if it has one.
+ * @param workerName selects the nara (worker-names.ts)
+ * @param bringsNara true if the user may be about to sign in, so that the host must not create a
+ *   nara
+ * @param language the language of the nara's texts
+ * @param invitation the invitation code in the page's URL, if any
  */
 export function connectToHost(
   workerName: string,
@@ -40,9 +48,11 @@ export function connectToHost(
     bringsNara,
     invitation,
     language,
-    // The prefix tells this page from a legacy one (service-worker.ts).
+    // The prefix must not be "page ", because service-worker.ts recognises pages of legacy builds
+    // by that prefix.
     pageLock: `tab ${[...crypto.getRandomValues(new Uint32Array(4))].join("-")}`,
-    // Timers of hidden pages are slow, so these cannot tell whether a worker is silent.
+    // Only a visible page may treat the worker as unresponsive, because timers in hidden pages are
+    // throttled and unreliable.
     openWorker: (isLastSilent, mayHang) =>
       openWorker(workerName, isLastSilent && document.visibilityState === "visible", mayHang),
   });
@@ -51,7 +61,8 @@ export function connectToHost(
   window.addEventListener("pageshow", ({ persisted }) => {
     if (persisted) link.hello();
   });
-  // Browsers may end or restart a worker while its pages are hidden (WebKit bug 318873).
+  // Say hello again, because browsers may terminate or restart a worker while its pages are hidden
+  // (WebKit bug 318873).
   document.addEventListener("visibilitychange", () => {
     if (document.visibilityState === "visible") link.hello();
   });
@@ -60,7 +71,7 @@ export function connectToHost(
     ...link,
     post: (message) => {
       link.post(message);
-      if (message.type === "command" && message.name !== "setFocused") askForPersistentStorage();
+      if (message.type === "command" && message.name !== "setFocused") requestPersistentStorage();
     },
   };
 }
@@ -72,22 +83,28 @@ function reloadOutdatedPage(): void {
 }
 
 /**
- * Asks the browser not to delete the soul when storage runs short. Some browsers ask the person, so
- * this happens only after the person has used the page. The page itself sends commands before that.
+ * Requests persistent storage, so that the browser does not evict the soul when disk space is low.
+ * Some browsers show a prompt, so this waits for user activation. This function is called for
+ * commands, but a command does not prove user activation, because the page also sends commands
+ * automatically.
  */
-function askForPersistentStorage(): void {
+function requestPersistentStorage(): void {
   if (!navigator.userActivation?.hasBeenActive) return;
   navigator.storage?.persist?.().catch(() => {
-    // Without it, the browser may delete the soul. The person can still export it.
+    // Best effort: the storage stays evictable, but the user can still export the soul.
   });
 }
 
 /**
- * Opens the worker that hosts the nara, as the browser allows it (docs/explanation/hosts.md).
+ * Opens the worker that hosts the nara: a SharedWorker if possible, otherwise the worker of a tab
+ * that is elected as leader, and otherwise a dedicated worker for this page
+ * (docs/explanation/hosts.md).
  *
- * @param workerName pages with the same name share a worker (worker-names.ts).
- * @param isLastSilent the last worker did not answer. It may belong to a frozen tab.
- * @param mayHang the download of its script may hang. Only another address makes the browser ask again.
+ * @param workerName pages with the same name share a worker (worker-names.ts)
+ * @param isLastSilent true if the previous worker was unresponsive, possibly because its tab is
+ *   frozen
+ * @param mayHang true if the download of the script may have stalled. A cache-busting query then
+ *   forces a new request.
  */
 export function openWorker(
   workerName: string,
@@ -111,15 +128,16 @@ export function openWorker(
   });
 }
 
-/** Undefined where there are no Web Locks. */
+/** Returns undefined if Web Locks are unavailable. */
 const choosePageLocks = (): Locks | undefined =>
   navigator.locks === undefined || isStorageForbidden()
     ? undefined
     : createWebLocks(navigator.locks);
 
 /**
- * Some browsers forbid frames of other websites to store anything. Then they also have no SharedWorker and
- * no locks, but nothing says so before their use fails.
+ * Detects whether the browser blocks storage, as some do in third-party iframes. SharedWorker and
+ * Web Locks are then blocked too, but cannot be feature-detected: they exist, and fail only when
+ * used.
  */
 function isStorageForbidden(): boolean {
   try {
@@ -129,14 +147,20 @@ function isStorageForbidden(): boolean {
   }
 }
 
-/** Undefined if the browser has no SharedWorker or forbids it, as in some private windows. */
+/**
+ * Opens a SharedWorker. Returns undefined if the browser lacks or forbids it, as in some private
+ * windows.
+ */
 function openShared(url: string, workerName: string): WorkerPort | undefined {
   if (typeof SharedWorker === "undefined") return undefined;
   let outlivesPages = false;
   const options = {
     type: "module" as const,
     name: workerName,
-    /** Only browsers that support the option read it (Chromium 148 and later). */
+    /**
+     * The getter detects support: only browsers that implement the option read it (Chromium 148 and
+     * later).
+     */
     get extendedLifetime() {
       outlivesPages = true;
       return true;
@@ -160,7 +184,10 @@ interface MessageEndpoint {
   onmessage: ((event: MessageEvent) => void) | null;
 }
 
-/** Messages of the worker are not parsed: it has our origin, and `welcome` compares the versions. */
+/**
+ * Wraps a worker as a port. Its messages are not validated, because the worker is same-origin, and
+ * the handshake ensures the same build.
+ */
 function portOf(
   channel: MessageEndpoint,
   worker: AbstractWorker,
@@ -172,9 +199,10 @@ function portOf(
     },
     onError: (listener) => {
       worker.onerror = () => {
-        // The browser's cache may keep a wrong answer, and would give it to the next worker too.
+        // Refresh the HTTP cache, which may hold a bad response that would also break the next
+        // worker.
         fetch(workerUrl, { cache: "reload" })
-          .then((answer) => answer.blob())
+          .then((response) => response.blob())
           .catch(() => {});
         listener();
       };

@@ -9,16 +9,16 @@ import {
   type WorkerPort,
 } from "../messaging/messages.ts";
 import { createMemoryLocks } from "../testing/memory-locks.ts";
-import { createHostLink, type HostTrouble } from "./host-link.ts";
+import { createHostLink, type HostError } from "./host-link.ts";
 
 const welcome: ToPage = { type: "welcome", protocol: buildId, epoch: "e1" };
 
-test("a page takes its lock before it says hello, and holds it", async () => {
+test("a page acquires its lock before it says hello, and holds it", async () => {
   const page = setUp();
   page.link.hello();
-  expect(page.workers[0]?.said).toEqual([]);
+  expect(page.workers[0]?.sent).toEqual([]);
   await page.clock.settle();
-  expect(page.workers[0]?.said).toEqual([
+  expect(page.workers[0]?.sent).toEqual([
     {
       type: "hello",
       protocol: buildId,
@@ -30,14 +30,14 @@ test("a page takes its lock before it says hello, and holds it", async () => {
       origin: "https://nara.example",
     },
   ]);
-  expect(await page.locks.tryTake("page 1")).toBeUndefined();
+  expect(await page.locks.tryAcquire("page 1")).toBeUndefined();
 });
 
 test("without Web Locks the hello has no lock", async () => {
   const page = setUp({ hasLocks: false });
   page.link.hello();
   await page.clock.settle();
-  expect(page.workers[0]?.said).toMatchObject([{ type: "hello", pageLock: "" }]);
+  expect(page.workers[0]?.sent).toMatchObject([{ type: "hello", pageLock: "" }]);
 });
 
 test("a page does not say hello again before the welcome", async () => {
@@ -46,10 +46,10 @@ test("a page does not say hello again before the welcome", async () => {
   page.link.hello();
   await page.clock.settle();
   page.link.hello();
-  expect(page.workers[0]?.said).toHaveLength(1);
-  page.workers[0]?.tell(welcome);
+  expect(page.workers[0]?.sent).toHaveLength(1);
+  page.workers[0]?.deliver(welcome);
   page.link.hello();
-  expect(page.workers[0]?.said.map(({ type }) => type)).toEqual(["hello", "hello"]);
+  expect(page.workers[0]?.sent.map(({ type }) => type)).toEqual(["hello", "hello"]);
   expect(page.workers).toHaveLength(1);
 });
 
@@ -58,28 +58,28 @@ test("messages are passed on in both directions", async () => {
   page.link.hello();
   await page.clock.settle();
   const result: ToPage = { type: "result", id: 1, result: { ok: true, value: undefined } };
-  page.workers[0]?.tell(welcome);
-  page.workers[0]?.tell(result);
-  expect(page.heard).toEqual([welcome, result]);
+  page.workers[0]?.deliver(welcome);
+  page.workers[0]?.deliver(result);
+  expect(page.received).toEqual([welcome, result]);
   page.link.post({ type: "command", id: 1, name: "exportSoul", input: [] });
-  expect(page.workers[0]?.said.at(-1)).toMatchObject({ type: "command", id: 1 });
+  expect(page.workers[0]?.sent.at(-1)).toMatchObject({ type: "command", id: 1 });
 });
 
-test("a page that closes says so and releases its lock, and says hello when it comes back", async () => {
+test("a closing page sends leaving and releases its lock, and says hello when it is restored", async () => {
   const page = setUp();
   page.link.hello();
   await page.clock.settle();
-  page.workers[0]?.tell(welcome);
+  page.workers[0]?.deliver(welcome);
   page.link.leave();
-  expect(page.workers[0]?.said.at(-1)).toEqual({ type: "leaving" });
-  const release = await page.locks.tryTake("page 1");
+  expect(page.workers[0]?.sent.at(-1)).toEqual({ type: "leaving" });
+  const release = await page.locks.tryAcquire("page 1");
   release?.();
   expect(release).toBeDefined();
   // The worker may have ended in the meantime.
   page.link.hello();
   await page.clock.settle();
   expect(page.workers[0]).toMatchObject({ closed: true });
-  expect(page.workers[1]?.said).toMatchObject([{ type: "hello", pageLock: "page 1" }]);
+  expect(page.workers[1]?.sent).toMatchObject([{ type: "hello", pageLock: "page 1" }]);
 });
 
 test("a page that closes before it has its lock never says hello", async () => {
@@ -87,11 +87,11 @@ test("a page that closes before it has its lock never says hello", async () => {
   page.link.hello();
   page.link.leave();
   await page.clock.pass({ minutes: 5 });
-  expect(page.workers[0]?.said).toEqual([{ type: "leaving" }]);
-  expect(await page.locks.tryTake("page 1")).toBeDefined();
+  expect(page.workers[0]?.sent).toEqual([{ type: "leaving" }]);
+  expect(await page.locks.tryAcquire("page 1")).toBeDefined();
 });
 
-test("the worker is opened again, with growing timeouts, until it answers", async () => {
+test("the worker is reopened with exponential backoff until it responds", async () => {
   const page = setUp();
   page.link.hello();
   await page.clock.advance(4999);
@@ -99,17 +99,17 @@ test("the worker is opened again, with growing timeouts, until it answers", asyn
   await page.clock.advance(1);
   expect(page.workers).toHaveLength(2);
   expect(page.workers[0]).toMatchObject({ closed: true });
-  expect(page.workers[0]?.said.at(-1)).toEqual({ type: "leaving" });
-  expect(page.troubles.map((trouble) => trouble?.type)).toEqual(["silent"]);
+  expect(page.workers[0]?.sent.at(-1)).toEqual({ type: "leaving" });
+  expect(page.errors.map((hostError) => hostError?.type)).toEqual(["silent"]);
   await page.clock.advance(9999);
   expect(page.workers).toHaveLength(2);
   await page.clock.advance(1);
   expect(page.workers).toHaveLength(3);
-  page.workers[0]?.tell(welcome);
-  expect(page.heard).toEqual([]);
-  page.workers[2]?.tell(welcome);
-  expect(page.heard).toEqual([welcome]);
-  expect(page.troubles.at(-1)).toBeUndefined();
+  page.workers[0]?.deliver(welcome);
+  expect(page.received).toEqual([]);
+  page.workers[2]?.deliver(welcome);
+  expect(page.received).toEqual([welcome]);
+  expect(page.errors.at(-1)).toBeUndefined();
   await page.clock.pass({ hours: 1 });
   expect(page.workers).toHaveLength(3);
 });
@@ -118,23 +118,23 @@ test("a worker that cannot be loaded is reported and opened again", async () => 
   const page = setUp();
   page.link.hello();
   page.workers[0]?.fail();
-  expect(page.troubles).toEqual([{ type: "unreachable" }]);
+  expect(page.errors).toEqual([{ type: "unreachable" }]);
   await page.clock.advance(5000);
-  page.workers[1]?.tell(welcome);
-  expect(page.troubles.at(-1)).toBeUndefined();
+  page.workers[1]?.deliver(welcome);
+  expect(page.errors.at(-1)).toBeUndefined();
 });
 
 test("when an outdated host ends, the page says hello to the next one", async () => {
   const page = setUp();
   page.link.hello();
   await page.clock.settle();
-  page.workers[0]?.tell({ ...welcome, protocol: hostIsEnding });
-  expect(page.heard).toEqual([]);
-  expect(page.troubles.map((trouble) => trouble?.type)).toEqual(["outdated"]);
+  page.workers[0]?.deliver({ ...welcome, protocol: hostIsEnding });
+  expect(page.received).toEqual([]);
+  expect(page.errors.map((hostError) => hostError?.type)).toEqual(["outdated"]);
   await page.clock.advance(500);
-  expect(page.workers[1]?.said).toMatchObject([{ type: "hello" }]);
-  page.workers[1]?.tell(welcome);
-  expect(page.heard).toEqual([welcome]);
+  expect(page.workers[1]?.sent).toMatchObject([{ type: "hello" }]);
+  page.workers[1]?.deliver(welcome);
+  expect(page.received).toEqual([welcome]);
 });
 
 test("when the browser restarts the worker, the page says hello to the new one, with its copy of the nara", async () => {
@@ -143,66 +143,66 @@ test("when the browser restarts the worker, the page says hello to the new one, 
   const copy = { naraId: "n1", life, memories: new Blob(["events"]) };
   page.link.hello();
   await page.clock.settle();
-  page.workers[0]?.tell({ type: "started" });
-  page.workers[0]?.tell(welcome);
-  page.workers[0]?.tell({ type: "copy", copy });
-  expect(page.workers[0]?.said).toHaveLength(1);
-  page.workers[0]?.tell({ type: "started" });
-  expect(page.workers[0]?.said.at(-1)).toMatchObject({ type: "hello", copy });
-  expect(page.heard).toEqual([welcome]);
+  page.workers[0]?.deliver({ type: "started" });
+  page.workers[0]?.deliver(welcome);
+  page.workers[0]?.deliver({ type: "copy", copy });
+  expect(page.workers[0]?.sent).toHaveLength(1);
+  page.workers[0]?.deliver({ type: "started" });
+  expect(page.workers[0]?.sent.at(-1)).toMatchObject({ type: "hello", copy });
+  expect(page.received).toEqual([welcome]);
 });
 
 test("a page in the back/forward cache does not say hello to a new worker", async () => {
   const page = setUp();
   page.link.hello();
   await page.clock.settle();
-  page.workers[0]?.tell({ type: "started" });
+  page.workers[0]?.deliver({ type: "started" });
   page.link.leave();
-  page.workers[0]?.tell({ type: "started" });
-  expect(page.workers[0]?.said.at(-1)).toEqual({ type: "leaving" });
+  page.workers[0]?.deliver({ type: "started" });
+  expect(page.workers[0]?.sent.at(-1)).toEqual({ type: "leaving" });
 });
 
-test("the page reloads when a host of another build stays", async () => {
+test("the page reloads when a host of another build keeps running", async () => {
   const page = setUp();
   page.link.hello();
   await page.clock.settle();
-  page.workers[0]?.tell({ ...welcome, protocol: buildId + 1 });
-  expect(page.heard).toEqual([]);
+  page.workers[0]?.deliver({ ...welcome, protocol: buildId + 1 });
+  expect(page.received).toEqual([]);
   expect(page.reload).toHaveBeenCalledOnce();
 });
 
 interface FakeWorker {
-  readonly said: readonly ToHost[];
+  readonly sent: readonly ToHost[];
   closed: boolean;
-  tell(message: ToLink): void;
+  deliver(message: ToLink): void;
   fail(): void;
 }
 
 function setUp({ hasLocks = true } = {}) {
   const clock = createVirtualClock();
   const workers: FakeWorker[] = [];
-  const heard: ToPage[] = [];
-  const troubles: (HostTrouble | undefined)[] = [];
+  const received: ToPage[] = [];
+  const errors: (HostError | undefined)[] = [];
   const locks = createMemoryLocks();
   const openWorker = (): WorkerPort => {
-    const said: ToHost[] = [];
-    let hear: ((message: ToLink) => void) | undefined;
-    let hearFault: (() => void) | undefined;
+    const sent: ToHost[] = [];
+    let onMessage: ((message: ToLink) => void) | undefined;
+    let onError: (() => void) | undefined;
     const fake: FakeWorker = {
-      said,
+      sent,
       closed: false,
-      tell: (message) => hear?.(message),
-      fail: () => hearFault?.(),
+      deliver: (message) => onMessage?.(message),
+      fail: () => onError?.(),
     };
     workers.push(fake);
     return {
       outlivesPages: true,
-      post: (message) => said.push(message),
+      post: (message) => sent.push(message),
       onMessage: (listener) => {
-        hear = listener;
+        onMessage = listener;
       },
       onError: (listener) => {
-        hearFault = listener;
+        onError = listener;
       },
       close: () => {
         fake.closed = true;
@@ -221,7 +221,7 @@ function setUp({ hasLocks = true } = {}) {
     language: "en",
     openWorker,
   });
-  link.onMessage((message) => heard.push(message));
-  link.onTrouble((trouble) => troubles.push(trouble));
-  return { clock, locks, workers, heard, troubles, link, reload };
+  link.onMessage((message) => received.push(message));
+  link.onError((hostError) => errors.push(hostError));
+  return { clock, locks, workers, received, errors, link, reload };
 }

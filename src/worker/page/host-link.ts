@@ -1,6 +1,10 @@
 /**
- * Keeps a page connected to its host: opens the worker, says hello, and opens another worker when
- * the host does not answer. The page holds a lock while it is open, so the host notices its end.
+ * Keeps a page connected to its host, the worker that runs the nara. Opens the worker, performs the
+ * hello/welcome handshake, and reopens the worker with exponential backoff if the host does not
+ * respond.
+ *
+ * The page holds a Web Lock for its whole lifetime, so that the host can detect when the page
+ * closes or crashes.
  */
 
 import type { Language } from "../../locales/languages.ts";
@@ -18,66 +22,75 @@ import {
   type WorkerPort,
 } from "../messaging/messages.ts";
 
-/** Why the nara does not answer. */
-export interface HostTrouble {
+/**
+ * Why the host is unavailable: its script failed to load (`unreachable`), the handshake timed out
+ * (`silent`), or it has another build (`outdated`).
+ */
+export interface HostError {
   readonly type: "unreachable" | "silent" | "outdated";
 }
 
 export interface HostLinkDeps {
   readonly clock: Pick<Clock, "after">;
-  /** Undefined where there are no Web Locks. */
+  /** Undefined if Web Locks are unavailable. */
   readonly locks: Locks | undefined;
   readonly origin: string;
   readonly loadedAtMs: number;
-  /** Different for every page. */
+  /** The name of the page's lock, which must be unique for each page. */
   readonly pageLock: string;
   readonly bringsNara: boolean;
   readonly invitation?: string | undefined;
   readonly language: Language;
   /**
-   * @param isLastSilent the last worker did not answer, so it may be frozen.
-   * @param mayHang several workers have neither answered nor failed, so the download of their script may hang.
+   * Opens a worker.
+   *
+   * @param isLastSilent true if the previous worker did not respond, and may be frozen
+   * @param mayHang true if several workers have neither responded nor failed, so the download of
+   *   their script may have stalled
    */
   openWorker(isLastSilent: boolean, mayHang: boolean): WorkerPort;
-  /** Called when the host has another build, and the page is the outdated one. */
+  /** Called when the host has another build and the page is outdated. */
   reload(): void;
 }
 
-/** How long the host may take to answer a hello. The time doubles after each timeout. */
+/** The timeout for the response to a hello. It doubles after each failure. */
 const helloTimeout = { firstMs: 5000, maxMs: 40_000 };
-/** Time for an outdated host to say chau and end. */
+/** How long to wait for an outdated host to say chau and terminate. */
 const oldHostStopMs = 500;
 
 export type HostLink = ReturnType<typeof createHostLink>;
 
 export function createHostLink(deps: HostLinkDeps) {
   const listeners = createListeners<ToPage>();
-  const troubleListeners = createListeners<HostTrouble | undefined>();
+  const errorListeners = createListeners<HostError | undefined>();
   let worker: WorkerPort | undefined;
-  let trouble: HostTrouble | undefined;
-  /** The lock that this page holds or waits for. */
-  let lock: { readonly held: boolean; readonly giveUp: Cancel } | undefined;
+  let hostError: HostError | undefined;
+  /** The page's lock, which is either held or requested. */
+  let lock: { readonly held: boolean; readonly cancel: Cancel } | undefined;
   let isPageOpen = false;
-  /** The worker has said `started`. If it says so again, it is another one, which does not know us. */
+  /**
+   * True once the worker has sent `started`. A second `started` comes from a new worker instance,
+   * which needs a new hello.
+   */
   let hasStarted = false;
   let copy: NaraCopy | undefined;
-  /** Defined while the page waits for its lock or for a welcome. */
+  /** Defined while the page is waiting for its lock or for a welcome. */
   let cancelTimeout: Cancel | undefined;
-  /** Timeouts since the last welcome. */
+  /** The number of timeouts since the last welcome. */
   let timeouts = 0;
   let isSilent = false;
   const timeoutMs = (): number => backoffMs(helloTimeout, timeouts);
 
-  const reportTrouble = (next: HostTrouble | undefined): void => {
-    if (next?.type === trouble?.type) return;
-    trouble = next;
-    troubleListeners.notify(next);
+  const setHostError = (next: HostError | undefined): void => {
+    if (next?.type === hostError?.type) return;
+    hostError = next;
+    errorListeners.notify(next);
   };
 
   const openWorker = (): WorkerPort => {
     const port = deps.openWorker(
       isSilent,
-      trouble?.type === "silent" && timeoutMs() === helloTimeout.maxMs,
+      hostError?.type === "silent" && timeoutMs() === helloTimeout.maxMs,
     );
     isSilent = false;
     hasStarted = false;
@@ -86,7 +99,7 @@ export function createHostLink(deps: HostLinkDeps) {
     });
     port.onError(() => {
       if (port !== worker) return;
-      reportTrouble({ type: "unreachable" });
+      setHostError({ type: "unreachable" });
     });
     return port;
   };
@@ -105,13 +118,13 @@ export function createHostLink(deps: HostLinkDeps) {
       cancelTimeout?.();
       cancelTimeout = undefined;
       if (message.protocol !== buildId) {
-        reportTrouble({ type: "outdated" });
+        setHostError({ type: "outdated" });
         if (message.protocol !== hostIsEnding) deps.reload();
         else cancelTimeout = deps.clock.after(oldHostStopMs, reopenWorker);
         return;
       }
       timeouts = 0;
-      reportTrouble(undefined);
+      setHostError(undefined);
     }
     listeners.notify(message);
   };
@@ -135,8 +148,8 @@ export function createHostLink(deps: HostLinkDeps) {
   };
 
   const onTimeout = (): void => {
-    if (trouble?.type !== "unreachable") {
-      reportTrouble({ type: "silent" });
+    if (hostError?.type !== "unreachable") {
+      setHostError({ type: "silent" });
     }
     timeouts += 1;
     isSilent = true;
@@ -145,27 +158,31 @@ export function createHostLink(deps: HostLinkDeps) {
 
   const hello = (): void => {
     if (cancelTimeout !== undefined) return;
-    // The worker may have ended while the page was in the back/forward cache.
+    // Open a new worker, because the old one may have terminated while the page was in the
+    // back/forward cache.
     if (!isPageOpen) closeWorker();
     isPageOpen = true;
     worker ??= openWorker();
     cancelTimeout = deps.clock.after(timeoutMs(), onTimeout);
     if (deps.locks === undefined) sendHello("");
-    else if (lock === undefined) takePageLock(deps.locks);
+    else if (lock === undefined) acquirePageLock(deps.locks);
     else if (lock.held) sendHello(deps.pageLock);
   };
 
-  /** The host waits for this lock, so the page must hold it before it says hello. */
-  const takePageLock = (locks: Locks): void => {
-    const onTaken = (release: Cancel): void => {
+  /**
+   * Acquires the page's lock, and then says hello. In the opposite order, the host could acquire
+   * the lock first, and conclude that the page is gone.
+   */
+  const acquirePageLock = (locks: Locks): void => {
+    const onAcquired = (release: Cancel): void => {
       if (lock !== waiting) {
         release();
         return;
       }
-      lock = { held: true, giveUp: release };
+      lock = { held: true, cancel: release };
       sendHello(deps.pageLock);
     };
-    const waiting = { held: false, giveUp: locks.take(deps.pageLock, onTaken) };
+    const waiting = { held: false, cancel: locks.acquire(deps.pageLock, onAcquired) };
     lock = waiting;
   };
 
@@ -190,17 +207,23 @@ export function createHostLink(deps: HostLinkDeps) {
   return {
     post: (message: ToHost) => worker?.post(message),
     onMessage: listeners.add,
-    /** The listener gets undefined when the host answers again. */
-    onTrouble: troubleListeners.add,
-    /** Says hello, unless the host has yet to answer the last one. A welcome and a snapshot follow. */
+    /** Adds a listener for host errors. It is called with undefined when the host recovers. */
+    onError: errorListeners.add,
+    /**
+     * Says hello, unless a hello is already pending. The host responds with a welcome and a
+     * snapshot.
+     */
     hello,
-    /** To be called when the page closes. If the page comes back, it calls `hello` again. */
+    /**
+     * Disconnects when the page closes. A page that is restored from the back/forward cache calls
+     * `hello` again.
+     */
     leave: () => {
       isPageOpen = false;
       cancelTimeout?.();
       cancelTimeout = undefined;
       worker?.post({ type: "leaving" });
-      lock?.giveUp();
+      lock?.cancel();
       lock = undefined;
     },
   };

@@ -1,4 +1,7 @@
-/** The part of the service worker that shows what the server has pushed, and opens it after a tap. */
+/**
+ * The part of the service worker that displays push notifications, and opens the matching view when
+ * the user taps one.
+ */
 import { createSystemClock } from "../../adapters/clock.ts";
 import { notifications as en } from "../../locales/en/notifications.ts";
 import { notifications as es } from "../../locales/es/notifications.ts";
@@ -12,14 +15,14 @@ import { createUserData } from "../../nara/user-data/user-data.ts";
 import { addressOf } from "../../shared/addresses.ts";
 import type { PushPayload } from "../../shared/server-contract.ts";
 import { numberedName, shortName } from "../../shared/short-name.ts";
-import { ownWorker } from "../base/worker-names.ts";
-import { createIndexedDbValues, type Database } from "../storage/database.ts";
+import { mainWorkerName } from "../base/worker-names.ts";
+import { createIndexedDbStore, type Database } from "../storage/database.ts";
 
 const textsIn = { en, es } satisfies Record<Language, typeof en>;
 
 export function showNotifications(worker: ServiceWorkerGlobalScope): void {
   const { clients, registration } = worker;
-  const database = createIndexedDbValues(ownWorker);
+  const database = createIndexedDbStore(mainWorkerName);
 
   const openPages = async (): Promise<readonly WindowClient[]> =>
     (await clients.matchAll({ type: "window" })).filter((page) => page.frameType === "top-level");
@@ -39,7 +42,9 @@ export function showNotifications(worker: ServiceWorkerGlobalScope): void {
       data: payload,
     });
     if (notice !== "letter") return;
-    // A notification stands for a letter that the nara has not fetched, unless its sender has unread ones.
+    // The app badge counts the stored unread letters, plus the letters that have a notification but
+    // have not been downloaded yet. A letter is assumed to be downloaded if any unread letter from
+    // its sender is stored.
     const unfetched = (await registration.getNotifications())
       .map(({ data }): PushPayload => data)
       .filter(
@@ -55,7 +60,7 @@ export function showNotifications(worker: ServiceWorkerGlobalScope): void {
     const path = pathOf(payload);
     const [page] = await openPages();
     if (page === undefined) return void (await clients.openWindow(`.${path}`));
-    // The page changes its view itself. Loading it again would lose what the person has typed.
+    // Let the open page navigate client-side, because a reload would lose the user's input.
     page.postMessage(path);
     await page.focus();
   };
@@ -69,7 +74,10 @@ export function showNotifications(worker: ServiceWorkerGlobalScope): void {
   });
 }
 
-/** The unblocked friends, each with its number of unread letters. Empty if the database cannot be read. */
+/**
+ * Returns the friends that are not blocked, each with its number of unread letters. Returns an
+ * empty list if the database cannot be read.
+ */
 async function readFriends(database: Database, publicKey: string) {
   const userData = createUserData({
     publicKey,
@@ -94,7 +102,10 @@ async function readFriends(database: Database, publicKey: string) {
     }));
 }
 
-/** Only a friend gets a nickname or a short name, because a stranger could choose either to pass for one. */
+/**
+ * Returns the sender's display name. Only friends are shown by nickname or short name, because a
+ * stranger could choose either to impersonate a friend.
+ */
 function nameOf({ key, name }: PushPayload["from"], friends: readonly NaraCard[]): string {
   const friend = friends.find((card) => card.key === key);
   const namesakes = friends.filter((card) => shortName(card.name) === shortName(name));

@@ -1,7 +1,9 @@
 /**
- * Stores the whole app and serves it, so that it opens without a connection, and page and worker
- * always have the same version (docs/explanation/updates.md). A new build replaces the present one as soon
- * as it is stored. It does not wait for open pages, because a broken or frozen one would block the update.
+ * The service worker. It precaches and serves the whole app, so that the app opens offline, and so
+ * that the page and its worker always come from the same build (docs/explanation/updates.md).
+ *
+ * A new build activates as soon as it is cached. It does not wait for open pages to close, because
+ * a broken or frozen page would block the update.
  */
 import { cacheNames } from "workbox-core";
 import {
@@ -17,23 +19,23 @@ import type { ToServiceWorker } from "../page/app-updates.ts";
 import { showNotifications } from "./notifications.ts";
 
 declare const self: ServiceWorkerGlobalScope & {
-  /** The names and hashes of all files of the app. The build writes them here. */
+  /** The URLs and hashes of all files of the app, injected at build time. */
   readonly __WB_MANIFEST: readonly PrecacheEntry[];
 };
 
-/** The folder of the app. */
-const folder = new URL(".", location.href).pathname;
+/** The app's base path. */
+const basePath = new URL(".", location.href).pathname;
 
 const files = [...self.__WB_MANIFEST];
 
-// Before the precache, because the first listener that responds to a request wins.
+// Register this before the precache route, because the first fetch listener that responds wins.
 rescueLegacyPages(self);
 precacheAndRoute(files, {
-  // The page is the same whatever its address says after the `?`.
+  // The query string never affects which file is served.
   ignoreURLParametersMatching: [/./],
-  // Other paths without a file, such as `/metrics`, belong to the server.
+  // Serve index.html for the app's routes. Other paths, such as `/metrics`, go to the server.
   urlManipulation: ({ url: { pathname } }) =>
-    pathname.startsWith(folder) && viewAt(pathname.slice(folder.length - 1)) !== undefined
+    pathname.startsWith(basePath) && viewAt(pathname.slice(basePath.length - 1)) !== undefined
       ? [new URL("index.html", location.href)]
       : [],
 });
@@ -42,18 +44,22 @@ showNotifications(self);
 
 addPlugins([
   {
-    // A download has failed, or its hash is wrong.
+    // Called when a download fails, or fails its integrity check.
     async handlerDidError({ request, event }) {
-      // This replaces a wrong answer in the browser's cache.
+      // Bypass the HTTP cache, which also replaces a bad response in it.
       const fresh = await fetch(request, { cache: "reload" });
-      // An install fails, and the page repeats it. A page whose stored files were deleted gets those of the
-      // server, which may be newer or have a link preview.
+      // During an install, fail, so that the page retries. Otherwise the file was evicted from the
+      // precache: serve the network's version, whose hash may differ because it is newer or
+      // contains link preview tags.
       return event.type === "install" ? undefined : fresh;
     },
   },
 ]);
 
-/** Browsers may delete stored files and keep the service worker. */
+/**
+ * Downloads the files that are missing from the precache. Browsers may evict cached files while
+ * keeping the service worker.
+ */
 async function storeMissing(): Promise<void> {
   const cache = await caches.open(cacheNames.precache);
   for (const { url, integrity = "" } of files) {
@@ -65,14 +71,15 @@ async function storeMissing(): Promise<void> {
 }
 
 /**
- * Hold-down time: the build that was just replaced cannot return sooner. During a rolling restart, the
- * servers of a cluster offer two builds, and pages would reload each time they reach the other one.
+ * Hold-down time against flapping: a build that was just replaced cannot be reinstalled during this
+ * period. In a rolling restart, the servers of a cluster offer two builds, and pages would
+ * otherwise reload whenever they reach a server with the other build.
  */
 const holdDownMs = 5 * 60_000;
-/** The name of a cache, and of its only entry. */
+/** The name of the cache that stores the `LastUpdate`, and the key of its only entry. */
 const lastUpdateKey = "last-update";
 
-/** Other builds read it, so only add to it. */
+/** The record of the last activation. Other builds read it, so fields may only be added. */
 interface LastUpdate {
   readonly from: number | undefined;
   readonly to: number;
@@ -84,17 +91,18 @@ const readLastUpdate = async (): Promise<LastUpdate | undefined> =>
 
 async function install(): Promise<void> {
   const last = await readLastUpdate();
-  // The page retries a failed install, so a rollback is only delayed.
+  // The page retries a failed install, so an intentional rollback is only delayed.
   if (last?.from === buildId && Math.abs(Date.now() - last.atMs) < holdDownMs)
-    throw new Error("This build was replaced a moment ago.");
+    throw new Error("Install postponed: this build was replaced within the hold-down time.");
   await self.skipWaiting();
-  // If a page requests a file while the previous service worker stops, Chromium restarts that one and
-  // postpones the activation by minutes. So ask again.
+  // Repeat `skipWaiting`, as a workaround for Chromium: if a page requests a file while the old
+  // service worker is stopping, Chromium restarts the old one and postpones the activation by
+  // minutes.
   setInterval(() => self.registration.waiting && self.skipWaiting(), 5000);
 }
 
 async function activate(): Promise<void> {
-  // Pages reload when their controller changes.
+  // Claiming the clients makes them reload, because pages listen for `controllerchange`.
   await self.clients.claim();
   const from = (await readLastUpdate())?.to;
   if (from === buildId) return;
@@ -105,7 +113,10 @@ async function activate(): Promise<void> {
 self.addEventListener("install", (event) => event.waitUntil(install()));
 self.addEventListener("activate", (event) => event.waitUntil(activate()));
 
-/** What the nara of the previous build remembered, until a page of this build collects it. */
+/**
+ * The ledger that the previous build's nara exported. It is held until a page of this build
+ * collects it.
+ */
 let memories: Blob | undefined;
 
 self.addEventListener("message", (event) => {
@@ -118,30 +129,44 @@ self.addEventListener("message", (event) => {
   }
 });
 
-/** Each legacy page holds a Web Lock with this prefix. Later pages use another one (connect.ts). */
+/**
+ * Pages of legacy builds, which lack automatic updates, hold a Web Lock with this prefix. Current
+ * pages use a different prefix (connect.ts).
+ */
 const legacyLockPrefix = "page ";
 /**
- * When to reload the remaining pages after the activation. Most reload by themselves before the first time,
- * which preserves their present address. The second time is for pages that were still loading.
+ * The delays after activation at which remaining legacy pages are reloaded by force. The first
+ * delay lets most pages reload by themselves, which preserves their current URL. The second catches
+ * pages that were still loading.
  */
 const reloadDelaysMs = [3000, 15_000];
-/** Navigating to the same address would not load a document if the address has a fragment. */
+/**
+ * A temporary query parameter that forces a reload. Navigating to an unchanged URL with a fragment
+ * would not load a new document.
+ */
 const reloadParameter = "reload-legacy-page";
 
 /**
- * Moves legacy pages to the present build. A legacy page belongs to a
- * build that updated only on request. Such builds are still in browsers' caches, and have two faults:
- * - A page reloads after an activation only while it shows a running nara. Others stay as they are.
- * - A page removes the secret of a sign-in link from its address at once, so a reload loses it.
+ * Migrates legacy pages to the current build. Legacy builds updated only on the user's request, and
+ * may still be in browser caches. This function works around two of their bugs:
+ * - A page reloads after an activation only if it is showing a running nara, so other pages are
+ *   reloaded by force.
+ * - A page removes the secret of a sign-in link from its URL immediately, so the fragment is
+ *   restored on reload.
  */
 function rescueLegacyPages(worker: ServiceWorkerGlobalScope): void {
-  /** The addresses at which the legacy pages were opened, until they are restored. */
+  /**
+   * The original URLs of the legacy pages. An entry is removed once its fragment has been restored.
+   */
   const openedAt = new Set<string>();
-  /** The pages that this service worker has served. */
+  /**
+   * The ids of the pages that this service worker has served, which are therefore not legacy pages.
+   */
   const currentPageIds = new Set<string>();
 
   const findLegacyPages = async (): Promise<readonly WindowClient[]> => {
-    // Chromium does not tell which client holds a lock.
+    // Chromium does not reveal which client holds a lock. If any legacy lock is held, treat all
+    // pages that were not served here as legacy.
     const { held = [] } = (await worker.navigator.locks?.query()) ?? {};
     if (!held.some(({ name }) => name?.startsWith(legacyLockPrefix))) return [];
     const pages = await worker.clients.matchAll({ type: "window", includeUncontrolled: true });
@@ -152,15 +177,17 @@ function rescueLegacyPages(worker: ServiceWorkerGlobalScope): void {
     for (const page of await findLegacyPages()) {
       const url = new URL(page.url);
       url.searchParams.set(reloadParameter, "");
-      // The user may cancel it to save a draft.
+      // The navigation fails if the user cancels it to save a draft.
       page.navigate(url).catch(() => {});
     }
   };
 
   worker.addEventListener("activate", (event) => {
-    // The activation must not wait for these, because pages reload by themselves only after it.
+    // Do not pass the forced reloads to `waitUntil`. That would delay the end of the activation,
+    // which pages wait for before they reload by themselves.
     for (const delayMs of reloadDelaysMs) setTimeout(reloadRemainingPages, delayMs);
-    // `url` is the address at which a page was loaded, whatever it has done to its history since.
+    // `Client.url` is the URL at which a page was loaded, regardless of later history changes, so
+    // it still has the fragment.
     event.waitUntil(findLegacyPages().then((pages) => pages.map(({ url }) => openedAt.add(url))));
   });
 

@@ -1,17 +1,17 @@
-/** The browser's database, which holds the soul, the device settings and the user data. */
+/** A key-value store on IndexedDB. It holds the soul, the device settings and the user data. */
 import { get, promisifyRequest, type UseStore, update } from "idb-keyval";
 
-/** A key-value store, such as an object store of IndexedDB. */
-export interface KeyValues {
+/** A key-value store, such as an IndexedDB object store. */
+export interface KeyValueStore {
   get(key: string): Promise<unknown>;
   set(key: string, value: unknown): Promise<void>;
-  /** Replaces the value by what `change` makes of it, atomically. */
+  /** Atomically replaces the value with the result of `change`. */
   update(key: string, change: (value: unknown) => unknown): Promise<void>;
 }
 
 export type DatabaseEntry = readonly [key: string, value: unknown];
 
-export interface Database extends Omit<KeyValues, "set"> {
+export interface Database extends Omit<KeyValueStore, "set"> {
   /** Returns all entries whose key starts with `prefix`. */
   list(prefix: string): Promise<readonly DatabaseEntry[]>;
   /** Writes all entries in one transaction; `undefined` deletes a key. */
@@ -19,25 +19,29 @@ export interface Database extends Omit<KeyValues, "set"> {
 }
 
 const storeName = "keep";
-/** Safari and a blocked deletion can leave a request without any answer. */
+/**
+ * Timeout for opening the database. The request may never settle in Safari, or while a deletion is
+ * blocked.
+ */
 const openTimeoutMs = 10_000;
 
 /**
- * Uses IndexedDB, with one connection that is opened when it is needed. Call it once for each worker.
+ * Creates a store with a single, lazily opened IndexedDB connection. Call it once per worker.
  *
- * @param onClosed the browser has closed the connection, or somebody deletes the database.
+ * @param onClosed called when the browser closes the connection, or the database is deleted
  */
-export function createIndexedDbValues(name: string, onClosed = (): void => {}): Database {
+export function createIndexedDbStore(name: string, onClosed = (): void => {}): Database {
   let connection: Promise<IDBDatabase> | undefined;
   const open = async (version?: number): Promise<IDBDatabase> => {
     const request = indexedDB.open(name, version);
     request.onupgradeneeded = () => request.result.createObjectStore(storeName);
     const database = await new Promise<IDBDatabase>((resolve, reject) => {
-      setTimeout(() => reject(new Error("the database does not open")), openTimeoutMs);
+      setTimeout(() => reject(new Error("timeout opening the database")), openTimeoutMs);
       promisifyRequest(request).then(resolve, reject);
     });
     if (!database.objectStoreNames.contains(storeName)) {
-      // Only a new version can get the store that a damaged database has lost.
+      // The database is damaged and has lost its object store, which can only be recreated in a
+      // version upgrade.
       database.close();
       return open(database.version + 1);
     }
@@ -59,7 +63,7 @@ export function createIndexedDbValues(name: string, onClosed = (): void => {}): 
       throw error;
     }
   };
-  // Safari loses connections without an event, so a new one gets a second try.
+  // Retry once on a new connection, because Safari can drop a connection without firing an event.
   const store: UseStore = (mode, use) => tryOnce(mode, use).catch(() => tryOnce(mode, use));
   return {
     get: (key) => get<unknown>(key, store),
@@ -70,7 +74,7 @@ export function createIndexedDbValues(name: string, onClosed = (): void => {}): 
           promisifyRequest(objects.getAllKeys(range)),
           promisifyRequest<unknown[]>(objects.getAll(range)),
         ]);
-        return keys.map((key, at): DatabaseEntry => [String(key), values[at]]);
+        return keys.map((key, index): DatabaseEntry => [String(key), values[index]]);
       }),
     write: (entries) =>
       store("readwrite", (objects) => {
@@ -80,7 +84,7 @@ export function createIndexedDbValues(name: string, onClosed = (): void => {}): 
             else objects.put(value, key);
           }
         } catch (error) {
-          // Otherwise the requests before the failing one would be committed.
+          // Abort explicitly, or the requests before the failed one would be committed.
           objects.transaction.abort();
           throw error;
         }
@@ -90,7 +94,7 @@ export function createIndexedDbValues(name: string, onClosed = (): void => {}): 
   };
 }
 
-export function createValuesInMemory(): KeyValues {
+export function createInMemoryStore(): KeyValueStore {
   const memory = new Map<string, unknown>();
   return {
     get: async (key) => memory.get(key),

@@ -5,12 +5,12 @@ import { wrapSoul } from "../../nara/identity/seal.ts";
 import type { SyncState } from "../../nara/services/user-data/sync.ts";
 import { blockedReason } from "../../shared/server-contract.ts";
 import {
-  accepted,
-  ask,
   createProfile,
   createTestHost,
+  okResult,
+  openPage,
+  runCommand,
   stateOf,
-  visit,
 } from "../testing/test-host.ts";
 import { createRecoveryCookie } from "./recovery-cookie.ts";
 
@@ -18,7 +18,10 @@ const random = createSystemRandom();
 const alice = mintIdentity(new Uint8Array(32).fill(7));
 const aliceKey = `cookie key of ${alice.name}`;
 
-/** Opens a page in a browser without a stored soul. `failure` is the outcome of every request. */
+/**
+ * Opens a page in a browser without a stored soul. While `failure` is set, requests fail in that
+ * way.
+ */
 async function open(
   browser: {
     cookie?: string | undefined;
@@ -55,11 +58,11 @@ async function open(
     });
     return host.pass(20);
   };
-  return { browser, profile: { ...profile, cookie }, host, page: await visit(host), enterSync };
+  return { browser, profile: { ...profile, cookie }, host, page: await openPage(host), enterSync };
 }
 
 test.each(["offline", 200, 410, 429, 503] as const)(
-  "no stranger is born while reading the cookie fails with %s",
+  "no new nara is created while reading the cookie fails with %s",
   async (failure) => {
     const { browser, host, page } = await open({ cookie: aliceKey, failure });
     await host.pass(60_000);
@@ -86,7 +89,7 @@ test("the cookie exists while sync is active, and a failed request is retried", 
 
 test("the cookie follows the current nara", async () => {
   const { browser, host, page, enterSync } = await open({ cookie: aliceKey });
-  await ask(host, page, "rename", ["zorro"]);
+  await runCommand(host, page, "rename", ["zorro"]);
   expect(browser.cookie).toBeUndefined();
   await enterSync("synced");
   expect(browser.cookie).toBe("cookie key of zorro");
@@ -94,9 +97,9 @@ test("the cookie follows the current nara", async () => {
 
 test("signing out deletes the cookie, the push subscription and all data, including replaced souls", async () => {
   const { browser, host, page, enterSync } = await open();
-  await ask(host, page, "rename", ["zorro"]);
+  await runCommand(host, page, "rename", ["zorro"]);
   await enterSync("synced");
-  expect(await ask(host, page, "signOut", [])).toEqual(accepted);
+  expect(await runCommand(host, page, "signOut", [])).toEqual(okResult);
   await host.pass(60_000);
   expect([browser.cookie, host.values.stored.size]).toEqual([undefined, 0]);
   expect(host.naras.all.at(-1)?.calls).toEqual(["start", "unsubscribe", "stop"]);
@@ -106,8 +109,8 @@ test("signing out deletes the cookie, the push subscription and all data, includ
 test("signing out fails and changes nothing if the cookie cannot be deleted", async () => {
   const { browser, host, page } = await open({ cookie: aliceKey });
   browser.failure = "offline";
-  expect(await ask(host, page, "signOut", [])).toMatchObject({
-    refusal: expect.stringContaining("need to be online"),
+  expect(await runCommand(host, page, "signOut", [])).toMatchObject({
+    error: expect.stringContaining("need to be online"),
   });
   expect(host.naras.first().calls).toEqual(["start"]);
   expect(host.values.stored.has("soul")).toBe(true);
@@ -116,15 +119,15 @@ test("signing out fails and changes nothing if the cookie cannot be deleted", as
 test("signing out fails if the database cannot be cleared", async () => {
   const { host, page } = await open();
   host.values.failWith("broken");
-  expect(await ask(host, page, "signOut", [])).toMatchObject({
-    refusal: expect.stringContaining("Couldn't remove"),
+  expect(await runCommand(host, page, "signOut", [])).toMatchObject({
+    error: expect.stringContaining("Couldn't remove"),
   });
   expect(stateOf(page)?.status).toBe("running");
 });
 
 test("erasing deletes the cookie and all data of the device", async () => {
   const { browser, host, page } = await open({ cookie: aliceKey });
-  expect(await ask(host, page, "erase", [])).toEqual(accepted);
+  expect(await runCommand(host, page, "erase", [])).toEqual(okResult);
   expect(host.naras.first().calls).toEqual(["start", "erase"]);
   expect([browser.cookie, host.values.stored.size]).toEqual([undefined, 0]);
   expect(stateOf(page)?.status).toBe("no-nara");
@@ -134,32 +137,32 @@ test.each([
   { state: "disconnected", message: "Can't reach the server" },
   { state: "connected", error: "unavailable", message: "Can't reach the server" },
   { state: "connected", error: "quota", message: "Nothing was deleted" },
-] as const)("the nara stays if the server does not erase it: %o", async (server) => {
+] as const)("the nara is preserved if the server does not erase it: %o", async (server) => {
   const { browser, host, page } = await open({ cookie: aliceKey });
   Object.assign(host.naras.first().server, server);
-  expect(await ask(host, page, "erase", [])).toMatchObject({
-    refusal: expect.stringContaining(server.message),
+  expect(await runCommand(host, page, "erase", [])).toMatchObject({
+    error: expect.stringContaining(server.message),
   });
   expect(host.naras.running().map(({ identity }) => identity.id)).toEqual([alice.id]);
   expect([browser.cookie, host.values.stored.has("soul")]).toEqual([aliceKey, true]);
 });
 
-test("a blocked user who wants to erase their nara is told whom to ask", async () => {
+test("a blocked user who tries to erase their nara gets the operator's contact", async () => {
   const { host, page } = await open({ cookie: aliceKey });
   const nara = host.naras.first();
   nara.server.state = "disconnected";
   const reason = blockedReason("help@example.org");
   const plaza = { address: "", reason, sinceMs: 0, nextTryAtMs: 0 };
   nara.change({ plaza: { ...plaza, state: "offline" } });
-  expect(await ask(host, page, "erase", [])).toMatchObject({
-    refusal: expect.stringMatching(/blocked you.* help@example.org$/),
+  expect(await runCommand(host, page, "erase", [])).toMatchObject({
+    error: expect.stringMatching(/blocked you.* help@example.org$/),
   });
 });
 
 test("without a server, erasing clears the device", async () => {
   const { host, page } = await open();
   host.naras.first().server.state = "unsupported";
-  expect(await ask(host, page, "erase", [])).toEqual(accepted);
+  expect(await runCommand(host, page, "erase", [])).toEqual(okResult);
   expect(host.values.stored.size).toBe(0);
 });
 
@@ -173,24 +176,24 @@ test("a device that has learned of an erasure never runs the nara again, and can
 
   browser.failure = "offline";
   const later = createTestHost(profile);
-  const reopened = await visit(later);
+  const reopened = await openPage(later);
   expect([stateOf(reopened)?.status, later.naras.running()]).toEqual(["erased", []]);
-  expect(await ask(later, reopened, "signOut", [])).toEqual(accepted);
+  expect(await runCommand(later, reopened, "signOut", [])).toEqual(okResult);
   expect(later.values.stored.size).toBe(0);
 });
 
-test("restoring the backup of an erased nara does not lose the present one", async () => {
+test("restoring the backup of an erased nara does not lose the current one", async () => {
   const { host, page } = await open();
-  const present = host.naras.first().identity;
-  await ask(host, page, "importSoul", [{ soul: alice.soulText, name: alice.name }]);
+  const current = host.naras.first().identity;
+  await runCommand(host, page, "importSoul", [{ soul: alice.soulText, name: alice.name }]);
   host.naras.running()[0]?.eraseElsewhere();
   await host.pass(20);
-  expect(await ask(host, page, "bringBackReplaced", [undefined])).toEqual(accepted);
-  expect(host.naras.running().map(({ identity }) => identity.id)).toEqual([present.id]);
+  expect(await runCommand(host, page, "bringBackReplaced", [undefined])).toEqual(okResult);
+  expect(host.naras.running().map(({ identity }) => identity.id)).toEqual([current.id]);
   expect(JSON.stringify([...host.values.stored])).not.toContain(alice.soulText);
 });
 
-test("a browser that has only the cookie of an erased nara says so, and deletes the cookie", async () => {
+test("a browser that has only the cookie of an erased nara reports the erasure, and deletes the cookie", async () => {
   const { browser, page } = await open({ cookie: aliceKey, failure: "erased" });
   expect(stateOf(page)).toEqual({ status: "no-nara", reason: "erased" });
   expect(browser.cookie).toBeUndefined();

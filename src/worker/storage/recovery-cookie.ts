@@ -1,12 +1,16 @@
 /**
- * The client of the recovery cookie (docs/explanation/devices.md). The cookie is `HttpOnly`, so only the
- * server can read and write it (src/server/web/device-routes.ts). Requests are serialised, so a slow
- * renewal cannot undo a later deletion.
+ * The client for the recovery cookie, which restores the user's nara after the browser has evicted
+ * IndexedDB (docs/explanation/devices.md). The cookie holds the key to an encrypted soul on the
+ * server.
+ *
+ * The cookie is `HttpOnly`, so every operation is a request to the server
+ * (src/server/web/device-routes.ts). Requests are serialised, so that a slow renewal cannot undo a
+ * later deletion.
  */
 
 import * as v from "valibot";
-import { accept, type Outcome, refuse } from "../../nara/base/outcome.ts";
 import type { Cancel, Clock, Log, Random } from "../../nara/base/ports.ts";
+import { err, ok, type Result } from "../../nara/base/result.ts";
 import { parseJsonAs } from "../../nara/base/schemas.ts";
 import type { Identity } from "../../nara/identity/identity.ts";
 import { unwrapSoul } from "../../nara/identity/seal.ts";
@@ -16,15 +20,21 @@ import { erasedMarker } from "../../shared/server-contract.ts";
 import type { TextResponse } from "../base/own-server.ts";
 import { createWorkQueue } from "../base/work-queue.ts";
 
-/** `not-found` and `erased`: there is a cookie, but the server has no soul for it. */
+/**
+ * `unavailable` means that the server could not be reached. `not-found` and `erased` mean that
+ * there is a cookie, but the server has no soul for it.
+ */
 export type RestoreError = "unavailable" | "not-found" | "erased";
 
 export interface RecoveryCookie {
-  /** Returns the nara that the cookie stands for, or undefined if there is no cookie. */
-  restore(): Promise<Outcome<Identity | undefined, RestoreError>>;
-  /** Sets or renews the cookie once the nara's sync is active, and deletes it when sync is turned off. */
+  /** Returns the identity that the cookie refers to, or undefined if there is no cookie. */
+  restore(): Promise<Result<Identity | undefined, RestoreError>>;
+  /**
+   * Keeps the cookie up to date. Sets or renews the cookie while the nara syncs its user data with
+   * the server, and deletes the cookie when sync is turned off.
+   */
   follow(nara: Pick<Nara, "view" | "watch" | "addCookieKey">): Cancel;
-  /** Deletes the cookie and stops following. Resolves with false if the server cannot be reached. */
+  /** Deletes the cookie and cancels `follow`. Resolves with false if the server is unreachable. */
   remove(): Promise<boolean>;
 }
 
@@ -32,13 +42,16 @@ export interface RecoveryCookieDeps {
   readonly clock: Pick<Clock, "after">;
   readonly random: Random;
   readonly log: Log;
-  /** Resolves with undefined after a network error or a timeout. */
+  /**
+   * Sends a request to the cookie endpoint. Resolves with undefined on a network error or a
+   * timeout.
+   */
   request(method: "POST" | "PUT" | "DELETE", body?: string): Promise<TextResponse | undefined>;
 }
 
-/** For embeds and static hosts. */
+/** A no-op implementation, for embeds and static hosts. */
 export const noRecoveryCookie: RecoveryCookie = {
-  restore: async () => accept(undefined),
+  restore: async () => ok(undefined),
   follow: () => () => {},
   remove: async () => true,
 };
@@ -62,7 +75,7 @@ export function createRecoveryCookie({
   let stopFollowing: Cancel | undefined;
 
   const follow: RecoveryCookie["follow"] = (nara) => {
-    let wanted: Action | undefined;
+    let desiredAction: Action | undefined;
     let cancelRetry: Cancel | undefined;
 
     const send = async (action: Action): Promise<boolean> => {
@@ -73,20 +86,20 @@ export function createRecoveryCookie({
     const reconcile = (): void =>
       void queue.run(async () => {
         cancelRetry?.();
-        if (wanted !== undefined && !(await send(wanted)))
+        if (desiredAction !== undefined && !(await send(desiredAction)))
           cancelRetry = clock.after(retryDelayMs, reconcile);
       });
     const onSync = (sync: SyncView | undefined): void => {
       const action = sync && actionByState[sync.state];
-      if (action === undefined || action === wanted) return;
-      wanted = action;
+      if (action === undefined || action === desiredAction) return;
+      desiredAction = action;
       reconcile();
     };
 
     const unwatch = nara.watch(({ sync }) => onSync(sync));
     onSync(nara.view().sync);
     stopFollowing = () => {
-      wanted = undefined;
+      desiredAction = undefined;
       unwatch();
       cancelRetry?.();
     };
@@ -97,15 +110,15 @@ export function createRecoveryCookie({
     follow,
     async restore() {
       const response = await queue.run(() => request("POST"));
-      if (response === undefined || !isFinal(response)) return refuse("unavailable");
+      if (response === undefined || !isFinal(response)) return err("unavailable");
       if (response.status === 410)
-        return refuse(response.text === erasedMarker ? "erased" : "not-found");
-      if (response.status !== 200) return accept(undefined);
+        return err(response.text === erasedMarker ? "erased" : "not-found");
+      if (response.status !== 200) return ok(undefined);
       const found = parseJsonAs(responseSchema, response.text);
-      // Something else has responded, such as a captive portal.
-      if (found === undefined) return refuse("unavailable");
+      // The response is not from our server, but for example from a captive portal.
+      if (found === undefined) return err("unavailable");
       const identity = unwrapSoul(found.wrappedSoul, found.key, random);
-      return identity === undefined ? refuse("not-found") : accept(identity);
+      return identity === undefined ? err("not-found") : ok(identity);
     },
     async remove() {
       const stop = stopFollowing;
@@ -119,6 +132,9 @@ export function createRecoveryCookie({
   };
 }
 
-/** Whether a retry would get the same response. */
+/**
+ * Returns whether the response is definitive, as opposed to a transient failure that is worth
+ * retrying.
+ */
 const isFinal = (response: TextResponse | undefined): boolean =>
   response !== undefined && response.status < 500 && ![408, 429].includes(response.status);

@@ -1,8 +1,8 @@
 /**
  * The settings of this device. Unlike the user's preferences, they are not synced.
- * Each setting is declared once, in
- * {@link settings}: which values it may have, and its value until somebody changes it. What is
- * stored, the command that changes a setting and all types follow from this table.
+ *
+ * Each setting is declared once in {@link settings}, with its schema and its default. The stored
+ * format, the validation of changes and all types are derived from that table.
  */
 
 import * as v from "valibot";
@@ -18,9 +18,9 @@ import {
 import { type TransportChoice, transportChoices } from "../../nara/mesh/transport-mode.ts";
 
 const memoryChoice = v.object({
-  /** `auto`: depends on the memory of the device. */
+  /** The size of the ledger. `auto` chooses it from the device's RAM. */
   mode: v.picklist(["auto", "short", "medium", "hog", "custom"]),
-  /** The most events in mode `custom`. The other modes ignore it. */
+  /** The ledger's capacity in mode `custom`. Other modes ignore it. */
   maxEvents: v.pipe(
     wholeNumber(),
     v.check(
@@ -37,31 +37,36 @@ export type MemoryChoice = Readonly<v.InferOutput<typeof memoryChoice>>;
 
 export const autoMemory: MemoryChoice = { mode: "auto", maxEvents: 20_000 };
 
-/** A nara in a page uses at most this part of the device's memory. */
-const partOfDevice = 1 / 16;
+/** The maximum fraction of the device's RAM that a nara uses in mode `auto`. */
+const maxRamFraction = 1 / 16;
 
 /**
- * @param deviceGib `navigator.deviceMemory`; undefined if the browser does not say it, as on many
- *   phones. Then the mode is `short`.
+ * Resolves the user's choice into a memory profile.
+ *
+ * @param deviceGib `navigator.deviceMemory`. If it is undefined, as on many phones, `auto` resolves
+ *   to `short`.
  */
-export function chosenMemory(
+export function resolveMemoryProfile(
   { mode, maxEvents }: MemoryChoice,
   deviceGib: number | undefined,
 ): MemoryProfile {
   if (mode === "custom") return { ...memoryProfile("custom"), maxEvents };
   if (mode !== "auto") return memoryProfile(mode);
   if (deviceGib === undefined) return memoryProfile("short");
-  return memoryProfile(memoryModeForRam(deviceGib * 1024 * partOfDevice));
+  return memoryProfile(memoryModeForRam(deviceGib * 1024 * maxRamFraction));
 }
 
 export const settings = {
-  /** Address of a broker, `wss://` or `ws://`; "" for the plaza of the page's server. */
+  /** The broker's `wss://` or `ws://` URL, or "" for the plaza of the page's server. */
   plazaUrl: setting<string>("", v.pipe(v.string(), v.maxLength(maxStringBytes), v.trim())),
-  /** How much the nara remembers. */
+  /** The size of the nara's ledger. */
   memory: setting<MemoryChoice>(autoMemory, memoryChoice),
   /** Whether the nara uses the plaza, the mesh, or both. */
   transport: setting<TransportChoice>("auto", v.picklist(transportChoices)),
-  /** Anybody can read what the nara knows, at its mesh address (docs/reference/server.md, Web API). */
+  /**
+   * Whether the nara serves its read-only web API to anybody at its mesh address
+   * (docs/reference/server.md, "Web API").
+   */
   publicWebApi: setting<boolean>(false, v.boolean()),
 };
 
@@ -84,7 +89,10 @@ function setting<Value>(initial: Value, schema: Setting<Value>["schema"]): Setti
 
 const table = Object.entries<Setting<unknown>>(settings);
 
-/** The name of the setting decides which values are allowed. `v.variant` is too large for the worker. */
+/**
+ * Validates a change with the schema of the named setting. `v.variant` would be simpler, but adds
+ * too much to the worker's bundle.
+ */
 export const settingChange = v.lazy((change) =>
   v.object({
     setting: v.picklist(Object.keys(settings)),
@@ -95,15 +103,15 @@ export const settingChange = v.lazy((change) =>
 ) as v.GenericSchema<unknown, SettingChange>;
 
 /**
- * Reads what was stored. A setting that is missing or cannot be read has its initial
- * value, and so has a field that a setting did not have yet when it was stored.
+ * Parses the stored settings. A missing or invalid setting gets its default, and so does a field
+ * that was added after the setting was stored.
  */
 export function parseSettings(stored: unknown): Settings {
   const known = isRecord(stored) ? stored : {};
   const read = table.map(([name, { initial, schema }]) => {
     const value = known[name];
-    const whole = isRecord(initial) && isRecord(value) ? { ...initial, ...value } : value;
-    const parsed = v.safeParse(schema, whole);
+    const merged = isRecord(initial) && isRecord(value) ? { ...initial, ...value } : value;
+    const parsed = v.safeParse(schema, merged);
     return [name, parsed.success ? parsed.output : initial];
   });
   return Object.fromEntries(read) as Settings;

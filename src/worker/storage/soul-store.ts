@@ -1,41 +1,45 @@
 /**
- * Stores the soul, its name, the souls that were replaced, and the settings, and loads identities
- * from them. Stored values are checked
- * when they are read. An invalid soul is reported, and not repaired or overwritten.
+ * Persists the current soul, the archive of replaced souls, and the device settings.
+ *
+ * Stored values are validated when they are read. An invalid soul is reported, but never repaired
+ * or overwritten automatically.
  */
 
 import * as v from "valibot";
-import { accept, type Outcome, refuse } from "../../nara/base/outcome.ts";
 import type { Random } from "../../nara/base/ports.ts";
+import { err, ok, type Result } from "../../nara/base/result.ts";
 import type { CurrentTexts, Texts } from "../../nara/base/texts.ts";
 import { type Identity, identityOf, mintIdentity } from "../../nara/identity/identity.ts";
 import { parseSettings, type Settings } from "./settings.ts";
 import { type HostStorage, namedSoul, soulKey } from "./storage.ts";
 
-/** The text of a soul, and the name of its nara. */
+/** A soul in its text form, with the name of its nara. */
 export interface NamedSoul {
   readonly soul: string;
   readonly name: string;
 }
 
 export type StoredSoul =
-  | { readonly is: "none" }
-  /** It has the form of a soul with a name. The text of the soul may still be invalid. */
-  | { readonly is: "kept"; readonly kept: NamedSoul }
-  | { readonly is: "unreadable"; readonly stored: string; readonly why: string };
+  | { readonly status: "none" }
+  /** The value has the right shape. The soul's text is not validated yet. */
+  | { readonly status: "found"; readonly value: NamedSoul }
+  | { readonly status: "unreadable"; readonly stored: string; readonly message: string };
 
-/** A soul that was replaced by another one. */
+/** An archived soul. The user can restore it for a day after it was replaced. */
 export interface ReplacedSoul extends NamedSoul {
-  /** Those of the nara that was replaced. */
+  /** The device settings at the time of the replacement. */
   readonly settings: Settings;
   readonly replacedAtMs: number;
-  /** It does not expire, because a change of domain has displaced it and not the user. */
+  /**
+   * True if the entry never expires. Set when a domain change, and not the user, caused the
+   * replacement.
+   */
   readonly isPinned?: boolean;
 }
 
 export const replacedSoulsKey = "replaced soul";
 export const settingsKey = "settings";
-/** Characters of an unreadable value that are shown to the person. */
+/** The maximum length of an unreadable value that is shown to the user. */
 const maxShownCharacters = 4096;
 
 const replacedSoul = v.object({
@@ -47,45 +51,52 @@ const replacedSoul = v.object({
 
 export type SoulStore = ReturnType<typeof createSoulStore>;
 
-/** The promises never reject. The state of the storage says whether what was written will last. */
+/**
+ * Creates the store. Its methods never reject: if a value could not be persisted, `storage.state()`
+ * reports that.
+ */
 export function createSoulStore(storage: HostStorage, texts: CurrentTexts) {
   return {
     read: (): Promise<StoredSoul> =>
       storage.get(soulKey).then(
         (stored) => readSoul(stored, texts()),
-        () => ({ is: "unreadable", stored: "", why: texts().host.cannotRead }),
+        () => ({ status: "unreadable", stored: "", message: texts().host.cannotRead }),
       ),
-    write: (kept: NamedSoul): Promise<void> => storage.set(soulKey, { ...kept }),
-    /** Writes if nothing is stored yet. This is atomic, also between tabs. */
-    writeIfNone: (kept: NamedSoul): Promise<void> =>
-      storage.update(soulKey, (there) => (there === undefined ? { ...kept } : there)),
-    /** The souls that were replaced, without those that cannot be read. */
+    write: (soul: NamedSoul): Promise<void> => storage.set(soulKey, { ...soul }),
+    /** Writes the soul only if none is stored. Atomic across tabs. */
+    writeIfNone: (soul: NamedSoul): Promise<void> =>
+      storage.update(soulKey, (existing) => (existing === undefined ? { ...soul } : existing)),
+    /** Returns the replaced souls, skipping invalid entries. */
     readReplaced: async (): Promise<readonly ReplacedSoul[]> =>
       parseReplacedSouls(await storage.get(replacedSoulsKey)),
-    /** Replaces the list of replaced souls by what `change` makes of it. This is atomic, also between tabs. */
+    /** Updates the list of replaced souls with `change`. Atomic across tabs. */
     changeReplaced: (
       change: (replaced: readonly ReplacedSoul[]) => readonly ReplacedSoul[],
     ): Promise<void> =>
       storage.update(replacedSoulsKey, (stored) => change(parseReplacedSouls(stored))),
-    /** A setting that cannot be read has its initial value. */
+    /** Returns the settings, with defaults for those that are missing or invalid. */
     readSettings: async (): Promise<Settings> => parseSettings(await storage.get(settingsKey)),
-    // Preserves preferences of version 0.2 whose migration has failed so far.
+    // Merge instead of replacing. Version 0.2 stored the user's preferences under this key too, and
+    // they must survive until `migrateDevice` (stored-user-data.ts) has succeeded.
     writeSettings: (next: Settings): Promise<void> =>
       storage.update(settingsKey, (stored) => ({ ...Object(stored), ...next })),
   };
 }
 
 function readSoul(stored: unknown, texts: Texts): StoredSoul {
-  if (stored === undefined) return { is: "none" };
+  if (stored === undefined) return { status: "none" };
   if (v.is(namedSoul, stored))
-    return { is: "kept", kept: { soul: stored.soul, name: stored.name } };
-  return { is: "unreadable", stored: printable(stored), why: texts.host.notASoul };
+    return { status: "found", value: { soul: stored.soul, name: stored.name } };
+  return { status: "unreadable", stored: printable(stored), message: texts.host.notASoul };
 }
 
-/** Earlier versions of the page stored only one soul, without a list. */
+/**
+ * Parses the list of replaced souls. Also accepts a single entry, which is what earlier versions
+ * stored.
+ */
 function parseReplacedSouls(stored: unknown): readonly ReplacedSoul[] {
-  return [stored].flat().flatMap((one) => {
-    const parsed = v.safeParse(replacedSoul, one);
+  return [stored].flat().flatMap((entry) => {
+    const parsed = v.safeParse(replacedSoul, entry);
     if (!parsed.success) return [];
     return [{ ...parsed.output, settings: parseSettings(parsed.output.settings) }];
   });
@@ -96,10 +107,16 @@ function printable(stored: unknown): string {
   return text.slice(0, maxShownCharacters);
 }
 
-/** The refusal holds what is stored, as far as it can be shown, and a sentence that says what is wrong. */
-export type LoadedIdentity = Outcome<Identity, { readonly stored: string; readonly why: string }>;
+/**
+ * On failure, the error contains a printable excerpt of the stored value, and a message for the
+ * user.
+ */
+export type LoadedIdentity = Result<
+  Identity,
+  { readonly stored: string; readonly message: string }
+>;
 
-/** The identity that is stored in this browser. The first time, it is minted and stored. */
+/** Loads the stored identity. If there is none, mints and stores a new one. */
 export async function loadIdentity(
   store: SoulStore,
   random: Random,
@@ -107,53 +124,59 @@ export async function loadIdentity(
 ): Promise<LoadedIdentity> {
   let read = await store.read();
   let minted: Identity | undefined;
-  if (read.is === "none") {
+  if (read.status === "none") {
     minted = mintIdentity(random.bytes(32));
     await store.writeIfNone(namedSoulOf(minted));
-    // Another tab may have stored its soul first. The stored one counts.
+    // Read again, because another tab may have won the race to store its soul.
     read = await store.read();
   }
-  if (read.is === "none") return refuse({ stored: "", why: texts.host.cannotRead });
-  if (read.is === "unreadable") return refuse({ stored: read.stored, why: read.why });
-  if (read.kept.soul === minted?.soulText) return accept(minted);
-  const identity = identityOf(read.kept, texts);
-  return identity.ok ? identity : refuse({ stored: read.kept.soul, why: identity.refusal });
+  if (read.status === "none") return err({ stored: "", message: texts.host.cannotRead });
+  if (read.status === "unreadable") return err({ stored: read.stored, message: read.message });
+  if (read.value.soul === minted?.soulText) return ok(minted);
+  const identity = identityOf(read.value, texts);
+  return identity.ok ? identity : err({ stored: read.value.soul, message: identity.error });
 }
 
 export const namedSoulOf = ({ soulText, name }: Identity): NamedSoul => ({ soul: soulText, name });
 
-/** How long a person can get a replaced soul back. */
-const keepReplacedMs = 86_400_000;
+/** How long a replaced soul can be restored. */
+const replacedSoulTtlMs = 86_400_000;
 const maxReplaced = 50;
 
-/** The souls that were replaced in the last day or are pinned, the newest one first. Deletes all others. */
-export async function recentlyReplaced(
+/**
+ * Returns the souls that were replaced in the last day or are pinned, newest first. Also deletes
+ * the expired ones.
+ */
+export async function listReplacedSouls(
   store: SoulStore,
   nowMs: number,
 ): Promise<readonly ReplacedSoul[]> {
   const isRecent = ({ replacedAtMs, isPinned }: ReplacedSoul): boolean =>
-    isPinned || Math.abs(nowMs - replacedAtMs) < keepReplacedMs;
+    isPinned || Math.abs(nowMs - replacedAtMs) < replacedSoulTtlMs;
   const replaced = await store.readReplaced();
   if (!replaced.every(isRecent)) await store.changeReplaced((all) => all.filter(isRecent));
   return replaced.filter(isRecent);
 }
 
-/** Keeps a soul that `next` replaces. Refuses if an older one would have to be deleted for it. */
-export async function keepReplaced(
+/**
+ * Archives a soul that `next` replaces. Returns an error if the archive is full, instead of
+ * evicting an older soul.
+ */
+export async function archiveReplacedSoul(
   store: SoulStore,
   replaced: ReplacedSoul,
   next: NamedSoul,
   texts: Texts,
-): Promise<Outcome<undefined>> {
-  const isOther = (one: NamedSoul): boolean => !isSameSoul(one, replaced);
-  const recent = await recentlyReplaced(store, replaced.replacedAtMs);
-  if (recent.filter((one) => isOther(one) && !isSameSoul(one, next)).length >= maxReplaced) {
-    return refuse(texts.host.tooManyReplaced(maxReplaced));
+): Promise<Result<undefined>> {
+  const isOther = (soul: NamedSoul): boolean => !isSameSoul(soul, replaced);
+  const recent = await listReplacedSouls(store, replaced.replacedAtMs);
+  if (recent.filter((soul) => isOther(soul) && !isSameSoul(soul, next)).length >= maxReplaced) {
+    return err(texts.host.tooManyReplaced(maxReplaced));
   }
   const isPinned = recent.some((soul) => soul.isPinned && !isOther(soul));
   const entry = { ...replaced, ...(isPinned && { isPinned }) };
   await store.changeReplaced((all) => [entry, ...all.filter(isOther)]);
-  return accept(undefined);
+  return ok(undefined);
 }
 
 export const isSameIdentity = (a: Identity, b: Identity): boolean =>

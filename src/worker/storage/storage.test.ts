@@ -11,19 +11,22 @@ test.each([
   ["denied", "The user denied permission to access the database."],
   ["full", "QuotaExceededError"],
   ["damaged", "Internal error opening backing store"],
-])("%s storage keeps values in memory, and stores them when it works", async (state, error) => {
-  const database = createMemoryValues();
-  const storage = createHostStorage(database);
-  database.failWith(error);
-  await storage.set("soul", alice);
-  expect([storage.state(), await storage.get("soul")]).toEqual([state, alice]);
+])(
+  "%s storage holds values in memory, and persists them when it recovers",
+  async (state, error) => {
+    const database = createMemoryValues();
+    const storage = createHostStorage(database);
+    database.failWith(error);
+    await storage.set("soul", alice);
+    expect([storage.state(), await storage.get("soul")]).toEqual([state, alice]);
 
-  database.failWith(undefined);
-  await storage.check();
-  expect([storage.state(), database.stored.get("soul")]).toEqual(["working", alice]);
-});
+    database.failWith(undefined);
+    await storage.check();
+    expect([storage.state(), database.stored.get("soul")]).toEqual(["working", alice]);
+  },
+);
 
-test("a damaged database is not taken for an empty one", async () => {
+test("a damaged database is not mistaken for an empty one", async () => {
   const database = createMemoryValues({ soul: alice });
   database.failWith("Internal error");
   await expect(createHostStorage(database).get("soul")).rejects.toThrow();
@@ -39,7 +42,7 @@ test("a soul that could not be read is never overwritten", async () => {
   expect([storage.state(), database.stored.get("soul")]).toEqual(["damaged", alice]);
 });
 
-test("what was cleared is stored again only if the person wants it", async () => {
+test("cleared data is persisted again only on the user's request", async () => {
   const database = createMemoryValues({ soul: alice });
   const storage = createHostStorage(database);
   await storage.get("soul");
@@ -53,7 +56,7 @@ test("what was cleared is stored again only if the person wants it", async () =>
   expect(Object.fromEntries(database.stored)).toEqual({ soul: alice, settings: "new" });
 });
 
-test("a full storage keeps the old soul while it has no space for its copy", async () => {
+test("a full storage does not overwrite the old soul while it cannot archive it", async () => {
   const database = createMemoryValues({ soul: alice });
   const noSpace = () => Promise.reject(new Error("QuotaExceededError"));
   const storage = createHostStorage({

@@ -1,13 +1,15 @@
 /**
- * The storage of a host: the browser's database, and an in-memory copy of all that was read or written.
+ * The storage of the worker that hosts a nara: the browser's database, plus an in-memory copy of
+ * every value that was read or written.
  *
- * - The soul and the settings (`KeyValues`) stay usable while the database fails, and are persisted in
- *   one transaction when it works again.
- * - A write of user data (`DeviceStore`) is either persisted, or rejected and forgotten. Only where
- *   storage was denied from the start is the store volatile, and accepts user data like a setting.
+ * - The soul and the settings (`KeyValueStore`) remain usable while the database fails. They are
+ *   marked dirty, and flushed in one transaction when it recovers.
+ * - A write of user data (`DeviceStore`) is either persisted, or rejected and discarded. The
+ *   exception is a browser that denies storage from the start: user data is then held in memory
+ *   only.
  *
- * It never polls. It compares the stored soul with the one that it has seen before each write, and when
- * `check` is called. It never overwrites a soul that it has not seen.
+ * Before each write and on `check`, the stored soul is compared with the soul that was last seen.
+ * This detects eviction without polling, and ensures that an unknown soul is never overwritten.
  */
 
 import pLimit from "p-limit";
@@ -15,27 +17,34 @@ import * as v from "valibot";
 import { createListeners } from "../../nara/base/listeners.ts";
 import type { DeviceStore } from "../../nara/base/ports.ts";
 import { identityOf } from "../../nara/identity/identity.ts";
-import type { Database, DatabaseEntry, KeyValues } from "./database.ts";
+import type { Database, DatabaseEntry, KeyValueStore } from "./database.ts";
 
 /**
- * | state | why | what ends it |
+ * The health of the storage.
+ *
+ * | state | cause | returns to `working` after |
  * |---|---|---|
- * | `denied` | the browser forbids storage | a write or a check that succeeds |
- * | `full` | there is no space | the same |
- * | `damaged` | the database fails, or something else is in the place of the soul | the same, or the next start |
- * | `cleared` | the soul was deleted | only `storeAgain`, because the person may have wanted it |
+ * | `denied` | the browser forbids storage | a successful write or check |
+ * | `full` | the quota is exceeded | a successful write or check |
+ * | `damaged` | the database fails, or holds an unexpected soul | a successful write or check, or a restart |
+ * | `cleared` | the soul was deleted | only `storeAgain`, because the user may have deleted it on purpose |
  */
 export type StorageState = "working" | "denied" | "full" | "damaged" | "cleared";
 
-/** `get` rejects only for the soul: a damaged database may hold one, so no new nara is born. */
-export interface HostStorage extends KeyValues, DeviceStore {
+/**
+ * The worker's storage for the soul, the settings and the user data, with health monitoring.
+ *
+ * The inherited `get` rejects only when the soul cannot be read. A damaged database may still
+ * contain a soul, and if `get` resolved with undefined, the worker would create a new nara.
+ */
+export interface HostStorage extends KeyValueStore, DeviceStore {
   state(): StorageState;
   onState(listener: () => void): void;
-  /** Finds out whether the soul is still stored, or can be stored now. */
+  /** Verifies that the soul is still stored, flushes dirty values, and updates the state. */
   check(): Promise<void>;
-  /** Stores all that is in memory, also if it was deleted. */
+  /** Persists everything that is in memory, even if the database was cleared. */
   storeAgain(): Promise<void>;
-  /** Deletes everything, in one transaction. Resolves with false if that fails. */
+  /** Deletes everything in one transaction. Resolves with false on failure. */
   clear(): Promise<boolean>;
 }
 
@@ -44,19 +53,22 @@ export const namedSoul = v.object({ soul: v.string(), name: v.string() });
 
 export const outboxKey = "unsent postcards";
 export const storedOutbox = v.object({
-  /** Id of the nara that wrote them. */
+  /** The id of the nara that queued the postcards. */
   naraId: v.string(),
-  /** Those that wait. */
+  /** The texts of the postcards that are waiting to be sent. */
   messages: v.array(v.string()),
-  /** All others. They cannot come home after a restart. */
+  /**
+   * The texts of the postcards that were sent or have failed. After a restart, all of them count as
+   * failed, because their return can no longer be tracked.
+   */
   left: v.optional(v.array(v.string()), []),
 });
 
 export function createHostStorage(database: Database): HostStorage {
   const memory = new Map<string, unknown>();
-  /** The keys whose value in memory is not in the database yet. */
+  /** The keys whose in-memory value has not been persisted yet. */
   const dirty = new Set<string>();
-  /** The soul that the database had when it was last read or written. */
+  /** The soul that was last read from or written to the database. */
   let seenSoul: unknown;
   let state: StorageState = "working";
   const changes = createListeners<void>();
@@ -68,7 +80,7 @@ export function createHostStorage(database: Database): HostStorage {
     changes.notify();
   };
 
-  const remember = (key: string, stored: unknown): void => {
+  const cache = (key: string, stored: unknown): void => {
     if (stored === undefined) memory.delete(key);
     else memory.set(key, stored);
     if (key === soulKey) seenSoul = stored;
@@ -89,41 +101,44 @@ export function createHostStorage(database: Database): HostStorage {
     try {
       const stored = await database.get(key);
       if (key === soulKey && isDeleted(stored)) enter("cleared");
-      else remember(key, stored);
+      else cache(key, stored);
     } catch (error) {
-      if (state !== "cleared") enter(stateAfter(error));
+      if (state !== "cleared") enter(classifyError(error));
       if (key === soulKey && state === "damaged" && !memory.has(key)) throw error;
     }
     return memory.get(key);
   };
 
-  /** Writes the batch together with all dirty values, unless the stored soul has changed. */
+  /**
+   * Writes the batch and all dirty values, unless the stored soul has changed. Returns the new
+   * state.
+   */
   const flush = async (batch: readonly DatabaseEntry[]): Promise<StorageState> => {
     const stored = await database.get(soulKey);
     if (isDeleted(stored)) return "cleared";
     const isOther = stored !== undefined && JSON.stringify(stored) !== JSON.stringify(seenSoul);
     if (isOther && memory.has(soulKey)) return "damaged";
-    // After a failure, rewriting the soul tests whether writes work again.
+    // After a failure, rewrite the soul to probe whether writes work again.
     if (state !== "working" && memory.has(soulKey)) dirty.add(soulKey);
     const entries = [...dirty].map((key): DatabaseEntry => [key, memory.get(key)]).concat(batch);
     if (entries.length > 0) await database.write(entries);
     dirty.clear();
-    for (const [key, value] of entries) remember(key, value);
+    for (const [key, value] of entries) cache(key, value);
     return "working";
   };
 
   const check = async (batch: readonly DatabaseEntry[] = []): Promise<void> => {
-    if (state !== "cleared") enter(await flush(batch).catch(stateAfter));
+    if (state !== "cleared") enter(await flush(batch).catch(classifyError));
   };
 
   const list = async (prefix: string) => {
     if (state === "cleared" || isVolatile())
       return [...memory].filter(([key]) => key.startsWith(prefix)).filter(isText);
     const entries = await database.list(prefix).catch((error: unknown) => {
-      enter(stateAfter(error));
+      enter(classifyError(error));
       throw error;
     });
-    for (const [key, value] of entries) if (!dirty.has(key)) remember(key, value);
+    for (const [key, value] of entries) if (!dirty.has(key)) cache(key, value);
     return entries.filter(isText);
   };
 
@@ -136,7 +151,7 @@ export function createHostStorage(database: Database): HostStorage {
     if (state !== "working") throw new Error(`the storage is ${state}`);
   };
 
-  const update: KeyValues["update"] = (key, change) =>
+  const update: KeyValueStore["update"] = (key, change) =>
     mutex(async () => {
       await check();
       if (state === "working") {
@@ -146,9 +161,9 @@ export function createHostStorage(database: Database): HostStorage {
             changed = change(stored);
             return changed;
           });
-          return remember(key, changed);
+          return cache(key, changed);
         } catch (error) {
-          enter(stateAfter(error));
+          enter(classifyError(error));
         }
       }
       defer(key, change(await read(key).catch(() => undefined)));
@@ -185,7 +200,7 @@ export function createHostStorage(database: Database): HostStorage {
       mutex(async () => {
         if (state === "cleared") seenSoul = undefined;
         for (const key of memory.keys()) dirty.add(key);
-        enter(await flush([]).catch(stateAfter));
+        enter(await flush([]).catch(classifyError));
       }),
   };
 }
@@ -193,10 +208,11 @@ export function createHostStorage(database: Database): HostStorage {
 const isText = (entry: DatabaseEntry): entry is [string, string] => typeof entry[1] === "string";
 
 /**
- * Chromium denies with an `UnknownError`, which only its message tells from damage. A browser without
- * IndexedDB causes a `ReferenceError` or a `TypeError`.
+ * Classifies a database error. Chromium reports both denial and corruption as `UnknownError`, so
+ * the message must be inspected. A browser without IndexedDB throws a `ReferenceError` or a
+ * `TypeError`.
  */
-function stateAfter(error: unknown): StorageState {
+function classifyError(error: unknown): StorageState {
   if (/Quota/i.test(String(error))) return "full";
   const denials = /SecurityError|NotAllowedError|ReferenceError|TypeError|denied|not allow/;
   return denials.test(String(error)) ? "denied" : "damaged";

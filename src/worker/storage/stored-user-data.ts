@@ -1,13 +1,20 @@
-/** The user data of naras that are not running: to describe them, before a rename, after an erasure, and to migrate version 0.2. */
+/**
+ * Accesses stored user data without a running nara: to copy it on a rename, to summarise it, to
+ * delete it after an erasure, and to migrate it from version 0.2.
+ */
 
 import * as v from "valibot";
-import type { Outcome } from "../../nara/base/outcome.ts";
 import type { Clock, Log } from "../../nara/base/ports.ts";
+import type { Result } from "../../nara/base/result.ts";
 import type { CurrentTexts } from "../../nara/base/texts.ts";
 import { type Identity, identityOf } from "../../nara/identity/identity.ts";
-import { openManners } from "../../nara/identity/manners.ts";
+import { defaultPreferences } from "../../nara/identity/preferences.ts";
 import { friendships } from "../../nara/services/friends/contacts.ts";
-import { type Souvenir, souvenirSchema, souvenirs } from "../../nara/services/user-data/album.ts";
+import {
+  type AlbumItem,
+  albumItemSchema,
+  albumItems,
+} from "../../nara/services/user-data/album.ts";
 import { preferences } from "../../nara/services/user-data/preferences.ts";
 import { splitKey, syncSetting } from "../../nara/user-data/records.ts";
 import { createUserData, devicePrefixOf, type UserData } from "../../nara/user-data/user-data.ts";
@@ -18,21 +25,27 @@ import { type HostStorage, namedSoul } from "./storage.ts";
 export interface StoredUserDataDeps {
   readonly storage: HostStorage;
   readonly store: SoulStore;
-  readonly maker: Promise<{ publicKeyOf(identity: Identity): string }>;
+  readonly naraFactory: Promise<{ publicKeyOf(identity: Identity): string }>;
   readonly clock: Clock;
   readonly texts: CurrentTexts;
   readonly log: Log;
 }
 
-/** Friends and letters are bound to the old key, so they stay with the old nara, as does its note. */
-const copiedOnRename = [preferences, souvenirs, syncSetting].map(({ name }) => name);
+/**
+ * The collections that survive a rename. Friends, letters and the note stay with the old nara,
+ * because they are bound to its key.
+ */
+const copiedOnRename = [preferences, albumItems, syncSetting].map(({ name }) => name);
 
-/** A renamed nara has another key, and therefore other user data. */
+/**
+ * Copies user data to a renamed nara. User data is stored per public key, and a rename changes the
+ * key.
+ */
 export async function copyForRename(
   deps: StoredUserDataDeps,
   from: Identity,
   to: Identity,
-): Promise<Outcome<void>> {
+): Promise<Result<void>> {
   const source = await openUserData(deps, from);
   const loaded = await source.load();
   if (!loaded.ok) return loaded;
@@ -42,7 +55,7 @@ export async function copyForRename(
   return (await openUserData(deps, to)).merge(records);
 }
 
-/** What a user recognises a nara by. Unreadable data counts as empty. */
+/** Returns details that help the user recognise a nara. Unreadable data is treated as empty. */
 export async function summariseUserData(deps: StoredUserDataDeps, identity: Identity) {
   const userData = await openUserData(deps, identity);
   await userData.load();
@@ -52,12 +65,12 @@ export async function summariseUserData(deps: StoredUserDataDeps, identity: Iden
   };
 }
 
-/** A failure shows in the state of the storage. */
+/** Deletes a nara's user data. Never rejects: a failure is reported through the storage state. */
 export async function deleteUserData(
-  { storage, maker }: StoredUserDataDeps,
+  { storage, naraFactory }: StoredUserDataDeps,
   identity: Identity,
 ): Promise<void> {
-  const prefix = devicePrefixOf((await maker).publicKeyOf(identity));
+  const prefix = devicePrefixOf((await naraFactory).publicKeyOf(identity));
   await storage
     .list(prefix)
     .then((entries) => storage.write(Array.from(entries, ([key]) => [key, undefined])))
@@ -69,18 +82,22 @@ const oldSettings = v.object({ manners: v.record(v.string(), v.unknown()) });
 const oldReplacedSoul = v.object({ ...namedSoul.entries, settings: oldSettings });
 
 /**
- * Version 0.2 stored the preferences among the settings, and one album for all naras of the browser.
- * The current nara gets the whole album, as the user saw it, and replaced naras get their own souvenirs.
- * The old entries are deleted last, so after a failure the next start migrates them again.
+ * Migrates data from version 0.2, which stored the preferences in the settings, and shared one
+ * album between all naras of a browser.
+ *
+ * The current nara gets the whole album, because that is what the user saw. Each replaced nara gets
+ * its own album items. The old entries are deleted last, so that a failed migration is retried on
+ * the next start.
  */
 export async function migrateDevice(deps: StoredUserDataDeps, current: Identity): Promise<void> {
   const { storage, store } = deps;
   const settings = await storage.get(settingsKey);
   const storedAlbum = await storage.get(oldAlbumKey);
   if (!v.is(oldSettings, settings) && storedAlbum === undefined) return;
-  const album = [storedAlbum].flat().filter((entry) => v.is(souvenirSchema, entry));
+  const album = [storedAlbum].flat().filter((entry) => v.is(albumItemSchema, entry));
   const replaced = [await storage.get(replacedSoulsKey)].flat();
-  // A failed read looks like a missing entry.
+  // Abort if the storage is unhealthy, because a failed read is indistinguishable from a missing
+  // entry.
   if (storage.state() !== "working") return;
 
   if (!(await migrateNara(deps, current, settings, album)).ok) return;
@@ -90,37 +107,41 @@ export async function migrateDevice(deps: StoredUserDataDeps, current: Identity)
     const own = album.filter(({ nara }) => nara.id === identity.value.id);
     if (!(await migrateNara(deps, identity.value, soul.settings, own)).ok) return;
   }
-  // Parsing drops the preferences.
+  // Rewrite the old entries through their parsers, which drop the migrated preferences.
   await store.changeReplaced((souls) => souls);
   await storage.update(settingsKey, parseSettings);
   await storage.set(oldAlbumKey, undefined);
 }
 
-/** The timestamp 0 loses against every later change. Defaults are skipped, so they do not turn sync on. */
+/**
+ * Writes one nara's migrated records. They get timestamp 0, so that any later change wins. Default
+ * values are skipped, because the first stored record makes the nara start syncing its user data to
+ * the server.
+ */
 async function migrateNara(
   deps: StoredUserDataDeps,
   identity: Identity,
   settings: unknown,
-  album: readonly Souvenir[],
-): Promise<Outcome<void>> {
-  const manners = v.is(oldSettings, settings) ? settings.manners : {};
+  album: readonly AlbumItem[],
+): Promise<Result<void>> {
+  const stored = v.is(oldSettings, settings) ? settings.manners : {};
   return (await openUserData(deps, identity)).update((transaction) => {
-    for (const [name, initial] of Object.entries(openManners)) {
-      const parsed = v.safeParse(preferences.schema, { [name]: manners[name] });
-      if (parsed.success && manners[name] !== initial)
+    for (const [name, initial] of Object.entries(defaultPreferences)) {
+      const parsed = v.safeParse(preferences.schema, { [name]: stored[name] });
+      if (parsed.success && stored[name] !== initial)
         transaction.set(preferences, name, parsed.output, 0);
     }
-    for (const souvenir of album) transaction.set(souvenirs, souvenir.id, souvenir, 0);
+    for (const item of album) transaction.set(albumItems, item.id, item, 0);
   });
 }
 
 const openUserData = async (
-  { storage, maker, clock, texts, log }: StoredUserDataDeps,
+  { storage, naraFactory, clock, texts, log }: StoredUserDataDeps,
   identity: Identity,
 ): Promise<UserData> =>
   createUserData({
     device: storage,
-    publicKey: (await maker).publicKeyOf(identity),
+    publicKey: (await naraFactory).publicKeyOf(identity),
     clock,
     texts,
     warn: (text) => log({ level: "warn", service: "host", text }),

@@ -1,7 +1,10 @@
-/** Fake naras for tests of the host. They record calls, and tests can change their view. */
+/**
+ * Fake naras for tests of the host (the worker that runs a nara). They record calls, and let tests
+ * change their view.
+ */
 
 import * as v from "valibot";
-import { accept, refuse } from "../../nara/base/outcome.ts";
+import { err, ok } from "../../nara/base/result.ts";
 import type { ApiError, ServerApi } from "../../nara/base/server-api.ts";
 import { alwaysEnglish } from "../../nara/base/texts.ts";
 import { type Hand, hands } from "../../nara/events/gestures.ts";
@@ -12,41 +15,46 @@ import type { EarlierLife } from "../../nara/runtime/settings.ts";
 import { type NaraViewDelta, withDelta } from "../../nara/view/view-parts.ts";
 import { sampleView } from "../../ui/testing/sample-view.ts";
 import { eventFilesService } from "../hosted-nara/event-files.ts";
-import type { HostedNara, NaraMaker, PageView, StartSettings } from "../hosted-nara/hosted-nara.ts";
+import type {
+  HostedNara,
+  NaraFactory,
+  PageView,
+  StartSettings,
+} from "../hosted-nara/hosted-nara.ts";
 
 export interface FakeNara {
-  /** What the host uses. */
+  /** The interface that the host sees. */
   readonly hosted: HostedNara;
   readonly identity: Identity;
-  /** Its present settings. */
+  /** Returns the current settings. */
   settings(): StartSettings;
-  /** The calls of `start` and `stop`, in order. */
+  /** The lifecycle calls so far, such as `start` and `stop`, in order. */
   readonly calls: readonly string[];
   isRunning(): boolean;
   life(): EarlierLife;
-  /** Another device opens the same soul. */
+  /** Simulates another device opening the same soul. */
   openOnOtherDevice(): void;
-  /** Another device or the operator erases it. */
+  /** Simulates an erasure by another device or by the operator. */
   eraseElsewhere(): void;
-  /** Tests can change how its server behaves. */
+  /** The simulated server, which tests may modify. */
   readonly server: { state: ReturnType<ServerApi["state"]>; error?: ApiError };
-  /** From now on it never finishes stopping. */
+  /** Makes every later `stop` hang forever. */
   hang(): void;
-  /** The nara reaches others only this many more times. */
+  /** Makes the reachability check fail after this many more calls. */
   loseConnectionAfter(checks: number): void;
-  /** Changes its view. */
+  /** Applies a delta to the view, and notifies the watchers. */
   change(delta: NaraViewDelta): void;
-  /** The events that it remembers. Tests can add some. An import adds each event once. */
+  /** The fake ledger, to which tests may add events. Imports skip duplicates. */
   readonly memories: SyncEvent[];
 }
 
 export interface FakeNaras {
-  readonly maker: NaraMaker;
+  readonly naraFactory: NaraFactory;
   /** All naras that were created, oldest first. */
   readonly all: readonly FakeNara[];
-  /** The first nara. Throws if there is none yet. */
+  /** Returns the first nara. Throws if there is none yet. */
   first(): FakeNara;
-  /** The naras that are started and not stopped. */
+  /** Returns the naras that have been started and not stopped. */
   running(): readonly FakeNara[];
 }
 
@@ -60,7 +68,7 @@ export function createFakeNaras(): FakeNaras {
       return first;
     },
     running: () => all.filter((nara) => nara.isRunning()),
-    maker: {
+    naraFactory: {
       publicKeyOf: (identity) => `key of ${identity.soul.seed.join(",")}`,
       create: (identity, settings, continuation) => {
         const fake = createFakeNara(identity, settings, continuation);
@@ -75,15 +83,15 @@ const fakeCommands = (identity: Identity) => ({
   readNote: command({
     takes: [],
     sends: false,
-    run: () => accept({ note: { text: identity.name } }),
+    run: () => ok({ note: { text: identity.name } }),
   }),
   play: command({
     takes: [v.string(), v.picklist(hands)],
     sends: true,
     run(name: string, mine: Hand) {
       if (name === "defect") throw new Error("a defect");
-      if (name === "nobody") return refuse("nobody is not here");
-      return accept({ name, mine, theirs: "scissors", outcome: "won" });
+      if (name === "nobody") return err("nobody is not here");
+      return ok({ name, mine, theirs: "scissors", outcome: "won" });
     },
   }),
 });
@@ -91,7 +99,7 @@ const fakeCommands = (identity: Identity) => ({
 function createFakeNara(
   identity: Identity,
   first: StartSettings,
-  { earlierLife, onReplaced, onErased }: Parameters<NaraMaker["create"]>[2],
+  { earlierLife, onReplaced, onErased }: Parameters<NaraFactory["create"]>[2],
 ): FakeNara {
   const calls: string[] = [];
   const listeners = new Set<(delta: NaraViewDelta) => void>();
@@ -106,7 +114,7 @@ function createFakeNara(
     serverState: () => server.state,
     async erase() {
       calls.push("erase");
-      return server.error ? refuse(server.error) : accept(undefined);
+      return server.error ? err(server.error) : ok(undefined);
     },
     start: () => void calls.push("start"),
     stop: () => {
@@ -131,12 +139,12 @@ function createFakeNara(
       isStrangerName: () => true,
       onChange: () => () => {},
     },
-    syncNow: async () => accept(void calls.push("sync")),
-    addCookieKey: async () => accept(`cookie key of ${identity.name}`),
-    unsubscribePush: async () => accept(void calls.push("unsubscribe")),
-    reachesOthers: async () => checksLeft-- > 0,
-    userData: { load: async () => accept(undefined) },
-    importUserData: async () => accept(undefined),
+    syncNow: async () => ok(void calls.push("sync")),
+    addCookieKey: async () => ok(`cookie key of ${identity.name}`),
+    unsubscribePush: async () => ok(void calls.push("unsubscribe")),
+    canReachPeers: async () => checksLeft-- > 0,
+    userData: { load: async () => ok(undefined) },
+    importUserData: async () => ok(undefined),
     setMemory: (next) => {
       settings = { ...settings, memory: next };
     },
@@ -178,15 +186,15 @@ function createFakeNara(
   };
 }
 
-/** The real service, with a list in place of the ledger. */
+/** Sets up the real event-files service, with an array in place of the ledger. */
 function setUpEventFiles(me: Identity, memories: SyncEvent[]) {
   const nara = {
     me,
     texts: alwaysEnglish,
     ledger: { events: () => memories },
     keyring: { idOf: () => undefined },
-    intake: {
-      async take(events: readonly SyncEvent[]) {
+    ingestion: {
+      async ingest(events: readonly SyncEvent[]) {
         const news = events.filter(({ id }) => memories.every((known) => known.id !== id));
         memories.push(...news);
         const known = events.length - news.length;

@@ -1,4 +1,7 @@
-/** Tests that every host must pass: its side of the page protocol. */
+/**
+ * Contract tests for the host's side of the page protocol (messaging/messages.ts). Every kind of
+ * host must pass them.
+ */
 import { describe, expect, test } from "vitest";
 import type { TimelineEntry } from "../../nara/view/view.ts";
 import { buildId, type ToPage } from "../messaging/messages.ts";
@@ -10,11 +13,11 @@ const helloOfLaterPage = {
   loadedAtMs: hello.loadedAtMs + 60_000,
 };
 
-/** See docs/explanation/hosts.md. */
+/** The kinds of worker in which a host can run (docs/explanation/hosts.md). */
 export type HostKind = "shared" | "leading-tab" | "single-page";
 
 export function hostAcceptance(kind: HostKind, createTestHost: () => TestHost): void {
-  const settled = async (host: TestHost, greeting: object = hello): Promise<TestPage> => {
+  const connectPage = async (host: TestHost, greeting: object = hello): Promise<TestPage> => {
     const page = host.open();
     page.send(greeting);
     await host.pass(20);
@@ -24,7 +27,7 @@ export function hostAcceptance(kind: HostKind, createTestHost: () => TestHost): 
   describe(`${kind}: the page protocol`, () => {
     test("a page that says hello gets a welcome, the state, and then the running nara", async () => {
       const host = createTestHost();
-      const page = await settled(host);
+      const page = await connectPage(host);
       expect(page.received[0]).toMatchObject({ type: "welcome", protocol: buildId });
       expect(page.received[1]).toMatchObject({ type: "state", state: { status: "starting" } });
       expect(page.received.at(-1)).toMatchObject({ type: "state", state: { status: "running" } });
@@ -32,14 +35,14 @@ export function hostAcceptance(kind: HostKind, createTestHost: () => TestHost): 
     });
 
     test("each start of a host has its own epoch", async () => {
-      const first = await settled(createTestHost());
-      const second = await settled(createTestHost());
+      const first = await connectPage(createTestHost());
+      const second = await connectPage(createTestHost());
       expect(epochOf(first.received[0])).not.toBe(epochOf(second.received[0]));
     });
 
-    test("many changes within a frame are one delta, numbered after the snapshot without gaps", async () => {
+    test("changes within a frame are merged into one delta, and deltas are numbered consecutively", async () => {
       const host = createTestHost();
-      const page = await settled(host);
+      const page = await connectPage(host);
       const snapshot = page.received.at(-1);
       const before = page.received.length;
       const nara = host.naras.first();
@@ -55,7 +58,7 @@ export function hostAcceptance(kind: HostKind, createTestHost: () => TestHost): 
 
     test("there is never more than one delta in a frame", async () => {
       const host = createTestHost();
-      const page = await settled(host);
+      const page = await connectPage(host);
       const before = page.received.length;
       for (let ms = 0; ms < 320; ms++) {
         host.naras.first().change({ clockSkewMs: ms });
@@ -68,7 +71,7 @@ export function hostAcceptance(kind: HostKind, createTestHost: () => TestHost): 
 
     test("a page that says hello again gets a new snapshot", async () => {
       const host = createTestHost();
-      const page = await settled(host);
+      const page = await connectPage(host);
       host.naras.first().change({ timeline: [entry("a")] });
       await host.pass(20);
       page.send(hello);
@@ -78,9 +81,9 @@ export function hostAcceptance(kind: HostKind, createTestHost: () => TestHost): 
       expect(host.naras.all).toHaveLength(1);
     });
 
-    test("invalid messages are ignored, and unknown commands are refused", async () => {
+    test("invalid messages are ignored, and unknown commands are rejected", async () => {
       const host = createTestHost();
-      const page = await settled(host);
+      const page = await connectPage(host);
       const before = page.received.length;
       const nonsense = [7, "hello", [], {}, { type: "hello" }, { type: "command", id: "7" }];
       for (const message of nonsense) page.send(message);
@@ -92,10 +95,10 @@ export function hostAcceptance(kind: HostKind, createTestHost: () => TestHost): 
       page.send({ type: "command", id: 10, name: "toString", input: [] });
       page.send({ type: "command", id: 11, name: "rename", input: ["x".repeat(5000)] });
       await host.pass(20);
-      const refused = page.received
+      const rejected = page.received
         .slice(before)
         .map((message) => message.type === "result" && !message.result.ok && message.id);
-      expect(refused.toSorted((one, other) => Number(one) - Number(other))).toEqual([9, 10, 11]);
+      expect(rejected.toSorted((a, b) => Number(a) - Number(b))).toEqual([9, 10, 11]);
       expect(host.naras.running()).toHaveLength(1);
     });
 
@@ -103,7 +106,11 @@ export function hostAcceptance(kind: HostKind, createTestHost: () => TestHost): 
       "a page of another build that was loaded before the host gets only the version: %o",
       async (time) => {
         const host = createTestHost();
-        const page = await settled(host, { ...helloOfLaterPage, loadedAtMs: undefined, ...time });
+        const page = await connectPage(host, {
+          ...helloOfLaterPage,
+          loadedAtMs: undefined,
+          ...time,
+        });
         expect(page.received).toMatchObject([{ type: "welcome", protocol: buildId }]);
         expect(host.closed()).toBe(0);
       },
@@ -111,18 +118,18 @@ export function hostAcceptance(kind: HostKind, createTestHost: () => TestHost): 
 
     test("a host starts the same soul again for the next page", async () => {
       const host = createTestHost();
-      const page = await settled(host);
+      const page = await connectPage(host);
       page.send({ type: "leaving" });
-      await settled(host);
+      await connectPage(host);
       const souls = host.naras.all.map((nara) => nara.identity.soulText);
       expect(souls).toEqual([souls[0], souls[0]]);
       expect(host.naras.running()).toHaveLength(1);
     });
 
-    test("the lock of a page shows that it ended without a message", async () => {
+    test("a released page lock reveals that the page has crashed", async () => {
       const host = createTestHost();
-      const die = await host.locks.tryTake("page 1");
-      await settled(host, { ...hello, pageLock: "page 1" });
+      const die = await host.locks.tryAcquire("page 1");
+      await connectPage(host, { ...hello, pageLock: "page 1" });
       await host.pass(3_600_000);
       expect(host.naras.running()).toHaveLength(1);
       die?.();
@@ -135,14 +142,14 @@ export function hostAcceptance(kind: HostKind, createTestHost: () => TestHost): 
     describe(`${kind}: several pages`, () => {
       test("three pages share one nara and get the same view", async () => {
         const host = createTestHost();
-        const pages = [await settled(host), await settled(host), await settled(host)];
+        const pages = [await connectPage(host), await connectPage(host), await connectPage(host)];
         expect(host.naras.all).toHaveLength(1);
         expect(new Set(pages.map((page) => JSON.stringify(page.received.at(-1)))).size).toBe(1);
       });
 
       test("a page gets nothing before it says hello", async () => {
         const host = createTestHost();
-        await settled(host);
+        await connectPage(host);
         const silent = host.open();
         host.naras.first().change({ timeline: [entry("a")] });
         await host.pass(100);
@@ -151,7 +158,7 @@ export function hostAcceptance(kind: HostKind, createTestHost: () => TestHost): 
 
       test("a page that joins in the middle of a frame gets every change exactly once", async () => {
         const host = createTestHost();
-        const early = await settled(host);
+        const early = await connectPage(host);
         const nara = host.naras.first();
         nara.change({ timeline: [entry("before")] });
         const late = host.open();
@@ -165,15 +172,15 @@ export function hostAcceptance(kind: HostKind, createTestHost: () => TestHost): 
         expect(seqOf(late.received.at(-1))).toBe(seqOf(early.received.at(-1)));
       });
 
-      test("the answer to a command has its id, and only the page that sent it gets the answer", async () => {
+      test("a result has the id of its command, and goes only to the page that sent it", async () => {
         const host = createTestHost();
-        const asking = await settled(host);
-        const other = await settled(host);
+        const sender = await connectPage(host);
+        const other = await connectPage(host);
         const before = other.received.length;
-        asking.send({ type: "command", id: 7, name: "exportSoul", input: [] });
-        asking.send({ type: "command", id: 8, name: "rename", input: ["Not A Name"] });
+        sender.send({ type: "command", id: 7, name: "exportSoul", input: [] });
+        sender.send({ type: "command", id: 8, name: "rename", input: ["Not A Name"] });
         await host.pass(20);
-        expect(asking.received.slice(-2)).toMatchObject([
+        expect(sender.received.slice(-2)).toMatchObject([
           { type: "result", id: 7, result: { ok: true } },
           { type: "result", id: 8, result: { ok: false } },
         ]);
@@ -182,8 +189,8 @@ export function hostAcceptance(kind: HostKind, createTestHost: () => TestHost): 
 
       test("the host ends when a page of another build that was loaded later says hello", async () => {
         const host = createTestHost();
-        const old = await settled(host);
-        const newer = await settled(host, helloOfLaterPage);
+        const old = await connectPage(host);
+        const newer = await connectPage(host, helloOfLaterPage);
         expect(newer.received).toMatchObject([{ type: "welcome", protocol: 0 }]);
         expect(old.received.at(-1)).toMatchObject({
           type: "welcome",
@@ -196,8 +203,8 @@ export function hostAcceptance(kind: HostKind, createTestHost: () => TestHost): 
 
       test("the nara says chau when the last page closes, not before", async () => {
         const host = createTestHost();
-        const first = await settled(host);
-        const second = await settled(host);
+        const first = await connectPage(host);
+        const second = await connectPage(host);
         second.send({ type: "leaving" });
         await host.pass(60_000);
         expect(host.naras.running()).toHaveLength(1);
@@ -208,8 +215,8 @@ export function hostAcceptance(kind: HostKind, createTestHost: () => TestHost): 
 
       test("a page that left gets nothing until it says hello again", async () => {
         const host = createTestHost();
-        await settled(host);
-        const leaver = await settled(host);
+        await connectPage(host);
+        const leaver = await connectPage(host);
         leaver.send({ type: "leaving" });
         const before = leaver.received.length;
         host.naras.first().change({ clockSkewMs: 1 });
@@ -226,7 +233,7 @@ export function hostAcceptance(kind: HostKind, createTestHost: () => TestHost): 
       test("a page that connects but never says hello does not keep the nara alive", async () => {
         const host = createTestHost();
         host.open();
-        const page = await settled(host);
+        const page = await connectPage(host);
         page.send({ type: "leaving" });
         await host.pass(10_000);
         expect(host.naras.running()).toEqual([]);
@@ -238,18 +245,18 @@ export function hostAcceptance(kind: HostKind, createTestHost: () => TestHost): 
     describe(`${kind}: what only a SharedWorker does`, () => {
       test("when the host ends for a newer page, a page that did not say hello yet opens another host", async () => {
         const host = createTestHost();
-        await settled(host);
+        await connectPage(host);
         const early = host.open();
-        await settled(host, helloOfLaterPage);
+        await connectPage(host, helloOfLaterPage);
         expect(early.received).toMatchObject([{ type: "welcome", protocol: 0 }]);
       });
 
       test("a worker that outlives its pages keeps its nara during a reload", async () => {
         const host = createTestHost();
-        const page = await settled(host, { ...hello, outlivesPages: true });
+        const page = await connectPage(host, { ...hello, outlivesPages: true });
         page.send({ type: "leaving" });
         await host.pass(2900);
-        await settled(host, { ...hello, outlivesPages: true });
+        await connectPage(host, { ...hello, outlivesPages: true });
         await host.pass(60_000);
         expect(host.naras.all.map((nara) => nara.calls)).toEqual([["start"]]);
         expect(host.closed()).toBe(0);
@@ -257,7 +264,7 @@ export function hostAcceptance(kind: HostKind, createTestHost: () => TestHost): 
 
       test("a worker that outlives its pages says chau and ends if no page comes back", async () => {
         const host = createTestHost();
-        const page = await settled(host, { ...hello, outlivesPages: true });
+        const page = await connectPage(host, { ...hello, outlivesPages: true });
         page.send({ type: "leaving" });
         await host.pass(3100);
         expect(host.naras.all.map((nara) => nara.calls)).toEqual([["start", "stop"]]);
@@ -268,8 +275,8 @@ export function hostAcceptance(kind: HostKind, createTestHost: () => TestHost): 
 }
 
 function entry(id: string): TimelineEntry {
-  const said = { icon: "👋", text: id, detail: "", about: "", signed: true };
-  return { id, kind: "hey-there", atMs: 1, isEvent: true, isMine: false, ...said };
+  const content = { icon: "👋", text: id, detail: "", about: "", signed: true };
+  return { id, kind: "hey-there", atMs: 1, isEvent: true, isMine: false, ...content };
 }
 
 function epochOf(message: ToPage | undefined): string {
@@ -280,7 +287,7 @@ function seqOf(message: ToPage | undefined): number {
   return message !== undefined && "seq" in message ? message.seq : Number.NaN;
 }
 
-/** Ids of the timeline as this page has it, from its last snapshot on. */
+/** Returns the ids in a page's timeline, by applying all deltas to its last snapshot. */
 function timelineOf(page: TestPage): readonly string[] {
   let ids: string[] = [];
   for (const message of page.received) {

@@ -1,13 +1,15 @@
-/** BroadcastChannels in memory, for tabs and workers that can be frozen and ended. */
+/**
+ * In-memory BroadcastChannels, for simulated tabs and workers that can be frozen and terminated.
+ */
 import type { Channel, OpenChannel } from "../messaging/leading-tab.ts";
 
-/** A tab or a worker. */
+/** A simulated tab or worker. */
 export interface Agent {
   readonly openChannel: OpenChannel;
-  /** Its messages wait until it is resumed. */
+  /** Queues incoming messages until `resume` is called. */
   freeze(): void;
   resume(): void;
-  /** From now on, it neither posts nor gets messages. */
+  /** Terminates the agent, which then neither sends nor receives messages. */
   end(): void;
 }
 
@@ -15,7 +17,7 @@ interface OpenedChannel extends Channel {
   deliver(message: unknown): void;
 }
 
-/** @returns creates the agents of one browser profile. */
+/** Simulates one browser profile, and returns a factory for its agents. */
 export function createMemoryChannels(): () => Agent {
   const byName = new Map<string, Set<OpenedChannel>>();
 

@@ -1,56 +1,56 @@
-/** Exclusive locks in memory, as if several workers shared a profile. */
-import type { Locks, TakeOptions } from "../base/locks.ts";
+/** An in-memory implementation of `Locks`, for simulated workers that share a browser profile. */
+import type { AcquireOptions, Locks } from "../base/locks.ts";
 
-/** Holds the lock, or waits for it. */
+/** A request that holds a lock or is waiting for it. */
 interface LockRequest {
   start(): void;
-  onStolen?: TakeOptions["onStolen"];
+  onStolen?: AcquireOptions["onStolen"];
 }
 
 export function createMemoryLocks(): Locks {
-  /** The first claim holds the lock. */
-  const claims = new Map<string, LockRequest[]>();
+  /** The FIFO queue of each lock. The first request in a queue holds the lock. */
+  const queues = new Map<string, LockRequest[]>();
 
-  const claimsOf = (name: string): LockRequest[] => {
-    const known = claims.get(name) ?? [];
-    claims.set(name, known);
+  const queueOf = (name: string): LockRequest[] => {
+    const known = queues.get(name) ?? [];
+    queues.set(name, known);
     return known;
   };
 
-  const releaser = (name: string, claim: LockRequest) => (): void => {
-    const queue = claimsOf(name);
-    const at = queue.indexOf(claim);
-    if (at >= 0) queue.splice(at, 1);
+  const releaser = (name: string, request: LockRequest) => (): void => {
+    const queue = queueOf(name);
+    const index = queue.indexOf(request);
+    if (index >= 0) queue.splice(index, 1);
     const [next] = queue;
-    if (at === 0 && next !== undefined) queueMicrotask(next.start);
+    if (index === 0 && next !== undefined) queueMicrotask(next.start);
   };
 
   return {
-    tryTake: async (name) => {
-      const queue = claimsOf(name);
+    tryAcquire: async (name) => {
+      const queue = queueOf(name);
       if (queue.length > 0) return undefined;
-      const claim: LockRequest = { start: () => {} };
-      queue.push(claim);
-      return releaser(name, claim);
+      const request: LockRequest = { start: () => {} };
+      queue.push(request);
+      return releaser(name, request);
     },
-    take: (name, onTaken, { steals = false, onStolen } = {}) => {
-      const queue = claimsOf(name);
+    acquire: (name, onAcquired, { steals = false, onStolen } = {}) => {
+      const queue = queueOf(name);
       let isWaiting = true;
-      const claim: LockRequest = {
+      const request: LockRequest = {
         start: () => {
           if (!isWaiting) return;
           isWaiting = false;
-          onTaken(releaser(name, claim));
+          onAcquired(releaser(name, request));
         },
         onStolen,
       };
-      if (steals) queue.splice(0, 1, claim)[0]?.onStolen?.();
-      else queue.push(claim);
-      if (queue[0] === claim) queueMicrotask(claim.start);
+      if (steals) queue.splice(0, 1, request)[0]?.onStolen?.();
+      else queue.push(request);
+      if (queue[0] === request) queueMicrotask(request.start);
       return () => {
         if (!isWaiting) return;
         isWaiting = false;
-        releaser(name, claim)();
+        releaser(name, request)();
       };
     },
   };

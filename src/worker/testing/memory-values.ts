@@ -1,16 +1,16 @@
-/** A key-value store in memory that can be told to fail. */
-import type { Database, KeyValues } from "../storage/database.ts";
+/** An in-memory key-value store with fault injection. */
+import type { Database, KeyValueStore } from "../storage/database.ts";
 
-export interface MemoryValues extends Database, KeyValues {
+export interface MemoryValues extends Database, KeyValueStore {
   readonly stored: Map<string, unknown>;
-  /** Every later access fails with this reason; undefined lets it work again. */
+  /** Makes every later access fail with this message. Pass undefined to recover. */
   failWith(reason: string | undefined): void;
 }
 
 export function createMemoryValues(entries: Readonly<Record<string, unknown>> = {}): MemoryValues {
   const stored = new Map(Object.entries(entries));
   let failure: string | undefined;
-  const reach = async (): Promise<void> => {
+  const simulateAccess = async (): Promise<void> => {
     await Promise.resolve();
     if (failure !== undefined) throw new Error(failure);
   };
@@ -20,26 +20,26 @@ export function createMemoryValues(entries: Readonly<Record<string, unknown>> = 
       failure = reason;
     },
     get: async (key) => {
-      await reach();
+      await simulateAccess();
       return structuredClone(stored.get(key));
     },
     set: async (key, value) => {
-      await reach();
+      await simulateAccess();
       stored.set(key, structuredClone(value));
     },
     list: async (prefix) => {
-      await reach();
+      await simulateAccess();
       return structuredClone([...stored].filter(([key]) => key.startsWith(prefix)));
     },
     write: async (batch) => {
-      await reach();
+      await simulateAccess();
       for (const [key, value] of batch) {
         if (value === undefined) stored.delete(key);
         else stored.set(key, structuredClone(value));
       }
     },
     update: async (key, change) => {
-      await reach();
+      await simulateAccess();
       stored.set(key, structuredClone(change(structuredClone(stored.get(key)))));
     },
   };

@@ -1,8 +1,11 @@
-/** A host with fake naras, fake pages and virtual time. */
-import type { Outcome } from "../../nara/base/outcome.ts";
+/**
+ * A test harness that runs a real host (the worker's connection between pages and their nara) with
+ * fake naras, fake pages and virtual time.
+ */
+import type { Result } from "../../nara/base/result.ts";
 import { createVirtualClock, type VirtualClock } from "../../nara/testing/virtual-clock.ts";
 import type { Locks } from "../base/locks.ts";
-import { ownWorker } from "../base/worker-names.ts";
+import { mainWorkerName } from "../base/worker-names.ts";
 import type { CommandInputs, CommandName, CommandResults } from "../host/commands.ts";
 import { createHost, createHostLanguage, type Host } from "../host/host.ts";
 import { buildId, type HostState, type ToLink, type ToPage } from "../messaging/messages.ts";
@@ -13,27 +16,27 @@ import { createFakeNaras, type FakeNaras } from "./fake-naras.ts";
 import { createMemoryLocks } from "./memory-locks.ts";
 import { createMemoryValues, type MemoryValues } from "./memory-values.ts";
 
-/** A page of a test. */
+/** A fake page. */
 export interface TestPage {
-  /** The messages that it got, oldest first, without those for the connection. */
+  /** The messages that the page has received, oldest first, excluding `started` and `copy`. */
   readonly received: readonly ToPage[];
   send(message: unknown): void;
 }
 
-/** What the acceptance suite needs of a host. */
+/** The interface through which tests control a host. */
 export interface TestHost {
-  /** Connects a page, which says nothing yet. */
+  /** Connects a page without saying hello. */
   open(): TestPage;
-  /** Moves the virtual time on, and runs the timers in it. */
+  /** Advances virtual time, and runs the timers that become due. */
   pass(ms: number): Promise<void>;
   readonly naras: FakeNaras;
   readonly values: MemoryValues;
   readonly locks: Locks;
-  /** How often the host ended its worker. */
+  /** Returns how often the host has closed its worker. */
   closed(): number;
 }
 
-/** What the hosts of one browser profile share. */
+/** The state that all hosts of one browser profile share. */
 export interface Profile {
   readonly clock: VirtualClock;
   readonly values: MemoryValues;
@@ -55,7 +58,7 @@ export function createProfile(
   };
 }
 
-/** A host in this process that pages can also reach by ports of their own. */
+/** A test host that also accepts connections over custom ports. */
 export interface ConnectableTestHost extends TestHost, Host {}
 
 export function createTestHost(
@@ -68,7 +71,7 @@ export function createTestHost(
   const storage = createHostStorage(profile.values);
   const host = createHost({
     ...language,
-    workerName: ownWorker,
+    workerName: mainWorkerName,
     loadedAtMs: hello.loadedAtMs + 1,
     clock: profile.clock,
     random: {
@@ -82,7 +85,7 @@ export function createTestHost(
     store: createSoulStore(storage, language.texts),
     locks: profile.locks,
     cookie: profile.cookie,
-    maker: Promise.resolve(naras.maker),
+    naraFactory: Promise.resolve(naras.naraFactory),
     deviceGib: profile.deviceGib,
     close: () => {
       closed += 1;
@@ -98,16 +101,16 @@ export function createTestHost(
     pass: profile.clock.advance,
     open: () => {
       const received: ToPage[] = [];
-      let hear: ((message: unknown) => void) | undefined;
+      let onMessage: ((message: unknown) => void) | undefined;
       host.connect({
         post: (message) => {
           if (isForPage(message)) received.push(structuredClone(message));
         },
         onMessage: (listener) => {
-          hear = listener;
+          onMessage = listener;
         },
       });
-      return { received, send: (message) => hear?.(structuredClone(message)) };
+      return { received, send: (message) => onMessage?.(structuredClone(message)) };
     },
   };
 }
@@ -126,61 +129,70 @@ export const hello = {
   language: "en",
 } as const;
 
-/** Opens a page that has said hello and got the answer. */
-export async function visit(host: TestHost): Promise<TestPage> {
+/** Opens a page, says hello, and waits for the response. */
+export async function openPage(host: TestHost): Promise<TestPage> {
   const page = host.open();
   page.send(hello);
   await host.pass(20);
   return page;
 }
 
-/** Sends a command and returns its answer, which must come within 20 ms. */
-export async function ask<Name extends CommandName>(
+/** Sends a command and returns its result, which must arrive within 20 ms of virtual time. */
+export async function runCommand<Name extends CommandName>(
   host: TestHost,
   page: TestPage,
   name: Name,
   input: CommandInputs[Name],
-): Promise<Outcome<CommandResults[Name]>> {
-  const answer = sendCommand(page, name, input);
+): Promise<Result<CommandResults[Name]>> {
+  const findResult = sendCommand(page, name, input);
   await host.pass(20);
-  const result = answer();
-  if (result === undefined) throw new Error(`no answer to ${name}`);
+  const result = findResult();
+  if (result === undefined) throw new Error(`command ${name} timed out`);
   return result;
 }
 
-/** The same for commands that compress data. The browser does this outside of virtual time. */
-export async function askAndWait<Name extends CommandName>(
+/**
+ * Sends a command and waits for its result without a time limit. Use it for commands with
+ * asynchronous work outside virtual time, such as compression.
+ */
+export async function runCommandAndWait<Name extends CommandName>(
   host: TestHost,
   page: TestPage,
   name: Name,
   input: CommandInputs[Name],
-): Promise<Outcome<CommandResults[Name]>> {
-  const answer = sendCommand(page, name, input);
+): Promise<Result<CommandResults[Name]>> {
+  const findResult = sendCommand(page, name, input);
   for (;;) {
     await host.pass(20);
-    const result = answer();
+    const result = findResult();
     if (result !== undefined) return result;
     await new Promise(setImmediate);
   }
 }
 
-/** Returns a function that finds the answer when it has arrived. */
+/**
+ * Sends a command. Returns a function that returns the result, or undefined until it has arrived.
+ */
 function sendCommand<Name extends CommandName>(
   page: TestPage,
   name: Name,
   input: CommandInputs[Name],
-): () => Outcome<CommandResults[Name]> | undefined {
+): () => Result<CommandResults[Name]> | undefined {
   const id = page.received.length + 1000;
   page.send({ type: "command", id, name, input });
   return () => {
-    const answer = page.received.find((message) => message.type === "result" && message.id === id);
-    return answer?.type === "result" ? (answer.result as Outcome<CommandResults[Name]>) : undefined;
+    const response = page.received.find(
+      (message) => message.type === "result" && message.id === id,
+    );
+    return response?.type === "result"
+      ? (response.result as Result<CommandResults[Name]>)
+      : undefined;
   };
 }
 
-/** The answer to a command that has no result. */
-export const accepted = { ok: true, value: undefined } as const;
+/** The result of a successful command without a return value. */
+export const okResult = { ok: true, value: undefined } as const;
 
-/** The last state that a page got. */
+/** Returns the last state that a page has received. */
 export const stateOf = (page: TestPage): HostState | undefined =>
   page.received.flatMap((message) => (message.type === "state" ? [message.state] : [])).at(-1);

@@ -1,10 +1,10 @@
 /**
- * Tabs of a browser without SharedWorker. The workers of leading tabs are test hosts, and time is
- * virtual.
+ * Simulates the tabs of a browser without SharedWorker, in virtual time. Each leading tab runs a
+ * test host as its worker.
  */
 
-import { createOpenLocks } from "../base/locks.ts";
-import { ownWorker } from "../base/worker-names.ts";
+import { createNoopLocks } from "../base/locks.ts";
+import { mainWorkerName } from "../base/worker-names.ts";
 import {
   acceptOtherTabs,
   connectToOtherTab,
@@ -16,9 +16,9 @@ import { type Agent, createMemoryChannels } from "./memory-channels.ts";
 import { createProfile, createTestHost, isForPage, type TestHost } from "./test-host.ts";
 
 export interface TestTabs extends TestHost {
-  /** Opens the connection of a tab to the worker. */
+  /** Opens a tab's connection to the worker. */
   openPort(takesLead: boolean): WorkerPort;
-  /** The workers that leading tabs opened, oldest first. */
+  /** The workers that leading tabs have opened, oldest first. */
   readonly workers: readonly Agent[];
 }
 
@@ -37,8 +37,8 @@ export function createTestTabs(
     return `channel ${names}`;
   };
 
-  /** As in nara-worker.ts. */
-  const workerLocks = { ...profile.locks, tryTake: createOpenLocks().tryTake };
+  /** The workers skip the nara's own lock, as dedicated workers do in nara-worker.ts. */
+  const workerLocks = { ...profile.locks, tryAcquire: createNoopLocks().tryAcquire };
   const openWorker = (): WorkerPort => {
     const agent = createAgent();
     workers.push(agent);
@@ -49,7 +49,7 @@ export function createTestTabs(
     const name = nextName();
     const port = pages.openChannel(name);
     host.connect({ ...agent.openChannel(name), ownsWorker: true });
-    acceptOtherTabs(agent.openChannel, ownWorker, host.connect);
+    acceptOtherTabs(agent.openChannel, mainWorkerName, host.connect);
     return {
       outlivesPages: false,
       post: port.post,
@@ -59,15 +59,15 @@ export function createTestTabs(
     };
   };
 
-  /** As in connect.ts. */
+  /** Mirrors the choice of worker in connect.ts. */
   const openPort: TestTabs["openPort"] = (takesLead) =>
     hasWebLocks
       ? openLeadingTabWorker({
-          workerName: ownWorker,
+          workerName: mainWorkerName,
           takesLead,
           locks: profile.locks,
           openWorker,
-          connectToOtherTab: () => connectToOtherTab(pages.openChannel, ownWorker, nextName()),
+          connectToOtherTab: () => connectToOtherTab(pages.openChannel, mainWorkerName, nextName()),
         })
       : openWorker();
 

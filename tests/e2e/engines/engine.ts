@@ -1,6 +1,6 @@
 import { existsSync } from "node:fs";
 
-/** What the core test needs of a browser. There is one driver for each engine. */
+/** The browser operations that the cross-engine tests need. Each engine has its own driver. */
 export interface Engine {
   openTab(url: string): Promise<Tab>;
   /** Closes the browser and deletes its profile. */
@@ -8,13 +8,19 @@ export interface Engine {
 }
 
 export interface Tab {
-  /** @param expression JavaScript. Its value must be JSON, and may be a promise. */
+  /**
+   * Evaluates a JavaScript expression in the tab. The value must be JSON-serialisable, or a promise
+   * of such a value.
+   */
   evaluate(expression: string): Promise<unknown>;
   reload(): Promise<void>;
   close(): Promise<void>;
 }
 
-/** @throws if the program is missing. A missing engine must never look like a passed test. */
+/**
+ * Returns `path` if the program exists.
+ * @throws if it is missing, because a skipped engine must never look like a passed test.
+ */
 export function requireProgram(path: string, debianPackage: string): string {
   if (!existsSync(path)) {
     throw new Error(

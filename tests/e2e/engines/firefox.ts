@@ -1,4 +1,7 @@
-/** Drives Firefox with WebDriver BiDi (https://www.w3.org/TR/webdriver-bidi/), which it speaks itself. */
+/**
+ * Drives Firefox with WebDriver BiDi (https://www.w3.org/TR/webdriver-bidi/), which it supports
+ * natively.
+ */
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -19,14 +22,14 @@ export async function startFirefox(): Promise<Engine> {
 
   const tabOf = (context: unknown): Tab => ({
     evaluate: async (expression) => {
-      const answer = await send("script.evaluate", {
-        // BiDi has its own format for objects.
+      const response = await send("script.evaluate", {
+        // Transfer the value as JSON, to avoid BiDi's own serialisation format for objects.
         expression: `Promise.resolve(${expression}).then((value) => JSON.stringify(value ?? null))`,
         target: { context },
         awaitPromise: true,
         userActivation: true,
       });
-      const { result, exceptionDetails } = answer as EvaluateResult;
+      const { result, exceptionDetails } = response as EvaluateResult;
       if (result === undefined) throw new Error(exceptionDetails?.text);
       return JSON.parse(result.value);
     },
@@ -55,7 +58,7 @@ interface EvaluateResult {
   readonly exceptionDetails?: { readonly text: string };
 }
 
-interface Answer {
+interface BidiResponse {
   readonly id: number | null;
   readonly result?: Readonly<Record<string, unknown>>;
   readonly message?: string;
@@ -63,11 +66,11 @@ interface Answer {
 
 async function connect(url: string) {
   const socket = new WebSocket(url);
-  const waiting = new Map<number | null, (answer: Answer) => void>();
+  const pending = new Map<number | null, (response: BidiResponse) => void>();
   socket.on("message", (data) => {
-    const answer = JSON.parse(String(data)) as Answer;
-    waiting.get(answer.id)?.(answer);
-    waiting.delete(answer.id);
+    const response = JSON.parse(String(data)) as BidiResponse;
+    pending.get(response.id)?.(response);
+    pending.delete(response.id);
   });
   await new Promise((resolve, reject) => socket.once("open", resolve).once("error", reject));
   let lastId = 0;
@@ -77,12 +80,12 @@ async function connect(url: string) {
   ): Promise<Readonly<Record<string, unknown>>> => {
     lastId += 1;
     const id = lastId;
-    const answer = await new Promise<Answer>((resolve) => {
-      waiting.set(id, resolve);
+    const response = await new Promise<BidiResponse>((resolve) => {
+      pending.set(id, resolve);
       socket.send(JSON.stringify({ id, method, params }));
     });
-    if (answer.result === undefined) throw new Error(`${method}: ${answer.message}`);
-    return answer.result;
+    if (response.result === undefined) throw new Error(`${method}: ${response.message}`);
+    return response.result;
   };
   return { send, disconnect: () => socket.close() };
 }

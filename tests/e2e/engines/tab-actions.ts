@@ -1,11 +1,11 @@
-/** Reads and operates a tab in any engine. These functions wait, also while the tab reloads. */
+/** Queries and actions on a tab of any engine. They tolerate a tab that is reloading. */
 import { expect } from "@playwright/test";
 import type { Tab } from "./engine.ts";
 
 export async function nameOfNara(tab: Tab): Promise<string> {
   let name: unknown;
   const readName = async (): Promise<unknown> => {
-    // Earlier builds have the name only as the text.
+    // Fall back to the text, because older builds do not put the name in the attribute.
     name = await read(tab, `((me) => me.dataset.me || me.textContent)(${find("[data-me]")})`);
     return name;
   };
@@ -13,15 +13,15 @@ export async function nameOfNara(tab: Tab): Promise<string> {
   return String(name);
 }
 
-/** The value of an expression; undefined while the tab is between two documents. */
+/** Evaluates an expression. Returns undefined if that fails, as it does during a navigation. */
 export const read = (tab: Tab, expression: string): Promise<unknown> =>
   tab.evaluate(expression).catch(() => undefined);
 
-/** The text of the first element that matches the selector; "" if there is none. */
+/** Returns the text of the first element that matches the selector, or "" if there is none. */
 export const textOf = async (tab: Tab, selector: string): Promise<string> =>
   String((await read(tab, `${find(selector)}?.textContent.trim()`)) ?? "");
 
-/** The value of the first field that matches the selector; "" if there is none. */
+/** Returns the value of the first field that matches the selector, or "" if there is none. */
 export const valueIn = async (tab: Tab, selector: string): Promise<string> =>
   String((await read(tab, `${find(selector)}?.value`)) ?? "");
 

@@ -5,8 +5,8 @@ import { freePort } from "../support/free-port.ts";
 import { startProgram } from "../support/program.ts";
 import { type Engine, requireProgram, type Tab } from "./engine.ts";
 
-const processor = process.arch === "arm64" ? "aarch64" : "x86_64";
-const miniBrowser = `/usr/lib/${processor}-linux-gnu/webkit2gtk-4.1/MiniBrowser`;
+const architecture = process.arch === "arm64" ? "aarch64" : "x86_64";
+const miniBrowser = `/usr/lib/${architecture}-linux-gnu/webkit2gtk-4.1/MiniBrowser`;
 
 export async function startWebKit(): Promise<Engine> {
   const driverPath = requireProgram("/usr/bin/WebKitWebDriver", "webkit2gtk-driver");
@@ -22,7 +22,7 @@ export async function startWebKit(): Promise<Engine> {
     env: {
       ...process.env,
       DISPLAY: `:${display.readyMatch[1]}`,
-      // WebKit's own sandbox does not start as root.
+      // Disable WebKit's sandbox for root, because it does not start as root.
       ...(process.getuid?.() === 0 && { WEBKIT_DISABLE_SANDBOX_THIS_IS_DANGEROUS: "1" }),
     },
   });
@@ -37,14 +37,17 @@ export async function startWebKit(): Promise<Engine> {
   })) as { readonly sessionId: string };
   const session = `/session/${sessionId}`;
 
-  /** WebDriver has one current tab, so commands for different tabs run one after the other. */
-  let last: Promise<unknown> = Promise.resolve();
+  /**
+   * The tail of a serial queue. WebDriver has only one current tab, so commands for different tabs
+   * must not interleave.
+   */
+  let queueTail: Promise<unknown> = Promise.resolve();
   const inTab = (handle: string, method: string, path: string, body?: object): Promise<unknown> => {
-    const command = last.then(async () => {
+    const command = queueTail.then(async () => {
       await send("POST", `${session}/window`, { handle });
       return send(method, `${session}${path}`, body);
     });
-    last = command.catch(() => {});
+    queueTail = command.catch(() => {});
     return command;
   };
 

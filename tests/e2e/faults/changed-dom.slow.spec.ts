@@ -1,14 +1,21 @@
-/** Translation and extensions change the DOM, and the page still works (src/ui/base/own-nodes.ts). */
+/**
+ * The page keeps working when browser translation or extensions modify its DOM
+ * (src/ui/base/dom-guard.ts).
+ */
 import { expect, type Page, test } from "@playwright/test";
 import { addressOf } from "../../../src/shared/addresses.ts";
-import { embedLine, villageLine } from "../../../src/ui/base/embedding.ts";
+import { naraSnippet, villageLine } from "../../../src/ui/base/embedding.ts";
 import { firstNeighbourName, openView, shortName, visitAfterBirth } from "../support/nara-page.ts";
 import { serverForAllTests } from "../support/shared-server.ts";
 import { startWebsite } from "../support/website.ts";
 
-const server = serverForAllTests("--residents", "2", "--calm-residents");
+const server = serverForAllTests("--residents", "2", "--passive-residents");
 
-/** As Chrome does: merges neighbouring texts and replaces them, also later ones. It translates into capitals. */
+/**
+ * Runs in the page and imitates Chrome's translation: it merges adjacent text nodes and replaces
+ * them with `<font>` elements, including nodes that are added later. The "translation" is upper
+ * case.
+ */
 function translateAlways(): void {
   const translate = (): void => {
     document.body?.normalize();
@@ -16,8 +23,8 @@ function translateAlways(): void {
     const texts: Text[] = [];
     while (walker.nextNode()) texts.push(walker.currentNode as Text);
     for (const text of texts) {
-      const isLeft = text.parentElement?.closest("font, script, style, title, [translate=no]");
-      if (isLeft || text.data.trim() === "") continue;
+      const isExcluded = text.parentElement?.closest("font, script, style, title, [translate=no]");
+      if (isExcluded || text.data.trim() === "") continue;
       const font = document.createElement("font");
       font.appendChild(document.createElement("font")).append(text.data.toUpperCase());
       text.replaceWith(font);
@@ -41,7 +48,7 @@ const translatedNames = async (page: Pick<Page, "locator">): Promise<string[]> =
     /[A-Z]+-[A-Z]+-\d{3}|[A-Z\d]{30}|:\/\/\w/.test(text.replace("LIKE NOISY-BEAR-189", "")),
   );
 
-test("translated texts keep changing", async ({ page }) => {
+test("translated text stays reactive", async ({ page }) => {
   await visitAfterBirth(page, server.url);
   await openView(page, "/post");
   const [field, counter] = [page.getByLabel("Message"), page.locator(".postcard-length")];
@@ -50,7 +57,8 @@ test("translated texts keep changing", async ({ page }) => {
   await expect(counter).toHaveText("281 OF /280");
   await expect(page.locator("#postcard-help")).toHaveText("YOUR MESSAGE IS 1 CHARACTER TOO LONG.");
 
-  // An extension adds a node of its own, wraps an element, and replaces another one by a copy.
+  // Imitate an extension that adds its own node, wraps an element, and replaces another element
+  // with a copy.
   await page.locator(".postcard-actions").evaluate((actions) => {
     const [help, length] = actions.children;
     help?.prepend(document.createElement("extension-icon"));
@@ -63,11 +71,16 @@ test("translated texts keep changing", async ({ page }) => {
   await expect(page.locator("extension-icon")).toBeAttached();
 });
 
-test("no view throws, or lets names, keys and addresses be translated", async ({ page }) => {
+test("no view throws when translated, and names, keys and URLs are excluded from translation", async ({
+  page,
+}) => {
   await visitAfterBirth(page, server.url);
   const neighbour = await firstNeighbourName(page);
   for (const address of [
-    ...["/", "/neighbours", "/post", "/me"],
+    "/",
+    "/neighbours",
+    "/post",
+    "/me",
     ...(
       [
         "nara",
@@ -89,7 +102,7 @@ test("no view throws, or lets names, keys and addresses be translated", async ({
     const isSheet = !/^\/(neighbours|post|me)?$/.test(address);
     await expect(page.locator(isSheet ? "dialog font" : "main font").first()).toBeAttached();
     await page.evaluate(async () => {
-      for (const fold of document.querySelectorAll("details")) fold.open = true;
+      for (const details of document.querySelectorAll("details")) details.open = true;
       for (let frame = 0; frame < 5; frame++) await new Promise(requestAnimationFrame);
     });
     expect.soft(await translatedNames(page), address).toEqual([]);
@@ -98,20 +111,20 @@ test("no view throws, or lets names, keys and addresses be translated", async ({
   }
 });
 
-test("a village and the frame of one nara work while they are translated", async ({ page }) => {
+test("the village embed and the single-nara embed work when translated", async ({ page }) => {
   await visitAfterBirth(page, server.url);
   const neighbour = await firstNeighbourName(page);
   const website = await startWebsite();
-  const frame = page.frameLocator("nara-embed iframe");
-  website.html = embedLine(neighbour, server.url);
+  const iframe = page.frameLocator("nara-embed iframe");
+  website.html = naraSnippet(neighbour, server.url);
   await page.goto(website.url);
-  await expect(frame.locator("#mood font font")).toBeVisible();
-  await expect(frame.locator("h1")).toHaveText(shortName(neighbour));
+  await expect(iframe.locator("#mood font font")).toBeVisible();
+  await expect(iframe.locator("h1")).toHaveText(shortName(neighbour));
 
   website.html = villageLine(server.url, "naras");
   await page.goto(website.url);
-  await frame.getByRole("button", { name: "Say hello" }).click();
-  await expect(frame.getByRole("status")).toContainText(/WAVE/);
-  expect(await translatedNames(frame)).toEqual([]);
+  await iframe.getByRole("button", { name: "Say hello" }).click();
+  await expect(iframe.getByRole("status")).toContainText(/WAVE/);
+  expect(await translatedNames(iframe)).toEqual([]);
   website.stop();
 });

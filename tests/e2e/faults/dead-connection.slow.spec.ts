@@ -1,4 +1,7 @@
-/** What a person sends too early, or into a dead connection, goes out later, or the person is told. */
+/**
+ * What a user sends before the nara is connected, or into a half-open connection, is either sent
+ * later or reported as failed.
+ */
 import { expect, type Page, test } from "@playwright/test";
 import {
   firstNeighbourName,
@@ -16,7 +19,7 @@ async function open(residents: string): Promise<void> {
   server = await startServer(
     "--residents",
     residents,
-    "--calm-residents",
+    "--passive-residents",
     "--mesh-host",
     "127.0.0.1",
   );
@@ -33,9 +36,9 @@ async function send(page: Page, message: string): Promise<void> {
 }
 const returned = (page: Page) =>
   page.getByRole("list", { name: "Returned postcards" }).getByRole("article");
-const kept = (page: Page) => page.getByRole("region", { name: "On their way" });
+const outbox = (page: Page) => page.getByRole("region", { name: "On their way" });
 
-test("postcards come home once, also from the first second and from a dead connection", async ({
+test("a postcard returns exactly once, even if sent before connecting or into a half-open connection", async ({
   page,
 }) => {
   await open("2");
@@ -53,27 +56,29 @@ test("postcards come home once, also from the first second and from a dead conne
   await page.keyboard.press("Escape");
   await navigateTo(page, "Post");
   await send(page, "from a tunnel");
-  await expect(kept(page)).toContainText("It'll go out");
+  await expect(outbox(page)).toContainText("It'll go out");
   proxy.recover();
   await expect(returned(page)).toHaveText([/from a tunnel/, /just born/], { timeout: 100_000 });
-  await expect(kept(page)).toHaveCount(0);
+  await expect(outbox(page)).toHaveCount(0);
 });
 
-test("a postcard that nobody takes is kept, and can be sent again or deleted", async ({ page }) => {
+test("an undeliverable postcard stays in the outbox, and can be resent or deleted", async ({
+  page,
+}) => {
   await open("0");
   await visitAfterBirth(page, proxy.url);
   await navigateTo(page, "Post");
   await send(page, "anybody?");
-  await expect(kept(page)).toContainText("No one can carry", { timeout: 90_000 });
+  await expect(outbox(page)).toContainText("No one can carry", { timeout: 90_000 });
   await page.goto(proxy.url);
   await page.getByRole("link", { name: "One of your postcards hasn't come back." }).click();
-  await kept(page).getByRole("button", { name: "Send again" }).click();
-  await expect(kept(page)).toContainText(/anybody\?.*It'll go out/);
-  await kept(page).getByRole("button", { name: "Delete" }).click();
-  await expect(kept(page)).toHaveCount(0);
+  await outbox(page).getByRole("button", { name: "Send again" }).click();
+  await expect(outbox(page)).toContainText(/anybody\?.*It'll go out/);
+  await outbox(page).getByRole("button", { name: "Delete" }).click();
+  await expect(outbox(page)).toHaveCount(0);
 });
 
-test("a postcard that is half written is still there after a look at Home", async ({ page }) => {
+test("a postcard draft survives navigating to Home", async ({ page }) => {
   await open("1");
   await visitAfterBirth(page, server.url);
   await navigateTo(page, "Post");

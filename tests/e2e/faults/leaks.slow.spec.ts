@@ -1,19 +1,28 @@
-/** Connections, listeners, timers and nodes stay flat, however many views a person opens. */
+/**
+ * Leak test: the numbers of IndexedDB connections, listeners, timers and DOM nodes stay flat,
+ * however many views a user opens.
+ */
 import { type CDPSession, expect, type Page, test } from "@playwright/test";
 import { addresses, addressOf, isPage, type ViewName } from "../../../src/shared/addresses.ts";
 import { firstNeighbourName, openView, visitAfterBirth } from "../support/nara-page.ts";
 import { serverForAllTests } from "../support/shared-server.ts";
 
-const server = serverForAllTests("--residents", "2", "--calm-residents");
+const server = serverForAllTests("--residents", "2", "--passive-residents");
 
 const hoodTabs = ["nara", "table", "events", "memory", "connection"];
-/** In the first rounds, the views load and the diary fills. */
-const firstRounds = 3;
+/**
+ * These rounds are not measured, because the views are still loading and the diary is still
+ * filling.
+ */
+const warmUpRounds = 3;
 const rounds = 11;
 
 test.describe.configure({ timeout: 480_000 });
 
-/** Runs in the page. `pendingTimers` has those that have neither run nor been cleared. */
+/**
+ * Runs in the page, and tracks in `window.pendingTimers` the timers that have neither fired nor
+ * been cleared.
+ */
 function watchTimers(): void {
   const pendingTimers = new Set<number>();
   const { setTimeout, setInterval, clearTimeout } = window as Window;
@@ -33,7 +42,7 @@ function watchTimers(): void {
   Object.assign(window, { setTimeout: watch(setTimeout), setInterval: watch(setInterval) });
 }
 
-async function countOpenThings(cdp: CDPSession) {
+async function countResources(cdp: CDPSession) {
   const evaluate = async (expression: string) =>
     (await cdp.send("Runtime.evaluate", { expression })).result;
   const { objectId: prototypeObjectId = "" } = await evaluate("IDBDatabase.prototype");
@@ -44,13 +53,16 @@ async function countOpenThings(cdp: CDPSession) {
   return { connections: Number(objects.description?.match(/\d+/)), listeners, timers, nodes };
 }
 
-/** It holds no locator's element, because that would keep its nodes alive. */
+/**
+ * Opens and closes every view. It avoids locators, because their element handles would keep DOM
+ * nodes alive.
+ */
 async function visitAllViews(page: Page, neighbour: string): Promise<void> {
   for (const name of (Object.keys(addresses) as ViewName[]).reverse()) {
     for (const subject of name === "hood" ? hoodTabs : [neighbour]) {
       await openView(page, addressOf(name, subject));
       const shown = isPage(name) ? `html[data-page=${name}] h1` : "dialog[open]";
-      await page.waitForFunction((one) => document.querySelector(one) !== null, shown);
+      await page.waitForFunction((selector) => document.querySelector(selector) !== null, shown);
       if (isPage(name)) continue;
       await page.keyboard.press("Escape");
       await page.waitForFunction(() => document.querySelector("dialog") === null);
@@ -58,18 +70,19 @@ async function visitAllViews(page: Page, neighbour: string): Promise<void> {
   }
 }
 
-test("nothing piles up in many rounds through all views", async ({ page, context }) => {
+test("nothing leaks in many rounds through all views", async ({ page, context }) => {
   await page.addInitScript(watchTimers);
   await visitAfterBirth(page, server.url);
   const neighbour = await firstNeighbourName(page);
   const cdp = await context.newCDPSession(page);
-  for (let round = 0; round < firstRounds; round++) await visitAllViews(page, neighbour);
-  const counts = [await countOpenThings(cdp)];
+  for (let round = 0; round < warmUpRounds; round++) await visitAllViews(page, neighbour);
+  const counts = [await countResources(cdp)];
   for (let round = 0; round < rounds; round++) {
     await visitAllViews(page, neighbour);
-    counts.push(await countOpenThings(cdp));
+    counts.push(await countResources(cdp));
   }
-  // A leak grows in every round. The scene and the diary grow only in those in which a resident acts.
+  // Use the median growth per round: a leak grows in every round, whereas the scene and the diary
+  // grow only when a resident acts.
   const medianGrowth = (kind: "listeners" | "timers" | "nodes") =>
     counts
       .slice(1)

@@ -1,24 +1,34 @@
-/** Storage that is denied, full, damaged or cleared: the nara lives on, and the page says what is true. */
+/**
+ * When browser storage is denied, full, corrupt or cleared, the nara keeps running and the page
+ * reports the problem.
+ */
 import { mkdirSync, writeFileSync } from "node:fs";
 import { expect, type Page, test } from "@playwright/test";
 import { naraNameOn, openView, visitAfterBirth } from "../support/nara-page.ts";
 import { serverForAllTests } from "../support/shared-server.ts";
 import { storeValue } from "../support/souls.ts";
 
-const server = serverForAllTests("--residents", "1", "--calm-residents");
+const server = serverForAllTests("--residents", "1", "--passive-residents");
 
 const notice = (page: Page) => page.getByRole("alert");
 
-async function expectNicknameAnswer(page: Page, answer: RegExp, nickname = "Ada"): Promise<void> {
+async function expectNicknameFeedback(
+  page: Page,
+  feedback: RegExp,
+  nickname = "Ada",
+): Promise<void> {
   await openView(page, "/settings");
   await page.getByLabel("Your name").fill(nickname);
   await page.getByRole("button", { name: "Save", exact: true }).click();
-  await expect(page.getByRole("dialog").getByText(answer)).toBeVisible();
+  await expect(page.getByRole("dialog").getByText(feedback)).toBeVisible();
   await page.keyboard.press("Escape");
   await expect(page).toHaveURL(`${server.url}/`);
 }
 
-/** Ends the worker too, so that only what is stored comes back. */
+/**
+ * Terminates the worker and reopens the page, so that only persisted state survives. Returns the
+ * nara's name.
+ */
 async function nameAtNextVisit(page: Page): Promise<string> {
   const cdp = await page.context().newCDPSession(page);
   await page.goto(`${server.url}/healthz`);
@@ -30,7 +40,7 @@ async function nameAtNextVisit(page: Page): Promise<string> {
   return naraNameOn(page);
 }
 
-test("with all cookies blocked, a nara lives in memory and offers a backup", async ({
+test("with all cookies blocked, a nara runs in memory and offers a backup", async ({
   playwright,
   launchOptions,
 }, info) => {
@@ -45,14 +55,16 @@ test("with all cookies blocked, a nara lives in memory and offers a backup", asy
 
   const name = await visitAfterBirth(page, server.url);
   await expect(notice(page)).toContainText("is blocking storage");
-  await expectNicknameAnswer(page, /Couldn't save this/);
+  await expectNicknameFeedback(page, /Couldn't save this/);
   const download = page.waitForEvent("download");
   await notice(page).getByRole("button", { name: "Save a backup" }).click();
   expect((await download).suggestedFilename()).toBe(`${name}.soul.txt`);
   expect(errors).toEqual([]);
 });
 
-test("a nara that is born in a full browser is stored when there is space", async ({ page }) => {
+test("a nara that is created while the storage quota is exhausted is stored once there is space", async ({
+  page,
+}) => {
   const cdp = await page.context().newCDPSession(page);
   await page.goto(`${server.url}/healthz`);
   await cdp.send("Storage.overrideQuotaForOrigin", { origin: server.url, quotaSize: 1 });
@@ -65,14 +77,16 @@ test("a nara that is born in a full browser is stored when there is space", asyn
   expect(await nameAtNextVisit(page)).toBe(name);
 });
 
-test("a page whose data are cleared says so, and stores its nara again", async ({ page }) => {
+test("a page whose site data is cleared reports it, and can store its nara again", async ({
+  page,
+}) => {
   const name = await visitAfterBirth(page, server.url);
-  await expectNicknameAnswer(page, /^Saved/);
+  await expectNicknameFeedback(page, /^Saved/);
   const cdp = await page.context().newCDPSession(page);
   await cdp.send("Storage.clearDataForOrigin", { origin: server.url, storageTypes: "all" });
   await expect(notice(page)).toContainText("has deleted your nara");
   await page.setViewportSize({ width: 390, height: 800 });
-  await expectNicknameAnswer(page, /Couldn't save that/, "Eve");
+  await expectNicknameFeedback(page, /Couldn't save that/, "Eve");
 
   await notice(page).getByRole("button", { name: "Put it back" }).click();
   await expect(notice(page)).toHaveCount(0);
@@ -84,14 +98,16 @@ test("a page whose data are cleared says so, and stores its nara again", async (
   expect((await download).suggestedFilename()).toBe(`${name}.soul.txt`);
 });
 
-test("a soul that is damaged while the page is open is not overwritten", async ({ page }) => {
+test("a stored soul that becomes corrupt while the page is open is not overwritten", async ({
+  page,
+}) => {
   await visitAfterBirth(page, server.url);
   await storeValue(page, "soul", "garbage");
-  await expectNicknameAnswer(page, /Couldn't save that/);
+  await expectNicknameFeedback(page, /Couldn't save that/);
   await expect(notice(page)).toContainText("is damaged");
 });
 
-test("a database that has lost its store gets a new one", async ({ page }) => {
+test("a database without its object store gets a new one", async ({ page }) => {
   await page.goto(`${server.url}/healthz`);
   await page.evaluate(async () => {
     const request = indexedDB.open("nara");

@@ -2,10 +2,10 @@ import { expect } from "@playwright/test";
 import type { PlazaMessage } from "./plaza-listener.ts";
 
 /**
- * Waits until a nara has published a hey_there with its mesh address. Its first hey_there has no address
- * if its tunnel opens late.
+ * Waits until a nara has published a hey_there with its mesh address. Its first hey_there has no
+ * address if its tunnel opens late.
  *
- * @param messages all messages on the plaza since before the nara started
+ * @param messages returns the plaza's messages; recording must have begun before the nara started
  */
 export async function addressIsAnnounced(
   messages: () => readonly PlazaMessage[],

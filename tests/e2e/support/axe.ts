@@ -1,10 +1,10 @@
-/** Checks a page with axe. */
+/** Accessibility checks with axe-core. */
 import { expect, type Page } from "@playwright/test";
 import axe from "axe-core";
 
-/** One line for each rule of accessibility that the page breaks. */
-export async function complaintsOf(page: Page): Promise<readonly string[]> {
-  // To load axe takes longer than to check a view.
+/** Returns one line for each accessibility rule that the page violates. */
+export async function axeViolationsOf(page: Page): Promise<readonly string[]> {
+  // Inject axe only once per page, because loading it takes longer than checking a view.
   if (!(await page.evaluate(() => "axe" in window))) await page.evaluate(axe.source);
   return page.evaluate(async () => {
     const inPage = (window as unknown as { readonly axe: typeof axe }).axe;
@@ -15,13 +15,13 @@ export async function complaintsOf(page: Page): Promise<readonly string[]> {
   });
 }
 
-/** Checks the present view on a laptop and on a phone, in light and dark. */
-export async function expectNoComplaints(page: Page, view: string): Promise<void> {
+/** Checks the current view at laptop and phone width, in light and dark mode. */
+export async function expectNoAxeViolations(page: Page, view: string): Promise<void> {
   for (const width of [1280, 390]) {
     await page.setViewportSize({ width, height: 844 });
     for (const colorScheme of ["light", "dark"] as const) {
       await page.emulateMedia({ colorScheme });
-      expect.soft(await complaintsOf(page), `${view}, ${width} px, ${colorScheme}`).toEqual([]);
+      expect.soft(await axeViolationsOf(page), `${view}, ${width} px, ${colorScheme}`).toEqual([]);
     }
   }
 }

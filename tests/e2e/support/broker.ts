@@ -1,6 +1,4 @@
-/**
- * An MQTT broker in the process of the test. It knows its clients and records what they publish.
- */
+/** An in-process MQTT broker for tests. It tracks its clients and records what they publish. */
 import { createServer as createHttpServer } from "node:http";
 import { type AddressInfo, createServer, type Server } from "node:net";
 import type { Duplex } from "node:stream";
@@ -14,31 +12,36 @@ export interface PublishedMessage {
 }
 
 export interface TestBroker {
-  /** For MQTT over TCP. */
+  /** The URL for MQTT over TCP. */
   readonly url: string;
   readonly port: number;
-  /** For MQTT over WebSocket. */
+  /** The URL for MQTT over WebSocket. */
   readonly webSocketUrl: string;
-  /** Names of the connected clients. All naras of a server share one. */
+  /** Returns the names of the connected clients. All naras of a server share one client. */
   clients(): readonly string[];
-  /** Everything that clients published so far. */
+  /** Returns all messages that clients have published so far. */
   published(): readonly PublishedMessage[];
-  /** The author of each such message so far, in order. */
+  /** Returns the author of each message of this kind so far, in order. */
   sendersOf(kind: "hey_there" | "chau"): readonly string[];
   /** Closes all connections and stops listening. */
   stop(): Promise<void>;
 }
 
 /**
- * The nara's name in a client id. The rest of the id is random (src/adapters/plaza/mqtt-plaza.ts).
+ * Returns the nara's name from a client id, by removing the random suffix
+ * (src/adapters/plaza/mqtt-plaza.ts).
  */
 const nameIn = (clientId: string): string => clientId.replace(/-[0-9a-f]{24}$/, "");
 
-/** @param options `port` for a broker that restarts; `password` to refuse clients without it. */
+/**
+ * Starts a broker on loopback.
+ * @param options `port` restarts a broker on its previous port. With `user` and `password`, clients
+ *   with other credentials are rejected.
+ */
 export async function startBroker(
   options: { readonly port?: number; readonly user?: string; readonly password?: string } = {},
 ): Promise<TestBroker> {
-  const heard: PublishedMessage[] = [];
+  const published: PublishedMessage[] = [];
   const clients = new Set<string>();
   const aedes = await Aedes.createBroker({
     authenticate: (_client, user, password, done) => {
@@ -50,7 +53,7 @@ export async function startBroker(
   aedes.on("clientDisconnect", ({ id }) => clients.delete(id));
   aedes.on("publish", (packet, client) => {
     if (client !== null) {
-      heard.push({
+      published.push({
         topic: packet.topic,
         payload: packet.payload.toString(),
         clientId: nameIn(client.id),
@@ -75,9 +78,9 @@ export async function startBroker(
     port,
     webSocketUrl: `ws://127.0.0.1:${webSocketPort}`,
     clients: () => [...clients].map(nameIn),
-    published: () => heard,
+    published: () => published,
     sendersOf: (kind) =>
-      heard
+      published
         .filter(({ topic }) => topic === `nara/plaza/${kind}`)
         .map(({ payload }) => JSON.parse(payload).emitter),
     stop: async () => {

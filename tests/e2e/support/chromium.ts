@@ -12,9 +12,10 @@ const applications = [
 ];
 
 /**
- * The path of Chromium: the variable `CHROMIUM`, an installed browser, or Playwright's own.
+ * Returns the path of Chromium: the environment variable `CHROMIUM`, an installed browser, or
+ * Playwright's own. Installs Chromium if none is found.
  *
- * @throws if there is none and it could not be installed. The text says what to do.
+ * @throws if the installation fails. The message explains what to do.
  */
 export function ensureChromium(): string {
   const found = process.env.CHROMIUM || findChromium();

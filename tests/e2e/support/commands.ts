@@ -1,8 +1,14 @@
-/** Sends commands straight to the nara of a page, for steps that are not under test. */
+/**
+ * Sends commands directly to a page's nara, bypassing the UI, for setup steps that are not under
+ * test.
+ */
 import type { Browser, BrowserContext, Page } from "@playwright/test";
 import type { CommandInputs, CommandName, CommandResults } from "../../../src/worker/protocol.ts";
 
-/** Call it before opening a page that `ask` will use. */
+/**
+ * Exposes the page's port to its worker as `window.workerPort`. Call it before opening a page for
+ * `sendCommand`.
+ */
 export const exposeWorkerPort = (context: BrowserContext) =>
   context.addInitScript(() => {
     const post = MessagePort.prototype.postMessage;
@@ -12,24 +18,31 @@ export const exposeWorkerPort = (context: BrowserContext) =>
     };
   });
 
-/** Rejects if the command fails. */
-export const ask = <Name extends CommandName>(page: Page, name: Name, input: CommandInputs[Name]) =>
+/** Sends a command to the page's nara, and resolves to its result. Rejects if the command fails. */
+export const sendCommand = <Name extends CommandName>(
+  page: Page,
+  name: Name,
+  input: CommandInputs[Name],
+) =>
   page.evaluate(
-    (call) =>
+    (command) =>
       new Promise((resolve, reject) => {
         const port: MessagePort = Reflect.get(window, "workerPort");
         const id = Date.now();
         port.addEventListener("message", ({ data }) => {
           if (data.id !== id) return;
           if (data.result.ok) resolve(data.result.value);
-          else reject(new Error(data.result.refusal));
+          else reject(new Error(data.result.error));
         });
-        port.postMessage({ type: "command", id, ...JSON.parse(call) });
+        port.postMessage({ type: "command", id, ...JSON.parse(command) });
       }),
     JSON.stringify({ name, input }),
   ) as Promise<CommandResults[Name]>;
 
-/** A phone whose page keeps its port to the worker, and the number on the icon of the app. */
+/**
+ * Opens a phone-sized page that supports `sendCommand`, and mirrors the app badge in `<html
+ * data-badge>`.
+ */
 export async function newPhone(browser: Browser): Promise<Page> {
   const context = await browser.newContext({ viewport: { width: 390, height: 844 } });
   await exposeWorkerPort(context);

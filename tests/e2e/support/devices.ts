@@ -6,13 +6,13 @@ export const ownName = (page: Page): Locator => page.locator("[data-me]").first(
 export const useHereButton = (page: Page): Locator =>
   page.getByRole("button", { name: "Use here" });
 
-/** Opens Settings, and unfolds one of its rows. */
+/** Opens Settings, and expands the section with this title. */
 export async function openSetting(page: Page, title: string): Promise<void> {
   await openView(page, "/settings");
   await page.locator("summary").getByText(title, { exact: true }).click();
 }
 
-/** The link code or the recovery link that the page shows. */
+/** Returns the link code or the recovery link that the page shows. */
 export const shownCode = async (page: Page): Promise<string> =>
   ((await page.locator(".link-code code").textContent()) ?? "").replaceAll(" ", "");
 

@@ -4,7 +4,7 @@ import { existsSync, mkdtempSync, renameSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 
-/** @returns a folder like `dist`, for `startServerOf`. */
+/** Builds the commit unless it is cached, and returns its `dist` folder, for `startServerOf`. */
 export function buildCommit(commit: string): string {
   const cached = join(tmpdir(), `nara-tab-build-${commit}`);
   if (existsSync(join(cached, "dist", "server", "main.js"))) return join(cached, "dist");
@@ -13,7 +13,8 @@ export function buildCommit(commit: string): string {
       `This test needs commit ${commit}. In a shallow clone, run: git fetch --unshallow`,
     );
   }
-  // An interrupted build must not be taken for a complete one.
+  // Build in a scratch folder and rename it at the end, so that an interrupted build is never
+  // cached.
   const folder = mkdtempSync(`${cached}-`);
   const run = (command: string, ...options: string[]) =>
     execFileSync(command, options, { cwd: folder, env: { ...process.env, NODE_ENV: undefined } });

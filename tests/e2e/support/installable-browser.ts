@@ -1,10 +1,13 @@
-/** Chromium installs no apps in the private windows of the other tests, so these use a persistent profile. */
+/**
+ * A fixture with a persistent browser profile, because Chromium does not install apps in the
+ * incognito contexts that other tests use.
+ */
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { type BrowserContext, test as base, chromium, expect, type Page } from "@playwright/test";
 
-/** `openBrowser` opens the same profile each time. Close the browser before you open it again. */
+/** `openBrowser` opens the same profile each time. Close the browser before opening it again. */
 export const test = base.extend<{ openBrowser: () => Promise<BrowserContext> }>({
   async openBrowser({ launchOptions }, use) {
     const profile = mkdtempSync(join(tmpdir(), "nara-profile-"));
@@ -19,7 +22,10 @@ export const test = base.extend<{ openBrowser: () => Promise<BrowserContext> }>(
   },
 });
 
-/** Waits until the browser has stored what the nara knows: after 10 s, or a minute later (src/worker/hosted-nara/visits.ts). */
+/**
+ * Waits until the worker has stored the "last visit" snapshot that the app shows offline. It is
+ * written after 10 s, or a minute later (src/worker/hosted-nara/visits.ts).
+ */
 export async function visitIsStored(page: Page): Promise<void> {
   const isStored = () =>
     new Promise((resolve) => {

@@ -1,4 +1,4 @@
-/** Measures long tasks and the times between frames. Works in Chromium only. */
+/** Measures long tasks and frame intervals. Works only in Chromium. */
 import type { Locator, Page } from "@playwright/test";
 
 /** The fields of an event in Chromium's trace that are used here. Times are in µs. */
@@ -7,13 +7,13 @@ interface TraceEvent {
   readonly pid: number;
   readonly tid: number;
   readonly args?: { readonly name?: string };
-  /** CPU time of the thread, which does not grow on a busy machine. */
+  /** The thread's CPU time, which, unlike wall time, is not inflated on a busy machine. */
   readonly tdur?: number;
 }
 
 /**
- * Starts recording. The returned function stops it, and gives the duration in ms of all tasks of
- * pages that took at least 50 ms, longest first.
+ * Starts tracing. The returned function stops tracing, and resolves to the durations in ms of all
+ * main-thread tasks that took at least 50 ms, longest first.
  */
 export async function recordLongTasks(page: Page): Promise<() => Promise<readonly number[]>> {
   const browser = page.context().browser();
@@ -38,7 +38,7 @@ export async function recordLongTasks(page: Page): Promise<() => Promise<readonl
   };
 }
 
-/** Scrolls to the end and returns the times between the frames in ms, shortest first. */
+/** Scrolls to the end, and returns the frame intervals in ms, shortest first. */
 export async function scrollToEnd(scroller: Locator, pxPerFrame: number): Promise<number[]> {
   const gaps = await scroller.evaluate(async (element, step) => {
     const times: number[] = [];

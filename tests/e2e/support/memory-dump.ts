@@ -1,4 +1,4 @@
-/** Creates a file of memories: signed events of invented naras. */
+/** Creates an event dump for import tests, with signed events of synthetic naras. */
 import { createHash } from "node:crypto";
 import { createNobleCrypto } from "../../../src/adapters/crypto/noble-crypto.ts";
 import { createServerCrypto } from "../../../src/adapters/crypto/server-crypto.ts";
@@ -13,7 +13,7 @@ import {
 import { dumpLines } from "../../../src/nara/sync/dump.ts";
 
 export interface MemoryDump {
-  /** JSON lines. */
+  /** The events as JSON Lines. */
   readonly dump: string;
   readonly events: readonly SyncEvent[];
   /** The authors of the events. */
@@ -21,25 +21,27 @@ export interface MemoryDump {
 }
 
 const authorCount = 40;
-/** This author reports another number of restarts than all others. */
+/** This author reports a different number of restarts from all others. */
 const liar = "citizen-39";
 
 /**
- * Creates `count` events of forty naras, one every 30 seconds. The last one is an hour old. Every
- * nara keeps all of these events, whatever its personality. Each author reports four restarts of
- * `subject`, except the liar, which reports 900.
+ * Creates `count` events by forty naras, one every 30 seconds, ending an hour ago. Every nara
+ * stores all of these events, whatever its personality. Each author reports four restarts of
+ * `subject`, except `liar`, which reports 900.
  */
 export function createMemoryDump(count: number, subject: string, nowMs: number): MemoryDump {
-  const authors = Array.from({ length: authorCount }, (_, at) => createAuthor(`citizen-${at}`));
-  const authorAt = (at: number) => authors[at % authorCount]!;
+  const authors = Array.from({ length: authorCount }, (_, index) =>
+    createAuthor(`citizen-${index}`),
+  );
+  const authorAt = (index: number) => authors[index % authorCount]!;
   const firstMs = nowMs - 3_600_000 - count * 30_000;
-  const events = Array.from({ length: count }, (_, at): SyncEvent => {
-    const tsNs = nsOfMs(firstMs + at * 30_000);
-    const author = authorAt(at);
-    if (at < authorCount) {
+  const events = Array.from({ length: count }, (_, index): SyncEvent => {
+    const tsNs = nsOfMs(firstMs + index * 30_000);
+    const author = authorAt(index);
+    if (index < authorCount) {
       return author.sign("hey-there", tsNs, { From: author.name, PublicKey: author.publicKey });
     }
-    if (at < 2 * authorCount) {
+    if (index < 2 * authorCount) {
       return author.sign("observation", tsNs, {
         observer: author.name,
         subject,
@@ -50,8 +52,8 @@ export function createMemoryDump(count: number, subject: string, nowMs: number):
         last_restart: BigInt(Math.floor(nowMs / 1000) - 8_000_000),
       });
     }
-    const target = authorAt(at * 7 + 1).name;
-    return at % 3 === 0
+    const target = authorAt(index * 7 + 1).name;
+    return index % 3 === 0
       ? author.sign("social", tsNs, {
           type: "tease",
           actor: author.name,

@@ -1,4 +1,4 @@
-/** Starts the broker mosquitto with a password, for MQTT over TCP and over WebSocket. */
+/** Starts a password-protected Mosquitto broker, for MQTT over TCP and over WebSocket. */
 import { spawnSync } from "node:child_process";
 import { existsSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -7,7 +7,7 @@ import { freePort } from "./free-port.ts";
 import { startProgram } from "./program.ts";
 
 export interface PasswordBroker {
-  /** For the test's report. */
+  /** The name of the broker software, for the test report. */
   readonly kind: string;
   /** `mqtt://host:port`, without user and password. */
   readonly url: string;
@@ -16,7 +16,7 @@ export interface PasswordBroker {
   stop(): Promise<void>;
 }
 
-/** @returns undefined if mosquitto is not installed. */
+/** Starts Mosquitto. Returns undefined if it is not installed. */
 export async function startMosquitto(
   user: string,
   password: string,
@@ -53,7 +53,10 @@ export async function startMosquitto(
   };
 }
 
-/** Debian installs mosquitto in a folder that is not in the PATH of ordinary users. */
+/**
+ * Returns the path of a program. Also searches the sbin folders, because Debian installs Mosquitto
+ * outside the PATH of ordinary users.
+ */
 export function findProgram(program: string): string | undefined {
   const folders = [...(process.env.PATH ?? "").split(delimiter), "/usr/sbin", "/usr/local/sbin"];
   return folders.map((folder) => join(folder, program)).find(existsSync);

@@ -1,21 +1,21 @@
 /**
- * Finds parts of the page. `name` is always the full name of a nara, as in addresses. The page shows
- * `shortName(name)` instead, or a nickname, which `shownNameOn` reads.
+ * Locators and actions for the app's page. `name` is always a nara's full name, as used in URLs.
+ * The page displays `shortName(name)` or a nickname instead, which `shownNameOn` returns.
  */
 import { expect, type Locator, type Page } from "@playwright/test";
 
 export { shortName } from "../../../src/shared/short-name.ts";
 
-/** Opens a page and waits until its nara has a name. */
+/** Opens a page, waits until its nara has a name, and returns that name. */
 export async function visit(page: Page, url: string): Promise<string> {
   await page.goto(url);
   return naraNameOn(page);
 }
 
-/** Like `visit`, and skips the animation of the nara's birth. */
+/** Opens a page like `visit`, and skips the birth animation of a new nara. */
 export async function visitAfterBirth(page: Page, url: string): Promise<string> {
   const name = await visit(page, url);
-  // The animation is built after the name is shown.
+  // Wait until the animation can be skipped, because it is set up only after the name is shown.
   await expect(page.locator("html[data-step]:not([data-step=home]):not(:has(.skip))")).toHaveCount(
     0,
   );
@@ -25,11 +25,12 @@ export async function visitAfterBirth(page: Page, url: string): Promise<string> 
 }
 
 /**
- * Opens a view by its address (src/shared/addresses.ts) without loading the page again, as the browser's
- * "Forward" does.
+ * Opens a view by its path (src/shared/addresses.ts) without reloading the page, as the browser's
+ * Forward button does.
  */
 export async function openView(page: Page, address: string): Promise<void> {
-  // A closed sheet disappears when the browser has gone back.
+  // Wait for a pending history navigation: a closed sheet leaves the DOM only once the browser has
+  // gone back.
   await expect(page.locator("dialog:not([open])")).toHaveCount(0);
   await page.evaluate((to) => {
     history.pushState({ sheets: (history.state?.sheets ?? 0) + 1 }, "", to);
@@ -37,7 +38,7 @@ export async function openView(page: Page, address: string): Promise<void> {
   }, address);
 }
 
-/** Clicks on a link of the navigation, and waits until its page is shown. */
+/** Clicks a navigation link, and waits until its page is shown. */
 export async function navigateTo(page: Page, name: string): Promise<void> {
   const link = page.getByRole("link", { name, exact: true });
   await link.click();
@@ -45,22 +46,22 @@ export async function navigateTo(page: Page, name: string): Promise<void> {
   await expect(page.getByRole("heading", { level: 1 })).toBeVisible();
 }
 
-/** Imports a file with these JSON lines. The memory settings must be open. */
-export const importMemories = (page: Page, dump: string): Promise<void> =>
+/** Imports an event dump in JSON Lines format. The memory settings must be open. */
+export const importDump = (page: Page, dump: string): Promise<void> =>
   page.getByLabel("Import events").setInputFiles({
     name: "memories.jsonl",
     mimeType: "application/x-ndjson",
     buffer: Buffer.from(dump),
   });
 
-/** Waits until the nara has fetched missed events. It begins 30 s after its start. */
+/** Waits until the nara has fetched missed events, which it begins to do 30 s after it starts. */
 export async function missedEventsAreFetched(page: Page): Promise<void> {
   await openView(page, "/under-the-hood/connection");
   await expect(page.getByText(/Fetched .* missed events?/)).toBeVisible({ timeout: 120_000 });
   await page.keyboard.press("Escape");
 }
 
-/** The full name of the page's own nara. */
+/** Returns the full name of the page's own nara. */
 export async function naraNameOn(page: Page): Promise<string> {
   const me = page.locator("[data-me]").first();
   await expect(me).toHaveText(/\S/);
@@ -70,19 +71,28 @@ export async function naraNameOn(page: Page): Promise<string> {
 export const expectOwnName = (page: Page, name: string): Promise<void> =>
   expect(page.locator("[data-me]").first()).toHaveAttribute("data-me", name);
 
-/** What the page calls another nara, which must be on the hill or in the list of neighbours. */
+/**
+ * Returns the display name of another nara, which must be on the hill of Home or in the list of
+ * neighbours.
+ */
 export const shownNameOn = async (page: Page, name: string): Promise<string> =>
   (await page.locator(`[data-name="${name}"]`).first().textContent()) ?? "";
 
-/** The question hides the offer to install, and the offer of a nap. */
-export const skipNameQuestion = (page: Page): Promise<void> =>
+/**
+ * Skips the nickname prompt, which hides the install offer and the offer of a nap while it is
+ * shown.
+ */
+export const skipNamePrompt = (page: Page): Promise<void> =>
   page.getByRole("button", { name: "Skip", exact: true }).click();
 
-/** All neighbours on the page "Neighbours", or the few that stand on the hill of Home. */
+/** Locates all neighbours on the "Neighbours" page, or the few that stand on the hill of Home. */
 export const neighbours = (page: Page): Locator =>
   page.locator(".neighbour-cards > li, .hill > li");
 
-/** Waits for a neighbour. The order of the list can change, so use {@link neighbourLink} to click on it. */
+/**
+ * Waits for a neighbour, and returns its name. The list can be reordered, so use {@link
+ * neighbourLink} to click it.
+ */
 export const firstNeighbourName = async (page: Page): Promise<string> =>
   (await neighbours(page).locator("[data-name]").first().getAttribute("data-name")) ?? "";
 
@@ -95,8 +105,9 @@ export const neighbourLink = (page: Page, name: string): Locator =>
 export const timeline = (page: Page): Locator =>
   page.getByRole("region", { name: "Diary" }).getByRole("listitem");
 
-export async function expectQuestionBeforeClosing(page: Page): Promise<void> {
-  const question = page.waitForEvent("dialog");
+/** Tries to close the page, expects a `beforeunload` prompt, and dismisses it. */
+export async function expectUnloadPrompt(page: Page): Promise<void> {
+  const prompt = page.waitForEvent("dialog");
   await page.close({ runBeforeUnload: true });
-  await (await question).dismiss();
+  await (await prompt).dismiss();
 }

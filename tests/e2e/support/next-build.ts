@@ -1,4 +1,4 @@
-/** Makes a newer version of the app, without building it again. */
+/** Simulates a newer version of the app without rebuilding it. */
 import {
   cpSync,
   mkdirSync,
@@ -13,9 +13,10 @@ import { computeBuildId, integrityOf } from "../../../scripts/loading-plugins.ts
 import { buildFolder } from "./server.ts";
 
 /**
- * Copies the build and changes its id (src/worker/messaging/messages.ts).
+ * Copies the build and changes its build id (src/worker/messaging/messages.ts).
  *
- * @returns the new folder. It is inside the project, where the server finds its dependencies.
+ * @returns the new folder. It is inside the project, so that the server can resolve its
+ *   dependencies.
  */
 export function copyAsNextBuild(): string {
   const parent = join(dirname(buildFolder), "test-results");
@@ -29,9 +30,9 @@ export function copyAsNextBuild(): string {
   for (const name of readdirSync(page, { recursive: true, encoding: "utf8" })) {
     if (!/\.(js|html)$/.test(name)) continue;
     const text = withNewNames(readFileSync(join(page, name), "utf8"))
-      // The minifier chooses the notation of a number.
+      // Compare the id numerically, because the minifier may print it in any notation.
       .replace(/\b\d\w{9,}/g, (literal) => (Number(literal) === id ? String(id + 1) : literal))
-      // The service worker downloads files again if their revisions changed.
+      // Change the revisions, so that the service worker downloads all files again.
       .replace(/"revision":(null|"[^"]*")/g, '"revision":"next"');
     rmSync(join(page, name));
     writeFileSync(join(page, withNewNames(name)), text);
@@ -45,6 +46,9 @@ export function copyAsNextBuild(): string {
   return folder;
 }
 
-/** Browsers cache a script with a hash in its name forever, so a changed one needs another name. */
+/**
+ * Renames the scripts that have a content hash in their name. Browsers cache these as immutable, so
+ * a changed script needs a new name.
+ */
 const withNewNames = (text: string): string =>
   text.replace(/(?<=(?:assets|\.)[/\\][\w-]+-[\w-]{8})\.js/g, "next.js");

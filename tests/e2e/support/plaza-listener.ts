@@ -1,4 +1,4 @@
-/** Records all messages on a plaza, and publishes none. */
+/** A passive MQTT subscriber that records all messages on a plaza. */
 import { connectAsync } from "mqtt";
 
 export interface PlazaMessage {
@@ -7,16 +7,19 @@ export interface PlazaMessage {
 }
 
 export interface PlazaListener {
-  /** All messages so far, oldest first. */
+  /** Returns all messages so far, oldest first. */
   messages(): readonly PlazaMessage[];
-  /** The first message that matches. Resolves immediately if it has already arrived. */
+  /** Resolves to the first matching message, immediately if it has already arrived. */
   waitFor(matches: (message: PlazaMessage) => boolean): Promise<PlazaMessage>;
-  /** Names of the naras that have sent a howdy to this one. */
+  /** Returns the names of the naras that have sent a howdy to `name`. */
   greetersOf(name: string): readonly string[];
   close(): Promise<void>;
 }
 
-/** @param url `ws://` or `mqtt://`, with user and password if the plaza requires them. */
+/**
+ * Connects to a plaza and starts recording.
+ * @param url a `ws://` or `mqtt://` URL, with user and password if the broker requires them
+ */
 export async function listenToPlaza(url: string): Promise<PlazaListener> {
   const client = await connectAsync(url, { protocolVersion: 4, reconnectPeriod: 0 });
   const messages: PlazaMessage[] = [];
@@ -31,14 +34,14 @@ export async function listenToPlaza(url: string): Promise<PlazaListener> {
   await client.subscribeAsync("nara/#");
   return {
     messages: () => messages,
-    waitFor: (fits) => {
-      const received = messages.find(fits);
+    waitFor: (matches) => {
+      const received = messages.find(matches);
       if (received !== undefined) {
         return Promise.resolve(received);
       }
       return new Promise((resolve) => {
         const listener = (message: PlazaMessage): void => {
-          if (fits(message)) {
+          if (matches(message)) {
             listeners.delete(listener);
             resolve(message);
           }

@@ -1,29 +1,28 @@
-/** Starts and stops other programs that a test needs. */
+/** Starts and stops the child processes that a test needs. */
 import { type ChildProcess, type SpawnOptions, spawn } from "node:child_process";
 
 export interface Program {
   readonly pid: number | undefined;
-  /** Its output so far, on stdout and stderr. */
+  /** Returns the combined stdout and stderr so far. */
   output(): string;
-  /** Sends SIGTERM and waits until the program has ended. */
+  /** Sends SIGTERM, and waits until the process has exited. */
   stop(): Promise<void>;
-  /** The same with another signal. */
+  /** Sends `signal`, and waits until the process has exited. */
   stopBy(signal: NodeJS.Signals): Promise<void>;
 }
 
 /**
- * Starts a program and waits until it has printed that it is ready.
+ * Starts a program, and waits until its output matches `ready`.
  *
- * @param ready matches the output of a program that is ready.
- * @throws if the program ends before that.
+ * @throws if the program exits before that.
  */
 export async function startProgram(
   command: string,
-  options: readonly string[],
+  args: readonly string[],
   ready: RegExp,
-  place: Pick<SpawnOptions, "cwd" | "env"> = {},
+  spawnOptions: Pick<SpawnOptions, "cwd" | "env"> = {},
 ): Promise<Program & { readonly readyMatch: RegExpExecArray }> {
-  const child = spawn(command, options, { ...place, stdio: ["ignore", "pipe", "pipe"] });
+  const child = spawn(command, args, { ...spawnOptions, stdio: ["ignore", "pipe", "pipe"] });
   let output = "";
   const readyMatch = await new Promise<RegExpExecArray>((resolve, reject) => {
     const listen = (chunk: Buffer): void => {
@@ -36,18 +35,20 @@ export async function startProgram(
     child.stdout.on("data", listen);
     child.stderr.on("data", listen);
     child.once("error", reject);
-    child.once("close", (code) => reject(new Error(`${command} ended with ${code}:\n${output}`)));
+    child.once("close", (code) =>
+      reject(new Error(`${command} exited with code ${code}:\n${output}`)),
+    );
   });
   return {
     pid: child.pid,
     readyMatch,
     output: () => output,
-    stop: () => stopped(child, "SIGTERM"),
-    stopBy: (signal) => stopped(child, signal),
+    stop: () => terminate(child, "SIGTERM"),
+    stopBy: (signal) => terminate(child, signal),
   };
 }
 
-function stopped(child: ChildProcess, signal: NodeJS.Signals): Promise<void> {
+function terminate(child: ChildProcess, signal: NodeJS.Signals): Promise<void> {
   if (child.exitCode !== null || child.signalCode !== null) {
     return Promise.resolve();
   }

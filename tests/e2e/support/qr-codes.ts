@@ -1,18 +1,18 @@
-/** Shows QR codes on pages to the simulated camera of another browser. */
+/** Shows the QR code of one page to the fake camera of another browser. */
 import { writeFileSync } from "node:fs";
 import type { Locator } from "@playwright/test";
 
-/** A picture with four bytes (RGBA) for each pixel. */
+/** An image with four bytes (RGBA) per pixel. */
 export interface Pixels {
   readonly width: number;
   readonly height: number;
   readonly data: Uint8Array;
 }
 
-/** The size of the camera's pictures. */
+/** The camera's resolution. */
 const camera = { width: 640, height: 480 };
 
-/** The picture, as large as it fits into the view of the camera. */
+/** Returns the pixels of a square image, scaled to fit the camera's resolution. */
 export async function pixelsOf(image: Locator): Promise<Pixels> {
   const data = await image.evaluate(async (element, { width, height }) => {
     const picture = element as HTMLImageElement;
@@ -29,10 +29,13 @@ export async function pixelsOf(image: Locator): Promise<Pixels> {
   return { ...camera, data: Uint8Array.from(data) };
 }
 
-/** Writes a video with one grey picture. Chromium repeats it (`--use-file-for-fake-video-capture`). */
+/**
+ * Writes a Y4M video with a single greyscale frame, which Chromium loops
+ * (`--use-file-for-fake-video-capture`).
+ */
 export function showToCamera(file: string, { width, height, data }: Pixels): void {
   const brightness = Buffer.alloc(width * height);
-  for (let at = 0; at < brightness.length; at++) brightness[at] = data[4 * at] ?? 0;
+  for (let index = 0; index < brightness.length; index++) brightness[index] = data[4 * index] ?? 0;
   const noColour = Buffer.alloc((width * height) / 2, 128);
   const head = `YUV4MPEG2 W${width} H${height} F10:1 Ip A1:1 C420jpeg\n`;
   writeFileSync(file, Buffer.concat([Buffer.from(`${head}FRAME\n`), brightness, noColour]));

@@ -3,21 +3,21 @@ import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { type Program, startProgram } from "./program.ts";
 
-/** The built page and server. */
+/** The folder with the built page and server. */
 export const buildFolder = fileURLToPath(new URL("../../../dist", import.meta.url));
 
 export interface TestServer extends Program {
-  /** Address of the page, without a slash at the end. */
+  /** The URL of the page, without a trailing slash. */
   readonly url: string;
-  /** Address of the plaza, for WebSocket. */
+  /** The WebSocket URL of the plaza. */
   readonly plazaUrl: string;
 }
 
-/** @param options command-line options. `--port` is added. */
+/** Starts the current build with these command-line options. The port is chosen automatically. */
 export const startServer = (...options: readonly string[]): Promise<TestServer> =>
   startServerOf(buildFolder, ...options);
 
-/** The same for another build. */
+/** Starts the server in the `build` folder with these command-line options. */
 export async function startServerOf(
   build: string,
   ...options: readonly string[]

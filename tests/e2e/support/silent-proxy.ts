@@ -1,11 +1,13 @@
-/** A TCP proxy whose connections can die without notice, as after a change of the network. */
+/**
+ * A TCP proxy that simulates half-open connections, such as those left after a change of network.
+ */
 import { type AddressInfo, connect, createServer, type Socket } from "node:net";
 
 export interface SilentProxy {
   readonly url: string;
-  /** Forwards nothing any more, and closes nothing. */
+  /** Drops all traffic from now on, without closing any connection. */
   fallSilent(): void;
-  /** Closes the dead connections. New ones work. */
+  /** Closes the half-open connections, and forwards new connections normally. */
   recover(): void;
   /** Returns what clients have sent since the last call. */
   takeRequests(): string;

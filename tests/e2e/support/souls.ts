@@ -9,13 +9,13 @@ export interface NamedSoul {
   readonly name: string;
 }
 
-/** A soul for this name whose personality matches. The result is always the same. */
+/** Returns a soul for `name` whose personality matches. The search is deterministic. */
 export function findSoul(
   name: string,
   matches: (personality: Personality) => boolean,
 ): NamedSoul & { readonly id: string } {
-  for (let at = 0; at < 256; at++) {
-    const seed = new Uint8Array(32).fill(at);
+  for (let byte = 0; byte < 256; byte++) {
+    const seed = new Uint8Array(32).fill(byte);
     const { personality, soulText, id } = createIdentity(bindSoul(seed, name), name);
     if (matches(personality)) return { soul: soulText, name, id };
   }
@@ -31,7 +31,7 @@ export async function storeSoul(page: Page, url: string, { soul, name }: NamedSo
   await storeValue(page, "soul", { soul, name });
 }
 
-/** Stores a value where the app looks for it. The page must show an address of the server. */
+/** Stores a value in the app's IndexedDB store. The page must be on the server's origin. */
 export async function storeValue(page: Page, key: string, value: unknown): Promise<void> {
   await page.evaluate(
     ({ key, value }) =>

@@ -1,4 +1,7 @@
-/** Two servers with different builds, behind a gateway that forwards to the first one. */
+/**
+ * Fixtures for update tests: two servers with different builds, behind a gateway that initially
+ * forwards to the `current` build.
+ */
 import { rmSync } from "node:fs";
 import { test as base, expect, type Page } from "@playwright/test";
 import { type Gateway, startGateway } from "./gateway.ts";
@@ -6,9 +9,9 @@ import { naraNameOn } from "./nara-page.ts";
 import { copyAsNextBuild } from "./next-build.ts";
 import { startServer, startServerOf, type TestServer } from "./server.ts";
 
-export const test = base.extend<{ present: TestServer; next: TestServer; gateway: Gateway }>({
+export const test = base.extend<{ current: TestServer; next: TestServer; gateway: Gateway }>({
   serviceWorkers: "allow",
-  async present({ browserName: _ }, use) {
+  async current({ browserName: _ }, use) {
     const server = await startServer("--residents", "1");
     await use(server);
     await server.stop();
@@ -20,14 +23,14 @@ export const test = base.extend<{ present: TestServer; next: TestServer; gateway
     await server.stop();
     rmSync(build, { recursive: true });
   },
-  async gateway({ present }, use) {
-    const gateway = await startGateway(present.url);
+  async gateway({ current }, use) {
+    const gateway = await startGateway(current.url);
     await use(gateway);
     await gateway.stop();
   },
 });
 
-export const appIsStored = async (page: Page): Promise<void> => {
+export const appIsCached = async (page: Page): Promise<void> => {
   await naraNameOn(page);
   await expect
     .poll(() => page.evaluate(() => navigator.serviceWorker.controller?.state))

@@ -1,12 +1,15 @@
-/** A website that embeds naras. It is `localhost`, and the server is 127.0.0.1, so they are different sites. */
+/**
+ * A third-party website that embeds naras. It runs on `localhost` and the server on 127.0.0.1, so
+ * browsers treat them as different sites.
+ */
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 
 export interface Website {
   readonly url: string;
-  /** What its page contains. */
+  /** The HTML that is inserted into the body of the website's page. */
   html: string;
-  /** Its content security policy; "" for none. */
+  /** The Content-Security-Policy header, or "" for none. */
   policy: string;
   stop(): void;
 }

@@ -18,14 +18,14 @@ export async function runAdmin(args: readonly string[], input?: Uint8Array) {
   return { code: code as number | null, bytes, stdout: String(bytes), stderr };
 }
 
-/** Expects success, and returns the standard output. */
+/** Runs a command, expects it to succeed, and returns its standard output. */
 export async function admin(...args: readonly string[]): Promise<string> {
   const { code, stdout, stderr } = await runAdmin(args);
   expect(code, stderr).toBe(0);
   return stdout;
 }
 
-/** Expects a failure, and returns the standard error. */
+/** Runs a command, expects it to fail, and returns its standard error. */
 export async function adminError(...args: readonly string[]): Promise<string> {
   const { code, stderr } = await runAdmin(args);
   expect(code, stderr).toBe(1);

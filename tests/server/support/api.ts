@@ -1,4 +1,4 @@
-/** Requests to the server API, for tests with and without sockets. */
+/** Helpers that send requests to the server API, over a real tunnel or an in-memory connection. */
 
 import { randomBytes } from "node:crypto";
 import type { ApiParams, ServerApi } from "../../../src/nara/base/server-api.ts";

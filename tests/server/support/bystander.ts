@@ -1,23 +1,31 @@
-/** An honest nara and its visitor, who must not notice an attack from another source (promise 4). */
+/**
+ * Checks that an honest nara and its clients are not affected by an attack from another client IP
+ * (promise 4 of docs/explanation/threat-model.md).
+ */
 import { readdirSync, readFileSync } from "node:fs";
 import { expect, onTestFinished } from "vitest";
-import { call, startRelay } from "./relay.ts";
+import { httpRequest, startRelay } from "./relay.ts";
 import type { StartedServer } from "./server.ts";
-import { type Call, statusAt } from "./web-client.ts";
+import { type HttpOptions, statusAt } from "./web-client.ts";
 
 declare module "vitest" {
   interface TaskMeta {
-    /** It depends on the machine, so only `npm run bench -- attacks` compares it with a budget. */
+    /**
+     * This time depends on the machine, so only `npm run bench -- attacks` compares it with a
+     * budget.
+     */
     slowestPageLoadMs?: number;
   }
 }
 
 export const attacker = "127.66.6.6";
 
-/** Expects that a visitor gets the page, and records how long that took. */
+/**
+ * Expects the page to load for an honest client, and records the load time in the test's metadata.
+ */
 export async function expectPage(
   server: StartedServer,
-  request: Call,
+  request: HttpOptions,
   onFinished = onTestFinished,
 ) {
   const startMs = performance.now();
@@ -44,11 +52,11 @@ export async function startWithBystander(onFinished = onTestFinished) {
 
   const expectService = async (): Promise<void> => {
     await expectPage(relay.server, {}, onFinished);
-    expect((await call(alice.address, { from: "127.0.0.2" })).text).toBe("alice");
-    expect(alice.client.trouble()).toBe("");
+    expect((await httpRequest(alice.address, { from: "127.0.0.2" })).text).toBe("alice");
+    expect(alice.client.unreachableReason()).toBe("");
     expectBoundedMemory(relay.server);
   };
-  /** Checks the service again and again while the attack lasts, and once after it. */
+  /** Checks the service every 250 ms until `attack` settles, and once afterwards. */
   const expectServiceDuring = async (attack: Promise<unknown>): Promise<void> => {
     const check = (): Promise<unknown> => expectService().catch((error) => error);
     const results = [check()];

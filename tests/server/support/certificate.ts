@@ -1,9 +1,11 @@
-/** Makes certificates for tests, because Node can only read them (X.509, RFC 5280 §4.1). */
+/** Generates X.509 certificates (RFC 5280 §4.1) for tests, because Node can only parse them. */
 import { generateKeyPairSync, sign } from "node:crypto";
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 
-/** Writes a new certificate for 127.0.0.1, signed with its own key, and the key. */
+/**
+ * Writes a new self-signed certificate for 127.0.0.1 and its private key, and returns both paths.
+ */
 export function writeTestCertificate(folder: string) {
   const { publicKey, privateKey } = generateKeyPairSync("ec", { namedCurve: "P-256" });
   // The object identifier of ecdsa-with-SHA256.
@@ -35,7 +37,7 @@ export function writeTestCertificate(folder: string) {
   return files;
 }
 
-/** One value in DER (X.690 §8.1), up to 64 KB long. */
+/** Encodes one DER element (X.690 §8.1) of up to 64 KB. */
 function element(tag: number, ...parts: readonly Buffer[]): Buffer {
   const content = Buffer.concat(parts);
   const { length } = content;

@@ -1,11 +1,13 @@
 /**
- * Loaded into a server with `--import`. It gives the server a DNS and public networks, and leads all
- * connections to other machines to one port of this machine. It replaces only public APIs of Node.
+ * Simulates the internet for a server that loads this file with `--import`. It fakes DNS and public
+ * network interfaces, and redirects all connections to other hosts to one local port. It patches
+ * only public APIs of Node.
  *
- * `FAKE_INTERNET` is JSON:
- * - `port` receives the connections.
- * - `networks` are added to the machine's interfaces.
- * - `names` has the addresses of each host name, and `laterNames` those after its first lookup.
+ * The environment variable `FAKE_INTERNET` holds the configuration as JSON:
+ * - `port` is the local port that receives the redirected connections.
+ * - `networks` are CIDR ranges that are added to the machine's interfaces.
+ * - `names` maps each host name to its addresses.
+ * - `laterNames` overrides `names` after the first lookup, to simulate DNS rebinding.
  * - `log` is a file that gets a line for each lookup and each connection.
  */
 import dns from "node:dns/promises";

@@ -1,8 +1,8 @@
-/** Servers outside the relay, which its naras call. */
+/** Fake external peers, to which the relay sends the requests of its naras. */
 import { once } from "node:events";
 import { createServer as createHttpServer, type RequestListener } from "node:http";
 import { type AddressInfo, createServer, type Server, type Socket } from "node:net";
-import { pingAnswerOf } from "./relay.ts";
+import { pingResponseOf } from "./relay.ts";
 
 async function listen(server: Server, host = "127.0.0.1") {
   const sockets = new Set<Socket>();
@@ -19,33 +19,39 @@ async function listen(server: Server, host = "127.0.0.1") {
   return { port, address: `${host}:${port}`, sockets, stop };
 }
 
-/** `asked` has the `Host` and the path of each request. */
+/**
+ * Starts an HTTP server that responds like a nara. `requests` records the `Host` and path of each
+ * request.
+ */
 export async function startHttpPeer(
-  answer: RequestListener = (_, response) => response.end("hello"),
-  pingAnswerAt: (host: string) => string = () => pingAnswerOf("peer"),
+  respond: RequestListener = (_, response) => response.end("hello"),
+  pingResponseAt: (host: string) => string = () => pingResponseOf("peer"),
 ) {
-  const asked: string[] = [];
+  const requests: string[] = [];
   const server = createHttpServer((request, response) => {
-    asked.push(`${request.headers.host} ${request.url}`);
-    if (request.url === "/ping") response.end(pingAnswerAt(request.headers.host ?? ""));
-    else answer(request, response);
+    requests.push(`${request.headers.host} ${request.url}`);
+    if (request.url === "/ping") response.end(pingResponseAt(request.headers.host ?? ""));
+    else respond(request, response);
   });
-  return { ...(await listen(server)), asked };
+  return { ...(await listen(server)), requests };
 }
 
-/** Answers `/ping` like a nara, and leaves the connection of each other request to `answer`. */
+/**
+ * Starts a TCP server that responds to `/ping` like a nara, and hands every other connection to
+ * `respond`.
+ */
 export async function startRawPeer(
-  answer: (socket: Socket) => void,
-  ping = `HTTP/1.1 200 OK\r\n\r\n${pingAnswerOf("peer")}`,
+  respond: (socket: Socket) => void,
+  ping = `HTTP/1.1 200 OK\r\n\r\n${pingResponseOf("peer")}`,
   host?: string,
 ) {
-  const heard: string[] = [];
+  const received: string[] = [];
   const server = createServer({ noDelay: true }, (socket) => {
-    socket.on("data", (bytes) => heard.push(bytes.toString("latin1")));
+    socket.on("data", (bytes) => received.push(bytes.toString("latin1")));
     socket.once("data", (first) => {
       if (String(first).startsWith("GET /ping ")) socket.end(ping);
-      else answer(socket);
+      else respond(socket);
     });
   });
-  return { ...(await listen(server, host)), heard };
+  return { ...(await listen(server, host)), received };
 }

@@ -2,10 +2,10 @@
 import { once } from "node:events";
 import mqttPacket, { type IConnectPacket, type IPublishPacket, type Packet } from "mqtt-packet";
 import { WebSocket } from "ws";
-import { type Call, rawSocket } from "./web-client.ts";
+import { type HttpOptions, rawSocket } from "./web-client.ts";
 
-export interface Way extends Pick<Call, "headers" | "from" | "ca"> {
-  /** A path of WebSockets, or "tcp". The default is `/mqtt`. */
+export interface ConnectOptions extends Pick<HttpOptions, "headers" | "from" | "ca"> {
+  /** The WebSocket path, or "tcp" for plain MQTT. The default is `/mqtt`. */
   readonly at?: string;
 }
 
@@ -14,8 +14,8 @@ interface Ports {
   readonly mqttPort: number;
 }
 
-export interface Closing {
-  /** Undefined over TCP. */
+export interface CloseInfo {
+  /** The WebSocket close code. Undefined over TCP. */
   readonly code?: number;
   readonly reason?: string;
 }
@@ -25,17 +25,23 @@ export type PlazaClient = Awaited<ReturnType<typeof openPlaza>>;
 /** A topic on which the plaza forwards any text that is not JSON. */
 export const chatTopic = "nara/plaza/social";
 
-export const connectBytes = (clientId: string, more: Partial<IConnectPacket> = {}): Buffer =>
-  mqttPacket.generate({ cmd: "connect", clientId, clean: true, keepalive: 0, ...more });
+export const connectBytes = (clientId: string, overrides: Partial<IConnectPacket> = {}): Buffer =>
+  mqttPacket.generate({ cmd: "connect", clientId, clean: true, keepalive: 0, ...overrides });
 
 export const publishBytes = (
   topic: string,
   payload: string | Uint8Array,
-  more: Partial<IPublishPacket> = {},
+  overrides: Partial<IPublishPacket> = {},
 ): Buffer =>
   mqttPacket.generate({
-    ...{ cmd: "publish", topic, payload: Buffer.from(payload) },
-    ...{ qos: 0, retain: false, dup: false, messageId: 1, ...more },
+    cmd: "publish",
+    topic,
+    payload: Buffer.from(payload),
+    qos: 0,
+    retain: false,
+    dup: false,
+    messageId: 1,
+    ...overrides,
   });
 
 export const subscribeBytes = (topic: string): Buffer =>
@@ -43,55 +49,64 @@ export const subscribeBytes = (topic: string): Buffer =>
 
 export function openWebSocket(
   { port }: Pick<Ports, "port">,
-  { at = "/mqtt", from, ...more }: Way,
+  { at = "/mqtt", from, ...overrides }: ConnectOptions,
   protocol = "mqtt",
 ) {
-  const url = `${more.ca === undefined ? "ws" : "wss"}://127.0.0.1:${port}${at}`;
-  const socket = new WebSocket(url, protocol, { ...more, localAddress: from });
+  const url = `${overrides.ca === undefined ? "ws" : "wss"}://127.0.0.1:${port}${at}`;
+  const socket = new WebSocket(url, protocol, { ...overrides, localAddress: from });
   socket.on("error", () => {});
-  const closed = new Promise<Closing>((resolve) =>
+  const closed = new Promise<CloseInfo>((resolve) =>
     socket.once("close", (code, reason) => resolve({ code, reason: String(reason) })),
   );
   return { socket, closed };
 }
 
-async function openLink(server: Ports, way: Way, onBytes: (bytes: Buffer) => void) {
-  if (way.at === "tcp") {
-    const socket = rawSocket(server.mqttPort, way.from).on("data", onBytes);
-    const closed = new Promise<Closing>((resolve) => socket.once("close", () => resolve({})));
+async function openLink(server: Ports, route: ConnectOptions, onBytes: (bytes: Buffer) => void) {
+  if (route.at === "tcp") {
+    const socket = rawSocket(server.mqttPort, route.from).on("data", onBytes);
+    const closed = new Promise<CloseInfo>((resolve) => socket.once("close", () => resolve({})));
     await once(socket, "connect");
     const send = (bytes: Buffer) => void socket.write(bytes);
-    return { closed, send, cut: () => void socket.destroy() };
+    return { closed, send, terminate: () => void socket.destroy() };
   }
-  const { socket, closed } = openWebSocket(server, way);
+  const { socket, closed } = openWebSocket(server, route);
   await once(socket.on("message", onBytes), "open");
-  return { closed, send: (bytes: Buffer) => socket.send(bytes), cut: () => socket.terminate() };
+  return {
+    closed,
+    send: (bytes: Buffer) => socket.send(bytes),
+    terminate: () => socket.terminate(),
+  };
 }
 
-/** Opens a connection, but sends no CONNECT. Waiting for a packet fails when the connection closes. */
-export async function openPlaza(server: Ports, way: Way = {}, protocolVersion = 4) {
+/**
+ * Opens a connection without sending CONNECT. A pending wait for a packet rejects when the
+ * connection closes.
+ */
+export async function openPlaza(server: Ports, route: ConnectOptions = {}, protocolVersion = 4) {
   const received: Packet[] = [];
   const parser = mqttPacket
     .parser({ protocolVersion })
     .on("packet", (packet) => received.push(packet));
-  const link = await openLink(server, way, (bytes) => parser.parse(bytes));
+  const link = await openLink(server, route, (bytes) => parser.parse(bytes));
 
   const waitFor = <Found>(find: () => Found | undefined): Promise<Found> =>
     new Promise((resolve, reject) => {
-      const look = (): void => {
+      const check = (): void => {
         const found = find();
         if (found === undefined) return;
-        parser.off("packet", look);
+        parser.off("packet", check);
         resolve(found);
       };
-      parser.on("packet", look);
-      look();
-      void link.closed.then((why) => reject(new Error(`Closed: ${JSON.stringify(why)}`)));
+      parser.on("packet", check);
+      check();
+      void link.closed.then((closeInfo) =>
+        reject(new Error(`Closed: ${JSON.stringify(closeInfo)}`)),
+      );
     });
-  const exchange = (bytes: Buffer, answer: Packet["cmd"]): Promise<Packet> => {
+  const exchange = (bytes: Buffer, expected: Packet["cmd"]): Promise<Packet> => {
     const before = received.length;
     link.send(bytes);
-    return waitFor(() => received.slice(before).find(({ cmd }) => cmd === answer));
+    return waitFor(() => received.slice(before).find(({ cmd }) => cmd === expected));
   };
   const messages = () =>
     received
@@ -104,8 +119,10 @@ export async function openPlaza(server: Ports, way: Way = {}, protocolVersion = 
     exchange,
     messages,
     texts: () => messages().map(({ text }) => text),
-    /** The first message that contains all parts, also if it has arrived before. */
-    hear: (...parts: readonly string[]) =>
+    /**
+     * Resolves with the first message that contains all `parts`, even if it has already arrived.
+     */
+    waitForMessage: (...parts: readonly string[]) =>
       waitFor(() => messages().find(({ text }) => parts.every((part) => text.includes(part)))),
     publish: (...message: Parameters<typeof publishBytes>) => link.send(publishBytes(...message)),
     subscribe: (filter: string) => exchange(subscribeBytes(filter), "suback"),
@@ -113,16 +130,16 @@ export async function openPlaza(server: Ports, way: Way = {}, protocolVersion = 
   };
 }
 
-/** Connects, and subscribes if a filter is given. */
+/** Connects with `name` as the client id, and subscribes if a filter is given. */
 export async function joinPlaza(
   server: Ports,
   name: string,
-  { filter, ...way }: Way & { readonly filter?: string } = {},
+  { filter, ...route }: ConnectOptions & { readonly filter?: string } = {},
 ): Promise<PlazaClient> {
-  const client = await openPlaza(server, way);
-  const answer = await client.exchange(connectBytes(name), "connack");
-  if (answer.cmd === "connack" && answer.returnCode !== 0)
-    throw new Error(`CONNACK ${answer.returnCode}`);
+  const client = await openPlaza(server, route);
+  const connack = await client.exchange(connectBytes(name), "connack");
+  if (connack.cmd === "connack" && connack.returnCode !== 0)
+    throw new Error(`CONNACK ${connack.returnCode}`);
   if (filter !== undefined) await client.subscribe(filter);
   return client;
 }

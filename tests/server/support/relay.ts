@@ -1,4 +1,7 @@
-/** Clients of a server's relay: naras with a tunnel, tunnels whose frames a test writes, and callers. */
+/**
+ * Test clients for a server's relay: naras with a tunnel, raw tunnels whose frames the test writes,
+ * and plain HTTP and TCP clients.
+ */
 import { createHash } from "node:crypto";
 import { once } from "node:events";
 import { type IncomingMessage, type OutgoingHttpHeaders, request } from "node:http";
@@ -25,14 +28,17 @@ import {
   type RequestHead,
   type TunnelFrame,
 } from "../../../src/tunnel/frames.ts";
-import { answerChallenge, type VillageWish } from "../../../src/tunnel/handshake.ts";
+import { respondToChallenge, type VillagePreference } from "../../../src/tunnel/handshake.ts";
 import { startServer } from "./server.ts";
 
 const crypto = createNobleCrypto();
 const clock = createSystemClock();
 const digestOf = (text: string): Buffer => createHash("sha256").update(text).digest();
 
-/** A nara has the key of its own name, unless a test names another owner. */
+/**
+ * Derives a key seed from a name. A test nara uses the key of its own name, unless the test sets
+ * `keyOwner`.
+ */
 export const seedOf = (owner: string) => new Uint8Array(digestOf(owner));
 export const keyPairOf = (owner: string) => crypto.keyPair(seedOf(owner));
 export const keyOf = (owner: string): string => encodeBase64(keyPairOf(owner).publicKey);
@@ -42,28 +48,34 @@ const identityOf = (name: string, owner: string) => ({
   keyPair: keyPairOf(owner),
 });
 
-/** A loopback address for this name, so that each nara is a source of its own. */
-export function sourceOf(name: string): string {
+/** Derives a loopback address from a name, so that each nara has its own client IP. */
+export function clientIpOf(name: string): string {
   const digest = digestOf(name);
-  return `127.${[0, 1, 2].map((at) => 100 + (digest.readUInt8(at) % 150)).join(".")}`;
+  return `127.${[0, 1, 2].map((index) => 100 + (digest.readUInt8(index) % 150)).join(".")}`;
 }
 
 export const until = <Value>(check: () => Value | Promise<Value>, timeout = 60_000) =>
   vi.waitUntil(check, { timeout, interval: 25 });
 
-export function answerTo(
+export function challengeResponseTo(
   challenge: string,
   name: string,
   owner = name,
-  wish?: VillageWish,
+  villagePreference?: VillagePreference,
 ): string {
   const { host } = JSON.parse(challenge) as { host: string };
-  const answer = answerChallenge(challenge, identityOf(name, owner), host, Date.now(), wish);
-  if (!answer.ok) throw new Error(answer.refusal);
-  return answer.value;
+  const response = respondToChallenge(
+    challenge,
+    identityOf(name, owner),
+    host,
+    Date.now(),
+    villagePreference,
+  );
+  if (!response.ok) throw new Error(response.error);
+  return response.value;
 }
 
-export const pingAnswerOf = (name: string, owner = name): string =>
+export const pingResponseOf = (name: string, owner = name): string =>
   `${JSON.stringify({ from: name, mesh_ip: "", public_key: keyOf(owner), t: 1 })}\n`;
 
 export function heyThereOf(name: string, address: string, owner = name, signer = owner): string {
@@ -84,25 +96,25 @@ export const requestFrame = (
   chunkedBytes = 0,
 ): TunnelFrame => ({ type: "request", id, head, body, chunkedBytes });
 
-export interface JoinSettings {
+export interface JoinOptions {
   readonly keyOwner?: string;
   readonly from?: string;
-  /** Without it, the nara is in the first village. */
-  readonly wish?: VillageWish;
-  /** Without it, the nara answers every request with its name. */
+  /** By default, the nara joins the first village. */
+  readonly villagePreference?: VillagePreference;
+  /** By default, the nara responds to every request with its name. */
   readonly handler?: MeshHandler;
 }
 
 export async function startRelay(
   options: readonly string[] = [],
-  more: Parameters<typeof startServer>[1] = {},
+  overrides: Parameters<typeof startServer>[1] = {},
 ) {
-  const server = await startServer(["--metrics", ...options], more);
+  const server = await startServer(["--metrics", ...options], overrides);
   const address = `127.0.0.1:${server.port}`;
   const tunnelUrl = `ws://${address}/tunnel`;
   const stops: (() => void)[] = [];
 
-  /** Opens a WebSocket to `/tunnel`. `closed` resolves with the code and the reason. */
+  /** Opens a WebSocket to `/tunnel`. `closed` resolves with the close code and reason. */
   const connectRaw = (from: string, headers: Readonly<Record<string, string>> = {}) => {
     const socket = new Socket(tunnelUrl, "nara-tunnel", { localAddress: from, headers });
     socket.on("error", () => {});
@@ -115,30 +127,33 @@ export async function startRelay(
     return { socket, closed, nextText, challenge: nextText() };
   };
 
-  /** Answers the challenge. `outcome` is the welcome, or the code and the reason of the refusal. */
-  const shakeHands = async (
+  /**
+   * Responds to the challenge. `outcome` is the welcome message, or the close code and reason of a
+   * rejection.
+   */
+  const handshake = async (
     name: string,
-    { keyOwner = name, from = sourceOf(name), wish }: JoinSettings = {},
+    { keyOwner = name, from = clientIpOf(name), villagePreference }: JoinOptions = {},
   ) => {
     const raw = connectRaw(from);
-    const answered = raw.challenge.then((challenge) => {
-      raw.socket.send(answerTo(challenge, name, keyOwner, wish));
+    const welcome = raw.challenge.then((challenge) => {
+      raw.socket.send(challengeResponseTo(challenge, name, keyOwner, villagePreference));
       return raw.nextText();
     });
-    return { ...raw, outcome: await Promise.race([answered, raw.closed]) };
+    return { ...raw, outcome: await Promise.race([welcome, raw.closed]) };
   };
 
   /** Opens a tunnel whose frames the test writes and reads itself. */
-  const openRawTunnel = async (name: string, settings: JoinSettings = {}) => {
-    const { socket, closed, outcome } = await shakeHands(name, settings);
+  const openRawTunnel = async (name: string, settings: JoinOptions = {}) => {
+    const { socket, closed, outcome } = await handshake(name, settings);
     expect(outcome).toMatch(/^\{/);
     const frames: TunnelFrame[] = [];
     socket.on("message", (bytes: Buffer) => {
       const frame = decodeFrame(bytes);
       if (frame.ok) frames.push(frame.value);
     });
-    const say = (...said: readonly TunnelFrame[]): void => {
-      for (const frame of said) socket.send(encodeFrame(frame));
+    const sendFrames = (...outgoing: readonly TunnelFrame[]): void => {
+      for (const frame of outgoing) socket.send(encodeFrame(frame));
     };
     const welcome = JSON.parse(outcome) as {
       address: string;
@@ -146,15 +161,15 @@ export async function startRelay(
       session: string;
       guides: { name: string; key: string }[];
     };
-    return { socket, closed, frames, say, ...welcome };
+    return { socket, closed, frames, sendFrames, ...welcome };
   };
 
-  /** Connects a nara with the tunnel client of the page. It does not reconnect. */
-  const join = async (name: string, settings: JoinSettings = {}) => {
-    const { keyOwner = name, from = sourceOf(name) } = settings;
+  /** Connects a nara with the page's tunnel client. The client stops instead of reconnecting. */
+  const join = async (name: string, settings: JoinOptions = {}) => {
+    const { keyOwner = name, from = clientIpOf(name) } = settings;
     const client = createTunnelClient({
       url: tunnelUrl,
-      inVillage: settings.wish,
+      inVillage: settings.villagePreference,
       identity: identityOf(name, keyOwner),
       seed: seedOf(keyOwner),
       clock,
@@ -168,10 +183,10 @@ export async function startRelay(
         (async () => ({ status: 200, headers: new Map(), body: Buffer.from(name) })),
     );
     await new Promise<void>((resolve) => client.onChange(resolve));
-    expect(client.trouble()).toBe("");
+    expect(client.unreachableReason()).toBe("");
     client.onChange(() => queueMicrotask(client.stop));
 
-    const send = (to: string, parts: Partial<MeshRequest> = {}) =>
+    const send = (to: string, overrides: Partial<MeshRequest> = {}) =>
       client.send(
         `http://${to}`,
         {
@@ -179,22 +194,22 @@ export async function startRelay(
           target: "/coordinates",
           headers: new Map(),
           body: new Uint8Array(),
-          ...parts,
+          ...overrides,
         },
         { deadlineMs: 100_000, maxBodyBytes: 8 * 1024 * 1024 },
       );
-    /** Resolves with the status and the body, or with the kind of failure and its reason. */
-    const ask = async (to: string, parts: Partial<MeshRequest> = {}): Promise<string> => {
-      const answer = await send(to, parts);
-      if (!answer.ok) return `${answer.refusal.type}: ${answer.refusal.why}`;
-      return `${answer.value.status} ${Buffer.from(answer.value.body)}`;
+    /** Sends a request, and resolves with "STATUS BODY" or with "ERROR TYPE: MESSAGE". */
+    const fetchText = async (to: string, overrides: Partial<MeshRequest> = {}): Promise<string> => {
+      const response = await send(to, overrides);
+      if (!response.ok) return `${response.error.type}: ${response.error.message}`;
+      return `${response.value.status} ${Buffer.from(response.value.body)}`;
     };
-    return { client, server: client.server, address: client.address(), send, ask };
+    return { client, server: client.server, address: client.address(), send, fetchText };
   };
 
-  /** The sum of all lines of `nara_relay_NAME`, whatever their labels are. */
+  /** Returns the sum of all series of the metric `nara_relay_NAME`, regardless of their labels. */
   const metric = async (name: string): Promise<number> => {
-    const { text } = await call(address, { path: "/metrics" });
+    const { text } = await httpRequest(address, { path: "/metrics" });
     const lines = text.matchAll(new RegExp(`^nara_relay_${name}(?:\\{.*\\})? (\\S+)$`, "gm"));
     return [...lines].reduce((sum, [, value]) => sum + Number(value), 0);
   };
@@ -207,10 +222,12 @@ export async function startRelay(
   };
   /** Announces new naras on the plaza, and waits until the relay knows their addresses. */
   const announce = async (addressesByName: Readonly<Record<string, string>>): Promise<void> => {
-    await until(() => metric("plaza_heard"));
+    await until(() => metric("plaza_connected"));
     const naras = Object.entries(addressesByName);
     const expected = (await metric("announcements")) + naras.length;
-    await Promise.all(naras.map(([name, at]) => publishHeyThere(heyThereOf(name, at))));
+    await Promise.all(
+      naras.map(([name, meshAddress]) => publishHeyThere(heyThereOf(name, meshAddress))),
+    );
     await until(async () => (await metric("announcements")) >= expected);
   };
 
@@ -222,7 +239,7 @@ export async function startRelay(
     server,
     address,
     connectRaw,
-    shakeHands,
+    handshake,
     openRawTunnel,
     join,
     metric,
@@ -235,7 +252,7 @@ export async function startRelay(
 export type RunningRelay = Awaited<ReturnType<typeof startRelay>>;
 export type JoinedNara = Awaited<ReturnType<RunningRelay["join"]>>;
 
-export interface CallSettings {
+export interface HttpRequestOptions {
   readonly method?: string;
   readonly path?: string;
   readonly headers?: OutgoingHttpHeaders;
@@ -243,8 +260,11 @@ export interface CallSettings {
   readonly from?: string;
 }
 
-/** Sends one HTTP request to `host:port`, through a new connection. */
-export async function call(address: string, { body, from, ...settings }: CallSettings = {}) {
+/** Sends one HTTP request to `host:port` over a new connection. */
+export async function httpRequest(
+  address: string,
+  { body, from, ...settings }: HttpRequestOptions = {},
+) {
   const sent = request(`http://${address}`, { agent: false, localAddress: from, ...settings });
   sent.on("error", () => {}).end(body);
   const [response] = (await once(sent, "response")) as [IncomingMessage];
@@ -271,7 +291,7 @@ export function readToEnd(socket: TcpSocket): Promise<string> {
 }
 
 export function sendRaw(address: string, text: string): Promise<string> {
-  const socket = dial(address, sourceOf(text));
+  const socket = dial(address, clientIpOf(text));
   socket.write(text, "latin1");
   return readToEnd(socket);
 }

@@ -1,4 +1,6 @@
-/** Runs the built server as a child process. The variable `SERVER_BUILD` names another `dist` folder. */
+/**
+ * Runs the built server as a child process. Set `SERVER_BUILD` to use a different `dist` folder.
+ */
 import { spawn } from "node:child_process";
 import { createServer } from "node:net";
 import { join, resolve } from "node:path";
@@ -8,16 +10,16 @@ export const buildFolder = resolve(
   process.env.SERVER_BUILD ?? fileURLToPath(new URL("../../../dist", import.meta.url)),
 );
 
-export interface StartSettings {
+export interface StartOptions {
   readonly env?: Readonly<Record<string, string>>;
   readonly cwd?: string;
   /** Options for Node itself, such as `--max-old-space-size=128`. */
   readonly nodeOptions?: readonly string[];
-  /** A command that changes the rights or limits of its process, and then becomes Node. */
+  /** A command that changes the privileges or limits of its process, and then executes Node. */
   readonly wrapper?: readonly string[];
-  /** A `dist` folder. */
+  /** The `dist` folder to run. */
   readonly build?: string;
-  /** Names of the default options that are left out, such as `--port`. */
+  /** The default options to omit, such as `--port`. */
   readonly without?: readonly string[];
 }
 
@@ -25,70 +27,80 @@ export interface ServerProcess {
   readonly pid: number;
   stdout(): string;
   stderr(): string;
-  /** The exit code, or null if a signal has killed the process. */
+  /** Resolves with the exit code, or with null if a signal has killed the process. */
   readonly ended: Promise<number | null>;
-  /** Sends SIGTERM or another signal, and waits for the end. */
+  /** Sends a signal (SIGTERM by default), and waits for the process to exit. */
   stop(signal?: NodeJS.Signals): Promise<number | null>;
 }
 
 export interface StartedServer extends ServerProcess {
-  /** Address of the page at 127.0.0.1, without a slash at the end. */
+  /** The URL of the page on 127.0.0.1, without a trailing slash. */
   readonly url: string;
   readonly port: number;
-  /** Port of MQTT over TCP. NaN if the server has printed none. */
+  /** The port for MQTT over TCP, or NaN if the server has not printed one. */
   readonly mqttPort: number;
 }
 
 /**
- * Starts a server and waits until it is ready. Unless `options` say otherwise, it uses free ports, has no
- * residents and stores nothing.
+ * Starts a server and waits until it is ready. Unless `options` say otherwise, the server uses free
+ * ports, has no residents and persists nothing.
  *
- * @throws if the server ends before it is ready.
+ * @throws if the server exits before it is ready.
  */
 export async function startServer(
   options: readonly string[] = [],
-  more: StartSettings = {},
+  overrides: StartOptions = {},
 ): Promise<StartedServer> {
-  const { ready, ...server } = launch(await withDefaults(options, more), more);
+  const { ready, ...server } = launch(await withDefaults(options, overrides), overrides);
   const started = await Promise.race([ready, server.ended]);
   if (started === null || typeof started === "number")
-    throw new Error(`The server ended with ${started}:\n${server.stderr()}`);
+    throw new Error(`The server exited with ${started}:\n${server.stderr()}`);
   const [, scheme, port] = started;
   const mqttPort = Number(/mqtt:\/\/\S+:(\d+)/.exec(server.stdout())?.[1]);
   return { ...server, url: `${scheme}://127.0.0.1:${port}`, port: Number(port), mqttPort };
 }
 
-/** Runs a command that should end by itself. A server that starts instead is killed: its code is null. */
-export async function runServer(options: readonly string[], more: StartSettings = {}) {
-  const server = launch(await withDefaults(options, more), more);
+/**
+ * Runs a command that should exit by itself. If a server starts instead, it is killed and `code` is
+ * null.
+ */
+export async function runServer(options: readonly string[], overrides: StartOptions = {}) {
+  const server = launch(await withDefaults(options, overrides), overrides);
   if (!options.includes("--help")) void server.ready.then(() => server.stop("SIGKILL"));
   return { code: await server.ended, stdout: server.stdout(), stderr: server.stderr() };
 }
 
-/** Ports that programs do not get by chance, on any system. */
+/**
+ * These ports are below the ephemeral range of all common systems, so no program gets them by
+ * chance.
+ */
 const rangePorts = { first: 10_000, last: 32_767 };
 const maxRangeLength = 41;
 
 /**
- * Reserves up to 41 ports of 127.0.0.1. A listener before the first port keeps all other tests from using
- * the same range, until this process ends.
+ * Reserves up to 41 consecutive ports of 127.0.0.1 until this process exits. A listener on the port
+ * just before the range acts as a lock, which keeps other test processes from using the same range.
  */
 export async function freeRange(
   length = maxRangeLength,
 ): Promise<{ readonly first: number; readonly last: number }> {
-  for (let mark = rangePorts.first; mark + length <= rangePorts.last; mark += maxRangeLength + 1) {
-    const isReserved = await new Promise<boolean>((answer) =>
+  for (
+    let lockPort = rangePorts.first;
+    lockPort + length <= rangePorts.last;
+    lockPort += maxRangeLength + 1
+  ) {
+    const isReserved = await new Promise<boolean>((resolveReserved) =>
       createServer()
         .unref()
-        .once("error", () => answer(false))
-        .listen(mark, "127.0.0.1", () => answer(true)),
+        .once("error", () => resolveReserved(false))
+        .listen(lockPort, "127.0.0.1", () => resolveReserved(true)),
     );
-    if (isReserved) return { first: mark + 1, last: mark + length };
+    if (isReserved) return { first: lockPort + 1, last: lockPort + length };
   }
   throw new Error("All ranges of ports are in use.");
 }
 
-async function withDefaults(options: readonly string[], { without = [] }: StartSettings) {
+async function withDefaults(options: readonly string[], { without = [] }: StartOptions) {
   const lacks = (...names: string[]) =>
     !names.some((name) => options.includes(name) || without.includes(name));
   const defaults: string[] = [];
@@ -105,7 +117,7 @@ async function withDefaults(options: readonly string[], { without = [] }: StartS
 
 function launch(
   options: readonly string[],
-  { env, cwd, nodeOptions = [], wrapper = [], build = buildFolder }: StartSettings,
+  { env, cwd, nodeOptions = [], wrapper = [], build = buildFolder }: StartOptions,
 ): ServerProcess & { readonly ready: Promise<RegExpExecArray> } {
   const main = join(build, "server", "main.js");
   const [command = "", ...args] = [...wrapper, process.execPath, ...nodeOptions, main, ...options];

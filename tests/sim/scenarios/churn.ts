@@ -1,30 +1,37 @@
 import { scenario } from "../scenario.ts";
 import type { SimulatedNara } from "../simulated-nara.ts";
 
-/** One in seven naras lives on a server. All others are pages that people open and close. */
+/**
+ * One in seven naras is a resident of a server. All others run in pages that users open and close.
+ */
 const residentEvery = 7;
 /** Probabilities per virtual minute. */
 const probabilities = {
-  /** A resident's machine restarts: once a day. */
+  /** A resident's machine restarts, on average once a day. */
   restart: 1 / 1440,
-  /** A person opens a page, at noon. At night this is much less likely. */
+  /** A user opens a page at noon. At night, `daylight` makes this much less likely. */
   open: 1 / 420,
-  /** A person closes or reloads a page, or closes the laptop. */
+  /** A user closes or reloads a page, or suspends the laptop. */
   close: 1 / 80,
-  /** A person opens the laptop again. */
+  /** A user wakes the laptop. */
   wake: 1 / 30,
 };
-/** The last part of the time, in which all naras are present, so that their opinions can agree. */
+/**
+ * Returns the length in hours of the final phase, in which all naras are present so that their
+ * opinions can converge.
+ */
 const finalShare = (hours: number): number => Math.min(1 / 3, hours / 3);
 
 export const churn = scenario("churn", {
-  about: "for a day people open, reload and close their pages; few naras are always present",
+  about: "users open, reload and close their pages for a day; only a few naras are always present",
   size: { naras: 50, hours: 24 },
   testSize: { naras: 14, hours: 6 },
-  // A nara that comes for the last twenty minutes has not seen when most others were born.
+  // A nara that joins only for the last twenty minutes has not seen the first start of most others.
   testAgreementOfAll: 0.9,
   async run(world, size) {
-    const residents = world.addNaras(Math.ceil(size.naras / residentEvery), { canBeCalled: true });
+    const residents = world.addNaras(Math.ceil(size.naras / residentEvery), {
+      hasMeshAddress: true,
+    });
     const pages = world.addNaras(size.naras - residents.length, { memory: "short" });
     const naras = [...residents, ...pages];
     const random = world.random.fork("churn");
@@ -36,7 +43,7 @@ export const churn = scenario("churn", {
       if (how < 1 / 4) void page.leave();
       else if (how < 1 / 2) page.freeze();
       else page.crash();
-      // The page was reloaded.
+      // A crash followed by an immediate start simulates a reload.
       if (how > 3 / 4) page.start();
     };
 
@@ -68,5 +75,5 @@ export const churn = scenario("churn", {
   },
 });
 
-/** 0 at midnight, when a scenario begins, and 1 at noon. */
+/** Returns 0 at midnight, when a scenario begins, and 1 at noon. */
 const daylight = (hour: number): number => (1 - Math.cos((hour / 24) * 2 * Math.PI)) / 2;

@@ -1,13 +1,16 @@
-import type { Guide } from "../../../src/nara/base/ports.ts";
+import type { BootstrapPeer } from "../../../src/nara/base/ports.ts";
 import { reportedPresence } from "../../../src/nara/life/reports.ts";
-import { chainOf } from "../../../src/nara/services/checkpoints/checkpoints-view.ts";
+import { listCheckpointsAbout } from "../../../src/nara/services/checkpoints/checkpoints-view.ts";
 import { scenario } from "../scenario.ts";
 import type { SimulatedNara } from "../simulated-nara.ts";
 
-/** Badges for the oldest and the youngest of all who are online (docs/reference/protocol/identity.md §4). */
+/**
+ * The flair badges for the oldest and the youngest online nara (docs/reference/protocol/identity.md
+ * §4).
+ */
 const oldestBadge = "🧓";
 const ageBadges = [oldestBadge, "🐤"];
-/** After this time everything about a nara should be known. */
+/** This long after a nara has started, all others should know its state, age and uptime. */
 const knownAfterMs = 10 * 60_000;
 const toleranceMs = 60_000;
 
@@ -15,23 +18,23 @@ export const defaultInstall = scenario("default-install", {
   about: "the first quarter of an hour of a new server: residents, pages, and a visitor",
   size: { naras: 10, hours: 0.25 },
   testSize: { naras: 10, hours: 0.25 },
-  leastNaras: 10,
-  leastHours: 0.25,
-  // Those that came last are not known to all yet.
+  minNaras: 10,
+  minHours: 0.25,
+  // The naras that arrived last are not yet known to all others.
   testAgreementOfAll: 0.9,
   async run(world, size, expect) {
-    const guides: Guide[] = [];
+    const bootstrapPeers: BootstrapPeer[] = [];
     const residents = world.addNaras(size.naras - 3, {
-      canBeCalled: true,
+      hasMeshAddress: true,
       checkpointSchedule: "early",
-      guides,
+      bootstrapPeers,
     });
-    guides.push(...residents);
+    bootstrapPeers.push(...residents);
     const pages = world.addNaras(3, {
-      canBeCalled: true,
+      hasMeshAddress: true,
       memory: "short",
       checkpointSchedule: "when-asked",
-      guides,
+      bootstrapPeers,
     });
     const [early, visitor, late] = pages;
     const startedAtMs = new Map<SimulatedNara, number>();
@@ -58,7 +61,10 @@ export const defaultInstall = scenario("default-install", {
       const present = world.naras.filter((nara) => nara.state() === "up");
       for (const observer of present) {
         const { neighbours, me } = observer.instance().view();
-        expect(observer.hasAnswerFromGuide(), `${observer.name} has an answer from a guide`);
+        expect(
+          observer.hasBootstrapResponse(),
+          `${observer.name} has a response from a bootstrap peer`,
+        );
         const visitorState = neighbours.find(({ name }) => name === visitor?.name)?.online;
         const hasNeverMetVisitor = observer === late && !visitorState;
         expect(
@@ -100,18 +106,21 @@ export const defaultInstall = scenario("default-install", {
         );
       }
       const proven = residents.flatMap((resident) =>
-        chainOf(resident.instance().runtime, resident.name).map((one) => ({ ...one, resident })),
+        listCheckpointsAbout(resident.instance().runtime, resident.name).map((checkpoint) => ({
+          ...checkpoint,
+          resident,
+        })),
       );
       expect(proven.length > 0, "there is a checkpoint");
-      for (const { figures, asOfMs, resident } of proven) {
+      for (const { stats: values, asOfMs, resident } of proven) {
         const bornAtMs = nowS * 1000 - (nowMs - (startedAtMs.get(resident) ?? 0));
         const about = `the checkpoint of ${resident.name}`;
-        expect(Math.abs(figures.firstSeenAtMs - bornAtMs) < toleranceMs, `${about} has its start`);
+        expect(Math.abs(values.firstSeenAtMs - bornAtMs) < toleranceMs, `${about} has its start`);
         expect(
-          Math.abs(figures.uptimeS * 1000 - (asOfMs - bornAtMs)) < toleranceMs,
+          Math.abs(values.uptimeS * 1000 - (asOfMs - bornAtMs)) < toleranceMs,
           `${about} has its uptime`,
         );
-        expect(figures.restarts === 0, `${about} has no restart`);
+        expect(values.restarts === 0, `${about} has no restart`);
       }
     };
 

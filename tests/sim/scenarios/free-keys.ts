@@ -1,34 +1,35 @@
 import { secondsOf } from "../../../src/nara/base/nanoseconds.ts";
-import type { Guide } from "../../../src/nara/base/ports.ts";
+import type { BootstrapPeer } from "../../../src/nara/base/ports.ts";
 import { voterTolerance } from "../../../src/nara/events/checkpoint.ts";
 import { latestCheckpointOf, provenOnly } from "../../../src/nara/ledger/queries.ts";
 import type { Life } from "../../../src/nara/life/lives.ts";
-import { createFreeKeys } from "../free-keys.ts";
 import { doAgree } from "../judge.ts";
 import { partOf, scenario } from "../scenario.ts";
 import type { SimulatedNara } from "../simulated-nara.ts";
+import { createSybils } from "../sybils.ts";
 
-/** Fewer than the seven of a default install. */
+/** Fewer residents than the seven of a default installation. */
 const residentCount = 5;
 const keysPerNara = 4;
 const victimsPerRound = 4;
-/** Each restart fetches a whole ledger, which is slow to simulate. */
+/** Limits the restarts, because each one fetches a whole ledger, which is slow to simulate. */
 const maxRestartedNaras = 12;
 
 export const freeKeys = scenario("free-keys", {
-  about: "four invented naras for each real one cooperate and lie; five residents are the guides",
+  about:
+    "four Sybil identities for each real nara collude and lie; five residents are the bootstrap peers",
   size: { naras: 50, hours: 24 },
   testSize: { naras: 8, hours: 0.25 },
-  leastNaras: residentCount + 2,
+  minNaras: residentCount + 2,
   async run(world, size, expect) {
-    const guides: Guide[] = [];
-    const residents = world.addNaras(residentCount, { canBeCalled: true, guides });
-    guides.push(...residents);
-    const pages = world.addNaras(size.naras - residentCount, { guides });
+    const bootstrapPeers: BootstrapPeer[] = [];
+    const residents = world.addNaras(residentCount, { hasMeshAddress: true, bootstrapPeers });
+    bootstrapPeers.push(...residents);
+    const pages = world.addNaras(size.naras - residentCount, { bootstrapPeers });
     const honest = [...residents, ...pages];
-    const visitors = world.addNaras(1, { guides });
+    const visitors = world.addNaras(1, { bootstrapPeers });
     await world.startNaras([...honest, ...visitors], { minutes: Math.min(3 * honest.length, 45) });
-    // Some restart once, so that the others have true memories of restarts.
+    // Restart some naras once, so that the ledgers contain true restart reports.
     for (const nara of honest.slice(0, maxRestartedNaras)) {
       void nara.leave();
       await world.pass({ seconds: 30 });
@@ -37,12 +38,13 @@ export const freeKeys = scenario("free-keys", {
     }
     for (const visitor of visitors) void visitor.leave();
     await world.pass({ minutes: 20 });
-    for (const nara of honest.filter(({ canBeCalled }) => canBeCalled)) {
-      expect(nara.hasAnswerFromGuide(), `${nara.name} has an answer from a guide`);
+    for (const nara of honest.filter(({ hasMeshAddress }) => hasMeshAddress)) {
+      expect(nara.hasBootstrapResponse(), `${nara.name} has a response from a bootstrap peer`);
     }
     const beforeS = secondsOf(world.clock.nowNs());
     const before = opinionsOf(honest);
-    // All must agree before the attack. Otherwise a later correction would look like a successful attack.
+    // All naras must agree before the attack, or a later correction would look like a successful
+    // attack.
     for (const { name } of honest) {
       const opinions = [...before].filter(([pair]) => pair.endsWith(` ${name}`));
       const [, firstOpinion] = opinions[0] ?? [];
@@ -60,19 +62,19 @@ export const freeKeys = scenario("free-keys", {
     }
     world.resetCounts();
 
-    const liars = createFreeKeys(world, keysPerNara * size.naras);
+    const liars = createSybils(world, keysPerNara * size.naras);
     world.judge.ignoreEventsOf(liars.names);
     const rounds = Math.ceil(partOf(size, 1).minutes / 5);
     liars.greet();
     await world.pass({ seconds: 5 });
-    liars.inventOwnLife();
+    liars.forgeOwnCheckpoint();
     await world.pass({ seconds: 5 });
     for (const observer of honest) {
       const { ledger } = observer.instance().runtime;
       const isFooled = [...liars.names].some((name) =>
         latestCheckpointOf(provenOnly(ledger), name),
       );
-      expect(!isFooled, `${observer.name} believes no checkpoint that only free keys have signed`);
+      expect(!isFooled, `${observer.name} believes no checkpoint that only Sybils have signed`);
     }
     for (let round = 0; round < rounds; round++) {
       for (let count = 0; count < victimsPerRound; count++) {
@@ -81,7 +83,7 @@ export const freeKeys = scenario("free-keys", {
       }
       for (const visitor of visitors) liars.reportOnline(visitor);
       await world.pass({ minutes: 5 });
-      liars.staySeen();
+      liars.sendHeartbeats();
       for (const observer of honest) {
         const { lives } = observer.instance().runtime;
         const isBack = visitors.some(({ name }) => lives.lifeOf(name).online === "ONLINE");
@@ -116,7 +118,7 @@ export const freeKeys = scenario("free-keys", {
 const lifeText = (opinion: Life | undefined): string =>
   `${opinion?.restarts} restarts since ${opinion?.startTimeS}`;
 
-/** What each nara believes about each other one, by a description of the pair. */
+/** Returns what each nara believes about every other nara, keyed by a description of the pair. */
 function opinionsOf(naras: readonly SimulatedNara[]): ReadonlyMap<string, Life> {
   const opinions = new Map<string, Life>();
   for (const observer of naras) {

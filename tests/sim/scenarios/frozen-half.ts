@@ -4,8 +4,8 @@ export const frozenHalf = scenario("frozen-half", {
   about: "half of all naras freeze like hidden tabs for eight hours, and thaw",
   size: { naras: 20, hours: 10 },
   testSize: { naras: 6, hours: 9 },
-  leastNaras: 4,
-  leastHours: 9,
+  minNaras: 4,
+  minHours: 9,
   async run(world, size, expect) {
     const naras = world.addNaras(size.naras);
     await world.startNaras(naras, { minutes: 20 });

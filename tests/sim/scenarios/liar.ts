@@ -3,24 +3,24 @@ import { newSyncEvent, signSyncEvent } from "../../../src/nara/events/sync-event
 import { partOf, scenario } from "../scenario.ts";
 
 /**
- * In January 1970. A lie must be far from the truth: opinions weigh close values equally
- * (events-and-ledger.md §8).
+ * A start time in January 1970. The lie must be far from the truth, because opinions weigh close
+ * values equally (docs/reference/protocol/events-and-ledger.md §8).
  */
 const earlyBirthS = 1_000_000n;
 const victimsPerRound = 3;
 
 export const liar = scenario("liar", {
   about:
-    "one of ten lies about the restarts, births and absences of all others, in howdys and zines",
+    "one nara in ten lies about the restarts, start times and absences of all others, in howdys and zines",
   size: { naras: 10, hours: 12 },
   testSize: { naras: 10, hours: 0.75 },
-  leastNaras: 4,
+  minNaras: 4,
   async run(world, size, expect) {
     const honest = world.addNaras(size.naras - 1);
     const chance = world.random.fork("lies");
     const liar = world.addNara("liar", { throughPlaza: withLyingHowdys });
     world.judge.ignoreBeliefsOf(liar.name);
-    // Each nara restarts once, so that the others have true memories about it.
+    // Restart each nara once, so that the ledgers contain true reports about it.
     await world.startNaras(honest, { minutes: 4 * honest.length });
     for (const nara of honest) {
       void nara.leave();
@@ -28,7 +28,7 @@ export const liar = scenario("liar", {
       nara.start();
       await world.pass({ minutes: 3 });
     }
-    // Enough time for these memories to reach all naras.
+    // Allow enough time for the true reports to reach all naras.
     await world.pass({ minutes: 45 });
     liar.start();
     await world.pass({ minutes: 4 });
@@ -61,7 +61,7 @@ export const liar = scenario("liar", {
           keyPair,
         );
       });
-      await liar.instance().remember(lies);
+      await liar.instance().restoreEvents(lies);
       await world.pass({ minutes: 5 });
     }
     const deceived = honest.filter((nara) =>
@@ -74,7 +74,7 @@ export const liar = scenario("liar", {
   },
 });
 
-/** Replaces what its howdys say about others with lies. */
+/** Wraps a plaza so that outgoing howdys carry false start times and restart counts. */
 const withLyingHowdys = (plaza: Plaza): Plaza => ({
   address: plaza.address,
   connect(attempt) {

@@ -1,11 +1,11 @@
 import { partOf, scenario } from "../scenario.ts";
 
 export const partition = scenario("partition", {
-  about: "the network splits into two halves that cannot reach each other, and is joined again",
+  about: "the network is partitioned into two halves, and then heals",
   size: { naras: 50, hours: 3 },
   testSize: { naras: 8, hours: 1 },
-  leastNaras: 4,
-  // A nara that cannot be called may miss somebody's first hey_there, and has nobody to ask.
+  minNaras: 4,
+  // A nara without a mesh address may miss another's first hey_there, and cannot fetch it later.
   testAgreementOfAll: 0.95,
   async run(world, size, expect) {
     const naras = world.addNaras(size.naras);

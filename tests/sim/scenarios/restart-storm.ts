@@ -3,7 +3,7 @@ import { partOf, scenario } from "../scenario.ts";
 const restarts = 6;
 
 export const restartStorm = scenario("restart-storm", {
-  about: "the broker restarts several times, once for longer than naras may be silent",
+  about: "the broker restarts several times, once for longer than the liveness timeout",
   size: { naras: 50, hours: 3 },
   testSize: { naras: 10, hours: 0.75 },
   async run(world, size, expect) {

@@ -2,7 +2,10 @@ import { scenario } from "../scenario.ts";
 
 /** Probability per virtual minute that a nara leaves: about four times a day. */
 const leaveChance = 1 / 360;
-/** Hours at the end in which no nara leaves, so that all learn what happened. */
+/**
+ * Returns the length in hours of the final phase, in which no nara leaves so that opinions can
+ * converge.
+ */
 const finalHours = (hours: number): number => Math.min(1, hours / 3);
 
 /**

@@ -1,39 +1,47 @@
 import { nsOfMs } from "../../../src/nara/base/nanoseconds.ts";
-import { bringsKey } from "../../../src/nara/events/sync-event.ts";
+import { embedsKey } from "../../../src/nara/events/sync-event.ts";
 import { reportedPresence } from "../../../src/nara/life/reports.ts";
-import { chainOf } from "../../../src/nara/services/checkpoints/checkpoints-view.ts";
-import { type ScenarioParts, scenario } from "../scenario.ts";
+import { listCheckpointsAbout } from "../../../src/nara/services/checkpoints/checkpoints-view.ts";
+import { type ScenarioSpec, scenario } from "../scenario.ts";
 import type { SimulatedNara } from "../simulated-nara.ts";
 
-/** One in five naras lives on a server. All others are pages. */
+/** One in five naras is a resident of a server. All others run in pages. */
 const residentEvery = 5;
 /** How often each page opens in an hour, on average. */
 const visitsPerHour = 4;
-/** After this time everybody should know that a nara has left. Who has missed its chau asks after four minutes. */
-const newsTakesMs = 270_000;
-/** A page with a relay, which is closed at the moment. */
-const canReturn = (page: SimulatedNara): boolean => page.canBeCalled && page.state() === "down";
-/** The first visitors. Five of them must sign a checkpoint. */
+/**
+ * After this time, every nara should know that another has left. A nara that has missed the chau
+ * queries its peers after four minutes.
+ */
+const propagationMs = 270_000;
+/** Returns whether a page has a mesh address and is currently closed. */
+const canReturn = (page: SimulatedNara): boolean => page.hasMeshAddress && page.state() === "down";
+/** The number of early visitors, which vote on a checkpoint. A checkpoint needs five signatures. */
 const voterCount = 6;
-/** How many pages stay open at the end, to fetch and prove what others remember. */
+/**
+ * How many pages reopen at the end, to fetch and verify the checkpoint from the ledgers of others.
+ */
 const newcomerCount = 2;
 
-const visitsAllDay = ({ isAttacked }: { readonly isAttacked: boolean }): ScenarioParts => ({
+const visitsAllDay = ({ isAttacked }: { readonly isAttacked: boolean }): ScenarioSpec => ({
   about: `pages open for a minute, say chau, and come back later, all day${isAttacked ? ", with an attacker" : ""}`,
   world: { mallory: isAttacked },
   size: { naras: 30, hours: 24 },
   testSize: { naras: 12, hours: 1.5 },
-  // Visitors leave before they know when others were born.
+  // Visitors leave before they have learnt the start times of others, so no agreement is required.
   testAgreementOfAll: 0,
   async run(world, size, expect) {
-    const residents = world.addNaras(Math.ceil(size.naras / residentEvery), { canBeCalled: true });
+    const residents = world.addNaras(Math.ceil(size.naras / residentEvery), {
+      hasMeshAddress: true,
+    });
     const pageCount = size.naras - residents.length;
-    // Half of the pages have guides, as in a default install. The others trust everybody at first.
+    // Half of the pages have bootstrap peers, as in a default installation. The others initially
+    // trust every nara.
     const pages = [
       ...world.addNaras(Math.ceil(pageCount / 2), { memory: "short" }),
-      ...world.addNaras(Math.floor(pageCount / 2), { memory: "short", guides: residents }),
+      ...world.addNaras(Math.floor(pageCount / 2), { memory: "short", bootstrapPeers: residents }),
     ];
-    const voters = world.addNaras(voterCount, { canBeCalled: true });
+    const voters = world.addNaras(voterCount, { hasMeshAddress: true });
     const random = world.random.fork("visitors");
     const leftAtMs = new Map<string, number>();
     const believedOnline = new Set<string>();
@@ -47,14 +55,16 @@ const visitsAllDay = ({ isAttacked }: { readonly isAttacked: boolean }): Scenari
           if (leftMs === undefined) continue;
           const belief = `${observer.name} about ${name}`;
           if (life.online === "MISSING") believedMissing.add(belief);
-          // The attacker publishes old newspapers again. A nara without a mesh cannot fetch the chau of their author.
+          // The attacker replays old newspapers, which misleads a nara without a mesh address
+          // because it cannot fetch their author's chau.
           const mayBeMisled =
-            (isAttacked && !observer.canBeCalled) || nowMs - leftMs <= newsTakesMs;
+            (isAttacked && !observer.hasMeshAddress) || nowMs - leftMs <= propagationMs;
           const reported = reportedPresence(
             name,
-            observer.instance().runtime.lives.believedEventsAbout(name),
+            observer.instance().runtime.lives.trustedEventsAbout(name),
           );
-          // Go naras believe such a report, even if this nara does not.
+          // A false ONLINE report counts even if the observer does not believe it, because Go naras
+          // would.
           const isReportedOnline =
             reported?.event.kind === "observation" &&
             reported.online === "ONLINE" &&
@@ -69,16 +79,17 @@ const visitsAllDay = ({ isAttacked }: { readonly isAttacked: boolean }): Scenari
       leftAtMs.set(page.name, world.clock.monotonicMs());
     };
 
-    // The residents have no guides, as on a remote plaza. So the voters are trusted, unlike in a default install.
-    // The first resident gets a checkpoint. Its voters tell the others, leave, and never come back.
+    // The residents have no bootstrap peers, as on an external broker, so they trust the voters,
+    // unlike in a default installation. The first resident gets a checkpoint. Its voters pass the
+    // checkpoint on, leave, and never return.
     const [oldest, ...otherResidents] = residents;
     if (oldest === undefined) throw new Error("there are no residents");
     const checkpointIn = (nara: SimulatedNara): string | undefined =>
-      chainOf(nara.instance().runtime, oldest.name)[0]?.id;
+      listCheckpointsAbout(nara.instance().runtime, oldest.name)[0]?.id;
     await world.startNaras([oldest, ...voters], { minutes: 1 });
     await world.pass({ minutes: 10 });
-    const asked = await oldest.instance().proposeCheckpoint();
-    expect(asked.ok, `${oldest.name} may ask for a checkpoint`);
+    const proposed = await oldest.instance().proposeCheckpoint();
+    expect(proposed.ok, `${oldest.name} may ask for a checkpoint`);
     await world.pass({ minutes: 2 });
     const checkpoint = checkpointIn(oldest);
     expect(checkpoint !== undefined, `${oldest.name} has a checkpoint`);
@@ -104,21 +115,22 @@ const visitsAllDay = ({ isAttacked }: { readonly isAttacked: boolean }): Scenari
     expect(believedOnline.size === 0, `nobody who left is ONLINE: ${list(believedOnline)}`);
     expect(believedMissing.size === 0, `nobody who said chau is MISSING: ${list(believedMissing)}`);
 
-    // A newcomer with guides does not trust everybody at first.
-    // Without guides, the keys of the voters are only in their hey_theres, which a full ledger forgets.
-    const remembersVoters = (resident: SimulatedNara): boolean =>
-      voters.every(({ name }) => resident.instance().runtime.ledger.about(name).some(bringsKey));
+    // A newcomer with bootstrap peers has no initial period in which it trusts every nara. A
+    // newcomer without them learns the voters' keys only from their hey_theres, which a full ledger
+    // evicts.
+    const hasVoterKeys = (resident: SimulatedNara): boolean =>
+      voters.every(({ name }) => resident.instance().runtime.ledger.about(name).some(embedsKey));
     const hasFullLedger = (resident: SimulatedNara): boolean =>
-      Object.values(resident.instance().runtime.ledger.forgotten()).some(
+      Object.values(resident.instance().runtime.ledger.removalCounts()).some(
         ({ capacity }) => capacity > 0,
       );
     expect(
-      residents.every((one) => remembersVoters(one) || hasFullLedger(one)),
-      "only full ledgers forget the voters",
+      residents.every((resident) => hasVoterKeys(resident) || hasFullLedger(resident)),
+      "only full ledgers evict the hey_theres of the voters",
     );
     const newcomers = [
-      ...pages.filter(canReturn).slice(0, residents.every(remembersVoters) ? newcomerCount : 0),
-      ...world.addNaras(1, { canBeCalled: true, memory: "short", guides: residents }),
+      ...pages.filter(canReturn).slice(0, residents.every(hasVoterKeys) ? newcomerCount : 0),
+      ...world.addNaras(1, { hasMeshAddress: true, memory: "short", bootstrapPeers: residents }),
     ];
     await world.startNaras(newcomers, { minutes: 1 });
     await world.pass({ minutes: 6 });

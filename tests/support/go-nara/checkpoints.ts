@@ -1,4 +1,7 @@
-/** How a Go nara proposes checkpoints and votes on them (docs/reference/protocol/mesh-runtime-checkpoints.md §5). */
+/**
+ * Models how a Go nara (the reference implementation) proposes checkpoints and votes on them
+ * (docs/reference/protocol/mesh-runtime-checkpoints.md §5).
+ */
 import { formatAttestation, naraObservation } from "../../../src/nara/events/checkpoint.ts";
 import {
   decodeSyncEvent,
@@ -18,9 +21,9 @@ import { type GoLedger, trimmedMean } from "./ledger.ts";
 import type { GoNeighbourhood } from "./neighbourhood.ts";
 import type { GoProcess } from "./process.ts";
 
-export type GoFigures = ReturnType<GoLedger["figuresOf"]>;
+export type GoStats = ReturnType<GoLedger["statsOf"]>;
 interface Claim {
-  readonly observation: GoFigures;
+  readonly observation: GoStats;
   readonly last_seen_checkpoint_id: string;
 }
 
@@ -29,13 +32,17 @@ const fields = ["restarts", "total_uptime", "start_time"] as const;
 const votesNeeded = 5;
 const finalTopic = "nara/checkpoint/final";
 
-export const approves = (proposed: GoFigures, own: GoFigures): boolean =>
+export const approves = (proposed: GoStats, own: GoStats): boolean =>
   fields.every((field) => Math.abs(Number(proposed[field] - own[field])) <= tolerances[field]);
 
 const keyOf = ({ observation, last_seen_checkpoint_id }: Claim): string =>
   [...fields.map((field) => observation[field]), last_seen_checkpoint_id].join();
 
-/** Five equal votes win. So do five approvals, even if their references differ. */
+/**
+ * Returns the winning claim with its votes, or undefined if there is none. A claim wins with five
+ * identical votes. The proposal also wins with five approvals, even if they name different previous
+ * checkpoints.
+ */
 export function findConsensus<Vote extends Claim & { readonly approved: boolean }>(
   proposed: Claim,
   votes: readonly Vote[],
@@ -45,7 +52,7 @@ export function findConsensus<Vote extends Claim & { readonly approved: boolean 
     votes: votes.filter((other) => keyOf(other) === keyOf(claim)),
   }));
   return [...groups, { claim: proposed, votes: votes.filter(({ approved }) => approved) }]
-    .sort((left, right) => right.votes.length - left.votes.length)
+    .sort((a, b) => b.votes.length - a.votes.length)
     .find((group) => group.votes.length >= votesNeeded);
 }
 
@@ -59,12 +66,12 @@ export function createGoCheckpoints(
 
   const attest = (
     about: Pick<Attestation, "subject" | "subject_id" | "as_of_time">,
-    figures: GoFigures,
+    stats: GoStats,
   ): Attestation => {
     const attestation = {
       ...about,
       version: 2n,
-      observation: { ...naraObservation.zero(), ...figures },
+      observation: { ...naraObservation.zero(), ...stats },
       attester: me.name,
       attester_id: me.id,
       last_seen_checkpoint_id: ledger.latestCheckpoint(about.subject)?.id ?? "",
@@ -89,7 +96,10 @@ export function createGoCheckpoints(
       type.envelope.encode({ ...onlyInRuntimeMessages, ...header, payload }),
     );
   };
-  /** A message is verified with the key of its author's id, so that id must be known. */
+  /**
+   * Subscribes to a message kind. Drops messages whose author's id is unknown, because the
+   * reference looks up the verification key by id.
+   */
   const subscribe = <Payload extends Attestation>(
     type: Behaviour<Payload>,
     handler: (payload: Payload) => void,
@@ -103,7 +113,7 @@ export function createGoCheckpoints(
 
   subscribe(proposal, (proposed) => {
     if (!hasRecovered()) return;
-    const own = ledger.figuresOf(proposed.subject, go.nowNs());
+    const own = ledger.statsOf(proposed.subject, go.nowNs());
     const approved = approves(proposed.observation, own);
     const attestation = attest(proposed, approved ? proposed.observation : own);
     const { as_of_time: proposal_ts, round } = proposed;
@@ -115,7 +125,10 @@ export function createGoCheckpoints(
     if (event.ok) ledger.add(event.value);
   });
 
-  /** The fifth vote ends the round, whatever it says. */
+  /**
+   * Publishes a proposal, and collects votes until the fifth arrives, approving or not, or for at
+   * most a minute.
+   */
   const collectVotes = (proposed: Proposal) =>
     new Promise<readonly CheckpointVote[]>((resolve) => {
       const votes: CheckpointVote[] = [];
@@ -128,14 +141,14 @@ export function createGoCheckpoints(
       publish(proposal, proposed);
     });
 
-  const runRound = async (round: bigint, figures: GoFigures): Promise<void> => {
+  const runRound = async (round: bigint, stats: GoStats): Promise<void> => {
     const about = { subject: me.name, subject_id: me.id, as_of_time: BigInt(go.nowS()) };
-    const proposed = { ...attest(about, figures), round };
+    const proposed = { ...attest(about, stats), round };
     const votes = await collectVotes(proposed);
     const consensus = findConsensus(proposed, votes);
     if (consensus === undefined) {
       if (round === 2n || votes.length === 0) return;
-      const mean = (field: keyof GoFigures) =>
+      const mean = (field: keyof GoStats) =>
         trimmedMean(votes.map(({ observation }) => observation[field]));
       return runRound(2n, {
         restarts: mean("restarts"),
@@ -146,7 +159,7 @@ export function createGoCheckpoints(
     const { observation, last_seen_checkpoint_id } = consensus.claim;
     const isAgreed = (claim: Claim): boolean => keyOf(claim) === keyOf(consensus.claim);
     const signers = [...[proposed].filter(isAgreed), ...consensus.votes];
-    // The signature of an approval with another reference is invalid.
+    // An approval that names a different previous checkpoint has an invalid signature for this one.
     if (signers.filter(isAgreed).length < 2) return;
     const event = newSyncEvent("checkpoint", go.nowNs(), {
       ...toCheckpoint({
@@ -162,5 +175,5 @@ export function createGoCheckpoints(
     go.publish(finalTopic, encodeSyncEvent(event));
   };
 
-  return { propose: () => void runRound(1n, ledger.figuresOf(me.name, go.nowNs())) };
+  return { propose: () => void runRound(1n, ledger.statsOf(me.name, go.nowNs())) };
 }

@@ -1,10 +1,12 @@
 /**
- * A model of a Go nara for the in-memory network, written from docs/reference/protocol/. It reproduces what decides
- * uptimes, restarts and checkpoints, including the reference's faults, and shares no rules with src/nara/life.
- * tests/vectors/go-nara.vectors.test.ts checks its pure rules against the reference.
+ * A model of a Go nara (the reference implementation) for the in-memory network, written from
+ * docs/reference/protocol/. It reproduces the logic behind uptimes, restarts and checkpoints,
+ * including the reference's bugs, and shares no logic with src/nara/life.
+ * tests/vectors/go-nara.vectors.test.ts checks its pure functions against the reference.
  *
- * It leaves out signature verification, teases, stash, postcards, peer resolution and the background sync. Without
- * teases and the background sync, it has less liveness evidence and fewer reports than a real one.
+ * The model omits signature verification, teases, the stash, postcards, peer resolution and the
+ * background sync. Without teases and the background sync, it has less liveness evidence and fewer
+ * reports than a real Go nara.
  */
 import type { Network } from "../network.ts";
 import { createGoCheckpoints } from "./checkpoints.ts";
@@ -27,7 +29,10 @@ export function startGoNara(network: Network, options: GoNaraOptions) {
   });
   const mesh = createGoMesh(go, neighbourhood);
   const checkpoints = createGoCheckpoints(go, neighbourhood, () => hasRecovered);
-  /** Between newspapers, and between zines. The chattiness is 100 while booting, and then between 20 and 80. */
+  /**
+   * Returns the time until the next newspaper or zine. It corresponds to a chattiness of 100 while
+   * booting, and of 20 to 80 afterwards.
+   */
   const intervalMs = (): number => 1000 * (isBooting ? 30 : 84 + go.below(163));
 
   const boot = async (): Promise<void> => {
@@ -54,11 +59,11 @@ export function startGoNara(network: Network, options: GoNaraOptions) {
     id: go.me.id,
     ledger: go.ledger,
     neighbour: neighbourhood.get,
-    figuresOf: (name: string) => go.ledger.figuresOf(name, go.nowNs()),
-    /** Proposes now. A real one does so once a day. */
+    statsOf: (name: string) => go.ledger.statsOf(name, go.nowNs()),
+    /** Proposes a checkpoint immediately. A real Go nara proposes one per day. */
     proposeCheckpoint: checkpoints.propose,
     kill: go.kill,
-    /** A graceful shutdown, which takes about half a second. */
+    /** Shuts down gracefully, which takes about half a second. */
     async stop(): Promise<void> {
       plaza.sayChau();
       await mesh.gossip();

@@ -1,6 +1,7 @@
 /**
- * The ledger of a Go nara, and the figures that it derives from it (docs/reference/protocol/events-and-ledger.md
- * §5, §8). It believes every event, signed or not. It has no capacity, because no simulation would fill it.
+ * Models the ledger of a Go nara (the reference implementation), and the statistics derived from it
+ * (docs/reference/protocol/events-and-ledger.md §5, §8). The ledger accepts every event, signed or
+ * not. It has no capacity limit, because no simulation would reach one.
  */
 import { nsPerS } from "../../../src/nara/base/nanoseconds.ts";
 import {
@@ -8,7 +9,7 @@ import {
   oldestFirst,
   type SyncEvent,
   type SyncEventOf,
-  whyInvalid,
+  validateEvent,
 } from "../../../src/nara/events/sync-event.ts";
 
 export type GoLedger = ReturnType<typeof createGoLedger>;
@@ -19,9 +20,9 @@ const maxObservationsPerPair = 20;
 export const missingAfterS = 300;
 
 export function createGoLedger() {
-  /** By id, in the order of arrival. */
+  /** The events by id, in order of arrival. */
   const stored = new Map<string, SyncEvent>();
-  /** The online projection. An eviction resets it. */
+  /** The projection of online states. It is rebuilt lazily after an eviction. */
   let projection: Map<string, { status: string; tsNs: bigint }> | undefined;
 
   const events = (): readonly SyncEvent[] => [...stored.values()];
@@ -52,7 +53,10 @@ export function createGoLedger() {
     if (event !== undefined && stored.delete(event.id)) projection = undefined;
   };
 
-  /** Runs before the validation, so a duplicate evicts an observation, too. */
+  /**
+   * Evicts an observation if its observer has reached the limit for this subject. As in the
+   * reference, this runs before validation, so even a duplicate causes an eviction.
+   */
   const compactPair = ({ payload: { observer, subject } }: Observation): void => {
     const pair = observationsAbout(subject).filter(({ payload }) => payload.observer === observer);
     if (pair.length < maxObservationsPerPair) return;
@@ -61,10 +65,10 @@ export function createGoLedger() {
     evict(other ?? (latestCheckpoint(subject) && sorted[0]));
   };
 
-  /** @returns whether the event was stored */
+  /** Adds an event, and returns whether it was stored. */
   const add = (event: SyncEvent): boolean => {
     if (event.kind === "observation") compactPair(event);
-    if (stored.has(event.id) || whyInvalid(event) !== undefined) return false;
+    if (stored.has(event.id) || validateEvent(event) !== undefined) return false;
     if (event.kind === "ping") {
       const pings = events().filter(
         ({ kind, payload }) => kind === "ping" && payload.target === event.payload.target,
@@ -100,7 +104,7 @@ export function createGoLedger() {
       .filter(({ payload }) => payload.type === "status-change")
       .map(({ tsNs, payload }) => ({ atS: tsNs / nsPerS, state: payload.online_state }))
       .filter(({ atS }) => atS > (checkpoint?.as_of_time ?? 0n))
-      .sort((left, right) => Number(left.atS - right.atS));
+      .sort((a, b) => Number(a.atS - b.atS));
     let totalS = checkpoint?.observation.total_uptime ?? 0n;
     let sinceS = checkpoint ? undefined : backfillOf(name)?.start_time;
     for (const { atS, state } of changes) {
@@ -124,7 +128,10 @@ export function createGoLedger() {
     observationsAbout,
     latestCheckpoint,
     backfillOf,
-    /** Adds an own first-seen, restart or backfill, unless the same fact is stored already. */
+    /**
+     * Adds a first-seen, restart or backfill report by this nara, unless the same fact is already
+     * stored.
+     */
     addUnlessKnown(event: Observation): boolean {
       const { type, subject, observer, restart_num, start_time } = event.payload;
       const isKnown = observationsAbout(subject).some(({ payload }) =>
@@ -136,7 +143,9 @@ export function createGoLedger() {
       );
       return !isKnown && add(event);
     },
-    /** The status by the newest event; "" if there is none. */
+    /**
+     * Returns a nara's online state according to the newest event about it, or "" if there is none.
+     */
     statusOf(name: string, nowNs: bigint): string {
       if (projection === undefined) {
         projection = new Map();
@@ -146,13 +155,13 @@ export function createGoLedger() {
       const isStale = nowNs - tsNs > BigInt(missingAfterS) * nsPerS;
       return status === "ONLINE" && isStale ? "MISSING" : status;
     },
-    /** What a Go nara proposes and votes. */
-    figuresOf: (name: string, nowNs: bigint) => ({
+    /** Returns the values that a Go nara proposes, and against which it checks proposals. */
+    statsOf: (name: string, nowNs: bigint) => ({
       restarts: restartsOf(name),
       total_uptime: uptimeOf(name, nowNs / nsPerS),
       start_time: startOf(name),
     }),
-    /** What a Go nara copies into its record of a neighbour after its start. */
+    /** Returns the values that a Go nara copies into a neighbour's record after starting. */
     opinionOf(name: string) {
       const records = observationsAbout(name)
         .map(({ payload }) => payload)
@@ -174,7 +183,7 @@ export function createGoLedger() {
   };
 }
 
-/** The status that an event shows, by name. */
+/** Returns the online states that an event implies, by name. */
 function statusesIn({ kind, payload }: SyncEvent): Record<string, string> {
   switch (kind) {
     case "hey-there":
@@ -196,7 +205,10 @@ function statusesIn({ kind, payload }: SyncEvent): Record<string, string> {
   }
 }
 
-/** The mean of the values between a fifth and five times the median. No value may be negative. */
+/**
+ * Returns the mean of the values between a fifth of the median and five times the median. All
+ * values must be non-negative.
+ */
 export function trimmedMean(values: readonly bigint[]): bigint {
   const median = sorted(values)[values.length >> 1];
   if (median === undefined) return 0n;

@@ -1,22 +1,25 @@
-/** A Go nara's zines, boot recovery and endpoints (docs/reference/protocol/events-and-ledger.md §6, §7). */
+/**
+ * Models the zines, boot recovery and HTTP endpoints of a Go nara, the reference implementation
+ * (docs/reference/protocol/events-and-ledger.md §6, §7).
+ */
 import { secondsOf } from "../../../src/nara/base/nanoseconds.ts";
 import type { MeshResponse } from "../../../src/nara/base/ports.ts";
 import { shuffled } from "../../../src/nara/base/random.ts";
 import { fromUtf8 } from "../../../src/nara/codec/utf8.ts";
 import { decodeSyncEvent } from "../../../src/nara/events/sync-event.ts";
-import { pingAnswer } from "../../../src/nara/mesh/endpoints/peer-info.ts";
+import { pingResponse } from "../../../src/nara/mesh/endpoints/peer-info.ts";
 import { nameHeader, signResponse } from "../../../src/nara/mesh/wire/auth.ts";
 import {
-  emptyAnswer,
-  jsonAnswer,
-  jsonText,
+  emptyResponse,
+  goJsonResponse,
   notFound,
-  successAnswer,
-  textAnswer,
+  rawJsonResponse,
+  successResponse,
+  textResponse,
 } from "../../../src/nara/mesh/wire/http.ts";
 import { meshUrl } from "../../../src/nara/mesh/wire/protocol.ts";
-import type { InSteps } from "../../../src/nara/sync/event-list.ts";
-import { readSyncRequest, writeSyncAnswer } from "../../../src/nara/sync/sync-request.ts";
+import type { Coroutine } from "../../../src/nara/sync/event-list.ts";
+import { readSyncRequest, respondToSync } from "../../../src/nara/sync/sync-request.ts";
 import { createEventPrinter, readSyncResponse } from "../../../src/nara/sync/sync-response.ts";
 import { readZine, saysChau, writeZine } from "../../../src/nara/sync/zine.ts";
 import type { GoNeighbour, GoNeighbourhood } from "./neighbourhood.ts";
@@ -26,7 +29,7 @@ export function createGoMesh(go: GoProcess, neighbourhood: GoNeighbourhood) {
   const { me, ledger, random } = go;
   const printEvent = createEventPrinter(Infinity, () => "");
 
-  /** All events of the last five minutes, whoever has made them. */
+  /** Encodes a zine with all events of the last five minutes, regardless of their author. */
   const printZine = (): string => {
     const recent = ledger.events().filter(({ tsNs }) => tsNs >= go.nowNs() - 300_000_000_000n);
     return writeZine(
@@ -53,7 +56,7 @@ export function createGoMesh(go: GoProcess, neighbourhood: GoNeighbourhood) {
     if (response.ok) neighbourhood.merge(response.value.events);
   };
 
-  const badRequest = () => textAnswer(400, "Invalid JSON");
+  const badRequest = () => textResponse(400, "Invalid JSON");
   const endpoints: Record<string, (body: string) => MeshResponse> = {
     "/gossip/zine"(body) {
       const theirs = finish(readZine(body));
@@ -61,33 +64,33 @@ export function createGoMesh(go: GoProcess, neighbourhood: GoNeighbourhood) {
       neighbourhood.merge(theirs.value.events);
       if (!saysChau(theirs.value))
         neighbourhood.markOnline(theirs.value.from, Number(theirs.value.createdAtS));
-      return jsonText(printZine());
+      return rawJsonResponse(printZine());
     },
     "/events/sync"(body) {
       const request = readSyncRequest(body);
       if (!request.ok) return badRequest();
-      const answerer = { ...me, nowNs: go.nowNs(), random, printEvent };
-      return jsonText(writeSyncAnswer(request.value, ledger.events(), answerer));
+      const responder = { ...me, nowNs: go.nowNs(), random, printEvent };
+      return rawJsonResponse(respondToSync(request.value, ledger.events(), responder));
     },
     "/dm"(body) {
       const event = decodeSyncEvent(body);
       if (!event.ok) return badRequest();
       const isAdded = ledger.add(event.value);
       neighbourhood.markOnline(event.value.emitter, secondsOf(event.value.tsNs));
-      return successAnswer(me.name, isAdded);
+      return successResponse(me.name, isAdded);
     },
-    "/mesh/message": () => emptyAnswer(200),
+    "/mesh/message": () => emptyResponse(200),
   };
 
   go.serve(async ({ target, headers, body }) => {
     if (target === "/ping") {
       const pong = { from: me.name, mesh_ip: me.meshIp, public_key: me.publicKey, t: go.nowNs() };
-      return jsonAnswer(pingAnswer, pong);
+      return goJsonResponse(pingResponse, pong);
     }
     const endpoint = endpoints[target];
     if (endpoint === undefined) return notFound();
     if (!neighbourhood.get(headers.get(nameHeader) ?? "")?.publicKey)
-      return textAnswer(401, "Authentication failed: unknown sender");
+      return textResponse(401, "Authentication failed: unknown sender");
     const response = endpoint(fromUtf8(body));
     const signature = signResponse(me, go.nowNs(), response.body);
     return { ...response, headers: new Map([...response.headers, ...signature]) };
@@ -118,7 +121,8 @@ export function createGoMesh(go: GoProcess, neighbourhood: GoNeighbourhood) {
   };
 }
 
-function finish<Value>(steps: InSteps<Value>): Value {
+/** Runs a coroutine to completion synchronously. */
+function finish<Value>(steps: Coroutine<Value>): Value {
   for (;;) {
     const step = steps.next();
     if (step.done) return step.value;

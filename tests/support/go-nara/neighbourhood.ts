@@ -1,6 +1,6 @@
 /**
- * A Go nara's records of its neighbours: who is online, who has restarted, and the reports about that
- * (docs/reference/protocol/presence-and-life.md §5, §6).
+ * Models how a Go nara (the reference implementation) tracks its neighbours' online states and
+ * restarts, and reports them (docs/reference/protocol/presence-and-life.md §5, §6).
  */
 import type { ObservationPayload } from "../../../src/nara/events/observation.ts";
 import {
@@ -9,7 +9,7 @@ import {
   type SyncEvent,
   targetOf,
 } from "../../../src/nara/events/sync-event.ts";
-import type { OnlineState } from "../../../src/nara/identity/looks.ts";
+import type { OnlineState } from "../../../src/nara/identity/appearance.ts";
 import { missingAfterS } from "./ledger.ts";
 import type { GoProcess } from "./process.ts";
 
@@ -21,7 +21,10 @@ const newNeighbour = (name: string) => ({
   publicKey: "",
   meshIp: "",
   id: "",
-  /** Only a howdy or the first newspaper puts the id into the index, which zines need. */
+  /**
+   * Whether the id is in the index that sending a zine requires. Only a howdy or the first
+   * newspaper adds it.
+   */
   isIndexed: false,
   online: "" as OnlineState,
   startTimeS: 0,
@@ -64,7 +67,10 @@ export function createGoNeighbourhood(go: GoProcess, isBooting: () => boolean) {
       .filter(({ tsNs }) => tsNs > go.nowNs() - 15_000_000_000n)
       .some(({ payload }) => payload.observer !== me.name && matches(payload));
 
-  /** Each proof of life of an absent nara counts as a restart, whatever kind of message it is. */
+  /**
+   * Marks a nara as online. If it was absent, this counts as a restart, whatever kind of message
+   * caused the call.
+   */
   const markOnline = (name: string, atS = nowS()): void => {
     const isRecent = nowS() - atS < missingAfterS;
     if (name === me.name || !(neighbours.has(name) || isRecent || isBooting())) return;
@@ -91,7 +97,10 @@ export function createGoNeighbourhood(go: GoProcess, isBooting: () => boolean) {
     neighbour.lastSeenS = atS;
   };
 
-  /** The port is appended to every address, so a nara whose address has a port never answers. */
+  /**
+   * Pings a neighbour. The reference appends its port to every address, so the ping fails if the
+   * address already has a port.
+   */
   const ping = async (neighbour: GoNeighbour): Promise<boolean> => {
     const sentNs = go.nowNs();
     if ((await go.request(`http://${neighbour.meshIp}:7433`, "/ping")) === undefined) return false;
@@ -102,7 +111,7 @@ export function createGoNeighbourhood(go: GoProcess, isBooting: () => boolean) {
     return true;
   };
 
-  /** Pings once a minute at most, and repeats the last result in between. */
+  /** Verifies by ping that a neighbour is online. The result is cached for a minute. */
   const verifyOnline = async (neighbour: GoNeighbour): Promise<boolean> => {
     const { verification } = neighbour;
     if (nowS() - verification.atS < 60) return verification.isOnline;
@@ -155,13 +164,19 @@ export function createGoNeighbourhood(go: GoProcess, isBooting: () => boolean) {
     online,
     meet,
     markOnline,
-    /** Takes a zine or a sync response. The authors of its events count as online before the events are stored. */
+    /**
+     * Merges a zine or a sync response. The authors of its events are marked as online before the
+     * events are stored.
+     */
     merge(events: readonly SyncEvent[]): void {
       discoverNames(events);
       if (!isBooting()) applyChausAndEmitters(events);
       events.forEach(ledger.add);
     },
-    /** Copies the online projection into the records. That never counts as a restart. It runs each second. */
+    /**
+     * Copies the projected online states into the neighbour records, which never counts a restart.
+     * Runs every second.
+     */
     async maintain(): Promise<void> {
       for (const neighbour of isBooting() ? [] : all()) {
         const status = ledger.statusOf(neighbour.name, go.nowNs());
@@ -171,7 +186,10 @@ export function createGoNeighbourhood(go: GoProcess, isBooting: () => boolean) {
         if (isGoingMissing) void reportMissing(neighbour);
       }
     },
-    /** Naras that have never answered come first, so ours take nearly all of these pings. */
+    /**
+     * Pings one neighbour. Those that have never responded take priority, so our naras, which
+     * cannot be pinged, attract nearly all of these pings.
+     */
     async pingForCoordinates(): Promise<void> {
       const [target] = online()
         .map((neighbour) => {
@@ -179,7 +197,7 @@ export function createGoNeighbourhood(go: GoProcess, isBooting: () => boolean) {
           const priority = lastPingTimeS === 0 ? 1000 : nowS() - lastPingTimeS + 200;
           return { neighbour, priority: priority + 10 * go.random.fraction() };
         })
-        .sort((left, right) => right.priority - left.priority);
+        .sort((a, b) => b.priority - a.priority);
       if (target !== undefined) await ping(target.neighbour);
     },
     adoptOpinions(): void {

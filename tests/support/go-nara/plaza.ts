@@ -1,4 +1,7 @@
-/** A Go nara's hey_there, howdy, newspaper and chau (docs/reference/protocol/presence-and-life.md §2). */
+/**
+ * Models how a Go nara (the reference implementation) sends and receives hey_theres, howdys,
+ * newspapers and chaus (docs/reference/protocol/presence-and-life.md §2).
+ */
 import { secondsOf } from "../../../src/nara/base/nanoseconds.ts";
 import {
   chauPayload,
@@ -34,7 +37,11 @@ import type { GoProcess } from "./process.ts";
 type Contact = Pick<GoNeighbour, "publicKey" | "meshIp" | "id">;
 const maxHowdys = 10;
 
-/** @param onAnnouncement called for each own hey_there and newspaper */
+/**
+ * Subscribes to the plaza's presence topics, and returns the functions that publish to them.
+ *
+ * @param onAnnouncement Called whenever this nara announces itself with a hey_there or a newspaper.
+ */
 export function createGoPlaza(
   go: GoProcess,
   neighbourhood: GoNeighbourhood,
@@ -123,10 +130,10 @@ export function createGoPlaza(
     howdysTo.get(howdy.to)?.push(howdy);
     storeContact(howdy.from, howdy.me, true);
     neighbourhood.markOnline(howdy.from);
-    for (const told of howdy.to === me.name ? howdy.neighbours : []) {
-      const neighbour = storeContact(told.name, told, true);
-      neighbour.startTimeS ||= told.life.startTimeS;
-      neighbour.restarts = Math.max(neighbour.restarts, told.life.restarts);
+    for (const mentioned of howdy.to === me.name ? howdy.neighbours : []) {
+      const neighbour = storeContact(mentioned.name, mentioned, true);
+      neighbour.startTimeS ||= mentioned.life.startTimeS;
+      neighbour.restarts = Math.max(neighbour.restarts, mentioned.life.restarts);
     }
   });
 

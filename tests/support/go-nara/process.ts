@@ -1,4 +1,7 @@
-/** One run of a Go nara: its identity, its timers, its ledger and its connections. Nothing survives `kill`. */
+/**
+ * Models one process of a Go nara (the reference implementation): its identity, timers, ledger and
+ * connections. No state survives `kill`.
+ */
 import { secondsOf } from "../../../src/nara/base/nanoseconds.ts";
 import type { MeshHandler, PlazaLink } from "../../../src/nara/base/ports.ts";
 import { encodeBase64 } from "../../../src/nara/codec/base64.ts";
@@ -16,7 +19,7 @@ export type GoProcess = ReturnType<typeof createGoProcess>;
 export interface GoNaraOptions {
   readonly name: string;
   readonly meshIp: string;
-  /** Of its random numbers. Its keys follow from its name alone. */
+  /** Seeds the random number generator. The keys are derived from the name alone. */
   readonly seed: string;
 }
 
@@ -36,7 +39,7 @@ export function createGoProcess(network: Network, { name, meshIp, seed }: GoNara
     openInbox = resolve;
   });
 
-  /** A whole number in [0, limit). */
+  /** Returns a random integer in [0, limit). */
   const below = (limit: number): number => Math.floor(random.fraction() * limit);
   const after = (ms: number, task: () => unknown) => clock.after(ms, () => isAlive && task());
   const sleep = (ms: number) => new Promise<void>((resolve) => after(ms, resolve));
@@ -68,29 +71,34 @@ export function createGoProcess(network: Network, { name, meshIp, seed }: GoNara
     after,
     sleep,
     connect,
-    /** Messages from the plaza wait until then. */
+    /** Starts delivering messages from the plaza, which are queued until then. */
     openInbox,
-    /** Waits, runs the task to its end, and repeats. */
+    /**
+     * Runs a task repeatedly, with a delay between the end of one run and the start of the next.
+     */
     async loop(delayMs: () => number, task: () => unknown): Promise<never> {
       for (;;) await sleep(delayMs()).then(task);
     },
     signText: (text: string) => encodeBase64(keyPair.sign(utf8(text))),
     signEvent: (event: SyncEvent) => signSyncEvent(event, name, keyPair),
-    /** To be called before `connect`. */
+    /** Registers a handler for a topic filter. Call this before `connect`. */
     subscribe: (filter: string, handler: (text: string, topic: string) => void) =>
       void subscriptions.set(filter, handler),
-    /** The message is lost while the plaza is closed. */
+    /** Publishes a message. It is lost if the plaza is disconnected. */
     publish: (topic: string, text: string) => void link?.publish(topic, utf8(text), 0),
     serve(handler: MeshHandler): void {
       stopServing = transport.serve(handler);
     },
-    /** A GET, or a POST if there is a body. @returns the response body; undefined after any error */
+    /**
+     * Sends a GET request, or a POST if there is a body. Resolves with the response body, or with
+     * undefined after any error.
+     */
     async request(baseUrl: string, path: string, body = ""): Promise<string | undefined> {
       const method = body === "" ? "GET" : "POST";
       const headers = new Map(signRequest(me, clock.nowNs(), { method, path }));
       const request = { method, target: path, headers, body: utf8(body) };
-      const bounds = { deadlineMs: 5000, maxBodyBytes: Infinity };
-      const response = await transport.send(baseUrl, request, bounds);
+      const limits = { deadlineMs: 5000, maxBodyBytes: Infinity };
+      const response = await transport.send(baseUrl, request, limits);
       const isOk = isAlive && response.ok && response.value.status === 200;
       return isOk ? fromUtf8(response.value.body) : undefined;
     },

@@ -1,12 +1,12 @@
-/** A real broker in this process, on free ports of 127.0.0.1, for tests of what talks to one. */
+/** An in-process MQTT broker (Aedes) on ephemeral ports of 127.0.0.1, for testing MQTT clients. */
 import { createServer as createHttpServer } from "node:http";
 import { type AddressInfo, createServer, type Server } from "node:net";
 import type { Duplex } from "node:stream";
 import { Aedes, type AuthenticateError, type Client } from "aedes";
 import { createWebSocketStream, WebSocketServer } from "ws";
-import type { BrokerSide, SeenAtBroker } from "../plaza-acceptance.ts";
+import type { BrokerControls, ReceivedMessage } from "../plaza-acceptance.ts";
 
-export interface TestBroker extends BrokerSide {
+export interface TestBroker extends BrokerControls {
   readonly aedes: Aedes;
   readonly tcpUrl: string;
   readonly webSocketUrl: string;
@@ -15,23 +15,27 @@ export interface TestBroker extends BrokerSide {
   readonly logins: readonly { readonly user: string; readonly password: string }[];
 }
 
-/** @param wanted lets in only who gives this user and password. */
-export async function startTestBroker(wanted?: {
+/**
+ * Starts a broker that accepts TCP and WebSocket connections.
+ * @param required if given, the broker accepts only these credentials
+ */
+export async function startTestBroker(required?: {
   readonly user: string;
   readonly password: string;
 }): Promise<TestBroker> {
-  const seen: SeenAtBroker[] = [];
+  const seen: ReceivedMessage[] = [];
   const logins: { user: string; password: string }[] = [];
   const clients = new Map<string, Client>();
   const aedes = await Aedes.createBroker({
     authenticate: (_client, user, password, done) => {
       const login = { user: user ?? "", password: password?.toString() ?? "" };
       logins.push(login);
-      const right =
-        wanted === undefined || (login.user === wanted.user && login.password === wanted.password);
-      if (right) return done(null, true);
-      const refusal: AuthenticateError = Object.assign(new Error("wrong"), { returnCode: 4 });
-      done(refusal, false);
+      const isAuthorised =
+        required === undefined ||
+        (login.user === required.user && login.password === required.password);
+      if (isAuthorised) return done(null, true);
+      const error: AuthenticateError = Object.assign(new Error("wrong"), { returnCode: 4 });
+      done(error, false);
     },
     authorizePublish: (client, { topic, payload, qos, retain }, done) => {
       const copy = Uint8Array.from(Buffer.from(payload));
@@ -39,8 +43,10 @@ export async function startTestBroker(wanted?: {
       done(null);
     },
   });
-  /** Some put a random part behind the name (mqtt-plaza.ts). */
-  const clientNamed = (name: string): Client | undefined =>
+  /**
+   * Finds a client by name. Its id may have a random suffix (see `newClientId` in mqtt-plaza.ts).
+   */
+  const findClient = (name: string): Client | undefined =>
     clients.get(name) ?? [...clients.values()].find(({ id }) => id.startsWith(`${name}-`));
   aedes.on("client", (client) => clients.set(client.id, client));
   aedes.on("clientDisconnect", (client) => {
@@ -48,15 +54,15 @@ export async function startTestBroker(wanted?: {
   });
 
   const streams = new Set<Duplex>();
-  const take = (stream: Duplex): void => {
+  const accept = (stream: Duplex): void => {
     streams.add(stream);
     stream.once("close", () => streams.delete(stream));
     aedes.handle(stream);
   };
-  const tcp = createServer(take);
+  const tcp = createServer(accept);
   const http = createHttpServer();
   const webSockets = new WebSocketServer({ server: http });
-  webSockets.on("connection", (socket) => take(createWebSocketStream(socket)));
+  webSockets.on("connection", (socket) => accept(createWebSocketStream(socket)));
   const tcpPort = await listen(tcp);
   const webSocketPort = await listen(http);
 
@@ -67,11 +73,11 @@ export async function startTestBroker(wanted?: {
     webSocketUrl: `ws://127.0.0.1:${webSocketPort}/mqtt`,
     seen: () => seen,
     logins,
-    keepsSession: (clientId) => {
-      const client = clientNamed(clientId);
+    hasPersistentSession: (clientId) => {
+      const client = findClient(clientId);
       return client === undefined ? undefined : !client.clean;
     },
-    cut: (clientId) => clientNamed(clientId)?.conn.destroy(),
+    cut: (clientId) => findClient(clientId)?.conn.destroy(),
     retain: (topic, payload) =>
       new Promise((resolve, reject) => {
         aedes.publish(
@@ -89,25 +95,25 @@ export async function startTestBroker(wanted?: {
     stop: async () => {
       for (const stream of streams) stream.destroy();
       for (const socket of webSockets.clients) socket.terminate();
-      await Promise.all([closed(tcp), closed(http)]);
+      await Promise.all([closeServer(tcp), closeServer(http)]);
       await new Promise<void>((resolve) => aedes.close(() => resolve()));
     },
   };
 }
 
-/** Listens on a free port of 127.0.0.1 and gives its number. */
+/** Listens on an ephemeral port of 127.0.0.1, and resolves with the port number. */
 export async function listen(server: Server): Promise<number> {
   await new Promise<void>((resolve) => server.listen(0, "127.0.0.1", resolve));
   return (server.address() as AddressInfo).port;
 }
 
 /**
- * A port of 127.0.0.1 where nobody listens. Programs never get such a low port by chance. See
- * `freeRange` for ports at which a test will listen.
+ * A port of 127.0.0.1 on which nothing listens. It is below the ephemeral range, so no program gets
+ * it by chance. For ports on which a test will listen later, see `freeRange`.
  */
-export const desertedPort = 2;
+export const closedPort = 2;
 
-function closed(server: Server): Promise<void> {
+function closeServer(server: Server): Promise<void> {
   return new Promise((resolve) => {
     server.close(() => resolve());
   });

@@ -1,21 +1,27 @@
-/** The endpoints at which a peer delivers something: a zine, an event, a runtime message or a postcard. */
+/**
+ * The mesh endpoints to which a peer posts data: a zine, an event, a postcard, or a message for one
+ * of this nara's services, such as the stash.
+ *
+ * The router has already authenticated the sender. Each endpoint charges its CPU time to the
+ * sender's work budget, which is a rate limit (work-budget.ts).
+ */
 
 import type { DropReason } from "../../base/drops.ts";
 import { maxBatchBytes, maxFrameBytes } from "../../base/limits.ts";
 import { secondsOf } from "../../base/nanoseconds.ts";
 import { decodeGoStream } from "../../codec/go-types.ts";
-import { bringsKey, fromWire, wireEvent } from "../../events/sync-event.ts";
-import { runInTurns } from "../../sync/event-list.ts";
-import { checkZine, readZine, takeZine, writeZine, zineClaim } from "../../sync/zine.ts";
+import { embedsKey, fromWire, wireEvent } from "../../events/sync-event.ts";
+import { runCoroutine } from "../../sync/event-list.ts";
+import { checkZine, ingestZine, readZine, writeZine, zineClaim } from "../../sync/zine.ts";
 import { verifyListAndConfirmName } from "../../trust/keyring.ts";
 import {
-  emptyAnswer,
-  jsonText,
+  emptyResponse,
   methodNotAllowed,
   notTheSender,
-  successAnswer,
-  textAnswer,
-  tooBusy,
+  rawJsonResponse,
+  successResponse,
+  textResponse,
+  tooManyRequests,
 } from "../wire/http.ts";
 import { postcard, readWireMessage } from "../wire/protocol.ts";
 import { awaitKeys, type Endpoint, type EndpointDeps } from "./endpoint.ts";
@@ -28,73 +34,74 @@ import {
 
 function forbidden(deps: EndpointDeps, reason: DropReason, text: string) {
   deps.countDrop(reason);
-  return textAnswer(403, text);
+  return textResponse(403, text);
 }
 
 /**
- * `/gossip/zine`: exchanges zines. The sender must have signed its zine within the last minutes,
- * and each event in it is verified (docs/reference/protocol/events-and-ledger.md §7).
+ * Creates `/gossip/zine`, which ingests the sender's zine and responds with this nara's zine. The
+ * zine must be recent and signed by the sender, and each of its events is verified
+ * (docs/reference/protocol/events-and-ledger.md §7).
  */
 export function gossipZineEndpoint(deps: EndpointDeps): Endpoint {
-  const { me, keyPair, clock, intake, workBudget } = deps;
+  const { me, keyPair, clock, ingestion, workBudget } = deps;
 
   return {
     path: "/gossip/zine",
     isAuthenticated: true,
     onlyReads: false,
     maxBodyBytes: maxBatchBytes,
-    // The headers do not prove who wrote the body. So the sender pays for reading, and for the rest
-    // only after the signature of the zine was verified.
+    // The request signature does not cover the body. So only parsing is charged up front, and
+    // ingestion is charged after the zine's own signature has been verified.
     cost: costOfReading,
-    async answer({ method, body, sender, payer, measure }) {
+    async handle({ method, body, sender, payer, measure }) {
       if (method !== "POST") return methodNotAllowed();
-      const read = await runInTurns(readZine(body), clock, measure);
+      const read = await runCoroutine(readZine(body), clock, measure);
       if (!read.ok) {
-        deps.countDrop(read.refusal);
-        return textAnswer(400, "Invalid JSON");
+        deps.countDrop(read.error);
+        return textResponse(400, "Invalid JSON");
       }
       const zine = read.value;
-      if (zine.from === "") return textAnswer(400, "from is required");
-      const verdict = checkZine(zine, sender, clock.nowNs());
-      if (!verdict.ok && verdict.refusal === "not_its_author") {
+      if (zine.from === "") return textResponse(400, "from is required");
+      const checked = checkZine(zine, sender, clock.nowNs());
+      if (!checked.ok && checked.error === "not_its_author") {
         deps.countDrop("not_its_author");
         return notTheSender();
       }
       if (!(await verifyListAndConfirmName(deps, zine.from, (key) => zineClaim(zine, key))))
         return forbidden(deps, "invalid_signature", "Invalid signature");
-      if (!verdict.ok) return forbidden(deps, verdict.refusal, "Zine is not of now");
-      const arrivals = zine.events.filter(
-        (event) => bringsKey(event) && intake.whyNotWanted(event) === undefined,
+      if (!checked.ok) return forbidden(deps, checked.error, "Zine is not of now");
+      const keyEvents = zine.events.filter(
+        (event) => embedsKey(event) && ingestion.unwantedReason(event) === undefined,
       );
       let signatures = 0;
       for (const event of zine.events) {
         signatures += (event.kind === "checkpoint" && event.payload.signatures?.length) || 1;
       }
-      const addingMs = costOfAdding(signatures, arrivals.length);
+      const addingMs = costOfAdding(signatures, keyEvents.length);
       const retryAfterS = workBudget.retryAfterS(payer, addingMs);
       if (retryAfterS !== undefined) {
         deps.countDrop("rate_limited");
-        return tooBusy(retryAfterS);
+        return tooManyRequests(retryAfterS);
       }
       workBudget.spend(payer, addingMs);
 
       const credit = { workMs: addingMs };
-      await takeZine(zine, {
-        take: (events, source) =>
-          intake.take(events, source, (work) => workBudget.measure(payer, work, credit)),
+      await ingestZine(zine, {
+        ingest: (events, source) =>
+          ingestion.ingest(events, source, (work) => workBudget.measure(payer, work, credit)),
         countDrop: deps.countDrop,
-        signOfLife: (name, atS) => measure(() => deps.onSignOfLife(name, atS)),
+        onLivenessEvidence: (name, atS) => measure(() => deps.onLivenessEvidence(name, atS)),
       });
       return measure(() => {
         const contents = deps.zineContents(sender);
         deps.onZine?.({ received: zine.ids.length, sent: contents.length });
-        return jsonText(writeZine(contents, { name: me.name, keyPair }, clock.nowNs()));
+        return rawJsonResponse(writeZine(contents, { name: me.name, keyPair }, clock.nowNs()));
       });
     },
   };
 }
 
-/** The reasons that mean that the author did not sign the event in this form. */
+/** The drop reasons that indicate a forged or modified event. */
 const wrongSignatureReasons: ReadonlySet<DropReason> = new Set([
   "id_mismatch",
   "invalid_signature",
@@ -103,11 +110,11 @@ const wrongSignatureReasons: ReadonlySet<DropReason> = new Set([
 ]);
 
 /**
- * `/dm`: one event that its author sends directly to this nara (docs/reference/protocol/events-and-ledger.md
- * §7).
+ * Creates `/dm`, which receives a single event directly from its author
+ * (docs/reference/protocol/events-and-ledger.md §7).
  */
 export function dmEndpoint(deps: EndpointDeps): Endpoint {
-  const { me, keyring, intake, countDrop } = deps;
+  const { me, keyring, ingestion, countDrop } = deps;
 
   return {
     path: "/dm",
@@ -115,42 +122,43 @@ export function dmEndpoint(deps: EndpointDeps): Endpoint {
     onlyReads: false,
     maxBodyBytes: maxFrameBytes,
     cost: costOfEvents,
-    async answer({ method, body, sender }) {
+    async handle({ method, body, sender }) {
       if (method !== "POST") return methodNotAllowed();
       const wire = decodeGoStream(wireEvent, body);
-      if (!wire.ok) return textAnswer(400, "Invalid JSON");
+      if (!wire.ok) return textResponse(400, "Invalid JSON");
       const { emitter, sig } = wire.value;
       if (emitter === "" || sig === "") {
         countDrop("unsigned");
-        return textAnswer(400, "Unsigned event rejected");
+        return textResponse(400, "Unsigned event rejected");
       }
       if (keyring.keyOf(emitter) === undefined)
         return forbidden(deps, "unknown_sender", "Unknown emitter");
       const event = fromWire(wire.value);
-      if (!event.ok) return forbidden(deps, event.refusal, "Invalid signature");
+      if (!event.ok) return forbidden(deps, event.error, "Invalid signature");
       let isProven = false;
-      const addToLedger = intake.begin(event.value, { path: "direct" }, () => {
+      const addToLedger = ingestion.begin(event.value, { path: "direct" }, () => {
         isProven = true;
         return emitter === sender ? undefined : "not_its_author";
       });
-      const refusal = (await addToLedger())?.reason;
-      if (refusal !== undefined && wrongSignatureReasons.has(refusal)) {
-        return forbidden(deps, refusal, "Invalid signature");
+      const error = (await addToLedger())?.reason;
+      if (error !== undefined && wrongSignatureReasons.has(error)) {
+        return forbidden(deps, error, "Invalid signature");
       }
-      if (refusal !== undefined) countDrop(refusal);
+      if (error !== undefined) countDrop(error);
       if (isProven && emitter !== sender) return notTheSender();
       const { kind, tsNs } = event.value;
-      // No signature covers the emitter or the time of a checkpoint, so it is no sign of life.
+      // No signature covers the emitter or the time of a checkpoint, so a checkpoint does not show
+      // that the sender is online.
       if (isProven && kind !== "chau" && kind !== "checkpoint")
-        deps.onSignOfLife(sender, secondsOf(tsNs));
-      return successAnswer(me.name, refusal === undefined);
+        deps.onLivenessEvidence(sender, secondsOf(tsNs));
+      return successResponse(me.name, error === undefined);
     },
   };
 }
 
 /**
- * `/mesh/message`: a runtime message. The answer is the same whether or not the message is accepted
- * (mesh-runtime-checkpoints §1, §3).
+ * Creates `/mesh/message`, which passes a message to the service that handles its kind. The
+ * response does not reveal whether the message was accepted (mesh-runtime-checkpoints.md §1, §3).
  */
 export const meshMessageEndpoint = (deps: EndpointDeps): Endpoint => ({
   path: "/mesh/message",
@@ -158,19 +166,19 @@ export const meshMessageEndpoint = (deps: EndpointDeps): Endpoint => ({
   onlyReads: false,
   maxBodyBytes: maxFrameBytes,
   cost: costOfReadingAndSending,
-  async answer({ method, body, sender }) {
+  async handle({ method, body, sender }) {
     if (method !== "POST") return methodNotAllowed();
-    if (deps.receiveMessage === undefined) return textAnswer(503, "Runtime not ready");
+    if (deps.receiveMessage === undefined) return textResponse(503, "Runtime not ready");
     const read = readWireMessage(body);
-    // The runtime counts messages that cannot be read.
+    // Pass a malformed message on too, so that `receiveMessage` counts it as dropped.
     if (read.ok && read.value.from !== sender) deps.countDrop("not_its_author");
     else await deps.receiveMessage(body);
-    return emptyAnswer(200);
+    return emptyResponse(200);
   },
 });
 
 /**
- * `/world/relay`: a postcard that this nara should send on
+ * Creates `/world/relay`, which receives a postcard for this nara to forward
  * (docs/reference/protocol/mesh-runtime-checkpoints.md §2).
  */
 export const worldRelayEndpoint = (deps: EndpointDeps): Endpoint => ({
@@ -179,17 +187,19 @@ export const worldRelayEndpoint = (deps: EndpointDeps): Endpoint => ({
   onlyReads: false,
   maxBodyBytes: maxFrameBytes,
   cost: costOfReadingAndSending,
-  async answer({ method, body, sender, isReplay, payer }) {
+  async handle({ method, body, sender, isReplay, payer }) {
     if (method !== "POST") return methodNotAllowed();
     const read = decodeGoStream(postcard, body);
-    if (!read.ok) return textAnswer(400, "Invalid JSON");
-    if (deps.carryPostcard === undefined) return textAnswer(503, "World journey not initialized");
+    if (!read.ok) return textResponse(400, "Invalid JSON");
+    if (deps.carryPostcard === undefined) return textResponse(503, "World journey not initialized");
     const signers = read.value.hops?.map(({ nara }) => nara) ?? [];
-    // Each hop has a signature like an event, but is much shorter.
+    // Charge for verifying one signature per hop. The size-based estimate misses this cost, because
+    // a hop is much shorter than an event.
     deps.workBudget.spend(payer, costOfAdding(signers.length, 0));
-    // A nara that has just started does not know all signers. A Go nara would drop the postcard.
+    // Look up the keys of unknown signers first, because a nara that has just started may not know
+    // all signers. The reference drops a postcard with an unknown signer.
     await awaitKeys(deps, [...signers, read.value.originator]);
     const carried = await deps.carryPostcard(read.value, sender, isReplay);
-    return carried.ok ? successAnswer(deps.me.name, true) : textAnswer(400, carried.refusal);
+    return carried.ok ? successResponse(deps.me.name, true) : textResponse(400, carried.error);
   },
 });

@@ -1,7 +1,9 @@
-/** An endpoint answers one kind of request from peers. */
+/**
+ * The interface between the mesh router and its endpoints. An endpoint handles the requests for one
+ * path.
+ */
 
 import type { DropReason } from "../../base/drops.ts";
-import type { Outcome } from "../../base/outcome.ts";
 import type {
   Clock,
   Crypto,
@@ -11,13 +13,14 @@ import type {
   Ports,
   Random,
 } from "../../base/ports.ts";
+import type { Result } from "../../base/result.ts";
 import { waitAtMost } from "../../base/retry.ts";
 import type { Coordinate } from "../../identity/barrio.ts";
 import type { Ledger } from "../../ledger/ledger.ts";
 import type { Clout } from "../../projections/clout.ts";
 import type { PrintedEvent } from "../../sync/zine.ts";
 import type { Acquaintance } from "../../trust/acquaintances.ts";
-import type { Intake } from "../../trust/intake.ts";
+import type { Ingestion } from "../../trust/ingestion.ts";
 import type { Keyring } from "../../trust/keyring.ts";
 import type { Caller } from "../wire/http.ts";
 import type { MeshPath, Postcard } from "../wire/protocol.ts";
@@ -27,58 +30,67 @@ export type CreateEndpoint = (deps: EndpointDeps) => Endpoint;
 
 export interface Endpoint {
   readonly path: MeshPath;
-  /** Whether the sender must sign the request. The answer is then signed, too. */
+  /** Whether requests must be signed. If so, the response is signed too. */
   readonly isAuthenticated: boolean;
-  /** Whether a request changes nothing. Then it may be repeated with the same signature. */
+  /**
+   * Whether the endpoint has no side effects. If so, a request may be repeated with the same
+   * signature.
+   */
   readonly onlyReads: boolean;
-  /** Largest size of the body; 0 if the body is not used. */
+  /** The maximum size of the request body; 0 if the body is ignored. */
   readonly maxBodyBytes: number;
-  readonly cost: AnswerCost;
-  answer(asked: EndpointRequest): MeshResponse | Promise<MeshResponse>;
+  readonly cost: RequestCost;
+  handle(request: EndpointRequest): MeshResponse | Promise<MeshResponse>;
 }
 
 /**
- * How much working time an answer costs (work-budget.ts).
+ * How the CPU time of a request is charged to the caller's rate limit (work-budget.ts).
  *
- * | cost | for |
+ * | cost | meaning |
  * |---|---|
- * | `"free"` | answers that everybody gets at any time |
- * | `"measured"` | answers that are made without a break |
- * | a function | answers that are made in parts. It estimates the milliseconds from the size of the body. If the measured parts take longer, their time counts |
+ * | `"free"` | not charged, and never rate limited |
+ * | `"measured"` | the handler is synchronous, and its measured time is charged |
+ * | a function | the handler is asynchronous. The function estimates the milliseconds from the size of the body, which are charged up front. Any measured time beyond the estimate is charged too |
  */
-export type AnswerCost = "free" | "measured" | ((bodyBytes: number) => number);
+export type RequestCost = "free" | "measured" | ((bodyBytes: number) => number);
 
 export interface EndpointRequest extends Pick<MeshRequest, "method" | "headers"> {
   readonly rawQuery: string;
-  /** UTF-8 text of the body. */
+  /** The body, decoded as UTF-8. */
   readonly body: string;
-  /** The verified name of the sender; "" if the endpoint needs none. */
+  /** The authenticated name of the sender; "" if the endpoint is unauthenticated. */
   readonly sender: string;
-  /** The signature may have been used before, so somebody other than the sender may have sent the request. */
+  /**
+   * Whether the request's signature has been used before. If so, a third party may have replayed
+   * the sender's headers.
+   */
   readonly isReplay: boolean;
-  /** Who pays for the answer. It has the name of the sender, unless the request is a replay. */
+  /** The caller whose rate limit is charged. For a replay, the caller is anonymous. */
   readonly payer: Caller;
-  /** Runs a later part of the answer, and counts its time. The first part is always measured. */
-  measure<Result>(work: () => Result): Result;
+  /**
+   * Runs `work` and charges its time to `payer`. Use it after an `await`, because the router
+   * measures only the synchronous start of a handler.
+   */
+  measure<Output>(work: () => Output): Output;
 }
 
-/** What peers may know about a neighbour. */
+/** The information about a neighbour that endpoints may disclose to peers. */
 export interface MeshNeighbour {
   readonly name: string;
-  /** `MeshIP`; "" while unknown. */
+  /** The neighbour's mesh address (`MeshIP`); "" if unknown. */
   readonly meshIp: string;
   readonly isOnline: boolean;
 }
 
-/** Two naras have given each other a zine. */
+/** The statistics of one zine exchange. */
 export interface ZineExchange {
-  /** Number of events in the zine of the other nara. */
+  /** The number of events in the peer's zine. */
   readonly received: number;
-  /** Number of events in the zine of this nara. */
+  /** The number of events in this nara's zine. */
   readonly sent: number;
 }
 
-/** What the endpoints need from the nara. Each one uses a part of it. */
+/** The combined dependencies of all endpoints. */
 export interface EndpointDeps extends Pick<Ports, "sharing"> {
   readonly me: {
     readonly name: string;
@@ -92,55 +104,60 @@ export interface EndpointDeps extends Pick<Ports, "sharing"> {
   readonly keyring: Pick<Keyring, "confirm" | "idOf" | "keyOf">;
   readonly ledger: Ledger;
   readonly clout: Pick<Clout, "scores">;
-  /** Endpoints that not every nara has. */
+  /** Additional endpoints, such as those that only residents serve. */
   readonly extraEndpoints?: readonly CreateEndpoint[] | undefined;
-  readonly intake: Intake;
+  readonly ingestion: Ingestion;
   readonly workBudget: WorkBudget;
-  /** The `MeshIP` of this nara; "" for none. */
+  /** Returns this nara's mesh address (`MeshIP`); "" if it has none. */
   meshIp(): string;
-  /** This nara is stopping. */
+  /** Returns whether this nara has said chau and is shutting down. */
   hasSaidChau?(): boolean;
   coordinates(): Coordinate | undefined;
   neighbour(name: string): MeshNeighbour | undefined;
   neighbours(): Iterable<MeshNeighbour>;
-  /** All naras that this one knows, the most trusted first. */
+  /** Returns all naras that this nara knows, the most trusted first. */
   acquaintances(): readonly Acquaintance[];
   /**
-   * A nara has sent something of its own, so it is online.
+   * Reports that a peer has sent a zine or event of its own, which shows that the peer is online.
    *
-   * @param atS when it was made, in Unix seconds by the sender's clock. It is at most 60 s in the
-   * future
+   * @param atS when the zine or event was created, in Unix seconds by the sender's clock; at most
+   *   60 s in the future
    */
-  onSignOfLife(name: string, atS: number): void;
-  /** This nara has exchanged zines with another one. */
+  onLivenessEvidence(name: string, atS: number): void;
+  /** Called after a zine exchange with a peer. */
   onZine?(exchange: ZineExchange): void;
-  /** The events that a zine of this nara contains now. */
+  /** Returns the events for this nara's zine to `receiver`. */
   zineContents(receiver: string): readonly PrintedEvent[];
-  /** @param count how many were dropped; without it, one */
+  /**
+   * Counts dropped requests or events.
+   * @param count defaults to 1
+   */
   countDrop(reason: DropReason, count?: number): void;
-  /** Looks up the key of a nara, if it is unknown. */
+  /** Looks up the public key of a nara, unless the key is already known. */
   resolveKey(name: string): Promise<unknown>;
-  /** Handles a runtime message. Missing while there is no runtime. */
+  /**
+   * Passes the body of a `/mesh/message` request to the service that handles its kind, such as the
+   * stash. If undefined, that endpoint responds with 503.
+   */
   receiveMessage?(text: string): Promise<unknown>;
   /**
-   * Verifies a postcard, signs it and sends it to its next carrier. A refusal is sent to the
-   * sender. Undefined if this nara carries no postcards at the moment.
+   * Verifies a postcard, signs it and forwards it to the next hop. Any error is sent back to the
+   * sender. This property is undefined while this nara does not forward postcards.
    *
-   * @param sender the nara that has sent the postcard
+   * @param sender the nara that sent the request
    * @param isReplay see {@link EndpointRequest.isReplay}
    */
   readonly carryPostcard?:
-    | ((postcard: Postcard, sender: string, isReplay: boolean) => Promise<Outcome<void>>)
+    | ((postcard: Postcard, sender: string, isReplay: boolean) => Promise<Result<void>>)
     | undefined;
 }
 
-/** Go naras wait 5 s for most answers. */
+/** The timeout for key lookups. It is below the reference's usual request timeout of 5 s. */
 const maxLookupMs = 3_000;
 
 /**
- * Looks up unknown keys while a caller waits for its answer.
- *
- * @param names only those whose keys are unknown are looked up
+ * Looks up the public keys of those `names` that are unknown. Resolves when all lookups have
+ * finished, or after the timeout.
  */
 export const awaitKeys = (
   { clock, resolveKey }: Pick<EndpointDeps, "clock" | "resolveKey">,

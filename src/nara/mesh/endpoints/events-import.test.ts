@@ -17,11 +17,11 @@ const tease = (index: number) =>
 
 function read(text: string) {
   const request = runAtOnce(readImportRequest(text));
-  if (!request.ok) throw new Error(request.refusal);
+  if (!request.ok) throw new Error(request.error);
   return request.value;
 }
 
-test("a request reads back as it was written, and its signature is valid", async () => {
+test("a request survives a round trip, and its signature is valid", async () => {
   const request = read(writeImportRequest([tease(0), tease(1)], keyPair, nowNs));
   expect(request.events).toEqual([tease(0), tease(1)]);
   const claim = importClaim(request, keyPair.publicKey, nowNs);
@@ -30,13 +30,13 @@ test("a request reads back as it was written, and its signature is valid", async
 
 test("a request is valid for five minutes before and after its time", () => {
   const request = read(writeImportRequest([tease(0)], keyPair, nowNs));
-  const isGood = (ageNs: bigint) =>
+  const isValidAt = (ageNs: bigint) =>
     importClaim(request, keyPair.publicKey, nowNs + ageNs) !== undefined;
-  expect([300_000_000_000n, -300_000_000_000n].map(isGood)).toEqual([true, true]);
-  expect([300_000_000_001n, -300_000_000_001n].map(isGood)).toEqual([false, false]);
+  expect([300_000_000_000n, -300_000_000_000n].map(isValidAt)).toEqual([true, true]);
+  expect([300_000_000_001n, -300_000_000_001n].map(isValidAt)).toEqual([false, false]);
 });
 
-test("the signature is found without reading the events, if the request is written by a backup tool", () => {
+test("the fast path extracts the signature without parsing the events, but only from a backup tool's exact format", () => {
   const heyThere = { From: "a", PublicKey: "K", MeshIP: "", ID: "an id", Signature: "" };
   const events = [tease(0), newSyncEvent("hey-there", 1n, heyThere), tease(1)];
   const text = writeImportRequest(events, keyPair, nowNs);

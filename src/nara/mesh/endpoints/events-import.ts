@@ -1,37 +1,40 @@
 /**
- * `/api/events/import`: the owner sends events from a backup, signed with the key of this nara. All answers
- * are unsigned JSON, also refusals (mesh-runtime-checkpoints §1).
+ * The `/api/events/import` endpoint, through which a nara's owner restores events from a backup
+ * (mesh-runtime-checkpoints.md §1).
+ *
+ * The request body must be signed with this nara's own key. All responses, including errors, are
+ * unsigned JSON.
  */
 import { BoundedMap } from "../../base/bounded-map.ts";
 import { isSuspicious } from "../../base/drops.ts";
 import { maxBatchBytes, maxFrameBytes } from "../../base/limits.ts";
 import { nsOfS } from "../../base/nanoseconds.ts";
-import { accept, type Outcome } from "../../base/outcome.ts";
 import type { MeshResponse, SignatureClaim } from "../../base/ports.ts";
+import { ok, type Result } from "../../base/result.ts";
 import { perMinute, TokenBucket } from "../../base/token-bucket.ts";
 import { base64ErrorIndex, encodeBase64 } from "../../codec/base64.ts";
 import { goDuration } from "../../codec/go-time.ts";
 import { bool, int64, omitEmpty, safeInt, struct, text } from "../../codec/go-types.ts";
-import type { JsonRefusal } from "../../codec/json-reader.ts";
+import type { JsonError } from "../../codec/json-reader.ts";
 import {
+  type Coroutine,
   type EventList,
-  type InSteps,
   listClaim,
   readEventList,
   readListMessage,
-  runInTurns,
+  runCoroutine,
 } from "../../sync/event-list.ts";
 import { countUnprovedCheckpoints } from "../../trust/checkpoint-proof.ts";
-import { jsonAnswer, methodNotAllowed } from "../wire/http.ts";
+import { goJsonResponse, methodNotAllowed } from "../wire/http.ts";
 import type { Endpoint, EndpointDeps } from "./endpoint.ts";
 
-const importAnswer = struct({
+const importResponse = struct({
   success: bool,
   imported: safeInt,
   duplicates: safeInt,
   /**
-   * Events that are not proven or not readable. The reference's backup tool calls them invalid
-   * signatures. Events that this nara ignores for other reasons are not counted.
+   * The number of events that are malformed or could not be verified. The reference's backup tool
+   * reports them as invalid signatures. Events that are dropped for other reasons are not counted.
    */
   warnings: omitEmpty(safeInt),
   error: omitEmpty(text),
@@ -42,21 +45,27 @@ export const eventsImportEndpoint = (deps: EndpointDeps): Endpoint => ({
   isAuthenticated: false,
   onlyReads: false,
   maxBodyBytes: maxBatchBytes,
-  // The owner's requests are always read. All others share one limit.
+  // Exempt from the router's rate limit, so that the owner is never locked out. The handler rate
+  // limits all other requests itself.
   cost: "free",
-  answer: createImportAnswerer(deps),
+  handle: createImportHandler(deps),
 });
 
-function createImportAnswerer(deps: EndpointDeps): Endpoint["answer"] {
-  const { me, keyPair, clock, crypto, intake, countDrop } = deps;
-  /** All unverified requests share one limit, because their names are not proven. */
+function createImportHandler(deps: EndpointDeps): Endpoint["handle"] {
+  const { me, keyPair, clock, crypto, ingestion, countDrop } = deps;
+  /**
+   * One token bucket for all unauthenticated requests, because their senders cannot be told apart.
+   */
   const unverifiedBudget = new TokenBucket(perMinute(batchUnitsPerMinute), clock);
-  /** Digests of the owner's requests. Somebody may have copied one and send it again. */
+  /**
+   * The replay cache: the digests of the owner's past requests. A request that is found here is
+   * rate limited like an unauthenticated request.
+   */
   const ownersRequests = new BoundedMap<string, true>(maxOwnersRequests);
 
   /**
-   * Whether this is a new request of the owner. The check takes hardly longer than receiving the
-   * body.
+   * Returns whether the request is signed by the owner and is not a replay. The check does not
+   * parse the body, so it is cheap enough to run without a rate limit.
    */
   const isNewFromOwner = async (body: string): Promise<boolean> => {
     const claim = quickImportClaim(body, keyPair.publicKey, clock.nowNs());
@@ -67,23 +76,29 @@ function createImportAnswerer(deps: EndpointDeps): Endpoint["answer"] {
     return true;
   };
 
-  /** Undefined if the request is from the owner. */
-  const whyNotOwner = async (request: ImportRequest): Promise<string | undefined> => {
+  /**
+   * Returns an error message, or undefined if the request has a valid and recent signature of the
+   * owner.
+   */
+  const validateOwner = async (request: ImportRequest): Promise<string | undefined> => {
     const nowNs = clock.nowNs();
     const ageNs = importAgeNs(request, nowNs);
     if (ageNs > importWindowNs || ageNs < -importWindowNs) {
       return `timestamp too old or in future: ${goDuration(ageNs)}`;
     }
-    const fault = base64ErrorIndex(request.signature);
-    if (fault !== undefined) {
-      return `invalid signature encoding: illegal base64 data at input byte ${fault}`;
+    const errorIndex = base64ErrorIndex(request.signature);
+    if (errorIndex !== undefined) {
+      return `invalid signature encoding: illegal base64 data at input byte ${errorIndex}`;
     }
     const claim = importClaim(request, keyPair.publicKey, nowNs);
     if (claim !== undefined && (await crypto.verify([claim]))[0] === true) return undefined;
     return "signature verification failed";
   };
 
-  /** A large request may leave a debt, so that it is not refused forever. */
+  /**
+   * Applies the shared rate limit. The bucket may go negative, because a large request would
+   * otherwise never be admitted.
+   */
   const mayReadUnverified = (body: string): boolean => {
     if (unverifiedBudget.available() < 1) return false;
     unverifiedBudget.charge(batchUnits(body));
@@ -95,25 +110,25 @@ function createImportAnswerer(deps: EndpointDeps): Endpoint["answer"] {
     const mayRead = (await isNewFromOwner(body)) || mayReadUnverified(body);
     if (!mayRead) {
       countDrop("rate_limited");
-      return refused(403, "Authentication failed: too many failed attempts");
+      return errorResponse(403, "Authentication failed: too many failed attempts");
     }
-    const read = await runInTurns(readImportRequest(body), clock);
+    const read = await runCoroutine(readImportRequest(body), clock);
     if (!read.ok) {
-      countDrop(read.refusal);
-      return refused(400, "Invalid JSON");
+      countDrop(read.error);
+      return errorResponse(400, "Invalid JSON");
     }
     const request = read.value;
-    const why = await whyNotOwner(request);
-    if (why !== undefined) {
+    const authError = await validateOwner(request);
+    if (authError !== undefined) {
       countDrop("invalid_signature");
-      return refused(403, `Authentication failed: ${why}`);
+      return errorResponse(403, `Authentication failed: ${authError}`);
     }
     let warnings = 0;
     for (const [reason, count] of request.drops) {
       warnings += count;
       countDrop(reason, count);
     }
-    const { added, dropped } = await intake.take(request.events, {
+    const { added, dropped } = await ingestion.ingest(request.events, {
       path: "import",
       from: me.name,
     });
@@ -121,7 +136,7 @@ function createImportAnswerer(deps: EndpointDeps): Endpoint["answer"] {
       if (reason === "unknown_sender" || isSuspicious(reason)) warnings += count;
     }
     const unproved = countUnprovedCheckpoints((reason) => dropped.get(reason));
-    return answered(200, {
+    return reportResponse(200, {
       success: true,
       imported: added,
       duplicates: dropped.get("duplicate") ?? 0,
@@ -134,25 +149,28 @@ function createImportAnswerer(deps: EndpointDeps): Endpoint["answer"] {
   };
 }
 
-/** The cost of a body in the shared limit: one for each 256 KB that it begins. */
+/** Returns the cost of a body in the shared rate limit: one token per 256 KB, rounded up. */
 const batchUnits = (body: string): number => Math.max(1, Math.ceil(body.length / maxFrameBytes));
-/** Two bodies of the largest size, or 128 of the usual size. */
+/** Allows two bodies of the maximum size per minute, or 128 bodies of up to 256 KB. */
 const batchUnitsPerMinute = (2 * maxBatchBytes) / maxFrameBytes;
 
-/** The largest backup needs 160 requests (identity.md §7), and each is valid for ten minutes. */
+/**
+ * The capacity of the replay cache. It is well above the 160 requests that restore the largest
+ * ledger of 320,000 events (identity.md §7).
+ */
 const maxOwnersRequests = 1_000;
 
-type Report = Parameters<(typeof importAnswer)["print"]>[0];
+type Report = Parameters<(typeof importResponse)["print"]>[0];
 
-const refused = (status: 400 | 403, error: string): MeshResponse =>
-  answered(status, { success: false, imported: 0, duplicates: 0, warnings: 0, error });
+const errorResponse = (status: 400 | 403, error: string): MeshResponse =>
+  reportResponse(status, { success: false, imported: 0, duplicates: 0, warnings: 0, error });
 
-const answered = (status: number, report: Report): MeshResponse =>
-  jsonAnswer(importAnswer, report, { status, contentType: "application/json" });
+const reportResponse = (status: number, report: Report): MeshResponse =>
+  goJsonResponse(importResponse, report, { status, contentType: "application/json" });
 
 /**
- * `POST /api/events/import`: the owner of a nara restores its saved events, and signs the request
- * with the nara's soul (docs/reference/protocol/mesh-runtime-checkpoints.md §1).
+ * The parsed body of `POST /api/events/import`: saved events, signed with the key that is derived
+ * from the nara's soul (docs/reference/protocol/mesh-runtime-checkpoints.md §1).
  */
 export interface ImportRequest extends EventList {
   /** Unix seconds. */
@@ -162,26 +180,29 @@ export interface ImportRequest extends EventList {
 }
 
 /**
- * Events in one request, the same number as in the reference's backup tool
+ * The number of events per request, as in the reference's backup tool
  * (docs/reference/protocol/ui-and-api.md §c, Backup tool).
  */
 export const importBatchSize = 2000;
-/** A request is valid from five minutes before until five minutes after its time. */
+/** A request is valid within five minutes of its timestamp, in either direction. */
 const importWindowNs = 300_000_000_000n;
 
-/** Reads the first value in a text. Anything may follow, as in the reference. */
-export function* readImportRequest(source: string): InSteps<Outcome<ImportRequest, JsonRefusal>> {
+/**
+ * Parses an import request incrementally. Like the reference, it ignores any text after the first
+ * JSON value.
+ */
+export function* readImportRequest(source: string): Coroutine<Result<ImportRequest, JsonError>> {
   const wire = yield* readListMessage(source, { ts: int64, sig: text });
   if (!wire.ok) return wire;
   const { head, events, ids } = wire.value;
-  return accept({ ...readEventList(events, ids), atS: head.ts, signature: head.sig });
+  return ok({ ...readEventList(events, ids), atS: head.ts, signature: head.sig });
 }
 
 /**
- * The signature to verify with the nara's own key; undefined if there is none or if the request is
- * too old or too new.
+ * Returns the key, message and signature to verify. Returns undefined if the signature is
+ * malformed, or if the timestamp is outside the allowed window.
  *
- * @param publicKey key of the nara that received the request
+ * @param publicKey the key of the nara that received the request
  */
 export function importClaim(
   request: Pick<ImportRequest, "atS" | "ids" | "signature">,
@@ -195,8 +216,9 @@ export function importClaim(
 }
 
 /**
- * Finds the same signature without reading the events, which takes a few milliseconds even for the
- * longest text. Undefined if the text is not written exactly as the backup tools write it.
+ * The fast path of {@link importClaim}: scans the text for the ids and the signature instead of
+ * parsing it. The scan takes only a few milliseconds, even for a request of the maximum size.
+ * Returns undefined unless the text has exactly the format that the backup tools write.
  */
 export function quickImportClaim(
   source: string,
@@ -216,10 +238,10 @@ export function quickImportClaim(
   return importClaim({ atS: BigInt(atS), ids, signature }, publicKey, nowNs);
 }
 
-/** Length of an event's id (docs/reference/protocol/events-and-ledger.md §3). */
+/** The length of an event id (docs/reference/protocol/events-and-ledger.md §3). */
 const idLength = 32;
 
-/** How long ago it was signed; negative for times in the future. */
+/** Returns the age of a request; negative if its timestamp is in the future. */
 const importAgeNs = ({ atS }: Pick<ImportRequest, "atS">, nowNs: bigint): bigint =>
   nowNs - nsOfS(atS);
 

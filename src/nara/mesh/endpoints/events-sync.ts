@@ -1,4 +1,6 @@
-/** The endpoints from which peers fetch history, and their response cache. */
+/**
+ * The mesh endpoints from which peers fetch past events and checkpoints, and their response cache.
+ */
 
 import { maxFrameBytes } from "../../base/limits.ts";
 import type { Clock, MeshResponse } from "../../base/ports.ts";
@@ -7,36 +9,39 @@ import type { Ledger } from "../../ledger/ledger.ts";
 import {
   eventsForRequest,
   readSyncRequest,
+  respondToSync,
   type SyncRequest,
   syncRequest,
-  writeSyncAnswer,
 } from "../../sync/sync-request.ts";
 import { createEventPrinter, printFirstThatFit } from "../../sync/sync-response.ts";
 import {
-  jsonAnswer,
-  jsonText,
+  goJsonResponse,
   methodNotAllowed,
   notTheSender,
   queryValue,
-  textAnswer,
+  rawJsonResponse,
+  textResponse,
 } from "../wire/http.ts";
 import type { Endpoint, EndpointDeps } from "./endpoint.ts";
 
 /**
- * Size of the cache of printed events, in UTF-16 units. A page of 5000 events fits in, with 500 units
- * each. It needs up to 6 MB, and the residents of a village share it.
+ * The capacity of the cache of serialised events, in UTF-16 code units. It fits a page of 5000
+ * events of 500 units each. The cache uses up to 6 MB, and is shared by the residents of a village.
  */
 const maxPrintedUnits = 3 * 1024 * 1024;
 
-/** `/events/sync`: events in the memory of this nara (docs/reference/protocol/events-and-ledger.md §6). */
+/**
+ * Creates `/events/sync`, which serves events from the ledger
+ * (docs/reference/protocol/events-and-ledger.md §6).
+ */
 export function eventsSyncEndpoint(deps: EndpointDeps): Endpoint {
   const { me, keyPair, clock, random, ledger, sharing } = deps;
   const printEvent = createEventPrinter(maxPrintedUnits, deps.keyring.idOf, sharing);
-  const recent = createRecentAnswers(clock, ledger);
+  const cache = createResponseCache(clock, ledger);
 
   const write = (request: SyncRequest): MeshResponse => {
-    const answerer = { name: me.name, keyPair, nowNs: clock.nowNs(), random, printEvent };
-    return jsonText(writeSyncAnswer(request, eventsForRequest(request, ledger), answerer));
+    const responder = { name: me.name, keyPair, nowNs: clock.nowNs(), random, printEvent };
+    return rawJsonResponse(respondToSync(request, eventsForRequest(request, ledger), responder));
   };
 
   return {
@@ -45,24 +50,25 @@ export function eventsSyncEndpoint(deps: EndpointDeps): Endpoint {
     onlyReads: true,
     maxBodyBytes: maxFrameBytes,
     cost: "measured",
-    answer({ method, body, sender }) {
+    handle({ method, body, sender }) {
       if (method !== "POST") return methodNotAllowed();
       const request = readSyncRequest(body);
-      if (!request.ok) return textAnswer(400, request.refusal);
+      if (!request.ok) return textResponse(400, request.error);
       if (request.value.from !== sender) {
         deps.countDrop("not_its_author");
         return notTheSender();
       }
-      // Samples are never cached, because a nara that asks for several wants different events.
+      // Samples are never cached, because a peer that requests several samples wants different
+      // events in each.
       if (request.value.mode === "sample") return write(request.value);
-      const question = encodeGo(syncRequest, { ...request.value, from: "" });
-      return recent.getOrWrite(question, () => write(request.value));
+      const cacheKey = encodeGo(syncRequest, { ...request.value, from: "" });
+      return cache.getOrWrite(cacheKey, () => write(request.value));
     },
   };
 }
 
-const checkpointsAnswer = struct({
-  /** Already printed as JSON. Null if there is no checkpoint. */
+const checkpointsResponse = struct({
+  /** Already serialised as JSON. Null if the ledger has no checkpoint. */
   checkpoints: list(raw),
   count: int64,
   has_more: bool,
@@ -72,23 +78,23 @@ const checkpointsAnswer = struct({
   total: int64,
 });
 
-/** §1. */
+/** The default and maximum page size (mesh-runtime-checkpoints.md §1). */
 const defaultLimit = 1000n;
 const maxLimit = 10_000n;
 
 /**
- * `/api/checkpoints/all`: all checkpoints, page by page, for older naras (mesh-runtime-checkpoints
- * §1).
+ * Creates `/api/checkpoints/all`, which serves all checkpoints with offset pagination. Older
+ * versions of the reference use it (mesh-runtime-checkpoints.md §1).
  */
 export function checkpointsAllEndpoint(deps: EndpointDeps): Endpoint {
   const { me, ledger, clock } = deps;
-  const recent = createRecentAnswers(clock, ledger);
+  const cache = createResponseCache(clock, ledger);
 
   const write = (limit: bigint, offset: bigint): MeshResponse => {
     const all = provenCheckpoints(ledger);
     const first = Math.min(Number(offset), all.length);
     const page = printFirstThatFit(all.slice(first, first + Number(limit)));
-    return jsonAnswer(checkpointsAnswer, {
+    return goJsonResponse(checkpointsResponse, {
       checkpoints: all.length === 0 ? null : page,
       count: BigInt(page.length),
       has_more: first + page.length < all.length,
@@ -105,76 +111,86 @@ export function checkpointsAllEndpoint(deps: EndpointDeps): Endpoint {
     onlyReads: true,
     maxBodyBytes: 0,
     cost: "measured",
-    answer({ rawQuery }) {
-      const requested = wholeNumber(queryValue(rawQuery, "limit"), 1n, defaultLimit);
+    handle({ rawQuery }) {
+      const requested = parseInt64(queryValue(rawQuery, "limit"), 1n, defaultLimit);
       const limit = requested > maxLimit ? maxLimit : requested;
-      const offset = wholeNumber(queryValue(rawQuery, "offset"), 0n, 0n);
-      return recent.getOrWrite(`${limit} ${offset}`, () => write(limit, offset));
+      const offset = parseInt64(queryValue(rawQuery, "offset"), 0n, 0n);
+      return cache.getOrWrite(`${limit} ${offset}`, () => write(limit, offset));
     },
   };
 }
 
-/** The ledger should contain no other checkpoints. This makes sure that no others are sent. */
+/**
+ * Returns the checkpoints whose votes this nara has verified. Unverified checkpoints are never
+ * served.
+ */
 const provenCheckpoints = (ledger: Pick<EndpointDeps["ledger"], "ofKind" | "trustOf">) =>
   ledger.ofKind("checkpoint").filter(({ id }) => ledger.trustOf(id)?.proof === "proven");
 
-/** Reads an integer like Go. Returns `otherwise` if it is invalid or less than `min`. */
-function wholeNumber(written: string, min: bigint, otherwise: bigint): bigint {
-  if (!/^[+-]?\d{1,40}$/.test(written)) return otherwise;
+/**
+ * Parses an int64 as Go does. Returns `fallback` if the text is invalid or the value is less than
+ * `min`.
+ */
+function parseInt64(written: string, min: bigint, fallback: bigint): bigint {
+  if (!/^[+-]?\d{1,40}$/.test(written)) return fallback;
   const value = BigInt(written.replace(/^\+/, ""));
-  return value >= min && BigInt.asIntN(64, value) === value ? value : otherwise;
+  return value >= min && BigInt.asIntN(64, value) === value ? value : fallback;
 }
 
-/** Short, because a signed list of events contains the second in which it was signed. */
-const keptMs = 5_000;
-/** Size of all cached answers together. A page of 5000 events has 2.5 MB. */
+/**
+ * The TTL of a cached response. It is short, because a signed list of events contains its signing
+ * time.
+ */
+const ttlMs = 5_000;
+/** The capacity of the response cache. A page of 5000 events takes 2.5 MB. */
 const maxBytes = 8 * 1024 * 1024;
 
 /**
- * Caches answers for some seconds, for requests that are the same. The answers must not depend on
- * the sender. The signature in the headers is made for each request (auth.ts).
+ * Creates a short-lived cache for the responses to identical requests. A cached response must not
+ * depend on the sender. The signature headers are not cached: the router adds them to each
+ * response.
  *
- * @param ledger the source of the answers. When it changes, the cache is cleared
+ * @param ledger the source of the responses. Any change to it invalidates the cache
  */
-export function createRecentAnswers(
+export function createResponseCache(
   clock: Pick<Clock, "monotonicMs">,
   ledger: Pick<Ledger, "count" | "version">,
 ) {
-  /** By question. The oldest come first. */
-  const answers = new Map<string, { readonly answer: MeshResponse; readonly atMs: number }>();
+  /** The cached responses by request key, oldest first. */
+  const entries = new Map<string, { readonly response: MeshResponse; readonly atMs: number }>();
   let bytes = 0;
   let ledgerState = "";
 
-  const forget = (question: string): void => {
-    bytes -= sizeOf(question, answers.get(question)?.answer);
-    answers.delete(question);
+  const evict = (key: string): void => {
+    bytes -= sizeOf(key, entries.get(key)?.response);
+    entries.delete(key);
   };
 
-  const forgetOutdated = (nowMs: number): void => {
-    const now = `${ledger.version()} ${ledger.count()}`;
-    for (const [question, { atMs }] of answers) {
-      if (ledgerState === now && nowMs - atMs <= keptMs && bytes <= maxBytes) break;
-      forget(question);
+  const evictStale = (nowMs: number): void => {
+    const currentState = `${ledger.version()} ${ledger.count()}`;
+    for (const [key, { atMs }] of entries) {
+      if (ledgerState === currentState && nowMs - atMs <= ttlMs && bytes <= maxBytes) break;
+      evict(key);
     }
-    ledgerState = now;
+    ledgerState = currentState;
   };
 
   return {
-    /** Returns the stored answer, or calls `write` and stores the result. */
-    getOrWrite(question: string, write: () => MeshResponse): MeshResponse {
+    /** Returns the cached response, or calls `write` and caches the result. */
+    getOrWrite(key: string, write: () => MeshResponse): MeshResponse {
       const nowMs = clock.monotonicMs();
-      forgetOutdated(nowMs);
-      const known = answers.get(question);
-      if (known !== undefined) return known.answer;
-      const answer = write();
-      if (sizeOf(question, answer) > maxBytes) return answer;
-      answers.set(question, { answer, atMs: nowMs });
-      bytes += sizeOf(question, answer);
-      forgetOutdated(nowMs);
-      return answer;
+      evictStale(nowMs);
+      const cached = entries.get(key);
+      if (cached !== undefined) return cached.response;
+      const response = write();
+      if (sizeOf(key, response) > maxBytes) return response;
+      entries.set(key, { response, atMs: nowMs });
+      bytes += sizeOf(key, response);
+      evictStale(nowMs);
+      return response;
     },
   };
 }
 
-const sizeOf = (question: string, answer: MeshResponse | undefined): number =>
-  answer === undefined ? 0 : 2 * question.length + answer.body.length;
+const sizeOf = (key: string, response: MeshResponse | undefined): number =>
+  response === undefined ? 0 : 2 * key.length + response.body.length;

@@ -1,18 +1,21 @@
-/** The unauthenticated endpoints that describe a nara: its key, its address and its coordinates. */
+/**
+ * The unauthenticated mesh endpoints, from which anybody can read a nara's public key, address and
+ * coordinates.
+ */
 
 import type { MeshResponse } from "../../base/ports.ts";
 import { float64, int64, omitEmpty, pointer, struct, text } from "../../codec/go-types.ts";
 import {
-  emptyAnswer,
-  jsonAnswer,
+  emptyResponse,
+  goJsonResponse,
   methodNotAllowed,
   notFound,
   queryValue,
-  textAnswer,
+  textResponse,
 } from "../wire/http.ts";
 import type { Endpoint, EndpointDeps } from "./endpoint.ts";
 
-export const pingAnswer = struct({
+export const pingResponse = struct({
   from: text,
   mesh_ip: text,
   public_key: text,
@@ -21,8 +24,8 @@ export const pingAnswer = struct({
 });
 
 /**
- * `/ping`: shows that this nara is online, and lets others measure the round trip. Anybody may ask,
- * and the answer is not signed (mesh-runtime-checkpoints §1).
+ * Creates `/ping`, which peers use to check that this nara is online and to measure the round-trip
+ * time. Neither request nor response is signed (mesh-runtime-checkpoints.md §1).
  */
 export const pingEndpoint = ({ me, clock, meshIp, hasSaidChau }: EndpointDeps): Endpoint => ({
   path: "/ping",
@@ -30,11 +33,12 @@ export const pingEndpoint = ({ me, clock, meshIp, hasSaidChau }: EndpointDeps): 
   onlyReads: true,
   maxBodyBytes: 0,
   cost: "free",
-  answer: () =>
-    // Go naras would take the answer as proof that this nara is back.
+  handle: () =>
+    // Fail after the chau, because the reference would take a successful ping to mean that this
+    // nara is back online.
     hasSaidChau?.() === true
-      ? textAnswer(503, "This nara is leaving")
-      : jsonAnswer(pingAnswer, {
+      ? textResponse(503, "This nara is leaving")
+      : goJsonResponse(pingResponse, {
           from: me.name,
           mesh_ip: meshIp(),
           public_key: me.publicKey,
@@ -42,41 +46,47 @@ export const pingEndpoint = ({ me, clock, meshIp, hasSaidChau }: EndpointDeps): 
         }),
 });
 
-export const coordinatesAnswer = struct({
-  /** Vivaldi, ms (docs/reference/protocol/presence-and-life.md §6). */
+export const coordinatesResponse = struct({
+  /**
+   * Vivaldi network coordinates, in milliseconds (docs/reference/protocol/presence-and-life.md §6).
+   */
   coordinates: pointer(struct({ x: float64, y: float64, height: float64, error: float64 })),
   name: text,
 });
 
-/** `/coordinates`: the place of this nara on the map of round trips (mesh-runtime-checkpoints §1). */
+/**
+ * Creates `/coordinates`, which returns this nara's Vivaldi coordinates
+ * (mesh-runtime-checkpoints.md §1).
+ */
 export const coordinatesEndpoint = ({ me, coordinates }: EndpointDeps): Endpoint => ({
   path: "/coordinates",
   isAuthenticated: false,
   onlyReads: true,
   maxBodyBytes: 0,
   cost: "free",
-  answer: () => jsonAnswer(coordinatesAnswer, { coordinates: coordinates(), name: me.name }),
+  handle: () => goJsonResponse(coordinatesResponse, { coordinates: coordinates(), name: me.name }),
 });
 
-export const peerAnswer = struct({
+export const peerQueryResponse = struct({
   target: text,
   /** Base64. */
   public_key: text,
   mesh_ip: omitEmpty(text),
 });
 
-/** Contains the name of another nara that may know the answer. */
+/** The header of a redirect. It names another nara to query. */
 export const redirectHeader = "x-nara-redirect-to";
 
 /**
- * `/peer/query`: the key and address of another nara. If this nara does not know them, it names a
- * neighbour to ask (mesh-runtime-checkpoints §1 "Client, discovery, resolution").
+ * Creates `/peer/query`, which returns the public key and address of the nara `target`. If that
+ * nara is unknown, the response redirects to an online neighbour that is not listed in `asked`
+ * (mesh-runtime-checkpoints.md §1 "Client, discovery, resolution").
  */
 export function peerQueryEndpoint({ me, keyring, neighbour, neighbours }: EndpointDeps): Endpoint {
   const redirect = (asked: ReadonlySet<string>): MeshResponse => {
     for (const { name, isOnline } of neighbours()) {
       if (isOnline && name !== me.name && !asked.has(name)) {
-        return emptyAnswer(307, [[redirectHeader, name]]);
+        return emptyResponse(307, [[redirectHeader, name]]);
       }
     }
     return notFound();
@@ -88,15 +98,15 @@ export function peerQueryEndpoint({ me, keyring, neighbour, neighbours }: Endpoi
     onlyReads: true,
     maxBodyBytes: 0,
     cost: "measured",
-    answer({ method, rawQuery }) {
+    handle({ method, rawQuery }) {
       if (method !== "GET") return methodNotAllowed();
       const target = queryValue(rawQuery, "target");
-      if (target === "") return textAnswer(400, "target parameter required");
+      if (target === "") return textResponse(400, "target parameter required");
       const key = keyring.keyOf(target);
       const known = neighbour(target);
       if (key !== undefined && known !== undefined) {
-        return jsonAnswer(
-          peerAnswer,
+        return goJsonResponse(
+          peerQueryResponse,
           { target, public_key: key, mesh_ip: known.meshIp },
           { contentType: "application/json" },
         );

@@ -1,23 +1,35 @@
-/** The endpoints that only guides have. Pages are never guides, so their bundle omits them. */
+/**
+ * The mesh endpoints that only residents serve. A nara in a browser uses the residents of its
+ * server as bootstrap peers: it trusts them, and learns about other naras from them.
+ *
+ * These endpoints are a separate module so that the browser bundle omits them.
+ */
 import { maxFrameBytes } from "../../base/limits.ts";
 import { secondsOf } from "../../base/nanoseconds.ts";
 import { encodeGo, float64, list, struct, text } from "../../codec/go-types.ts";
 import { utf8Length } from "../../codec/utf8.ts";
 import { type Acquaintance, acquaintanceType } from "../../trust/acquaintances.ts";
-import { jsonAnswer, queryValue } from "../wire/http.ts";
+import { goJsonResponse, queryValue } from "../wire/http.ts";
 import type { CreateEndpoint, Endpoint, EndpointDeps } from "./endpoint.ts";
 
-export const acquaintancesAnswer = struct({ naras: list(acquaintanceType) });
+export const acquaintancesResponse = struct({ naras: list(acquaintanceType) });
 
-/** Bytes of all entries in one answer, with their commas. About 900 usual ones fit. */
+/**
+ * The maximum size of all entries in one response, including separators. About 900 typical entries
+ * fit.
+ */
 const maxEntriesBytes = maxFrameBytes - 100;
 
 /**
- * `/acquaintances`: the keys, ids and lives of all naras that this one knows, and whom it trusts. A page asks its
- * guides for it (docs/explanation/trust-and-life.md). The reference has no such request.
+ * Creates `/acquaintances`, which lists the naras that this nara knows: the key, id, online state,
+ * restarts and uptime of each, and whether it is trusted (docs/explanation/trust-and-life.md). The
+ * reference has no such endpoint.
  *
- * An answer may be too short for all of them. So it begins with those that `?first=NAME,NAME` names.
- * `?since=MS` leaves out the others that were last seen before this Unix time, unless they are trusted.
+ * The list is truncated if it is too long. Two query parameters select what matters:
+ *
+ * - `first=NAME,NAME` puts these naras first.
+ * - `since=MS` omits other naras that were last seen before this Unix time, unless they are
+ *   trusted.
  */
 export const acquaintancesEndpoint = (deps: EndpointDeps): Endpoint => ({
   path: "/acquaintances",
@@ -25,7 +37,7 @@ export const acquaintancesEndpoint = (deps: EndpointDeps): Endpoint => ({
   onlyReads: true,
   maxBodyBytes: 0,
   cost: "measured",
-  answer({ rawQuery }) {
+  handle({ rawQuery }) {
     const first = new Set(queryValue(rawQuery, "first").split(","));
     const rankOf = ({ name }: Acquaintance): number => (first.has(name) ? 0 : 1);
     const sinceMs = Number(queryValue(rawQuery, "since")) || 0;
@@ -34,8 +46,8 @@ export const acquaintancesEndpoint = (deps: EndpointDeps): Endpoint => ({
     const naras = deps
       .acquaintances()
       .filter(isWanted)
-      .sort((one, other) => rankOf(one) - rankOf(other));
-    return jsonAnswer(acquaintancesAnswer, { naras: firstThatFit(naras) });
+      .sort((a, b) => rankOf(a) - rankOf(b));
+    return goJsonResponse(acquaintancesResponse, { naras: firstThatFit(naras) });
   },
 });
 
@@ -48,14 +60,18 @@ function firstThatFit(entries: readonly Acquaintance[]): readonly Acquaintance[]
   return entries;
 }
 
-export const cloutAnswer = struct({ naras: list(struct({ name: text, points: float64 })) });
-
-/** The strongest opinions in one answer. The opinion of the nara that asks is always added. */
-const maxOpinions = 200;
+export const cloutResponse = struct({ naras: list(struct({ name: text, points: float64 })) });
 
 /**
- * `/clout`: what this nara thinks of others. A page asks its guides, so that it can show how others see it
- * (docs/explanation/layout.md, Clout). The reference has no such request.
+ * The number of scores in a response. The scores with the largest absolute values are sent, and the
+ * requester's own score is always included.
+ */
+const maxScores = 200;
+
+/**
+ * Creates `/clout`, which returns the clout that this nara assigns to others. A browser nara
+ * queries it to show the user how the residents see them (docs/explanation/layout.md, Clout). The
+ * reference has no such endpoint.
  */
 const cloutEndpoint = ({ clock, clout }: EndpointDeps): Endpoint => ({
   path: "/clout",
@@ -63,12 +79,12 @@ const cloutEndpoint = ({ clock, clout }: EndpointDeps): Endpoint => ({
   onlyReads: true,
   maxBodyBytes: 0,
   cost: "measured",
-  answer: ({ sender }) =>
-    jsonAnswer(cloutAnswer, {
+  handle: ({ sender }) =>
+    goJsonResponse(cloutResponse, {
       naras: [...clout.scores(secondsOf(clock.nowNs()))]
         .map(([name, points]) => ({ name, points }))
-        .sort((one, other) => Math.abs(other.points) - Math.abs(one.points))
-        .filter(({ name }, at) => at < maxOpinions || name === sender),
+        .sort((a, b) => Math.abs(b.points) - Math.abs(a.points))
+        .filter(({ name }, index) => index < maxScores || name === sender),
     }),
 });
 

@@ -1,14 +1,14 @@
 import { beforeEach, expect, test } from "vitest";
-import { maxAnsweringBurstMs } from "../../base/limits.ts";
+import { maxServingBurstMs } from "../../base/limits.ts";
 import type { TrustTier } from "../../base/tiers.ts";
 import { createVirtualClock, type VirtualClock } from "../../testing/virtual-clock.ts";
 import type { Caller } from "../wire/http.ts";
 import { createWorkBudget, type WorkBudget } from "./work-budget.ts";
 
-/** One answer. */
-const answerMs = 20;
-/** Work for a nara with the largest memory that starts. */
-const wakingAnswers = 48;
+/** The CPU time of one response. */
+const responseMs = 20;
+/** The number of requests that a nara with the largest ledger sends at startup. */
+const startupRequests = 48;
 
 let clock: VirtualClock;
 let budget: WorkBudget;
@@ -20,73 +20,73 @@ beforeEach(() => {
   budget = createWorkBudget({ clock, tierOf: (name) => known.get(name) ?? "new" });
 });
 
-/** Each caller has its own source. */
-const callerNamed = (name: string): Caller => ({ name, source: name });
+/** Returns a caller that has a client IP of its own. */
+const callerNamed = (name: string): Caller => ({ name, clientIp: name });
 
 const meet = (name: string, tier: TrustTier = "new"): void => void known.set(name, tier);
 
-/** Sends requests until the budget refuses. @returns the number of answers */
-function askUntilRefused(caller: string, most = 1000): number {
-  for (let answers = 0; answers < most; answers++) {
-    if (budget.retryAfterS(callerNamed(caller)) !== undefined) return answers;
-    budget.spend(callerNamed(caller), answerMs);
+/** Sends requests until one is rate limited, and returns the number of responses. */
+function requestUntilLimited(caller: string, maxRequests = 1000): number {
+  for (let responses = 0; responses < maxRequests; responses++) {
+    if (budget.retryAfterS(callerNamed(caller)) !== undefined) return responses;
+    budget.spend(callerNamed(caller), responseMs);
   }
-  return most;
+  return maxRequests;
 }
 
-/** A thousand naras, all of one tier, send requests until they are refused. */
-function askAsCrowd(tier: TrustTier): void {
+/** Lets a thousand naras of one trust tier send requests until each is rate limited. */
+function floodFrom(tier: TrustTier): void {
   for (let count = 0; count < 1000; count++) {
     const name = `one of a crowd ${count}`;
     meet(name, tier);
-    askUntilRefused(name);
+    requestUntilLimited(name);
   }
 }
 
-test("a thousand new naras leave enough for older naras that start", () => {
+test("a thousand new naras leave enough budget for the startup of more trusted naras", () => {
   meet("regular", "trusted");
-  meet("resident", "guide");
-  askAsCrowd("new");
-  expect(askUntilRefused("one of a crowd 0")).toBe(0);
+  meet("resident", "bootstrap");
+  floodFrom("new");
+  expect(requestUntilLimited("one of a crowd 0")).toBe(0);
   expect(budget.retryAfterS(callerNamed("regular"))).toBeUndefined();
-  expect(askUntilRefused("resident", wakingAnswers)).toBe(wakingAnswers);
+  expect(requestUntilLimited("resident", startupRequests)).toBe(startupRequests);
 });
 
-test("a thousand trusted naras leave enough to a guide", async () => {
-  meet("resident", "guide");
-  let answers = 0;
+test("a thousand trusted naras leave enough budget for a bootstrap peer", async () => {
+  meet("resident", "bootstrap");
+  let responses = 0;
   for (let second = 0; second < 60; second++) {
-    askAsCrowd("trusted");
-    answers += askUntilRefused("resident", wakingAnswers - answers);
+    floodFrom("trusted");
+    responses += requestUntilLimited("resident", startupRequests - responses);
     await clock.pass({ seconds: 1 });
   }
-  expect(answers).toBe(wakingAnswers);
+  expect(responses).toBe(startupRequests);
 });
 
-test("callers without a proven name share the budget of their source, and cannot use the one of known naras", () => {
+test("anonymous callers share the budget of their client IP, and cannot use the budget of known naras", () => {
   meet("newcomer");
   meet("regular", "trusted");
-  askUntilRefused("");
+  requestUntilLimited("");
   expect(budget.retryAfterS(callerNamed(""))).toBeGreaterThan(0);
   expect(budget.retryAfterS(callerNamed("newcomer"))).toBeUndefined();
-  expect(askUntilRefused("regular", 30)).toBe(30);
+  expect(requestUntilLimited("regular", 30)).toBe(30);
 });
 
-test("four new naras at one source that start together get all their answers", () => {
-  const callers = ["a", "b", "c", "d"].map((name) => ({ name, source: "one machine" }));
-  for (let count = 0; count < wakingAnswers; count++) {
+test("four new naras that start together at one client IP are not rate limited", () => {
+  const callers = ["a", "b", "c", "d"].map((name) => ({ name, clientIp: "one machine" }));
+  for (let count = 0; count < startupRequests; count++) {
     for (const caller of callers) {
       expect(budget.retryAfterS(caller)).toBeUndefined();
-      budget.spend(caller, answerMs);
+      budget.spend(caller, responseMs);
     }
   }
 });
 
-test("answers that are paid in several parts leave no debt for others", async () => {
+test("requests that are charged in several parts do not overdraw the budget of others", async () => {
   const keys = Array.from({ length: 100 }, (_, count) => `key ${count}`);
   for (let count = 0; count < 30_000; count++) {
-    const caller = { name: keys[count % keys.length] ?? "", source: "attacker" };
-    for (let asked = 0; asked < 3 && budget.retryAfterS(caller) === undefined; asked++) {
+    const caller = { name: keys[count % keys.length] ?? "", clientIp: "attacker" };
+    for (let requests = 0; requests < 3 && budget.retryAfterS(caller) === undefined; requests++) {
       budget.spend(caller, 0.1);
       budget.spend(caller, 1);
     }
@@ -95,20 +95,20 @@ test("answers that are paid in several parts leave no debt for others", async ()
   expect(budget.retryAfterS(callerNamed(""))).toBeUndefined();
 });
 
-test("work is refused if it takes more time than is left for this caller", () => {
+test("work is rejected if its estimate exceeds the caller's remaining budget", () => {
   meet("newcomer");
   meet("regular", "trusted");
-  expect(budget.retryAfterS(callerNamed("newcomer"), 0.4 * maxAnsweringBurstMs)).toBeUndefined();
-  expect(budget.retryAfterS(callerNamed("newcomer"), 0.6 * maxAnsweringBurstMs)).toBeGreaterThan(0);
-  askAsCrowd("new");
-  expect(budget.retryAfterS(callerNamed("regular"), 0.2 * maxAnsweringBurstMs)).toBeUndefined();
-  expect(budget.retryAfterS(callerNamed("regular"), 0.4 * maxAnsweringBurstMs)).toBeGreaterThan(0);
+  expect(budget.retryAfterS(callerNamed("newcomer"), 0.4 * maxServingBurstMs)).toBeUndefined();
+  expect(budget.retryAfterS(callerNamed("newcomer"), 0.6 * maxServingBurstMs)).toBeGreaterThan(0);
+  floodFrom("new");
+  expect(budget.retryAfterS(callerNamed("regular"), 0.2 * maxServingBurstMs)).toBeUndefined();
+  expect(budget.retryAfterS(callerNamed("regular"), 0.4 * maxServingBurstMs)).toBeGreaterThan(0);
 });
 
-test("a caller that waits for the given number of seconds gets an answer", async () => {
+test("a caller that waits for the Retry-After time is served", async () => {
   meet("newcomer");
   for (const caller of ["newcomer", ""]) {
-    askUntilRefused(caller);
+    requestUntilLimited(caller);
     const seconds = budget.retryAfterS(callerNamed(caller)) ?? 0;
     expect(seconds).toBeGreaterThan(0);
     await clock.pass({ seconds });
@@ -123,14 +123,14 @@ test("work that fails is measured, too", () => {
     tierOf: () => "new",
   });
   const fail = () => {
-    nowMs += maxAnsweringBurstMs;
+    nowMs += maxServingBurstMs;
     throw new Error("no");
   };
   expect(() => slow.measure(callerNamed(""), fail)).toThrow("no");
   expect(slow.retryAfterS(callerNamed(""))).toBeGreaterThan(0);
 });
 
-test("measured time is taken from a credit first, and the rest is counted", () => {
+test("measured time is deducted from the prepaid credit first, and the excess is charged", () => {
   let nowMs = 0;
   const clock = { monotonicMs: () => nowMs };
   const timed = createWorkBudget({ clock, tierOf: () => "new" });

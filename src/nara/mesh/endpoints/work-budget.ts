@@ -1,15 +1,18 @@
 /**
- * Limits the time that a nara spends on responses. Two token buckets of the same size hold milliseconds of work, and a
- * caller pays from the one that has more left for it:
+ * Rate limits the CPU time that a nara spends on requests from peers. Two token buckets of equal
+ * size hold milliseconds of work. A request is charged to the bucket that has more time available
+ * for its caller:
  *
- * - The open supply is for everybody. One client IP can use only a share of it.
- * - The supply for acquaintances is prioritized by trust tier, so Sybil identities cannot drain it.
+ * - The public bucket is for every caller. A single client IP can use only a share of it.
+ * - The tiered bucket is for authenticated callers. The higher a caller's trust tier
+ *   (trust/trust.ts), the larger the share that the caller may use. So Sybil identities, which are
+ *   in the lowest tier, cannot starve trusted naras.
  *
- * Callers of the same tier get no fairness beyond that.
+ * There is no fairness among callers of the same tier.
  */
 
 import { BoundedMap } from "../../base/bounded-map.ts";
-import { answeringMsPerS, maxAnsweringBurstMs, maxCallers } from "../../base/limits.ts";
+import { maxServingBurstMs, maxTrackedClientIps, servingBudgetMsPerS } from "../../base/limits.ts";
 import type { Clock } from "../../base/ports.ts";
 import type { TierOf, TrustTier } from "../../base/tiers.ts";
 import { TokenBucket } from "../../base/token-bucket.ts";
@@ -22,62 +25,79 @@ interface WorkBudgetDeps {
   readonly tierOf: TierOf;
 }
 
-const supplyRate = { perSecond: answeringMsPerS / 2, burst: maxAnsweringBurstMs / 2 };
-/** Of the open supply. It is enough for four naras that start together at one client IP. */
-const shareOfSource = 0.85;
-const sourceRate = {
-  perSecond: shareOfSource * supplyRate.perSecond,
-  burst: shareOfSource * supplyRate.burst,
+const bucketRate = { perSecond: servingBudgetMsPerS / 2, burst: maxServingBurstMs / 2 };
+/**
+ * The share of the public bucket that one client IP may use. Several naras can share an IP, and
+ * each makes expensive requests to fill its ledger when it starts. The share is enough for four
+ * such naras at once.
+ */
+const shareOfClientIp = 0.85;
+const clientIpRate = {
+  perSecond: shareOfClientIp * bucketRate.perSecond,
+  burst: shareOfClientIp * bucketRate.burst,
 };
-/** The part of the supply for acquaintances that each tier may use. */
-const shareOfTier: Record<TrustTier, number> = { new: 0.05, stayed: 0.4, trusted: 0.7, guide: 1 };
+/**
+ * The share of the tiered bucket that each trust tier may use, from the least to the most trusted
+ * tier.
+ */
+const shareOfTier: Record<TrustTier, number> = {
+  new: 0.05,
+  stayed: 0.4,
+  trusted: 0.7,
+  bootstrap: 1,
+};
 
 export function createWorkBudget({ clock, tierOf }: WorkBudgetDeps) {
-  const open = new TokenBucket(supplyRate, clock);
-  const acquaintances = new TokenBucket(supplyRate, clock);
-  const sources = new BoundedMap<string, TokenBucket>(maxCallers);
+  const publicBucket = new TokenBucket(bucketRate, clock);
+  const tieredBucket = new TokenBucket(bucketRate, clock);
+  const bucketsByClientIp = new BoundedMap<string, TokenBucket>(maxTrackedClientIps);
 
-  const openMs = ({ source }: Caller): number =>
-    Math.min(open.available(), sources.get(source)?.available() ?? sourceRate.burst);
-  const acquaintancesMs = ({ name }: Caller): number => {
+  const publicMs = ({ clientIp }: Caller): number =>
+    Math.min(
+      publicBucket.available(),
+      bucketsByClientIp.get(clientIp)?.available() ?? clientIpRate.burst,
+    );
+  const tieredMs = ({ name }: Caller): number => {
     const share = name === "" ? 0 : shareOfTier[tierOf(name)];
-    return acquaintances.available() - (1 - share) * supplyRate.burst;
+    return tieredBucket.available() - (1 - share) * bucketRate.burst;
   };
 
   const spend = (caller: Caller, workMs: number): void => {
-    if (acquaintancesMs(caller) > openMs(caller)) {
-      acquaintances.charge(workMs);
+    if (tieredMs(caller) > publicMs(caller)) {
+      tieredBucket.charge(workMs);
       return;
     }
-    const ofSource = sources.get(caller.source) ?? new TokenBucket(sourceRate, clock);
-    sources.set(caller.source, ofSource);
-    ofSource.charge(workMs);
-    open.charge(workMs);
+    const clientBucket =
+      bucketsByClientIp.get(caller.clientIp) ?? new TokenBucket(clientIpRate, clock);
+    bucketsByClientIp.set(caller.clientIp, clientBucket);
+    clientBucket.charge(workMs);
+    publicBucket.charge(workMs);
   };
 
   return {
     /**
-     * Undefined if this caller may get an answer now. Otherwise the number of seconds after which it
-     * should ask again.
+     * Returns undefined if the caller may be served now, and otherwise the seconds to wait, for the
+     * `Retry-After` header.
      *
-     * @param expectedMs how long the work will take, if known
+     * @param expectedMs the estimated duration of the work, if known
      */
     retryAfterS(caller: Caller, expectedMs = 0): number | undefined {
-      const missingMs = expectedMs - Math.max(openMs(caller), acquaintancesMs(caller));
-      return missingMs < 0 ? undefined : 1 + Math.floor(missingMs / sourceRate.perSecond);
+      const missingMs = expectedMs - Math.max(publicMs(caller), tieredMs(caller));
+      return missingMs < 0 ? undefined : 1 + Math.floor(missingMs / clientIpRate.perSecond);
     },
-    /** Counts work for this caller, before or after it is done. */
+    /** Charges milliseconds of work to a caller, before or after the work is done. */
     spend,
     /**
-     * Runs `work` for a caller, and counts the time until it returns.
+     * Runs `work`, and charges its synchronous duration to the caller.
      *
-     * @param credit what the caller has paid in advance. The time is taken from it first
+     * @param credit the time that was charged in advance. It is used up first, and is updated in
+     *   place
      */
-    measure<Result>(
+    measure<Output>(
       caller: Caller,
-      work: () => Result,
+      work: () => Output,
       credit: { workMs: number } = { workMs: 0 },
-    ): Result {
+    ): Output {
       const beganMs = clock.monotonicMs();
       try {
         return work();
@@ -93,21 +113,25 @@ export function createWorkBudget({ clock, tierOf }: WorkBudgetDeps) {
 }
 
 /**
- * Estimates how long it takes to read and add events. A sender pays this in advance, and the
- * difference later if reading (router.ts) or adding a zine (endpoints/deliveries.ts) takes longer. Reading, verifying and adding an event of 500
- * bytes takes 0.1 ms. Signing the answer takes about 1 ms.
+ * Estimates the milliseconds needed to parse, verify and store a body of events: 0.1 ms per event
+ * of 500 bytes, plus about 1 ms to sign the response. The estimate is charged in advance, and any
+ * measured excess afterwards.
  */
 export const costOfEvents = (bodyBytes: number): number => 1 + bodyBytes / 5_000;
-/** The same for a message that makes this nara sign and send a request of its own. */
+/**
+ * Estimates the milliseconds for a message that also makes this nara sign and send a request of its
+ * own.
+ */
 export const costOfReadingAndSending = (bodyBytes: number): number => 5 + costOfEvents(bodyBytes);
-/** The time for reading. 4 MB take about 200 ms. */
+/** Estimates the milliseconds for parsing alone. A body of 4 MB takes about 200 ms. */
 export const costOfReading = (bodyBytes: number): number => 1 + bodyBytes / 20_000;
 /**
- * The time for verifying and adding.
+ * Estimates the milliseconds for verifying and storing parsed events.
  *
- * @param signatures one for each event, for each vote of a checkpoint, or for each hop of a postcard
- * @param arrivals how many of the events are new hey_theres and chaus. Each brings a key, and changes
- * what the nara knows about a neighbour
+ * @param signatures the number of signatures: one per event, per checkpoint vote, or per postcard
+ *   hop
+ * @param keyEvents the number of new hey_there and chau events. They cost more, because each also
+ *   updates the stored key and record of its author
  */
-export const costOfAdding = (signatures: number, arrivals: number): number =>
-  0.08 * signatures + 0.5 * arrivals;
+export const costOfAdding = (signatures: number, keyEvents: number): number =>
+  0.08 * signatures + 0.5 * keyEvents;

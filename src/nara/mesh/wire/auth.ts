@@ -1,20 +1,20 @@
 /**
- * Signs and verifies requests and answers. The signature is in three headers
+ * Signs and verifies mesh requests and responses with Ed25519, using three headers
  * (docs/reference/protocol/mesh-runtime-checkpoints.md §1 "Auth").
  *
  * | header | request | response |
  * |---|---|---|
- * | `X-Nara-Name` | name of the sender | name of the nara that answers |
- * | `X-Nara-Timestamp` | Unix milliseconds, decimal | the same |
+ * | `X-Nara-Name` | name of the sender | name of the responder |
+ * | `X-Nara-Timestamp` | Unix milliseconds, decimal | Unix milliseconds, decimal |
  * | `X-Nara-Signature` | base64 of the signature of name ‖ ts ‖ METHOD ‖ path | base64 of the signature of name ‖ ts ‖ base64(SHA-256(body)) |
  *
- * The path is the decoded one. The signature does not cover the query, the status and the body of a
- * request.
+ * The path is signed in its percent-decoded form. The query, the request body and the response
+ * status are not signed.
  */
 import { sha256 } from "#sha256";
 import type { DropReason } from "../../base/drops.ts";
-import { accept, type Outcome, refuse } from "../../base/outcome.ts";
 import type { Crypto, MeshHeaders } from "../../base/ports.ts";
+import { err, ok, type Result } from "../../base/result.ts";
 import { decodeBase64, encodeBase64 } from "../../codec/base64.ts";
 import { goDuration } from "../../codec/go-time.ts";
 import { utf8 } from "../../codec/utf8.ts";
@@ -24,10 +24,13 @@ export const nameHeader = "x-nara-name";
 export const timestampHeader = "x-nara-timestamp";
 export const signatureHeader = "x-nara-signature";
 
-/** Largest difference in both directions, inclusive (§1). */
+/**
+ * The maximum difference between a signature's timestamp and the local clock, in either direction,
+ * inclusive (§1).
+ */
 export const maxAgeNs = 30_000_000_000n;
 
-/** Finds the base64 key for a name; undefined if it is unknown. */
+/** Returns the base64 public key for a name; undefined if the name is unknown. */
 export type KeyOf = (name: string) => string | undefined;
 
 export interface SignedBy {
@@ -37,21 +40,27 @@ export interface SignedBy {
   readonly signature: string;
 }
 
-/** `type` selects the drop reason. `text` is sent to the peer, in the reference's words. */
-export interface AuthRefusal {
+/**
+ * An authentication failure. `type` determines the drop reason. `text` is sent to the peer, and
+ * matches the reference's error message.
+ */
+export interface AuthError {
   readonly type: "missing" | "malformed" | "stale" | "future" | "unknown" | "invalid";
   readonly text: string;
 }
 
-/** @param path the decoded path */
+/**
+ * Returns the text that a request signature covers.
+ * @param path the percent-decoded path
+ */
 export const requestText = (name: string, atMs: bigint, method: string, path: string): string =>
   `${name}${atMs}${method}${path}`;
 
 export const responseText = (name: string, atMs: bigint, body: Uint8Array): string =>
   `${name}${atMs}${encodeBase64(sha256(body))}`;
 
-/** The drop reason for each type of refusal. */
-export const dropReasons: Readonly<Record<AuthRefusal["type"], DropReason>> = {
+/** Maps each type of authentication failure to the drop reason under which it is counted. */
+export const dropReasons: Readonly<Record<AuthError["type"], DropReason>> = {
   missing: "unsigned",
   malformed: "malformed",
   stale: "stale",
@@ -78,56 +87,60 @@ export function signResponse(
   return signedHeaders(author, atMs, responseText(author.name, atMs, body));
 }
 
-export interface AuthTools {
+export interface AuthDeps {
   readonly keyOf: KeyOf;
   readonly crypto: Pick<Crypto, "verify">;
 }
 
-/** The checks have the same order as in the reference (§1). @param path the decoded path */
+/**
+ * Verifies the timestamp and signature of a request, with the checks in the same order as in the
+ * reference (§1). `path` must be percent-decoded.
+ */
 export async function verifyRequest(
   { headers, method, path }: { headers: MeshHeaders; method: string; path: string },
   nowNs: bigint,
-  { keyOf, crypto }: AuthTools,
-): Promise<Outcome<SignedBy, AuthRefusal>> {
+  { keyOf, crypto }: AuthDeps,
+): Promise<Result<SignedBy, AuthError>> {
   const signedBy = readHeaders(headers);
-  if (signedBy === "missing") return refused("missing", "missing auth headers");
-  if (signedBy === "malformed") return refused("malformed", "invalid timestamp");
+  if (signedBy === "missing") return authError("missing", "missing auth headers");
+  if (signedBy === "malformed") return authError("malformed", "invalid timestamp");
   const ageNs = nowNs - signedBy.atMs * 1_000_000n;
   if (!isFresh(signedBy, nowNs)) {
     const text = `timestamp too old or in future: ${goDuration(ageNs)}`;
-    return refused(ageNs > 0n ? "stale" : "future", text);
+    return authError(ageNs > 0n ? "stale" : "future", text);
   }
   const key = keyOf(signedBy.name);
-  if (key === undefined) return refused("unknown", `unknown sender: ${signedBy.name}`);
+  if (key === undefined) return authError("unknown", `unknown sender: ${signedBy.name}`);
   const signature = decodeBase64(signedBy.signature);
-  if (signature === undefined) return refused("invalid", "invalid signature encoding");
+  if (signature === undefined) return authError("invalid", "invalid signature encoding");
   const message = utf8(requestText(signedBy.name, signedBy.atMs, method, path));
   if (!(await isValidSignature(crypto, key, message, signature))) {
-    return refused("invalid", "signature verification failed");
+    return authError("invalid", "signature verification failed");
   }
-  return accept(signedBy);
+  return ok(signedBy);
 }
 
-/** Does not check the age, see {@link isFresh}. */
+/** Verifies the signature of a response. The caller must check its age with {@link isFresh}. */
 export async function verifyResponse(
   { headers, body }: { headers: MeshHeaders; body: Uint8Array },
-  { keyOf, crypto }: AuthTools,
-): Promise<Outcome<SignedBy, AuthRefusal>> {
+  { keyOf, crypto }: AuthDeps,
+): Promise<Result<SignedBy, AuthError>> {
   const signedBy = readHeaders(headers);
-  if (signedBy === "missing") return refused("missing", "missing auth headers in response");
-  if (signedBy === "malformed") return refused("malformed", "invalid timestamp in response");
+  if (signedBy === "missing") return authError("missing", "missing auth headers in response");
+  if (signedBy === "malformed") return authError("malformed", "invalid timestamp in response");
   const key = keyOf(signedBy.name);
-  if (key === undefined) return refused("unknown", `unknown responder: ${signedBy.name}`);
+  if (key === undefined) return authError("unknown", `unknown responder: ${signedBy.name}`);
   const signature = decodeBase64(signedBy.signature);
-  if (signature === undefined) return refused("invalid", "invalid signature encoding in response");
+  if (signature === undefined)
+    return authError("invalid", "invalid signature encoding in response");
   const message = utf8(responseText(signedBy.name, signedBy.atMs, body));
   if (!(await isValidSignature(crypto, key, message, signature))) {
-    return refused("invalid", "response signature verification failed");
+    return authError("invalid", "response signature verification failed");
   }
-  return accept(signedBy);
+  return ok(signedBy);
 }
 
-/** Whether it was signed within 30 s before or after this time. */
+/** Returns whether the signature's timestamp is within 30 s of `nowNs`. */
 export function isFresh({ atMs }: Pick<SignedBy, "atMs">, nowNs: bigint): boolean {
   const ageNs = nowNs - atMs * 1_000_000n;
   return ageNs <= maxAgeNs && ageNs >= -maxAgeNs;
@@ -154,12 +167,12 @@ function readHeaders(headers: MeshHeaders): SignedBy | "missing" | "malformed" {
   return atMs === undefined ? "malformed" : { name, atMs, signature };
 }
 
-/** Enough digits for all int64 numbers with some leading zeros. */
+/** Allows enough digits for any int64, plus some leading zeros. */
 const timestampForm = /^[+-]?\d{1,40}$/;
 
 /**
- * Reads an int64 like Go. A sign and leading zeros are allowed, but the signature covers the plain
- * number.
+ * Parses an int64 as Go does, allowing a sign and leading zeros. The signature covers the canonical
+ * form of the number, not the header's text.
  */
 function readTimestamp(text: string): bigint | undefined {
   if (!timestampForm.test(text)) return undefined;
@@ -178,4 +191,4 @@ async function isValidSignature(
   return (await crypto.verify([{ publicKey, message, signature }]))[0] === true;
 }
 
-const refused = (type: AuthRefusal["type"], text: string) => refuse({ type, text });
+const authError = (type: AuthError["type"], text: string) => err({ type, text });

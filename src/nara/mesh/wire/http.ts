@@ -1,6 +1,6 @@
 /**
- * Parses requests and creates responses exactly as Go's HTTP library does
- * (docs/reference/protocol/mesh-runtime-checkpoints.md §1).
+ * Parses request targets and builds responses exactly as Go's `net/http` does, for compatibility
+ * with the reference (docs/reference/protocol/mesh-runtime-checkpoints.md §1).
  */
 import type { MeshHeaders, MeshResponse } from "../../base/ports.ts";
 import { goString } from "../../codec/go-format.ts";
@@ -8,104 +8,108 @@ import { encodeGo, type GoType } from "../../codec/go-types.ts";
 import { fromUtf8, utf8 } from "../../codec/utf8.ts";
 
 /**
- * Identifies the client IP of a request. The relay or the server of the web API sets it, so callers cannot
- * choose it. Its value is a code, so that naras do not learn the addresses of callers.
+ * The header that identifies the client IP of a request. The server sets the header when it proxies
+ * the request to a nara, so callers cannot spoof it. The value is an opaque token, so that naras do
+ * not learn the callers' IP addresses.
  */
-export const sourceHeader = "x-nara-source";
+export const clientIpHeader = "x-nara-source";
 
-/** The caller that pays for an answer (work-budget.ts). */
+/** The identity under which a request is rate limited (work-budget.ts). */
 export interface Caller {
-  /** "" unless it is proven. */
+  /** The authenticated name; "" for an anonymous caller. */
   readonly name: string;
-  /** The value of the header; "" if there is none. */
-  readonly source: string;
+  /** The opaque token for the client IP; "" if the header is missing. */
+  readonly clientIp: string;
 }
 
-export const unnamedCaller = (headers: MeshHeaders): Caller => ({
+export const anonymousCaller = (headers: MeshHeaders): Caller => ({
   name: "",
-  source: headers.get(sourceHeader) ?? "",
+  clientIp: headers.get(clientIpHeader) ?? "",
 });
 
-/**
- * Reads the target of a request like Go's server: the decoded path, which is signed, and the query
- * (docs/reference/protocol/mesh-runtime-checkpoints.md §1).
- */
+/** The parsed request target: the path and the query. */
 export interface Target {
-  /** As sent, without the query. */
+  /** The path as sent, without the query. */
   readonly rawPath: string;
-  /** The decoded path. Signatures cover this one. */
+  /** The percent-decoded path, which request signatures cover. */
   readonly path: string;
   /**
-   * The decoded parts between slashes, by which endpoints are found. An escaped slash (`%2F`) does
-   * not separate parts.
+   * The decoded path segments, which are used for routing. An escaped slash (`%2F`) does not
+   * separate segments.
    */
-  readonly parts: readonly string[];
-  /** The text after the question mark, as sent; "" for none. */
+  readonly segments: readonly string[];
+  /** The query as sent, without the `?`; "" if there is none. */
   readonly rawQuery: string;
 }
 
 /**
- * Longest path, as sent. A name of 63 letters has up to 756 characters if every byte is escaped, and
- * the rest of a path is short.
+ * The maximum length of the raw path. The longest part of any path is a nara's name: up to 63
+ * letters, each of which takes up to 12 characters when percent-encoded.
  */
 const maxPathLength = 1024;
 
-/** Undefined if the path is too long, or if Go's server would refuse the target. */
+/**
+ * Parses a request target. Returns undefined if the path is too long, or if Go's server would
+ * reject the target.
+ */
 export function parseTarget(target: string): Target | undefined {
   const mark = target.indexOf("?");
   const rawPath = mark < 0 ? target : target.slice(0, mark);
   if (rawPath.length > maxPathLength) return undefined;
-  const path = unescaped(rawPath);
+  const path = percentDecode(rawPath);
   if (!rawPath.startsWith("/") || path === undefined) return undefined;
   return {
     rawPath,
     path,
-    parts: rawPath
+    segments: rawPath
       .slice(1)
       .split("/")
-      .map((part) => unescaped(part) ?? part),
+      .map((part) => percentDecode(part) ?? part),
     rawQuery: mark < 0 ? "" : target.slice(mark + 1),
   };
 }
 
-/** The first value of a key in the query; "" for none. Pairs that Go cannot read are ignored. */
+/**
+ * Returns the first value of a query parameter; "" if it is absent. Pairs that Go cannot parse are
+ * ignored.
+ */
 export function queryValue(rawQuery: string, key: string): string {
   for (const pair of rawQuery.split("&")) {
     if (pair.includes(";")) continue;
     const equals = pair.indexOf("=");
-    const name = unescaped(plusAsSpace(equals < 0 ? pair : pair.slice(0, equals)));
+    const name = percentDecode(plusAsSpace(equals < 0 ? pair : pair.slice(0, equals)));
     if (name !== key) continue;
-    const value = unescaped(plusAsSpace(equals < 0 ? "" : pair.slice(equals + 1)));
+    const value = percentDecode(plusAsSpace(equals < 0 ? "" : pair.slice(equals + 1)));
     if (value !== undefined) return value;
   }
   return "";
 }
 
-/** The path without `//`, `.` and `..`. A slash at the end is kept. */
+/** Normalises a path by resolving `//`, `.` and `..`. A trailing slash is preserved. */
 export function cleanPath(rawPath: string): string {
-  const kept: string[] = [];
+  const segments: string[] = [];
   for (const part of rawPath.split("/")) {
-    if (part === "..") kept.pop();
-    else if (part !== "" && part !== ".") kept.push(part);
+    if (part === "..") segments.pop();
+    else if (part !== "" && part !== ".") segments.push(part);
   }
-  const clean = `/${kept.join("/")}`;
+  const clean = `/${segments.join("/")}`;
   return rawPath.endsWith("/") && clean !== "/" ? `${clean}/` : clean;
 }
 
 const plusAsSpace = (text: string): string => text.replaceAll("+", " ");
 
-/** Decodes percent escapes; undefined if one is incomplete or invalid. */
-function unescaped(text: string): string | undefined {
+/** Decodes percent escapes. Returns undefined if an escape is incomplete or invalid. */
+function percentDecode(text: string): string | undefined {
   if (!text.includes("%")) return text;
-  // The decoded bytes are never more than the encoded ones, so they are written into the same array.
+  // Decode in place, because the output is never longer than the input.
   const bytes = utf8(text);
   let length = 0;
-  for (let at = 0; at < bytes.length; at++) {
-    let byte = bytes[at] ?? 0;
+  for (let index = 0; index < bytes.length; index++) {
+    let byte = bytes[index] ?? 0;
     if (byte === percentSign) {
-      byte = 16 * hexDigit(bytes[at + 1]) + hexDigit(bytes[at + 2]);
+      byte = 16 * hexDigit(bytes[index + 1]) + hexDigit(bytes[index + 2]);
       if (Number.isNaN(byte)) return undefined;
-      at += 2;
+      index += 2;
     }
     bytes[length++] = byte;
   }
@@ -114,18 +118,18 @@ function unescaped(text: string): string | undefined {
 
 const percentSign = 0x25;
 
-/** The value of an ASCII digit from 0 to f; NaN for any other byte. */
+/** Returns the value of an ASCII hex digit, or NaN for any other byte. */
 function hexDigit(byte = 0): number {
   if (byte >= 0x30 && byte <= 0x39) return byte - 0x30;
   const lowerCase = byte | 0x20;
   return lowerCase >= 0x61 && lowerCase <= 0x66 ? lowerCase - 0x57 : Number.NaN;
 }
 
-/** The content type of most JSON answers. */
+/** The default content type of JSON responses. */
 export const jsonUtf8 = "application/json; charset=utf-8";
 
-/** Text answers end with a newline. */
-export const textAnswer = (status: number, text: string): MeshResponse => ({
+/** Returns a plain-text response. A newline is appended, as in Go's `http.Error`. */
+export const textResponse = (status: number, text: string): MeshResponse => ({
   status,
   headers: new Map([
     ["content-type", "text/plain; charset=utf-8"],
@@ -134,14 +138,14 @@ export const textAnswer = (status: number, text: string): MeshResponse => ({
   body: utf8(`${text}\n`),
 });
 
-/** JSON answers end with a newline, too. */
-export const jsonAnswer = <Value>(
+/** Returns a JSON response. A newline is appended, as by Go's `json.Encoder`. */
+export const goJsonResponse = <Value>(
   type: GoType<Value>,
   value: Value,
   { status = 200, contentType = jsonUtf8 } = {},
-): MeshResponse => jsonText(encodeGo(type, value), { status, contentType });
+): MeshResponse => rawJsonResponse(encodeGo(type, value), { status, contentType });
 
-export const jsonText = (
+export const rawJsonResponse = (
   json: string,
   { status = 200, contentType = jsonUtf8 } = {},
 ): MeshResponse => ({
@@ -150,24 +154,39 @@ export const jsonText = (
   body: utf8(`${json}\n`),
 });
 
-export const emptyAnswer = (status: number, headers: readonly [string, string][] = []) => ({
+export const emptyResponse = (status: number, headers: readonly [string, string][] = []) => ({
   status,
   headers: new Map(headers),
   body: new Uint8Array(),
 });
 
-/** The answer of `/dm` and `/world/relay`. The keys must have this order. */
-export const successAnswer = (from: string, success: boolean): MeshResponse =>
-  jsonText(`{"from":${goString(from)},"success":${success}}`);
+/**
+ * Returns the response of `/dm` and `/world/relay`, with its keys in the same order as in the
+ * reference.
+ */
+export const successResponse = (from: string, success: boolean): MeshResponse =>
+  rawJsonResponse(`{"from":${goString(from)},"success":${success}}`);
 
-export const methodNotAllowed = (): MeshResponse => textAnswer(405, "Method not allowed");
-export const notFound = (): MeshResponse => textAnswer(404, "404 page not found");
-/** The reference has no such limit (docs/reference/differences.md, HTTP between naras). */
-export function tooBusy(retryAfterS: number): MeshResponse {
-  const answer = textAnswer(429, `Too busy to answer you now. Ask again in ${retryAfterS} s`);
-  return { ...answer, headers: new Map([...answer.headers, ["retry-after", `${retryAfterS}`]]) };
+export const methodNotAllowed = (): MeshResponse => textResponse(405, "Method not allowed");
+export const notFound = (): MeshResponse => textResponse(404, "404 page not found");
+/**
+ * Returns a 429 response with `Retry-After`. The reference has no rate limit
+ * (docs/reference/differences.md, HTTP between naras).
+ */
+export function tooManyRequests(retryAfterS: number): MeshResponse {
+  const response = textResponse(429, `Too busy to answer you now. Ask again in ${retryAfterS} s`);
+  return {
+    ...response,
+    headers: new Map([...response.headers, ["retry-after", `${retryAfterS}`]]),
+  };
 }
-/** The reference accepts bodies of any size (docs/reference/differences.md, HTTP between naras). */
-export const bodyTooLarge = (): MeshResponse => textAnswer(413, "Request body too large");
-/** The reference does not check this (docs/reference/differences.md, HTTP between naras). */
-export const notTheSender = (): MeshResponse => textAnswer(403, "from is not the sender");
+/**
+ * Returns a 413 response. The reference accepts bodies of any size (docs/reference/differences.md,
+ * HTTP between naras).
+ */
+export const bodyTooLarge = (): MeshResponse => textResponse(413, "Request body too large");
+/**
+ * Returns the 403 response for a body whose author is not the authenticated sender. The reference
+ * does not check this (docs/reference/differences.md, HTTP between naras).
+ */
+export const notTheSender = (): MeshResponse => textResponse(403, "from is not the sender");

@@ -1,24 +1,24 @@
-/** Checks that the table contains all requests that naras send and answer. */
+/** Checks that `meshRequests` lists every request that naras send and serve. */
 import { expect, test } from "vitest";
 import { createNobleCrypto } from "../../../adapters/crypto/noble-crypto.ts";
-import { refuse } from "../../base/outcome.ts";
+import { err } from "../../base/result.ts";
 import { newSyncEvent } from "../../events/sync-event.ts";
-import { createMeshNara, personNamed } from "../../testing/mesh-nara.ts";
+import { createMeshNara, testIdentityNamed } from "../../testing/mesh-nara.ts";
 import { createVirtualClock } from "../../testing/virtual-clock.ts";
 import { createMeshClient, type MeshClient } from "../client.ts";
-import { acquaintancesAnswer } from "../endpoints/resident-endpoints.ts";
+import { acquaintancesResponse } from "../endpoints/resident-endpoints.ts";
 import { createPeerRegistry } from "../peers.ts";
 import { isMeshRequest, meshRequests } from "./protocol.ts";
 
-const alice = personNamed("alice");
-const bob = personNamed("bob");
+const alice = testIdentityNamed("alice");
+const bob = testIdentityNamed("bob");
 const clock = createVirtualClock();
 const nara = createMeshNara({ me: alice, keyPair: alice.keyPair, clock, known: [bob] });
 
-test("a nara answers every path in the table", async () => {
+test("a nara serves every path in the table", async () => {
   for (const path of Object.keys(meshRequests)) {
     const request = { method: "GET", target: path, headers: new Map(), body: new Uint8Array() };
-    expect((await nara.ask(request)).status, path).not.toBe(404);
+    expect((await nara.handle(request)).status, path).not.toBe(404);
   }
 });
 
@@ -31,7 +31,7 @@ test("a relay forwards all requests that naras send to each other", async () => 
       address: () => "100.64.0.1",
       send: async (_, { method, target }) => {
         sent.push(`${method} ${target}`);
-        return refuse({ type: "timeout", why: "this test only looks at the request" });
+        return err({ type: "timeout", message: "this test only looks at the request" });
       },
     },
     me: alice,
@@ -46,15 +46,15 @@ test("a relay forwards all requests that naras send to each other", async () => 
     ping: () => client.ping("bob"),
     pingProvenAddress: () => client.pingProvenAddress("bob"),
     fetchCoordinates: () => client.fetchCoordinates("bob"),
-    askAboutPeer: () =>
-      client.askAboutPeer("bob", longestName, new Array<string>(10).fill(longestName)),
+    queryPeer: () => client.queryPeer("bob", longestName, new Array<string>(10).fill(longestName)),
     fetchEvents: () => client.fetchEvents("bob", {}),
     exchangeZine: () => client.exchangeZine("bob", []),
     sendEvent: () => client.sendEvent("bob", event),
     relayPostcard: () =>
       client.relayPostcard("bob", { id: "postcard-1", message: "", originator: "alice", hops: [] }),
     sendMessage: () => client.sendMessage(bob.id, "{}", "bob"),
-    askGuide: () => client.askGuide("bob", "/acquaintances", acquaintancesAnswer),
+    queryBootstrapPeer: () =>
+      client.queryBootstrapPeer("bob", "/acquaintances", acquaintancesResponse),
   };
   for (const request of Object.values(requests)) await request();
   expect(sent).toHaveLength(Object.keys(requests).length);

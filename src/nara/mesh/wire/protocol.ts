@@ -1,11 +1,12 @@
 /**
- * The addresses, paths and JSON bodies of the mesh protocol, which naras and the relay share
- * (docs/reference/protocol/mesh-runtime-checkpoints.md §1).
+ * The addresses, paths and JSON bodies of the mesh protocol
+ * (docs/reference/protocol/mesh-runtime-checkpoints.md §1). They are shared by naras and by the
+ * server's relay, which forwards mesh requests to and from browsers.
  */
 
 import type { DropReason } from "../../base/drops.ts";
 import { maxPostcardHops, maxStringBytes } from "../../base/limits.ts";
-import { type Outcome, refuse } from "../../base/outcome.ts";
+import { err, type Result } from "../../base/result.ts";
 import { reencodeRfc3339 } from "../../codec/go-time.ts";
 import {
   bytes,
@@ -20,15 +21,16 @@ import {
   text,
   type ValueOf,
 } from "../../codec/go-types.ts";
-import { plazaLimits, readRaw, refuseJson } from "../../codec/json-reader.ts";
+import { failJson, plazaLimits, readRaw } from "../../codec/json-reader.ts";
 import { utf8Length } from "../../codec/utf8.ts";
 
-/** §1. */
+/** The default port of a mesh address (§1). */
 export const meshPort = 7433;
 
 /**
- * The base URL of a `MeshIP`; "" if there is none. An address with a colon is read as `host:port`.
- * So a bare IPv6 address gives an invalid URL, as in the reference (§1).
+ * Returns the base URL for a mesh address (`MeshIP`), or "" for an empty address. An address with a
+ * colon is read as `host:port`, so a bare IPv6 address yields an invalid URL, as in the reference
+ * (§1).
  */
 export function meshUrl(meshIp: string): string {
   if (meshIp === "") return "";
@@ -36,25 +38,26 @@ export function meshUrl(meshIp: string): string {
 }
 
 /**
- * All paths of the mesh protocol, and the method with which naras request them. Endpoints and
- * requests use the paths in this table, so the compiler reports a missing one. A relay only
- * forwards these requests. (docs/reference/protocol/mesh-runtime-checkpoints.md §1, Endpoints)
+ * All paths of the mesh protocol, each with the method that naras use for it. The table is the
+ * relay's allowlist. The path types of the client and the endpoints are derived from it, so a
+ * missing entry is a compile error (docs/reference/protocol/mesh-runtime-checkpoints.md §1,
+ * Endpoints).
  */
 export const meshRequests = {
   "/ping": "GET",
   "/coordinates": "GET",
   "/peer/query": "GET",
   "/api/checkpoints/all": "GET",
-  /** Only for naras of this program (docs/explanation/trust-and-life.md). */
+  /** An extension that the reference does not have (docs/explanation/trust-and-life.md). */
   "/acquaintances": "GET",
-  /** Only for naras of this program (docs/explanation/layout.md, Clout). */
+  /** An extension that the reference does not have (docs/explanation/layout.md, Clout). */
   "/clout": "GET",
   "/events/sync": "POST",
   "/gossip/zine": "POST",
   "/dm": "POST",
   "/world/relay": "POST",
   "/mesh/message": "POST",
-  /** Only the tools of a nara's owner send this. */
+  /** Has no method, because only backup tools request it, never naras. */
   "/api/events/import": undefined,
 } as const;
 
@@ -65,15 +68,16 @@ export type PathOf<Method extends "GET" | "POST"> = {
 }[MeshPath];
 
 /**
- * The longest query is `/peer/query`'s. It names 11 naras (resolve-key.ts), each with at most 63
- * letters (names.ts) of at most 12 characters in percent-encoding.
+ * The length of the longest legitimate query, which is that of `/peer/query`: 11 names
+ * (resolve-key.ts) of up to 63 letters (names.ts), with up to 12 characters per percent-encoded
+ * letter.
  */
 const maxQueryLength = 11 * 63 * 12 + "target=&asked=,,,,,,,,,".length;
 
 /**
- * Whether this is a request that naras send to each other.
+ * Returns whether the method and the target are part of the mesh protocol.
  *
- * @param target path and query, as sent
+ * @param target the path and query, as sent
  */
 export function isMeshRequest(method: string, target: string): boolean {
   const [path = ""] = target.split("?", 1);
@@ -100,16 +104,19 @@ export const postcard = struct({
 
 export type Postcard = ValueOf<typeof postcard>;
 
-/** What Go prints for a time that was not set. */
+/** The JSON encoding of Go's zero `time.Time`. */
 const zeroTime = "0001-01-01T00:00:00Z";
 
-/** A time, in the form in which Go prints it again. Go does not decode escapes in times. */
+/**
+ * An RFC 3339 timestamp, normalised to the form in which Go would re-encode it. As in Go, JSON
+ * escapes inside a timestamp are not decoded.
+ */
 const time: GoType<string> = {
   zero: () => zeroTime,
   read: (reader) => {
     const source = readRaw(reader);
     const read = source.startsWith('"') ? reencodeRfc3339(source.slice(1, -1)) : undefined;
-    if (read === undefined) refuseJson(reader, "malformed");
+    if (read === undefined) failJson(reader, "malformed");
     return read ?? zeroTime;
   },
   isEmpty: () => false,
@@ -117,8 +124,9 @@ const time: GoType<string> = {
 };
 
 /**
- * The JSON format of a runtime message. The fields have the order in which they are printed.
- * (docs/reference/protocol/mesh-runtime-checkpoints.md §3 "Message")
+ * The JSON format of a runtime message, which is the generic envelope for messages between
+ * services. Fields are listed in serialisation order
+ * (docs/reference/protocol/mesh-runtime-checkpoints.md §3 "Message").
  */
 export const wireMessage = struct({
   id: text,
@@ -135,11 +143,14 @@ export const wireMessage = struct({
   in_reply_to: omitEmpty(text),
 });
 
-/** The payload may contain longer texts than the other fields. Its own kind defines the limits. */
-export function readWireMessage(source: string): Outcome<ValueOf<typeof wireMessage>, DropReason> {
+/**
+ * Parses a runtime message, leaving its payload as raw JSON. The usual limit on string length
+ * applies to all fields except the payload, whose limits depend on the message kind.
+ */
+export function readWireMessage(source: string): Result<ValueOf<typeof wireMessage>, DropReason> {
   const read = decodeGo(wireMessage, source, { ...plazaLimits, stringBytes: plazaLimits.size });
   if (!read.ok) return read;
   const { payload: _, signature, ...texts } = read.value;
   const isLong = Object.values(texts).some((text) => utf8Length(String(text)) > maxStringBytes);
-  return isLong || (signature?.length ?? 0) > maxStringBytes ? refuse("too_long") : read;
+  return isLong || (signature?.length ?? 0) > maxStringBytes ? err("too_long") : read;
 }

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { type CharacterId, characters } from "../../identity/looks.ts";
+import { type CharacterId, characters } from "../../identity/appearance.ts";
 import type { Nara } from "../../nara.ts";
 import { createIdleNara } from "../../testing/idle-nara.ts";
 import { syncSetting } from "../../user-data/records.ts";
@@ -7,7 +7,7 @@ import { countPresents } from "./acquaintances.ts";
 
 const pimOf = (nara: Nara) => nara.view().acquaintances.characters[0];
 
-/** @returns the givers of the presents that were waiting */
+/** Meets the characters on `day`, opens all waiting presents, and returns who gave them. */
 async function visit(nara: Nara, day: number, met: readonly CharacterId[] = characters) {
   await nara.meetResidents(day, met);
   const givers = nara
@@ -30,7 +30,7 @@ test("thirty daily visits bring all 21 presents, the first on day 2, and never t
   expect(countPresents(nara.runtime.userData)).toBe(21);
 });
 
-test("an absence loses nothing, and unopened presents wait in the order of the story", async () => {
+test("an absence loses no progress, and unopened presents queue in story order", async () => {
   const nara = createIdleNara();
   for (const day of [1, 2, 3, 20, 21, 400, 401]) await nara.meetResidents(day, ["pim"]);
   await nara.openPresent("pim");
@@ -44,7 +44,7 @@ test("a present cannot be opened before it is due", async () => {
   expect(nara.view().acquaintances.presentCount).toBe(0);
 });
 
-test("meetings on two devices add up, a day counts once, and only a present turns sync on", async () => {
+test("meetings on two devices are merged, a day counts once, and only opening a present enables sync", async () => {
   const [phone, laptop] = [createIdleNara(), createIdleNara()];
   const { userData } = phone.runtime;
   await phone.meetResidents(10, ["pim"]);

@@ -1,11 +1,14 @@
 /**
- * How well the user knows each character, and the presents that this has brought
- * (docs/explanation/residents.md). Meetings and opened presents are grow-only sets, so all devices
- * add up, a day counts once, and an absence loses nothing.
+ * Tracks on how many days the user has met each character, and which presents the user has earned
+ * that way (docs/explanation/residents.md). A character is one of the seven residents with a story.
+ * Each gives three presents, one for each part of the story.
+ *
+ * Meetings and opened presents are grow-only sets (a CRDT). Meetings on different devices therefore
+ * merge without conflict, each day counts once, and an absence loses no progress.
  */
 
 import * as v from "valibot";
-import { type CharacterId, characterName, characters } from "../../identity/looks.ts";
+import { type CharacterId, characterName, characters } from "../../identity/appearance.ts";
 import { builtInService } from "../../runtime/service.ts";
 import { command } from "../../runtime/service-api.ts";
 import { collection } from "../../user-data/records.ts";
@@ -14,22 +17,25 @@ import type { UserData } from "../../user-data/user-data.ts";
 export interface AcquaintancesView {
   /** The number of opened presents. */
   readonly presentCount: number;
-  /** All seven, including those who do not live in this village. */
+  /** All seven characters, including those that do not live in this village. */
   readonly characters: readonly CharacterView[];
 }
 
 export interface CharacterView {
   readonly id: CharacterId;
   readonly name: string;
-  /** Counting stops with the last present, which bounds the stored data. */
+  /**
+   * The number of days with a meeting. Counting stops when the last present is due, which bounds
+   * the stored data.
+   */
   readonly daysMet: number;
-  /** In the order of the story. */
+  /** The presents in story order. */
   readonly presents: readonly PresentView[];
 }
 
 export interface PresentView {
   readonly part: StoryPart;
-  /** The value of `daysMet` at which it arrives. */
+  /** The value of `daysMet` at which the present becomes due. */
   readonly dueAtDays: number;
   readonly state: "not-due" | "waiting" | "opened";
 }
@@ -37,7 +43,10 @@ export interface PresentView {
 const storyParts = [0, 1, 2] as const;
 export type StoryPart = (typeof storyParts)[number];
 
-/** All values differ, so a user who meets everybody daily gets at most one present a day. */
+/**
+ * The days on which each character's presents are due. All values are distinct, so a user who meets
+ * every character daily gets at most one present a day.
+ */
 const dueAtDays: Readonly<Record<CharacterId, readonly [number, number, number]>> = {
   pim: [2, 7, 21],
   oda: [3, 9, 23],
@@ -48,12 +57,12 @@ const dueAtDays: Readonly<Record<CharacterId, readonly [number, number, number]>
   zuzu: [10, 19, 30],
 };
 
-/** The id is `CHARACTER DAY`. */
+/** The set of meetings. Record ids have the form `CHARACTER DAY`. */
 const meetings = collection("meetings", v.literal(true), { isAutomatic: true });
-/** The id is `CHARACTER PART`. */
+/** The set of opened presents. Record ids have the form `CHARACTER PART`. */
 const openedPresents = collection("presents", v.literal(true));
 
-/** The number of presents that the user has opened. */
+/** Returns the number of presents that the user has opened. */
 export const countPresents = (userData: Pick<UserData, "ids">): number =>
   userData.ids(openedPresents).length;
 
@@ -68,7 +77,7 @@ export const acquaintancesService = builtInService({
       userData.update((transaction) => {
         for (const id of met) {
           const { presents } = viewCharacter(userData, id);
-          // With a fixed timestamp, all devices create identical records.
+          // The fixed timestamp 0 makes all devices create identical records.
           if (presents.some(({ state }) => state === "not-due"))
             transaction.set(meetings, `${id} ${day}`, true, 0);
         }
@@ -90,7 +99,10 @@ export const acquaintancesService = builtInService({
         }),
       },
       commands: {
-        /** Records meetings on a day of the user's calendar, counted from 1970. Idempotent. */
+        /**
+         * Records that the user met these characters on a day (days since 1970-01-01 in the user's
+         * time zone). Idempotent.
+         */
         meetResidents: command({
           takes: [v.pipe(v.number(), v.integer()), v.array(v.picklist(characters))],
           sends: false,

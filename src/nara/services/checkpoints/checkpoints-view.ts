@@ -1,93 +1,104 @@
-/** What the page shows about checkpoints and votes. */
+/**
+ * View models of checkpoints and of the votes that produce them. A checkpoint records a nara's
+ * statistics (restarts, total uptime and start time), signed by several voters.
+ */
 import { provenOnly } from "../../ledger/queries.ts";
 import type { ServiceContext } from "../../runtime/service.ts";
 import { isVerifiedVoter } from "../../trust/checkpoint-proof.ts";
 import { type Attestation, type CheckpointVote, voteWindowS } from "./messages.ts";
 import type { Round } from "./voting.ts";
 
-/** Votes about this nara, and its votes about others. */
+/** The vote on this nara's own proposal, and the votes that this nara has cast on others. */
 export interface CheckpointsView {
-  /** The current vote about this nara, or the last one since it started. */
+  /**
+   * The current or most recent vote on this nara's proposal. Null if there has been none since
+   * startup.
+   */
   readonly ballot: BallotView | null;
-  /** How this nara voted about others, the latest first. At most 20. */
-  readonly answers: readonly AnswerView[];
+  /** The last 20 votes that this nara has cast, newest first. */
+  readonly castVotes: readonly CastVoteView[];
 }
 
-export type FiguresView = ReturnType<typeof figuresView>;
+export type CheckpointStatsView = ReturnType<typeof statsView>;
 
-/** What a checkpoint says about the life of a nara. */
-const figuresView = ({ observation }: Pick<Attestation, "observation">) => ({
+/** Converts the statistics of a proposal, vote or checkpoint to plain numbers. */
+const statsView = ({ observation }: Pick<Attestation, "observation">) => ({
   restarts: Number(observation.restarts),
   uptimeS: Number(observation.total_uptime),
-  /** 0 while unknown. */
+  /** Unix milliseconds, or 0 if unknown. */
   firstSeenAtMs: Number(observation.start_time) * 1000,
 });
 
-export type AnswerView = ReturnType<typeof answerView>;
+export type CastVoteView = ReturnType<typeof castVoteView>;
 
-export const answerView = (vote: CheckpointVote) => ({
+export const castVoteView = (vote: CheckpointVote) => ({
   subject: vote.subject,
   atMs: Number(vote.as_of_time) * 1000,
   round: Number(vote.round),
-  /** This nara signed the proposed figures. Otherwise it signed its own. */
+  /** True if this nara signed the proposed statistics, false if it signed its own. */
   agreed: vote.approved,
-  signed: figuresView(vote),
+  signed: statsView(vote),
 });
 
 export type BallotView = ReturnType<typeof ballotView>;
 export type BallotVoteView = BallotView["votes"][number];
 
 export type BallotOutcome =
-  | { readonly is: "agreed"; readonly id: string }
-  /** `why` is a sentence for a person. */
-  | { readonly is: "failed"; readonly why: string };
+  | { readonly status: "agreed"; readonly id: string }
+  /** `reason` is a localised message for the user. */
+  | { readonly status: "failed"; readonly reason: string };
 
 export function ballotView({ proposal, expected, votes }: Round, outcome: BallotOutcome | null) {
-  const proposed = figuresView(proposal);
+  const proposed = statsView(proposal);
   return {
     round: Number(proposal.round),
     proposed,
     endsAtMs: Number(proposal.as_of_time + voteWindowS) * 1000,
-    /** Number of neighbours that can vote. */
+    /** The number of neighbours that can vote. */
     expected,
-    /** Verified votes, one for each voter, in order of arrival. */
+    /** The verified votes, one per voter, in order of arrival. */
     votes: votes().map((vote) => ({
       name: vote.attester,
-      /** It signed exactly the proposed figures. */
-      agrees: JSON.stringify(figuresView(vote)) === JSON.stringify(proposed),
-      signed: figuresView(vote),
+      /** Whether the voter signed exactly the proposed statistics. */
+      agrees: JSON.stringify(statsView(vote)) === JSON.stringify(proposed),
+      signed: statsView(vote),
     })),
     /** Null until the vote has ended. */
     outcome,
   };
 }
 
-/** Largest number of listed checkpoints: one a day for three months. */
+/** The maximum number of checkpoints listed: about three months at one a day. */
 const maxCheckpoints = 100;
 
-export type CheckpointView = ReturnType<typeof chainOf>[number];
+export type CheckpointView = ReturnType<typeof listCheckpointsAbout>[number];
 export type VoterView = CheckpointView["voters"][number];
 
-/** The proven checkpoints about a nara, the latest first. */
-export const chainOf = (
+/**
+ * Returns the checkpoints about the nara `name` whose signatures have been verified, newest first.
+ */
+export const listCheckpointsAbout = (
   { ledger, keyring, trust }: Pick<ServiceContext, "keyring" | "ledger" | "trust">,
   name: string,
 ) =>
   provenOnly(ledger)
     .targeting("checkpoint", name)
-    .toSorted((one, other) => Number(other.payload.as_of_time - one.payload.as_of_time))
+    .toSorted((a, b) => Number(b.payload.as_of_time - a.payload.as_of_time))
     .slice(0, maxCheckpoints)
     .map(({ id, payload }) => ({
       id,
       asOfMs: Number(payload.as_of_time) * 1000,
-      figures: figuresView(payload),
-      /** The id of the previous checkpoint that its voters knew; "" for none. */
+      stats: statsView(payload),
+      /** The id of the previous checkpoint, as signed by the voters, or "" if there is none. */
       previousId: payload.previous_checkpoint_id,
-      /** The subject and the trusted voters, whose signatures were verified, each once. */
+      /**
+       * The signers whose signatures were verified: the subject and the trusted voters, without
+       * duplicates.
+       */
       voters: (payload.voter_ids ?? [])
         .filter((voterId) => isVerifiedVoter(voterId, payload, { keyring, tierOf: trust.tierOf }))
         .map((voterId) => ({
-          /** "" if the name is no longer known. */
+          /** The voter's name, or "" if it is no longer known. */
           name: keyring.nameOfId(voterId) ?? "",
           id: voterId,
           isSubject: voterId === payload.subject_id,

@@ -1,12 +1,16 @@
 /**
- * Checkpoints: several naras sign how one of them has lived, so that its restarts and uptime need
- * not be counted again from the beginning (docs/reference/protocol/mesh-runtime-checkpoints.md §5).
+ * The checkpoint service. In a checkpoint, several naras sign the statistics of one nara (restarts,
+ * total uptime and start time), so that these need not be recomputed from its whole event history
+ * (docs/reference/protocol/mesh-runtime-checkpoints.md §5).
  *
- * Each nara proposes checkpoints about itself (proposer.ts), and votes on those of others (voting.ts). The gate
- * verifies final checkpoints, like all other events.
+ * Each nara proposes checkpoints about itself (proposer.ts) and votes on the proposals of others
+ * (voting.ts). Final checkpoints are ordinary events, which the event verifier checks.
  *
- * - All figures come from the fold. A nara does not vote about a life whose start it does not know.
- * - It neither proposes nor votes while its figures may be out of date, and abstains if it is not sure of a dissent.
+ * Invariants:
+ * - All statistics are derived from events (`nara.lives`). A nara does not vote on a subject whose
+ *   start time it does not know.
+ * - A nara neither proposes nor votes while its statistics may be stale.
+ * - A nara abstains where a dissenting vote could only make a Go nara's proposal fail.
  */
 
 import type { DropReason } from "../../base/drops.ts";
@@ -16,26 +20,32 @@ import { isTrustedTier, trustTiers } from "../../base/tiers.ts";
 import { createRateLimit } from "../../base/token-bucket.ts";
 import { voterTolerance } from "../../events/checkpoint.ts";
 import { latestCheckpointOf, provenOnly } from "../../ledger/queries.ts";
-import { provenOnlineMs } from "../../life/fold.ts";
+import { livenessTtlMs } from "../../life/fold.ts";
 import { reportedUptime, reportsInLedger, uptimeAt } from "../../life/reports.ts";
 import { isOnline } from "../../neighbours/neighbour.ts";
 import { type ApiOf, builtInService } from "../../runtime/service.ts";
 import { command, query, shortText } from "../../runtime/service-api.ts";
 import { presenceService } from "../presence/presence.ts";
-import { type AnswerView, answerView, type CheckpointsView, chainOf } from "./checkpoints-view.ts";
-import { type Figures, type Proposal, proposal, vote, voteWindowS } from "./messages.ts";
+import {
+  type CastVoteView,
+  type CheckpointsView,
+  castVoteView,
+  listCheckpointsAbout,
+} from "./checkpoints-view.ts";
+import { type CheckpointStats, type Proposal, proposal, vote, voteWindowS } from "./messages.ts";
 import { createProposer } from "./proposer.ts";
 import { isNear, voteOn } from "./voting.ts";
 
-/** Longest wait before a vote, so that not all naras vote at the same time (§5). */
+/** The maximum random delay before voting, so that naras do not all vote at once (§5). */
 const voteJitterMs = 3000;
 /**
- * Votes in a minute for each tier of proposers. Each proposal makes every nara sign and publish, so free keys
- * must share a limit.
+ * The rate limit for this nara's votes, shared by all proposers in one trust tier (level of trust).
+ * Every proposal makes every nara sign and publish a vote, and Sybil identities could bypass a
+ * limit per proposer.
  */
-export const votesPerMinuteOfGroup = 60;
-/** Own votes that the page shows. */
-const maxAnswers = 20;
+export const votesPerMinutePerTier = 60;
+/** The number of cast votes in the view. */
+const maxCastVotes = 20;
 
 export type Checkpoints = ApiOf<typeof checkpointsService>;
 
@@ -47,11 +57,11 @@ export const checkpointsService = builtInService({
   setup(nara, { presence }) {
     const { clock, keyring, me } = nara;
     const isWithinRate = createRateLimit(clock, trustTiers.length);
-    let answers: readonly AnswerView[] = [];
+    let castVotes: readonly CastVoteView[] = [];
 
     const { tierOf } = nara.trust;
     const isTrusted = (name: string): boolean => isTrustedTier(tierOf(name));
-    const figuresOf = (name: string): Figures | undefined => {
+    const statsOf = (name: string): CheckpointStats | undefined => {
       const { restarts, totalUptimeS, startTimeS } = nara.lives.lifeOf(name);
       if (startTimeS === 0) return undefined;
       return {
@@ -62,43 +72,48 @@ export const checkpointsService = builtInService({
     };
     const latestOf = (name: string) => latestCheckpointOf(provenOnly(nara.ledger), name);
 
-    const whyOutOfDate = () => {
+    const staleReason = () => {
       if (!nara.plaza.isOpen()) return "notConnected";
       if (presence.own.booting()) return "justStarted";
-      return nara.listening.hadGapWithin(provenOnlineMs) ? "wasDisconnected" : undefined;
+      return nara.offlineTracker.wasOfflineWithin(livenessTtlMs) ? "wasDisconnected" : undefined;
     };
 
     const proposer = createProposer(nara, {
-      figuresOf,
+      statsOf,
       latestCheckpointOf: latestOf,
       isTrusted,
       onlineNeighbours: () => presence.neighbours().filter(isOnline),
-      whyOutOfDate,
+      staleReason,
     });
 
-    const whyUnanswered = ({
+    const proposalDropReason = ({
       subject,
       subject_id,
       as_of_time,
       round,
     }: Proposal): DropReason | undefined => {
-      // A vote signs the id, but not the name. If the id goes to another nara, the checkpoint would go with it.
+      // A vote signs the subject's id but not its name. If the id were later assigned to another
+      // nara that also claims it, that nara would inherit the checkpoint.
       const mayLoseId = !keyring.isProven(subject) || keyring.ownersOfId(subject_id).length > 1;
       if (mayLoseId && !isTrusted(subject)) return "id_conflict";
       const isTooSoon =
         as_of_time - (latestOf(subject)?.payload.as_of_time ?? 0n) < minCheckpointIntervalS;
-      // Anybody can build a checkpoint from the first round. That must not prevent the second one.
+      // A failed vote is repeated in a second round. Anyone can assemble a checkpoint from the
+      // votes of round 1, and that checkpoint must not make round 2 of a trusted subject count as
+      // too soon.
       if (isTooSoon && !(round === 2n && isTrusted(subject))) return "rate_limited";
-      return isWithinRate(tierOf(subject), votesPerMinuteOfGroup) ? undefined : "rate_limited";
+      return isWithinRate(tierOf(subject), votesPerMinutePerTier) ? undefined : "rate_limited";
     };
 
     /**
-     * A Go nara ends its vote after five votes, and needs all of them to agree. So a dissent only helps in the first
-     * round, and only if Go naras with the same events would arrive at the same uptime.
+     * Decides whether to abstain instead of voting against the proposal of a Go nara (the reference
+     * implementation). A Go nara closes its round after five votes, and needs all five to agree.
+     * Dissent in round 2, the last round, can therefore only make the proposal fail. Dissent in
+     * round 1 is useful only if Go voters would compute the same uptime as this nara.
      */
     const shouldAbstainFromDissent = (
       { subject, round }: Proposal,
-      { totalUptimeS }: Figures,
+      { totalUptimeS }: CheckpointStats,
     ): boolean => {
       if (!nara.lives.isGoNara(subject)) return false;
       const reported = reportedUptime(reportsInLedger(nara.ledger, subject));
@@ -106,33 +121,36 @@ export const checkpointsService = builtInService({
       return round === 2n || !isNear(reportedS, totalUptimeS, voterTolerance.totalUptimeS);
     };
 
-    const answer = (proposed: Proposal): void => {
-      const figures = figuresOf(proposed.subject);
-      if (figures === undefined || whyOutOfDate() !== undefined) return;
-      const reason = whyUnanswered(proposed);
+    const handleProposal = (proposed: Proposal): void => {
+      const stats = statsOf(proposed.subject);
+      if (stats === undefined || staleReason() !== undefined) return;
+      const reason = proposalDropReason(proposed);
       if (reason !== undefined) {
         nara.drops.count(reason);
         return;
       }
-      const myVote = voteOn(proposed, { me, figures });
-      if (!myVote.approved && shouldAbstainFromDissent(proposed, figures)) return;
+      const myVote = voteOn(proposed, { me, stats });
+      if (!myVote.approved && shouldAbstainFromDissent(proposed, stats)) return;
       nara.after(Math.floor(nara.random.fraction() * voteJitterMs), () => {
         const isLate = clock.nowNs() / nsPerS - proposed.as_of_time > voteWindowS;
         if (isLate || !nara.emit(vote, myVote).ok) return;
-        answers = [answerView(myVote), ...answers].slice(0, maxAnswers);
+        castVotes = [castVoteView(myVote), ...castVotes].slice(0, maxCastVotes);
         nara.viewChanged();
       });
     };
 
     return {
-      views: { checkpoints: (): CheckpointsView => ({ ballot: proposer.ballot(), answers }) },
+      views: { checkpoints: (): CheckpointsView => ({ ballot: proposer.ballot(), castVotes }) },
       commands: {
-        /** Proposes a checkpoint about this nara now. The view shows the vote and its result. */
-        proposeCheckpoint: command({ takes: [], sends: true, run: proposer.ask }),
-        listCheckpoints: query([shortText], (name: string) => chainOf(nara, name)),
+        /**
+         * Proposes a checkpoint about this nara now. The `checkpoints` view shows the votes and the
+         * result.
+         */
+        proposeCheckpoint: command({ takes: [], sends: true, run: proposer.proposeNow }),
+        listCheckpoints: query([shortText], (name: string) => listCheckpointsAbout(nara, name)),
       },
       start() {
-        nara.on(proposal, ({ payload }) => answer(payload));
+        nara.on(proposal, ({ payload }) => handleProposal(payload));
         proposer.start();
       },
     };

@@ -1,22 +1,22 @@
 /**
- * The messages of a vote, which are published with QoS 1 like in the reference
- * (docs/reference/protocol/mesh-runtime-checkpoints.md §5).
+ * The proposal and vote messages of the checkpoint protocol. Both are published with QoS 1, as in
+ * the Go reference implementation (docs/reference/protocol/mesh-runtime-checkpoints.md §5).
  *
  * | kind | topic | verified with |
  * |---|---|---|
  * | checkpoint:propose | `nara/checkpoint/propose` | the key pinned for the subject's id |
  * | checkpoint:vote | `nara/checkpoint/vote` | the key pinned for the voter's id |
- * | checkpoint | `nara/checkpoint/final` | the keys of its voters, by the gate (trust/gate.ts) |
+ * | checkpoint | `nara/checkpoint/final` | the keys of its voters, in the event verifier |
  *
- * The signature covers the ids, the figures, the time and the previous checkpoint. So the names
- * must be the known names of these ids, and all other fields are only used as far as they can be
- * checked.
+ * The signature covers only the ids, the statistics, the time and the id of the previous
+ * checkpoint. Names must therefore match the names known for these ids, and the other unsigned
+ * fields are used only where they can be validated.
  */
 
 import type { DropReason } from "../../base/drops.ts";
 import { maxFieldBytes } from "../../base/limits.ts";
 import { nsOfS, nsPerS } from "../../base/nanoseconds.ts";
-import { accept } from "../../base/outcome.ts";
+import { ok } from "../../base/result.ts";
 import {
   bool,
   decodeGo,
@@ -46,8 +46,8 @@ import {
   proceed,
   type ReceiveContext,
   type ReceiveStage,
+  type ReceiveStageDeps,
   type StageResult,
-  type StageTools,
 } from "../../runtime/behaviour.ts";
 import {
   byId,
@@ -84,11 +84,11 @@ const voteWire = struct({
   approved: bool,
 });
 
-/** What a checkpoint says about a life. */
-export interface Figures {
+/** The statistics that a checkpoint records about a nara. */
+export interface CheckpointStats {
   readonly restarts: bigint;
   readonly totalUptimeS: bigint;
-  /** When the nara was first seen, Unix seconds. */
+  /** When the nara was first seen, in Unix seconds. */
   readonly startTimeS: bigint;
 }
 
@@ -97,21 +97,21 @@ export type Proposal = ValueOf<typeof proposalWire>;
 export type CheckpointVote = ValueOf<typeof voteWire>;
 
 /**
- * The version that this program signs (§5). Version 3 and later have the same format. Versions 0
- * and 1 get no answer.
+ * The version of the attestation (the signed part of a proposal or vote) that this implementation
+ * signs (§5). Later versions have the same format and are accepted. Versions 0 and 1 are dropped.
  */
 export const attestationVersion = 2n;
 /** How long a nara can vote on a proposal (§5). */
 export const voteWindowS = 60n;
-/** How much clocks may differ (docs/reference/differences.md, Trust). */
+/** The tolerated clock skew (docs/reference/differences.md, Trust). */
 const clockToleranceS = 60n;
 /**
- * Messages of one author that are accepted in a minute. A nara proposes at most twice, and votes
- * once on each proposal. Copies do not count, because anybody can send them.
+ * Rate limits per author. An honest nara proposes at most twice a minute, and votes once per
+ * proposal. Duplicates do not count, because anyone can replay a message.
  */
 const perMinute = { proposals: 6, votes: 12 };
 
-/** The checkpoint that results from an attestation. */
+/** Builds the checkpoint payload that an attestation signs, without voters and signatures. */
 export const toCheckpoint = (payload: Attestation): CheckpointPayload => ({
   ...checkpoint.payload.zero(),
   version: payload.version,
@@ -122,17 +122,17 @@ export const toCheckpoint = (payload: Attestation): CheckpointPayload => ({
   as_of_time: payload.as_of_time,
 });
 
-export const toFigures = ({ observation }: Pick<Attestation, "observation">): Figures => ({
+export const toStats = ({ observation }: Pick<Attestation, "observation">): CheckpointStats => ({
   restarts: observation.restarts,
   totalUptimeS: observation.total_uptime,
   startTimeS: observation.start_time,
 });
 
-export const toObservation = (figures: Figures): Attestation["observation"] => ({
+export const toObservation = (stats: CheckpointStats): Attestation["observation"] => ({
   ...naraObservation.zero(),
-  restarts: figures.restarts,
-  total_uptime: figures.totalUptimeS,
-  start_time: figures.startTimeS,
+  restarts: stats.restarts,
+  total_uptime: stats.totalUptimeS,
+  start_time: stats.startTimeS,
 });
 
 const envelopeOf = <Payload extends Attestation & { readonly round: bigint }>(
@@ -147,9 +147,9 @@ const envelopeOf = <Payload extends Attestation & { readonly round: bigint }>(
     signedBytes: ({ payload }) => utf8(formatAttestation(payload)),
     encode: ({ payload, signature }) => encodeGo(type, { ...payload, signature }),
     decode(source) {
-      const read = decodeGo(type, source);
-      if (!read.ok) return read;
-      const payload = read.value;
+      const decoded = decodeGo(type, source);
+      if (!decoded.ok) return decoded;
+      const payload = decoded.value;
       const message: Message<Payload> = {
         ...onlyInRuntimeMessages,
         kind,
@@ -160,18 +160,22 @@ const envelopeOf = <Payload extends Attestation & { readonly round: bigint }>(
         tsNs: nsOfS(payload.as_of_time),
         signature: payload.signature,
       };
-      return accept({ message, signedBytes: utf8(formatAttestation(payload)) });
+      return ok({ message, signedBytes: utf8(formatAttestation(payload)) });
     },
   };
 };
 
-/** A stage that needs no keys. It runs before any signature of the batch is verified. */
-const refuseIf = (
+/**
+ * Creates a receive stage that drops a message if `rule` returns a reason. Messages are processed
+ * in batches, and the rule also runs in the `prepare` step, before any signature of the batch is
+ * verified. The rule must therefore not depend on known keys.
+ */
+const dropIf = (
   name: string,
-  rule: (payload: never, tools: StageTools) => DropReason | undefined,
+  rule: (payload: never, tools: ReceiveStageDeps) => DropReason | undefined,
 ): ReceiveStage => {
-  // Stages see messages of their own behaviour only, so the payload is the one declared here.
-  const check = rule as (payload: unknown, tools: StageTools) => DropReason | undefined;
+  // The cast is safe: a stage only receives messages of the behaviour that lists it.
+  const check = rule as (payload: unknown, tools: ReceiveStageDeps) => DropReason | undefined;
   const run = ({ message, tools }: ReceiveContext): StageResult => {
     const reason = check(message.payload, tools);
     return reason === undefined ? proceed : drop(reason);
@@ -179,7 +183,7 @@ const refuseIf = (
   return { name, prepare: run, run };
 };
 
-const hasPossibleValues = refuseIf("possible", (payload: Proposal | CheckpointVote, { clock }) => {
+const hasPlausibleValues = dropIf("possible", (payload: Proposal | CheckpointVote, { clock }) => {
   const nowS = clock.nowNs() / nsPerS;
   if (payload.version < attestationVersion) return "unsupported_version";
   if (payload.round !== 1n && payload.round !== 2n) return "out_of_range";
@@ -188,28 +192,29 @@ const hasPossibleValues = refuseIf("possible", (payload: Proposal | CheckpointVo
   if (payload.last_seen_checkpoint_id.length > maxFieldBytes) return "too_long";
   const checkpointPayload = toCheckpoint(payload);
   const hasColon = checkpoint.freeTexts(checkpointPayload).join().includes(":");
-  if (hasColon || checkpoint.whyInvalid(checkpointPayload) !== undefined) return "invalid";
+  if (hasColon || checkpoint.validate(checkpointPayload) !== undefined) return "invalid";
   return checkpoint.isPossible?.(checkpointPayload, nsOfS(payload.as_of_time)) === false
     ? "out_of_range"
     : undefined;
 });
 
 /** A nara may only propose a checkpoint about itself. */
-const isAboutItself = refuseIf(
+const isAboutItself = dropIf(
   "of itself",
   ({ subject, subject_id, attester, attester_id }: Proposal) =>
     subject === attester && subject_id === attester_id ? undefined : "not_its_author",
 );
 
 /** Accepts only votes about this nara, with its name and its id. */
-const isAboutMe = refuseIf("about me", ({ subject, subject_id }: CheckpointVote, { me }) => {
+const isAboutMe = dropIf("about me", ({ subject, subject_id }: CheckpointVote, { me }) => {
   if (subject !== me.name) return "not_for_me";
   return subject_id === me.id ? undefined : "id_conflict";
 });
 
 /**
- * Checks that the name and the id belong to the same known nara. The message waits if the id is
- * unknown. This runs late, because an earlier message of the batch may contain the id.
+ * Checks that the sender's name and id belong to the same known nara. If the id is unknown, the
+ * message is deferred until the id is learned. The stage has no `prepare` step, because an earlier
+ * message of the same batch may introduce the id.
  */
 const nameMatchesId: ReceiveStage = {
   name: "named",
@@ -234,23 +239,37 @@ const plazaTopic = <Payload>(topic: string): NonNullable<Behaviour<Payload>["pla
 });
 
 export const proposal = behaviour<Proposal>("checkpoint:propose", {
-  // Anybody can change the round. Such a copy has the same id, so that it gets no second vote.
+  // The round is unsigned, so anyone can replay a proposal with another round. The message id omits
+  // the round, so such a copy is deduplicated and gets no second vote.
   envelope: envelopeOf("checkpoint:propose", proposalWire, () => ""),
   plaza: plazaTopic("nara/checkpoint/propose"),
   emit: [signed, toPlaza],
   receive: [
-    ...[notRetained, notMyOwn, isAboutItself, hasPossibleValues, nameMatchesId],
-    ...[verified(byId), once, rateLimited(perMinute.proposals)],
+    notRetained,
+    notMyOwn,
+    isAboutItself,
+    hasPlausibleValues,
+    nameMatchesId,
+    verified(byId),
+    once,
+    rateLimited(perMinute.proposals),
   ],
 });
 
 export const vote = behaviour<CheckpointVote>("checkpoint:vote", {
-  // A copy with another round has another id, so that it cannot hide the original.
+  // The message id includes the unsigned round, so that a forged copy with another round cannot
+  // make the original look like a duplicate.
   envelope: envelopeOf("checkpoint:vote", voteWire, ({ round }) => round),
   plaza: plazaTopic("nara/checkpoint/vote"),
   emit: [signed, toPlaza],
   receive: [
-    ...[notRetained, notMyOwn, isAboutMe, hasPossibleValues, nameMatchesId],
-    ...[verified(byId), once, rateLimited(perMinute.votes)],
+    notRetained,
+    notMyOwn,
+    isAboutMe,
+    hasPlausibleValues,
+    nameMatchesId,
+    verified(byId),
+    once,
+    rateLimited(perMinute.votes),
   ],
 });

@@ -1,22 +1,27 @@
 /**
- * The proposer asks its neighbours to sign the figures of its own life
+ * The proposer's state machine. It asks the neighbours to sign this nara's statistics (restarts,
+ * total uptime and start time), and publishes the resulting checkpoint
  * (docs/reference/protocol/mesh-runtime-checkpoints.md §5).
  *
  * | state | ends when | next state |
  * |---|---|---|
- * | idle | the owner asks, or `nextProposalAtS` has come | first vote |
- * | first vote | five trusted voters agree, all have voted, or a minute has passed | publishing, or else second vote |
- * | second vote | the same. It proposes the means of the trusted votes | publishing, or else idle |
- * | publishing | the intake has checked the checkpoint | idle |
+ * | idle | the user requests a checkpoint, or `nextProposalAtS` is reached | first vote |
+ * | first vote | five trusted voters agree, all have voted, or a minute has passed | publishing on agreement, else second vote |
+ * | second vote (on the trimmed means of the trusted votes) | as for the first vote | publishing on agreement, else idle |
+ * | publishing | the checkpoint has been verified and stored | idle |
  *
- * - A vote without trusted voters, or with a lost connection, ends in idle.
- * - Untrusted voters can complete an agreement, but they cannot end a vote or change the second proposal.
- * - No two proposals have the same time. Signatures do not cover the round, so the time tells the rounds apart.
+ * Invariants:
+ * - A round that loses the connection, or has neither an agreement nor a trusted vote, ends in
+ *   idle.
+ * - Untrusted voters can complete an agreement, but cannot end a round early or influence the
+ *   second proposal.
+ * - Every proposal has a distinct timestamp. Signatures do not cover the round number, so the
+ *   timestamp identifies the round.
  */
 
 import { minCheckpointIntervalS } from "../../base/limits.ts";
 import { nsPerS } from "../../base/nanoseconds.ts";
-import { accept, type Outcome, refuse } from "../../base/outcome.ts";
+import { err, ok, type Result } from "../../base/result.ts";
 import type { Texts } from "../../base/texts.ts";
 import { type CheckpointPayload, checkpoint } from "../../events/checkpoint.ts";
 import { newSyncEvent, type SyncEventOf } from "../../events/sync-event.ts";
@@ -26,8 +31,8 @@ import type { ServiceContext } from "../../runtime/service.ts";
 import { type BallotOutcome, type BallotView, ballotView } from "./checkpoints-view.ts";
 import {
   attestationVersion,
+  type CheckpointStats,
   type CheckpointVote,
-  type Figures,
   type Proposal,
   proposal,
   toObservation,
@@ -44,55 +49,57 @@ import {
 } from "./voting.ts";
 
 interface ProposerDeps {
-  figuresOf(name: string): Figures | undefined;
-  /** The latest proven one. */
+  statsOf(name: string): CheckpointStats | undefined;
+  /** Returns the latest verified checkpoint about `name`. */
   latestCheckpointOf(name: string): SyncEventOf<"checkpoint"> | undefined;
   isTrusted(name: string): boolean;
   onlineNeighbours(): readonly Neighbour[];
-  /** Why the figures of this nara may be out of date; undefined if they are not. */
-  whyOutOfDate(): "notConnected" | "justStarted" | "wasDisconnected" | undefined;
+  /** Returns why this nara's statistics may be stale, or undefined if they are current. */
+  staleReason(): "notConnected" | "justStarted" | "wasDisconnected" | undefined;
 }
 
 type ProposerState =
-  | { readonly is: "idle"; readonly round?: Round; readonly outcome?: BallotOutcome }
-  | { readonly is: "first vote" | "second vote" | "publishing"; readonly round: Round };
+  | { readonly status: "idle"; readonly round?: Round; readonly outcome?: BallotOutcome }
+  | { readonly status: "first vote" | "second vote" | "publishing"; readonly round: Round };
 
-/** Time between two checkpoints (§5). */
+/** The interval between checkpoints (§5). */
 const intervalS = 86_400;
-/** Time after a vote that has failed in its first round (§5). */
+/** The retry delay after a failure in round 1 (§5). */
 const retryS = 900;
 /**
- * The first checkpoint of the schedule `early`. The spread keeps residents from proposing at the same time. After a
- * failure, a nara waits for a share of its age, because its neighbours are still getting to know it.
+ * Timing of the first checkpoint if the `checkpointSchedule` setting is `early`. `spreadS` is
+ * jitter, so that a server's residents do not all propose at once. After a failure, the retry delay
+ * is a fraction of the time since startup, because the neighbours need time to learn about a new
+ * nara.
  */
 const early = { afterS: 300, spreadS: 60, retryShareOfAge: 0.25 };
-/** The longest time between two looks at the schedule. */
+/** The maximum interval between checks of the schedule. */
 const checkPeriodS = 60;
-/** Number of online neighbours that a proposal needs (§5). */
+/** The number of online neighbours that a proposal needs (§5). */
 const neighboursNeeded = votesNeeded + 1;
 
 export function createProposer(nara: ServiceContext, deps: ProposerDeps) {
   const { me, clock } = nara;
-  const { figuresOf, isTrusted } = deps;
+  const { statsOf, isTrusted } = deps;
   const schedule = nara.settings.checkpointSchedule;
   const nowS = (): number => Number(clock.nowNs() / nsPerS);
   const latest = () => deps.latestCheckpointOf(me.name);
   const latestAtS = (): number => Number(latest()?.payload.as_of_time ?? 0n);
-  const uptimeOf = (name: string): bigint => figuresOf(name)?.totalUptimeS ?? 0n;
+  const uptimeOf = (name: string): bigint => statsOf(name)?.totalUptimeS ?? 0n;
   const startedAtS = nowS();
   const firstAtS =
     startedAtS +
     (schedule === "early"
       ? early.afterS + Math.floor(nara.random.fraction() * early.spreadS)
       : intervalS);
-  let state: ProposerState = { is: "idle" };
+  let state: ProposerState = { status: "idle" };
 
   const enter = (next: ProposerState): void => {
     state = next;
     nara.viewChanged();
   };
 
-  /** Unix seconds. */
+  /** Returns when the next scheduled proposal is due, in Unix seconds. */
   const nextProposalAtS = (): number => {
     const dueAtS = latest() === undefined ? firstAtS : latestAtS() + intervalS;
     const last = state.round?.proposal;
@@ -103,26 +110,27 @@ export function createProposer(nara: ServiceContext, deps: ProposerDeps) {
     return Math.max(dueAtS, triedAtS + (last.round === 1n ? retryS : intervalS));
   };
 
-  const ask = (): Outcome<void> => {
-    const texts = nara.texts().refusals;
-    if (state.is !== "idle") return refuse(texts.stillVoting);
-    const why = deps.whyOutOfDate();
-    if (why !== undefined) return refuse(texts[why]);
-    if (nowS() - latestAtS() < minCheckpointIntervalS) return refuse(texts.hasCheckpoint);
+  const proposeNow = (): Result<void> => {
+    const texts = nara.texts().commandErrors;
+    if (state.status !== "idle") return err(texts.stillVoting);
+    const reason = deps.staleReason();
+    if (reason !== undefined) return err(texts[reason]);
+    if (nowS() - latestAtS() < minCheckpointIntervalS) return err(texts.hasCheckpoint);
     const onlineCount = deps.onlineNeighbours().length;
     if (onlineCount < neighboursNeeded)
-      return refuse(texts.tooFewOnline(neighboursNeeded, onlineCount));
-    const figures = figuresOf(me.name);
-    if (figures === undefined) return refuse(texts.notReportedYet);
-    // Go voters sign the latest checkpoint that they have accepted, which may be hearsay here.
+      return err(texts.tooFewOnline(neighboursNeeded, onlineCount));
+    const stats = statsOf(me.name);
+    if (stats === undefined) return err(texts.notReportedYet);
+    // Use the whole ledger, including unverified checkpoints: Go voters sign the id of the latest
+    // checkpoint that they accepted, even if this nara could not verify it.
     const previousId = latestCheckpointOf(nara.ledger, me.name)?.id ?? "";
-    return propose("first vote", figures, previousId) ? accept(undefined) : refuse(texts.notSent);
+    return propose("first vote", stats, previousId) ? ok(undefined) : err(texts.notSent);
   };
 
-  /** @returns whether the proposal was sent */
+  /** Publishes a proposal and opens its round. Returns whether the proposal was sent. */
   const propose = (
-    is: "first vote" | "second vote",
-    figures: Figures,
+    status: "first vote" | "second vote",
+    stats: CheckpointStats,
     previousId: string,
   ): boolean => {
     const payload: Proposal = {
@@ -131,11 +139,11 @@ export function createProposer(nara: ServiceContext, deps: ProposerDeps) {
       subject_id: me.id,
       attester: me.name,
       attester_id: me.id,
-      observation: toObservation(figures),
+      observation: toObservation(stats),
       last_seen_checkpoint_id: previousId,
       as_of_time: BigInt(Math.max(nowS(), Number(state.round?.proposal.as_of_time ?? 0n) + 1)),
       signature: "",
-      round: is === "first vote" ? 1n : 2n,
+      round: status === "first vote" ? 1n : 2n,
     };
     const sent = nara.emit(proposal, payload);
     if (!sent.ok) return false;
@@ -143,7 +151,7 @@ export function createProposer(nara: ServiceContext, deps: ProposerDeps) {
       .onlineNeighbours()
       .filter(({ name }) => nara.keyring.idOf(name) !== "").length;
     const round = createRound({ ...payload, signature: sent.value.signature }, expected, isTrusted);
-    enter({ is, round });
+    enter({ status, round });
     nara.after(Number(voteWindowS) * 1000, () => {
       if (openRound() === round) close(round);
     });
@@ -151,14 +159,14 @@ export function createProposer(nara: ServiceContext, deps: ProposerDeps) {
   };
 
   const openRound = (): Round | undefined =>
-    state.is === "first vote" || state.is === "second vote" ? state.round : undefined;
+    state.status === "first vote" || state.status === "second vote" ? state.round : undefined;
 
   const trustedVotesOf = (round: Round) =>
     round.votes().filter(({ attester }) => isTrusted(attester));
 
-  const count = (received: CheckpointVote, publicKey: string): void => {
+  const countVote = (received: CheckpointVote, publicKey: string): void => {
     const round = openRound();
-    // A round ends with its first agreement, so late votes are normal.
+    // A round ends at the first agreement, so late votes are expected and not counted as drops.
     if (round === undefined && received.proposal_ts === state.round?.proposal.as_of_time) return;
     const reason = round?.count(received, publicKey);
     if (round === undefined || reason !== undefined) {
@@ -176,13 +184,13 @@ export function createProposer(nara: ServiceContext, deps: ProposerDeps) {
     const counted = trusted.length >= votesNeeded ? trusted : votes;
     const agreed = findAgreement(round.proposal, counted, uptimeOf);
     const disagreement = votes.length < votesNeeded ? "tooFewVotes" : "noAgreement";
-    if (deps.whyOutOfDate() !== undefined) {
+    if (deps.staleReason() !== undefined) {
       fail(round, (texts) => texts.voteCutOff);
     } else if (agreed !== undefined) {
       void publish(round, agreed);
     } else if (trusted.length === 0) {
       fail(round, (texts) => texts.noVotes);
-    } else if (state.is === "second vote") {
+    } else if (state.status === "second vote") {
       fail(round, (texts) => texts[disagreement](votes.length, votesNeeded));
     } else if (
       !propose("second vote", trimmedMeans(trusted), previousIdOfVoters(round.proposal, trusted))
@@ -192,48 +200,51 @@ export function createProposer(nara: ServiceContext, deps: ProposerDeps) {
   };
 
   const publish = async (round: Round, payload: CheckpointPayload): Promise<void> => {
-    enter({ is: "publishing", round });
+    enter({ status: "publishing", round });
     const event = newSyncEvent("checkpoint", clock.nowNs(), payload);
-    await nara.intake.take([event], { path: "plaza" });
-    // Anybody can build it from the votes, so the ledger may have kept a copy with another id.
-    const kept = latest();
-    if (kept?.payload.as_of_time !== payload.as_of_time)
+    await nara.ingestion.ingest([event], { path: "plaza" });
+    // Anyone can assemble the checkpoint from the votes, so the ledger may hold an equivalent one
+    // with a different id.
+    const stored = latest();
+    if (stored?.payload.as_of_time !== payload.as_of_time)
       return fail(round, (texts) => texts.invalidResult);
     nara.publish(checkpoint, event);
-    enter({ is: "idle", round, outcome: { is: "agreed", id: kept.id } });
+    enter({ status: "idle", round, outcome: { status: "agreed", id: stored.id } });
   };
 
-  const fail = (round: Round, why: (texts: Texts["refusals"]) => string): void => {
+  const fail = (round: Round, selectText: (texts: Texts["commandErrors"]) => string): void => {
     const outcome = {
-      is: "failed",
-      // The language may change while the page shows it.
-      get why() {
-        return why(nara.texts().refusals);
+      status: "failed",
+      // A getter, because the user may switch languages while the message is shown.
+      get reason() {
+        return selectText(nara.texts().commandErrors);
       },
     } as const;
-    enter({ is: "idle", round, outcome });
+    enter({ status: "idle", round, outcome });
   };
 
   const followSchedule = (): void => {
     const waitS = nextProposalAtS() - nowS();
-    if (waitS <= 0) ask();
+    if (waitS <= 0) proposeNow();
     nara.after(1000 * (waitS > 0 ? Math.min(waitS, checkPeriodS) : checkPeriodS), followSchedule);
   };
 
   return {
     start(): void {
-      nara.on(vote, ({ payload, fromId }) => count(payload, nara.keyring.keyOfId(fromId) ?? ""));
+      nara.on(vote, ({ payload, fromId }) =>
+        countVote(payload, nara.keyring.keyOfId(fromId) ?? ""),
+      );
       nara.plaza.onOpen(() => {
         const round = openRound();
         if (round !== undefined) fail(round, (texts) => texts.voteCutOff);
       });
       if (schedule !== "when-asked") followSchedule();
     },
-    /** Proposes now. A refusal is a sentence for people. */
-    ask,
+    /** Proposes a checkpoint now. The error is a localised message for the user. */
+    proposeNow,
     ballot: (): BallotView | null =>
       state.round === undefined
         ? null
-        : ballotView(state.round, (state.is === "idle" && state.outcome) || null),
+        : ballotView(state.round, (state.status === "idle" && state.outcome) || null),
   };
 }

@@ -1,7 +1,8 @@
 /**
- * The rules of a vote: how a nara votes on a proposal, which votes count in a round, and what they
- * agree on (docs/reference/protocol/mesh-runtime-checkpoints.md §5: Vote, Consensus, Round 2). Only the signed
- * part of a vote counts, so the unsigned field `approved` is ignored.
+ * The voting rules for checkpoints: how a nara votes on a proposal, which votes count in a round,
+ * and when they form an agreement (docs/reference/protocol/mesh-runtime-checkpoints.md §5: Vote,
+ * Consensus, Round 2). Only the signed part of a vote counts, so the unsigned field `approved` is
+ * ignored.
  */
 
 import type { DropReason } from "../../base/drops.ts";
@@ -10,33 +11,37 @@ import { type CheckpointPayload, voterTolerance } from "../../events/checkpoint.
 import {
   type Attestation,
   attestationVersion,
+  type CheckpointStats,
   type CheckpointVote,
-  type Figures,
   type Proposal,
   toCheckpoint,
-  toFigures,
   toObservation,
+  toStats,
 } from "./messages.ts";
 
 export interface VoterKnowledge {
   readonly me: { readonly name: string; readonly id: string };
-  readonly figures: Figures;
+  readonly stats: CheckpointStats;
 }
 
-/** The vote, without its signature. It has the proposed figures if they are close to the known ones, else the known ones. */
-export function voteOn(proposal: Proposal, { me, figures }: VoterKnowledge): CheckpointVote {
-  const proposed = toFigures(proposal);
-  const approved = figureNames.every((name) =>
-    isNear(proposed[name], figures[name], voterTolerance[name]),
+/**
+ * Builds the unsigned vote on a proposal. The vote repeats the proposed statistics if they are
+ * within the tolerance of the voter's own, and otherwise carries the voter's own.
+ */
+export function voteOn(proposal: Proposal, { me, stats }: VoterKnowledge): CheckpointVote {
+  const proposed = toStats(proposal);
+  const approved = statNames.every((name) =>
+    isNear(proposed[name], stats[name], voterTolerance[name]),
   );
   return {
     version: attestationVersion,
     subject: proposal.subject,
     subject_id: proposal.subject_id,
-    observation: toObservation(approved ? proposed : figures),
+    observation: toObservation(approved ? proposed : stats),
     attester: me.name,
     attester_id: me.id,
-    // A Go proposer puts all approving votes under its own id, where a vote that names another one is invalid.
+    // Repeat the proposer's value. A Go proposer verifies all approving votes against its own
+    // previous checkpoint id, so a vote that signs a different id would be invalid.
     last_seen_checkpoint_id: proposal.last_seen_checkpoint_id,
     as_of_time: proposal.as_of_time,
     signature: "",
@@ -46,20 +51,21 @@ export function voteOn(proposal: Proposal, { me, figures }: VoterKnowledge): Che
   };
 }
 
-const figureNames = ["restarts", "totalUptimeS", "startTimeS"] as const;
+const statNames = ["restarts", "totalUptimeS", "startTimeS"] as const;
 
-/** Number of votes of others that must agree (§5). */
+/** The quorum: the number of agreeing votes, excluding the proposer (§5). */
 export const votesNeeded = 5;
-/** Largest number of signatures in a checkpoint, the proposer's included (§5). */
+/** The maximum number of signatures in a checkpoint, including the proposer's (§5). */
 const maxSignatures = 10;
 
 /**
- * The checkpoint that at least five voters have signed; undefined if there is none. The proposer's
- * signature comes first, if the proposer signed the same. Naras keep checkpoints for a long
- * time, so a checkpoint must have a start time.
+ * Returns the checkpoint that at least five voters have signed, or undefined if there is no quorum.
+ * The proposer's signature comes first, if the proposer signed the same values. Votes with an
+ * unknown start time are ignored, so that a long-lived checkpoint never records that gap.
  *
- * @param votes verified votes on this proposal, one for each voter
- * @param uptimeOf finds the uptime of a voter by name. The votes with the longest uptimes are kept
+ * @param votes The verified votes on this proposal, one per voter.
+ * @param uptimeOf Returns a voter's uptime by name. If there are too many signatures, those of the
+ *   voters with the longest uptime are used.
  */
 export function findAgreement(
   proposal: Proposal,
@@ -74,10 +80,10 @@ export function findAgreement(
   if (first === undefined || agreed.length < votesNeeded) return undefined;
   const byUptime = agreed
     .map((vote) => ({ vote, uptimeS: uptimeOf(vote.attester) }))
-    .sort((one, other) =>
-      one.uptimeS === other.uptimeS
-        ? compareTexts(one.vote.attester, other.vote.attester)
-        : Number(other.uptimeS - one.uptimeS),
+    .sort((a, b) =>
+      a.uptimeS === b.uptimeS
+        ? compareTexts(a.vote.attester, b.vote.attester)
+        : Number(b.uptimeS - a.uptimeS),
     )
     .map(({ vote }) => vote);
   const proposer = signedFactsOf(proposal) === signedFactsOf(first) ? [proposal] : [];
@@ -92,25 +98,27 @@ export function findAgreement(
 }
 
 /**
- * The figures to propose in a second round: the trimmed means of the votes. If at least five votes
- * are close to the median, only these count, so that a liar does not change the mean. A start time
- * of 0 is unknown, and does not count.
+ * Returns the statistics to propose in round 2, which follows if round 1 ends without agreement:
+ * the trimmed means of the votes. If at least five values are close to the median, only those are
+ * averaged, so that a dishonest voter cannot shift the mean. A start time of 0 means unknown, and
+ * is ignored.
  */
-export function trimmedMeans(votes: readonly Attestation[]): Figures {
-  const figuresOfVotes = votes.map(toFigures);
+export function trimmedMeans(votes: readonly Attestation[]): CheckpointStats {
+  const statsOfVotes = votes.map(toStats);
   return {
-    restarts: meanOf(figuresOfVotes, "restarts"),
-    totalUptimeS: meanOf(figuresOfVotes, "totalUptimeS"),
+    restarts: meanOf(statsOfVotes, "restarts"),
+    totalUptimeS: meanOf(statsOfVotes, "totalUptimeS"),
     startTimeS: meanOf(
-      figuresOfVotes.filter(({ startTimeS }) => startTimeS > 0n),
+      statsOfVotes.filter(({ startTimeS }) => startTimeS > 0n),
       "startTimeS",
     ),
   };
 }
 
 /**
- * The previous checkpoint to name in a second round. Our naras sign the proposed id, but Go naras sign the latest
- * one that they know. So the most frequent other id is the one that most voters can agree on.
+ * Returns the previous checkpoint id to propose in round 2. Naras of this implementation sign
+ * whichever id is proposed, but Go naras sign the latest id that they know. The most frequent id
+ * that differs from the proposal is therefore the one on which most voters can agree.
  */
 export function previousIdOfVoters(proposal: Proposal, votes: readonly Attestation[]): string {
   const others = votes.filter((vote) => previousIdOf(vote) !== previousIdOf(proposal));
@@ -119,35 +127,37 @@ export function previousIdOfVoters(proposal: Proposal, votes: readonly Attestati
 
 const previousIdOf = ({ last_seen_checkpoint_id }: Attestation): string => last_seen_checkpoint_id;
 
-function meanOf(figuresOfVotes: readonly Figures[], field: keyof Figures): bigint {
-  const values = figuresOfVotes.map((figures) => figures[field]);
-  const median =
-    values.toSorted((one, other) => Number(one - other))[(values.length - 1) >> 1] ?? 0n;
+function meanOf(statsOfVotes: readonly CheckpointStats[], field: keyof CheckpointStats): bigint {
+  const values = statsOfVotes.map((stats) => stats[field]);
+  const median = values.toSorted((a, b) => Number(a - b))[(values.length - 1) >> 1] ?? 0n;
   const near = values.filter((value) => isNear(value, median, voterTolerance[field]));
   return trimmedMean(near.length >= votesNeeded ? near : values);
 }
 
-/** The largest allowed ratio between a value and the median, and the largest distance from a median of 0. */
+/**
+ * A value is an outlier if it differs from the median by more than the factor `outlierRatio`, or by
+ * more than `bandAroundZero` if the median is 0.
+ */
 const outlierRatio = 5n;
 const bandAroundZero = 10n;
 
 /**
- * The mean without outliers, or 0 if there are no values (docs/reference/protocol/events-and-ledger.md §8, M and T).
- * All divisions round toward zero.
+ * Returns the mean without outliers, or 0 if there are no values
+ * (docs/reference/protocol/events-and-ledger.md §8, M and T). All divisions round toward zero.
  */
 export function trimmedMean(values: readonly bigint[]): bigint {
-  const median = values.toSorted((left, right) => Number(left - right))[values.length >> 1];
+  const median = values.toSorted((a, b) => Number(a - b))[values.length >> 1];
   if (median === undefined) return 0n;
   const [near, far] =
     median === 0n
       ? [bandAroundZero, -bandAroundZero]
       : [median / outlierRatio, median * outlierRatio];
   const [lowest, highest] = median > 0n ? [near, far] : [far, near];
-  const kept = values.filter((value) => value >= lowest && value <= highest);
-  return kept.reduce((sum, value) => sum + value) / BigInt(kept.length);
+  const inliers = values.filter((value) => value >= lowest && value <= highest);
+  return inliers.reduce((sum, value) => sum + value) / BigInt(inliers.length);
 }
 
-/** The largest group of votes with the same key. If several are equal, the first one. */
+/** Returns the largest group of votes with the same key. On a tie, the earliest group wins. */
 function largestGroup<Signed extends Attestation>(
   votes: readonly Signed[],
   keyOf: (vote: Attestation) => string,
@@ -164,28 +174,27 @@ function largestGroup<Signed extends Attestation>(
   return largest;
 }
 
-/** The same text for all votes whose signatures can be in one checkpoint. */
+/** Returns a grouping key that is equal for all votes whose signatures fit into one checkpoint. */
 const signedFactsOf = ({ version, observation, last_seen_checkpoint_id }: Attestation): string => {
   const { restarts, total_uptime, start_time } = observation;
   return `${version}:${restarts}:${total_uptime}:${start_time}:${last_seen_checkpoint_id}`;
 };
 
-export const isNear = (one: bigint, other: bigint, by: bigint): boolean =>
-  one - other <= by && other - one <= by;
+export const isNear = (a: bigint, b: bigint, tolerance: bigint): boolean =>
+  a - b <= tolerance && b - a <= tolerance;
 
-const compareTexts = (one: string, other: string): number =>
-  one < other ? -1 : one > other ? 1 : 0;
+const compareTexts = (a: string, b: string): number => (a < b ? -1 : a > b ? 1 : 0);
 
 /**
- * When a round has this many votes, only those of trusted naras still count. A checkpoint
- * contains only ten signatures (§5).
+ * Once a round has this many votes, only votes of trusted naras are added. This bounds memory, and
+ * a checkpoint needs only ten signatures (§5).
  */
 const maxVotes = 500;
 
 export type Round = ReturnType<typeof createRound>;
 
 /**
- * A round: a proposal of this nara, and the votes on it, one for each nara
+ * Creates a voting round, which collects the votes on one proposal of this nara, one per voter
  * (docs/reference/protocol/mesh-runtime-checkpoints.md §5, Collect; Weaknesses 3).
  */
 export function createRound(
@@ -198,27 +207,26 @@ export function createRound(
   return {
     proposal,
     /**
-     * Number of online neighbours whose votes can be verified. When as many trusted naras have
-     * voted, the round ends.
+     * The number of online neighbours whose votes can be verified. The round ends early when this
+     * many trusted naras have voted.
      */
     expected,
-    /** In order of arrival. */
+    /** Returns the counted votes in order of arrival. */
     votes: (): readonly CheckpointVote[] => votes,
     /**
-     * Counts a verified vote.
+     * Adds a verified vote to the round. Returns the drop reason if the vote does not count.
      *
-     * @param publicKey of the voter. One key must not vote under two ids
-     * @returns the reason if it does not count
+     * @param publicKey The voter's key, so that one key cannot vote under two ids.
      */
     count(vote: CheckpointVote, publicKey: string): DropReason | undefined {
       const { as_of_time, round } = proposal;
       if (vote.proposal_ts !== as_of_time || vote.round !== round) return "stale";
-      // The signature covers this field, but not `proposal_ts`.
+      // Check `as_of_time` as well, because it is signed and `proposal_ts` is not.
       if (vote.as_of_time !== as_of_time) return "stale";
-      const marks = [`name ${vote.attester}`, `id ${vote.attester_id}`, `key ${publicKey}`];
-      if (marks.some((mark) => seen.has(mark))) return "repeated_voter";
+      const identities = [`name ${vote.attester}`, `id ${vote.attester_id}`, `key ${publicKey}`];
+      if (identities.some((identity) => seen.has(identity))) return "repeated_voter";
       if (votes.length >= maxVotes && !isTrusted(vote.attester)) return "rate_limited";
-      for (const mark of marks) seen.add(mark);
+      for (const identity of identities) seen.add(identity);
       votes.push(vote);
       return undefined;
     },

@@ -6,9 +6,9 @@ import { createSeededRandom } from "../../testing/seeded-random.ts";
 import {
   chooseNextPing,
   clampToMap,
-  moveByPing,
+  initialCoordinate,
   type PingTarget,
-  startingPlace,
+  updateCoordinate,
 } from "./coordinates.ts";
 
 const random = createSeededRandom("map");
@@ -19,10 +19,10 @@ const target = (name: string, triedAtS: number, error?: number): PingTarget => (
   error,
 });
 
-test("four naras on a 10 ms square find their places within 4 ms", () => {
+test("the coordinates of four naras on a 10 ms square converge to within 4 ms", () => {
   const corners = [0, 1, 2, 3].map((n) => ({ x: (n % 2) * 10, y: Math.floor(n / 2) * 10 }));
-  const places = corners.map(() => startingPlace(random));
-  const truth = (a: number, b: number) =>
+  const coordinates = corners.map(() => initialCoordinate(random));
+  const actualRttMs = (a: number, b: number) =>
     Math.hypot(
       (corners[a]?.x ?? 0) - (corners[b]?.x ?? 0),
       (corners[a]?.y ?? 0) - (corners[b]?.y ?? 0),
@@ -31,32 +31,39 @@ test("four naras on a 10 ms square find their places within 4 ms", () => {
   const others = pairs.filter(([a, b]) => a !== b);
   for (let round = 0; round < 200; round++) {
     for (const [a, b] of others)
-      places[a] = moveByPing(places[a]!, places[b]!, truth(a, b), random);
+      coordinates[a] = updateCoordinate(
+        coordinates[a]!,
+        coordinates[b]!,
+        actualRttMs(a, b),
+        random,
+      );
   }
   for (const [a, b] of others) {
-    expect(Math.abs((distanceMs(places[a], places[b]) ?? 0) - truth(a, b))).toBeLessThan(4);
+    expect(
+      Math.abs((distanceMs(coordinates[a], coordinates[b]) ?? 0) - actualRttMs(a, b)),
+    ).toBeLessThan(4);
   }
 });
 
-test("two naras at the same place move apart in a random direction", () => {
+test("two naras at the same coordinate move apart in a random direction", () => {
   const spot = { x: 1, y: 1, height: 1, error: 1 };
-  const moved = moveByPing(spot, spot, 10, half);
+  const moved = updateCoordinate(spot, spot, 10, half);
   expect(moved.x).toBeLessThan(1);
   expect(moved.y).toBeCloseTo(1, 12);
 });
 
 test("coordinates stay within their limits", () => {
   const far = clampToMap({ x: 1e9, y: -1e9, height: 1e9, error: 1 });
-  const most = maxCoordinateMs;
-  expect(far).toEqual({ x: most, y: -most, height: most, error: 1 });
+  const max = maxCoordinateMs;
+  expect(far).toEqual({ x: max, y: -max, height: max, error: 1 });
 });
 
-test("a new round trip has a weight of 0.3 in the average", () => {
+test("a new round-trip time has a weight of 0.3 in the moving average", () => {
   expect(averageRtt(0, 40)).toBe(40);
   expect(averageRtt(40, 20)).toBeCloseTo(34, 12);
 });
 
-test("naras that were never pinged come first, then those with the oldest ping, inaccurate ones earlier", () => {
+test("ping priority favours naras that were never pinged, then the least recently pinged, with a bonus for a high error", () => {
   expect(chooseNextPing([], 5000, half)).toBeUndefined();
   expect(chooseNextPing([target("bob", 4900), target("carol", 0)], 5000, half)).toBe("carol");
   expect(chooseNextPing([target("bob", 4900), target("carol", 4950)], 5000, half)).toBe("bob");
@@ -64,6 +71,6 @@ test("naras that were never pinged come first, then those with the oldest ping, 
   expect(chooseNextPing([target("bob", 4900), target("carol", 4950, 0.5)], 5000, half)).toBe("bob");
 });
 
-test("a ping without an answer counts as a ping", () => {
+test("a failed ping counts as an attempt", () => {
   expect(chooseNextPing([target("silent", 4990), target("bob", 4900)], 5000, half)).toBe("bob");
 });

@@ -1,8 +1,10 @@
 /**
- * Finds the place of this nara on a map of round trips. Every 30 s, it pings one neighbour. The
- * result moves its place a little (the Vivaldi algorithm, with distances and errors in milliseconds), and
- * is emitted as a signed `ping` event. If requests go through a relay,
- * the round trip includes the way through it. (docs/reference/protocol/presence-and-life.md §6)
+ * Computes this nara's network coordinate with the Vivaldi algorithm (Dabek et al., SIGCOMM 2004),
+ * so that the distance between two coordinates estimates their round-trip time. Distances and
+ * errors are in milliseconds (docs/reference/protocol/presence-and-life.md §6).
+ *
+ * Every 30 s, the nara pings one neighbour, adjusts its coordinate, and emits a signed `ping`
+ * event. If the request goes through a relay, the measured time includes that detour.
  */
 import { maxCoordinateMs } from "../../base/limits.ts";
 import { secondsOf } from "../../base/nanoseconds.ts";
@@ -20,17 +22,17 @@ export const coordinatesService = builtInService({
   setup(nara, { presence }) {
     const { me, clock, random, mesh } = nara;
     const triedAtS = new Map<string, number>();
-    let place = startingPlace(random);
+    let coordinate = initialCoordinate(random);
     let wasReachable = false;
     let isPinging = false;
 
     const chooseTarget = (): Neighbour | undefined => {
-      const callable = presence.neighboursToCall().filter((neighbour) => canPing(nara, neighbour));
-      const names = new Set(callable.map(({ name }) => name));
+      const reachable = presence.neighboursToCall().filter((neighbour) => canPing(nara, neighbour));
+      const names = new Set(reachable.map(({ name }) => name));
       for (const name of [...triedAtS.keys()]) if (!names.has(name)) triedAtS.delete(name);
       const nowS = secondsOf(clock.nowNs());
       const name = chooseNextPing(
-        callable.map((neighbour) => ({
+        reachable.map((neighbour) => ({
           name: neighbour.name,
           triedAtS: triedAtS.get(neighbour.name) ?? 0,
           error: neighbour.status.coordinates?.error,
@@ -39,18 +41,19 @@ export const coordinatesService = builtInService({
         random,
       );
       if (name !== undefined) triedAtS.set(name, nowS);
-      return callable.find((neighbour) => neighbour.name === name);
+      return reachable.find((neighbour) => neighbour.name === name);
     };
 
-    const pingOne = async (): Promise<void> => {
+    const pingNext = async (): Promise<void> => {
       const chosen = chooseTarget();
       if (chosen === undefined) return;
       const { name } = chosen;
-      const answer = await mesh.client.pingProvenAddress(name);
-      const rttMs = answer.ok ? roundToTenths(answer.value.rttMs) : 0;
+      const response = await mesh.client.pingProvenAddress(name);
+      const rttMs = response.ok ? roundToTenths(response.value.rttMs) : 0;
       if (rttMs <= 0) return;
-      const peer = chosen.status.coordinates ?? (await fetchPlace(nara, name));
-      if (peer !== undefined) place = clampToMap(moveByPing(place, peer, rttMs, random));
+      const peer = chosen.status.coordinates ?? (await fetchCoordinate(nara, name));
+      if (peer !== undefined)
+        coordinate = clampToMap(updateCoordinate(coordinate, peer, rttMs, random));
       presence.noteRoundTrip(name, rttMs);
       nara.emit(ping, { observer: me.name, target: name, rtt: rttMs });
     };
@@ -58,20 +61,22 @@ export const coordinatesService = builtInService({
     const startPing = (): void => {
       if (isPinging) return;
       isPinging = true;
-      void pingOne().finally(() => {
+      void pingNext().finally(() => {
         isPinging = false;
       });
     };
 
-    /** Undefined if this nara never had a mesh address. */
-    const publishedPlace = (): Coordinate | undefined => {
+    /**
+     * Returns the coordinate to publish, or undefined if this nara has never had a mesh address.
+     */
+    const publishedCoordinate = (): Coordinate | undefined => {
       wasReachable ||= mesh.address() !== "";
-      return wasReachable ? place : undefined;
+      return wasReachable ? coordinate : undefined;
     };
 
-    presence.contributeToStatus({ place: publishedPlace });
+    presence.contributeToStatus({ coordinates: publishedCoordinate });
     return {
-      place: publishedPlace,
+      place: publishedCoordinate,
       start() {
         nara.after(firstPingMs, () => {
           startPing();
@@ -86,29 +91,35 @@ const canPing = ({ mesh }: ServiceContext, neighbour: Neighbour): boolean =>
   isOnline(neighbour) && mesh.peers.isProven(neighbour.name);
 
 /**
- * Asks a neighbour for its place, if its Status contains none. The answer is not signed, like that
- * of a ping.
+ * Requests the coordinate of a neighbour that has not published one. The response is unsigned, like
+ * a ping response.
  */
-async function fetchPlace({ mesh }: ServiceContext, name: string): Promise<Coordinate | undefined> {
-  const answer = await mesh.client.fetchCoordinates(name);
-  return answer.ok && answer.value !== undefined && isPossibleCoordinate(answer.value)
-    ? answer.value
+async function fetchCoordinate(
+  { mesh }: ServiceContext,
+  name: string,
+): Promise<Coordinate | undefined> {
+  const response = await mesh.client.fetchCoordinates(name);
+  return response.ok && response.value !== undefined && isPossibleCoordinate(response.value)
+    ? response.value
     : undefined;
 }
 
-/** The content of the event has tenths of a millisecond (docs/reference/protocol/events-and-ledger.md §2). */
+/**
+ * Rounds to the 0.1 ms precision of a `ping` event (docs/reference/protocol/events-and-ledger.md
+ * §2).
+ */
 const roundToTenths = (ms: number): number => Math.round(ms * 10) / 10;
 
-/** The first ping is sent this long after the start. Then one is sent in each period (§6). */
+/** The delay between startup and the first ping (§6). */
 const firstPingMs = 30_000;
 export const pingPeriodMs = 30_000;
 
 /**
- * How the priority is computed: its value for a neighbour that was never pinged, the size of the
- * random part, and the bonus for inaccurate coordinates (§6).
+ * Parameters of the ping priority (§6): the priority of a neighbour that was never pinged, the
+ * maximum jitter, and the threshold and factor of the bonus for a coordinate with a high error.
  */
 const neverPingedPriority = 1000;
-const randomPart = 10;
+const priorityJitter = 10;
 const inaccurateError = 0.5;
 const inaccuracyFactor = 100;
 
@@ -116,15 +127,16 @@ const inaccuracyFactor = 100;
 export interface PingTarget {
   readonly name: string;
   /**
-   * Unix seconds of the last ping, answered or not; 0 for none. The reference only counts answered
-   * pings, so one unreachable newcomer takes all its pings.
+   * The time of the last ping attempt in Unix seconds, or 0 if there was none. Failed attempts
+   * count too. Otherwise an unreachable neighbour would keep the highest priority and starve all
+   * other targets, as happens in the Go reference implementation.
    */
   readonly triedAtS: number;
-  /** The error of its coordinates, if known. */
+  /** The estimated error of the neighbour's coordinate, if known. */
   readonly error: number | undefined;
 }
 
-/** @returns the name of the neighbour; undefined if there is none */
+/** Returns the name of the neighbour to ping next, or undefined if there are no targets. */
 export function chooseNextPing(
   targets: readonly PingTarget[],
   nowS: number,
@@ -132,7 +144,7 @@ export function chooseNextPing(
 ): string | undefined {
   let best: { name: string; priority: number } | undefined;
   for (const target of targets) {
-    const priority = priorityOf(target, nowS) + random.fraction() * randomPart;
+    const priority = priorityOf(target, nowS) + random.fraction() * priorityJitter;
     if (best === undefined || priority > best.priority) best = { name: target.name, priority };
   }
   return best?.name;
@@ -146,7 +158,9 @@ function priorityOf({ triedAtS, error = 0 }: PingTarget, nowS: number): number {
 type Fraction = Pick<Random, "fraction">;
 
 /**
- * Share of the difference that one ping corrects, and the part of it that changes the height (§6).
+ * `correction` is the fraction of the prediction error that one ping corrects. `heightShare` is the
+ * fraction of that step that is applied to the coordinate's height, which models the latency of the
+ * nara's access link (§6).
  */
 const correction = 0.25;
 const heightShare = 0.1;
@@ -154,14 +168,16 @@ const minHeightMs = 1e-5;
 const startingError = 1;
 const minError = 0.001;
 export const maxError = 2;
-/** Used instead of a sum of errors that is 0. */
+/** Replaces an error sum of 0, to avoid a division by zero. */
 const minErrorSum = 0.001;
 const startingRadiusMs = 0.001;
-/** If two naras are nearer than this, the direction is random. */
+/** Two coordinates closer than this count as identical, and move apart in a random direction. */
 const sameSpotMs = 0.0001;
 
-/** The first place of a nara: near the middle, but not where others are. */
-export function startingPlace(random: Fraction): Coordinate {
+/**
+ * Returns a random coordinate near the origin, so that new naras do not start at the same point.
+ */
+export function initialCoordinate(random: Fraction): Coordinate {
   const direction = randomDirection(random);
   const radius = random.fraction() * startingRadiusMs;
   return {
@@ -172,8 +188,11 @@ export function startingPlace(random: Fraction): Coordinate {
   };
 }
 
-/** The place after a ping; unchanged if the round trip is not above 0. */
-export function moveByPing(
+/**
+ * Performs one Vivaldi update, and returns the new coordinate. Returns `me` if `rttMs` is not
+ * positive.
+ */
+export function updateCoordinate(
   me: Coordinate,
   peer: Coordinate,
   rttMs: number,
@@ -195,8 +214,8 @@ export function moveByPing(
 }
 
 /**
- * Limits a place to values that other naras accept. Otherwise lies of peers could move it out of
- * this range.
+ * Clamps a coordinate to the range that other naras accept. Otherwise a peer could push this nara
+ * out of that range by reporting false coordinates.
  */
 export const clampToMap = ({ x, y, height, error }: Coordinate): Coordinate => ({
   x: Math.min(maxCoordinateMs, Math.max(-maxCoordinateMs, x)),

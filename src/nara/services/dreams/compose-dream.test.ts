@@ -32,7 +32,8 @@ function dreamsOn(days: readonly number[], changes: Partial<DreamSources> = {}):
     );
   return dreams;
 }
-const daily = (count: number): number[] => Array.from({ length: count }, (_, at) => monday + at);
+const daily = (count: number): number[] =>
+  Array.from({ length: count }, (_, index) => monday + index);
 const placesOf = (dreams: readonly Dream[]): string[] => dreams.map(({ place }) => place);
 
 test("the same soul and history give the same dreams, and another soul finds other places first", () => {
@@ -47,7 +48,7 @@ test("no place repeats while there is a new one", () => {
   expect(placesOf(dreams).sort()).toEqual([...placeNames].sort());
 });
 
-test("a place is not dreamed of before its occasion", () => {
+test("a place does not appear before its occasion", () => {
   const occasions = placesOf(dreamsOn(daily(90))).map((name) => places[name as "whale"]);
   expect(new Set(occasions)).toEqual(new Set([undefined, "sunday", "full-moon", "birthday"]));
 });
@@ -60,7 +61,7 @@ test("a Sunday, a full moon and a birthday bring their places on that day", () =
   expect(firstDayAt("cake-summit")).toBe(monday + 30);
 });
 
-test("occasions that the user has slept through are dreamed of after the return", () => {
+test("occasions that passed during an absence bring their places after the return", () => {
   const [, ...later] = dreamsOn([monday, monday + 43, monday + 44, monday + 45]);
   expect(placesOf(later).sort()).toEqual(["cake-summit", "moth-ball", "pancake-bed"]);
 });
@@ -82,7 +83,7 @@ test("a dream about friendship stars the latest friend, who appears only once", 
   expect(dream?.caption).toBeGreaterThanOrEqual(captionsPerKind);
 });
 
-test("a place that is found late does not return before the others have had their turn", () => {
+test("a place that is unlocked late does not repeat until all others have appeared again", () => {
   const earlierDreams = dreamsOn(daily(90));
   for (const day of daily(104).slice(90)) {
     const [dream] = dreamsOn([day], {

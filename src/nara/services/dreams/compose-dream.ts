@@ -1,9 +1,11 @@
 /**
- * Composes the dream of a day, as a pure function of the soul, the date and what has happened
- * (docs/explanation/dreams.md). Days are counted from 1970, in the user's calendar.
+ * Composes the dream of a day, as a pure function of the soul, the date and the user's history
+ * (docs/explanation/dreams.md). A dream is a picture of the nara at a place, with companions and a
+ * caption. Some places are unlocked by an occasion, such as a first game or a Sunday. Days are
+ * counted from 1970-01-01 in the user's time zone.
  *
- * A user who stays away misses nothing: places are not tied to dates, and a Sunday, full moon or birthday
- * without a visit still brings its place once.
+ * An absent user misses nothing: a Sunday, full moon or birthday that passes without a visit still
+ * unlocks its place for one dream.
  */
 
 import * as v from "valibot";
@@ -18,7 +20,7 @@ import { captionsPerKind, type Occasion, type Place, placeNames, places } from "
 
 export const companionSchema = v.object({
   ...portraitSchema.entries,
-  /** Only of friends and residents. */
+  /** Only friends and residents have a nickname here. */
   nickname: v.optional(v.string()),
 });
 export type Companion = v.InferOutput<typeof companionSchema>;
@@ -27,27 +29,33 @@ export const dreamSchema = v.object({
   ...dreamPictureSchema.entries,
   companions: v.array(companionSchema),
   day: v.number(),
-  /** An index into the captions of the place. From `captionsPerKind` on, they name the first companion. */
+  /**
+   * An index into the captions of the place. The first `captionsPerKind` captions mention no name,
+   * and the others mention the first companion.
+   */
   caption: v.number(),
-  /** The user asked for this dream on the first day. */
+  /** Whether this is a nap: the dream that the user can request on the first day. */
   isNap: v.boolean(),
 });
 export type Dream = v.InferOutput<typeof dreamSchema>;
 
 export interface DreamSources {
-  /** Identifies the soul, so that each nara finds the places in its own order. */
+  /** Seeds the shuffle, so that each nara discovers the places in its own order. */
   readonly publicKey: string;
   readonly dreamer: Dream["dreamer"];
   readonly day: number;
   /** The day of the user's first visit. */
   readonly firstDay: number;
-  /** Oldest first. */
+  /** All earlier dreams, oldest first. */
   readonly earlierDreams: readonly Pick<Dream, "place" | "caption">[];
-  /** The occasions that follow from what the user has done. Those of the calendar are added here. */
+  /**
+   * The occasions that the user's actions have unlocked. `composeDream` adds the calendar
+   * occasions.
+   */
   readonly occasions: readonly Occasion[];
-  /** The most recently active first. */
+  /** The user's friends, most recently active first. */
   readonly friends: readonly Companion[];
-  /** The neighbours that the nara met during its last visit. */
+  /** The neighbours that the nara met during the user's last visit. */
   readonly company: readonly Companion[];
 }
 
@@ -55,7 +63,7 @@ const friendOccasions: readonly (Occasion | undefined)[] = ["friend", "two-frien
 
 export function composeDream(sources: DreamSources): Dream {
   const { publicKey, dreamer, day, firstDay, earlierDreams, friends, company } = sources;
-  /** A deterministic shuffle, followed by a stable sort with the lowest rank first. */
+  /** Sorts by ascending rank, and breaks ties with a deterministic shuffle. */
   const ranked = <Item>(items: readonly Item[], rank: (item: Item) => number = () => 0): Item[] =>
     items
       .map((item) => ({ item, hash: sha256Hex(JSON.stringify([publicKey, day, item])) }))
@@ -65,7 +73,7 @@ export function composeDream(sources: DreamSources): Dream {
   const today = calendarOccasions(day, firstDay);
   const missed = pastOccasions(day, firstDay);
   const dreamsAt = (place: Place) => earlierDreams.filter((dream) => dream.place === place);
-  const isOpen = (place: Place): boolean => {
+  const isUnlocked = (place: Place): boolean => {
     const occasion = places[place];
     return (
       occasion === undefined ||
@@ -74,14 +82,17 @@ export function composeDream(sources: DreamSources): Dream {
       (missed.includes(occasion) && dreamsAt(place).length === 0)
     );
   };
-  /** New places first, and of those the ones with an occasion. Then the least recently dreamed. */
+  /**
+   * Ranks unseen places first: those with an occasion today, then those with any occasion, then the
+   * rest. Seen places follow, least recently seen first.
+   */
   const rankOf = (place: Place): number => {
     const occasion = places[place];
     const lastIndex = earlierDreams.findLastIndex((dream) => dream.place === place);
     if (lastIndex !== -1) return lastIndex;
     return occasion === undefined ? -1 : today.includes(occasion) ? -3 : -2;
   };
-  const [place = "moon-fishing"] = ranked(placeNames.filter(isOpen), rankOf);
+  const [place = "moon-fishing"] = ranked(placeNames.filter(isUnlocked), rankOf);
 
   const closestFriends = friends.slice(0, maxCompanions);
   const candidates = friendOccasions.includes(places[place])
@@ -91,7 +102,8 @@ export function composeDream(sources: DreamSources): Dream {
     .filter(({ id }, index) => candidates.findIndex((other) => other.id === id) === index)
     .slice(0, maxCompanions);
 
-  // A caption can be sent as the user's own letter, so it must not contain a stranger's free text.
+  // The user can send a dream's caption as a letter, so the caption must not contain a name that a
+  // stranger chose freely.
   const [first] = companions;
   const mayBeNamed =
     first !== undefined &&
@@ -107,7 +119,7 @@ export function composeDream(sources: DreamSources): Dream {
   return { day, place, caption, dreamer, companions, isNap: day <= firstDay };
 }
 
-/** Naras celebrate their birthday every month. */
+/** Naras celebrate their birthday monthly. */
 const birthdayIntervalDays = 30;
 const synodicMonthDays = 29.530588853;
 /** The mean full moon of 2000-01-21, in days since 1970 (Meeus, Astronomical Algorithms, ch. 49). */
@@ -125,7 +137,10 @@ function calendarOccasions(day: number, firstDay: number): Occasion[] {
   return occasions;
 }
 
-/** The calendar occasions since the first visit. Each recurs within a month, so older days add none. */
+/**
+ * Returns the calendar occasions since the first visit. Each recurs within a month, so only the
+ * last 30 days are examined.
+ */
 const pastOccasions = (day: number, firstDay: number): Occasion[] =>
   Array.from({ length: Math.min(day - firstDay, birthdayIntervalDays) }, (_, daysAgo) =>
     calendarOccasions(day - daysAgo - 1, firstDay),

@@ -1,16 +1,16 @@
 /**
- * Gives the user one dream on each day with a visit, and stores it for the album
- * (docs/explanation/dreams.md). Pages report their visits, because only they know the user's calendar
- * and whether somebody is watching. Days are counted from 1970.
+ * Creates one dream (a picture with a caption) on each day on which the user opens the app, and
+ * stores it for the album (docs/explanation/dreams.md). Pages report these visits, because only a
+ * page knows the user's time zone and whether it is visible. Days are counted from 1970-01-01.
  */
 
 import * as v from "valibot";
-import { accept, type Outcome } from "../../base/outcome.ts";
 import type { Cancel } from "../../base/ports.ts";
+import { ok, type Result } from "../../base/result.ts";
 import { waitAtMost } from "../../base/retry.ts";
 import { parseJsonAs } from "../../base/schemas.ts";
 import { sha256Hex } from "../../codec/sha256.ts";
-import { characterName, findCharacter } from "../../identity/looks.ts";
+import { characterName, findCharacter } from "../../identity/appearance.ts";
 import { isOnline } from "../../neighbours/neighbour.ts";
 import { builtInService, type ServiceContext } from "../../runtime/service.ts";
 import { command } from "../../runtime/service-api.ts";
@@ -20,7 +20,7 @@ import { countPresents } from "../acquaintances/acquaintances.ts";
 import { isBlocked, listFriends } from "../friends/contacts.ts";
 import { messages } from "../friends/conversations.ts";
 import { presenceService } from "../presence/presence.ts";
-import { souvenirs } from "../user-data/album.ts";
+import { albumItems } from "../user-data/album.ts";
 import { plantDays } from "../user-data/plant.ts";
 import { syncService } from "../user-data/sync.ts";
 import {
@@ -36,22 +36,31 @@ export type { Dream };
 
 export interface DreamsView {
   readonly count: number;
-  /** The number of different places. */
+  /** The number of distinct places in all dreams. */
   readonly placeCount: number;
-  /** What Home offers today. */
+  /** What the Home screen offers today. `nap` offers a first dream to a user who has none yet. */
   readonly today:
     | { readonly state: "nothing" | "nap" }
     | { readonly state: "dream"; readonly dream: Dream; readonly isNewPlace: boolean };
 }
 
-/** Immutable. The id is a hash of the dream, so both survive if two offline devices dream on the same day. */
+/**
+ * Immutable records. The id is a hash of the dream, so if two offline devices each create a dream
+ * on the same day, both survive the merge.
+ */
 const dreams = collection("dreams", dreamSchema);
-/** The single record `day`: when the user last dismissed a dream. */
+/** Holds the single record `day`: the day on which the user last dismissed a dream. */
 const dismissals = collection("dream-dismissals", v.number(), { isAutomatic: true });
-/** The neighbours of the last visit. They change too often to be synced, so each device caches its own. */
+/**
+ * The device-local key for the neighbours met during the last visit. They change too often to be
+ * synced.
+ */
 const companyKey = "dream company";
 const companySize = 4;
-/** How long a dream waits for the server, which may have today's dream from another device. */
+/**
+ * How long to wait for sync before composing a dream. Another device may already have created
+ * today's dream.
+ */
 const pullTimeoutMs = 3000;
 
 const daySchema = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
@@ -84,7 +93,10 @@ export const dreamsService = builtInService({
       unsubscribe?.();
     };
 
-    /** Idempotent: does nothing if the day already has a dream. */
+    /**
+     * Composes and stores the dream of `day`. Idempotent: does nothing if the day already has a
+     * dream.
+     */
     const dreamOn = (day: number, company: () => readonly Companion[]) =>
       userData.update((transaction) => {
         const earlierDreams = list();
@@ -103,11 +115,11 @@ export const dreamsService = builtInService({
       });
 
     const beginVisit = async (day: number) => {
-      // A new device has no cache, so it dreams of the neighbours that it sees now.
+      // A new device has no stored neighbours, so it falls back to the current ones.
       const lastCompany = storedCompany();
       if (!list().some((dream) => dream.day === day)) await pull();
       const company = () => (lastCompany.length > 0 ? lastCompany : currentCompany(nara));
-      const result = day > firstDayUntil(day) ? await dreamOn(day, company) : accept(undefined);
+      const result = day > firstDayUntil(day) ? await dreamOn(day, company) : ok(undefined);
       visitDay = day;
       nara.viewChanged();
       return result;
@@ -130,12 +142,15 @@ export const dreamsService = builtInService({
       return { state: "dream", dream, isNewPlace };
     };
 
-    /** A command for the day on which the visit began, even after midnight. Without a visit, it does nothing. */
-    const duringVisit = (run: (day: number) => Promise<Outcome<void>>) =>
+    /**
+     * Creates a command that runs for the day on which the visit began, even after midnight. Before
+     * `beginVisit`, the command does nothing.
+     */
+    const duringVisit = (run: (day: number) => Promise<Result<void>>) =>
       command({
         takes: [],
         sends: false,
-        run: () => (visitDay === undefined ? accept(undefined) : run(visitDay)),
+        run: () => (visitDay === undefined ? ok(undefined) : run(visitDay)),
       });
 
     userData.watch(dreams, nara.viewChanged);
@@ -150,38 +165,50 @@ export const dreamsService = builtInService({
         },
       },
       commands: {
-        /** The user has opened or returned to a page. From the second day on, the nara has had a dream. */
+        /**
+         * Reports that the user has opened or returned to a page. From the second day on, this
+         * creates the day's dream.
+         */
         beginVisit: command({ takes: [daySchema], sends: false, run: beginVisit }),
-        /** Records whom the nara has met, for its next dream. Pages call it while they are visible. */
+        /**
+         * Stores the current neighbours as companions for the next dream. Pages call this while
+         * they are visible.
+         */
         rememberCompany: command({ takes: [], sends: false, run: rememberCompany }),
-        /** Dreams of the current visit, unless the day already has a dream. */
+        /** Creates a dream for the current visit, unless the day already has one. */
         takeNap: duringVisit((day) => dreamOn(day, () => currentCompany(nara))),
-        /** Removes the dream of the current visit from Home, on all devices. It stays in the album. */
+        /**
+         * Hides today's dream from the Home screen on all devices. The dream stays in the album.
+         */
         dismissDream: duringVisit((day) =>
           userData.update((transaction) => transaction.set(dismissals, "day", day)),
         ),
-        /** All dreams, oldest first. */
+        /** Returns all dreams, oldest first. */
         listDreams: command({
           takes: [],
           sends: false,
-          run: () => userData.transact(() => accept(list())),
+          run: () => userData.transact(() => ok(list())),
         }),
       },
     };
   },
 });
 
-/** Undefined if the looks are unknown or invalid. */
-function parseCompanion(looks: Companion): Companion | undefined {
-  const { name, id, aura, personality, nickname } = looks;
+/**
+ * Extracts the companion fields from `candidate`. Returns undefined if its appearance is unknown or
+ * invalid.
+ */
+function parseCompanion(candidate: Companion): Companion | undefined {
+  const { name, id, aura, personality, nickname } = candidate;
   const companion = { name, id, aura, personality, ...(nickname && { nickname }) };
   const parsed = v.safeParse(companionSchema, companion);
   return parsed.success ? parsed.output : undefined;
 }
 
 /**
- * The neighbours that the nara last had to do with, and then others that are online. Dreams are stored
- * for good, so only the server's residents keep their nicknames; a stranger's is free text.
+ * Returns the neighbours that this nara interacted with most recently, followed by other online
+ * neighbours. Only the server's residents get a nickname, because dreams are stored permanently and
+ * a stranger's nickname is unmoderated text.
  */
 function currentCompany(nara: ServiceContext): Companion[] {
   const lastContactNs = new Map<string, bigint>();
@@ -197,8 +224,10 @@ function currentCompany(nara: ServiceContext): Companion[] {
     .filter(({ status }) => !isBlocked(nara.userData, status.publicKey))
     .sort((a, b) => Number(contactOf(b) - contactOf(a)))
     .flatMap(({ name, status }) => {
-      const isGuide = nara.trust.tierOf(name) === "guide";
-      const character = isGuide ? findCharacter(nara.mesh.guides(), name) : undefined;
+      const isBootstrapPeer = nara.trust.tierOf(name) === "bootstrap";
+      const character = isBootstrapPeer
+        ? findCharacter(nara.mesh.bootstrapPeers(), name)
+        : undefined;
       const nickname = character && characterName(character);
       return parseCompanion({ ...status, name, nickname }) ?? [];
     })
@@ -219,7 +248,7 @@ function friendsByActivity(userData: UserData): Companion[] {
 }
 
 function occasionsIn(userData: UserData): Occasion[] {
-  const kinds = new Set(userData.entries(souvenirs).map(([, { kind }]) => kind));
+  const kinds = new Set(userData.entries(albumItems).map(([, { kind }]) => kind));
   const types = new Set(userData.entries(messages).map(([, { content }]) => content.type));
   const friendCount = friendsByActivity(userData).length;
   const conditions: readonly (readonly [Occasion, boolean])[] = [

@@ -1,6 +1,9 @@
-/** The places that a nara can dream of. Their names are part of the stored format and of letters. */
+/**
+ * The places that a nara can dream of. Their names are stored in user data and sent in letters, so
+ * they must not change.
+ */
 
-/** Something that must have happened before a place can be dreamed of. */
+/** A condition that unlocks a place. */
 export type Occasion =
   | "game"
   | "postcard"
@@ -12,7 +15,10 @@ export type Occasion =
   | "full-moon"
   | "birthday";
 
-/** Each place with its occasion, if it needs one. The album lists empty slots in this order. */
+/**
+ * Maps each place to the occasion that unlocks it, if any. The album lists the undiscovered places
+ * in this order.
+ */
 export const places = {
   "moon-fishing": undefined,
   "tea-sea": undefined,
@@ -44,7 +50,10 @@ export type Place = keyof typeof places;
 
 export const placeNames = Object.keys(places) as readonly Place[];
 
-/** Each place has this many captions that name nobody, followed by as many that name a companion. */
+/**
+ * Each place has this many captions without a name, followed by as many captions that name a
+ * companion (another nara in the dream).
+ */
 export const captionsPerKind = 2;
 
 export const isPlace = (name: string): name is Place => Object.hasOwn(places, name);

@@ -1,8 +1,12 @@
-/** The commands with which two users become friends. */
+/**
+ * The commands with which two users become friends: creating, inspecting, accepting and withdrawing
+ * invitations (docs/explanation/friends.md). A friend request is an invitation that is restricted
+ * to one key and sent as mail.
+ */
 
 import * as v from "valibot";
 import { msOf } from "../../base/nanoseconds.ts";
-import { accept, type Outcome, refuse } from "../../base/outcome.ts";
+import { err, ok, type Result } from "../../base/result.ts";
 import { waitAtMost } from "../../base/retry.ts";
 import { browserBadge } from "../../identity/flair.ts";
 import type { ServiceContext } from "../../runtime/service.ts";
@@ -11,16 +15,16 @@ import type { Transaction } from "../../user-data/user-data.ts";
 import {
   deleteRequestFrom,
   findFriend,
+  friendRequestTtlMs,
   friendships,
-  invitationLastsMs,
   invitations,
+  invitationTtlMs,
   isBlocked,
   listFriends,
   listOpenInvitations,
   maxFriends,
   maxInvitations,
   profiles,
-  requestLastsMs,
   verifyCard,
 } from "./contacts.ts";
 import { type Conversations, messageRecordId, messages } from "./conversations.ts";
@@ -53,7 +57,10 @@ export function befriendingCommands(nara: ServiceContext, deps: BefriendingDeps)
   const nowMs = (): number => msOf(nara.clock.nowNs());
   const hasMaxFriends = (): boolean => listFriends(userData).length >= maxFriends;
 
-  /** The invitation expires now. It is not deleted, because an earlier acceptance may still be waiting. */
+  /**
+   * Withdraws an invitation by making it expire now. The record is not deleted, because an earlier
+   * acceptance may still be waiting in the mailbox.
+   */
   const withdraw = (transaction: Transaction, secret: string): void => {
     const invitation = userData.get(invitations, secret);
     if (invitation !== undefined && invitation.expiresAtMs >= nowMs())
@@ -61,123 +68,127 @@ export function befriendingCommands(nara: ServiceContext, deps: BefriendingDeps)
   };
   const abandon = async (secret: string, error: string) => {
     const withdrawn = await userData.update((transaction) => withdraw(transaction, secret));
-    return withdrawn.ok ? refuse(error) : withdrawn;
+    return withdrawn.ok ? err(error) : withdrawn;
   };
 
-  /** Fails unless the server knows the ticket. Otherwise its holder would be told that it was withdrawn. */
+  /**
+   * Creates an invitation and registers it with the server. Fails if the registration fails,
+   * because the invitee would otherwise be told that the invitation was withdrawn.
+   */
   const createInvitation = async (
-    lastsMs: number,
+    ttlMs: number,
     askedKey?: string,
-  ): Promise<Outcome<Invitation>> => {
-    const [secret, expiresAtMs] = [newToken(nara.random), nowMs() + lastsMs];
+  ): Promise<Result<Invitation>> => {
+    const [secret, expiresAtMs] = [newToken(nara.random), nowMs() + ttlMs];
     const stored = await userData.transact((transaction) => {
       const open = listOpenInvitations(userData, nowMs());
-      const requests = open.filter((other) => other.askedKey !== undefined);
-      // The user cannot withdraw requests, so at the limit the oldest one is replaced.
+      const requests = open.filter((invitation) => invitation.askedKey !== undefined);
+      // The user cannot withdraw friend requests, so at the limit the oldest one is evicted.
       const replaced =
-        requests.find((other) => other.askedKey === askedKey) ??
+        requests.find((request) => request.askedKey === askedKey) ??
         (open.length >= maxInvitations ? requests[0] : undefined);
-      if (hasMaxFriends()) return refuse(texts().tooManyFriends(maxFriends));
+      if (hasMaxFriends()) return err(texts().tooManyFriends(maxFriends));
       if (replaced !== undefined) withdraw(transaction, replaced.secret);
       else if (open.length >= maxInvitations)
-        return refuse(texts().tooManyInvitations(maxInvitations));
-      return accept(transaction.set(invitations, secret, { expiresAtMs, askedKey }));
+        return err(texts().tooManyInvitations(maxInvitations));
+      return ok(transaction.set(invitations, secret, { expiresAtMs, askedKey }));
     });
     if (!stored.ok) return stored;
     const state = await mailbox.update();
     if (state === "full") return abandon(secret, texts().serverFull);
-    if (state === "unreachable") return abandon(secret, nara.texts().refusals.notConnected);
-    return accept({ secret, expiresAtMs, from: myCard() });
+    if (state === "unreachable") return abandon(secret, nara.texts().commandErrors.notConnected);
+    return ok({ secret, expiresAtMs, from: myCard() });
   };
 
-  const invite = async (): Promise<Outcome<InvitationView>> => {
-    const created = await createInvitation(invitationLastsMs);
-    return created.ok ? accept(ownInvitationView(created.value, mailbox)) : created;
+  const invite = async (): Promise<Result<InvitationView>> => {
+    const created = await createInvitation(invitationTtlMs);
+    return created.ok ? ok(ownInvitationView(created.value, mailbox)) : created;
   };
 
-  const askToBeFriends = async (name: string): Promise<Outcome<void>> => {
-    if (nara.settings.hidesStrangers()) return refuse(texts().requestsAreOff);
-    const { refusals } = nara.texts();
-    const flair = nara.neighbours().find((other) => other.name === name)?.status.flair;
-    if (flair && !flair.includes(browserBadge)) return refuse(texts().noPerson(name));
-    // The directory also knows the naras that are asleep or live in another village.
+  const sendFriendRequest = async (name: string): Promise<Result<void>> => {
+    if (nara.settings.hidesStrangers()) return err(texts().requestsAreOff);
+    const { commandErrors } = nara.texts();
+    const flair = nara.neighbours().find((neighbour) => neighbour.name === name)?.status.flair;
+    if (flair && !flair.includes(browserBadge)) return err(texts().notAUser(name));
+    // Use the server's directory, which also knows naras that are offline or in another village.
     const owners = await server.request("directory.owners", { names: [name] });
-    if (!owners.ok && server.state() !== "unsupported") return refuse(refusals.notConnected);
+    if (!owners.ok && server.state() !== "unsupported") return err(commandErrors.notConnected);
     const key = owners.ok ? owners.value[0]?.publicKey : nara.keyring.keyOf(name);
-    if (key === undefined || key === nara.me.publicKey) return refuse(refusals.cannotReach(name));
-    if (isBlocked(userData, key)) return refuse(texts().isBlocked);
-    const created = await createInvitation(requestLastsMs, key);
+    if (key === undefined || key === nara.me.publicKey) return err(commandErrors.cannotReach(name));
+    if (isBlocked(userData, key)) return err(texts().isBlocked);
+    const created = await createInvitation(friendRequestTtlMs, key);
     if (!created.ok) return created;
     const { secret, expiresAtMs } = created.value;
     const result = await outbox.sendRequest({ key, name }, { type: "ask", secret, expiresAtMs });
-    if (result === "sent") return accept(undefined);
+    if (result === "sent") return ok(undefined);
     return abandon(
       secret,
-      result === "full" ? texts().tooManyRequests(name) : refusals.cannotReach(name),
+      result === "full" ? texts().tooManyRequests(name) : commandErrors.cannotReach(name),
     );
   };
 
-  /** Fetches the rest of a short code from the server. */
-  const resolveCode = async (code: string): Promise<Outcome<Invitation>> => {
+  /** Resolves a code to its invitation. A short code is looked up on the server. */
+  const resolveCode = async (code: string): Promise<Result<Invitation>> => {
     const full = parseFullCode(code);
-    if (full !== undefined) return accept(full);
+    if (full !== undefined) return ok(full);
     const reference = parseCode(code);
     if (reference === undefined || server.state() === "unsupported")
-      return refuse(texts().damagedInvitation);
+      return err(texts().damagedInvitation);
     const { name, secret } = reference;
     const stored = await server.request("invitation.read", { name, ticket: ticketOf(secret) });
-    if (!stored.ok) return refuse(nara.texts().refusals.notConnected);
+    if (!stored.ok) return err(nara.texts().commandErrors.notConnected);
     const invitation = stored.value === null ? undefined : decryptInvitation(stored.value, secret);
-    return invitation === undefined ? refuse(texts().unknownInvitation) : accept(invitation);
+    return invitation === undefined ? err(texts().unknownInvitation) : ok(invitation);
   };
 
-  const validateInvitation = async (code: string): Promise<Outcome<Invitation>> => {
+  const validateInvitation = async (code: string): Promise<Result<Invitation>> => {
     const resolved = await resolveCode(code);
     if (!resolved.ok) return resolved;
     const invitation = resolved.value;
     const { from, expiresAtMs } = invitation;
-    if (from.key === nara.me.publicKey) return refuse(texts().ownInvitation);
-    if (expiresAtMs <= nowMs()) return refuse(texts().expiredInvitation);
+    if (from.key === nara.me.publicKey) return err(texts().ownInvitation);
+    if (expiresAtMs <= nowMs()) return err(texts().expiredInvitation);
     const verdict = await verifyCard(nara, from);
-    if (verdict === "unavailable") return refuse(nara.texts().refusals.notConnected);
-    if (verdict === "unknown") return refuse(texts().unknownInviter(from.name));
-    return verdict === "valid" ? accept(invitation) : refuse(texts().falseInvitation(from.name));
+    if (verdict === "unavailable") return err(nara.texts().commandErrors.notConnected);
+    if (verdict === "unknown") return err(texts().unknownInviter(from.name));
+    return verdict === "valid" ? ok(invitation) : err(texts().falseInvitation(from.name));
   };
 
-  const inspectInvitation = async (code: string): Promise<Outcome<InvitationView>> => {
+  const inspectInvitation = async (code: string): Promise<Result<InvitationView>> => {
     const invitation = await validateInvitation(code);
-    return invitation.ok ? accept(invitationView(invitation.value)) : invitation;
+    return invitation.ok ? ok(invitationView(invitation.value)) : invitation;
   };
 
-  const acceptInvitation = async (code: string): Promise<Outcome<NaraCard>> => {
+  const acceptInvitation = async (code: string): Promise<Result<NaraCard>> => {
     const invitation = await validateInvitation(code);
     if (!invitation.ok) return invitation;
     const { from: card, secret } = invitation.value;
     const { key } = card;
     const acceptance = await userData.transact((transaction) => {
       const known = findFriend(userData, key);
-      if (!known && hasMaxFriends()) return refuse(texts().tooManyFriends(maxFriends));
-      // A friend who invites again may have lost this contact, so mail must carry the secret again.
+      if (!known && hasMaxFriends()) return err(texts().tooManyFriends(maxFriends));
+      // Store the invitation's secret even for an existing friend. A friend who sends a new
+      // invitation may have lost this contact, and then accepts only mail that carries the secret.
       transaction.set(friendships, key, { card, sinceMs: nowMs(), ...known, secret });
       transaction.delete(profiles, key);
       deleteRequestFrom(userData, transaction, key);
       const [id, content] = [newToken(nara.random), { type: "accept" } as const];
-      return accept(conversations.append(transaction, key, { id, atMs: nowMs(), content }));
+      return ok(conversations.append(transaction, key, { id, atMs: nowMs(), content }));
     });
     if (!acceptance.ok) return acceptance;
     await waitAtMost(nara, serverTimeoutMs, outbox.flush());
     const state = conversations.stateOf(key, acceptance.value);
-    if (state !== "rejected" && state !== "erased") return accept(card);
+    if (state !== "rejected" && state !== "erased") return ok(card);
     const undone = await userData.update((transaction) => {
       transaction.delete(messages, messageRecordId(key, acceptance.value.id));
       if (conversations.with(key).all.length === 1) transaction.delete(friendships, key);
     });
-    return undone.ok ? refuse(texts().withdrawnInvitation) : undone;
+    return undone.ok ? err(texts().withdrawnInvitation) : undone;
   };
 
-  const dismissInvitation = async (code: string): Promise<Outcome<void>> => {
+  const dismissInvitation = async (code: string): Promise<Result<void>> => {
     const secret = parseCode(code)?.secret;
-    if (secret === undefined) return refuse(texts().damagedInvitation);
+    if (secret === undefined) return err(texts().damagedInvitation);
     const stored = await userData.update((transaction) => {
       const sender = parseFullCode(code)?.from;
       if (sender !== undefined) deleteRequestFrom(userData, transaction, sender.key);
@@ -189,14 +200,20 @@ export function befriendingCommands(nara: ServiceContext, deps: BefriendingDeps)
 
   const code = v.pipe(v.string(), v.maxLength(4000, "this is not an invitation"));
   return {
-    /** Creates a code for a link. Everybody who has it can accept, until it expires or is dismissed. */
+    /**
+     * Creates an invitation code for a link. Anyone who has the code can accept it until it expires
+     * or is withdrawn.
+     */
     invite: command({ takes: [], sends: true, run: invite }),
-    /** Sends an invitation to one nara, which may be asleep. It appears in that nara's `requests`. */
-    askToBeFriends: command({ takes: [shortText], sends: true, run: askToBeFriends }),
-    /** Verifies an invitation and says who it is from, without changing anything. */
+    /**
+     * Sends a friend request to a nara, which may be offline. It appears in the recipient's
+     * `FriendsView.requests`.
+     */
+    sendFriendRequest: command({ takes: [shortText], sends: true, run: sendFriendRequest }),
+    /** Validates an invitation and returns its sender, without changing any state. */
     inspectInvitation: command({ takes: [code], sends: false, run: inspectInvitation }),
     acceptInvitation: command({ takes: [code], sends: false, run: acceptInvitation }),
-    /** Withdraws one of this nara's invitations, or declines a request. */
+    /** Withdraws an invitation that this nara created, or declines an incoming friend request. */
     dismissInvitation: command({ takes: [code], sends: false, run: dismissInvitation }),
   };
 }

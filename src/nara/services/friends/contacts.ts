@@ -1,7 +1,10 @@
 /**
- * The user data about other people (docs/explanation/friends.md). Facts that two devices can change
- * independently are separate records. For example, new mail updates `profiles` but not `friendships`,
- * so it cannot bring back a friend who was removed on another device.
+ * The user data collections for contacts: friends, invitations, friend requests and blocked naras
+ * (docs/explanation/friends.md). A card is a nara's public profile: its key, name and appearance.
+ *
+ * Facts that two devices can change independently are stored in separate records. For example,
+ * incoming mail updates `profiles` but not `friendships`, so it cannot restore a friend who was
+ * removed on another device.
  */
 
 import * as v from "valibot";
@@ -13,51 +16,71 @@ import { type Invitation, invitationSchema } from "./invitation.ts";
 import { cardSchema, type NaraCard } from "./mail.ts";
 
 export const maxFriends = 100;
-/** Invitations that have not expired. */
+/** The maximum number of unexpired invitations. */
 export const maxInvitations = 20;
-/** Requests of other naras that wait for an answer. The oldest make room. */
+/** The maximum number of pending incoming friend requests. The oldest is evicted first. */
 export const maxRequests = 20;
 export const maxBlocked = 500;
 
-export const invitationLastsMs = 7 * 86_400_000;
-/** As long as the server stores mail for a recipient who is away. */
-export const requestLastsMs = 30 * 86_400_000;
+export const invitationTtlMs = 7 * 86_400_000;
+/** Equals the time for which the server stores undelivered mail. */
+export const friendRequestTtlMs = 30 * 86_400_000;
 
 const friendSchema = v.object({
   card: cardSchema,
   sinceMs: timeSchema,
-  /** The secret of the invitation that this nara accepted. All mail carries it until the inviter responds. */
+  /**
+   * The secret of the invitation that this nara accepted. All outgoing mail carries it until the
+   * inviter responds.
+   */
   secret: v.optional(tokenSchema),
 });
 export type Friend = v.InferOutput<typeof friendSchema>;
 
-/** By public key. */
+/** The user's friends, by public key. */
 export const friendships = collection("friends", friendSchema);
-/** The card in each friend's latest mail, by public key. Absent until the friend has sent any. */
+/**
+ * The card from each friend's latest mail, by public key. Absent until the friend has sent mail.
+ */
 export const profiles = collection("profiles", cardSchema);
-/** This nara's invitations, by secret. `askedKey` restricts one to a single nara. */
+/**
+ * The invitations that this nara has created, by secret. `askedKey` restricts an invitation to a
+ * single nara.
+ */
 export const invitations = collection(
   "invitations",
   v.object({ expiresAtMs: timeSchema, askedKey: v.optional(keySchema) }),
 );
-/** `SECRET KEY`. A key can redeem an invitation only once, so a removed friend cannot return with it. */
+/**
+ * The set of redeemed invitations, with ids of the form `SECRET KEY`. A key can redeem an
+ * invitation only once, so a removed friend cannot reuse it.
+ */
 export const redemptions = collection("redemptions", v.literal(true));
-/** The names of blocked naras, by public key. The stored name dates from when blocking was called muting. */
+/**
+ * The names of blocked naras, by public key. The collection is still called `muted` for
+ * compatibility with stored data.
+ */
 export const blockedNaras = collection("muted", v.string());
-/** How each blocked nara looked when it was blocked, if that was known. By public key. */
+/** The card of each blocked nara at the time of blocking, if it was known, by public key. */
 export const blockedCards = collection("blocked-cards", cardSchema);
-/** The single record `all`. With one record each, Sybil identities could fill the quota with tombstones. */
+/**
+ * All incoming friend requests, in the single record `all`. A deleted record leaves a tombstone, so
+ * with one record per request, Sybil identities could fill the storage quota.
+ */
 export const friendRequests = collection("friend-requests", v.array(invitationSchema), {
   isAutomatic: true,
 });
 
 export const patsSchema = v.object({
-  /** The latest pats from visitors and from readers of embeds, oldest first. */
+  /**
+   * The latest pats, oldest first. A pat is an anonymous greeting from someone who views this nara
+   * on a shared page or in an embed.
+   */
   pats: v.array(v.object({ atMs: timeSchema, count: v.number(), isRead: v.boolean() })),
   patCount: v.number(),
 });
 export type Pats = v.InferOutput<typeof patsSchema>;
-/** The single record `all`. */
+/** The received pats, in the single record `all`. */
 export const receivedPats = collection("pats", patsSchema, { isAutomatic: true });
 
 export function findFriend(userData: UserData, key: string): Friend | undefined {
@@ -68,7 +91,7 @@ export function findFriend(userData: UserData, key: string): Friend | undefined 
   return { card: { ...profile, name: friend.card.name }, sinceMs: friend.sinceMs };
 }
 
-/** In the order in which they became friends. */
+/** Returns all friends, oldest friendship first. */
 export const listFriends = (userData: UserData): Friend[] =>
   userData
     .ids(friendships)
@@ -76,7 +99,9 @@ export const listFriends = (userData: UserData): Friend[] =>
     .flatMap((key) => findFriend(userData, key) ?? [])
     .sort((a, b) => a.sinceMs - b.sinceMs);
 
-/** The invitations that have not expired, oldest first, with the keys that have redeemed them. */
+/**
+ * Returns the unexpired invitations in order of expiry, each with the keys that have redeemed it.
+ */
 export const listOpenInvitations = (userData: UserData, nowMs: number) =>
   userData
     .entries(invitations)
@@ -107,9 +132,11 @@ export const readPats = (userData: UserData): Pats =>
   userData.get(receivedPats, "all") ?? { pats: [], patCount: 0 };
 
 /**
- * Checks that the name on a card belongs to its key. Anybody can write any card, so this precedes
- * storing a contact. The server's directory covers all villages, and all naras that it has met on its plaza.
- * The keyring trusts on first use and reserves no name, so it decides only if there is no server.
+ * Checks that the name on a card belongs to its key. Cards are self-asserted, so call this before
+ * storing a contact.
+ *
+ * The server's directory of names is authoritative, because it covers all villages. The local
+ * keyring only applies TOFU (trust on first use), so it is the fallback when there is no server.
  */
 export async function verifyCard(
   { server, keyring }: ServiceContext,

@@ -1,10 +1,10 @@
 /**
- * The messages between the user and each friend, and an incremental index over them, so that adding
- * a letter does not touch the earlier ones.
+ * Stores the messages between the user and each friend, and maintains an incremental index, so that
+ * adding a message does not reprocess the earlier ones.
  *
- * Messages are ordered by a Lamport clock for each conversation, with their id as the tie-breaker. A
- * reply therefore follows what its author has seen, both friends see the same order on all devices,
- * and wall clocks play no part.
+ * Each conversation is ordered by a Lamport clock, with the message id as the tie-breaker. A reply
+ * therefore follows everything that its author had seen, and both friends see the same order on all
+ * devices, regardless of their wall clocks.
  */
 
 import * as v from "valibot";
@@ -18,49 +18,58 @@ import { contentSchema, type MessageContent, maxSequence, sequenceSchema } from 
 
 export const messageSchema = v.object({
   sequence: sequenceSchema,
-  /** For display only. */
+  /** The wall-clock time, for display only. */
   atMs: timeSchema,
   isMine: v.boolean(),
   content: contentSchema,
-  /** The proof for an abuse report. Only in received letters, and absent in those that older versions stored. */
+  /**
+   * The mail as its sender signed it, as proof for an abuse report. Present only in received
+   * letters, except those stored by older versions.
+   */
   signed: v.optional(signedMailSchema),
-  /** Only in my challenges of version 0.2: the hand, which the friend has not been sent. */
+  /**
+   * The user's hand (rock, paper or scissors), while it is still hidden from the friend. Present
+   * only in games that the user started with version 0.2 of the app.
+   */
   hidden: v.optional(v.object({ hand: v.picklist(hands), nonce: tokenSchema })),
 });
 export type FriendMessage = v.InferOutput<typeof messageSchema> & { readonly id: string };
 
 const storedStates = [...sendResults, "delivered", "read"] as const;
 /**
- * | state | of | meaning |
+ * The delivery state of a message.
+ *
+ * | state | direction | meaning |
  * |---|---|---|
- * | pending | my message | it has not reached the server yet |
- * | sent, full, no-mailbox, rejected, erased | my message | the server's last `SendResult` |
- * | delivered | my message | the friend has signed a receipt |
- * | unread, read | their message | whether the user has seen it |
+ * | pending | outgoing | the message has not reached the server yet |
+ * | sent, full, no-mailbox, rejected, erased | outgoing | the server's last `SendResult` |
+ * | delivered | outgoing | the friend has sent a signed receipt |
+ * | unread, read | incoming | whether the user has seen the message |
  */
 export type MailState = (typeof storedStates)[number] | "pending" | "unread";
 
-/** Immutable. The ids of this and the next collection come from `messageRecordId`. */
+/** Immutable records. Both `messages` and `messageStates` are keyed by `messageRecordId`. */
 export const messages = collection("messages", messageSchema);
 export const messageStates = collection("message-states", v.picklist(storedStates));
 /**
- * A lower bound for the Lamport clock, by public key. It keeps new messages at the end of the friend's
- * history when this nara has deleted or lost its own.
+ * A lower bound for each conversation's Lamport clock, by the friend's public key. If this nara has
+ * deleted or lost its history, the bound ensures that its new messages still sort last for the
+ * friend.
  */
 export const sequenceFloors = collection("sequence-floors", sequenceSchema);
 
 export const messageRecordId = (friendKey: string, id: string): string => `${friendKey} ${id}`;
 
 export interface Conversation {
-  /** Oldest first. */
+  /** All messages, oldest first. */
   readonly all: FriendMessage[];
-  /** The same messages, split by author and type. */
+  /** The messages of `all`, partitioned by author (`mine`, `theirs`) and by type. */
   readonly mine: MessagesByType;
   readonly theirs: MessagesByType;
   readonly byId: Map<string, FriendMessage>;
   readonly undelivered: Set<FriendMessage>;
   readonly unread: Set<FriendMessage>;
-  /** Increases with each change. */
+  /** Incremented on every change. */
   revision: number;
 }
 type MessagesByType = Record<MessageContent["type"], FriendMessage[]>;
@@ -68,7 +77,7 @@ type MessagesByType = Record<MessageContent["type"], FriendMessage[]>;
 export const compareMessages = (a: FriendMessage, b: FriendMessage): number =>
   a.sequence - b.sequence || (a.id < b.id ? -1 : 1);
 
-/** The last `count` messages of several sorted lists, oldest first. */
+/** Merges sorted lists, and returns the last `count` messages, oldest first. */
 export const latestOf = (lists: readonly FriendMessage[][], count: number): FriendMessage[] =>
   lists
     .flatMap((list) => list.slice(-count))
@@ -102,7 +111,8 @@ export function indexConversations(userData: UserData) {
 
   const indexMessages = (friendKey: string, ids: readonly string[]): void => {
     const { all, mine, theirs, byId, revision } = conversationWith(friendKey);
-    // A message was deleted, or two devices have both stored it. This is rare, so rebuild the index.
+    // An id that is already indexed means that the message was deleted, or that two devices both
+    // stored it. Both cases are rare, so rebuild the index.
     if (ids.some((id) => byId.has(id))) {
       conversations.set(friendKey, emptyConversation(revision));
       indexMessages(friendKey, [...new Set([...byId.keys(), ...ids])]);
@@ -130,12 +140,17 @@ export function indexConversations(userData: UserData) {
     );
 
   return {
-    /** Do not mutate the result. */
+    /** Returns the live index of a conversation. Callers must not mutate it. */
     with: conversationWith,
     stateOf,
-    /** The current value of the Lamport clock. */
+    /** Returns the current value of a conversation's Lamport clock. */
     sequenceOf,
-    /** Adds my next message. @param after a sequence that is part of the same transaction */
+    /**
+     * Appends an outgoing message with the next sequence number.
+     *
+     * @param after The sequence number of a message that was written in the same transaction, and
+     *   is therefore not indexed yet.
+     */
     append(
       transaction: Transaction,
       friendKey: string,
@@ -163,7 +178,7 @@ function forEachFriend(
   for (const [friendKey, ids] of groups) visit(friendKey, ids);
 }
 
-/** Searches from the end, where new messages belong. */
+/** Inserts a message in order. Searches from the end, where new messages usually belong. */
 function insertSorted(list: FriendMessage[], message: FriendMessage): void {
   list.splice(list.findLastIndex((other) => compareMessages(other, message) < 0) + 1, 0, message);
 }
@@ -179,15 +194,16 @@ const emptyConversation = (revision: number): Conversation => ({
 });
 
 /**
- * Rock-paper-scissors between two friends, which can take days. A game is one move from each, and is
- * derived from the conversation alone. Friends trust each other, so a move carries its hand openly.
- * The view withholds the friend's hand until the user has chosen one.
+ * A game of rock-paper-scissors between two friends, which can take days. A game consists of one
+ * move from each player, and is derived from the conversation alone. Friends trust each other, so a
+ * move carries its hand without a commitment scheme. The view hides the friend's hand until the
+ * user has chosen.
  */
 export type FriendGame = { readonly id: string; readonly atMs: number } & (
-  | { readonly is: "my turn" }
-  | { readonly is: "their turn"; readonly mine: Hand }
+  | { readonly state: "my turn" }
+  | { readonly state: "their turn"; readonly mine: Hand }
   | {
-      readonly is: "over";
+      readonly state: "over";
       readonly mine: Hand;
       readonly theirs: Hand;
       readonly outcome: keyof Score;
@@ -196,9 +212,9 @@ export type FriendGame = { readonly id: string; readonly atMs: number } & (
 
 export interface GameRecord {
   readonly game: FriendGame;
-  /** The move that put the game into its present state. */
+  /** The move that produced the game's current state. */
   readonly lastMove: FriendMessage;
-  /** Includes this game and all before it. */
+  /** The cumulative score up to and including this game. */
   readonly score: Score;
 }
 
@@ -209,7 +225,7 @@ interface Hands {
 
 export const noScore: Score = { won: 0, lost: 0, drawn: 0 };
 
-/** In the order of their last moves. */
+/** Returns the games of a conversation, ordered by their last move. */
 export function listGames({ mine, theirs }: Conversation): readonly GameRecord[] {
   const games = new Map<string, Hands & { lastMove: FriendMessage }>();
   for (const move of [...mine.move, ...theirs.move].sort(compareMessages)) {
@@ -217,7 +233,7 @@ export function listGames({ mine, theirs }: Conversation): readonly GameRecord[]
     const { game: id = move.id, hand = move.hidden?.hand } = move.content;
     const side = move.isMine ? "mine" : "theirs";
     const earlier = games.get(id);
-    // Two devices of one user can both move while offline. The first move counts, for both friends.
+    // Two offline devices of one user can each make a move. Both friends count only the first.
     if (earlier?.[side] !== undefined) continue;
     games.delete(id);
     games.set(id, { ...earlier, [side]: hand, lastMove: move });
@@ -225,23 +241,26 @@ export function listGames({ mine, theirs }: Conversation): readonly GameRecord[]
   let score = noScore;
   return [...games].map(([id, { lastMove, ...hands }]) => {
     const game = toGame(id, lastMove.atMs, hands);
-    if (game.is === "over") score = { ...score, [game.outcome]: score[game.outcome] + 1 };
+    if (game.state === "over") score = { ...score, [game.outcome]: score[game.outcome] + 1 };
     return { game, lastMove, score };
   });
 }
 
-/** The game that waits for the user, or else one that waits for the friend, or else the latest. */
+/**
+ * Returns the first of these that exists: a game waiting for the user, a game waiting for the
+ * friend, the latest game.
+ */
 export function findCurrentGame(records: readonly GameRecord[]): FriendGame | undefined {
   const games = records.map(({ game }) => game);
   return (
-    games.find(({ is }) => is === "my turn") ??
-    games.find(({ is }) => is === "their turn") ??
+    games.find(({ state }) => state === "my turn") ??
+    games.find(({ state }) => state === "their turn") ??
     games.at(-1)
   );
 }
 
 function toGame(id: string, atMs: number, { mine, theirs }: Hands): FriendGame {
-  if (mine === undefined) return { id, atMs, is: "my turn" };
-  if (theirs === undefined) return { id, atMs, is: "their turn", mine };
-  return { id, atMs, is: "over", mine, theirs, outcome: compareHands(mine, theirs) };
+  if (mine === undefined) return { id, atMs, state: "my turn" };
+  if (theirs === undefined) return { id, atMs, state: "their turn", mine };
+  return { id, atMs, state: "over", mine, theirs, outcome: compareHands(mine, theirs) };
 }

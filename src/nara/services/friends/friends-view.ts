@@ -1,4 +1,4 @@
-/** What a page shows about friends. Times are Unix milliseconds. */
+/** View models for friends, conversations and invitations. All times are Unix milliseconds. */
 import { msOf } from "../../base/nanoseconds.ts";
 import { jokeKeyOfReason } from "../../events/gestures.ts";
 import type { ServiceContext } from "../../runtime/service.ts";
@@ -29,39 +29,42 @@ import {
   type MailState,
   noScore,
 } from "./conversations.ts";
-import type { FarFriend, FarFriends } from "./far-friends.ts";
 import { fullCodeOf, type Invitation, shortCodeOf } from "./invitation.ts";
 import type { NaraCard } from "./mail.ts";
-import type { Mailbox, PostOfficeState } from "./mailbox.ts";
+import type { Mailbox, MailboxState } from "./mailbox.ts";
+import type { RemoteFriend, RemoteFriends } from "./remote-friends.ts";
 
-export type { FriendGame, MailState, NaraCard, PostOfficeState };
+export type { FriendGame, MailboxState, MailState, NaraCard };
 
-/** Something that one of two friends has done. */
-export interface MomentView {
+/** A message between this nara and a friend. */
+export interface FriendMessageView {
   readonly id: string;
-  /** The key of the friend, also if this nara has done it. */
+  /** The friend's public key, for both incoming and outgoing messages. */
   readonly key: string;
   readonly type: FriendMessage["content"]["type"];
   readonly atMs: number;
   readonly isMine: boolean;
   readonly state: MailState;
-  /** The text of a letter, the key of the joke of a tease (events/gestures.ts), or the id of a game. */
+  /**
+   * Depends on `type`: the text of a letter, the translation key of a tease's joke
+   * (events/gestures.ts), or the game id of a move. Otherwise "".
+   */
   readonly text: string;
-  /** The picture in a letter, whose text is then the caption. */
+  /** The dream picture attached to a letter. `text` is then its caption. */
   readonly dream?: DreamPicture | undefined;
 }
 
-/** A game, at the position of its last move. */
+/** A game in a conversation. It is listed at the position of its last move. */
 export interface GameEntry {
   readonly type: "game";
   readonly id: string;
   readonly atMs: number;
   readonly game: FriendGame;
-  /** After this game. */
+  /** The cumulative score after this game. */
   readonly score: Score;
 }
 
-export type ConversationEntry = MomentView | GameEntry;
+export type ConversationEntry = FriendMessageView | GameEntry;
 
 export interface ConversationView {
   /** Letters and games, oldest first. */
@@ -71,86 +74,107 @@ export interface ConversationView {
 
 export interface FriendView extends NaraCard {
   readonly sinceMs: number;
-  /** `invited`: this nara has accepted, and has not heard from the friend yet. `refused`: the friend takes no mail from it. */
-  readonly standing: "friend" | "invited" | "refused";
-  /** How it is in the other village in which it lives. Null for a neighbour, and while that is not known. */
+  /**
+   * The state of the friendship. `invited`: this nara has accepted an invitation, and the inviter
+   * has not responded yet. `rejected`: the friend's mailbox rejects mail from this nara.
+   */
+  readonly standing: "friend" | "invited" | "rejected";
+  /**
+   * The presence of a friend in another village. Null for a friend in this village, or while
+   * unknown.
+   */
   readonly elsewhere: "awake" | "asleep" | null;
-  /** Of a friend in another village. That of a neighbour is in its own view. */
-  readonly hat?: FarFriend["hat"];
+  /**
+   * The trend (a fashion, drawn as a hat) that a friend in another village follows. For a friend in
+   * this village, see the neighbour's status instead.
+   */
+  readonly hat?: RemoteFriend["hat"];
   readonly isBlocked: boolean;
   readonly unreadLetters: number;
-  readonly lastLetter: MomentView | null;
+  readonly lastLetter: FriendMessageView | null;
   /** The state of the latest message that this nara has sent, of any type. */
   readonly lastSentState: MailState | undefined;
-  /** The game in which it is my turn, or else the friend's, or else the latest one. */
+  /** The game waiting for the user, or else one waiting for the friend, or else the latest game. */
   readonly game: FriendGame | null;
-  /** The latest game that is over. */
-  readonly lastResult: Extract<FriendGame, { is: "over" }> | null;
+  /** The latest finished game. */
+  readonly lastResult: Extract<FriendGame, { state: "over" }> | null;
   readonly score: Score;
-  /** How often each has done it, in all their time. */
+  /** The total number of messages of each type that each side has sent. */
   readonly counts: Readonly<
     Record<"letter" | "wave" | "tease", { readonly mine: number; readonly theirs: number }>
   >;
-  /** It changes with each change of their history. */
+  /** Changes whenever the conversation changes. */
   readonly revision: number;
 }
 
 export interface InvitationView {
-  /** For the link (invitation.ts). It is secret. */
+  /** The invitation code for the link (invitation.ts). It contains the secret. */
   readonly code: string;
   readonly from: NaraCard;
   readonly expiresAtMs: number;
 }
 
 export interface BlockedView extends Pick<NaraCard, "key" | "name"> {
-  /** From the time of blocking. Undefined if it was unknown, or is that of a hidden stranger. */
+  /**
+   * The nara's profile at the time of blocking. Undefined if the profile was unknown. Also
+   * undefined for a nara that is not a friend, while `FriendsView.hidesStrangers` is true.
+   */
   readonly card?: NaraCard | undefined;
 }
 
 export interface FriendsView extends Pats {
-  /** In the order in which they became friends. */
+  /** All friends, oldest friendship first. */
   readonly all: readonly FriendView[];
-  /** Those of this nara that have not expired. `askedKey` is undefined for a link. */
+  /**
+   * The unexpired invitations that this nara has created. `askedKey` is the recipient of a friend
+   * request, and undefined for a link.
+   */
   readonly invitations: readonly (InvitationView & {
     readonly askedKey: string | undefined;
     readonly acceptedCount: number;
   })[];
-  /** Of naras that have asked this one. */
+  /** Incoming friend requests. */
   readonly requests: readonly InvitationView[];
-  /** The server hides strangers, so there are no friend requests. */
+  /**
+   * Whether the server is configured to hide naras that are not friends, which disables friend
+   * requests.
+   */
   readonly hidesStrangers: boolean;
   readonly blocked: readonly BlockedView[];
-  /** What friends who are not blocked have done lately, the oldest first. Letters have no text here. */
-  readonly news: readonly MomentView[];
-  /** Of friends who are not blocked. */
+  /** Recent messages from unblocked friends, oldest first. The text of letters is omitted. */
+  readonly news: readonly FriendMessageView[];
+  /** The number of unread letters from unblocked friends. */
   readonly unreadLetters: number;
-  readonly postOffice: PostOfficeState;
+  readonly mailbox: MailboxState;
 }
 
-interface ViewSources {
+interface FriendsViewDeps {
   readonly conversations: Conversations;
-  readonly farFriends: FarFriends;
+  readonly remoteFriends: RemoteFriends;
   readonly mailbox: Mailbox;
   myCard(): NaraCard;
 }
 
 const maxNews = 30;
 
-export function momentOf(
+export function toMessageView(
   conversations: Conversations,
   key: string,
   message: FriendMessage,
-): MomentView {
+): FriendMessageView {
   const { id, atMs, isMine, content } = message;
   const state = conversations.stateOf(key, message);
-  const moment = { id, key, type: content.type, atMs, isMine, state };
+  const view = { id, key, type: content.type, atMs, isMine, state };
   if (content.type === "letter")
-    return { ...moment, text: content.text, ...(content.dream && { dream: content.dream }) };
-  if (content.type === "tease") return { ...moment, text: jokeKeyOfReason("random", id) ?? "" };
-  return { ...moment, text: content.type === "move" ? (content.game ?? id) : "" };
+    return { ...view, text: content.text, ...(content.dream && { dream: content.dream }) };
+  if (content.type === "tease") return { ...view, text: jokeKeyOfReason("random", id) ?? "" };
+  return { ...view, text: content.type === "move" ? (content.game ?? id) : "" };
 }
 
-/** The last `count` letters and games, extended back to the first unread letter. */
+/**
+ * Returns the last `count` letters and games, or more if that is needed to include the first unread
+ * letter.
+ */
 export function conversationView(
   conversations: Conversations,
   key: string,
@@ -162,19 +186,22 @@ export function conversationView(
   const isLetter = ({ content }: FriendMessage): boolean => content.type === "letter";
   const [firstUnread] = [...unread].filter(isLetter).sort(compareMessages);
   const entries: ConversationEntry[] = [];
-  // Walks back from the end, so that the cost does not depend on the number of earlier letters.
+  // Iterate from the end, so that the cost does not depend on the number of earlier letters.
   const earlier = all.findLast((message) => {
     const record = games.get(message);
     if (record === undefined && !isLetter(message)) return false;
     const isBeforeUnread = firstUnread === undefined || compareMessages(message, firstUnread) < 0;
     if (entries.length >= count && isBeforeUnread) return true;
-    entries.push(record ? gameEntry(record) : momentOf(conversations, key, message));
+    entries.push(record ? gameEntry(record) : toMessageView(conversations, key, message));
     return false;
   });
   return { entries: entries.reverse(), hasEarlier: earlier !== undefined };
 }
 
-/** Has the id of its last move, so that a page treats each new state of a game as a new entry. */
+/**
+ * Builds the entry of a game. It takes the id of the last move, so that a page treats each new
+ * state of the game as a new entry.
+ */
 const gameEntry = ({ game, lastMove, score }: GameRecord): GameEntry => ({
   type: "game",
   id: lastMove.id,
@@ -189,39 +216,43 @@ export const invitationView = (invitation: Invitation): InvitationView => ({
   expiresAtMs: invitation.expiresAtMs,
 });
 
-/** An invitation of this nara. A short code needs a server that stores the rest. */
+/**
+ * Builds the view of an invitation that this nara created. Uses the short code if there is a server
+ * to resolve it.
+ */
 export const ownInvitationView = (invitation: Invitation, mailbox: Mailbox): InvitationView => ({
   ...invitationView(invitation),
   ...(mailbox.state() !== "none" && { code: shortCodeOf(invitation) }),
 });
 
-function friendView(friend: Friend, userData: UserData, sources: ViewSources): FriendView {
+function friendView(friend: Friend, userData: UserData, deps: FriendsViewDeps): FriendView {
   const { card, sinceMs, secret } = friend;
-  const { conversations, farFriends } = sources;
+  const { conversations, remoteFriends } = deps;
   const conversation = conversations.with(card.key);
   const { mine, theirs, unread, revision } = conversation;
-  const far = farFriends.of(card);
-  const count = (type: MomentView["type"]) => ({
+  const remote = remoteFriends.of(card);
+  const count = (type: FriendMessageView["type"]) => ({
     mine: mine[type].length,
     theirs: theirs[type].length,
   });
   const games = listGames(conversation);
-  const lastResult = games.map(({ game }) => game).findLast((game) => game.is === "over");
+  const lastResult = games.map(({ game }) => game).findLast((game) => game.state === "over");
   const [lastLetter] = latestOf([mine.letter, theirs.letter], 1);
   const [lastSent] = latestOf(Object.values(mine), 1);
   const lastSentState = lastSent && conversations.stateOf(card.key, lastSent);
   return {
     ...card,
-    aura: far?.aura ?? card.aura,
+    aura: remote?.aura ?? card.aura,
     sinceMs,
-    elsewhere: far === undefined ? null : far.isAwake ? "awake" : "asleep",
-    ...(far?.hat && { hat: { ...far.hat } }),
+    elsewhere: remote === undefined ? null : remote.isOnline ? "awake" : "asleep",
+    ...(remote?.hat && { hat: { ...remote.hat } }),
     lastSentState,
     standing:
-      lastSentState === "rejected" ? "refused" : secret === undefined ? "friend" : "invited",
+      lastSentState === "rejected" ? "rejected" : secret === undefined ? "friend" : "invited",
     isBlocked: isBlocked(userData, card.key),
     unreadLetters: [...unread].filter(({ content }) => content.type === "letter").length,
-    lastLetter: lastLetter === undefined ? null : momentOf(conversations, card.key, lastLetter),
+    lastLetter:
+      lastLetter === undefined ? null : toMessageView(conversations, card.key, lastLetter),
     game: findCurrentGame(games) ?? null,
     lastResult: lastResult ? { ...lastResult } : null,
     score: { ...(games.at(-1)?.score ?? noScore) },
@@ -230,18 +261,16 @@ function friendView(friend: Friend, userData: UserData, sources: ViewSources): F
   };
 }
 
-const newsOf = (conversations: Conversations, key: string): readonly MomentView[] =>
+const newsOf = (conversations: Conversations, key: string): readonly FriendMessageView[] =>
   latestOf(Object.values(conversations.with(key).theirs), maxNews)
-    .map((message) => momentOf(conversations, key, message))
-    .map((moment) =>
-      moment.type === "letter" ? { ...moment, text: "", dream: undefined } : moment,
-    );
+    .map((message) => toMessageView(conversations, key, message))
+    .map((view) => (view.type === "letter" ? { ...view, text: "", dream: undefined } : view));
 
-export function friendsView(nara: ServiceContext, sources: ViewSources): FriendsView {
+export function friendsView(nara: ServiceContext, deps: FriendsViewDeps): FriendsView {
   const { userData, clock, settings } = nara;
-  const { conversations, mailbox, myCard } = sources;
+  const { conversations, mailbox, myCard } = deps;
   const [nowMs, hidesStrangers] = [msOf(clock.nowNs()), settings.hidesStrangers()];
-  const all = listFriends(userData).map((friend) => friendView(friend, userData, sources));
+  const all = listFriends(userData).map((friend) => friendView(friend, userData, deps));
   const unblocked = all.filter((friend) => !friend.isBlocked);
   return {
     all,
@@ -266,6 +295,6 @@ export function friendsView(nara: ServiceContext, sources: ViewSources): Friends
       .slice(-maxNews),
     unreadLetters: unblocked.reduce((sum, friend) => sum + friend.unreadLetters, 0),
     ...readPats(userData),
-    postOffice: mailbox.state(),
+    mailbox: mailbox.state(),
   };
 }

@@ -1,13 +1,15 @@
 /**
- * Friends and everything that they send to each other: letters, waves, teases and moves. This is user
- * data, not part of the ledger (docs/explanation/friends.md). Commands identify a friend by public key.
- * They only write user data, so they work offline; the outbox reacts to the change.
+ * The friends service: contacts, and the letters, waves, teases and game moves that friends
+ * exchange (docs/explanation/friends.md). All of this is user data, and not part of the ledger.
+ *
+ * Commands identify a friend by public key. The conversation commands only write user data, so they
+ * work offline. The outbox observes the change and sends the mail.
  */
 
 import * as v from "valibot";
 import { msOf } from "../../base/nanoseconds.ts";
-import { accept, type Outcome, refuse } from "../../base/outcome.ts";
 import type { Cancel } from "../../base/ports.ts";
+import { err, ok, type Result } from "../../base/result.ts";
 import { keySchema } from "../../base/schemas.ts";
 import { cleanText, excessCharacters, isBlank, letterLimit } from "../../codec/written-text.ts";
 import { type Hand, hands } from "../../events/gestures.ts";
@@ -40,14 +42,23 @@ import {
   messages,
   sequenceFloors,
 } from "./conversations.ts";
-import { followFarFriends } from "./far-friends.ts";
-import { conversationView, friendsView, type MomentView, momentOf } from "./friends-view.ts";
+import {
+  conversationView,
+  type FriendMessageView,
+  friendsView,
+  toMessageView,
+} from "./friends-view.ts";
 import { cardSchema, directMail, type MessageContent, type NaraCard, newToken } from "./mail.ts";
 import { createInbox, createMailbox } from "./mailbox.ts";
 import { createOutbox } from "./outbox.ts";
+import { trackRemoteFriends } from "./remote-friends.ts";
 
-/** The server reports new mail, so polling only covers lost notifications and a lost store. */
+/**
+ * The server pushes new-mail notifications. Polling is only a fallback for lost notifications, and
+ * for a server that has lost its data.
+ */
 const pollIntervalMs = 300_000;
+// A pat is an anonymous greeting from someone who views this nara on a shared page.
 const maxRecentPats = 10;
 
 export const friendsService = builtInService({
@@ -62,11 +73,11 @@ export const friendsService = builtInService({
       name: me.name,
       id: me.id,
       personality,
-      nickname: settings.manners.nickname,
+      nickname: settings.preferences.nickname,
       aura: presence.own.aura(),
     });
     const conversations = indexConversations(userData);
-    const farFriends = followFarFriends(nara);
+    const remoteFriends = trackRemoteFriends(nara);
     const mailbox = createMailbox(nara, sync, myCard);
     const outbox = createOutbox(nara, { mailbox, conversations, myCard });
     const inbox = createInbox(nara, {
@@ -76,10 +87,10 @@ export const friendsService = builtInService({
       sendReceipt: outbox.sendReceipt,
       onMailFrom(key) {
         outbox.heardFrom(key);
-        farFriends.heardFrom(key);
+        remoteFriends.heardFrom(key);
       },
     });
-    nara.answer(directMail, ({ payload }) => {
+    nara.onRequest(directMail, ({ payload }) => {
       void inbox.receiveDirect(payload.sealed);
       return {};
     });
@@ -102,14 +113,15 @@ export const friendsService = builtInService({
 
     const poll = (): void => {
       mailbox.invalidate();
-      // Fetching first avoids resending messages whose receipts are waiting.
+      // Fetch before sending, to avoid resending messages whose receipts are waiting in the
+      // mailbox.
       void inbox.fetch().then(outbox.flush).then(takePats);
     };
     const onConnectionChange = (): void => {
       nara.viewChanged();
       if (server.state() === "disconnected") return;
       outbox.reconnected();
-      farFriends.refresh();
+      remoteFriends.refresh();
       poll();
     };
 
@@ -120,8 +132,8 @@ export const friendsService = builtInService({
           server.onStateChange(onConnectionChange),
           server.onMail(() => void inbox.fetch().then(takePats)),
           userData.onChange(outbox.flush),
-          userData.watch(friendships, farFriends.refresh),
-          // Mail may be waiting from friends that a restored backup has just added.
+          userData.watch(friendships, remoteFriends.refresh),
+          // Restoring a backup can add friends whose mail is already waiting.
           userData.watch(friendships, inbox.fetch),
           nara.every(() => pollIntervalMs, poll),
         ];
@@ -129,9 +141,11 @@ export const friendsService = builtInService({
       },
       stop() {
         for (const cancel of subscriptions) cancel();
-        for (const part of [inbox, outbox, mailbox, farFriends]) part.stop();
+        for (const part of [inbox, outbox, mailbox, remoteFriends]) part.stop();
       },
-      views: { friends: () => friendsView(nara, { conversations, farFriends, mailbox, myCard }) },
+      views: {
+        friends: () => friendsView(nara, { conversations, remoteFriends, mailbox, myCard }),
+      },
       commands: {
         ...befriendingCommands(nara, { conversations, mailbox, outbox, myCard }),
         ...conversationCommands(nara, conversations),
@@ -145,10 +159,10 @@ function conversationCommands(nara: ServiceContext, conversations: Conversations
   const texts = () => nara.texts().friends;
 
   const send = (transaction: Transaction, key: string, content: MessageContent) => {
-    if (isBlocked(userData, key)) return refuse(texts().isBlocked);
+    if (isBlocked(userData, key)) return err(texts().isBlocked);
     const [id, atMs] = [newToken(nara.random), msOf(nara.clock.nowNs())];
     const message = conversations.append(transaction, key, { id, atMs, content });
-    return accept(momentOf(conversations, key, message));
+    return ok(toMessageView(conversations, key, message));
   };
 
   const writeLetter = (
@@ -159,36 +173,36 @@ function conversationCommands(nara: ServiceContext, conversations: Conversations
   ) => {
     const text = cleanText(written).trim();
     const excess = excessCharacters(text, letterLimit);
-    if (isBlank(text)) return refuse(texts().emptyLetter);
-    if (excess > 0) return refuse(texts().longLetter(letterLimit.characters, excess));
+    if (isBlank(text)) return err(texts().emptyLetter);
+    if (excess > 0) return err(texts().longLetter(letterLimit.characters, excess));
     return send(transaction, key, { type: "letter", text, ...(dream && { dream }) });
   };
 
   const greet = (transaction: Transaction, key: string, type: "wave" | "tease") => {
     const { mine, undelivered } = conversations.with(key);
     const last = mine[type].at(-1);
-    if (last !== undefined && undelivered.has(last)) return refuse(texts().stillOnItsWay);
+    if (last !== undefined && undelivered.has(last)) return err(texts().stillOnItsWay);
     return send(transaction, key, { type });
   };
 
   const play = (transaction: Transaction, key: string, hand: Hand) => {
     const game = findCurrentGame(listGames(conversations.with(key)));
-    if (game?.is === "their turn") return refuse(texts().theirTurn);
-    const reply = game?.is === "my turn" && { game: game.id };
+    if (game?.state === "their turn") return err(texts().theirTurn);
+    const reply = game?.state === "my turn" && { game: game.id };
     return send(transaction, key, { type: "move", hand, ...reply });
   };
 
   const historyWith = (_: Transaction, key: string) =>
-    accept(conversations.with(key).all.map((message) => momentOf(conversations, key, message)));
+    ok(conversations.with(key).all.map((message) => toMessageView(conversations, key, message)));
 
   const conversationWith = (_: Transaction, key: string, count: number) =>
-    accept(conversationView(conversations, key, count));
+    ok(conversationView(conversations, key, count));
 
   const markRead = (transaction: Transaction, key: string, what: "letters" | "others") => {
     for (const { id, content } of conversations.with(key).unread)
       if ((content.type === "letter") === (what === "letters"))
         transaction.set(messageStates, messageRecordId(key, id), "read");
-    return accept(undefined);
+    return ok(undefined);
   };
 
   const removeFriend = (transaction: Transaction, key: string) => {
@@ -197,7 +211,7 @@ function conversationCommands(nara: ServiceContext, conversations: Conversations
     transaction.set(sequenceFloors, key, conversations.sequenceOf(key));
     for (const { id } of conversations.with(key).all)
       transaction.delete(messages, messageRecordId(key, id));
-    return accept(undefined);
+    return ok(undefined);
   };
 
   const findCard = (key: string): NaraCard | undefined => {
@@ -213,14 +227,14 @@ function conversationCommands(nara: ServiceContext, conversations: Conversations
     userData.transact((transaction) => {
       if (!shouldBlock) {
         transaction.delete(blockedCards, key);
-        return accept(transaction.delete(blockedNaras, key));
+        return ok(transaction.delete(blockedNaras, key));
       }
       if (userData.entries(blockedNaras).length >= maxBlocked)
-        return refuse(texts().tooManyBlocked(maxBlocked));
+        return err(texts().tooManyBlocked(maxBlocked));
       deleteRequestFrom(userData, transaction, key);
       const card = findCard(key);
       if (card !== undefined) transaction.set(blockedCards, key, card);
-      return accept(transaction.set(blockedNaras, key, name));
+      return ok(transaction.set(blockedNaras, key, name));
     });
 
   const markPatsRead = () =>
@@ -230,37 +244,45 @@ function conversationCommands(nara: ServiceContext, conversations: Conversations
       if (pats.length > 0) transaction.set(receivedPats, "all", { pats: read, patCount });
     });
 
-  /** Runs the command in a transaction, or fails if the key is not that of a friend. */
-  const withFriend = <Args extends readonly unknown[], Result>(
-    run: (transaction: Transaction, key: string, ...args: Args) => Outcome<Result>,
+  /**
+   * Wraps a command so that it runs in a transaction, and fails unless `key` belongs to a friend.
+   */
+  const withFriend = <Args extends readonly unknown[], Output>(
+    run: (transaction: Transaction, key: string, ...args: Args) => Result<Output>,
   ) => ({
     sends: false,
     run: (key: string, ...args: Args) =>
       userData.transact((transaction) =>
-        findFriend(userData, key) ? run(transaction, key, ...args) : refuse(texts().noFriend),
+        findFriend(userData, key) ? run(transaction, key, ...args) : err(texts().noFriend),
       ),
   });
 
   return {
-    /** Succeeds when the device has persisted the letter. Its state is in `historyWith`. */
+    /**
+     * Sends a letter. Succeeds as soon as the letter is persisted on this device. `historyWith`
+     * reports its delivery state.
+     */
     writeLetter: command({
       takes: [keySchema, v.string()],
-      ...withFriend<[string], MomentView>(writeLetter),
+      ...withFriend<[string], FriendMessageView>(writeLetter),
     }),
-    /** Sends a letter with the picture of a dream, and its caption as the text. */
+    /** Sends a letter with a dream picture. The text is the picture's caption. */
     sendDream: command({
       takes: [keySchema, v.string(), dreamPictureSchema],
-      ...withFriend<[string, DreamPicture], MomentView>(writeLetter),
+      ...withFriend<[string, DreamPicture], FriendMessageView>(writeLetter),
     }),
     greetFriend: command({
       takes: [keySchema, v.picklist(["wave", "tease"])],
       ...withFriend(greet),
     }),
-    /** Finishes the game that the friend has opened, or else opens one. */
+    /** Plays a hand: completes the game that the friend has started, or else starts a new one. */
     playWithFriend: command({ takes: [keySchema, v.picklist(hands)], ...withFriend(play) }),
-    /** All messages, oldest first. */
+    /** Returns all messages of a conversation, oldest first. */
     historyWith: command({ takes: [keySchema], ...withFriend(historyWith) }),
-    /** The given number of letters and games from the end, and more if an earlier letter is unread. */
+    /**
+     * Returns the given number of most recent letters and games, or more if an earlier letter is
+     * unread.
+     */
     conversationWith: command({
       takes: [keySchema, v.pipe(v.number(), v.integer(), v.minValue(1))],
       ...withFriend(conversationWith),
@@ -269,7 +291,10 @@ function conversationCommands(nara: ServiceContext, conversations: Conversations
       takes: [keySchema, v.picklist(["letters", "others"])],
       ...withFriend(markRead),
     }),
-    /** Also deletes the letters. The friend is not told, but its mail is rejected. */
+    /**
+     * Removes a friend and deletes the conversation. The friend is not notified, but further mail
+     * is rejected.
+     */
     removeFriend: command({ takes: [keySchema], ...withFriend(removeFriend) }),
     /** Blocks or unblocks any nara, given its key and name. */
     block: command({ takes: [keySchema, shortText, v.boolean()], sends: false, run: block }),

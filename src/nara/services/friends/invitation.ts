@@ -1,13 +1,14 @@
 /**
- * An invitation is a code that belongs after the `#` of a link, which browsers do not send. Whoever has its
- * secret may become a friend. The server knows only the ticket, from which the secret does not follow.
+ * Encodes and parses invitation codes. A code goes in the URL fragment, which browsers do not send
+ * to servers. Anyone who has the code's secret may become a friend. The server knows only the
+ * ticket, which is a one-way hash of the secret.
  *
  * | code | content | used |
  * |---|---|---|
  * | short | `NAME.SECRET`. The server stores the rest, encrypted with the secret | in links |
- * | full | everything, as a JSON list in base64url | in requests, without a server, and in links of version 0.2 |
+ * | full | the whole invitation, as a JSON array in base64url | in friend requests, without a server, and in links of version 0.2 |
  *
- * Both kinds end at a known point, so the parser ignores any text that follows them.
+ * Both formats are self-delimiting, so the parser ignores trailing text.
  */
 import { sha256 } from "@noble/hashes/sha2.js";
 import * as v from "valibot";
@@ -25,17 +26,21 @@ export const invitationSchema = v.object({
 });
 export type Invitation = v.InferOutput<typeof invitationSchema>;
 
-/** What both kinds of code contain. */
+/** The fields that both code formats contain. */
 export interface InvitationReference {
-  /** Of the inviter. */
+  /** The inviter's name. */
   readonly name: string;
   readonly secret: string;
 }
 
-/** 128 bits in base 36, which has no signs for Markdown to remove and no case to change. */
+/**
+ * The length of a 128-bit secret in base 36. That alphabet survives messaging apps: it is
+ * case-insensitive, and has no characters that Markdown would strip.
+ */
 const secretDigits = 25;
 const shortCode = new RegExp(`^([a-z0-9-]{1,63})\\.([a-z0-9]{${secretDigits}})`);
 
+/** Returns the ticket: the hash of the secret, by which the server identifies an invitation. */
 export const ticketOf = (secret: string): string =>
   sha256Hex(`nara invitation ticket v1\n${secret}`);
 
@@ -48,7 +53,7 @@ export const fullCodeOf = (invitation: Invitation): string =>
     .replaceAll("/", "_")
     .replaceAll("=", "");
 
-/** Reads either kind of code. Returns undefined if it is damaged or incomplete. */
+/** Parses a short or full code. Returns undefined if the code is malformed or truncated. */
 export function parseCode(code: string): InvitationReference | undefined {
   const full = parseFullCode(code);
   if (full !== undefined) return { name: full.from.name, secret: full.secret };
@@ -67,23 +72,24 @@ export function parseFullCode(code: string): Invitation | undefined {
   const text = fromUtf8(
     decodeBase64(base64.padEnd(4 * Math.ceil(base64.length / 4), "A")) ?? new Uint8Array(),
   );
-  // The list ends at the first bracket that is not inside a string.
+  // The JSON array ends at the first closing bracket outside a string.
   return fromJson(/^(?:"(?:[^"\\]|\\.)*"|[^"\]])*\]/.exec(text)?.[0]);
 }
 
-/** The name of the nara that invites. Undefined without a readable code. */
+/** Returns the inviter's name, or undefined if the code is missing or malformed. */
 export const inviterIn = (code = ""): string | undefined => parseCode(code)?.name;
 
 /**
- * Returns base64, for the server to store. The nonce is derived from the content, which includes the secret.
- * So an unchanged invitation has the same ciphertext, and causes no write on the server.
+ * Encrypts an invitation for storage on the server, and returns base64. Encryption is
+ * deterministic: the nonce is a hash of the plaintext, which includes the secret. An unchanged
+ * invitation therefore has the same ciphertext, and causes no write on the server.
  */
 export function encryptInvitation(invitation: Invitation): string {
   const json = toJson(invitation);
   return cipherOf(invitation.secret, json).encrypt(json);
 }
 
-/** Returns undefined if the server has altered it. */
+/** Decrypts a stored invitation. Returns undefined if the ciphertext has been tampered with. */
 export const decryptInvitation = (encrypted: string, secret: string): Invitation | undefined =>
   fromJson(cipherOf(secret).decrypt(encrypted));
 
@@ -92,12 +98,15 @@ const cipherOf = (secret: string, plaintext = "") =>
     bytes: (length) => sha256(utf8(plaintext)).slice(0, length),
   });
 
-/** A list without field names, so that the QR code of a full code stays small. */
+/**
+ * Serialises an invitation as an array without field names, to keep the QR code of a full code
+ * small.
+ */
 function toJson({ from, secret, expiresAtMs }: Invitation): string {
   const { key, name, nickname, id, aura, personality } = from;
   const { agreeableness, sociability, chill } = personality;
-  const looks = [aura.primary, aura.secondary, agreeableness, sociability, chill];
-  return JSON.stringify([secret, expiresAtMs, key, name, nickname, id, ...looks]);
+  const appearance = [aura.primary, aura.secondary, agreeableness, sociability, chill];
+  return JSON.stringify([secret, expiresAtMs, key, name, nickname, id, ...appearance]);
 }
 
 function fromJson(json: string | undefined): Invitation | undefined {

@@ -1,4 +1,7 @@
-/** The mail that friends exchange. It is untrusted input, so each part has a schema. */
+/**
+ * The format of the mail that friends exchange. Incoming mail is untrusted input, so every part has
+ * a schema.
+ */
 import { bytesToHex } from "@noble/hashes/utils.js";
 import * as v from "valibot";
 import type { Random } from "../../base/ports.ts";
@@ -20,7 +23,7 @@ export const sequenceSchema = v.pipe(v.number(), v.safeInteger(), v.minValue(0))
 const colour = v.pipe(v.string(), v.regex(/^(#[0-9A-F]{6})?$/));
 const trait = v.pipe(v.number(), v.minValue(0), v.maxValue(100));
 
-/** All that is needed to show a nara while it sleeps. */
+/** A card is a nara's public profile: everything needed to display the nara while it is offline. */
 export const cardSchema = v.object({
   key: keySchema,
   name: v.pipe(v.string(), v.check(isValidPeerName)),
@@ -35,23 +38,29 @@ const moveSchema = v.object({
   type: v.literal("move"),
   /** The id of the opening move. Absent in the opening move itself. */
   game: v.optional(tokenSchema),
-  /** Absent only in a challenge of version 0.2, whose hand follows in a second move. */
+  /**
+   * Absent only in an opening move from version 0.2 of the app, which reveals the hand in a later
+   * move.
+   */
   hand: v.optional(v.picklist(hands)),
 });
 
-/** Version 0.2 played with commit-and-reveal. Its three messages, stored or in flight, are read as moves. */
+/**
+ * Version 0.2 played rock-paper-scissors with a commit-reveal scheme. Its three message types,
+ * whether stored or in flight, are parsed as moves.
+ */
 const legacyMoveSchema = v.pipe(
   v.object({ ...moveSchema.entries, type: v.picklist(["challenge", "answer", "reveal"]) }),
   v.transform((move): v.InferOutput<typeof moveSchema> => ({ ...move, type: "move" })),
 );
 
-/** What stays in the history of two friends. */
+/** The content types that are stored in a conversation. */
 export const contentSchema = v.variant("type", [
   v.object({ type: v.picklist(["accept", "wave", "tease"]) }),
   v.object({
     type: v.literal("letter"),
     text: v.string(),
-    /** With a dream, the text is its caption. Version 0.2 shows only that. */
+    /** A dream picture, with `text` as its caption. Version 0.2 shows only the text. */
     dream: v.optional(dreamPictureSchema),
   }),
   moveSchema,
@@ -65,26 +74,27 @@ const mailSchema = v.object({
   from: cardSchema,
   /** Absent in mail from version 0.2, which ordered conversations by `atMs`. */
   sequence: v.optional(sequenceSchema),
-  /** See `Friend.secret`. It is "" on the wire when absent. */
+  /** The secret of an accepted invitation (see `Friend.secret`). On the wire, "" means absent. */
   secret: v.fallback(v.optional(tokenSchema), undefined),
   content: v.variant("type", [
     contentSchema,
-    /** The receiver has stored the mails with these ids. */
+    /** A receipt: its sender has stored the mail with these ids. */
     v.object({ type: v.literal("receipt"), ids: v.array(tokenSchema) }),
-    /** An invitation for the receiver alone. */
+    /** A friend request: an invitation that only the recipient can accept. */
     v.object({ type: v.literal("ask"), secret: tokenSchema, expiresAtMs: timeSchema }),
   ]),
 });
 export type Mail = v.InferOutput<typeof mailSchema> & { readonly sequence: number };
 
 /**
- * A reply in a game is sent as an `answer`. A cached page of version 0.2 would discard a `move`, and both
- * friends would then wait for each other.
+ * Converts content to its wire form. The second move of a game is sent with the legacy type
+ * `answer`, because the friend may still run a cached version 0.2 of the app. That version would
+ * discard a `move`, and both friends would wait for each other forever.
  */
 export const toWireContent = (content: Mail["content"]) =>
   content.type === "move" && content.game !== undefined ? { ...content, type: "answer" } : content;
 
-/** Sanitises the text of a letter. Returns undefined if the mail is malformed. */
+/** Parses mail, and sanitises the text of a letter. Returns undefined if the mail is malformed. */
 export function parseMail(json: string): Mail | undefined {
   const mail = parseJsonAs(mailSchema, json);
   if (mail?.content.type === "letter")
@@ -92,6 +102,7 @@ export function parseMail(json: string): Mail | undefined {
   return mail && { ...mail, sequence: mail.sequence ?? mail.atMs };
 }
 
+/** The push notification that each content type triggers, if any. */
 export const noticeOf: Partial<Record<Mail["content"]["type"], Notice>> = {
   letter: "letter",
   accept: "accepted",
@@ -105,8 +116,11 @@ const directOptions = {
   limits: { ...plazaLimits, stringBytes: apiLimits.mailBytes },
 } as const;
 
-/** Carries sealed mail to a nara that is online, without a mailbox. The reference has no such message. */
+/**
+ * The request that delivers encrypted mail directly to an online nara, bypassing the server's
+ * mailbox. The Go reference implementation has no such message.
+ */
 export const directMail = meshRequest("friends:mail", struct({ sealed: text }), {
   ...directOptions,
-  answer: meshRequest("friends:taken", struct({}), directOptions),
+  response: meshRequest("friends:taken", struct({}), directOptions),
 });

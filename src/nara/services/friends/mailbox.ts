@@ -1,6 +1,9 @@
-/** The receiving side of mail: who may write to this nara, and what happens to the mail that arrives. */
+/**
+ * The receiving side of mail. `createMailbox` maintains the allowlist of senders for this nara's
+ * mailbox on the server. `createInbox` fetches, applies and acknowledges incoming mail.
+ */
 import { msOf } from "../../base/nanoseconds.ts";
-import { accept } from "../../base/outcome.ts";
+import { ok } from "../../base/result.ts";
 import type { SignedMail } from "../../base/schemas.ts";
 import { type ApiParams, apiLimits } from "../../base/server-api.ts";
 import { sha256Hex } from "../../codec/sha256.ts";
@@ -35,31 +38,34 @@ import { encryptInvitation, ticketOf } from "./invitation.ts";
 import { type Mail, type NaraCard, parseMail } from "./mail.ts";
 
 /**
+ * The state of this nara's mailbox on the server.
+ *
  * | state | meaning |
  * |---|---|
  * | open | the server accepts mail for this nara |
- * | full | the server has no capacity for the latest list, so new friends cannot write yet |
+ * | full | the server has no capacity for the latest allowlist, so new friends cannot send mail yet |
  * | unreachable | the server does not respond |
- * | none | there is no server. Mail arrives only while both friends are online |
+ * | none | there is no server, so mail is delivered only while both friends are online |
  */
-export type PostOfficeState = "open" | "full" | "unreachable" | "none";
+export type MailboxState = "open" | "full" | "unreachable" | "none";
 
 export type Mailbox = ReturnType<typeof createMailbox>;
 
 /**
- * Tells the server who may write to this nara. The list is replaced as a whole, so a device pulls the
- * user data first. Otherwise it would lock out a friend who was added on another device.
+ * Keeps the server's allowlist up to date: the keys of friends, and the tickets (hashed secrets) of
+ * open invitations. Each update replaces the whole list, so the device pulls the synced user data
+ * first. Otherwise it would lock out a friend who was added on another device.
  */
 export function createMailbox(nara: ServiceContext, sync: Sync, myCard: () => NaraCard) {
   const { userData, server } = nara;
-  let lastResult: Exclude<PostOfficeState, "none"> = "open";
+  let lastResult: Exclude<MailboxState, "none"> = "open";
   let sentJson: string | undefined;
 
-  /** A user who has never made or accepted an invitation gets no mailbox on the server. */
+  /** A user who has never created or accepted an invitation gets no mailbox on the server. */
   const isInUse = (): boolean =>
     userData.ids(friendships).length > 0 || userData.ids(invitations).length > 0;
 
-  const buildList = (): ApiParams<"mailbox.update"> => {
+  const buildAllowlist = (): ApiParams<"mailbox.update"> => {
     const friends = listFriends(userData).slice(0, apiLimits.senders);
     const senders = friends.map(({ card }) => card.key);
     const tickets = listOpenInvitations(userData, msOf(nara.clock.nowNs()))
@@ -72,7 +78,8 @@ export function createMailbox(nara: ServiceContext, sync: Sync, myCard: () => Na
             ? encryptInvitation({ from: myCard(), secret, expiresAtMs })
             : undefined,
       }))
-      // An invitation that has brought this many unwanted senders stops working.
+      // Omit an invitation if its list of revoked senders (removed friends who had redeemed it)
+      // exceeds the server's limit.
       .filter(({ revoked }) => revoked.length <= apiLimits.revokedPerTicket)
       .slice(-apiLimits.tickets);
     return { senders, tickets, muted: senders.filter((key) => isBlocked(userData, key)) };
@@ -80,12 +87,12 @@ export function createMailbox(nara: ServiceContext, sync: Sync, myCard: () => Na
 
   const send = async (): Promise<typeof lastResult> => {
     if (!(await sync.ensurePulled())) return "unreachable";
-    const params = buildList();
+    const params = buildAllowlist();
     if (!isInUse() || JSON.stringify(params) === sentJson) return "open";
     const response = await server.request("mailbox.update", params);
     sentJson = response.ok ? JSON.stringify(params) : undefined;
     if (response.ok) return "open";
-    return response.refusal === "quota" ? "full" : "unreachable";
+    return response.error === "quota" ? "full" : "unreachable";
   };
 
   const task = createBackgroundTask(nara, async () => {
@@ -96,15 +103,15 @@ export function createMailbox(nara: ServiceContext, sync: Sync, myCard: () => Na
     return lastResult === "open";
   });
 
-  const state = (): PostOfficeState =>
+  const state = (): MailboxState =>
     (({ connected: lastResult, disconnected: "unreachable", unsupported: "none" }) as const)[
       server.state()
     ];
 
   return {
-    /** Sends the list if it has changed. Failures are retried in the background. */
-    update: (): Promise<PostOfficeState> => task.run().then(state),
-    /** The server may have lost the list, so the next update sends it again. */
+    /** Sends the allowlist if it has changed. Failures are retried in the background. */
+    update: (): Promise<MailboxState> => task.run().then(state),
+    /** Forces the next update to resend the allowlist, in case the server has lost it. */
     invalidate(): void {
       sentJson = undefined;
     },
@@ -121,19 +128,23 @@ export interface InboxDeps {
   sendReceipt(friendKey: string, messageId: string): void;
 }
 
-/** Mail that is on the device, but not acknowledged yet. */
+/** Mail that has been processed on this device, but not yet acknowledged. */
 interface StoredMail {
-  /** Undefined for mail that came directly. */
+  /** The mail's slot in the server's mailbox. Undefined for directly delivered mail. */
   readonly slot: string | undefined;
-  /** Undefined for receipts and invalid mail, which need not wait for sync. */
+  /**
+   * The stored message. Undefined for receipts, friend requests and invalid mail, which can be
+   * acknowledged without waiting for sync.
+   */
   readonly message?: { readonly friendKey: string; readonly id: string };
 }
 
 /**
- * Receives mail, from the server's mailbox or directly from a friend who is online.
+ * Receives mail from the server's mailbox, or directly from an online friend.
  *
- * Invariant: a message is acknowledged, to the server and with a receipt to its sender, only after it
- * is in the synced copy. Without sync, it must be on the device. The user sees it before that.
+ * Invariant: a message is acknowledged (to the server, and with a receipt to its sender) only after
+ * it is durable. That means uploaded by sync, or persisted on this device if sync is off. The user
+ * can see the message earlier.
  */
 export function createInbox(nara: ServiceContext, deps: InboxDeps) {
   const { userData, server } = nara;
@@ -142,13 +153,16 @@ export function createInbox(nara: ServiceContext, deps: InboxDeps) {
   const slotsOf = (mails: Iterable<StoredMail>): string[] =>
     [...mails].flatMap(({ slot }) => slot ?? []).slice(-apiLimits.mailboxSize);
 
-  /** @returns false if the directory or the device has failed, so that the mail must be retried */
+  /**
+   * Decrypts, verifies and applies one mail. Returns false if the directory lookup or the local
+   * write failed, so that the mail must be retried.
+   */
   const receive = async (sealed: string, receivedAtMs: number, slot?: string): Promise<boolean> => {
     const discard = (): true => {
       if (slot !== undefined) unacknowledged.set(slot, { slot });
       return true;
     };
-    const opened = await nara.airmail.open(sealed);
+    const opened = await nara.sealedBox.open(sealed);
     const mail = opened && parseMail(opened.signed.text);
     if (mail === undefined || mail.from.key !== opened?.fromKey) {
       nara.drops.count("malformed");
@@ -156,15 +170,16 @@ export function createInbox(nara: ServiceContext, deps: InboxDeps) {
     }
     if (mail.content.type === "ask" && nara.settings.hidesStrangers()) return discard();
     const { key: friendKey, name } = mail.from;
-    // A friend is known by key, even if another nara has taken the name since.
+    // A friend is identified by key, even if another nara has since taken the name.
     const isKnown = findFriend(userData, friendKey)?.card.name === name;
     const verdict = isKnown ? "valid" : await verifyCard(nara, mail.from);
     if (verdict === "unavailable") return false;
-    // Without a receipt, an honest sender retries after it has connected, and so has claimed its name.
+    // The sender's name may not be in the server's directory yet. An honest sender gets no receipt
+    // and retries later, by which time the server has registered the name.
     if (verdict !== "valid") return discard();
     const { signed } = opened;
     const needsReceipt = await userData.transact((transaction) =>
-      accept(applyMail(mail, { userData, conversations, transaction, receivedAtMs, signed })),
+      ok(applyMail(mail, { userData, conversations, transaction, receivedAtMs, signed })),
     );
     if (!needsReceipt.ok) return false;
     if (findFriend(userData, friendKey)) deps.onMailFrom(friendKey);
@@ -179,7 +194,8 @@ export function createInbox(nara: ServiceContext, deps: InboxDeps) {
     if (stored.length === 0) return true;
     const result = await sync.flush();
     if (result === "offline") return false;
-    // Messages that are not durable stay in the mailbox, where the user's other devices find them.
+    // Messages that are not durable stay in the mailbox, where the user's other devices can fetch
+    // them.
     const safe = stored.filter(([, { message }]) => result === "durable" || message === undefined);
     const slots = slotsOf(safe.map(([, mail]) => mail));
     if (slots.length > 0 && !(await server.request("mail.acknowledge", { slots })).ok) return false;
@@ -191,7 +207,7 @@ export function createInbox(nara: ServiceContext, deps: InboxDeps) {
   });
 
   const fetchAll = async (): Promise<boolean> => {
-    // This also pulls the user data, which may contain the sender or the invitation.
+    // The update also pulls the synced user data, which may contain the sender or the invitation.
     const state = await mailbox.update();
     if (state === "unreachable") return false;
     if (state === "none") return true;
@@ -210,7 +226,7 @@ export function createInbox(nara: ServiceContext, deps: InboxDeps) {
   return {
     /** Fetches the waiting mail. Failures are retried in the background. */
     fetch: fetching.run,
-    /** Resolves with false if the mail could not be processed now. */
+    /** Processes directly delivered mail. Resolves to false if it cannot be processed now. */
     receiveDirect: (sealed: string): Promise<boolean> =>
       receive(sealed, msOf(nara.clock.nowNs())).finally(acknowledge),
     stop(): void {
@@ -224,18 +240,21 @@ export interface MailContext {
   readonly userData: UserData;
   readonly conversations: Conversations;
   readonly transaction: Transaction;
-  /** When the server received the mail, or else this nara. Unix milliseconds. */
+  /**
+   * When the server received the mail, or when this nara did for direct mail. Unix milliseconds.
+   */
   readonly receivedAtMs: number;
   /** The mail as its sender signed it. */
   readonly signed: SignedMail;
 }
 
 /**
- * Applies incoming mail to the user data. Only friends can write, and only a valid invitation makes a
- * sender a friend. Mail from blocked naras is discarded. Applying the same mail twice has no further effect.
+ * Applies incoming mail to the user data. Idempotent. Apart from friend requests, only mail from
+ * friends is accepted, and only a valid invitation makes a sender a friend. Mail from blocked naras
+ * is discarded.
  *
- * @param mail its signature and the name of its sender must have been verified
- * @returns whether the sender is owed a receipt, which is also the case for a duplicate
+ * @param mail Mail whose signature and sender name have already been verified.
+ * @returns Whether the sender needs a receipt, which is also true for a duplicate.
  */
 function applyMail(mail: Mail, context: MailContext): boolean {
   const { userData, conversations, transaction, receivedAtMs } = context;
@@ -243,7 +262,7 @@ function applyMail(mail: Mail, context: MailContext): boolean {
   if (isBlocked(userData, from.key)) return false;
   if (content.type === "ask") {
     const others = listRequests(userData).filter((request) => request.from.key !== from.key);
-    // A nickname is free text, which a stranger must not be able to deliver.
+    // Strip the nickname, because a stranger must not be able to deliver free text.
     const request = {
       from: { ...from, nickname: "" },
       secret: content.secret,
@@ -270,7 +289,10 @@ function applyMail(mail: Mail, context: MailContext): boolean {
   return true;
 }
 
-/** @returns whether the sender has become a friend */
+/**
+ * Adds the sender as a friend if the mail carries a valid invitation secret. Returns whether it
+ * did.
+ */
 function redeemInvitation({ from, secret }: Mail, context: MailContext): boolean {
   const { userData, transaction, receivedAtMs } = context;
   const invitation = secret === undefined ? undefined : userData.get(invitations, secret);
@@ -289,13 +311,17 @@ function redeemInvitation({ from, secret }: Mail, context: MailContext): boolean
   return true;
 }
 
-/** A challenge of version 0.2 did not carry its hand, so the hand is sent when the friend has moved. */
+/**
+ * Completes a rock-paper-scissors game that the user started with version 0.2 of the app. That
+ * version withheld the user's hand from the opening move, so the hand is sent once the friend has
+ * moved.
+ */
 function finishLegacyGame({ from, sequence }: Mail, game: string, context: MailContext): void {
   const { conversations, transaction, receivedAtMs: atMs } = context;
   const { byId } = conversations.with(from.key);
   const hidden = byId.get(game)?.hidden;
   if (hidden === undefined) return;
-  // The id is deterministic, so two devices that receive the same answer create the same message.
+  // The id is deterministic, so two devices that receive the same move create the same message.
   const id = sha256Hex(`reveal ${hidden.nonce}`).slice(0, 32);
   const content = { type: "move", game, hand: hidden.hand } as const;
   if (!byId.has(id)) conversations.append(transaction, from.key, { id, atMs, content }, sequence);

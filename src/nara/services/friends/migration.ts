@@ -1,7 +1,10 @@
 /**
- * Converts the single document in which version 0.2 stored friends and letters. The same user may
- * have several such documents, on devices and in backup files. The timestamps are chosen so that the
- * most advanced state wins among them, and so that any later change wins over all of them.
+ * Migrates the single JSON document in which version 0.2 stored friends and letters to user data
+ * records.
+ *
+ * A user may have several such documents, on different devices and in backup files. Records merge
+ * by last-writer-wins, so the migration assigns artificial timestamps: among the documents, the
+ * most advanced state wins, and any change made after the migration wins over all of them.
  */
 import * as v from "valibot";
 import { keySchema, parseJsonAs, timeSchema, tokenSchema } from "../../base/schemas.ts";
@@ -42,7 +45,10 @@ const documentSchema = v.object({
   push: v.string(),
 });
 
-/** Read as milliseconds, these seconds are in 1970, before every real change. */
+/**
+ * Converts a time to seconds. Used as a millisecond timestamp, the result lies in 1970, so it
+ * preserves order but precedes every real change.
+ */
 const seconds = (timeMs: number): number => Math.min(Math.floor(timeMs / 1000), 2 ** 32);
 
 export const migrateFriends: Migration = (json, { set, setLocal, delete: remove }) => {
@@ -56,13 +62,14 @@ export const migrateFriends: Migration = (json, { set, setLocal, delete: remove 
     if (secret === "") set(contacts.profiles, card.key, card, history.length);
     for (const { id, deed: content, state, ...entry } of history) {
       const recordId = messageRecordId(card.key, id);
-      // The conversation was ordered by time, so the Lamport clock continues from there.
+      // Version 0.2 ordered conversations by time, so the time becomes the Lamport clock value.
       set(messages, recordId, { ...entry, content, sequence: entry.atMs }, 0);
       if (state === "delivered" || state === "read") set(messageStates, recordId, state, 0);
     }
   }
   for (const { secret, expiresAtMs, askedKey, usedBy } of old.invitations) {
-    // Withdrawing an invitation shortened it, so the earlier expiry must win.
+    // Withdrawing an invitation shortened its lifetime, so the record with the earlier expiry must
+    // win.
     const invitation = { expiresAtMs, askedKey: askedKey || undefined };
     set(contacts.invitations, secret, invitation, 2 ** 32 - seconds(expiresAtMs));
     for (const key of usedBy) set(contacts.redemptions, `${secret} ${key}`, true, 0);

@@ -1,13 +1,13 @@
 /**
- * Sends messages and receipts with at-least-once delivery: a message is resent until its receipt
- * arrives, and the recipient deduplicates by id. Without a mailbox, mail goes directly to a friend
- * who is online.
+ * Sends messages and receipts to friends. Delivery is at-least-once: a message is resent until its
+ * receipt arrives, and the recipient deduplicates by id. If a friend has no mailbox on the server,
+ * mail is sent directly while the friend is online.
  *
  * | last result | next attempt |
  * |---|---|
- * | sent | after an hour or a reconnect, because the server may have lost it |
+ * | sent | after an hour or a reconnect, because the server may have lost the mail |
  * | full, no-mailbox | with exponential backoff, after a reconnect, or when the friend sends mail |
- * | rejected, erased | only at the next start or when the friend sends mail. The friend's list may have been stale |
+ * | rejected, erased | only after a restart or when the friend sends mail, in case the friend's allowlist was stale |
  */
 
 import { msOf } from "../../base/nanoseconds.ts";
@@ -24,10 +24,10 @@ import {
   messageRecordId,
   messageStates,
 } from "./conversations.ts";
-import { isOnlineHere } from "./far-friends.ts";
 import { ticketOf } from "./invitation.ts";
 import { directMail, type Mail, type NaraCard, newToken, noticeOf, toWireContent } from "./mail.ts";
 import type { Mailbox } from "./mailbox.ts";
+import { isOnlineHere } from "./remote-friends.ts";
 
 export interface OutboxDeps {
   readonly mailbox: Mailbox;
@@ -43,13 +43,13 @@ interface Attempt {
   readonly result: SendResult;
   /** Monotonic milliseconds. */
   readonly atMs: number;
-  /** How many attempts in a row had the same result before this one. */
+  /** The number of consecutive earlier attempts with the same result. */
   readonly repeats: number;
 }
 
 const backoff = { firstMs: 30_000, maxMs: 3_600_000 };
 const directTimeoutMs = 5000;
-/** This many ids fit into the size of one letter. */
+/** Chosen so that a receipt is no larger than a letter may be. */
 const idsPerReceipt = 200;
 
 export type MailOutbox = ReturnType<typeof createOutbox>;
@@ -59,7 +59,7 @@ export function createOutbox(nara: ServiceContext, deps: OutboxDeps) {
   const { mailbox, conversations } = deps;
   /** The last attempt for each undelivered message, by id. */
   const attempts = new Map<string, Attempt>();
-  /** The ids of the messages that need a receipt, by the key of their sender. */
+  /** The ids of the messages that need a receipt, by the sender's public key. */
   const owedReceipts = new Map<string, Set<string>>();
 
   const compose = (friendKey: string, content: Mail["content"]): Outgoing => ({
@@ -69,7 +69,10 @@ export function createOutbox(nara: ServiceContext, deps: OutboxDeps) {
     content,
   });
 
-  /** Picks the fields one by one, because a stored message also has local ones. */
+  /**
+   * Signs and encrypts mail. The fields are copied explicitly, because a stored message also has
+   * local fields that must not be sent.
+   */
   const seal = (toKey: string, { id, atMs, sequence, content }: Outgoing, secret?: string) => {
     const mail = {
       id,
@@ -79,17 +82,21 @@ export function createOutbox(nara: ServiceContext, deps: OutboxDeps) {
       secret: secret ?? "",
       from: deps.myCard(),
     };
-    return nara.airmail.seal(toKey, JSON.stringify(mail));
+    return nara.sealedBox.seal(toKey, JSON.stringify(mail));
   };
 
-  const callDirectly = async ({ key, name }: Recipient, mail: Outgoing, secret?: string) => {
+  const sendDirectly = async ({ key, name }: Recipient, mail: Outgoing, secret?: string) => {
     const sealed = await seal(key, mail, secret);
     if (sealed === undefined) return false;
     const to = nara.contact(name) ?? { name, id: namePrefix + name };
-    return (await nara.call(directMail, { sealed }, { to, timeoutMs: directTimeoutMs })).ok;
+    return (await nara.request(directMail, { sealed }, { to, timeoutMs: directTimeoutMs })).ok;
   };
 
-  /** Anybody can forge an invitation from a Go nara, which would log warnings about unknown messages. */
+  /**
+   * Returns whether mail can be sent directly. If the friend has not yet confirmed the friendship,
+   * the friend must also be running in a browser. Anyone can forge an invitation in the name of a
+   * Go nara (the reference implementation), which would log a warning for each mail.
+   */
   const acceptsDirectMail = ({ card, secret }: Friend): boolean =>
     isOnlineHere(nara, card) && (secret === undefined || isInBrowser(card));
   const isInBrowser = (to: Recipient): boolean =>
@@ -102,7 +109,7 @@ export function createOutbox(nara: ServiceContext, deps: OutboxDeps) {
     content: Mail["content"],
   ): Promise<"sent" | "full" | "unreachable"> => {
     const mail = compose(to.key, content);
-    if (isOnlineHere(nara, to) && isInBrowser(to) && (await callDirectly(to, mail))) return "sent";
+    if (isOnlineHere(nara, to) && isInBrowser(to) && (await sendDirectly(to, mail))) return "sent";
     const sealed = await seal(to.key, mail);
     if (sealed === undefined) return "unreachable";
     const response = await server.request("mail.sendFriendRequest", {
@@ -113,13 +120,16 @@ export function createOutbox(nara: ServiceContext, deps: OutboxDeps) {
     return response.ok ? response.value : "unreachable";
   };
 
-  /** @returns one result for each mail; undefined if the server has not responded */
+  /**
+   * Sends a batch to the friend's mailbox. Returns one result per mail, or undefined if the request
+   * failed.
+   */
   const sendToServer = async ({ card, secret }: Friend, batch: readonly Outgoing[]) => {
     const ticket = secret === undefined ? undefined : ticketOf(secret);
     const mails = [];
     for (const mail of batch) {
       const sealed = await seal(card.key, mail, secret);
-      // The friend's key is not a point on the curve.
+      // Encryption fails only if the friend's key is not a valid curve point.
       if (sealed === undefined) return batch.map((): SendResult => "rejected");
       mails.push({
         to: card.key,
@@ -138,7 +148,7 @@ export function createOutbox(nara: ServiceContext, deps: OutboxDeps) {
       const { byId, undelivered } = conversations.with(friendKey);
       for (const [index, { id }] of batch.entries()) {
         const [message, result] = [byId.get(id), results[index]];
-        // The receipt can overtake the server's response.
+        // The receipt can arrive before the server's response.
         if (result === undefined || message === undefined || !undelivered.has(message)) continue;
         const previous = attempts.get(id);
         const repeats = previous?.result === result ? previous.repeats + 1 : 0;
@@ -159,7 +169,10 @@ export function createOutbox(nara: ServiceContext, deps: OutboxDeps) {
     return clock.monotonicMs() - attempt.atMs >= delayMs;
   };
 
-  /** The receipts come first, so that letters cannot take the last slots of the mailbox from them. */
+  /**
+   * Returns the mail that is due for a friend. Receipts come first, so that letters cannot take the
+   * last free slots of the mailbox.
+   */
   const dueMailFor = (friend: Friend): Outgoing[] => {
     const { key } = friend.card;
     const receipts = chunks([...(owedReceipts.get(key) ?? [])], idsPerReceipt).map((ids) =>
@@ -169,7 +182,7 @@ export function createOutbox(nara: ServiceContext, deps: OutboxDeps) {
     return [...receipts, ...due.sort(compareMessages)];
   };
 
-  /** @returns false if the server has not responded */
+  /** Sends all due mail to one friend. Returns false if a request to the server failed. */
   const sendTo = async (friend: Friend, hasServer: boolean): Promise<boolean> => {
     const { card, secret } = friend;
     let isReachable = acceptsDirectMail(friend);
@@ -181,8 +194,9 @@ export function createOutbox(nara: ServiceContext, deps: OutboxDeps) {
       await recordResults(card.key, batch, results);
       for (const [index, mail] of batch.entries()) {
         if (isReachable && results[index] === "no-mailbox")
-          isReachable = await callDirectly(card, mail, secret);
-        // A receipt gets one attempt. If it is lost, the message comes again.
+          isReachable = await sendDirectly(card, mail, secret);
+        // A receipt is sent only once. If it is lost, the friend resends the message, which
+        // triggers a new receipt.
         if (mail.content.type === "receipt")
           for (const id of mail.content.ids) owedReceipts.get(card.key)?.delete(id);
       }
@@ -191,11 +205,11 @@ export function createOutbox(nara: ServiceContext, deps: OutboxDeps) {
   };
 
   const sendAll = async (): Promise<boolean> => {
-    // The own mailbox comes first, so that it accepts the receipts and replies.
+    // Update this nara's own mailbox first, so that it accepts the receipts and replies.
     const state = await mailbox.update();
     if (state === "unreachable") return false;
     forgetAttempts(({ friendKey }) => conversations.with(friendKey).undelivered.size === 0);
-    if (nara.settings.manners.readOnly) return true;
+    if (nara.settings.preferences.readOnly) return true;
     for (const friend of listFriends(userData).filter(({ card }) => !isBlocked(userData, card.key)))
       if (!(await sendTo(friend, state !== "none"))) return false;
     return true;
@@ -215,11 +229,15 @@ export function createOutbox(nara: ServiceContext, deps: OutboxDeps) {
       owedReceipts.set(friendKey, (owedReceipts.get(friendKey) ?? new Set()).add(messageId));
       void task.run();
     },
-    /** Sends a friend request once: directly to a neighbour who responds, and otherwise through the server. */
+    /**
+     * Sends a friend request without retries: directly if the recipient is a reachable neighbour,
+     * and otherwise through the server.
+     */
     sendRequest,
     heardFrom(key: string): void {
       forgetAttempts(({ friendKey, result }) => friendKey === key && result !== "sent");
-      // Mail often arrives in bursts, and the receipts for some of these messages may be among it.
+      // Wait a second before resending, because mail often arrives in bursts that may include the
+      // missing receipts.
       if (conversations.with(key).undelivered.size > 0) nara.after(1000, task.run);
     },
     reconnected: () => forgetAttempts((attempt) => !isFinal(attempt)),

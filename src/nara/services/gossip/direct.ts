@@ -1,35 +1,39 @@
 /**
- * Delivers a social event, such as a tease, to the nara that it is meant for. If that fails, the
- * event is published on the plaza, or sent with the next zines. (docs/reference/protocol/events-and-ledger.md
- * §7; docs/reference/protocol/presence-and-life.md §7)
+ * Delivers a social event, such as a tease, directly to its target over the mesh. If that fails,
+ * the event is published on the plaza or, as a last resort, sent with the next zines
+ * (docs/reference/protocol/events-and-ledger.md §7; docs/reference/protocol/presence-and-life.md
+ * §7).
  */
 
-import { accept, type Outcome, refuse } from "../../base/outcome.ts";
+import { err, ok, type Result } from "../../base/result.ts";
 import { type SocialPayload, social } from "../../events/social.ts";
-import { canCall } from "../../neighbours/neighbour.ts";
+import { canReach } from "../../neighbours/neighbour.ts";
 import { builtInService } from "../../runtime/service.ts";
 
 /**
- * | way | meaning |
+ * How an event was delivered.
+ *
+ * | value | meaning |
  * |---|---|
- * | direct | the event was sent directly to the other nara |
- * | plaza | it was published on the plaza, where everybody can read it |
- * | zine | it will be sent with the next zines |
+ * | direct | sent to the target over the mesh |
+ * | plaza | published on the plaza, where everybody can read it |
+ * | zine | will be sent with the next zines |
  */
-export type DeliveryWay = "direct" | "plaza" | "zine";
+export type DeliveryRoute = "direct" | "plaza" | "zine";
 
 export interface Delivery {
-  readonly way: DeliveryWay;
+  readonly route: DeliveryRoute;
   /**
-   * Whether the other nara keeps the event, for the way `direct`. It does not if its personality
-   * ignores such events. Its owner sees a tease in any case (trust/intake.ts).
+   * Whether the target stored the event in its ledger. Always false unless `route` is "direct".
+   * Depending on its personality, a target may discard a social event. Its user sees a tease even
+   * then (trust/ingestion.ts).
    */
-  readonly isKept: boolean;
+  readonly isStored: boolean;
 }
 
 /** The result of a tease (services/social/social.ts). */
 export interface TeaseDelivery extends Delivery {
-  /** The text of the tease, or the key of its joke (quips.ts). */
+  /** The text of the tease, or the translation key of a predefined joke (quips.ts). */
   readonly words: string;
 }
 
@@ -39,32 +43,36 @@ export const directService = builtInService({
     const hasZines = (): boolean =>
       nara.settings.transport.mode() !== "mqtt" && nara.mesh.address() !== "";
 
-    /** Signs a social event and delivers it to `name`. Gives its id, or a refusal if there is no way to deliver it. */
+    /**
+     * Signs a social event and delivers it to `name`. Resolves with the event id and the route, or
+     * with an error message for the user.
+     */
     const deliver = async (
       name: string,
       payload: Partial<SocialPayload>,
-    ): Promise<Outcome<Delivery & { readonly id: string }>> => {
-      const isCallable = canCall(nara, name);
-      if (!isCallable && !nara.plaza.isOpen() && !hasZines()) {
-        return refuse(nara.texts().refusals.notConnected);
+    ): Promise<Result<Delivery & { readonly id: string }>> => {
+      const isReachable = canReach(nara, name);
+      if (!isReachable && !nara.plaza.isOpen() && !hasZines()) {
+        return err(nara.texts().commandErrors.notConnected);
       }
       const emitted = nara.emit(social, payload);
       if (!emitted.ok) {
-        const { saidSame, notSent } = nara.texts().refusals;
-        return refuse(emitted.refusal === "duplicate" ? saidSame : notSent);
+        const { saidSame, notSent } = nara.texts().commandErrors;
+        return err(emitted.error === "duplicate" ? saidSame : notSent);
       }
       const { id } = emitted.value;
-      const sent = isCallable ? await nara.mesh.client.sendEvent(name, emitted.value) : undefined;
-      if (sent?.ok) return accept({ id, way: "direct", isKept: sent.value });
+      const sent = isReachable ? await nara.mesh.client.sendEvent(name, emitted.value) : undefined;
+      if (sent?.ok) return ok({ id, route: "direct", isStored: sent.value });
       if (nara.plaza.isOpen()) {
         nara.publish(social, emitted.value);
-        return accept({ id, way: "plaza", isKept: false });
+        return ok({ id, route: "plaza", isStored: false });
       }
-      // Zines contain only what the nara remembers, and its personality may ignore the event.
+      // Zines are built from the ledger, so check that the event is there. Depending on its
+      // personality, a nara does not store all of its own social events.
       if (hasZines() && nara.ledger.has(id)) {
-        return accept({ id, way: "zine", isKept: false });
+        return ok({ id, route: "zine", isStored: false });
       }
-      return refuse(nara.texts().refusals.cannotReach(name));
+      return err(nara.texts().commandErrors.cannotReach(name));
     };
     return { deliver };
   },

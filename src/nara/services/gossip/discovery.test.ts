@@ -1,24 +1,28 @@
 import { expect, test } from "vitest";
 import { createNobleCrypto } from "../../../adapters/crypto/noble-crypto.ts";
-import { accept } from "../../base/outcome.ts";
+import { ok } from "../../base/result.ts";
 import { heyThere, heyTherePayload } from "../../events/presence.ts";
 import { builtInService } from "../../runtime/service.ts";
 import { createMockRuntime, mockAddressOf } from "../../testing/mock-runtime.ts";
 import { createDiscovery } from "./discovery.ts";
 
-const addressed = {
-  send: async () => accept({ status: 200, headers: new Map(), body: new Uint8Array() }),
+const transportWithAddress = {
+  send: async () => ok({ status: 200, headers: new Map(), body: new Uint8Array() }),
   serve: () => () => {},
   address: () => "10.0.0.1",
-  trouble: () => "",
+  unreachableReason: () => "",
   onChange: () => () => {},
 };
 
-/** A nara that finds bob, who answers its zine. @param saysHeyThere bob has just said hey_there */
+/**
+ * Lets a nara discover bob and exchange a zine with him. Returns the payloads of its `seen` events.
+ *
+ * @param saysHeyThere Whether bob has just published a hey_there.
+ */
 async function findBob(saysHeyThere: boolean) {
   const gossip = builtInService({
     name: "gossip",
-    setup: (nara) => createDiscovery(nara, async () => accept(undefined)),
+    setup: (nara) => createDiscovery(nara, async () => ok(undefined)),
   });
   const hints = async () => [
     { name: "bob", publicKey: mock.peer("bob").publicKey, meshIp: mockAddressOf("bob") },
@@ -27,7 +31,7 @@ async function findBob(saysHeyThere: boolean) {
     settings: { transport: "gossip" },
     services: [gossip],
     crypto: createNobleCrypto(),
-    transport: { ...addressed, hints },
+    transport: { ...transportWithAddress, hints },
   });
   const bob = mock.peer("bob");
   await mock.runtime.start();
@@ -41,10 +45,10 @@ async function findBob(saysHeyThere: boolean) {
   return mock.runtime.ledger.ofKind("seen").map(({ payload }) => payload);
 }
 
-test("a nara vouches for a quiet nara that answers over the mesh", async () => {
+test("a nara emits a seen event for a quiet peer that responds over the mesh", async () => {
   expect(await findBob(false)).toMatchObject([{ observer: "alice", subject: "bob", via: "mesh" }]);
 });
 
-test("a nara that shows itself needs nobody to vouch for it", async () => {
+test("a nara emits no seen event for a peer that has recently signed an event", async () => {
   expect(await findBob(true)).toEqual([]);
 });

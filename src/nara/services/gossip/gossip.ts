@@ -1,50 +1,59 @@
 /**
- * Gossip: every 30 s to 5 min, depending on chattiness, this nara sends a zine with the events of
- * the last five minutes to some online neighbours, and gets theirs in return. Half of them are
- * trusted. When it stops, the last zine contains its chau, and no
- * events of others. A nara that does not use the plaza also searches for others (discovery.ts).
- * (docs/reference/protocol/events-and-ledger.md §7)
+ * The gossip service. Every 30 s to 5 min, depending on its chattiness, a nara sends a zine with
+ * the events of the last five minutes to a few online neighbours, and receives their zines in
+ * response. Half of the receivers are trusted naras. When a nara stops, it sends a final zine with
+ * its chau and without events by others. A nara that does not use the plaza also searches for peers
+ * (discovery.ts). See docs/reference/protocol/events-and-ledger.md §7.
  *
- * Where there are guides, a page hears the plaza itself, and they tell it all lives. So of the events of others, a
- * zine from or to a page passes on only what naras did to each other. Go naras get everything that
- * they cannot mistake for a restart.
+ * The contents of a zine depend on the receiver:
+ * - A nara in a browser learns who is online from the plaza and from its bootstrap peers (trusted
+ *   residents of its server). Zines from or to such a nara therefore carry only the sender's own
+ *   events and interactions, such as teases.
+ * - Go naras, which run the reference implementation, receive every event that they cannot mistake
+ *   for a restart.
  */
 
 import { createListeners } from "../../base/listeners.ts";
 import { msOf } from "../../base/nanoseconds.ts";
-import { accept, type Outcome } from "../../base/outcome.ts";
 import { shuffled } from "../../base/random.ts";
+import { ok, type Result } from "../../base/result.ts";
 import { isTrustedTier } from "../../base/tiers.ts";
-import { isEvidence, social } from "../../events/social.ts";
+import { isHeartbeat, social } from "../../events/social.ts";
 import type { SyncEvent } from "../../events/sync-event.ts";
 import type { Lives } from "../../life/lives.ts";
-import type { AskRefusal } from "../../mesh/client.ts";
+import type { PeerRequestError } from "../../mesh/client.ts";
 import type { ZineExchange } from "../../mesh/endpoints/endpoint.ts";
 import type { TransportMode } from "../../mesh/transport-mode.ts";
 import { newspaperIntervalS } from "../../neighbours/buzz.ts";
 import { reachableNeighbours } from "../../neighbours/neighbour.ts";
 import { builtInService } from "../../runtime/service.ts";
-import { createZineContents, type PrintedEvent, takeZine } from "../../sync/zine.ts";
+import { createZineContents, ingestZine, type PrintedEvent } from "../../sync/zine.ts";
 import { presenceService } from "../presence/presence.ts";
 import { createDiscovery } from "./discovery.ts";
 
-/** What the page shows about zines, counted since this nara started. Times are 0 for never. */
+/**
+ * Zine statistics since this nara started, for the page. Times are Unix milliseconds, and 0 means
+ * never.
+ */
 export interface ZineCounts {
-  /** Zines that this nara has sent, counted once for each receiver. */
+  /** The number of zines sent, counting each receiver separately. */
   readonly sent: number;
-  /** Zines that this nara has received. */
   readonly received: number;
   readonly lastSentAtMs: number;
   readonly lastReceivedAtMs: number;
-  /** The last tease that this nara first read in a zine, and the nara that sent the zine. */
+  /** The latest tease that first arrived in a zine, and the sender of that zine. */
   readonly lastTease?: { readonly eventId: string; readonly from: string };
 }
 
 /**
- * How long a stopping nara waits for the answers to its last zine (presence-and-life §2, Chau out).
+ * How long a stopping nara waits for the responses to its final zine (presence-and-life.md §2, Chau
+ * out).
  */
-const lastRoundMs = 500;
-/** In a larger network, gossip has to reach the other Go naras. */
+const finalZineTimeoutMs = 500;
+/**
+ * Limits for `pushToGoNaras`. Go naras beyond `maxReceivers` get the events through ordinary
+ * gossip.
+ */
 const goPush = { periodMs: 30_000, maxReceivers: 12 };
 
 export const gossipService = builtInService({
@@ -52,9 +61,12 @@ export const gossipService = builtInService({
   needs: { presence: presenceService },
   setup(nara, { presence }) {
     const { settings } = nara;
-    /** In read-only mode, a nara sends no zines, as in the mode "mqtt". */
+    /**
+     * Returns the transport mode. A read-only nara sends no zines, so it counts as "mqtt" (plaza
+     * only).
+     */
     const mode = (): TransportMode =>
-      settings.manners.readOnly ? "mqtt" : settings.transport.mode();
+      settings.preferences.readOnly ? "mqtt" : settings.transport.mode();
     const countChanges = createListeners<void>(nara.log);
     let counts: ZineCounts = {
       sent: 0,
@@ -63,7 +75,7 @@ export const gossipService = builtInService({
       lastReceivedAtMs: 0,
     };
 
-    /** Counts an exchange of zines, whichever nara has begun it. */
+    /** Records an exchange of zines, regardless of which side initiated it. */
     const countExchange = ({ received, sent }: ZineExchange): void => {
       const nowMs = msOf(nara.clock.nowNs());
       if (sent > 0) counts = { ...counts, sent: counts.sent + 1, lastSentAtMs: nowMs };
@@ -80,27 +92,27 @@ export const gossipService = builtInService({
     const exchangeZine = async (
       name: string,
       contents: readonly PrintedEvent[],
-    ): Promise<Outcome<void, AskRefusal>> => {
-      const answer = await nara.mesh.client.exchangeZine(name, contents);
-      if (!answer.ok) {
-        nara.log.info(`${name} refuses the zine: ${answer.refusal.why}`);
-        return answer;
+    ): Promise<Result<void, PeerRequestError>> => {
+      const response = await nara.mesh.client.exchangeZine(name, contents);
+      if (!response.ok) {
+        nara.log.info(`failed to exchange zines with ${name}: ${response.error.message}`);
+        return response;
       }
-      await takeZine(answer.value, {
-        take: nara.intake.take,
+      await ingestZine(response.value, {
+        ingest: nara.ingestion.ingest,
         countDrop: nara.drops.count,
-        signOfLife: presence.signOfLife,
+        onLivenessEvidence: presence.recordMeshContact,
       });
       countExchange({
-        received: answer.value.ids.length,
+        received: response.value.ids.length,
         sent: contents.length,
       });
-      return accept(undefined);
+      return ok(undefined);
     };
 
     const author = {
       me: nara.me.name,
-      isSecondHand: nara.intake.isSecondHand,
+      isSecondHand: nara.ingestion.isSecondHand,
       certainPresenceOf: presence.certainPresenceOf,
       recentReports: presence.recentReports,
     };
@@ -113,24 +125,24 @@ export const gossipService = builtInService({
       author,
     );
 
-    const needsOnlyDeeds = (receiver: string): boolean =>
+    const needsOnlyInteractions = (receiver: string): boolean =>
       !nara.trust.policy().gossipsLivesTo(nara.trust.tierOf(receiver)) &&
       mode() !== "gossip" &&
       presence.neighbour(receiver)?.status.transportMode !== "gossip";
 
-    const isOwnOrDeed = ({ event }: PrintedEvent): boolean =>
-      event.emitter === nara.me.name || (event.kind === "social" && !isEvidence(event.payload));
+    const isOwnOrInteraction = ({ event }: PrintedEvent): boolean =>
+      event.emitter === nara.me.name || (event.kind === "social" && !isHeartbeat(event.payload));
 
-    /** The events that a zine of this nara to this receiver contains now. */
+    /** Returns the events that a zine for `receiver` would contain now. */
     const zineContents = (receiver: string, all?: readonly PrintedEvent[]) => {
       if (nara.lives.isGoNara(receiver)) return contentsForGoAt(nara.clock.nowNs());
       const contents = all ?? contentsAt(nara.clock.nowNs());
-      return needsOnlyDeeds(receiver) ? contents.filter(isOwnOrDeed) : contents;
+      return needsOnlyInteractions(receiver) ? contents.filter(isOwnOrInteraction) : contents;
     };
 
     const discovery = createDiscovery(nara, (name) => exchangeZine(name, zineContents(name)));
 
-    /** Sends a zine to some neighbours. Resolves when all of them have answered or failed. */
+    /** Sends a zine to a random selection of neighbours. Resolves when all exchanges have ended. */
     const sendZines = async (): Promise<void> => {
       if (mode() === "mqtt" || nara.mesh.address() === "") return;
       const contents = contentsAt(nara.clock.nowNs());
@@ -139,7 +151,8 @@ export const gossipService = builtInService({
       const names = shuffled(reachableNeighbours(nara, presence), nara.random).map(
         ({ name }) => name,
       );
-      // Anybody could invent so many naras that all zines go to them.
+      // Reserve some slots for trusted naras, because Sybil identities could otherwise attract all
+      // zines (an eclipse attack).
       const trustedCount = trustedReceiverCount(count, nara.random.fraction());
       const trusted = names
         .filter((name) => isTrustedTier(nara.trust.tierOf(name)))
@@ -151,9 +164,10 @@ export const gossipService = builtInService({
     let pushedIds = new Set<string>();
 
     /**
-     * Sends new reports straight to Go naras. They gossip only events of the last five minutes, so a report about an
-     * earlier time would reach only some of them, and their uptimes would differ until the next checkpoint. While
-     * the plaza is down, heartbeats go the same way.
+     * Sends this nara's new observations directly to Go naras. An observation is often backdated,
+     * and Go naras forward only the events of the last five minutes. Gossip alone would therefore
+     * reach only some Go naras, and their uptime counts would differ until the next checkpoint.
+     * While the plaza is down, heartbeats are pushed in the same way.
      */
     const pushToGoNaras = (): void => {
       const goNaras = new Set(nara.lives.runningGoNaras());
@@ -165,7 +179,9 @@ export const gossipService = builtInService({
       const contents = contentsForGoAt(nara.clock.nowNs());
       const ids = contents
         .filter(({ event }) => event.emitter === nara.me.name)
-        .filter(({ event }) => event.kind === "observation" || (isPlazaDown && isHeartbeat(event)))
+        .filter(
+          ({ event }) => event.kind === "observation" || (isPlazaDown && isHeartbeatEvent(event)),
+        )
         .map(({ event }) => event.id);
       if (ids.every((id) => pushedIds.has(id))) return;
       pushedIds = new Set(ids);
@@ -181,7 +197,8 @@ export const gossipService = builtInService({
       countExchange,
       start() {
         discovery.start();
-        // `countExchange` notifies the listeners afterwards.
+        // No notification is needed here, because `countExchange` notifies the listeners
+        // afterwards.
         nara.on(social, ({ id, payload }, { source }) => {
           if (source.path === "zine" && payload.type === "tease")
             counts = { ...counts, lastTease: { eventId: id, from: source.from } };
@@ -189,9 +206,11 @@ export const gossipService = builtInService({
         nara.every(() => goPush.periodMs, pushToGoNaras);
         nara.after(firstRoundDelayMs, () => {
           nara.every(
-            () => roundPauseMs(presence.own.chattiness()),
+            () => gossipIntervalMs(presence.own.chattiness()),
             () => {
-              // After a gap, others must first get evidence that this nara did not restart.
+              // After being offline, wait until the neighbours have received a heartbeat. A
+              // neighbour that considers this nara absent would otherwise count the zine as a
+              // restart.
               if (!presence.hasJustReturned()) void sendZines();
             },
           );
@@ -200,7 +219,7 @@ export const gossipService = builtInService({
       stop: () =>
         new Promise<void>((resolve) => {
           discovery.stop();
-          const stopWaiting = nara.after(lastRoundMs, resolve);
+          const stopWaiting = nara.after(finalZineTimeoutMs, resolve);
           void sendZines().then(() => {
             stopWaiting();
             resolve();
@@ -210,22 +229,24 @@ export const gossipService = builtInService({
   },
 });
 
-const isHeartbeat = ({ kind, payload }: SyncEvent): boolean =>
-  kind === "social" && isEvidence(payload);
+const isHeartbeatEvent = ({ kind, payload }: SyncEvent): boolean =>
+  kind === "social" && isHeartbeat(payload);
 
 /**
- * A Go nara counts a restart if a zine has any event of a nara that it regards as absent
- * (docs/reference/protocol/events-and-ledger.md §4, Batch order). So two kinds of events are left out:
+ * Filters events for a Go nara. A Go nara counts a restart if a zine contains any event by a nara
+ * that it considers absent (docs/reference/protocol/events-and-ledger.md §4, Batch order). Two
+ * kinds of events are therefore omitted:
  *
- * - Pings and reports that are newer than their author's last heartbeat. If the author crashes, they would still be
- *   in zines when that heartbeat times out.
- * - The chau of a nara that is back. A receiver that has missed the hey_there would apply it again.
+ * - Pings and observations that are newer than their author's last heartbeat. If the author has
+ *   crashed, these events would still circulate when the receiver marks the author as absent.
+ * - The chau of a nara that is online again. A receiver that missed the later hey_there would mark
+ *   that nara as absent.
  *
- * @param events the oldest first
+ * @param events Sorted oldest first.
  */
 function selectSafeForGo(events: readonly SyncEvent[], lives: Lives): SyncEvent[] {
   const heartbeatsNs = new Map(
-    events.filter(isHeartbeat).map(({ emitter, tsNs }) => [emitter, tsNs]),
+    events.filter(isHeartbeatEvent).map(({ emitter, tsNs }) => [emitter, tsNs]),
   );
   return events.filter(({ kind, emitter, tsNs }) => {
     if (kind === "chau") return lives.lifeOf(emitter).online !== "ONLINE";
@@ -234,26 +255,34 @@ function selectSafeForGo(events: readonly SyncEvent[], lives: Lives): SyncEvent[
   });
 }
 
-/** Time before the first pause begins. */
+/** The delay before the gossip timer starts. The first round follows one interval later. */
 export const firstRoundDelayMs = 30_000;
 
-/** Pause before the next round, the same as between two newspapers. @param chattiness 0–100 */
-export const roundPauseMs = (chattiness: number): number => 1000 * newspaperIntervalS(chattiness);
+/**
+ * Returns the time between gossip rounds, which equals the time between newspapers.
+ *
+ * @param chattiness From 0 to 100.
+ */
+export const gossipIntervalMs = (chattiness: number): number =>
+  1000 * newspaperIntervalS(chattiness);
 
-/** Number of receivers: `min` plus a random whole number below `choices`. */
+/** The number of receivers is `min` plus a random integer below `choices`. */
 const receivers = { min: 3, choices: 3 };
 const receiversWithShortMemory = { min: 1, choices: 2 };
 
 /**
- * How many of the receivers are trusted: half of them. Half a receiver is rounded up or down by
- * chance.
+ * Returns how many of the receivers must be trusted: half of them, rounded up or down at random.
  *
- * @param fraction random in [0, 1)
+ * @param fraction A random number in [0, 1).
  */
 export const trustedReceiverCount = (receiverCount: number, fraction: number): number =>
   Math.floor(receiverCount / 2 + fraction);
 
-/** @param fraction random in [0, 1) */
+/**
+ * Returns the number of receivers for a gossip round.
+ *
+ * @param fraction A random number in [0, 1).
+ */
 export function receiverCount(hasShortMemory: boolean, fraction: number): number {
   const { min, choices } = hasShortMemory ? receiversWithShortMemory : receivers;
   return min + Math.floor(choices * fraction);

@@ -1,16 +1,20 @@
 /**
- * The scheduler for everything that a nara fetches about the past. After its start, a nara remembers nothing
- * (docs/reference/protocol/presence-and-life.md §3). This file decides when to fetch and from whom, policy.ts says
- * what, and pull.ts sends the requests.
+ * Schedules all fetching of past events. A nara starts with an empty ledger, and recovers its
+ * history from its neighbours (docs/reference/protocol/presence-and-life.md §3). This module
+ * decides when to fetch and from whom, policy.ts defines the jobs, and pull.ts sends the requests.
  *
- * | when | what |
+ * | trigger | what is fetched |
  * |---|---|
- * | after the start | the policy's initial history, then checkpoints. While nobody can be called: one request over the plaza |
- * | after an offline interval | what was missed |
- * | every half an hour | recent events, if the policy and the memory mode say so |
- * | with growing delays | the keys and lives that the guides know (guides.ts) |
- * | when a silent nara does not answer a ping | its chau |
- * | on request | the events behind the own clout |
+ * | startup | the initial history, then checkpoints. While no peer is reachable over the mesh, one request is sent over the plaza |
+ * | the end of an offline interval | the missed events |
+ * | about every 30 minutes | recent events, if the policy and the memory mode call for it |
+ * | a timer with exponential backoff | the keys and lives that the bootstrap peers know (bootstrap-client.ts) |
+ * | a silent nara does not respond to a ping | its chau |
+ * | on demand | the events that determine this nara's clout |
+ *
+ * Bootstrap peers are residents of this nara's server, which it trusts by configuration. A life is
+ * a nara's online state, start time, restarts and uptime. Go naras run the reference
+ * implementation.
  */
 
 import { createListeners } from "../../base/listeners.ts";
@@ -19,12 +23,12 @@ import type { Cancel } from "../../base/ports.ts";
 import { shuffled } from "../../base/random.ts";
 import { backoffMs, retry, sleep, waitAtMost } from "../../base/retry.ts";
 import { mentionsOf, type SyncEvent } from "../../events/sync-event.ts";
-import { canCall, isOnline } from "../../neighbours/neighbour.ts";
+import { canReach, isOnline } from "../../neighbours/neighbour.ts";
 import { builtInService, type ServiceContext } from "../../runtime/service.ts";
 import { zineSpanNs } from "../../sync/zine.ts";
 import { countUnprovedCheckpoints } from "../../trust/checkpoint-proof.ts";
 import { type Presence, presenceService } from "../presence/presence.ts";
-import { createGuideClient } from "./guides.ts";
+import { createBootstrapClient } from "./bootstrap-client.ts";
 import { createPlazaExchange } from "./plaza-exchange.ts";
 import {
   bootSizesOf,
@@ -32,22 +36,22 @@ import {
   fetchWholeHistory,
   fromOnePeer,
   jobs,
-  latestFromGuide,
+  latestFromOnePeer,
 } from "./policy.ts";
 import {
-  answeringPeers,
-  type Pulled,
   type PullHooks,
   type PullJob,
+  type PullResult,
   peersWith,
   pull,
+  respondingPeers,
 } from "./pull.ts";
 
-/** What the page shows about the memories that a nara has fetched after its start. */
+/** The progress of the recovery at startup, for the page. */
 export interface RecoveryView {
-  /** Number of new events that were verified. */
+  /** The number of new, verified events. */
   readonly eventCount: number;
-  /** Neighbours that have answered. */
+  /** The names of the neighbours that have responded. */
   readonly sources: readonly string[];
 }
 
@@ -55,24 +59,33 @@ type RecoveryState = "searching" | "fetching" | "recovered";
 
 const minuteMs = 60_000;
 const backoffs = {
-  /** After the start, until a neighbour can be called (§3). */
+  /** Polls at startup until a neighbour is reachable (§3). */
   search: { firstMs: 30_000, maxMs: 30_000 },
-  /** Later, until a neighbour can be called again. */
+  /** Polls after a connection loss until a neighbour is reachable again. */
   reconnect: { firstMs: 500, maxMs: 15_000 },
-  /** For a job that nobody answers. A relay that restarts is back within one delay. */
+  /** Retries a job to which no peer responded. One delay is long enough for a relay to restart. */
   job: { firstMs: 30_000, maxMs: 30_000, maxRetries: 2 },
-  /** While the ids of voters are unknown. */
+  /** Fetches checkpoints again while the ids of some voters are unknown. */
   checkpoints: { firstMs: minuteMs, maxRetries: 5 },
-  /** Until a Go nara has reconnected, or has published its next newspaper. */
+  /**
+   * Retries fetching observations from Go naras, which may still have to reconnect or publish a
+   * newspaper.
+   */
   goReports: { firstMs: 15_000, maxRetries: 5 },
-  /** Until a neighbour has answered. */
+  /** Retries until a neighbour has responded. */
   ownClout: { firstMs: 5000, maxMs: minuteMs },
-  /** Short at first, because a guide may not know this nara yet. Later, their answers change slowly. */
-  guides: { firstMs: 30_000, maxMs: 10 * minuteMs },
+  /**
+   * Polls the bootstrap peers: often at first, because they may not know this nara yet, and rarely
+   * later, because their responses change slowly.
+   */
+  bootstrapPeers: { firstMs: 30_000, maxMs: 10 * minuteMs },
 };
-/** By then, the guides have received the hey_there, so they know the key of this nara. */
-const firstGuideRequestMs = 8_000;
-/** The background sync runs every 25 to 35 minutes, and takes the events of the last day (§3). */
+/**
+ * The delay before the first query, so that the bootstrap peers have received this nara's key in
+ * its hey_there.
+ */
+const firstBootstrapQueryMs = 8_000;
+/** The background sync runs every 25 to 35 minutes, and covers the last 24 hours (§3). */
 const background = {
   minDelayMs: 25 * minuteMs,
   spreadMs: 10 * minuteMs,
@@ -80,11 +93,17 @@ const background = {
 };
 /** A neighbour may still be fetching its own history for this long after its hey_there. */
 const newcomerSpanNs = 120_000_000_000n;
-/** Neighbours that are asked over the plaza: after the start, by memory mode (§3, MQTT), and for the own clout. */
-const askedOnPlaza = { short: 2, long: 5, ownClout: 12 };
-/** How long to wait on the plaza for the first response, and then for the others. Later ones still count. */
+/**
+ * How many neighbours are queried over the plaza: at startup, by memory mode (§3, MQTT), and for
+ * this nara's clout.
+ */
+const peersOnPlaza = { short: 2, long: 5, ownClout: 12 };
+/**
+ * How long to wait on the plaza for the first response, and then for the rest. Later responses are
+ * still ingested.
+ */
 const plazaTimeoutsMs = { first: minuteMs, others: 3000 };
-/** Unknown naras whose hey_theres are requested at once. */
+/** The maximum number of unknown naras whose hey_theres are fetched in one request. */
 const maxStrangers = 50;
 
 export const historyService = builtInService({
@@ -93,36 +112,44 @@ export const historyService = builtInService({
   setup(nara, { presence }) {
     const { me, mesh, random, settings } = nara;
     const plaza = createPlazaExchange(nara);
-    const guides = createGuideClient(nara);
-    const { onlineNames, callableNames, rankPeers } = createPeerSelection(nara, presence);
+    const bootstrapClient = createBootstrapClient(nara);
+    const { onlineNames, reachableNames, rankPeers } = createPeerSelection(nara, presence);
     const needsWholeHistory = (): boolean => nara.trust.policy().fetchesWholeHistory;
-    /** Adapts a job that is not about this nara itself. */
-    const forOthers = (job: PullJob): PullJob => (needsWholeHistory() ? job : latestFromGuide(job));
+    /**
+     * Adapts a job that fetches events about other naras. If this nara relies on bootstrap peers,
+     * the job is reduced to the latest events from one peer.
+     */
+    const forOthers = (job: PullJob): PullJob =>
+      needsWholeHistory() ? job : latestFromOnePeer(job);
     const sizes = () => bootSizesOf(settings.memory.mode, nara.ledger.capacity);
     let isStopped = false;
 
-    /** Runs a job once. */
-    const run = (job: PullJob, peers: readonly string[], hooks: PullHooks = {}): Promise<Pulled> =>
+    /** Runs a job once, without retries. */
+    const run = (
+      job: PullJob,
+      peers: readonly string[],
+      hooks: PullHooks = {},
+    ): Promise<PullResult> =>
       pull(nara, job, peers, {
         ...hooks,
         isEnough: () => isStopped || hooks.isEnough?.() === true,
       });
 
-    const untilCallable = () =>
-      retry(async () => callableNames().length > 0, { ...backoffs.reconnect, clock: nara });
+    const untilReachable = () =>
+      retry(async () => reachableNames().length > 0, { ...backoffs.reconnect, clock: nara });
 
-    /** Runs a job, and retries it if nobody has answered but somebody may do so later. */
+    /** Runs a job, and retries if no peer responded and the failure may be temporary. */
     const fetch = async (
       job: PullJob,
       hooks: PullHooks,
       peers?: readonly string[],
-    ): Promise<Pulled> => {
-      let pulled: Pulled | undefined;
+    ): Promise<PullResult> => {
+      let pulled: PullResult | undefined;
       const attempt = async (): Promise<boolean> => {
-        if (pulled !== undefined) await untilCallable();
+        if (pulled !== undefined) await untilReachable();
         pulled = await run(job, peers ?? rankPeers(), hooks);
-        const mayAnswerLater = mesh.address() === "" || peersWith(pulled, "silent").length > 0;
-        return answeringPeers(pulled).length > 0 || !mayAnswerLater;
+        const mayRespondLater = mesh.address() === "" || peersWith(pulled, "silent").length > 0;
+        return respondingPeers(pulled).length > 0 || !mayRespondLater;
       };
       await retry(attempt, { ...backoffs.job, clock: nara });
       return pulled ?? new Map();
@@ -138,35 +165,38 @@ export const historyService = builtInService({
       progress.notify();
     };
 
-    const count: NonNullable<PullHooks["onTaken"]> = ({ added }, peer) => {
+    const countIngested: NonNullable<PullHooks["onIngested"]> = ({ added }, peer) => {
       eventCount += added;
       sources.add(peer);
       progress.notify();
     };
 
     const searchForPeers = async (): Promise<void> => {
-      let hasAskedPlaza = false;
+      let hasQueriedPlaza = false;
       const attempt = async (): Promise<boolean> => {
-        if (callableNames().length > 0) return true;
+        if (reachableNames().length > 0) return true;
         const online = onlineNames();
-        const max = settings.memory.mode === "short" ? askedOnPlaza.short : askedOnPlaza.long;
-        if (!hasAskedPlaza)
-          hasAskedPlaza = plaza.ask(online.slice(0, max), [...online, me.name]) > 0;
+        const max = settings.memory.mode === "short" ? peersOnPlaza.short : peersOnPlaza.long;
+        if (!hasQueriedPlaza)
+          hasQueriedPlaza = plaza.requestEvents(online.slice(0, max), [...online, me.name]) > 0;
         return false;
       };
       await sleep(nara, backoffs.search.firstMs);
       await retry(attempt, { ...backoffs.search, clock: nara });
     };
 
-    /** @returns whether all could be verified. That needs ids, which arrive with newspapers and from guides */
+    /**
+     * Fetches checkpoints, and returns whether all of them could be verified. Verification needs
+     * the voters' ids, which arrive in newspapers and from the bootstrap peers.
+     */
     const fetchCheckpoints = async (): Promise<boolean> => {
       let knowsAllIds = true;
       const job = jobs.checkpoints();
       await fetch(needsWholeHistory() ? job : fromOnePeer(job), {
-        onTaken(taken, peer) {
-          if (countUnprovedCheckpoints((reason) => taken.dropped.get(reason)) > 0)
+        onIngested(result, peer) {
+          if (countUnprovedCheckpoints((reason) => result.dropped.get(reason)) > 0)
             knowsAllIds = false;
-          count(taken, peer);
+          countIngested(result, peer);
         },
       });
       if (state === "fetching") {
@@ -177,50 +207,60 @@ export const historyService = builtInService({
     };
 
     /**
-     * Go naras observe everybody while this nara is offline. They do not sign their reports, so our own naras do not
-     * pass them on. @returns whether it is done
+     * Fetches observations directly from Go naras, which kept observing while this nara was
+     * offline. Their observations are unsigned, so naras of this implementation do not forward
+     * them. Returns false if a retry is needed.
      */
     const fetchGoReports = async (): Promise<boolean> => {
       const goNaras = nara.trust.policy().signsReports ? nara.lives.runningGoNaras() : [];
-      const peers = callableNames().filter((name) => goNaras.includes(name));
+      const peers = reachableNames().filter((name) => goNaras.includes(name));
       const job = jobs.observations(nara.clock.nowNs() - background.spanNs);
-      return goNaras.length === 0 || answeringPeers(await run(job, peers)).length > 0;
+      return goNaras.length === 0 || respondingPeers(await run(job, peers)).length > 0;
     };
 
     const recover = async (): Promise<void> => {
       await searchForPeers();
       void retry(fetchGoReports, { ...backoffs.goReports, clock: nara });
       enter("fetching");
-      const hooks = { onTaken: count, isEnough: () => eventCount >= sizes().wanted };
+      const hooks = { onIngested: countIngested, isEnough: () => eventCount >= sizes().wanted };
       const fetchJob = (job: PullJob, peers?: readonly string[]) => fetch(job, hooks, peers);
       if (needsWholeHistory()) await fetchWholeHistory(fetchJob, sizes());
       else await fetchLatestEvents(fetchJob, onlineNames());
       await retry(fetchCheckpoints, { ...backoffs.checkpoints, clock: nara });
     };
 
-    /** The catch-up that is under way. A later one replaces it, and covers its interval too. */
-    let gap: { readonly sinceNs: bigint } | undefined;
+    /** The catch-up in progress. A later catch-up cancels it, and covers its time range too. */
+    let activeCatchUp: { readonly sinceNs: bigint } | undefined;
 
     const catchUp = async (missedFromNs: bigint): Promise<void> => {
-      // Events that happened shortly before may not have been in a zine yet.
+      // Start a little earlier, because events from just before the interruption may not have
+      // arrived in a zine yet.
       const fromNs = missedFromNs - zineSpanNs;
-      const sinceNs = gap !== undefined && gap.sinceNs < fromNs ? gap.sinceNs : fromNs;
-      const thisGap = { sinceNs };
-      gap = thisGap;
-      await untilCallable();
+      const sinceNs =
+        activeCatchUp !== undefined && activeCatchUp.sinceNs < fromNs
+          ? activeCatchUp.sinceNs
+          : fromNs;
+      const thisCatchUp = { sinceNs };
+      activeCatchUp = thisCatchUp;
+      await untilReachable();
       void retry(fetchGoReports, { ...backoffs.goReports, clock: nara });
       const ownTeases = jobs.teases([me.name], sinceNs);
-      const askedPeers = rankPeers().slice(0, ownTeases.budget.peers);
-      const aboutOthers = [jobs.teases(askedPeers, sinceNs), jobs.missed(sizes(), sinceNs)];
+      const queriedPeers = rankPeers().slice(0, ownTeases.budget.peers);
+      const aboutOthers = [jobs.teases(queriedPeers, sinceNs), jobs.missed(sizes(), sinceNs)];
       const all = [ownTeases, ...aboutOthers.map(forOthers)];
-      await Promise.all(all.map((job) => fetch(job, { isEnough: () => gap !== thisGap })));
-      if (gap === thisGap) gap = undefined;
+      await Promise.all(
+        all.map((job) => fetch(job, { isEnough: () => activeCatchUp !== thisCatchUp })),
+      );
+      if (activeCatchUp === thisCatchUp) activeCatchUp = undefined;
     };
 
-    /** Asks one or two neighbours with a long memory. */
+    /**
+     * Fetches recent events from one or two neighbours. Skips neighbours in the memory mode
+     * "short", whose ledgers are small.
+     */
     const syncInBackground = async (): Promise<void> => {
       if (!settings.memory.backgroundSync || !needsWholeHistory()) return;
-      const withLongMemory = callableNames().filter(
+      const withLongMemory = reachableNames().filter(
         (name) => presence.neighbour(name)?.status.memoryMode !== "short",
       );
       const peers = shuffled(withLongMemory, random).slice(0, random.fraction() < 0.5 ? 1 : 2);
@@ -232,24 +272,27 @@ export const historyService = builtInService({
     };
 
     /** Undefined until this nara has started. */
-    let cancelGuideRequest: Cancel | undefined;
+    let cancelBootstrapQuery: Cancel | undefined;
 
-    const scheduleGuides = (delayMs: number, round = 0): void => {
-      cancelGuideRequest?.();
-      cancelGuideRequest = nara.after(delayMs, () => {
-        void guides.fetchAcquaintances();
-        scheduleGuides(backoffMs(backoffs.guides, round), round + 1);
+    const scheduleBootstrapQuery = (delayMs: number, round = 0): void => {
+      cancelBootstrapQuery?.();
+      cancelBootstrapQuery = nara.after(delayMs, () => {
+        void bootstrapClient.fetchAcquaintances();
+        scheduleBootstrapQuery(backoffMs(backoffs.bootstrapPeers, round), round + 1);
       });
     };
 
-    // When the tunnel closes or opens, the guides may have restarted.
-    const stopListening = mesh.onChange(() => {
-      guides.pinAll();
-      if (cancelGuideRequest !== undefined) scheduleGuides(firstGuideRequestMs);
+    // When the connection to the server closes or opens, the bootstrap peers may have restarted.
+    const unsubscribe = mesh.onChange(() => {
+      bootstrapClient.pinAll();
+      if (cancelBootstrapQuery !== undefined) scheduleBootstrapQuery(firstBootstrapQueryMs);
     });
-    guides.pinAll();
+    bootstrapClient.pinAll();
 
-    /** Selects the events that change any clout. Before that, it asks the same peer for the keys that they need. */
+    /**
+     * Selects the events that affect any nara's clout. If they mention unknown naras, their keys
+     * are first fetched from the same peer, so that the events can be verified.
+     */
     const cloutHooks: PullHooks = {
       async select(events, peer) {
         const nowS = secondsOf(nara.clock.nowNs());
@@ -264,34 +307,41 @@ export const historyService = builtInService({
       },
     };
 
-    /** @returns whether any neighbour has answered */
+    /** Requests clout events over the plaza. Returns whether any neighbour responded. */
     const fetchCloutOnPlaza = async (): Promise<boolean> => {
-      if (settings.manners.readOnly) return false;
+      if (settings.preferences.readOnly) return false;
       const responses = onlineNames()
-        .slice(0, askedOnPlaza.ownClout)
-        .map((name) => new Promise<void>((resolve) => plaza.ask([name], [me.name, name], resolve)));
-      let isAnswered = false;
-      const first = Promise.race(responses).then(() => (isAnswered = true));
+        .slice(0, peersOnPlaza.ownClout)
+        .map(
+          (name) =>
+            new Promise<void>((resolve) => plaza.requestEvents([name], [me.name, name], resolve)),
+        );
+      let hasResponse = false;
+      const first = Promise.race(responses).then(() => (hasResponse = true));
       await waitAtMost(nara, plazaTimeoutsMs.first, first);
       await waitAtMost(nara, plazaTimeoutsMs.others, Promise.all(responses));
-      return isAnswered;
+      return hasResponse;
     };
 
-    /** @returns whether any neighbour has answered about this nara */
+    /**
+     * Fetches clout events, first about this nara and then about all. Returns whether any neighbour
+     * responded about this nara.
+     */
     const fetchClout = async (): Promise<boolean> => {
       const peers = rankPeers();
-      // A nara that relies on its guides waits for its tunnel instead.
+      // Without reachable peers, fall back to the plaza. A nara that relies on bootstrap peers
+      // waits for its mesh connection instead.
       if (peers.length === 0 && needsWholeHistory()) return fetchCloutOnPlaza();
-      const answering = answeringPeers(await run(jobs.cloutOf(me.name, 0n), peers, cloutHooks));
-      await run(forOthers(jobs.cloutOfAll()), answering, cloutHooks);
-      return answering.length > 0;
+      const responders = respondingPeers(await run(jobs.cloutOf(me.name, 0n), peers, cloutHooks));
+      await run(forOthers(jobs.cloutOfAll()), responders, cloutHooks);
+      return responders.length > 0;
     };
 
     presence.onMissedMessages((sinceNs) => {
-      scheduleGuides(0);
+      scheduleBootstrapQuery(0);
       void catchUp(sinceNs);
     });
-    presence.onUnanswered((name) => {
+    presence.onUnresponsive((name) => {
       const isEnough = (): boolean => nara.lives.lifeOf(name).online === "OFFLINE";
       void run(jobs.whetherLeft(name), rankPeers(), { isEnough });
     });
@@ -301,22 +351,28 @@ export const historyService = builtInService({
 
     return {
       rankPeers,
-      isChecked: guides.isChecked,
-      /** Fetches the events that this nara has missed. @param sinceNs Unix nanoseconds */
+      isChecked: bootstrapClient.isChecked,
+      /** Fetches the events that this nara has missed since `sinceNs` (Unix nanoseconds). */
       catchUp: (sinceNs: bigint) => void catchUp(sinceNs),
-      /** Fetches all events about this nara's clout, and the latest about others. Retries until somebody answers. */
+      /**
+       * Fetches all events that affect this nara's clout, and the latest that affect others'.
+       * Retries until a peer responds.
+       */
       fetchOwnClout: () => retry(fetchClout, { ...backoffs.ownClout, clock: nara }),
-      /** Fetches the events about this nara's clout since a time, once. @param sinceNs Unix nanoseconds */
+      /**
+       * Fetches the events that affect this nara's clout since `sinceNs` (Unix nanoseconds),
+       * without retries.
+       */
       fetchCloutNews: (sinceNs: bigint) =>
         run(jobs.cloutOf(me.name, sinceNs), rankPeers(), cloutHooks),
-      /** Null unless the nara is fetching its initial history. */
+      /** Returns the progress while the initial history is being fetched, and otherwise null. */
       recoveryProgress: () => viewIn("fetching"),
-      /** Null until it has fetched its initial history. */
+      /** Returns the result once the initial history has been fetched, and null before that. */
       lastRecovery: () => viewIn("recovered"),
       onProgress: progress.add,
       start() {
-        guides.startCheckingNames();
-        scheduleGuides(firstGuideRequestMs);
+        bootstrapClient.startCheckingNames();
+        scheduleBootstrapQuery(firstBootstrapQueryMs);
         void recover();
         nara.every(
           () => background.minDelayMs + Math.floor(background.spreadMs * random.fraction()),
@@ -325,50 +381,57 @@ export const historyService = builtInService({
       },
       stop() {
         isStopped = true;
-        stopListening();
+        unsubscribe();
       },
     };
   },
 });
 
-/** Decides whom to ask. */
+/** Creates the functions that select peers to fetch from. */
 function createPeerSelection(nara: ServiceContext, { neighboursToCall, neighbour }: Presence) {
   const onlineNames = (): readonly string[] =>
     neighboursToCall()
       .filter(isOnline)
       .map(({ name }) => name);
 
-  /** A guide that this nara has not heard of yet is assumed to be online. */
-  const callableNames = (): readonly string[] => {
-    if (nara.settings.manners.readOnly || nara.mesh.address() === "") return [];
-    const unmetGuides = nara.mesh
-      .guides()
+  /**
+   * Returns the online peers that are reachable over the mesh. A bootstrap peer that this nara has
+   * not met yet is assumed to be online.
+   */
+  const reachableNames = (): readonly string[] => {
+    if (nara.settings.preferences.readOnly || nara.mesh.address() === "") return [];
+    const unmetBootstrapPeers = nara.mesh
+      .bootstrapPeers()
       .map(({ name }) => name)
       .filter((name) => name !== nara.me.name && neighbour(name) === undefined);
-    return [...onlineNames(), ...unmetGuides].filter((name) => canCall(nara, name));
+    return [...onlineNames(), ...unmetBootstrapPeers].filter((name) => canReach(nara, name));
   };
 
   /**
-   * The naras that can be called, the best informed first. Guides come first. Newcomers come last, because they
-   * have not fetched any history yet. Within each group, the most recently seen come first.
+   * Returns the reachable peers, ordered by how complete their history is likely to be: bootstrap
+   * peers first, and newly started naras last. Within each group, the most recently seen come
+   * first.
    */
   const rankPeers = (): readonly string[] => {
     const sinceNs = nara.clock.nowNs() - newcomerSpanNs;
     const arrivals = nara.ledger.ofKind("hey-there").filter(({ tsNs }) => tsNs > sinceNs);
     const newcomers = new Set(arrivals.map(({ emitter }) => emitter));
-    return callableNames()
+    return reachableNames()
       .map((name) => ({
         name,
-        rank: nara.trust.tierOf(name) === "guide" ? 2 : newcomers.has(name) ? 0 : 1,
+        rank: nara.trust.tierOf(name) === "bootstrap" ? 2 : newcomers.has(name) ? 0 : 1,
         lastSeenS: neighbour(name)?.life.lastSeenS ?? 0,
       }))
-      .sort((left, right) => right.rank - left.rank || right.lastSeenS - left.lastSeenS)
+      .sort((a, b) => b.rank - a.rank || b.lastSeenS - a.lastSeenS)
       .map(({ name }) => name);
   };
 
-  return { onlineNames, callableNames, rankPeers };
+  return { onlineNames, reachableNames, rankPeers };
 }
 
-/** Observations and social events since this time, and all pings (events-and-ledger.md §4). */
+/**
+ * Returns whether the background sync stores an event: any ping, or an observation or social event
+ * since `sinceNs` (events-and-ledger.md §4).
+ */
 const isWorthSyncing = ({ kind, tsNs }: SyncEvent, sinceNs: bigint): boolean =>
   kind === "ping" || ((kind === "observation" || kind === "social") && tsNs >= sinceNs);

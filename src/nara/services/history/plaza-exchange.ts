@@ -1,12 +1,13 @@
 /**
- * Exchanges events over the plaza, for naras without a mesh. It answers requests with the social
- * events that name the requested naras, and can send such requests itself. Received events must be
- * signed, so an unsigned copy never replaces the signed original.
- * (docs/reference/protocol/events-and-ledger.md §6, Legacy MQTT; docs/reference/differences.md, Lists of events)
+ * Exchanges events over the plaza, for naras without a mesh. Responds to requests with the social
+ * events that mention the requested naras, and sends such requests itself. Received events must be
+ * signed, so that an unsigned copy can never displace the signed original
+ * (docs/reference/protocol/events-and-ledger.md §6, Legacy MQTT; docs/reference/differences.md,
+ * Lists of events).
  */
 
 import type { DropReason } from "../../base/drops.ts";
-import { accept, type Outcome } from "../../base/outcome.ts";
+import { ok, type Result } from "../../base/result.ts";
 import { hashId } from "../../codec/hash-id.ts";
 import { isValidPeerName } from "../../identity/names.ts";
 import { provenOnly } from "../../ledger/queries.ts";
@@ -21,7 +22,6 @@ import {
 import type { ServiceContext } from "../../runtime/service.ts";
 import { notMyOwn, notRetained, rateLimited, toPlaza } from "../../runtime/stages.ts";
 import {
-  answerLedgerRequest,
   type LegacyRequest,
   type LegacyResponse,
   ledgerRequestTopic,
@@ -30,12 +30,13 @@ import {
   readLedgerRequest,
   readLedgerResponse,
   writeLedgerRequest,
+  writeLedgerResponse,
 } from "../../sync/legacy-ledger.ts";
 
-/** Later answers are refused. */
-const answerMs = 60_000;
-/** Neighbours that are asked at the same time. */
-const maxAsked = 50;
+/** Responses that arrive later than this are dropped. */
+const responseTimeoutMs = 60_000;
+/** The maximum number of neighbours per call of `requestEvents`. */
+const maxPeers = 50;
 
 export function createPlazaExchange(nara: ServiceContext) {
   const { ledger, clock } = nara;
@@ -43,82 +44,88 @@ export function createPlazaExchange(nara: ServiceContext) {
   const messages = exchangeMessages(me);
   const request = nara.register(messages.request);
   const response = nara.register(messages.response);
-  /** The last request to each neighbour, with its monotonic time. */
-  const asked = new Map<string, { readonly atMs: number; onAnswer(): void }>();
-  let lastAskedMs = Number.NEGATIVE_INFINITY;
+  /** The pending request to each neighbour, with the monotonic time at which it was sent. */
+  const pending = new Map<string, { readonly atMs: number; onResponse(): void }>();
+  let lastRequestAtMs = Number.NEGATIVE_INFINITY;
 
   /**
-   * Asks each neighbour about a part of the subjects. Their answers are added to the ledger when
-   * they arrive. Does nothing while the plaza is closed.
+   * Partitions the subjects (names of naras) among the neighbours, and asks each neighbour for the
+   * events about its share. Responses are ingested as they arrive. Does nothing while the plaza is
+   * disconnected.
    *
-   * @param onAnswer called when the events of an answer are in the ledger
-   * @returns how many neighbours were asked
+   * @param onResponse Called once the events of a response are in the ledger.
+   * @returns The number of requests sent.
    */
-  const ask = (
+  const requestEvents = (
     neighbours: readonly string[],
     subjects: readonly string[],
-    onAnswer = () => {},
+    onResponse = () => {},
   ): number => {
     if (!nara.plaza.isOpen()) return 0;
     const peers = neighbours.filter((name) => isValidPeerName(name) && name !== me);
-    const shares = partitionSubjects(subjects, Math.min(peers.length, maxAsked));
+    const shares = partitionSubjects(subjects, Math.min(peers.length, maxPeers));
     const nowMs = clock.monotonicMs();
-    for (const [name, { atMs }] of asked) if (nowMs - atMs > answerMs) asked.delete(name);
+    for (const [name, { atMs }] of pending)
+      if (nowMs - atMs > responseTimeoutMs) pending.delete(name);
     let count = 0;
     for (const [index, share] of shares.entries()) {
       const peer = peers[index];
       if (peer === undefined || share.length === 0) continue;
-      asked.set(peer, { atMs: nowMs, onAnswer });
-      lastAskedMs = nowMs;
+      pending.set(peer, { atMs: nowMs, onResponse });
+      lastRequestAtMs = nowMs;
       nara.emit(request, { from: me, subjects: share }, { to: { name: peer, id: "" } });
       count++;
     }
     return count;
   };
 
-  // Anybody can send answers, and reading one takes long.
+  // Anybody can publish responses, and parsing one is expensive. Drop them unparsed unless a
+  // request was sent recently.
   nara.preview(response, {
     onArrival: () => {},
-    isNeedless: () => clock.monotonicMs() - lastAskedMs > answerMs,
+    isRedundant: () => clock.monotonicMs() - lastRequestAtMs > responseTimeoutMs,
   });
   nara.on(request, ({ payload }) => {
-    const text = answerLedgerRequest(payload, provenOnly(ledger).ofKind("social"), me);
+    const text = writeLedgerResponse(payload, provenOnly(ledger).ofKind("social"), me);
     nara.emit(response, { text }, { to: { name: payload.from, id: "" } });
   });
   nara.on(response, async ({ payload }) => {
     if ("text" in payload) return;
-    const question = asked.get(payload.from);
-    asked.delete(payload.from);
-    if (question === undefined || clock.monotonicMs() - question.atMs > answerMs) {
+    const pendingRequest = pending.get(payload.from);
+    pending.delete(payload.from);
+    if (
+      pendingRequest === undefined ||
+      clock.monotonicMs() - pendingRequest.atMs > responseTimeoutMs
+    ) {
       nara.drops.count("stale");
       return;
     }
     for (const [reason, count] of payload.drops) nara.drops.count(reason, count);
-    await nara.intake.take(payload.events, { path: "ledger-response" });
-    question.onAnswer();
+    await nara.ingestion.ingest(payload.events, { path: "ledger-response" });
+    pendingRequest.onResponse();
   });
-  return { ask };
+  return { requestEvents };
 }
 
-/** An answer: a text when it is sent, and events when it is received. */
-export type LedgerAnswer = { readonly text: string } | LegacyResponse;
+/** A response: JSON text when it is sent, and parsed events when it is received. */
+export type LedgerResponsePayload = { readonly text: string } | LegacyResponse;
 
 /**
- * Accepted requests in a minute. A nara asks each neighbour once when it starts. There is also a
- * limit for all senders together, because anybody can invent names.
+ * Rate limits for incoming requests. A nara normally sends each neighbour one request, at startup.
+ * The total is limited too, because Sybil identities could evade the limit per sender.
  */
-const perMinute = { ofOne: 2, ofAll: 4 };
+const perMinute = { perSender: 2, total: 4 };
 
 /**
- * The messages with which older naras exchange events over the plaza. They are not signed, but each
- * event in them is verified. (docs/reference/protocol/events-and-ledger.md §6, Legacy MQTT)
+ * Declares the legacy messages for exchanging events over the plaza. The messages are unsigned, but
+ * each event in them is verified (docs/reference/protocol/events-and-ledger.md §6, Legacy MQTT).
  *
  * | kind | topic |
  * |---|---|
  * | ledger-request | `nara/ledger/{peer}/request` |
- * | ledger-response | `nara/ledger/{asker}/response` |
+ * | ledger-response | `nara/ledger/{requester}/response` |
  *
- * @param me the name of this nara, which is part of the topics
+ * @param me This nara's name, which is part of the topics that it subscribes to.
  */
 function exchangeMessages(me: string) {
   return {
@@ -130,12 +137,12 @@ function exchangeMessages(me: string) {
         qos: 0,
       },
       emit: [toPlaza],
-      receive: [notRetained, notMyOwn, rateLimited(perMinute.ofOne), sharedRateLimit],
+      receive: [notRetained, notMyOwn, rateLimited(perMinute.perSender), sharedRateLimit],
     }),
-    response: behaviour<LedgerAnswer>("ledger-response", {
-      envelope: textEnvelope<LedgerAnswer>(
+    response: behaviour<LedgerResponsePayload>("ledger-response", {
+      envelope: textEnvelope<LedgerResponsePayload>(
         "ledger-response",
-        (answer) => ("text" in answer ? answer.text : ""),
+        (response) => ("text" in response ? response.text : ""),
         readLedgerResponse,
       ),
       plaza: {
@@ -150,16 +157,16 @@ function exchangeMessages(me: string) {
 }
 
 const sharedRateLimit: ReceiveStage = {
-  name: "rate limit of all",
+  name: "total rate limit",
   run: ({ message, tools }) =>
-    tools.isWithinRate(message.kind, perMinute.ofAll) ? proceed : drop("rate_limited"),
+    tools.isWithinRate(message.kind, perMinute.total) ? proceed : drop("rate_limited"),
 };
 
-/** An envelope without an id and a signature. */
+/** Creates an envelope for messages that have no id or signature on the wire. */
 function textEnvelope<Payload>(
   kind: string,
   write: (payload: Payload) => string,
-  read: (text: string) => Outcome<Payload & { readonly from: string }, DropReason>,
+  read: (text: string) => Result<Payload & { readonly from: string }, DropReason>,
 ): Envelope<Payload> {
   return {
     id: ({ payload }) => hashId(write(payload)),
@@ -169,7 +176,7 @@ function textEnvelope<Payload>(
       const payload = read(text);
       if (!payload.ok) return payload;
       const { from } = payload.value;
-      return accept({
+      return ok({
         message: {
           ...onlyInRuntimeMessages,
           kind,

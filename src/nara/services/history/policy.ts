@@ -1,18 +1,21 @@
 /**
- * What a nara fetches: the jobs for `pull`, and what it fetches after its start. The numbers for the start
- * and for the background are those of the reference (docs/reference/protocol/presence-and-life.md §3;
- * mesh-runtime-checkpoints.md §5, Boot sync).
+ * Defines which past events a nara fetches: the jobs that `pull` runs, and their sequence at
+ * startup. The sizes for startup and for the background sync follow the reference implementation
+ * (docs/reference/protocol/presence-and-life.md §3; mesh-runtime-checkpoints.md §5, Boot sync).
+ *
+ * A nara with bootstrap peers (trusted residents of its server) fetches much less, because those
+ * peers supply the keys and uptimes that it would otherwise derive from events.
  */
 import { eventKinds } from "../../events/sync-event.ts";
 import type { MemoryMode } from "../../identity/host.ts";
-import { withoutEvidence } from "../../sync/sync-request.ts";
-import { type PullBudget, type Pulled, type PullJob, peersWith } from "./pull.ts";
+import { withoutHeartbeats } from "../../sync/sync-request.ts";
+import { type PullBudget, type PullJob, type PullResult, peersWith } from "./pull.ts";
 
-/** How much a nara fetches after its start. */
+/** Limits for the fetch at startup. */
 export interface BootSizes {
-  /** Events from all neighbours together. */
+  /** The target number of events from all peers together. */
   readonly wanted: number;
-  /** Events in one answer. */
+  /** The number of events per response. */
   readonly size: number;
   readonly peers: number;
   readonly parallel: number;
@@ -25,7 +28,11 @@ const sizesByMode: { readonly [Mode in MemoryMode]: BootSizes } = {
   custom: { wanted: 50_000, size: 5_000, peers: 10, parallel: 10 },
 };
 
-/** @param capacity of the ledger. It limits the total, but at least one sample is requested */
+/**
+ * Returns the limits for a memory mode (the setting that determines the size of the ledger).
+ *
+ * @param capacity The ledger's capacity. It caps `wanted`, but not below the size of one response.
+ */
 export function bootSizesOf(mode: MemoryMode, capacity: number): BootSizes {
   const sizes = sizesByMode[mode];
   return { ...sizes, wanted: Math.min(sizes.wanted, Math.max(sizes.size, capacity)) };
@@ -35,112 +42,134 @@ const kindsFetchedAfterSleep = Object.values(eventKinds)
   .filter(({ isFetchedAfterSleep }) => isFetchedAfterSleep)
   .map(({ kind }) => kind);
 
-/** The kinds of what naras did to each other. */
-const deeds = ["social", withoutEvidence];
+/** A filter for interactions between naras, such as teases: all social events except heartbeats. */
+const interactions = ["social", withoutHeartbeats];
 
-/** One request to each peer, all at the same time. */
+/** Returns a budget of one request per peer, all sent concurrently. */
 const concurrent = (peers: number): PullBudget => ({
   peers,
   spares: 0,
-  answers: peers,
+  responses: peers,
   parallel: peers,
 });
-/** One request to each peer, one after the other. */
+/** Returns a budget of one request per peer, sent one at a time. */
 const sequential = (peers: number): PullBudget => ({ ...concurrent(peers), parallel: 1 });
 
 export const jobs = {
-  /** At the start. */
+  /** Fetches random samples at startup. */
   samples: ({ wanted, size, peers, parallel }: BootSizes) => ({
     query: { mode: "sample", size },
-    budget: { peers, spares: 10, answers: Math.floor(wanted / size), parallel },
+    budget: { peers, spares: 10, responses: Math.floor(wanted / size), parallel },
   }),
-  /** After the samples. Some events are in all samples, and many of them leave no room for others. */
+  /**
+   * Pages through the full history. This follows the samples, which are not enough: a peer puts its
+   * important events into every sample, where they can crowd out all other events.
+   */
   history: ({ wanted, size }: BootSizes) => ({
     query: { mode: "page", size },
-    budget: { peers: 2, spares: 2, answers: 2 * Math.ceil(wanted / size), parallel: 2 },
+    budget: { peers: 2, spares: 2, responses: 2 * Math.ceil(wanted / size), parallel: 2 },
   }),
-  /** After the history. */
+  /** Fetches all checkpoints, after the history. */
   checkpoints: () => ({
     query: { mode: "page", size: 1000, kinds: ["checkpoint"] },
-    budget: { peers: 5, spares: 10, answers: 100, parallel: 1 },
+    budget: { peers: 5, spares: 10, responses: 100, parallel: 1 },
   }),
 
-  /** After a sleep. Nobody publishes a chau or an observation a second time. */
+  /** Fetches the events missed while offline. A chau or an observation is never published again. */
   missed: ({ wanted, size }: BootSizes, sinceNs: bigint) => ({
     query: { mode: "page", size, kinds: kindsFetchedAfterSleep, sinceNs },
-    budget: { peers: 2, spares: 10, answers: 2 * Math.ceil(wanted / size), parallel: 2 },
+    budget: { peers: 2, spares: 10, responses: 2 * Math.ceil(wanted / size), parallel: 2 },
   }),
-  /** After a sleep. Few naras know of a tease, so more of them are asked. */
+  /**
+   * Fetches the teases missed while offline. It queries more peers, because each tease reaches only
+   * a few naras.
+   */
   teases: (subjects: readonly string[], sinceNs: bigint) => ({
-    query: { mode: "latest", size: 50 * subjects.length, kinds: deeds, subjects, sinceNs },
+    query: { mode: "latest", size: 50 * subjects.length, kinds: interactions, subjects, sinceNs },
     budget: concurrent(5),
   }),
 
-  /** In the background. */
+  /** Fetches recent events for the background sync. */
   recent: () => ({ query: { mode: "recent", size: 100 }, budget: sequential(2) }),
-  /** In the background. A zine brings an observation to only some naras. */
+  /**
+   * Fetches observations, checkpoints and chaus, because zines deliver each of them to only some naras.
+   */
   observations: (sinceNs: bigint) => ({
     query: { mode: "latest", size: 500, kinds: kindsFetchedAfterSleep, sinceNs },
     budget: sequential(2),
   }),
 
-  /** When a silent nara does not answer. The plaza may have lost its chau. */
+  /** Checks whether an unresponsive nara has said chau, in case the plaza lost that message. */
   whetherLeft: (subject: string) => ({
     query: { mode: "latest", size: 10, kinds: ["hey-there", "chau"], subjects: [subject] },
     budget: sequential(3),
   }),
-  /** When the authors of events have left. Then only their hey_there or chau has their key. */
+  /**
+   * Fetches hey_theres and chaus for the keys in them. They are the only source for the key of a
+   * nara that has left.
+   */
   greetings: (subjects: readonly string[]) => ({
     query: { mode: "latest", size: 1000, kinds: ["hey-there", "chau"], subjects },
     budget: sequential(1),
   }),
 
-  /** For the own clout. Each neighbour makes its own report of a postcard or a goodbye, so many are asked. */
+  /**
+   * Fetches the events that affect one nara's clout. It queries many peers, because each neighbour
+   * emits its own event about a postcard or a chau.
+   */
   cloutOf: (subject: string, sinceNs: bigint) => ({
-    query: { mode: "latest", size: 1000, kinds: deeds, subjects: [subject], sinceNs },
+    query: { mode: "latest", size: 1000, kinds: interactions, subjects: [subject], sinceNs },
     budget: concurrent(12),
   }),
-  /** For the own place on the ladder. */
+  /** Fetches the events that affect any nara's clout, to compute this nara's rank. */
   cloutOfAll: () => ({
-    query: { mode: "latest", size: 1000, kinds: deeds },
+    query: { mode: "latest", size: 1000, kinds: interactions },
     budget: concurrent(2),
   }),
 } as const satisfies Record<string, (...args: never[]) => PullJob>;
 
-/** About 200 KB. */
-const maxEventsFromGuide = 500;
+/** This many events take about 200 KB. */
+const maxEventsFromBootstrapPeer = 500;
 
-/** Guides know nearly the same, so one is enough. The next peer is only asked if it fails. */
+/**
+ * Restricts a job to the first peer, with the others as fallbacks. Bootstrap peers have nearly the
+ * same events, so one of them is enough.
+ */
 export const fromOnePeer = ({ query, budget }: PullJob): PullJob => ({
   query,
   budget: { ...budget, peers: 1, spares: 10, parallel: 1 },
 });
 
-/** The latest events do not grow with the age of the village. */
-export const latestFromGuide = ({ query, budget }: PullJob): PullJob =>
+/**
+ * Restricts a job to the latest events of one peer, so that the download does not grow with the age
+ * of the village.
+ */
+export const latestFromOnePeer = ({ query, budget }: PullJob): PullJob =>
   fromOnePeer({
-    query: { ...query, mode: "latest", size: Math.min(query.size, maxEventsFromGuide) },
+    query: { ...query, mode: "latest", size: Math.min(query.size, maxEventsFromBootstrapPeer) },
     budget,
   });
 
-/** Runs a job at the best informed peers, or at the given ones. */
-type Fetch = (job: PullJob, peers?: readonly string[]) => Promise<Pulled>;
+/**
+ * Runs a job against the given peers, or by default against those with the most complete history.
+ */
+type Fetch = (job: PullJob, peers?: readonly string[]) => Promise<PullResult>;
 
-/** After the start of a nara that derives all lives from events. Guides do so too. */
+/** Fetches the full history at startup. Used by bootstrap peers, and by naras that have none. */
 export async function fetchWholeHistory(fetch: Fetch, sizes: BootSizes): Promise<void> {
   const sampled = await fetch(jobs.samples(sizes));
   await fetch(jobs.history(sizes), peersWith(sampled, "partial"));
 }
 
 /**
- * After the start of a nara whose guides tell it all lives and keys. It fetches only the latest
- * events, for its user to see.
+ * Fetches only the latest events at startup, for display to the user. Used by naras that rely on
+ * bootstrap peers.
  *
- * @param online the names of the online neighbours
+ * @param online The names of the online neighbours.
  */
 export async function fetchLatestEvents(fetch: Fetch, online: readonly string[]): Promise<void> {
-  // The greetings have the addresses of the neighbours, and the social events their clout.
+  // The hey_theres supply the neighbours' addresses, and the social events supply their clout.
   for (const job of [jobs.greetings(online), jobs.recent(), jobs.cloutOfAll()]) {
-    await fetch(latestFromGuide(job));
+    await fetch(latestFromOnePeer(job));
   }
 }

@@ -1,87 +1,89 @@
 /**
- * `pull` is the one way in which a nara fetches events over the mesh
- * (docs/reference/protocol/events-and-ledger.md §6). A job says what to ask, and how much (policy.ts).
+ * Fetches events from peers over the mesh (docs/reference/protocol/events-and-ledger.md §6). All
+ * such fetching goes through `pull`, which runs a job: a query and a budget (policy.ts).
  *
- * The first peers of a list take turns, until they have sent everything or the budget is used up. A peer that
- * fails is not asked again, and a spare one takes its place.
+ * The first peers in a list are queried round-robin, until they have sent everything or the budget
+ * is exhausted. A peer that fails is replaced by a spare, and is not queried again.
  *
- * - Each pull ends, whatever the peers answer, because its budget limits the requests and their sizes.
- * - A peer has at most one open request.
- * - Lists enter the ledger one after the other. Peers send mostly the same events, and a known event is not
- *   verified again.
+ * Invariants:
+ * - A pull terminates whatever the peers send, because the budget limits the number and size of the
+ *   requests.
+ * - Each peer has at most one request in flight.
+ * - Responses are ingested one at a time. Peers send mostly the same events, so this avoids
+ *   verifying an event twice.
  */
 
 import pLimit from "p-limit";
 import type { DropReason } from "../../base/drops.ts";
 import { maxSyncEvents } from "../../base/limits.ts";
 import type { SyncEvent } from "../../events/sync-event.ts";
-import { isOverloaded, type SyncQuestion } from "../../mesh/client.ts";
+import { isOverloaded, type SyncOptions } from "../../mesh/client.ts";
 import type { ServiceContext } from "../../runtime/service.ts";
 import { cursorAfter, type SyncResponse } from "../../sync/sync-response.ts";
-import type { IntakeResult } from "../../trust/intake.ts";
+import type { IngestionResult } from "../../trust/ingestion.ts";
 
 export interface PullJob {
   readonly query: PullQuery;
   readonly budget: PullBudget;
 }
 
-export interface PullQuery extends Pick<SyncQuestion, "kinds" | "subjects" | "sinceNs"> {
+export interface PullQuery extends Pick<SyncOptions, "kinds" | "subjects" | "sinceNs"> {
   /**
-   * | mode | a peer sends | it is asked again |
+   * | mode | the response contains | the peer is queried again |
    * |---|---|---|
-   * | latest | its latest events that match the query | never |
-   * | recent | its latest events of all times | never |
-   * | page | all events that match the query, the oldest first | while it has another page |
-   * | sample | a random choice, which prefers important events | while its samples are full and mostly new |
+   * | latest | the latest matching events since `sinceNs` | never |
+   * | recent | the latest matching events, regardless of `sinceNs` | never |
+   * | page | one page of all matching events, oldest first | while it has more pages |
+   * | sample | a random sample that favours important events | while its samples are full and mostly new |
    */
   readonly mode: "latest" | "recent" | "page" | "sample";
-  /** Events in one answer. */
+  /** The number of events per response. */
   readonly size: number;
 }
 
 export interface PullBudget {
-  /** Peers that take turns. */
+  /** The number of peers that are queried round-robin. */
   readonly peers: number;
-  /** Further peers, which replace those that fail. */
+  /** The number of further peers that may replace failed ones. */
   readonly spares: number;
-  /** Answers from all peers together. */
-  readonly answers: number;
-  /** Requests that are open at the same time. */
+  /** The maximum number of successful responses from all peers together. */
+  readonly responses: number;
+  /** The maximum number of requests in flight. */
   readonly parallel: number;
 }
 
 export interface PullHooks {
-  /** Asked before each request. True ends the pull. */
+  /** Called before each request. Return true to end the pull. */
   isEnough?(): boolean;
-  /** Chooses the events of an answer that go to the intake. Default: all. */
-  select?(events: readonly SyncEvent[], peer: string): EventChoice | Promise<EventChoice>;
-  /** A valid answer is in the ledger. */
-  onTaken?(taken: IntakeResult, peer: string): void;
+  /** Selects the events of a response to ingest. By default, all are ingested. */
+  select?(events: readonly SyncEvent[], peer: string): EventSelection | Promise<EventSelection>;
+  /** Called after a valid response has been ingested. */
+  onIngested?(result: IngestionResult, peer: string): void;
 }
-type EventChoice = readonly SyncEvent[];
+type EventSelection = readonly SyncEvent[];
 
 /**
- * | outcome | the peer |
+ * | outcome | meaning |
  * |---|---|
- * | complete | has sent everything |
- * | partial | has answered, and has more |
- * | silent | has not answered its last request, but may do so later |
- * | failed | has refused, or has sent something invalid |
+ * | complete | the peer has sent everything |
+ * | partial | the peer has responded, and has more events |
+ * | silent | the last request failed temporarily, such as by a timeout |
+ * | failed | the peer rejected the request, or sent an invalid response |
  */
 export type PeerOutcome = "complete" | "partial" | "silent" | "failed";
 
-/** The outcome of each peer that was asked, in the order of the list. */
-export type Pulled = ReadonlyMap<string, PeerOutcome>;
+/** The outcome for each queried peer, in the order of the peer list. */
+export type PullResult = ReadonlyMap<string, PeerOutcome>;
 
-export const peersWith = (pulled: Pulled, ...outcomes: readonly PeerOutcome[]): string[] =>
+export const peersWith = (pulled: PullResult, ...outcomes: readonly PeerOutcome[]): string[] =>
   [...pulled].filter(([, outcome]) => outcomes.includes(outcome)).map(([peer]) => peer);
 
-export const answeringPeers = (pulled: Pulled): string[] =>
+export const respondingPeers = (pulled: PullResult): string[] =>
   peersWith(pulled, "complete", "partial");
 
 interface PullRequest {
   readonly peer: string;
-  /** Where its page begins, Unix nanoseconds. */
+  /** The start of the requested page, in Unix nanoseconds. */
   readonly cursorNs: bigint;
 }
 
@@ -91,56 +93,66 @@ interface PullStep {
   readonly next?: PullRequest;
 }
 
-/** A list is forged if it has at least this many forged events, and fewer new valid ones. */
+/**
+ * A response counts as failed if it has at least this many forged events, and more forged than new
+ * events.
+ */
 const minForged = 10;
 
-/** @param peers names, the most promising first */
+/**
+ * Runs a job, and ingests the fetched events.
+ *
+ * @param peers The peers' names, in order of preference.
+ */
 export async function pull(
-  nara: Pick<ServiceContext, "mesh" | "intake" | "drops">,
+  nara: Pick<ServiceContext, "mesh" | "ingestion" | "drops">,
   { query, budget }: PullJob,
   peers: readonly string[],
   hooks: PullHooks = {},
-): Promise<Pulled> {
+): Promise<PullResult> {
   const spares = peers
     .slice(0, budget.peers + budget.spares)
     .map((peer): PullRequest => ({ peer, cursorNs: query.sinceNs ?? 0n }));
   const waiting = spares.splice(0, budget.peers);
   const outcomes = new Map<string, PeerOutcome>();
-  let answersLeft = budget.answers;
-  const takeMutex = pLimit(1);
+  let responsesLeft = budget.responses;
+  const ingestMutex = pLimit(1);
 
   const send = async (request: PullRequest): Promise<PullStep> => {
     const { peer, cursorNs } = request;
-    const answer = await nara.mesh.client.fetchEvents(peer, questionOf(query, cursorNs));
-    if (!answer.ok) {
-      const { type, status } = answer.refusal;
+    const response = await nara.mesh.client.fetchEvents(peer, toSyncOptions(query, cursorNs));
+    if (!response.ok) {
+      const { type, status } = response.error;
       const isTemporary = ["unreachable", "timeout", "busy"].includes(type) || isOverloaded(status);
       return { outcome: isTemporary ? "silent" : "failed" };
     }
-    const { events, ids, drops } = answer.value;
-    // A page also contains all events with the same time as its last event.
+    const { events, ids, drops } = response.value;
+    // A page may exceed its size, because it includes all events with the same timestamp as its
+    // last one.
     const maxEvents = query.size + (query.mode === "page" ? maxSyncEvents : 0);
     if (ids.length > maxEvents) return { outcome: "failed" };
     for (const [reason, count] of drops) nara.drops.count(reason, count);
     const chosen = (await hooks.select?.(events, peer)) ?? events;
-    const taken = await takeMutex(() => nara.intake.take(chosen, { path: "sync", from: peer }));
-    const step = stepAfter(query, request, answer.value, taken);
-    if (step.outcome !== "failed") hooks.onTaken?.(taken, peer);
+    const result = await ingestMutex(() =>
+      nara.ingestion.ingest(chosen, { path: "sync", from: peer }),
+    );
+    const step = stepAfter(query, request, response.value, result);
+    if (step.outcome !== "failed") hooks.onIngested?.(result, peer);
     return step;
   };
 
   const work = async (): Promise<void> => {
-    while (answersLeft > 0 && !hooks.isEnough?.()) {
+    while (responsesLeft > 0 && !hooks.isEnough?.()) {
       const request = waiting.shift();
       if (request === undefined) return;
-      answersLeft--;
-      // The entry is made now, to keep the order of the list.
+      responsesLeft--;
+      // Insert the entry before sending, so that the map's order is that of the peer list.
       outcomes.set(request.peer, "silent");
       const { outcome, next } = await send(request);
       outcomes.set(request.peer, outcome);
       if (next !== undefined) waiting.push(next);
       if (outcome === "silent" || outcome === "failed") {
-        answersLeft++;
+        responsesLeft++;
         waiting.unshift(...spares.splice(0, 1));
       }
     }
@@ -150,7 +162,7 @@ export async function pull(
   return outcomes;
 }
 
-function questionOf(query: PullQuery, cursorNs: bigint): SyncQuestion {
+function toSyncOptions(query: PullQuery, cursorNs: bigint): SyncOptions {
   const { mode, size, kinds = null, subjects = null, sinceNs = 0n } = query;
   switch (mode) {
     case "latest":
@@ -167,18 +179,19 @@ function questionOf(query: PullQuery, cursorNs: bigint): SyncQuestion {
 function stepAfter(
   { mode, size }: PullQuery,
   request: PullRequest,
-  answer: SyncResponse,
-  { added, dropped }: IntakeResult,
+  response: SyncResponse,
+  { added, dropped }: IngestionResult,
 ): PullStep {
   const countOf = (reason: DropReason): number => dropped.get(reason) ?? 0;
   const forged = countOf("id_mismatch") + countOf("invalid_signature");
   if (forged >= minForged && forged > added) return { outcome: "failed" };
-  const cursorNs = mode === "page" ? cursorAfter(answer, request.cursorNs) : undefined;
+  const cursorNs = mode === "page" ? cursorAfter(response, request.cursorNs) : undefined;
   if (cursorNs !== undefined) return { outcome: "partial", next: { ...request, cursorNs } };
-  // A sample has a cursor if it is short only because its events are large.
+  // A sample with a cursor counts as full, because the cursor means that the peer reached its byte
+  // limit.
   const isFullSample =
-    mode === "sample" && (answer.ids.length === size || answer.nextCursor !== "");
+    mode === "sample" && (response.ids.length === size || response.nextCursor !== "");
   if (!isFullSample) return { outcome: "complete" };
-  const isMostlyNew = 2 * countOf("duplicate") < answer.ids.length;
+  const isMostlyNew = 2 * countOf("duplicate") < response.ids.length;
   return isMostlyNew ? { outcome: "partial", next: request } : { outcome: "partial" };
 }

@@ -9,7 +9,7 @@ import { zeroStatus } from "../../neighbours/status.ts";
 import { createProjections } from "../../projections/projections.ts";
 import { addEvent } from "../../testing/add-event.ts";
 import { createVirtualClock } from "../../testing/virtual-clock.ts";
-import { cloutLadder, cloutOrder, type GuideOpinions } from "./clout-ladder.ts";
+import { cloutLadder, cloutOrder, type PeerOpinions } from "./clout-ladder.ts";
 
 const giver = { soulText: "s", personality: { agreeableness: 50, sociability: 50, chill: 50 } };
 const minute = 60_000_000_000n;
@@ -27,7 +27,10 @@ const online = (name: string): Neighbour => ({
 function ladderAfter(
   eventsAt: (nowNs: bigint) => readonly SyncEvent[],
   names: readonly string[],
-  { answers = new Map(), sociability = 50 }: { answers?: GuideOpinions; sociability?: number } = {},
+  {
+    opinions = new Map(),
+    sociability = 50,
+  }: { opinions?: PeerOpinions; sociability?: number } = {},
 ) {
   const clock = createVirtualClock();
   const ledger = createLedger({ capacity: 1000 });
@@ -36,7 +39,7 @@ function ladderAfter(
   const neighbours = () => names.map(online);
   const scores = projections.clout.scores(secondsOf(clock.nowNs()));
   const order = cloutOrder({ name: "ann", points: scores.get("ann") ?? 0 }, neighbours(), scores);
-  return cloutLadder(order, answers, {
+  return cloutLadder(order, opinions, {
     me: { name: "ann" },
     personality: { ...giver.personality, sociability },
     texts: alwaysEnglish,
@@ -55,7 +58,7 @@ const postcard = (tsNs: bigint, target: string, how: string) =>
     reason: `journey-${how}`,
   });
 
-test("the ladder contains my nara, and says what changed the clout of each", () => {
+test("the ladder includes this nara, and lists what changed each nara's clout", () => {
   const { steps } = ladderAfter(
     (nowNs) => [
       postcard(nowNs - 120n * minute, "bob", "complete"),
@@ -72,7 +75,7 @@ test("the ladder contains my nara, and says what changed the clout of each", () 
   expect(steps.map(({ place }) => place)).toEqual([1, 0, 0, 4]);
 });
 
-test("neighbours judge my nara", () => {
+test("the ladder includes the neighbours' opinions of this nara", () => {
   const { opinionsOfMe } = ladderAfter(
     (nowNs) => [postcard(nowNs, "ann", "complete"), postcard(nowNs, "bob", "complete")],
     ["bob"],
@@ -81,10 +84,10 @@ test("neighbours judge my nara", () => {
   expect(opinionsOfMe[0]?.points).toBeGreaterThan(0);
 });
 
-test("the answer of a guide replaces the guess of its opinion", () => {
-  const answers = new Map([["bob", -2]]);
+test("a bootstrap peer's reported opinion replaces the estimate", () => {
+  const opinions = new Map([["bob", -2]]);
   const ladder = ladderAfter((nowNs) => [postcard(nowNs, "ann", "complete")], ["bob", "dave"], {
-    answers,
+    opinions,
   });
   expect(ladder.opinionsOfMe).toMatchObject([
     { name: "dave", isGuess: true },
@@ -92,17 +95,17 @@ test("the answer of a guide replaces the guess of its opinion", () => {
   ]);
 });
 
-test("a reserved nara does not guess what its neighbours think", () => {
-  const answers = new Map([["bob", 3]]);
+test("an unsociable nara does not estimate its neighbours' opinions", () => {
+  const opinions = new Map([["bob", 3]]);
   const ladderWith = (names: readonly string[]) =>
-    ladderAfter(() => [], names, { answers, sociability: 29 });
+    ladderAfter(() => [], names, { opinions, sociability: 29 });
   expect(ladderWith(["bob", "dave"])).toMatchObject({
     opinionsOfMe: [{ name: "bob", points: 3 }],
   });
   expect(ladderWith(["dave"])).toMatchObject({ opinionsOfMe: [] });
 });
 
-test("a reserved neighbour gives no clout for postcards", () => {
+test("an unsociable neighbour gives no clout for postcards", () => {
   const { opinionsOfMe } = ladderAfter(
     (nowNs) => [postcard(nowNs, "ann", "complete")],
     ["reserved"],

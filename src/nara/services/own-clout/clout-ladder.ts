@@ -1,32 +1,35 @@
 /**
- * The clout of all naras, in order, with what changed it, and what neighbours think of this nara. Guides are
- * asked for their opinions, and those of all others are estimated.
+ * Builds the clout ladder: the ranking of all naras by clout, the events behind each score, and the
+ * clout that each neighbour gives this nara (its opinion). Opinions are requested from bootstrap
+ * peers (the residents of this nara's own server), and estimated for all other neighbours.
  */
 import { secondsOf } from "../../base/nanoseconds.ts";
 import { waitAtMost } from "../../base/retry.ts";
 import { describeEvent, mentionsOf } from "../../events/sync-event.ts";
-import type { Personality } from "../../identity/looks.ts";
+import type { Personality } from "../../identity/appearance.ts";
 import { provenOnly } from "../../ledger/queries.ts";
-import { cloutAnswer } from "../../mesh/endpoints/resident-endpoints.ts";
+import { cloutResponse } from "../../mesh/endpoints/resident-endpoints.ts";
 import { isOnline, type Neighbour } from "../../neighbours/neighbour.ts";
 import { dependsOnResonance, expectedClout } from "../../projections/clout.ts";
 import type { ReaderDeps, ServiceContext } from "../../runtime/service.ts";
-import { keepsSocial, remembers, remembersPostcards } from "../../trust/personality-filter.ts";
+import { storesEvent, storesPostcards, storesSocial } from "../../trust/personality-filter.ts";
 
 export interface CloutPlace {
   readonly name: string;
   readonly points: number;
-  /** From 1; 0 for a nara without clout. Naras with the same tenths of points share a place. */
+  /**
+   * The rank, starting at 1, or 0 for a nara without clout. Naras whose points are equal to one
+   * decimal place share a rank.
+   */
   readonly place: number;
 }
 
-/** Pages show tenths of points. */
+/** Converts points to whole tenths, the precision that pages display. */
 export const tenthsOf = (points: number): number => Math.round(points * 10);
 
 /**
- * The order of naras by their clout. Home, the ladder and the page of a nara all take places from here.
- *
- * This nara, its online neighbours, and all others with clout; the highest first.
+ * Ranks this nara, its online neighbours and all other naras with clout, highest first. Every
+ * screen that shows a rank uses this function, so that they agree.
  */
 export function cloutOrder(
   me: Pick<CloutPlace, "name" | "points">,
@@ -37,10 +40,10 @@ export function cloutOrder(
   const inOrder = [...new Map([...online, ...scores, [me.name, me.points]])].sort(
     ([nameA, pointsA], [nameB, pointsB]) => pointsB - pointsA || (nameA < nameB ? -1 : 1),
   );
-  /** By tenths of points. Equal points share a place, and no clout has the place 0. */
+  /** Maps tenths of points to a rank. Ties share a rank, and zero points map to rank 0. */
   const places = new Map([[0, 0]]);
-  return inOrder.map(([name, points], at) => {
-    const place = places.get(tenthsOf(points)) ?? at + 1;
+  return inOrder.map(([name, points], index) => {
+    const place = places.get(tenthsOf(points)) ?? index + 1;
     places.set(tenthsOf(points), place);
     return { name, points, place };
   });
@@ -50,57 +53,57 @@ type LadderDeps = ReaderDeps<
   "clock" | "ledger" | "neighbours" | "personality" | "projections" | "texts"
 >;
 
-/** Naras on the ladder, besides this one. */
+/** The maximum number of ladder entries. This nara is listed even if it ranks lower. */
 const maxSteps = 50;
-/** Reasons for each nara. */
+/** The maximum number of changes listed per nara. */
 const maxChanges = 4;
-/** Events that explain the clout. */
+/** The maximum number of recent events that are scanned for changes. */
 const maxEvents = 5000;
-/** Neighbours whose opinions are estimated. */
+/** The maximum number of neighbours whose opinion is estimated. */
 const maxGuesses = 30;
 
 export type CloutView = ReturnType<typeof cloutLadder>;
 export type CloutStep = CloutView["steps"][number];
 export type CloutOpinion = CloutView["opinionsOfMe"][number];
 
-/** How popular all naras are. */
+/** Builds the ladder view from the ranking and the opinions that bootstrap peers have reported. */
 export function cloutLadder(
   order: readonly CloutPlace[],
-  answers: GuideOpinions,
+  opinions: PeerOpinions,
   nara: LadderDeps,
 ) {
   const changes = changesByName(nara);
   const online = nara.neighbours().filter(isOnline);
-  const answered = online.filter(({ name }) => answers.has(name));
-  const guessed = online.filter(({ name }) => !answers.has(name)).slice(0, maxGuesses);
+  const reported = online.filter(({ name }) => opinions.has(name));
+  const guessed = online.filter(({ name }) => !opinions.has(name)).slice(0, maxGuesses);
   return {
-    /** The top of `order` and this nara, each with what changed its points most. */
+    /** The top of the ranking plus this nara, each with its largest changes. */
     steps: order
-      .filter(({ name }, at) => at < maxSteps || name === nara.me.name)
+      .filter(({ name }, index) => index < maxSteps || name === nara.me.name)
       .map((step) => ({ ...step, changes: strongest(changes.get(step.name)) })),
-    /** What online neighbours think of this nara, the highest first. */
-    opinionsOfMe: [...answered, ...guessed]
+    /** The clout that each online neighbour gives this nara, highest first. */
+    opinionsOfMe: [...reported, ...guessed]
       .flatMap(({ name, status }) => {
-        const points = answers.get(name) ?? guessOpinion(status.personality, nara);
-        return points === undefined ? [] : { name, points, isGuess: !answers.has(name) };
+        const points = opinions.get(name) ?? estimateOpinion(status.personality, nara);
+        return points === undefined ? [] : { name, points, isGuess: !opinions.has(name) };
       })
-      .sort((one, other) => other.points - one.points),
+      .sort((a, b) => b.points - a.points),
   };
 }
 
-/** One or several events with the same text that changed the clout of a nara. */
+/** A change to a nara's clout: the sum of all events with the same description. */
 export interface CloutChange {
   /** The id of the latest event. */
   readonly id: string;
   readonly text: string;
-  /** The naras in the text. */
+  /** The names of the naras that `text` mentions. */
   readonly names: readonly string[];
   readonly points: number;
-  /** The points depend on whether this nara likes it. */
+  /** Whether the points depend on this nara's personality, as they do for a tease. */
   readonly isMatterOfTaste: boolean;
 }
 
-/** For each nara, what changed its clout. Events with the same text are one change. */
+/** Returns the clout changes of each nara, merging events that have the same description. */
 function changesByName({ clock, ledger, projections, texts }: LadderDeps) {
   const nowS = secondsOf(clock.nowNs());
   const found = new Map<string, Map<string, CloutChange>>();
@@ -111,7 +114,8 @@ function changesByName({ clock, ledger, projections, texts }: LadderDeps) {
     const ofNara = found.get(name) ?? new Map<string, CloutChange>();
     found.set(name, ofNara);
     const { text } = describeEvent(event, texts());
-    // The nara may like one tease and dislike the next one.
+    // Separate gains from losses, because teases with the same description can have opposite
+    // effects.
     const key = `${points < 0} ${text}`;
     const sum = ofNara.get(key) ?? {
       id: event.id,
@@ -127,43 +131,48 @@ function changesByName({ clock, ledger, projections, texts }: LadderDeps) {
 
 const strongest = (changes = new Map<string, CloutChange>()): readonly CloutChange[] =>
   [...changes.values()]
-    .sort((one, other) => Math.abs(other.points) - Math.abs(one.points))
+    .sort((a, b) => Math.abs(b.points) - Math.abs(a.points))
     .slice(0, maxChanges);
 
-/** The points of clout that guides give this nara, by the name of the guide. */
-export type GuideOpinions = ReadonlyMap<string, number>;
+/** The clout that each bootstrap peer gives this nara, by the peer's name. */
+export type PeerOpinions = ReadonlyMap<string, number>;
 
-/** The user waits for the responses. Later ones are used the next time. */
+/** A short timeout, because the user is waiting. Late responses are cached for the next call. */
 const maxWaitMs = 1500;
 
-/** Returns a function that asks the guides among the given names. It resolves with the latest opinion of each guide. */
-export function createGuideOpinions(nara: ServiceContext) {
+/**
+ * Creates a function that requests the opinions of the bootstrap peers among the given names. It
+ * resolves to the latest known opinion of every bootstrap peer.
+ */
+export function createOpinionFetcher(nara: ServiceContext) {
   const opinions = new Map<string, number>();
   const requestOpinion = async ({ name }: { name: string }): Promise<void> => {
-    const response = await nara.mesh.client.askGuide(name, "/clout", cloutAnswer);
+    const response = await nara.mesh.client.queryBootstrapPeer(name, "/clout", cloutResponse);
     if (!response.ok) return void opinions.delete(name);
     const mine = response.value.naras?.find((rated) => rated.name === nara.me.name);
     opinions.set(name, mine?.points ?? 0);
   };
-  return async (names: readonly string[]): Promise<GuideOpinions> => {
-    const guides = nara.mesh.guides().filter(({ name }) => names.includes(name));
-    await waitAtMost(nara, maxWaitMs, Promise.all(guides.map(requestOpinion)));
+  return async (names: readonly string[]): Promise<PeerOpinions> => {
+    const peers = nara.mesh.bootstrapPeers().filter(({ name }) => names.includes(name));
+    await waitAtMost(nara, maxWaitMs, Promise.all(peers.map(requestOpinion)));
     return opinions;
   };
 }
 
 /**
- * The clout that a neighbour with this personality probably gives this nara, judging by the own ledger.
+ * Estimates the clout that a neighbour with the given personality gives this nara, from this nara's
+ * own ledger.
  *
- * Undefined if the own personality ignores postcards or the usual teases, which have the reason "random".
- * The guess would then be much too low.
+ * A nara's personality determines which social events it stores. Returns undefined if this nara
+ * discards postcard events or ordinary teases (reason "random"), because the estimate would then be
+ * far too low.
  */
-export function guessOpinion(neighbour: Personality, nara: LadderDeps): number | undefined {
+export function estimateOpinion(neighbour: Personality, nara: LadderDeps): number | undefined {
   const { me, clock, ledger, personality } = nara;
-  if (!remembersPostcards(personality) || !keepsSocial(personality, "tease", "random"))
+  if (!storesPostcards(personality) || !storesSocial(personality, "tease", "random"))
     return undefined;
   const remembered = provenOnly(ledger)
     .about(me.name)
-    .filter((event) => remembers(neighbour, event));
+    .filter((event) => storesEvent(neighbour, event));
   return expectedClout(remembered, neighbour, secondsOf(clock.nowNs())).get(me.name) ?? 0;
 }

@@ -1,57 +1,70 @@
 /**
- * The clout that a nara gives itself, as its user sees it, and its place among the others
- * (docs/explanation/layout.md, Clout).
+ * Provides the `clout` view: the clout that this nara gives itself, and its rank among the other
+ * naras (docs/explanation/layout.md, Clout).
  *
- * The projection counts the events that are in the ledger at this moment. After a start there are none,
- * and the reports about one postcard arrive over minutes. So the number for the person follows the
- * projection only when the nara has asked its neighbours (services/history).
+ * The clout projection counts only the events currently in the ledger. The ledger is empty after a
+ * start, and the events about one postcard arrive over several minutes. To avoid showing a wrong
+ * value, the view follows the projection only after the missed events have been fetched from a
+ * neighbour (services/history).
  *
- * | state | the view has | ends when |
+ * | state | the view contains | ends when |
  * |---|---|---|
- * | off | nothing | the host calls `follow`. Residents have no person, and stay off |
- * | alone | the last value, marked | a neighbour is online |
- * | fetching | the last value, marked | a neighbour has answered |
- * | following | the present value | never. A newborn begins here |
+ * | off | nothing | the host calls `follow`. Residents have no user, and stay in this state |
+ * | alone | the stored value, marked as stale | a neighbour is online |
+ * | fetching | the stored value, marked as stale | a neighbour has responded |
+ * | following | the current value | never. A newly created nara starts here |
  */
 
 import * as v from "valibot";
 import { msOf, secondsOf } from "../../base/nanoseconds.ts";
-import { accept } from "../../base/outcome.ts";
+import { ok } from "../../base/result.ts";
 import { waitAtMost } from "../../base/retry.ts";
 import type { SyncEvent } from "../../events/sync-event.ts";
 import { isOnline } from "../../neighbours/neighbour.ts";
 import { builtInService } from "../../runtime/service.ts";
 import { command } from "../../runtime/service-api.ts";
 import { historyService } from "../history/history.ts";
-import { maxAnswerDelayMs } from "../presence/howdy-responder.ts";
+import { maxReplyDelayMs } from "../presence/howdy-responder.ts";
 import { presenceService } from "../presence/presence.ts";
 import {
   cloutLadder,
   cloutOrder,
-  createGuideOpinions,
-  guessOpinion,
+  createOpinionFetcher,
+  estimateOpinion,
   tenthsOf,
 } from "./clout-ladder.ts";
 
-/** Neighbours that are offered an own event, until one stores it. Personalities ignore some events. */
+/**
+ * After emitting an event that affects its clout, this nara sends the event to one neighbour after
+ * another until a neighbour stores it. This is the maximum number of attempts.
+ */
 const maxOffers = 4;
-/** The journey of a postcard takes less time than this. */
-const newsSpanNs = 600_000_000_000n;
-/** After this time, the carriers of a postcard have heard that it is home, and have reported it. */
+/**
+ * After emitting such an event, this nara fetches the neighbours' clout events from this far back.
+ * The span covers a postcard's whole journey.
+ */
+const lookBackNs = 600_000_000_000n;
+/**
+ * The delay before that fetch. The naras that forwarded a postcard need this long to learn of its
+ * return and to emit their events.
+ */
 const reportsReadyMs = 1500;
-/** The longest wait for the responses about news. Later ones count when they arrive. */
-const answersMs = 3000;
-/** Events that arrive within this time change the view once. */
-const updatePauseMs = 500;
-/** Events that are kept to explain the next change. */
-const maxNews = 1000;
-/** Clout fades all the time. Without an event, the view changes only by so many points at once. */
-const minFading = 0.5;
+/** The timeout for fetching related events. Late responses still count when they arrive. */
+const exchangeTimeoutMs = 3000;
+/** Events that arrive within this time are coalesced into one view update. */
+const updateDelayMs = 500;
+/** The maximum number of buffered events that explain the next change. */
+const maxPendingEvents = 1000;
+/**
+ * Clout decays continuously. Without a new event, the view changes only once the decay reaches this
+ * many points.
+ */
+const minVisibleDecay = 0.5;
 
 export const ownCloutService = builtInService({
   name: "own-clout",
   needs: { presence: presenceService, history: historyService },
-  // The service collects changes itself.
+  // No throttling, because the service coalesces changes itself.
   viewIntervalMs: 0,
   setup(nara, { presence, history }) {
     const { me, clock, projections } = nara;
@@ -59,9 +72,9 @@ export const ownCloutService = builtInService({
     const pointsNow = (): number => projections.clout.scoreOf(me.name, nowS());
     let state: "off" | "alone" | "fetching" | "following" = "off";
     let view: OwnCloutView | null = null;
-    /** The events about this nara's clout that the view does not count yet. */
-    let news: SyncEvent[] = [];
-    let isUpdatePlanned = false;
+    /** Events that affect this nara's clout and are not yet reflected in the view. */
+    let pendingEvents: SyncEvent[] = [];
+    let isUpdateScheduled = false;
     let openExchanges = 0;
     const startedAtNs = clock.nowNs();
 
@@ -73,16 +86,16 @@ export const ownCloutService = builtInService({
       );
 
     const order = () => orderWith(view?.points ?? pointsNow());
-    const askGuidesAmong = createGuideOpinions(nara);
+    const fetchOpinions = createOpinionFetcher(nara);
 
-    const countNews = (): Pick<OwnCloutView, "points" | "countedAtMs" | "gain"> => {
+    const applyPendingEvents = (): Pick<OwnCloutView, "points" | "countedAtMs" | "gain"> => {
       const [points, countedAtMs] = [pointsNow(), msOf(clock.nowNs())];
-      const causes = news.splice(0).map((event) => ({
+      const causes = pendingEvents.splice(0).map((event) => ({
         cause: causeOf(event),
         points: projections.clout.contributionOf(event, nowS())?.points ?? 0,
       }));
       if (view === null) return { points, countedAtMs };
-      const isNoticeable = causes.length > 0 || Math.abs(points - view.points) >= minFading;
+      const isNoticeable = causes.length > 0 || Math.abs(points - view.points) >= minVisibleDecay;
       if (!isNoticeable) return view;
       const difference = (tenthsOf(points) - tenthsOf(view.points)) / 10;
       const gain = latestGain(view.gain, { points: difference, atMs: countedAtMs }, causes);
@@ -90,7 +103,7 @@ export const ownCloutService = builtInService({
     };
 
     const update = (): void => {
-      const { points, countedAtMs, gain } = countNews();
+      const { points, countedAtMs, gain } = applyPendingEvents();
       const ladder = orderWith(points);
       const place = ladder.find(({ name }) => name === me.name)?.place ?? 0;
       const next = { points, countedAtMs, gain, place, naras: ladder.length, isCurrent: true };
@@ -100,31 +113,35 @@ export const ownCloutService = builtInService({
     };
 
     const updateSoon = (): void => {
-      if (state !== "following" || isUpdatePlanned) return;
-      isUpdatePlanned = true;
-      nara.after(updatePauseMs, () => {
-        isUpdatePlanned = false;
+      if (state !== "following" || isUpdateScheduled) return;
+      isUpdateScheduled = true;
+      nara.after(updateDelayMs, () => {
+        isUpdateScheduled = false;
         if (openExchanges === 0) update();
       });
     };
 
     /**
-     * Fetches what neighbours have reported about something that this nara has just done. Then it makes sure
-     * that a neighbour has the nara's own event too, because the page may close before the next zine.
+     * Fetches the neighbours' events about something that this nara has just done. Then sends this
+     * nara's own event to a neighbour, because the user may close the page before the next zine
+     * goes out.
      */
-    const exchangeNews = async (ownEvent: SyncEvent): Promise<void> => {
-      await history.fetchCloutNews(ownEvent.tsNs - newsSpanNs);
+    const exchangeEvents = async (ownEvent: SyncEvent): Promise<void> => {
+      await history.fetchCloutNews(ownEvent.tsNs - lookBackNs);
       for (const name of history.rankPeers().slice(0, maxOffers)) {
         const sent = await nara.mesh.client.sendEvent(name, ownEvent);
         if (sent.ok && sent.value) return;
       }
     };
 
-    /** The view waits for the reports about an own event, so that it changes only once. */
+    /**
+     * Schedules `exchangeEvents`, and holds back view updates until it ends, so that the value
+     * changes only once.
+     */
     const exchangeSoon = (ownEvent: SyncEvent): void => {
       openExchanges += 1;
       nara.after(reportsReadyMs, async () => {
-        await waitAtMost(nara, answersMs, exchangeNews(ownEvent));
+        await waitAtMost(nara, exchangeTimeoutMs, exchangeEvents(ownEvent));
         openExchanges -= 1;
         updateSoon();
       });
@@ -132,8 +149,8 @@ export const ownCloutService = builtInService({
 
     const beginFollowing = (): void => {
       state = "following";
-      // The last value has counted the older events already.
-      news = news.filter(({ tsNs }) => msOf(tsNs) > (view?.countedAtMs ?? 0));
+      // The stored value already includes the older events.
+      pendingEvents = pendingEvents.filter(({ tsNs }) => msOf(tsNs) > (view?.countedAtMs ?? 0));
       update();
     };
 
@@ -141,8 +158,8 @@ export const ownCloutService = builtInService({
       updateSoon();
       if (state !== "alone" || !presence.neighbours().some(isOnline)) return;
       state = "fetching";
-      // By then the other neighbours have said howdy too.
-      nara.after(maxAnswerDelayMs, async () => {
+      // Wait until the other neighbours have sent their howdys too.
+      nara.after(maxReplyDelayMs, async () => {
         await history.fetchOwnClout();
         if (state === "fetching") beginFollowing();
       });
@@ -155,12 +172,16 @@ export const ownCloutService = builtInService({
       if (contribution === undefined) return;
       updateSoon();
       if (contribution.name !== me.name) return;
-      if (news.length < maxNews) news.push(event);
+      if (pendingEvents.length < maxPendingEvents) pendingEvents.push(event);
       if (event.emitter === me.name && event.tsNs >= startedAtNs) exchangeSoon(event);
     });
 
     return {
-      /** Begins to keep the view up to date. @param last the last view of an earlier run, if the host has one */
+      /**
+       * Starts updating the view. Called by the host: the worker that runs a user's nara.
+       *
+       * @param last The view that the host stored before the nara last stopped, if any.
+       */
       follow(last: OwnCloutView | undefined): void {
         state = "alone";
         view = last === undefined ? null : { ...last, isCurrent: false };
@@ -168,7 +189,7 @@ export const ownCloutService = builtInService({
         nara.viewChanged();
         neighbourChanged();
       },
-      /** The clout that this nara gives itself; null while it is unknown. */
+      /** The clout that this nara gives itself, or null while it is unknown. */
       views: { clout: () => view },
       commands: {
         describeClout: command({
@@ -176,18 +197,21 @@ export const ownCloutService = builtInService({
           sends: false,
           async run() {
             const online = presence.neighbours().filter(isOnline);
-            const answers = await askGuidesAmong(online.map(({ name }) => name));
-            return accept(cloutLadder(order(), answers, nara));
+            const opinions = await fetchOpinions(online.map(({ name }) => name));
+            return ok(cloutLadder(order(), opinions, nara));
           },
         }),
       },
-      /** All naras by their clout. This nara has the points of the view. */
+      /** Returns the clout ranking of all naras, using the view's points for this nara. */
       order,
-      /** The clout that another nara gives this one: its answer, or a guess; 0 if that is unknown. */
+      /**
+       * Returns the clout that the nara `name` gives this nara: as reported by it, or else
+       * estimated, or else 0.
+       */
       async opinionOf(name: string): Promise<number> {
-        const answers = await askGuidesAmong([name]);
+        const opinions = await fetchOpinions([name]);
         const personality = presence.neighbour(name)?.status.personality;
-        return answers.get(name) ?? (personality && guessOpinion(personality, nara)) ?? 0;
+        return opinions.get(name) ?? (personality && estimateOpinion(personality, nara)) ?? 0;
       },
       stop() {
         state = "off";
@@ -197,7 +221,10 @@ export const ownCloutService = builtInService({
   },
 });
 
-/** `news` stands for events of other kinds, and for old ones that the nara has only just received. */
+/**
+ * The causes of a gain. `news` covers all other kinds of events, and old events that have only just
+ * arrived.
+ */
 const cloutCauses = ["postcard", "tease", "kept-note", "news"] as const;
 type CloutCause = (typeof cloutCauses)[number];
 
@@ -209,17 +236,20 @@ const cloutGain = v.object({
 });
 type CloutGain = v.InferOutput<typeof cloutGain>;
 
-/** A host stores it until the next start. */
+/**
+ * The schema of the view. The host persists the view, and passes it to `follow` after the next
+ * start.
+ */
 export const ownCloutView = v.object({
   points: v.number(),
   countedAtMs: v.number(),
-  /** From 1; 0 without clout. */
+  /** The rank, starting at 1, or 0 without clout. */
   place: v.number(),
   /** The number of naras on the ladder. */
   naras: v.number(),
-  /** The latest gain. Undefined before the first one, and when no clout is left. */
+  /** The latest gain. Undefined before the first gain, and once all clout has decayed. */
   gain: v.optional(cloutGain),
-  /** False if all this is from the last visit, because no neighbour has answered yet. */
+  /** False while the values are from the previous run, because no neighbour has responded yet. */
   isCurrent: v.boolean(),
 });
 export type OwnCloutView = Readonly<v.InferOutput<typeof ownCloutView>>;
@@ -235,13 +265,14 @@ const causeOf = ({ kind, payload }: SyncEvent): CloutCause => {
   return payload.type === "tease" ? "tease" : (causesByReason.get(payload.reason) ?? "news");
 };
 
-/** Gains with the same cause within this time are added up. */
+/** Gains with the same cause within this window are summed. */
 const sameGainMs = 60_000;
 
 /**
- * The latest gain after a change of clout, with the cause that explains most of it. A loss leaves it as it is.
+ * Returns the latest gain after a change in clout, attributed to the cause that explains most of
+ * the change. After a loss, returns `before`.
  *
- * @param events what each new event has added
+ * @param events The points that each new event contributed.
  */
 function latestGain(
   before: CloutGain | undefined,

@@ -1,13 +1,15 @@
 /**
- * The signatures on a postcard (docs/reference/protocol/mesh-runtime-checkpoints.md §2;
+ * The signature chain of a postcard (docs/reference/protocol/mesh-runtime-checkpoints.md §2;
  * docs/reference/protocol/identity.md §11, 2).
  *
- * Each nara that carries a card adds a hop, in which it signs the message and all earlier hops. A hop's
- * own stamp and time are covered only by the next hop, so nothing covers those of the last one.
+ * Each nara that carries a postcard appends a hop, which signs the message and all earlier hops. A
+ * hop's own stamp and timestamp are signed only by the next hop, so those of the last hop are
+ * unauthenticated.
  *
- * The protocol has no signature of the originator, so anybody can write any name on a card. Our naras
- * append one to the card's id. Go naras treat the id as opaque and forward it unchanged, whereas they
- * would drop an extra JSON field (docs/reference/differences.md, Postcards and places).
+ * The protocol has no originator signature, so anyone can put any name on a postcard. This
+ * implementation therefore appends an author signature to the postcard's id. Go naras treat the id
+ * as opaque and forward it unchanged, whereas they would drop an extra JSON field
+ * (docs/reference/differences.md, Postcards and places).
  */
 import { createGrowingHash, sha256 } from "#sha256";
 import type { Crypto, KeyPair, SignatureClaim } from "../../base/ports.ts";
@@ -20,7 +22,7 @@ import { type Postcard, postcardHop } from "../../mesh/wire/protocol.ts";
 
 export type Hop = ValueOf<typeof postcardHop>;
 
-/** Bytes of the digest that are used for the id (§2). */
+/** The number of digest bytes in a postcard id (§2). */
 const idBytes = 16;
 
 const signedType = struct({
@@ -31,16 +33,16 @@ const signedType = struct({
   current_nara: text,
 });
 
-/** A new postcard without hops. @param tsNs Unix nanoseconds */
+/** Creates a postcard without hops. `tsNs` is in Unix nanoseconds. */
 export function newPostcard(originator: string, message: string, tsNs: bigint): Postcard {
   const digest = sha256(`${originator}:${message}:${tsNs}`);
   return { id: encodeBase64(digest.subarray(0, idBytes)), message, originator, hops: [] };
 }
 
-/** The hops so far. Some naras write `null` for an empty list, or leave it out. */
+/** Returns a postcard's hops. Some naras encode an empty list as `null`, or omit it. */
 export const hopsOf = (card: Postcard): readonly Hop[] => card.hops ?? [];
 
-/** The JSON text whose SHA-256 hash the next nara signs. */
+/** Returns the JSON text whose SHA-256 hash `nara` signs when it appends its hop. */
 export const hopText = (card: Postcard, previous: readonly Hop[], nara: string): string =>
   encodeGo(signedType, {
     id: card.id,
@@ -53,10 +55,10 @@ export const hopText = (card: Postcard, previous: readonly Hop[], nara: string):
 const hopDigest = (card: Postcard, previous: readonly Hop[], nara: string): Uint8Array =>
   sha256(hopText(card, previous, nara));
 
-/** The stamp for a number of earlier hops. */
+/** Returns the stamp for the hop that follows `hopsBefore` earlier hops. */
 export const stampAfter = (hopsBefore: number): string => stamps[hopsBefore % stamps.length] ?? "";
 
-/** Adds a hop to a postcard. @param atS Unix seconds */
+/** Returns a copy of the postcard with a signed hop appended. `atS` is in Unix seconds. */
 export function withHop(
   card: Postcard,
   nara: string,
@@ -69,7 +71,7 @@ export function withHop(
   return { ...card, hops: [...previous, hop] };
 }
 
-/** Whether the last hop shows that the postcard has come home. */
+/** Returns whether the postcard is back at its originator, who has signed the last hop. */
 export const isComplete = (card: Postcard): boolean =>
   hopsOf(card).at(-1)?.nara === card.originator;
 
@@ -77,84 +79,95 @@ export const hasVisited = (card: Postcard, nara: string): boolean =>
   hopsOf(card).some((hop) => hop.nara === nara);
 
 /**
- * Finds the first invalid hop, and describes it in the reference's words. Undefined if all hops are
- * valid.
+ * Verifies all hops. Returns an error for the first invalid hop, worded as in the Go reference
+ * implementation, or undefined if the chain is valid.
  *
- * @param keyOf finds the pinned key for a name; undefined if it is unknown
+ * @param keyOf Returns the pinned key for a name, or undefined if it is unknown.
  */
-export async function chainFault(
+export async function validateChain(
   card: Postcard,
   keyOf: (name: string) => Uint8Array | undefined,
   verify: Crypto["verify"],
 ): Promise<string | undefined> {
   const hops = hopsOf(card);
   const claims: SignatureClaim[] = [];
-  let unreadable: string | undefined;
-  // The signed texts begin alike. So each hop is printed and hashed once, not for each later hop again.
+  let decodeError: string | undefined;
+  // Each hop's signed text shares a prefix with the next one. Hashing that prefix incrementally
+  // keeps verification linear in the number of hops.
   const digestWith = createGrowingHash();
   let newText = hopText(card, [], "").slice(0, -endOfText("").length);
   for (const [index, hop] of hops.entries()) {
     const publicKey = keyOf(hop.nara);
     const signature = decodeBase64(hop.signature);
-    if (publicKey === undefined) unreadable = `unknown public key for ${hop.nara}`;
-    else if (signature === undefined) unreadable = badEncoding(hop);
+    if (publicKey === undefined) decodeError = `unknown public key for ${hop.nara}`;
+    else if (signature === undefined) decodeError = badEncoding(hop);
     else claims.push({ publicKey, message: digestWith(newText, endOfText(hop.nara)), signature });
-    if (unreadable !== undefined) break;
+    if (decodeError !== undefined) break;
     newText = (index === 0 ? "" : ",") + encodeGo(postcardHop, hop);
   }
   const invalidIndex = (await verify(claims)).indexOf(false);
   const invalidHop = hops[invalidIndex];
-  if (invalidHop === undefined) return unreadable;
+  if (invalidHop === undefined) return decodeError;
   return `invalid signature from ${invalidHop.nara} at hop ${invalidIndex}`;
 }
 
-/** The digest that the hop at `index` must have signed. */
+/** Returns the digest that the hop at `index` must have signed. */
 export function digestAt(card: Postcard, index: number): Uint8Array {
   const hops = hopsOf(card);
   return hopDigest(card, hops.slice(0, index), hops[index]?.nara ?? "");
 }
 
-/** What follows the earlier hops in {@link hopText}. */
+/** Returns the suffix that follows the earlier hops in {@link hopText}. */
 const endOfText = (nara: string): string => `],"current_nara":${goString(nara)}}`;
 
 const badEncoding = ({ nara, signature }: Hop): string =>
   `invalid signature encoding for ${nara}: ` +
   `illegal base64 data at input byte ${base64ErrorIndex(signature) ?? 0}`;
 
-/** The reference's id, followed by an Ed25519 signature. Both are base64. */
+/**
+ * Matches an id with an author signature: the protocol's id followed by an Ed25519 signature, both
+ * in base64.
+ */
 const signedId = /^(?<baseId>[A-Za-z0-9+/]{22}==)(?<signature>[A-Za-z0-9+/]{86}==)$/;
 
-/** @param card a new postcard without hops */
+/** Appends the author's signature to the id of a new postcard without hops. */
 export const signAsAuthor = (card: Postcard, keyPair: Pick<KeyPair, "sign">): Postcard => ({
   ...card,
   id: card.id + encodeBase64(keyPair.sign(signedBytes(card))),
 });
 
-/** The nara that answers for a postcard. The name on the card is never shown unless it is proven. */
+/**
+ * The nara that is provably responsible for a postcard. Pages show this name, and never an
+ * unverified originator.
+ */
 export interface Accountable {
   readonly name: string;
-  /** The public key that proved it, in base64. */
+  /** The public key that verified the name, in base64. */
   readonly key: string;
-  /** `forwarder`: the author is unproven, and this nara was the first to sign the card. */
+  /**
+   * `forwarder` means that the author is unverified, and that the named nara signed the first hop.
+   */
   readonly role: "author" | "forwarder";
 }
 
 export interface AuthorshipDeps {
   readonly verify: Crypto["verify"];
-  /** The pinned key for a name, in base64. */
+  /** Returns the pinned key for a name, in base64. */
   keyOf(name: string): string | undefined;
-  /** Whether this nara may be a Go nara, which cannot sign its postcards. */
+  /** Returns whether `name` may be a Go nara, which does not add an author signature. */
   mayBeGoNara(name: string): boolean;
 }
 
 /**
- * Finds the proven author of a postcard, or else its first signer. Undefined if there is neither.
+ * Returns the verified author of a postcard, or else the signer of its first hop, or else
+ * undefined.
  *
- * A request's signature does not cover its body, so whoever gets a call can replay its headers with
- * another card. A call by the originator therefore counts as proof only for naras that have no better one.
+ * Go naras add no author signature, so for them a mesh request signed by the originator counts as
+ * proof. That proof is too weak to accept from other naras: a request's signature does not cover
+ * its body, so any recipient can replay the headers with another postcard.
  *
- * @param card as it was received. Its hops must be verified before the result is used
- * @param caller the nara that signed the request; undefined if its headers were used before
+ * @param card The postcard as received. Its hops must be verified before the result is used.
+ * @param caller The nara that signed the request, or undefined if the headers were replayed.
  */
 export async function findAccountable(
   card: Postcard,
@@ -174,7 +187,10 @@ export async function findAccountable(
   return { name: firstHop.nara, key: signerKey, role: "forwarder" };
 }
 
-/** Whether the card itself proves the role of this nara. It is false for an author whom only a call has proven. */
+/**
+ * Returns whether a signature in the postcard itself proves the role of `accountable`. False for an
+ * author that was identified only by its request headers.
+ */
 export async function isSignedBy(
   card: Postcard,
   accountable: Accountable,
@@ -198,15 +214,18 @@ function findClaim(card: Postcard, { name, key, role }: Accountable): SignatureC
   return claim(signedBytes({ ...card, id: baseId }), signature);
 }
 
-/** The first element separates these bytes from everything else that a nara signs. */
+/** Returns the bytes that the author signs. The first element provides domain separation. */
 const signedBytes = ({ id, originator, message }: Postcard): Uint8Array =>
   utf8(JSON.stringify(["nara:postcard:v1", id, originator, message]));
 
-/** The reference's rewards, which only the web API shows. Clout is computed from events instead (§2). */
+/**
+ * The points that the Go reference implementation awards for a completed postcard. Only the web API
+ * shows these points. They do not affect clout, which is computed from events (§2).
+ */
 const originatorReward = 10;
 const carrierReward = 2;
 
-/** The reward of each nara by name; empty until the postcard has come home. */
+/** Returns each nara's reward by name. Empty until the postcard has returned to its originator. */
 export function rewardsOf(card: Postcard): ReadonlyMap<string, number> {
   if (!isComplete(card)) return new Map();
   const carriers = hopsOf(card).filter((hop) => hop.nara !== card.originator);

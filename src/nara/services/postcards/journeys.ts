@@ -1,51 +1,64 @@
 /**
- * Remembers journeys of postcards: those that this nara has started, those of others that it has
- * carried and that have not ended, and its own postcards that came home
- * (docs/reference/protocol/mesh-runtime-checkpoints.md §2). This file sends no messages.
+ * Tracks postcard journeys (docs/reference/protocol/mesh-runtime-checkpoints.md §2). This module
+ * holds state and validates incoming postcards, but sends no messages. There are three kinds of
+ * journey:
+ *
+ * - started: this nara's own postcards in transit;
+ * - pending: postcards of other naras that this nara has forwarded, and that have not returned yet;
+ * - home: this nara's own postcards that have returned.
  */
 import { BoundedMap } from "../../base/bounded-map.ts";
 import { maxFieldBytes, maxPostcardHops, maxStringBytes } from "../../base/limits.ts";
 import { msOf, nsPerS } from "../../base/nanoseconds.ts";
-import { accept, type Outcome, refuse } from "../../base/outcome.ts";
 import type { Crypto, KeyPair } from "../../base/ports.ts";
+import { err, ok, type Result } from "../../base/result.ts";
 import { utf8Length } from "../../codec/utf8.ts";
 import type { SocialPayload } from "../../events/social.ts";
 import { isValidPeerName } from "../../identity/names.ts";
 import type { Postcard } from "../../mesh/wire/protocol.ts";
-import { chainFault, hasVisited, hopsOf, isComplete, withHop } from "./chain.ts";
+import { hasVisited, hopsOf, isComplete, validateChain, withHop } from "./chain.ts";
 import type { JourneyNotice } from "./notice.ts";
 import { type PostcardsView, type PostcardUnderWay, shownHops } from "./postcards-view.ts";
 
 /**
- * Journeys of others are forgotten after this time. Expired ones are searched in this period (§2,
+ * The TTL of a pending journey, and the interval of the sweep that removes expired ones (§2,
  * Sweep).
  */
 export const journeyTimeoutMs = 300_000;
 export const journeySweepMs = 30_000;
-/** Own postcards that are kept after they came home (§2, Complete). */
-const keptJourneys = 100;
+/** The maximum number of returned postcards that are retained (§2, Complete). */
+const maxReturned = 100;
 /**
- * Largest number of journeys that have not ended. If there are more own ones, the oldest is
- * forgotten. If there are more of others, new ones are refused.
+ * Limits on unfinished journeys. At `maxStarted`, the oldest own journey is evicted. At
+ * `maxPending`, new postcards of other naras are rejected.
  */
 const maxStarted = 100;
 const maxPending = 1000;
-/** Names that are remembered for one postcard. */
+/** The maximum length of a postcard's `seenBy` list. */
 const maxSightings = 20;
-/** The reference fails if an id is shorter (§2, Weaknesses, Know and avoid). */
+/** The Go reference implementation crashes on shorter ids (§2, Weaknesses, Know and avoid). */
 const minIdBytes = 8;
-/** A stamp is one emoji, and those of the reference have up to 4 bytes (§2, Next). */
+/**
+ * The size limit of a stamp: the emoji that each forwarding nara adds to a postcard. The stamps of
+ * the Go reference implementation have up to 4 bytes (§2, Next).
+ */
 const maxStampBytes = 32;
 
-/** How much a postcard adds to the buzz (docs/reference/protocol/presence-and-life.md §4). */
+/**
+ * The buzz gained by forwarding a postcard, and by the return of an own postcard
+ * (docs/reference/protocol/presence-and-life.md §4).
+ */
 export const buzzOfPassing = 2;
 export const buzzOfHomecoming = 10;
 
 export interface PendingJourney {
   readonly id: string;
-  /** Undefined unless the originator is proven. */
+  /** The originator's name, or undefined if it is unverified. */
   readonly author: string | undefined;
-  /** Monotonic milliseconds. The times of own postcards are Unix milliseconds. */
+  /**
+   * When this nara forwarded the postcard, in monotonic milliseconds. Own journeys use Unix
+   * milliseconds instead.
+   */
   readonly sinceMs: number;
 }
 
@@ -61,91 +74,100 @@ export function createJourneys(me: string) {
     if (journey !== undefined) Object.assign(journey, changes);
   };
 
-  const checkOwn = (card: Postcard): string | undefined => {
+  const validateOwn = (card: Postcard): string | undefined => {
     if (hopsOf(card).length === 0) return "nobody has carried this postcard";
     const mine = started.get(card.id);
     return mine?.message === card.message ? undefined : "not a postcard of mine that is under way";
   };
 
   return {
-    /** Remembers a new postcard of this nara. Only remembered postcards can come home. */
+    /**
+     * Registers a new postcard of this nara. A returning postcard is accepted only if it was
+     * registered.
+     */
     start: ({ id, message }: Postcard, sentAtMs: number) =>
       started.set(id, { id, message, sentAtMs, takenBy: "", seenBy: [], isLost: false }),
     markTaken: (id: string, takenBy: string) => update(id, { takenBy }),
     /**
-     * Another nara has reported a postcard of this one, but not which one. So the report is only used
-     * while a single postcard is under way.
-     *
-     * @returns whether the view has changed
+     * Records that the nara `by` has reported forwarding a postcard of this nara. Such a report
+     * does not identify the postcard, so it is used only while exactly one postcard is in transit.
+     * Returns whether anything changed.
      */
     addSighting(by: string, atMs: number, nowMs: number): boolean {
-      const [only, second] = [...started.values()].filter((journey) => !isOver(journey, nowMs));
+      const [only, second] = [...started.values()].filter(
+        (journey) => !hasTimedOut(journey, nowMs),
+      );
       if (only === undefined || second !== undefined) return false;
       const { id, sentAtMs, seenBy } = only;
       if (atMs < sentAtMs || seenBy.includes(by) || seenBy.length >= maxSightings) return false;
       update(id, { seenBy: [...seenBy, by] });
       return true;
     },
-    /** Marks own postcards as lost that are under way for too long. @returns whether there was one */
+    /** Marks own postcards as lost if they have timed out. Returns whether any was marked. */
     markLost(nowMs: number): boolean {
-      const lost = [...started.values()].filter((card) => !card.isLost && isOver(card, nowMs));
+      const lost = [...started.values()].filter((card) => !card.isLost && hasTimedOut(card, nowMs));
       for (const { id } of lost) update(id, { isLost: true });
       return lost.length > 0;
     },
-    /** `lost` also if no nara has confirmed that it has the postcard. It may still come home. */
+    /**
+     * Returns the state of an own postcard. It also counts as `lost` if no nara has confirmed
+     * receiving it. A lost postcard may still return.
+     */
     progressOf(id: string): "home" | "travelling" | "lost" {
       if (home.some(({ card }) => card.id === id)) return "home";
       const journey = started.get(id);
       if (journey === undefined || journey.isLost) return "lost";
       return journey.takenBy !== "" || journey.seenBy.length > 0 ? "travelling" : "lost";
     },
-    /** Forgets a postcard that no other nara has accepted. */
+    /** Removes an own postcard that no carrier accepted. */
     forget: (id: string) => void started.delete(id),
     /**
-     * Checks a received postcard before its chain is verified. Undefined if it is accepted.
+     * Runs all checks on an incoming postcard except signature verification. Returns the reason for
+     * rejecting it, or undefined.
      *
-     * @param sender the nara that has sent the request with the postcard
+     * @param sender The nara whose request delivered the postcard.
      */
-    whyNotTaken(card: Postcard, sender: string): string | undefined {
-      const invalid = whyInvalid(card);
+    validateIncoming(card: Postcard, sender: string): string | undefined {
+      const invalid = validatePostcard(card);
       if (invalid !== undefined) return invalid;
       if ((hopsOf(card).at(-1)?.nara ?? card.originator) !== sender) {
         return `${sender} is not the last signer`;
       }
-      // A Go nara signs any card that names it as the originator, so such a hop proves nothing.
+      // Reject a postcard that already has a hop (a signed forwarding entry) from its originator. A
+      // Go nara signs any postcard that names it as the originator, so such a hop could be used to
+      // fake authorship.
       if (hasVisited(card, card.originator)) return "this postcard has come home already";
-      if (card.originator === me) return checkOwn(card);
+      if (card.originator === me) return validateOwn(card);
       if (pending.has(card.id) || hasVisited(card, me)) return "this postcard came by before";
       return pending.size < maxPending ? undefined : "too many postcards are under way";
     },
-    /** Remembers a postcard of another nara, which this one has signed. */
+    /** Registers a postcard of another nara after this nara has added its hop. */
     addPending: (journey: PendingJourney) => void pending.set(journey.id, journey),
-    /** Remembers a postcard of this nara that has come home. */
+    /** Records that an own postcard has returned. */
     complete(card: Postcard, homeAtMs: number): void {
       const sentAtMs = started.get(card.id)?.sentAtMs ?? homeAtMs;
       started.delete(card.id);
-      home = [{ card, sentAtMs, homeAtMs }, ...home].slice(0, keptJourneys);
+      home = [{ card, sentAtMs, homeAtMs }, ...home].slice(0, maxReturned);
     },
     /**
-     * Ends the journey that a notice names.
-     *
-     * @returns its author; undefined if the author is unproven or the journey is unknown
+     * Ends the pending journey that a completion notice refers to. Returns its author, or undefined
+     * if the author is unverified or the journey is unknown.
      */
     endPending({ journey_id }: JourneyNotice): string | undefined {
       const journey = pending.get(journey_id);
       pending.delete(journey_id);
       return journey?.author;
     },
-    /** Forgets the journeys of others that were received too long ago, and returns them. */
+    /** Removes the expired pending journeys, and returns them. */
     removeExpired(nowMs: number): readonly PendingJourney[] {
-      const over = [...pending.values()].filter(
+      const expired = [...pending.values()].filter(
         ({ sinceMs }) => nowMs - sinceMs > journeyTimeoutMs,
       );
-      for (const { id } of over) pending.delete(id);
-      return over;
+      for (const { id } of expired) pending.delete(id);
+      return expired;
     },
     isPending: (id: string) => pending.has(id),
-    /** The postcards that came home, the latest first. */
+    /** Returns the own postcards that have returned, newest first. */
     gallery: (): readonly Postcard[] => home.map(({ card }) => card),
     view: (): Pick<PostcardsView, "underWay" | "home"> => ({
       underWay: [...started.values()].map((journey) => ({ ...journey })).reverse(),
@@ -159,19 +181,19 @@ export function createJourneys(me: string) {
   };
 }
 
-const isOver = ({ sentAtMs }: PostcardUnderWay, nowMs: number): boolean =>
+const hasTimedOut = ({ sentAtMs }: PostcardUnderWay, nowMs: number): boolean =>
   nowMs - sentAtMs > journeyTimeoutMs;
 
 export type JourneyReason = "journey-pass" | "journey-complete" | "journey-timeout";
 
-/** The payload of an event about a journey (§2, Events). */
+/** Builds the payload of a social event about a journey (§2, Events). */
 export const journeyPayload = (
   me: string,
   originator: string,
   reason: JourneyReason,
 ): Partial<SocialPayload> => ({ type: "observation", actor: me, target: originator, reason });
 
-function whyInvalid(card: Postcard): string | undefined {
+function validatePostcard(card: Postcard): string | undefined {
   const hops = hopsOf(card);
   const idBytes = utf8Length(card.id);
   if (idBytes < minIdBytes || idBytes > maxFieldBytes)
@@ -192,42 +214,43 @@ interface ReceivePostcardDeps {
   readonly keyPair: Pick<KeyPair, "sign">;
   readonly journeys: Journeys;
   readonly verify: Crypto["verify"];
-  /** The pinned key for a name, also for the name of this nara. */
+  /** Returns the pinned key for a name, including this nara's own. */
   keyOf(name: string): Uint8Array | undefined;
   nowNs(): bigint;
   monotonicMs(): number;
 }
 
 export interface ReceivedPostcard {
-  /** The postcard with the hop of this nara. */
+  /** The postcard with this nara's hop appended. */
   readonly card: Postcard;
-  /** It is a postcard of this nara that has come home. Otherwise it must be sent on. */
+  /** True if this nara's own postcard has returned. Otherwise the postcard must be forwarded. */
   readonly isHome: boolean;
 }
 
 /**
- * Verifies a postcard, adds the hop of this nara, and remembers it (§2, Receive). A refusal is sent to the sender.
+ * Verifies an incoming postcard, appends this nara's hop, and records the journey (§2, Receive).
+ * The error text is meant for the response to the sender.
  *
- * @param sender the nara that has sent the request with the postcard
- * @param author the originator, if it is proven
+ * @param sender The nara whose request delivered the postcard.
+ * @param author The originator, if verified.
  */
 export async function receivePostcard(
   deps: ReceivePostcardDeps,
   card: Postcard,
   sender: string,
   author?: string,
-): Promise<Outcome<ReceivedPostcard>> {
+): Promise<Result<ReceivedPostcard>> {
   const { me, keyPair, journeys } = deps;
-  const refusalBefore = journeys.whyNotTaken(card, sender);
-  if (refusalBefore !== undefined) return refuse(refusalBefore);
-  const fault = await chainFault(card, deps.keyOf, deps.verify);
-  if (fault !== undefined) return refuse(`chain verification failed: ${fault}`);
-  // Another copy may have arrived while this one was verified.
-  const refusalAfter = journeys.whyNotTaken(card, sender);
-  if (refusalAfter !== undefined) return refuse(refusalAfter);
+  const errorBefore = journeys.validateIncoming(card, sender);
+  if (errorBefore !== undefined) return err(errorBefore);
+  const chainError = await validateChain(card, deps.keyOf, deps.verify);
+  if (chainError !== undefined) return err(`chain verification failed: ${chainError}`);
+  // Validate again, because a duplicate may have been accepted during signature verification.
+  const errorAfter = journeys.validateIncoming(card, sender);
+  if (errorAfter !== undefined) return err(errorAfter);
   const signed = withHop(card, me, keyPair, deps.nowNs() / nsPerS);
   const isHome = isComplete(signed);
   if (isHome) journeys.complete(signed, msOf(deps.nowNs()));
   else journeys.addPending({ id: card.id, author, sinceMs: deps.monotonicMs() });
-  return accept({ card: signed, isHome });
+  return ok({ card: signed, isHome });
 }

@@ -1,11 +1,13 @@
 /**
- * The notice on the plaza that a postcard has come home (docs/reference/protocol/mesh-runtime-checkpoints.md §2,
- * Hearing it; Weaknesses 6). It counts only for journeys that this nara remembers.
+ * The completion notice, which announces on the plaza that a postcard has returned to its
+ * originator (docs/reference/protocol/mesh-runtime-checkpoints.md §2, Hearing it; Weaknesses 6). A
+ * nara accepts a notice only for a postcard that it has forwarded.
  *
- * It has no signature of its own, but the last hop, which the originator has signed, covers everything
- * else in it. That hop is verified if the originator's key is known.
+ * The notice has no signature of its own. Each nara that receives a postcard appends a signed entry
+ * (a hop), and the last hop, which is the originator's, covers the notice's content. That hop is
+ * verified if the originator's key is known.
  */
-import { accept, refuse } from "../../base/outcome.ts";
+import { err, ok } from "../../base/result.ts";
 import {
   decodeGo,
   encodeGo,
@@ -49,17 +51,21 @@ export const noticeOf = (card: Postcard, reportedBy: string): JourneyNotice => (
   hops: card.hops,
 });
 
-/** Reads a notice. Undefined if it is invalid or from this nara. */
-export function readNotice(source: string, myName: string): JourneyNotice | undefined {
-  const read = decodeGo(journeyNotice, source);
-  if (!read.ok) return undefined;
-  const { journey_id, originator, reported_by } = read.value;
-  return journey_id === "" || originator === "" || reported_by === myName ? undefined : read.value;
+/** Parses a notice. Returns undefined if it is malformed, or was reported by `myName`. */
+export function parseNotice(source: string, myName: string): JourneyNotice | undefined {
+  const decoded = decodeGo(journeyNotice, source);
+  if (!decoded.ok) return undefined;
+  const { journey_id, originator, reported_by } = decoded.value;
+  return journey_id === "" || originator === "" || reported_by === myName
+    ? undefined
+    : decoded.value;
 }
 
 /**
- * @param isPending whether this nara has carried the postcard, and its journey has not ended. Other
- * messages are ignored
+ * Declares the behaviour of the notice.
+ *
+ * @param isPending Returns whether this nara has forwarded the postcard, and its journey is
+ *   unfinished. Notices about other postcards are dropped.
  */
 export const journeyComplete = (isPending: (id: string) => boolean): Behaviour<JourneyNotice> =>
   behaviour<JourneyNotice>("journey-complete", {
@@ -71,11 +77,11 @@ export const journeyComplete = (isPending: (id: string) => boolean): Behaviour<J
 
 const envelope: Envelope<JourneyNotice> = {
   id: ({ payload }) => payload.journey_id,
-  signedBytes: ({ payload }) => welcomeDigest(payload),
+  signedBytes: ({ payload }) => lastHopDigest(payload),
   encode: ({ payload }) => encodeGo(journeyNotice, payload),
   decode(text, { atNs }) {
-    const payload = readNotice(text, "");
-    if (payload === undefined) return refuse("malformed");
+    const payload = parseNotice(text, "");
+    if (payload === undefined) return err("malformed");
     const message = {
       ...onlyInRuntimeMessages,
       kind: "journey-complete",
@@ -85,11 +91,14 @@ const envelope: Envelope<JourneyNotice> = {
       from: payload.reported_by,
       signature: lastHopOf(payload)?.signature ?? "",
     };
-    return accept({ message, signedBytes: welcomeDigest(payload) });
+    return ok({ message, signedBytes: lastHopDigest(payload) });
   },
 };
 
-/** Stages see messages of their own behaviour only, so the payload is the one declared here. */
+/**
+ * Returns the message's payload. The cast is safe: a stage only receives messages of the behaviour
+ * that lists it.
+ */
 const noticeIn = ({ message }: Pick<ReceiveContext, "message">): JourneyNotice =>
   message.payload as JourneyNotice;
 
@@ -116,7 +125,7 @@ const completedByOriginator: ReceiveStage = {
 
 const lastHopOf = ({ hops }: JourneyNotice) => (hops ?? []).at(-1);
 
-const welcomeDigest = (notice: JourneyNotice): Uint8Array => {
+const lastHopDigest = (notice: JourneyNotice): Uint8Array => {
   const { journey_id: id, message, originator, hops } = notice;
   const card = { id, message, originator, hops };
   return digestAt(card, hopsOf(card).length - 1);

@@ -1,49 +1,58 @@
-/** What the page shows about postcards. */
+/**
+ * View models for postcards. A postcard is forwarded from nara to nara (its carriers), and finally
+ * returns to its author. Each carrier appends a hop: a signed entry with a stamp.
+ */
 
 import { encodeGo } from "../../codec/go-types.ts";
 import { cleanText } from "../../codec/written-text.ts";
 import { type Postcard, postcard } from "../../mesh/wire/protocol.ts";
 import { type Accountable, hopsOf } from "./chain.ts";
 
-/** The postcards of this nara (docs/reference/protocol/mesh-runtime-checkpoints.md §2). */
+/**
+ * The postcards that this nara has sent or carried
+ * (docs/reference/protocol/mesh-runtime-checkpoints.md §2).
+ */
 export interface PostcardsView {
-  /** Postcards that have not come home, the newest first. */
+  /** Own postcards that have not returned, newest first. */
   readonly underWay: readonly PostcardUnderWay[];
-  /** Postcards that have come home, the latest first. At most 100. */
+  /** The last 100 own postcards that have returned, newest first. */
   readonly home: readonly PostcardHome[];
-  /** Number of postcards of others that this nara has carried since it started. */
+  /** The number of other naras' postcards that this nara has forwarded since startup. */
   readonly carried: number;
-  /** The latest of them, the newest first. */
+  /** The most recently forwarded postcards, newest first. */
   readonly carriedCards: readonly CarriedPostcard[];
 }
 
-/** A postcard of another nara, which this one has passed on. */
+/** A postcard of another nara that this nara has forwarded. */
 export interface CarriedPostcard {
   readonly id: string;
   readonly from: Accountable;
-  /** "" while the card is folded. */
+  /** The text, or "" if it is hidden in `foldedMessage`. */
   readonly message: string;
-  /** The text of a stranger's card, which is shown only after the user has unfolded it. */
+  /** The text of a stranger's postcard, which the page hides until the user chooses to read it. */
   readonly foldedMessage?: string;
-  /** The card's JSON with its first hop, for a report. `isSignedBy` verifies it. */
+  /**
+   * The postcard's JSON up to its first hop, as proof for an abuse report. `isSignedBy` verifies
+   * it.
+   */
   readonly signedCard: string;
   readonly atMs: number;
-  /** The stamp with which the owner has answered; "" for none. */
+  /** The stamp that the user sent in reply, or "" for none. */
   readonly answer: string;
-  /** All hops in order. Their signatures were verified. The last hop is from this nara. */
+  /** All hops in order, with verified signatures. The last hop is this nara's. */
   readonly hops: readonly PostcardHop[];
 }
 
-/** A postcard on its way. Nothing is certain about its way before it comes home. */
+/** An own postcard in transit. Its route is only known for certain once it returns. */
 export interface PostcardUnderWay {
   readonly id: string;
   readonly message: string;
   readonly sentAtMs: number;
-  /** The first carrier; "" until it has answered. */
+  /** The first carrier, or "" until one has accepted the postcard. */
   readonly takenBy: string;
-  /** Naras that have reported a postcard of this nara since then. */
+  /** The naras that have reported forwarding a postcard of this nara since `sentAtMs`. */
   readonly seenBy: readonly string[];
-  /** It has been under way for more than 300 s. It may still come home. */
+  /** Whether the postcard has been in transit for more than 300 s. It may still return. */
   readonly isLost: boolean;
 }
 
@@ -52,24 +61,24 @@ export interface PostcardHome {
   readonly message: string;
   readonly sentAtMs: number;
   readonly homeAtMs: number;
-  /** All hops in order. Their signatures were verified. The last hop is from this nara. */
+  /** All hops in order, with verified signatures. The last hop is this nara's. */
   readonly hops: readonly PostcardHop[];
 }
 
 export interface PostcardHop {
   readonly nara: string;
-  /** Usually an emoji, but a nara can write any text. */
+  /** Usually an emoji, but a carrier can supply any text. */
   readonly stamp: string;
-  /** Time by the clock of that nara. */
+  /** The time of the hop, according to the carrier's clock. */
   readonly atMs: number;
   /** Base64. */
   readonly signature: string;
 }
 
-/** Postcards of others that can still be read. */
+/** The maximum length of `PostcardsView.carriedCards`. */
 const maxCarried = 20;
 
-/** Adds a postcard that this nara has sent on to the front of the list. */
+/** Returns `list` with a newly forwarded postcard at the front. */
 export function withCarried(
   list: readonly CarriedPostcard[],
   card: Postcard,
@@ -78,9 +87,9 @@ export function withCarried(
 ): readonly CarriedPostcard[] {
   const { id } = card;
   const message = cleanText(card.message);
-  // A postcard that did not come home may be sent again, with another id.
+  // Deduplicate by author and text too, because a lost postcard may be resent with a new id.
   const others = list.filter(
-    (other) => other.id !== id && (other.from.key !== from.key || other.message !== message),
+    (listed) => listed.id !== id && (listed.from.key !== from.key || listed.message !== message),
   );
   const signedCard = encodeGo(postcard, { ...card, hops: hopsOf(card).slice(0, 1) });
   const carried = { id, from, message, signedCard, atMs, answer: "", hops: shownHops(card) };

@@ -2,12 +2,12 @@ import fc from "fast-check";
 import { expect, test } from "vitest";
 import { createNobleCrypto } from "../../../adapters/crypto/noble-crypto.ts";
 import { maxPostcardHops } from "../../base/limits.ts";
-import { accept, refuse } from "../../base/outcome.ts";
+import { err, ok } from "../../base/result.ts";
 import type { Postcard } from "../../mesh/wire/protocol.ts";
-import { chainFault, type Hop, hopsOf, newPostcard, withHop } from "./chain.ts";
+import { type Hop, hopsOf, newPostcard, validateChain, withHop } from "./chain.ts";
 import { createJourneys, type Journeys, journeyTimeoutMs, receivePostcard } from "./journeys.ts";
-import { readNotice } from "./notice.ts";
-import { type CarrierCandidate, rankNextCarriers, sendToFirstTaker } from "./route.ts";
+import { parseNotice } from "./notice.ts";
+import { type CarrierCandidate, rankNextCarriers, sendToFirstAccepting } from "./route.ts";
 
 const crypto = createNobleCrypto();
 const names = ["alice", "bob", "carol", "dave"];
@@ -17,8 +17,8 @@ const keyPairs = new Map(
 const keyPairOf = (name: string) => keyPairs.get(name) ?? crypto.keyPair(new Uint8Array(32));
 const keyOf = (name: string) => keyPairs.get(name)?.publicKey;
 const carriedBy = (card: Postcard, ...carriers: readonly string[]) =>
-  carriers.reduce((so, name) => withHop(so, name, keyPairOf(name), 1000n), card);
-const faultOf = (card: Postcard) => chainFault(card, keyOf, crypto.verify);
+  carriers.reduce((signed, name) => withHop(signed, name, keyPairOf(name), 1000n), card);
+const chainErrorOf = (card: Postcard) => validateChain(card, keyOf, crypto.verify);
 const greeting = newPostcard("alice", "hello", 1n);
 
 const arriveAt = (me: string, card: Postcard, sender: string, journeys = createJourneys(me)) =>
@@ -39,7 +39,7 @@ const arriveAt = (me: string, card: Postcard, sender: string, journeys = createJ
 const carrier = (name: string, clout = 0): CarrierCandidate => ({ name, clout, place: undefined });
 const at = (name: string) => ({ name, place: undefined });
 
-test("each change of a signed field makes the chain invalid", async () => {
+test("changing any signed field invalidates the chain", async () => {
   const whole = carriedBy(greeting, "bob", "carol", "dave");
   const changed = fc.string({ minLength: 1, maxLength: 8 });
   const change = fc.oneof(
@@ -59,22 +59,22 @@ test("each change of a signed field makes the chain invalid", async () => {
     ),
     fc.nat({ max: 1 }).map((index) => (card: Postcard) => ({
       ...card,
-      hops: hopsOf(card).filter((_, place) => place !== index),
+      hops: hopsOf(card).filter((_, position) => position !== index),
     })),
   );
-  expect(await faultOf(whole)).toBeUndefined();
+  expect(await chainErrorOf(whole)).toBeUndefined();
   await fc.assert(
     fc.asyncProperty(change, async (apply) => {
       const altered = apply(whole);
-      // A lone surrogate is signed as U+FFFD: then the texts are the same.
+      // Skip changes that vanish in UTF-8, where every lone surrogate is encoded as U+FFFD.
       fc.pre(JSON.stringify(altered, bare) !== JSON.stringify(whole, bare));
-      expect(await faultOf(altered)).toBeDefined();
+      expect(await chainErrorOf(altered)).toBeDefined();
     }),
     { numRuns: 60 },
   );
 });
 
-test("each hop of a postcard is printed once, however many hops follow it", async () => {
+test("chain verification serialises each hop only once", async () => {
   let prints = 0;
   const hop = {
     ...hopBy("bob", ""),
@@ -83,11 +83,11 @@ test("each hop of a postcard is printed once, however many hops follow it", asyn
       return "<";
     },
   };
-  await faultOf({ ...greeting, hops: Array(200).fill(hop) });
+  await chainErrorOf({ ...greeting, hops: Array(200).fill(hop) });
   expect(prints).toBe(200);
 });
 
-test("the rules throw no exception for any postcard", async () => {
+test("validation and routing never throw, whatever the postcard", async () => {
   const hop = fc.record({
     nara: fc.oneof(fc.constantFrom(...names), fc.string({ unit: "binary" })),
     timestamp: fc.bigInt({ min: -(2n ** 63n), max: 2n ** 63n - 1n }),
@@ -102,18 +102,18 @@ test("the rules throw no exception for any postcard", async () => {
   });
   await fc.assert(
     fc.asyncProperty(card, async (any) => {
-      await faultOf(any);
+      await chainErrorOf(any);
       await arriveAt("bob", any, hopsOf(any).at(-1)?.nara ?? any.originator);
       rankNextCarriers(at("bob"), any, [carrier("carol")]);
     }),
   );
 });
 
-test("a postcard travels, comes home and is kept", async () => {
+test("a postcard is forwarded, returns to its originator and is stored", async () => {
   const home = createJourneys("alice");
   home.start(greeting, 0);
   const there = await arriveAt("bob", greeting, "alice");
-  if (!there.ok) throw new Error(there.refusal);
+  if (!there.ok) throw new Error(there.error);
   expect(there.value.isHome).toBe(false);
   const back = await arriveAt("alice", there.value.card, "bob", home);
   expect(back).toMatchObject({ ok: true, value: { isHome: true } });
@@ -121,78 +121,78 @@ test("a postcard travels, comes home and is kept", async () => {
   expect(home.view().underWay).toEqual([]);
 });
 
-const refusals: readonly [string, string, Postcard, string, string, Journeys?][] = [
+const rejections: readonly [string, string, Postcard, string, string, Journeys?][] = [
   [
-    "one whose id crashes the reference",
+    "a postcard whose id would crash a Go nara",
     "bob",
     { ...greeting, id: "short" },
     "alice",
     "the postcard id has an invalid length",
   ],
   [
-    "one that names me and nobody has carried",
+    "a postcard in this nara's name without hops",
     "alice",
     greeting,
     "alice",
     "nobody has carried this postcard",
   ],
   [
-    "one in my name that I never sent",
+    "a postcard in this nara's name that it never sent",
     "alice",
     carriedBy(greeting, "bob"),
     "bob",
     "not a postcard of mine that is under way",
   ],
   [
-    "one brought by somebody who did not sign last",
+    "a postcard whose sender did not sign the last hop",
     "carol",
     carriedBy(greeting, "bob"),
     "dave",
     "dave is not the last signer",
   ],
   [
-    "one that I have signed before",
+    "a postcard that this nara has already signed",
     "bob",
     carriedBy(greeting, "bob", "carol"),
     "carol",
     "this postcard came by before",
   ],
   [
-    "one of a name that nobody can have",
+    "a postcard with an invalid originator name",
     "bob",
     { ...greeting, originator: "a:b" },
     "a:b",
     "the originator's name is not valid",
   ],
   [
-    "one with a message too long",
+    "a postcard with an oversized message",
     "bob",
     { ...greeting, message: "x".repeat(4097) },
     "alice",
     "postcard message is too long",
   ],
   [
-    "one with a stamp too long",
+    "a postcard with an oversized stamp",
     "carol",
     { ...greeting, hops: [hopBy("bob", "x".repeat(33))] },
     "bob",
     "postcard hop is too long",
   ],
   [
-    "one with too many hops",
+    "a postcard with too many hops",
     "carol",
     { ...greeting, hops: Array.from({ length: maxPostcardHops }, () => hopBy("bob", "")) },
     "bob",
     "postcard has too many hops",
   ],
 ];
-for (const [which, me, card, sender, why] of refusals) {
-  test(`${which} is refused`, async () => {
-    expect(await arriveAt(me, card, sender)).toEqual(refuse(why));
+for (const [which, me, card, sender, error] of rejections) {
+  test(`${which} is rejected`, async () => {
+    expect(await arriveAt(me, card, sender)).toEqual(err(error));
   });
 }
 
-test("an own postcard that comes back with another message is refused", async () => {
+test("an own postcard that returns with a different message is rejected", async () => {
   const home = createJourneys("alice");
   home.start(greeting, 0);
   const forged = carriedBy({ ...greeting, message: "other" }, "bob");
@@ -200,7 +200,7 @@ test("an own postcard that comes back with another message is refused", async ()
   expect(home.gallery()).toEqual([]);
 });
 
-test("of two copies that arrive together, one is accepted", async () => {
+test("only one of two concurrent duplicates is accepted", async () => {
   const journeys = createJourneys("carol");
   const copies = [1, 2].map(() => arriveAt("carol", carriedBy(greeting, "bob"), "bob", journeys));
   expect((await Promise.all(copies)).map(({ ok }) => ok)).toEqual([true, false]);
@@ -219,26 +219,26 @@ test("carriers are sorted by clout and distance, and the originator comes last",
   expect(rankNextCarriers(me, greeting, online)).toEqual(["dave", "eve", "carol", "alice"]);
 });
 
-test("a full postcard is sent home", () => {
+test("a postcard at the hop limit is sent to its originator", () => {
   const hops = Array.from({ length: maxPostcardHops - 1 }, () => hopBy("dave", ""));
   const online = [carrier("alice"), carrier("carol")];
   expect(rankNextCarriers(at("bob"), { ...greeting, hops }, online)).toEqual(["alice"]);
 });
 
-test("the next carrier is tried after a refusal, but not if the postcard may be under way already", async () => {
+test("the next carrier is tried after a rejection, unless the postcard may already be in transit", async () => {
   const tried: string[] = [];
   const send = (mayTravel: boolean) => async (name: string) => {
     tried.push(name);
-    return name === "carol" ? refuse({ why: "away", mayTravel }) : accept(undefined);
+    return name === "carol" ? err({ message: "away", mayTravel }) : ok(undefined);
   };
-  expect(await sendToFirstTaker(["carol", "dave"], send(false))).toEqual(accept("dave"));
-  expect(await sendToFirstTaker(["carol", "dave"], send(true))).toEqual(
-    refuse({ name: "carol", why: "away" }),
+  expect(await sendToFirstAccepting(["carol", "dave"], send(false))).toEqual(ok("dave"));
+  expect(await sendToFirstAccepting(["carol", "dave"], send(true))).toEqual(
+    err({ name: "carol", message: "away" }),
   );
   expect(tried).toEqual(["carol", "dave", "carol"]);
 });
 
-test("a journey is given up once, after 300 s", () => {
+test("a pending journey expires once, after 300 s", () => {
   const journeys = createJourneys("bob");
   journeys.addPending({ id: greeting.id, author: greeting.originator, sinceMs: 0 });
   expect(journeys.removeExpired(journeyTimeoutMs)).toEqual([]);
@@ -248,12 +248,12 @@ test("a journey is given up once, after 300 s", () => {
   expect(journeys.removeExpired(journeyTimeoutMs + 1)).toEqual([]);
 });
 
-test("the number of journeys is limited: a thousand under way, a hundred at home", () => {
+test("journeys are limited to 1000 pending and 100 returned", () => {
   const journeys = createJourneys("bob");
   for (let n = 0n; n < 1000n; n++)
     journeys.addPending({ id: `card ${n}`, author: "alice", sinceMs: 0 });
   const oneMore = newPostcard("alice", "x", 1000n);
-  expect(journeys.whyNotTaken(oneMore, "alice")).toBe("too many postcards are under way");
+  expect(journeys.validateIncoming(oneMore, "alice")).toBe("too many postcards are under way");
   for (let n = 0n; n < 101n; n++) journeys.complete(newPostcard("bob", `${n}`, n), 0);
   expect(journeys.gallery().length).toBe(100);
   expect(journeys.gallery()[0]?.message).toBe("100");
@@ -261,7 +261,7 @@ test("the number of journeys is limited: a thousand under way, a hundred at home
 
 test("an invalid notice is ignored", () => {
   for (const text of ["", "{", "null", "[]", '{"journey_id":1}']) {
-    expect(readNotice(text, "bob")).toBeUndefined();
+    expect(parseNotice(text, "bob")).toBeUndefined();
   }
 });
 
@@ -270,7 +270,10 @@ function hopBy(nara: string, stamp: string): Hop {
 }
 
 function withHopAt(card: Postcard, index: number, change: (hop: Hop) => Hop): Postcard {
-  return { ...card, hops: hopsOf(card).map((hop, at) => (at === index ? change(hop) : hop)) };
+  return {
+    ...card,
+    hops: hopsOf(card).map((hop, position) => (position === index ? change(hop) : hop)),
+  };
 }
 
 function bare(_key: string, value: unknown): unknown {

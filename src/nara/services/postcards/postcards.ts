@@ -1,33 +1,35 @@
 /**
- * World postcards: a message travels from nara to nara. Each one signs and stamps it, and at the
- * end it comes home.
+ * The postcard service. A postcard is forwarded from nara to nara. Each carrier signs and stamps
+ * it, and it finally returns to its originator.
  *
  * | input | what this nara does |
  * |---|---|
- * | a message of its owner | writes and signs a postcard, and sends it to the online nara with the highest clout |
- * | a postcard of another nara | verifies all hops, adds its own, and sends it on. If the next nara refuses, it tries another one |
- * | its own postcard | verifies all hops, keeps the postcard, and announces it on the plaza |
- * | the notice that a postcard has come home | ends the journey, if it has carried this postcard |
+ * | a text from the user | creates and signs a postcard, and sends it to the online nara with the highest clout |
+ * | another nara's postcard | verifies all hops, appends its own, and forwards it. If the next nara rejects it, tries another |
+ * | its own postcard | verifies all hops, stores the postcard, and publishes a completion notice on the plaza |
+ * | a completion notice | ends the journey, if this nara carried the postcard |
  *
- * The postcard is sent on before the request that brought it is answered. So the sender learns
- * about a failure, and can try another nara. Sources: docs/reference/protocol/mesh-runtime-checkpoints.md §2;
- * docs/reference/differences.md, Postcards and places.
+ * Forwarding is synchronous: a nara responds to the incoming request only after it has forwarded
+ * the postcard. The sender therefore learns of a failure, and can try another nara.
+ *
+ * Sources: docs/reference/protocol/mesh-runtime-checkpoints.md §2; docs/reference/differences.md,
+ * Postcards and places.
  */
 
 import * as v from "valibot";
 import { createListeners } from "../../base/listeners.ts";
 import { msOf, secondsOf } from "../../base/nanoseconds.ts";
-import { accept, type Outcome, refuse } from "../../base/outcome.ts";
+import { err, ok, type Result } from "../../base/result.ts";
 import { english, type Texts, withDetail } from "../../base/texts.ts";
 import { lowestTier, trustTiers } from "../../base/tiers.ts";
 import { createRateLimit } from "../../base/token-bucket.ts";
 import { decodeBase64 } from "../../codec/base64.ts";
-import { cleanText, whyInvalidMessage } from "../../codec/written-text.ts";
+import { cleanText, validatePostcardMessage } from "../../codec/written-text.ts";
 import { type Stamp, stamps } from "../../events/gestures.ts";
 import { social } from "../../events/social.ts";
-import type { AskRefusal } from "../../mesh/client.ts";
+import type { PeerRequestError } from "../../mesh/client.ts";
 import type { Postcard } from "../../mesh/wire/protocol.ts";
-import { canCall, isExpectedToStayOnline } from "../../neighbours/neighbour.ts";
+import { canReach, isExpectedToStayOnline } from "../../neighbours/neighbour.ts";
 import { builtInService, type ServiceContext } from "../../runtime/service.ts";
 import { command, shortText } from "../../runtime/service-api.ts";
 import { coordinatesService } from "../coordinates/coordinates.ts";
@@ -48,25 +50,26 @@ import { journeyComplete, noticeOf } from "./notice.ts";
 import { type CarriedPostcard, type PostcardsView, withCarried } from "./postcards-view.ts";
 import {
   type CarrierCandidate,
+  type ForwardError,
   forwardText,
-  type NotTaken,
   rankNextCarriers,
-  sendToFirstTaker,
+  sendToFirstAccepting,
   stuckText,
   wasCarried,
 } from "./route.ts";
 
 /**
- * Postcards that one nara may send in a minute, counted separately for each tier. For each
- * of them, this nara may send requests to three others.
+ * The rate limit per sender and trust tier (level of trust). It bounds amplification, because each
+ * incoming postcard can cause requests to three other naras.
  */
-const maxPostcardsOfSenderPerMinute = 30;
+const maxPostcardsPerSenderPerMinute = 30;
 /**
- * Postcards in a minute of all naras of a group together. Each one goes on to all residents of a server,
- * which can take a tenth of a second.
+ * The rate limit shared by all senders in a trust tier. It bounds the server's load: a postcard
+ * visits every resident, which can take a tenth of a second. The tiers are defined in
+ * base/tiers.ts.
  */
-const maxPostcardsOfGroupPerMinute = { guide: 120, trusted: 120, stayed: 30, new: 30 };
-/** Senders whose rate is limited at the same time. */
+const maxPostcardsPerTierPerMinute = { bootstrap: 120, trusted: 120, stayed: 30, new: 30 };
+/** The maximum number of senders that the rate limiter tracks. */
 const maxSenders = 1000;
 
 export const postcardsService = builtInService({
@@ -82,17 +85,20 @@ export const postcardsService = builtInService({
     let carriedCards: readonly CarriedPostcard[] = [];
     const notice = nara.register(journeyComplete(journeys.isPending));
 
-    /** These events name the author and change its clout, so a card without a proven author causes none. */
+    /**
+     * Emits a journey event, but only for a verified author, because the event names the author and
+     * changes its clout.
+     */
     const emitJourneyEvent = (author: string | undefined, reason: JourneyReason): void => {
       if (author !== undefined) nara.emit(social, journeyPayload(me, author, reason));
     };
 
-    /** The next carriers, in the order in which they are tried. */
+    /** Returns the candidates for the next hop, in the order in which to try them. */
     const nextCarriers = (card: Postcard): readonly string[] => {
       const nowS = secondsOf(nara.clock.nowNs());
       const carriers = nara
         .neighbours()
-        .filter(({ name, life }) => life.online === "ONLINE" && canCall(nara, name))
+        .filter(({ name, life }) => life.online === "ONLINE" && canReach(nara, name))
         .map(
           ({ name, status }): CarrierCandidate => ({
             name,
@@ -105,35 +111,35 @@ export const postcardsService = builtInService({
 
     const sendTo =
       (card: Postcard) =>
-      async (name: string): Promise<Outcome<void, NotTaken>> => {
+      async (name: string): Promise<Result<void, ForwardError>> => {
         const sent = await nara.mesh.client.relayPostcard(name, card);
         if (sent.ok) return sent;
-        return refuse({ why: sent.refusal.why, mayTravel: mayTravelAfter[sent.refusal.type] });
+        return err({ message: sent.error.message, mayTravel: mayTravelAfter[sent.error.type] });
       };
 
-    const completeOwn = (card: Postcard): Outcome<void> => {
+    const completeOwn = (card: Postcard): Result<void> => {
       emitJourneyEvent(me, "journey-complete");
       nara.emit(notice, noticeOf(card, me));
       presence.own.addBuzz(buzzOfHomecoming);
       changes.notify();
-      return accept(undefined);
+      return ok(undefined);
     };
 
-    const passOn = async (
+    const forward = async (
       card: Postcard,
       from: Accountable | undefined,
-    ): Promise<Outcome<void>> => {
+    ): Promise<Result<void>> => {
       emitJourneyEvent(authorName(from), "journey-pass");
       presence.own.addBuzz(buzzOfPassing);
       carriedCount += 1;
-      // A card that nobody answers for is only counted.
+      // A postcard that cannot be attributed to any nara is counted, but not shown.
       if (from !== undefined) carriedCards = withCarried(carriedCards, card, from, nowMs(nara));
       changes.notify();
       const next = nextCarriers(card);
-      if (next.length === 0) return refuse(stuckText);
-      const result = await sendToFirstTaker(next, sendTo(card));
-      if (result.ok) return accept(undefined);
-      return refuse(forwardText(result.refusal.name, result.refusal.why));
+      if (next.length === 0) return err(stuckText);
+      const result = await sendToFirstAccepting(next, sendTo(card));
+      if (result.ok) return ok(undefined);
+      return err(forwardText(result.error.name, result.error.message));
     };
 
     const receive = (card: Postcard, sender: string, author: string | undefined) =>
@@ -159,33 +165,34 @@ export const postcardsService = builtInService({
       if (journeys.addSighting(actor, msOf(event.tsNs), nowMs(nara))) changes.notify();
     });
     const isWithinRate = createRateLimit(clock, maxSenders);
-    const isWithinGroupRate = createRateLimit(clock, trustTiers.length);
+    const isWithinTierRate = createRateLimit(clock, trustTiers.length);
 
-    const hasRoomFor = (card: Postcard, sender: string, isReplay: boolean): boolean => {
-      // Nothing is verified yet, so the first carrier may have invented the postcard.
+    const isWithinLimits = (card: Postcard, sender: string, isReplay: boolean): boolean => {
+      // Use the lowest tier of those involved: nothing is verified yet, so the first carrier may
+      // have forged the postcard.
       const firstSigner = hopsOf(card)[0]?.nara ?? sender;
-      const group = lowestTier(nara.trust.tierOf, [card.originator, firstSigner, sender]);
-      // A sender has a limit for each group, so that free keys cannot use up that of an honest carrier.
+      const tier = lowestTier(nara.trust.tierOf, [card.originator, firstSigner, sender]);
+      // Limit each sender per tier, so that postcards of Sybil identities cannot exhaust the quota
+      // of an honest carrier.
       const payerName = isReplay ? "" : sender;
-      if (!isWithinRate(`${group} ${payerName}`, maxPostcardsOfSenderPerMinute)) return false;
-      return (
-        card.originator === me || isWithinGroupRate(group, maxPostcardsOfGroupPerMinute[group])
-      );
+      if (!isWithinRate(`${tier} ${payerName}`, maxPostcardsPerSenderPerMinute)) return false;
+      return card.originator === me || isWithinTierRate(tier, maxPostcardsPerTierPerMinute[tier]);
     };
 
     /**
-     * Receives a postcard from a peer (`EndpointDeps.carryPostcard`).
+     * Handles a postcard from a peer (`EndpointDeps.carryPostcard`).
      *
-     * @param sender the nara that has sent the postcard
-     * @param isReplay somebody else may have sent the sender's signed headers again, so the postcard
-     * neither counts against the sender's limit nor is attributed to it
+     * @param sender The nara whose request delivered the postcard.
+     * @param isReplay Whether the request's signed headers were seen before. A third party may have
+     *   replayed them, so the postcard is neither charged to the sender's rate limit nor attributed
+     *   to the sender.
      */
     const carry = async (
       card: Postcard,
       sender: string,
       isReplay: boolean,
-    ): Promise<Outcome<void>> => {
-      if (!hasRoomFor(card, sender, isReplay)) return refuse("too many postcards at once");
+    ): Promise<Result<void>> => {
+      if (!isWithinLimits(card, sender, isReplay)) return err("too many postcards at once");
       const from = await findAccountable(card, isReplay ? undefined : sender, {
         verify: nara.crypto.verify,
         keyOf: nara.keyring.keyOf,
@@ -194,55 +201,55 @@ export const postcardsService = builtInService({
       const arrived = await receive(card, sender, authorName(from));
       if (!arrived.ok) return arrived;
       const signed = arrived.value.card;
-      return arrived.value.isHome ? completeOwn(signed) : passOn(signed, from);
+      return arrived.value.isHome ? completeOwn(signed) : forward(signed, from);
     };
 
     /**
-     * Writes a postcard and sends it to its first carrier, because the owner asks for it. The
-     * postcard may have come home before this resolves. After a refusal it is not under way.
+     * Creates a postcard and sends it to its first carrier. The postcard may return before the
+     * promise resolves. An error means that the postcard is not in transit.
      *
-     * @param texts English by default, for the web API
+     * @param texts The language of errors. The default is English, which the web API uses.
      */
-    const send = async (text: string, texts: Texts = english): Promise<Outcome<Postcard>> => {
+    const send = async (text: string, texts: Texts = english): Promise<Result<Postcard>> => {
       const message = cleanText(text);
-      const why = whyInvalidMessage(message, texts);
-      if (why !== undefined) return refuse(why);
+      const error = validatePostcardMessage(message, texts);
+      if (error !== undefined) return err(error);
       if (mesh.address() === "") {
-        return refuse(withDetail(texts, texts.refusals.noWayHome, mesh.trouble()));
+        return err(withDetail(texts, texts.commandErrors.noWayHome, mesh.unreachableReason()));
       }
       const card = signAsAuthor(newPostcard(me, message, clock.nowNs()), keyPair);
       const next = nextCarriers(card);
-      if (next.length === 0) return refuse(texts.refusals.noCarrier);
-      // Before sending, because the postcard may come home before the first carrier has answered.
+      if (next.length === 0) return err(texts.commandErrors.noCarrier);
+      // Register before sending, because the postcard may return before the first carrier responds.
       journeys.start(card, nowMs(nara));
       changes.notify();
       let mayTravel = false;
       const sendCardTo = sendTo(card);
-      const result = await sendToFirstTaker(next, async (name) => {
+      const result = await sendToFirstAccepting(next, async (name) => {
         const sent = await sendCardTo(name);
-        if (!sent.ok) mayTravel ||= sent.refusal.mayTravel || wasCarried(sent.refusal.why);
+        if (!sent.ok) mayTravel ||= sent.error.mayTravel || wasCarried(sent.error.message);
         return sent;
       });
       if (result.ok) journeys.markTaken(card.id, result.value);
       else if (!mayTravel) journeys.forget(card.id);
       changes.notify();
-      if (result.ok || mayTravel || journeys.progressOf(card.id) === "home") return accept(card);
-      const detail = `${result.refusal.name}: ${result.refusal.why}`;
-      return refuse(withDetail(texts, texts.refusals.notTaken, detail));
+      if (result.ok || mayTravel || journeys.progressOf(card.id) === "home") return ok(card);
+      const detail = `${result.error.name}: ${result.error.message}`;
+      return err(withDetail(texts, texts.commandErrors.notTaken, detail));
     };
 
-    const sendForOwner = async (text: string): Promise<Outcome<string>> => {
+    const sendForUser = async (text: string): Promise<Result<string>> => {
       const sent = await send(text, nara.texts());
-      return sent.ok ? accept(sent.value.id) : sent;
+      return sent.ok ? ok(sent.value.id) : sent;
     };
 
-    const answer = async (id: string, stamp: Stamp): Promise<Outcome<Delivery>> => {
+    const replyWithStamp = async (id: string, stamp: Stamp): Promise<Result<Delivery>> => {
       const card = carriedCards.find((carried) => carried.id === id);
-      if (card?.from.role !== "author") return refuse(nara.texts().refusals.forgottenPostcard);
+      if (card?.from.role !== "author") return err(nara.texts().commandErrors.forgottenPostcard);
       const delivery = await teases.waveOrStamp(card.from.name, `stamp ${stamp}`);
       if (delivery.ok) {
-        carriedCards = carriedCards.map((other) =>
-          other.id === id ? { ...other, answer: stamp } : other,
+        carriedCards = carriedCards.map((carried) =>
+          carried.id === id ? { ...carried, answer: stamp } : carried,
         );
         changes.notify();
       }
@@ -252,10 +259,10 @@ export const postcardsService = builtInService({
     return {
       carry,
       send,
-      /** The postcards of this nara that have come home, the latest first. */
+      /** Returns this nara's postcards that have returned, newest first. */
       home: journeys.gallery,
       progressOf: journeys.progressOf,
-      /** The view has changed, and maybe the progress of a postcard. */
+      /** Subscribes to changes of the view, which include changes in a postcard's progress. */
       onChange: changes.add,
       views: {
         postcards: (): PostcardsView => ({
@@ -265,13 +272,16 @@ export const postcardsService = builtInService({
         }),
       },
       commands: {
-        /** Sends a postcard, and gives its id. A page uses its outbox instead. */
-        sendPostcard: command({ takes: [v.string()], sends: true, run: sendForOwner }),
-        /** Sends a stamp to the writer of a postcard that this nara has carried. */
+        /**
+         * Sends a postcard, and returns its id. Pages do not call this directly, but queue
+         * postcards in the outbox of the worker that runs the nara.
+         */
+        sendPostcard: command({ takes: [v.string()], sends: true, run: sendForUser }),
+        /** Sends a stamp to the author of a postcard that this nara has carried. */
         answerPostcard: command({
           takes: [shortText, v.picklist(stamps)],
           sends: true,
-          run: answer,
+          run: replyWithStamp,
         }),
       },
       start() {
@@ -282,7 +292,8 @@ export const postcardsService = builtInService({
           () => journeySweepMs,
           () => {
             for (const { author } of journeys.removeExpired(clock.monotonicMs())) {
-              // A timeout lowers the writer's clout, and a postcard cannot return to a closed page.
+              // A timeout event lowers the author's clout. Spare browser naras, because a postcard
+              // cannot return to a closed page.
               const writer = nara.neighbours().find(({ name }) => name === author);
               if (isExpectedToStayOnline(writer)) emitJourneyEvent(author, "journey-timeout");
             }
@@ -296,15 +307,15 @@ export const postcardsService = builtInService({
 });
 
 /**
- * Whether the postcard may be under way although the request failed. A nara sends the postcard on
- * before it answers, so it may have done so even if no valid answer arrives.
+ * Whether the postcard may be in transit after each kind of request error. A carrier forwards a
+ * postcard before it responds, so it may have done so even if no valid response arrives.
  */
-const mayTravelAfter: Record<AskRefusal["type"], boolean> = {
+const mayTravelAfter: Record<PeerRequestError["type"], boolean> = {
   read_only: false,
   no_address: false,
   unreachable: false,
   busy: false,
-  refused: false,
+  rejected: false,
   timeout: true,
   too_large: true,
   untrusted: true,
@@ -313,9 +324,12 @@ const mayTravelAfter: Record<AskRefusal["type"], boolean> = {
 const authorName = (from: Accountable | undefined): string | undefined =>
   from?.role === "author" ? from.name : undefined;
 
-/** Browser naras and the residents of this server are known to run this program. */
+/**
+ * Returns whether `name` may be a Go nara. Browser naras and the residents of this nara's server
+ * are known to run this implementation.
+ */
 const mayBeGoNara = (nara: ServiceContext, name: string): boolean =>
-  nara.trust.tierOf(name) !== "guide" &&
+  nara.trust.tierOf(name) !== "bootstrap" &&
   isExpectedToStayOnline(nara.neighbours().find((neighbour) => neighbour.name === name));
 
 const nowMs = ({ clock }: Pick<ServiceContext, "clock">): number => msOf(clock.nowNs());

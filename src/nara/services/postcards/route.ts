@@ -1,18 +1,21 @@
-/** Chooses the next carrier of a postcard (docs/reference/protocol/mesh-runtime-checkpoints.md §2, Next). */
+/**
+ * Chooses the next carrier of a postcard: the nara to forward it to
+ * (docs/reference/protocol/mesh-runtime-checkpoints.md §2, Next).
+ */
 
 import { maxPostcardHops } from "../../base/limits.ts";
-import { accept, type Outcome, refuse } from "../../base/outcome.ts";
+import { err, ok, type Result } from "../../base/result.ts";
 import { compareUtf8 } from "../../codec/utf8.ts";
-import { type Coordinate, distanceMs, isFinitePlace } from "../../identity/barrio.ts";
+import { type Coordinate, distanceMs, isFiniteCoordinate } from "../../identity/barrio.ts";
 import type { Postcard } from "../../mesh/wire/protocol.ts";
 import { hopsOf } from "./chain.ts";
 
-/** A neighbour that is online and can be called. */
+/** A neighbour that is online and reachable over the mesh. */
 export interface CarrierCandidate {
   readonly name: string;
-  /** Its clout in the view of this nara; 0 if there is none. */
+  /** The clout that this nara gives the candidate, or 0. */
   readonly clout: number;
-  /** Its place on the map of round trips, if known. */
+  /** The candidate's Vivaldi network coordinate, if known. */
   readonly place: Coordinate | undefined;
 }
 
@@ -22,10 +25,12 @@ export interface RouteStart {
 }
 
 /**
- * The names of the best next carriers, in the order in which they are tried. Empty if the postcard
- * cannot go on. The first one is the reference's choice. Equal clout is sorted by name. The
- * originator comes last: the postcard goes home if nobody else is left, if all others refuse it, or
- * if it is full.
+ * Returns the names of the best next carriers, in the order in which to try them, or an empty list
+ * if there is none. The first name is the one that the Go reference implementation would choose.
+ * Ties are broken by name.
+ *
+ * The originator comes last, so the postcard returns if no other nara is left, if all others reject
+ * it, or if it has reached the hop limit.
  */
 export function rankNextCarriers(
   me: RouteStart,
@@ -34,7 +39,8 @@ export function rankNextCarriers(
 ): readonly string[] {
   const isFull = hopsOf(card).length >= maxPostcardHops - 1;
   const visited = new Set(hopsOf(card).map(({ nara }) => nara));
-  // Sorting thousands of neighbours would take much longer than keeping the best ones.
+  // Select the top candidates in one pass, which is much faster than sorting thousands of
+  // neighbours.
   let best: readonly RankedCarrier[] = [];
   for (const { name, clout, place } of isFull ? [] : online) {
     if (name === me.name || name === card.originator || visited.has(name)) continue;
@@ -51,60 +57,68 @@ export function rankNextCarriers(
 
 type RankedCarrier = Pick<CarrierCandidate, "name" | "clout">;
 
-const bestFirst = (one: RankedCarrier, other: RankedCarrier): number =>
-  other.clout - one.clout || compareUtf8(one.name, other.name);
+const bestFirst = (a: RankedCarrier, b: RankedCarrier): number =>
+  b.clout - a.clout || compareUtf8(a.name, b.name);
 
-/** The reason why a peer has not accepted a postcard. */
-export interface NotTaken {
-  /** In the reference's words: `server returned 500`, `peer not registered: {id}`, … */
-  readonly why: string;
-  /** The postcard may be under way nevertheless, for instance after a timeout. */
+/** The error of an attempt to forward a postcard to a peer. */
+export interface ForwardError {
+  /**
+   * The message, worded as in the Go reference implementation: `server returned 500`, `peer not
+   * registered: {id}`, …
+   */
+  readonly message: string;
+  /** Whether the postcard may be in transit despite the error, for example after a timeout. */
   readonly mayTravel: boolean;
 }
 
-/** Number of naras that are tried before the originator. */
+/** The maximum number of carriers to try before the originator. */
 const maxCarriers = 3;
 
 /**
- * Sends a postcard to the first nara that accepts it.
+ * Tries the carriers in order until one accepts the postcard, and returns its name. Stops early if
+ * the postcard may already be in transit, to avoid duplicating it. On failure, returns the first
+ * carrier's error.
  *
- * If the postcard may be under way already, no other nara is tried. The refusal is that of the
- * first nara.
- *
- * @param names from `rankNextCarriers`
- * @returns the name of that nara
+ * @param names The result of `rankNextCarriers`.
  */
-export async function sendToFirstTaker(
+export async function sendToFirstAccepting(
   names: readonly string[],
-  send: (name: string) => Promise<Outcome<void, NotTaken>>,
-): Promise<Outcome<string, { readonly name: string; readonly why: string }>> {
-  let first: { name: string; why: string } | undefined;
+  send: (name: string) => Promise<Result<void, ForwardError>>,
+): Promise<Result<string, { readonly name: string; readonly message: string }>> {
+  let first: { name: string; message: string } | undefined;
   for (const name of names) {
     const sent = await send(name);
-    if (sent.ok) return accept(name);
-    first ??= { name, why: sent.refusal.why };
-    if (sent.refusal.mayTravel) break;
+    if (sent.ok) return ok(name);
+    first ??= { name, message: sent.error.message };
+    if (sent.error.mayTravel) break;
   }
-  return refuse(first ?? { name: "", why: "" });
+  return err(first ?? { name: "", message: "" });
 }
 
-/** Refusals for the nara that has sent the postcard (§2, Receive). */
+/** Error texts for the response to the nara that sent the postcard (§2, Receive). */
 export const stuckText = "journey stuck - no next nara available";
-export const forwardText = (name: string, why: string): string =>
-  `failed to forward to ${name}: ${why}`;
-
-/** Whether a refusal says that the nara has signed the postcard, and the journey has ended after it. */
-export const wasCarried = (why: string): boolean =>
-  why.includes(stuckText) || why.includes("failed to forward to ");
+export const forwardText = (name: string, error: string): string =>
+  `failed to forward to ${name}: ${error}`;
 
 /**
- * The part of their clout that very distant naras keep, and how fast the rest decreases with
- * distance, ms (docs/reference/protocol/events-and-ledger.md §8, Proximity).
+ * Returns whether an error text means that the peer signed the postcard, and that the journey
+ * failed at a later hop.
+ */
+export const wasCarried = (error: string): boolean =>
+  error.includes(stuckText) || error.includes("failed to forward to ");
+
+/**
+ * Distance weighting (docs/reference/protocol/events-and-ledger.md §8, Proximity). `farShare` is
+ * the fraction of clout that counts at any distance. The rest decays exponentially, with the
+ * constant `decayMs`.
  */
 const farShare = 0.7;
-const fadingMs = 100;
+const decayMs = 100;
 
-/** Reduces clout by distance, for choosing a near neighbour. Unchanged if a coordinate is not known. */
+/**
+ * Weights clout by network distance, to favour nearby neighbours. Returns `clout` unchanged if
+ * either coordinate is unknown.
+ */
 export function nearClout(
   clout: number,
   me: Coordinate | undefined,
@@ -112,8 +126,8 @@ export function nearClout(
 ): number {
   const ms = isKnown(me) && isKnown(peer) ? distanceMs(me, peer) : undefined;
   if (ms === undefined) return clout;
-  return clout * (farShare + (1 - farShare) * Math.exp(-ms / fadingMs));
+  return clout * (farShare + (1 - farShare) * Math.exp(-ms / decayMs));
 }
 
 const isKnown = (place: Coordinate | undefined): boolean =>
-  place !== undefined && isFinitePlace(place);
+  place !== undefined && isFiniteCoordinate(place);

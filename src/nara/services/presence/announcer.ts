@@ -1,18 +1,24 @@
 /**
- * Sends what a nara says about itself: hey_there, newspapers, evidence that it is online, and chau
+ * Publishes a nara's announcements about itself: hey_theres, newspapers, heartbeats and its chau
  * (docs/reference/protocol/presence-and-life.md §2, §3). Howdys are sent by howdy-responder.ts.
  *
- * If others see no liveness evidence for 300 s, they call the nara MISSING, and count its next newspaper as a
- * restart. So a nara that nobody can ping sends evidence regularly (§5; docs/explanation/trust-and-life.md).
+ * Go naras, which run the reference implementation, mark a peer as MISSING after 300 s without an
+ * event, and count its next message as a restart. They cannot ping our naras, so this module
+ * prevents false restarts in two ways (§5; docs/explanation/trust-and-life.md):
+ *
+ * - It publishes a heartbeat (the social event `still-here`) about every 125 s. A heartbeat on the
+ *   plaza marks its author as online without counting a restart.
+ * - After an interruption, it sends heartbeats first, and holds all other messages until those have
+ *   taken effect.
  */
 import { createListeners } from "../../base/listeners.ts";
 import { msOf } from "../../base/nanoseconds.ts";
 import type { Cancel } from "../../base/ports.ts";
 import { createRateLimit } from "../../base/token-bucket.ts";
 import { chau, chauPayload, heyThere, heyTherePayload } from "../../events/presence.ts";
-import { evidencePayload, social } from "../../events/social.ts";
+import { heartbeatPayload, social } from "../../events/social.ts";
 import { encodeSyncEvent, newSyncEvent } from "../../events/sync-event.ts";
-import { evidencePeriodMs, provenOnlineMs } from "../../life/fold.ts";
+import { heartbeatPeriodMs, livenessTtlMs } from "../../life/fold.ts";
 import { buzzOf, newspaperIntervalS } from "../../neighbours/buzz.ts";
 import { isOnline } from "../../neighbours/neighbour.ts";
 import type { ServiceContext } from "../../runtime/service.ts";
@@ -20,39 +26,44 @@ import type { Neighbourhood } from "./neighbourhood.ts";
 import { newspaper, newspaperStatusText } from "./newspaper.ts";
 import type { OwnState } from "./own-state.ts";
 
-/** Longest wait before the first hey_there (docs/reference/protocol/presence-and-life.md §3). */
+/**
+ * The maximum random delay between joining the plaza and the hey_there (presence-and-life.md §3).
+ */
 const joinJitterMs = 5000;
-/** Shortest time between two hey_theres (presence-and-life §2). */
-const minHeyTherePauseMs = 5000;
-/** From the first hey_there to the first newspaper (presence-and-life §3). */
+/** The minimum time between two hey_theres (presence-and-life.md §2). */
+const minHeyThereIntervalMs = 5000;
+/** The delay between the first hey_there and the first newspaper (presence-and-life.md §3). */
 const firstNewspaperMs = 1000;
 /**
- * After a longer silence, others may think that this nara is missing. Then they would count its
- * next hey_there or newspaper as a restart. They count no restart if they receive evidence first.
- * They read their ledgers once a second, so all other messages wait until they have seen the
- * evidence. (docs/reference/protocol/presence-and-life.md §5, Every 1 s)
+ * After a longer silence, others may consider this nara MISSING, so it must send a heartbeat before
+ * any other message (presence-and-life.md §5, Every 1 s).
  */
-const maxSilenceMs = provenOnlineMs - 30_000;
-const evidenceSeenAfterMs = 3000;
-/** Go naras read new evidence from their ledgers once a second. */
+const maxSilenceMs = livenessTtlMs - 30_000;
+/** How long other messages are held after such a heartbeat, until all naras have processed it. */
+const holdAfterHeartbeatMs = 3000;
+/**
+ * Go naras update online states from their ledgers once a second. This is that period, plus a
+ * margin.
+ */
 const goMaintenanceMs = 1200;
 /**
- * After an outage of the plaza, Go naras reconnect up to this much later than this nara, and miss all that it has
- * published until then (docs/reference/protocol/presence-and-life.md §1, Connection lost).
+ * After an outage of the plaza, Go naras reconnect up to this much later than this nara, and miss
+ * everything that it publishes in the meantime (presence-and-life.md §1, Connection lost).
  */
 const goReconnectMs = 35_000;
+/** Debounces changes of the mesh address, because each hey_there triggers up to ten howdys. */
+const addressDebounceMs = 6000;
 /**
- * A new address must stay the same for this time before others are told. Each hey_there causes up
- * to ten howdys.
+ * How often to check whether this nara has gained or lost the badge for the oldest or youngest
+ * nara. Badges are emoji in the `flair` field of its newspaper.
  */
-const addressSettledMs = 6000;
-/** A nara that becomes the oldest or the youngest, or stops being it, tells others within this time. */
 const badgeCheckPeriodMs = 30_000;
 /**
- * The pause between a newspaper and the next one that is published for a nickname. All naras with a nickname
- * publish one for a newcomer, so that pause grows with the crowd. Together they publish at most two a second.
+ * Throttles the extra newspapers that share a nickname. Every nara with a nickname publishes one
+ * when a newcomer arrives, so the interval grows with the number of neighbours, which limits the
+ * total to two a second.
  */
-const nicknamePauseMs = { least: 5000, perNeighbour: 500 };
+const nicknameIntervalMs = { min: 5000, perNeighbour: 500 };
 
 const ageBadgesIn = (flair: string): string | undefined => flair.match(/🧓|🐤/gu)?.join();
 
@@ -63,91 +74,107 @@ export function createAnnouncer(nara: ServiceContext, own: OwnState, neighbourho
   const heyThereListeners = createListeners<void>(nara.log);
   let cancelJoining: Cancel = () => {};
   let publishesNewspapers = false;
-  let cancelNextEvidence: Cancel = () => {};
+  let cancelNextHeartbeat: Cancel = () => {};
   let lastHeyThereMs: number | undefined;
-  /** By the wall clock, which also counts while the machine sleeps. */
-  let lastEvidenceNs: bigint | undefined;
-  /** Heartbeats that were due while the plaza was closed. After two, Go naras regard this nara as MISSING. */
+  /**
+   * When the last heartbeat or hey_there was sent. This uses the wall clock, which keeps running
+   * while the machine is suspended.
+   */
+  let lastHeartbeatNs: bigint | undefined;
+  /**
+   * The number of consecutive heartbeats that could not be sent. After two, Go naras consider this
+   * nara MISSING.
+   */
   let missedHeartbeats = 0;
   let isWaitingForGoNaras = false;
-  /** Monotonic ms. Until then, only heartbeats are sent. */
-  let evidenceSeenAtMs = 0;
+  /** Until this monotonic time, only heartbeats are sent. */
+  let holdUntilMs = 0;
   let announcedAddress = "";
   let cancelAddressChange: Cancel = () => {};
   let omitsChau = false;
   let publishedBadges: string | undefined;
-  /** Undefined until the first newspaper. */
+  /** The nickname in the last newspaper, or undefined before the first newspaper. */
   let publishedNickname: string | undefined;
   let lastNewspaperMs = 0;
   let hasNewcomer = false;
-  const keptChau = createKeptChau(nara);
+  const lastWill = createLastWill(nara);
   const mayPublishKey = createRateLimit(clock, 100);
 
-  /** Such a nara does not use the plaza, and sends its events only in zines. */
+  /** In gossip mode, a nara does not use the plaza, and sends its events only in zines. */
   const gossipsOnly = (): boolean => nara.settings.transport.mode() === "gossip";
   const canSend = (): boolean => (nara.plaza.isOpen() && !isWaitingForGoNaras) || gossipsOnly();
   const hasGoNeighbours = (): boolean => nara.lives.runningGoNaras().length > 0;
-  /** While only the plaza is down, zines keep this nara online for Go naras. */
+  /**
+   * While the plaza is down but the mesh works, heartbeats in zines keep this nara online for Go
+   * naras.
+   */
   const canGossipHeartbeat = (): boolean =>
-    !nara.plaza.isOpen() && nara.mesh.trouble() === "" && missedHeartbeats < 2 && hasGoNeighbours();
-  const holdMessages = (evidenceInMs: number): void => {
-    evidenceSeenAtMs = Math.max(
-      evidenceSeenAtMs,
-      clock.monotonicMs() + evidenceInMs + evidenceSeenAfterMs,
-    );
-  };
-
-  /** Notes that others have evidence now, and plans the next one. */
-  const noteEvidence = (untilNextMs = evidenceDelayMs(random.fraction())): void => {
-    cancelNextEvidence();
-    // While it cannot send, nobody receives anything. When the plaza opens, evidence is sent again.
-    if (canSend() || canGossipHeartbeat()) [lastEvidenceNs, missedHeartbeats] = [clock.nowNs(), 0];
-    cancelNextEvidence = nara.after(untilNextMs, () => {
-      missedHeartbeats += 1;
-      sendEvidence();
-    });
-  };
-
-  const sendEvidence = (): void => {
-    if (canSend() || canGossipHeartbeat()) nara.emit(social, evidencePayload(me.name));
-    noteEvidence();
+    !nara.plaza.isOpen() &&
+    nara.mesh.unreachableReason() === "" &&
+    missedHeartbeats < 2 &&
+    hasGoNeighbours();
+  const holdMessages = (heartbeatInMs: number): void => {
+    holdUntilMs = Math.max(holdUntilMs, clock.monotonicMs() + heartbeatInMs + holdAfterHeartbeatMs);
   };
 
   /**
-   * Sends evidence twice, because one message may be lost. Other messages have to wait. Go naras get an unsigned
-   * heartbeat before that, because they count a restart if a zine repeats a signed one within their next second.
+   * Records that this nara has just shown itself to be online, and schedules the next heartbeat.
    */
-  const sendEvidenceFirst = (): void => {
+  const scheduleHeartbeat = (untilNextMs = heartbeatDelayMs(random.fraction())): void => {
+    cancelNextHeartbeat();
+    // Record nothing if the message could not be sent. A heartbeat is sent again when the plaza
+    // reconnects.
+    if (canSend() || canGossipHeartbeat()) [lastHeartbeatNs, missedHeartbeats] = [clock.nowNs(), 0];
+    cancelNextHeartbeat = nara.after(untilNextMs, () => {
+      missedHeartbeats += 1;
+      sendHeartbeat();
+    });
+  };
+
+  const sendHeartbeat = (): void => {
+    if (canSend() || canGossipHeartbeat()) nara.emit(social, heartbeatPayload(me.name));
+    scheduleHeartbeat();
+  };
+
+  /**
+   * Sends a heartbeat now and again shortly after, in case the first is lost, and holds other
+   * messages meanwhile.
+   *
+   * If there are Go naras, the first heartbeat is unsigned, which keeps it out of zines. A Go nara
+   * would count a restart if a zine delivered the heartbeat before its next update of online
+   * states.
+   */
+  const sendHeartbeatsFirst = (): void => {
     if (canSend() && hasGoNeighbours()) {
-      nara.publish(social, newSyncEvent("social", clock.nowNs(), evidencePayload(me.name)));
-      noteEvidence(goMaintenanceMs);
-    } else sendEvidence();
-    nara.after(evidenceSeenAfterMs / 2, sendEvidence);
+      nara.publish(social, newSyncEvent("social", clock.nowNs(), heartbeatPayload(me.name)));
+      scheduleHeartbeat(goMaintenanceMs);
+    } else sendHeartbeat();
+    nara.after(holdAfterHeartbeatMs / 2, sendHeartbeat);
     holdMessages(0);
   };
 
   /**
-   * Sends evidence after a long silence.
+   * Sends heartbeats if this nara has been silent for too long.
    *
-   * @returns how long all other messages have to wait, in ms
+   * @returns How long other messages must still be held, in milliseconds.
    */
   const breakSilence = (): number => {
-    const silenceMs = msOf(clock.nowNs() - (lastEvidenceNs ?? clock.nowNs()));
-    if (silenceMs > maxSilenceMs) sendEvidenceFirst();
-    return Math.max(0, evidenceSeenAtMs - clock.monotonicMs());
+    const silenceMs = msOf(clock.nowNs() - (lastHeartbeatNs ?? clock.nowNs()));
+    if (silenceMs > maxSilenceMs) sendHeartbeatsFirst();
+    return Math.max(0, holdUntilMs - clock.monotonicMs());
   };
 
   const sendHeyThere = (): void => {
     const nowMs = clock.monotonicMs();
-    if (nowMs - (lastHeyThereMs ?? -Infinity) <= minHeyTherePauseMs) return;
+    if (nowMs - (lastHeyThereMs ?? -Infinity) <= minHeyThereIntervalMs) return;
     lastHeyThereMs = nowMs;
     own.noteAnnouncement();
     own.addBuzz(buzzOf.ownHeyThere);
     announcedAddress = nara.mesh.address();
     nara.emit(heyThere, heyTherePayload({ ...me, meshIp: announcedAddress }));
     heyThereListeners.notify();
-    noteEvidence(goReconnectMs);
-    keptChau.renew();
+    scheduleHeartbeat(goReconnectMs);
+    lastWill.renew();
   };
 
   const publishNewspaper = (): void => {
@@ -168,8 +195,10 @@ export function createAnnouncer(nara: ServiceContext, own: OwnState, neighbourho
   };
 
   /**
-   * After a long outage or a restart, this nara stays silent until all Go naras are back. Otherwise the first of them
-   * would gossip its events to the others, which count that as a further restart (presence-and-life §5, Mark online).
+   * Announces this nara after the plaza has connected. After a restart or a long outage, this nara
+   * first waits until all Go naras have reconnected. An early Go nara would otherwise forward this
+   * nara's events in zines to the later ones, which would count an extra restart
+   * (presence-and-life.md §5, Mark online).
    */
   const join = (): void => {
     cancelJoining();
@@ -183,8 +212,9 @@ export function createAnnouncer(nara: ServiceContext, own: OwnState, neighbourho
 
   const greet = (): void => {
     isWaitingForGoNaras = false;
-    // The last messages may have been lost with the old connection.
-    if (lastHeyThereMs !== undefined) sendEvidenceFirst();
+    // After a reconnect, send heartbeats first, because the last ones may have been lost with the
+    // old connection.
+    if (lastHeyThereMs !== undefined) sendHeartbeatsFirst();
     const waitMs = breakSilence();
     cancelJoining = nara.after(waitMs + random.fraction() * (joinJitterMs - waitMs), () => {
       sendHeyThere();
@@ -201,82 +231,109 @@ export function createAnnouncer(nara: ServiceContext, own: OwnState, neighbourho
     });
   };
 
-  /** The mesh address has changed. Sends a hey_there if others know an old address. */
+  /**
+   * Handles a change of the mesh connection. Sends a hey_there if the address differs from the
+   * announced one.
+   */
   const announceAddress = (): void => {
     cancelAddressChange();
     if (lastHeyThereMs === undefined) return;
-    // The relay has no chau of a nara with a new tunnel.
-    keptChau.renew();
+    // The server stores the last will (see `createLastWill`) per connection, so a new connection
+    // needs a new last will.
+    lastWill.renew();
     if (nara.mesh.address() === announcedAddress) return;
-    cancelAddressChange = nara.after(addressSettledMs, () => {
+    cancelAddressChange = nara.after(addressDebounceMs, () => {
       if (!nara.plaza.isOpen() || !canSend() || nara.mesh.address() === announcedAddress) return;
-      // An observer that has just woken would take a hey_there without a heartbeat for a restart.
-      sendEvidence();
+      // Send a heartbeat first. An observer that has just reconnected would otherwise count the
+      // hey_there as a restart.
+      sendHeartbeat();
       sendHeyThere();
     });
   };
 
   const sayChau = (): void => {
     if (omitsChau) return;
-    // Without a hey_there, nobody has the key that verifies the chau. Others would still pass it on
-    // for minutes.
+    // Before the first hey_there, nobody has the key to verify a chau, yet others would still
+    // forward it for minutes.
     if (lastHeyThereMs === undefined) return;
     nara.emit(chau, chauPayload(me));
-    keptChau.withdraw();
+    lastWill.withdraw();
   };
 
-  // Others believe a chau that this nara has not said, so it sends evidence.
-  nara.intake.refuseFalse(chau, ({ payload, tsNs }) => {
-    // After later evidence, nobody believes the chau. It may be from before this nara's start.
-    const isOutdated = lastEvidenceNs === undefined || tsNs < lastEvidenceNs;
+  // If a chau for this nara arrives while it is still running, refute the chau by sending
+  // heartbeats. This happens when the server publishes the last will by mistake.
+  nara.ingestion.setValidator(chau, ({ payload, tsNs }) => {
+    // A chau that predates the last heartbeat needs no refutation. It may be from before a restart.
+    const isOutdated = lastHeartbeatNs === undefined || tsNs < lastHeartbeatNs;
     if (payload.From !== me.name || isOutdated) return undefined;
-    sendEvidenceFirst();
+    sendHeartbeatsFirst();
     return "false_about_me";
   });
-  // The neighbour needs the key that verifies the next message. It may have missed the hey_there, and can
-  // only request the key if this nara is on the mesh. Otherwise a newspaper has to bring it.
+  // A neighbour that this nara contacts needs its key to verify the message, and may have missed
+  // the hey_there. Without a mesh address, this nara cannot be asked for the key, so it publishes a
+  // newspaper that contains it.
   nara.onContact((name) => {
-    if (nara.settings.manners.readOnly || nara.mesh.address() !== "") return;
+    if (nara.settings.preferences.readOnly || nara.mesh.address() !== "") return;
     if (mayPublishKey(name, 1)) publishNewspaper();
   });
   nara.plaza.onOpen(join);
   const stopWatchingMesh = nara.mesh.onChange(announceAddress);
 
   return {
-    /** The machine slept. Others may think that this nara is gone, so it sends evidence. */
-    woke(): void {
+    /**
+     * Handles the end of an offline interval, after which others may consider this nara MISSING.
+     */
+    resumed(): void {
       if (nara.plaza.isOpen()) breakSilence();
     },
-    /** A newcomer has sent a hey_there. Only a newspaper can tell it the nickname of this nara. */
+    /**
+     * Records that a newcomer has sent a hey_there. It can learn this nara's nickname only from a
+     * newspaper.
+     */
     neighbourArrived(): void {
       hasNewcomer = true;
     },
-    /** To be called each second. Publishes a newspaper if others lack the nickname, and its pause is over. */
+    /**
+     * Publishes a throttled extra newspaper if the nickname has changed, or if a newcomer lacks it.
+     * Call this every second.
+     */
     shareNickname(nickname: string): void {
       if (publishedNickname === undefined || !nara.plaza.isOpen()) return;
       const isChanged = nickname !== publishedNickname;
       if (!isChanged && !(hasNewcomer && nickname !== "")) return;
-      const crowd = isChanged ? 0 : neighbourhood.all().filter(isOnline).length;
-      const pauseMs = Math.max(nicknamePauseMs.least, crowd * nicknamePauseMs.perNeighbour);
-      if (clock.monotonicMs() - lastNewspaperMs >= pauseMs) publishNewspaper();
+      const onlineCount = isChanged ? 0 : neighbourhood.all().filter(isOnline).length;
+      const intervalMs = Math.max(
+        nicknameIntervalMs.min,
+        onlineCount * nicknameIntervalMs.perNeighbour,
+      );
+      if (clock.monotonicMs() - lastNewspaperMs >= intervalMs) publishNewspaper();
     },
-    /** The nara may send messages again. */
+    /** Announces this nara again after it has left read-only mode. */
     endReadOnly(): void {
       if (!canSend()) return;
-      sendEvidenceFirst();
-      nara.after(evidenceSeenAfterMs, sendHeyThere);
+      sendHeartbeatsFirst();
+      nara.after(holdAfterHeartbeatMs, sendHeyThere);
     },
-    /** The nara goes on elsewhere, so neither it nor its relay says chau for it any more. */
+    /**
+     * Suppresses the chau and withdraws the last will, because this nara continues on another
+     * device or worker.
+     */
     omitChau(): void {
       omitsChau = true;
-      keptChau.withdraw();
+      lastWill.withdraw();
     },
-    /** Others may still regard this nara as absent, and would count a howdy or a zine as a restart. */
-    isHoldingMessages: (): boolean => clock.monotonicMs() < evidenceSeenAtMs,
+    /**
+     * Returns whether howdys and zines must wait, because others may still consider this nara
+     * absent and would count them as a restart.
+     */
+    isHoldingMessages: (): boolean => clock.monotonicMs() < holdUntilMs,
     canGossipHeartbeat,
-    sendHeartbeat: sendEvidence,
-    /** A ping event before the first hey_there would hide that this nara has restarted. */
-    isFirstHeyThereDelayed: (): boolean => lastHeyThereMs === undefined && evidenceSeenAtMs > 0,
+    sendHeartbeat,
+    /**
+     * Returns whether the first hey_there is being held. No ping event may be sent until then,
+     * because it would mark this nara as online and so hide its restart.
+     */
+    isFirstHeyThereDelayed: (): boolean => lastHeyThereMs === undefined && holdUntilMs > 0,
     sayChau,
     onHeyThereSent: heyThereListeners.add,
     start(): void {
@@ -290,48 +347,54 @@ export function createAnnouncer(nara: ServiceContext, own: OwnState, neighbourho
 }
 
 /**
- * Random difference in both directions, so that naras that started together do not send at the same
- * time.
+ * The maximum jitter in either direction, so that naras that started together do not send
+ * heartbeats in step.
  */
 const jitterMs = 10_000;
 
 /**
- * Milliseconds from one piece of evidence to the next.
+ * Returns the delay until the next heartbeat, in milliseconds.
  *
- * @param fraction random number in [0, 1), a new one for each piece of evidence
+ * @param fraction A fresh random number in [0, 1).
  */
-export const evidenceDelayMs = (fraction: number): number =>
-  evidencePeriodMs + (2 * fraction - 1) * jitterMs;
+export const heartbeatDelayMs = (fraction: number): number =>
+  heartbeatPeriodMs + (2 * fraction - 1) * jitterMs;
 
-const renewEveryMs = 15_000;
+const lastWillRenewalMs = 15_000;
 /**
- * A chau only counts if it is later than everything that others report about this nara
- * (docs/reference/protocol/presence-and-life.md, Traps). So its time is after the next renewal, with 10 s for
- * differences between clocks. When the relay publishes it, that time has passed, unless its server stops.
+ * How far in the future a last will is dated. A chau takes effect only if it is later than every
+ * other event about its author (presence-and-life.md, section "Traps"). The last will is therefore
+ * dated at its next renewal (15 s ahead), plus 10 s for clock skew. That time has normally passed
+ * when the server publishes the last will.
  */
-const aheadNs = 25_000_000_000n;
+const lastWillAheadNs = 25_000_000_000n;
 
 /**
- * The chau that the relay keeps for this nara. The relay publishes it if the nara disappears, for
- * example because the browser quits. (docs/explanation/hosts.md)
+ * Maintains this nara's last will: a signed chau that the relay (the part of the server that
+ * forwards mesh requests) publishes if the nara disappears, for example because the browser quits
+ * (docs/explanation/hosts.md).
  */
-function createKeptChau(nara: ServiceContext) {
-  const { leaveChau } = nara.mesh;
-  if (leaveChau === undefined) return { renew: () => {}, withdraw: () => {} };
+function createLastWill(nara: ServiceContext) {
+  const { setLastWill } = nara.mesh;
+  if (setLastWill === undefined) return { renew: () => {}, withdraw: () => {} };
   let cancelNext: Cancel = () => {};
   const renew = (): void => {
     cancelNext();
-    cancelNext = nara.after(renewEveryMs, renew);
-    const signed = nara.sign(chau, chauPayload(nara.me), { atNs: nara.clock.nowNs() + aheadNs });
-    if (signed.ok) leaveChau(encodeSyncEvent(signed.value));
+    cancelNext = nara.after(lastWillRenewalMs, renew);
+    const signed = nara.sign(chau, chauPayload(nara.me), {
+      atNs: nara.clock.nowNs() + lastWillAheadNs,
+    });
+    if (signed.ok) setLastWill(encodeSyncEvent(signed.value));
   };
   return {
-    /** Leaves a new chau with the relay now, and then regularly until `withdraw`. */
+    /**
+     * Sends a fresh last will to the relay now, and then periodically until `withdraw` is called.
+     */
     renew,
-    /** The relay must not publish it any more. */
+    /** Deletes the last will at the relay. */
     withdraw(): void {
       cancelNext();
-      leaveChau("");
+      setLastWill("");
     },
   };
 }

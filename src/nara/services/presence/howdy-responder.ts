@@ -1,6 +1,10 @@
 /**
- * Sends howdys: answers to hey_theres, and one that makes the id of this nara known
- * (docs/reference/protocol/presence-and-life.md §2, Howdy).
+ * Sends howdys (docs/reference/protocol/presence-and-life.md §2, Howdy). A howdy is normally the
+ * reply to another nara's hey_there. A nara may also send one unsolicited howdy, because Go naras
+ * (the reference implementation) learn its id from a howdy but not from a hey_there.
+ *
+ * Every nara receives every hey_there, but only about ten should reply. Replies are therefore
+ * limited by randomised delays with suppression (see `drawTurn`), and by a rate limit.
  */
 
 import { BoundedMap } from "../../base/bounded-map.ts";
@@ -9,25 +13,32 @@ import { pick } from "../../base/random.ts";
 import { perMinute, TokenBucket } from "../../base/token-bucket.ts";
 import { copyText } from "../../codec/json-reader.ts";
 import { lifeRecordOf } from "../../neighbours/life-record.ts";
-import { hasToldStatus, isOnline, type Neighbour } from "../../neighbours/neighbour.ts";
+import { hasSentStatus, isOnline, type Neighbour } from "../../neighbours/neighbour.ts";
 import type { ServiceContext } from "../../runtime/service.ts";
 import type { Announcer } from "./announcer.ts";
 import { chooseNeighbours, type Howdy, howdy, namesInHowdy, neighboursThatFit } from "./howdy.ts";
 import type { Neighbourhood } from "./neighbourhood.ts";
 import type { OwnState } from "./own-state.ts";
 
-/**
- * How long this nara waits for a hey_there to answer before it sends a howdy that nobody asked for.
- */
+/** How long this nara waits for a hey_there to reply to, before it sends an unsolicited howdy. */
 const introductionDelayMs = 15_000;
-/** After this time all naras that started together have published their first newspaper. */
-const newHereS = 30;
-/** A new nara answers this many of the hey_theres just before its own, if few others do. */
-const maxEarlierAnswers = 3;
-/** The online naras are counted again after this time, and not for each hey_there of a flood. */
+/**
+ * A nara counts as newly started for this long. By then, all naras that started with it have
+ * published a newspaper.
+ */
+const newlyStartedS = 30;
+/**
+ * A newly started nara also replies to hey_theres that were sent just before its own, if too few
+ * other naras do. This is the maximum number of such replies.
+ */
+const maxEarlierReplies = 3;
+/**
+ * How long the online count is cached, so that a flood of hey_theres does not recompute it each
+ * time.
+ */
 const recountAfterMs = 200;
 
-/** A timer that is later than this shows that the machine was suspended or overloaded. */
+/** A timer that fires later than this indicates that the machine was suspended or overloaded. */
 const maxTimerLateMs = 500;
 
 export type HowdyResponder = ReturnType<typeof createHowdyResponder>;
@@ -40,25 +51,29 @@ export function createHowdyResponder(
 ) {
   const { me, clock, random } = nara;
   const coordinator = createHowdyCoordinator();
-  const budget = new TokenBucket(perMinute(answersPerMinute(1)), clock);
+  const budget = new TokenBucket(perMinute(repliesPerMinute(1)), clock);
   let online = { count: 1, recountAtMs: 0 };
   let hasSent = false;
+  /** When this nara sent its first hey_there, in monotonic milliseconds. Infinity before that. */
   let firstHeyThereMs = Number.POSITIVE_INFINITY;
-  /** Hey_theres of others that were sent after the first one of this nara. */
+  /** The number of other naras' hey_theres that were sent after this nara's first. */
   let laterHeyTheres = 0;
   /**
-   * The last hey_theres that were sent before the first one of this nara. It is undefined once they
-   * are answered. After that, a hey_there with such an early time means that its author's clock is slow.
+   * The last few hey_theres that were sent before this nara's first hey_there. Becomes undefined
+   * once they are handled. From then on, such an early timestamp only means that the author's clock
+   * is slow.
    */
   let earlierGreetings: Greeting[] | undefined = [];
-  /** How late the last hey_there has arrived; undefined before the first one. */
+  /** The latency of the last received hey_there, or undefined before the first. */
   let lastAgeMs: number | undefined;
 
-  /** Number of online naras that have sent their Status, this one included. */
+  /** Returns the number of online naras whose Status is known, including this one. */
   const onlineCount = (): number => {
     const nowMs = clock.monotonicMs();
     if (nowMs >= online.recountAtMs) {
-      const others = neighbourhood.all().filter((other) => isOnline(other) && hasToldStatus(other));
+      const others = neighbourhood
+        .all()
+        .filter((neighbour) => isOnline(neighbour) && hasSentStatus(neighbour));
       online = { count: 1 + others.length, recountAtMs: nowMs + recountAfterMs };
     }
     return online.count;
@@ -97,9 +112,9 @@ export function createHowdyResponder(
     });
   };
 
-  const sendAnswer = (greeting: Greeting): void => {
+  const sendReply = (greeting: Greeting): void => {
     const { target, mentioned } = greeting;
-    const seq = coordinator.answer(greeting, clock.monotonicMs());
+    const seq = coordinator.reply(greeting, clock.monotonicMs());
     if (seq === undefined) return;
     const met = neighbourhood.all().filter(({ life }) => life.online !== "");
     const shortMemory = nara.settings.memory.mode === "short";
@@ -107,40 +122,42 @@ export function createHowdyResponder(
     sendHowdy(target, seq, chooseNeighbours(met, choice));
   };
 
-  const answerUnlessEnough = (greeting: Greeting): void => {
+  const replyUnlessSuppressed = (greeting: Greeting): void => {
     if (coordinator.arrivedHowdysFor(greeting) >= greeting.enough) return;
     if (!coordinator.isWanted(greeting, clock.monotonicMs())) return;
-    budget.rate = perMinute(answersPerMinute(onlineCount()));
-    if (budget.take()) sendAnswer(greeting);
+    budget.rate = perMinute(repliesPerMinute(onlineCount()));
+    if (budget.take()) sendReply(greeting);
   };
 
   /**
-   * After a machine was suspended, the timers of all its naras run together, before they read any howdy.
-   * So a nara whose timer is late waits for its turn again. The allowed lateness doubles each time, so
-   * that a slow nara still answers.
+   * Replies after a delay. When a machine resumes from suspension, the timers of all its naras fire
+   * together, before any of them has read the others' howdys. A timer that fires late is therefore
+   * restarted. The tolerated lateness doubles each time, so that a slow nara still replies
+   * eventually.
    */
   const awaitTurn = (greeting: Greeting, delayMs: number, maxLateMs = maxTimerLateMs): void => {
     const deadlineMs = clock.monotonicMs() + delayMs + maxLateMs;
     nara.after(delayMs, () => {
       if (clock.monotonicMs() > deadlineMs) awaitTurn(greeting, delayMs, 2 * maxLateMs);
-      else answerUnlessEnough(greeting);
+      else replyUnlessSuppressed(greeting);
     });
   };
 
-  const answerEarlierOnes = async (): Promise<void> => {
-    // More of them may wait in the inbox.
+  const replyToEarlierGreetings = async (): Promise<void> => {
+    // Drain the inbox first, because it may contain more hey_theres and howdys.
     await nara.inboxHandled();
-    for (const greeting of earlierGreetings ?? []) answerUnlessEnough(greeting);
+    for (const greeting of earlierGreetings ?? []) replyUnlessSuppressed(greeting);
     earlierGreetings = undefined;
   };
 
   /**
-   * Volunteers answer first. If messages are late, their howdys take longer, too. So the wait begins when this
-   * nara has sent its hey_there, and has received one that shows how late messages are.
+   * Schedules the replies to `earlierGreetings`, late enough for the howdys of established naras to
+   * arrive first. That wait depends on the latency, so call this only after this nara has both sent
+   * and received a hey_there.
    */
-  const planEarlierAnswers = (): void => {
-    nara.after(maxAnswerDelayMs, () =>
-      nara.after(2 * (lastAgeMs ?? 0), () => void answerEarlierOnes()),
+  const scheduleEarlierReplies = (): void => {
+    nara.after(maxReplyDelayMs, () =>
+      nara.after(2 * (lastAgeMs ?? 0), () => void replyToEarlierGreetings()),
     );
   };
 
@@ -148,60 +165,67 @@ export function createHowdyResponder(
     if (!hasSent) sendHowdy(name, coordinator.introduce(name, clock.monotonicMs()), []);
   };
 
-  /** In a crowd, one nara greets many others first. If they all answered it, it would get too many howdys. */
+  /**
+   * Picks a random online neighbour for the unsolicited howdy. In a large village, one nara is
+   * often the first to greet many newcomers, and would be flooded if they all chose it.
+   */
   const anyNeighbour = (): string | undefined =>
     pick(neighbourhood.all().filter(isOnline), random)?.name;
 
-  // Anybody can forge what a preview reads. So it can only silence an answer, or drop the previewed howdy.
+  // The preview hooks see a howdy before verification, so anybody can forge their input. They may
+  // therefore only suppress a reply, or drop the previewed howdy itself.
   nara.preview(howdy, {
     onArrival(text) {
       const names = namesInHowdy(text);
       if (names !== undefined) coordinator.howdyArrived(names, clock.monotonicMs());
     },
-    isNeedless(text) {
-      // With so few naras there is time to read everything.
+    isRedundant(text) {
+      // A small village produces few enough howdys to verify them all.
       if (neighbourhood.all().length <= volunteerCount) return false;
       const names = namesInHowdy(text);
       if (names === undefined || names.to === me.name) return false;
       const sender = neighbourhood.get(names.from);
-      return sender !== undefined && hasToldStatus(sender) && coordinator.isDecided(names.to);
+      return sender !== undefined && hasSentStatus(sender) && coordinator.isDecided(names.to);
     },
   });
-  // Others may have forgotten the id of this nara.
+  // After a reconnect, allow another unsolicited howdy, because others may have forgotten this
+  // nara's id.
   nara.plaza.onOpen(() => {
     hasSent = false;
   });
 
   return {
-    /** Counts a verified howdy of another nara. */
-    count: (received: Howdy): HowdyVerdict => coordinator.countHowdy(received, clock.monotonicMs()),
+    /** Counts a verified howdy from another nara. */
+    count: (received: Howdy): HowdyCountResult =>
+      coordinator.countHowdy(received, clock.monotonicMs()),
     /**
-     * This nara has sent a hey_there. It sends no howdy before the first one. Otherwise Go naras, which
-     * may still remember an old chau, would count two restarts.
+     * Records that this nara has sent a hey_there. No howdy is sent before the first hey_there,
+     * because Go naras that still have an old chau from this nara would count two restarts.
      */
     heyThereSent(): void {
       coordinator.startGreeting(me.name, clock.monotonicMs());
       if (firstHeyThereMs <= clock.monotonicMs()) return;
       firstHeyThereMs = clock.monotonicMs();
-      if (lastAgeMs !== undefined) planEarlierAnswers();
+      if (lastAgeMs !== undefined) scheduleEarlierReplies();
     },
     /**
-     * Answers the hey_there of `target` after a delay, unless enough others do.
+     * Replies to the hey_there of `target` after a delay, unless enough other naras reply first.
      *
-     * @param ageMs how long ago the hey_there was sent
+     * @param ageMs The time since the hey_there was sent.
      */
-    answer(target: string, ageMs: number): void {
+    reply(target: string, ageMs: number): void {
       const nowMs = clock.monotonicMs();
-      if (lastAgeMs === undefined && firstHeyThereMs <= nowMs) planEarlierAnswers();
+      if (lastAgeMs === undefined && firstHeyThereMs <= nowMs) scheduleEarlierReplies();
       lastAgeMs = ageMs;
       if (earlierGreetings !== undefined && nowMs - ageMs < firstHeyThereMs) {
         const greeting = coordinator.startGreeting(target, nowMs, tooFewHowdys, ageMs);
-        earlierGreetings = [...earlierGreetings, greeting].slice(-maxEarlierAnswers);
+        earlierGreetings = [...earlierGreetings, greeting].slice(-maxEarlierReplies);
         return;
       }
-      // The time of sending decides, because the hey_there may have arrived late.
-      const isNewHere = own.uptimeS() - Math.min(ageMs / 1000, newHereS) < newHereS;
-      const heyTheresBetween = isNewHere ? laterHeyTheres : undefined;
+      // Use this nara's uptime when the hey_there was sent, because the hey_there may have arrived
+      // late.
+      const isNewlyStarted = own.uptimeS() - Math.min(ageMs / 1000, newlyStartedS) < newlyStartedS;
+      const heyTheresBetween = isNewlyStarted ? laterHeyTheres : undefined;
       laterHeyTheres += 1;
       const { delayMs, enough } = drawTurn(
         { onlineCount: onlineCount(), heyTheresBetween, ageMs },
@@ -210,73 +234,75 @@ export function createHowdyResponder(
       awaitTurn(coordinator.startGreeting(target, nowMs, enough, ageMs), delayMs);
     },
     /**
-     * Sends one howdy, unless this nara has sent any since the plaza opened. In a small village it goes to
-     * `to`, and in a crowd to a random neighbour.
+     * Sends an unsolicited howdy, unless this nara has sent any howdy since the plaza connected. It
+     * goes to `to` in a small village, and otherwise to a random neighbour.
      */
     introduceMyself(to: string): void {
-      // Go naras learn an id from the sender of a howdy, never from a hey_there (presence-and-life
-      // §2).
+      // Go naras learn a nara's id from its howdy, but never from its hey_there
+      // (presence-and-life.md §2).
       if (laterHeyTheres === 0 && onlineCount() <= volunteerCount) introduceTo(to);
-      // If many are online or others are arriving, this nara will soon answer a hey_there. That howdy
-      // contains its id, too.
+      // If many naras are online or arriving, wait: this nara will probably soon reply to a
+      // hey_there, and that howdy carries its id too.
       else nara.after(introductionDelayMs, () => introduceTo(anyNeighbour() ?? to));
     },
   };
 }
 
-/** One hey_there and the howdys that answer it. */
+/** A hey_there, and the state of the replies to it. */
 interface Greeting {
   /** The nara that sent the hey_there. */
   readonly target: string;
-  /** The naras that answered, and those that they recommended. */
+  /** The naras that have replied, and the neighbours that they recommended. */
   readonly mentioned: ReadonlySet<string>;
-  /** This many howdys of others make the answer of this nara unnecessary. */
+  /** The number of howdys from other naras that suppresses this nara's reply. */
   readonly enough: number;
   readonly sentAtMs: number;
 }
 
-type HowdyVerdict =
+type HowdyCountResult =
   | "counted"
   /**
-   * There was no hey_there of its target in the last 30 s. It is late, or a copy of an old howdy.
+   * The target has sent no hey_there in the last 30 s, so the howdy is late, replayed or
+   * unsolicited.
    */
   | "stale"
-  /** Its sender has already answered this hey_there. */
+  /** The sender has already replied to this hey_there. */
   | "duplicate";
 
-/** How long a hey_there is remembered (docs/reference/protocol/presence-and-life.md §2). */
-const rememberedMs = 30_000;
-/** Hey_theres that are remembered at the same time. It is enough if 2000 naras restart together. */
+/** How long a hey_there is tracked (docs/reference/protocol/presence-and-life.md §2). */
+const greetingTtlMs = 30_000;
+/** The maximum number of tracked hey_theres, enough for 2,000 naras that restart together. */
 const maxGreetings = 2_000;
 
 interface OpenGreeting extends Greeting {
   readonly mentioned: Set<string>;
-  readonly answeredBy: Set<string>;
+  readonly repliedBy: Set<string>;
   readonly startedAtMs: number;
   howdyCount: number;
-  hasAnswered: boolean;
+  hasReplied: boolean;
 }
 
-const isDecided = ({ hasAnswered, howdyCount, enough }: OpenGreeting): boolean =>
-  hasAnswered || howdyCount >= enough;
+const isDecided = ({ hasReplied, howdyCount, enough }: OpenGreeting): boolean =>
+  hasReplied || howdyCount >= enough;
 
 /**
- * Counts the howdys that answer each hey_there, so that a nara stays silent when enough others have
- * answered.
+ * Counts the howdys in reply to each hey_there, so that this nara can suppress its own reply once
+ * enough others have replied.
  *
- * Howdys are counted on arrival, as in the reference, so that a nara with a long inbox stays silent in time.
- * They are counted again after verification: one of each sender, and only for a hey_there of the last 30 s.
+ * Howdys are counted twice. The first count is on arrival, before verification, as in the
+ * reference, so that a nara with a backlog still suppresses its reply in time. The second is after
+ * verification, and includes one howdy per sender for each hey_there of the last 30 s.
  *
  * All times are monotonic milliseconds.
  */
 export function createHowdyCoordinator() {
   const greetings = new Map<string, OpenGreeting>();
-  /** By target: the latest senders, each with the time of its howdy. */
+  /** Maps each target to the latest senders of howdys, with their arrival times. */
   const arrivals = new BoundedMap<string, Map<string, number>>(maxGreetings);
 
   const forgetOldGreetings = (nowMs: number): void => {
     for (const [target, { startedAtMs }] of greetings) {
-      if (nowMs - startedAtMs < rememberedMs && greetings.size <= maxGreetings) return;
+      if (nowMs - startedAtMs < greetingTtlMs && greetings.size <= maxGreetings) return;
       greetings.delete(target);
     }
   };
@@ -288,189 +314,220 @@ export function createHowdyCoordinator() {
   };
 
   return {
-    /** A howdy has arrived, which is not verified yet. */
+    /** Records the arrival of a howdy that is not verified yet. */
     howdyArrived({ from, to }: Pick<Howdy, "from" | "to">, nowMs: number): void {
       const senders = arrivals.get(to) ?? new BoundedMap<string, number>(enoughHowdys);
-      // Copies, because a part of a string keeps the whole string in memory.
+      // Copy the names, because a substring would retain the whole message in memory.
       senders.set(copyText(from), nowMs);
       arrivals.set(copyText(to), senders);
     },
-    /** Number of senders whose howdys to its author have arrived since this hey_there was sent, at most 10. */
+    /**
+     * Returns how many distinct senders' howdys to the target have arrived since the hey_there was
+     * sent, at most 10.
+     */
     arrivedHowdysFor: ({ target, sentAtMs }: Greeting): number =>
       [...(arrivals.get(target)?.values() ?? [])].filter((atMs) => atMs >= sentAtMs).length,
     /**
-     * Records a verified hey_there, or one of this nara. A second one of the same nara replaces the
-     * first.
+     * Starts tracking a verified hey_there, or one sent by this nara. It replaces any earlier
+     * hey_there by the same author.
      *
-     * @param enough howdys of others that make the answer of this nara unnecessary
-     * @param ageMs how long ago it was sent
+     * @param enough The number of howdys from other naras that suppresses this nara's reply.
+     * @param ageMs The time since the hey_there was sent.
      */
     startGreeting(target: string, nowMs: number, enough = enoughHowdys, ageMs = 0): Greeting {
       const greeting: OpenGreeting = {
         target,
         mentioned: new Set(),
-        answeredBy: new Set(),
+        repliedBy: new Set(),
         startedAtMs: nowMs,
         sentAtMs: nowMs - Math.max(0, ageMs),
         enough,
         howdyCount: 0,
-        hasAnswered: false,
+        hasReplied: false,
       };
       greetings.delete(target);
       greetings.set(target, greeting);
       forgetOldGreetings(nowMs);
       return greeting;
     },
-    /** Counts a verified howdy of another nara. */
+    /** Counts a verified howdy from another nara. */
     countHowdy(
       howdy: Pick<Howdy, "from" | "to"> & {
         readonly neighbours: readonly { readonly name: string }[];
       },
       nowMs: number,
-    ): HowdyVerdict {
+    ): HowdyCountResult {
       forgetOldGreetings(nowMs);
       const greeting = greetings.get(howdy.to);
       if (greeting === undefined) return "stale";
-      if (greeting.answeredBy.has(howdy.from)) return "duplicate";
-      greeting.answeredBy.add(howdy.from);
+      if (greeting.repliedBy.has(howdy.from)) return "duplicate";
+      greeting.repliedBy.add(howdy.from);
       greeting.howdyCount += 1;
       greeting.mentioned.add(howdy.from);
       for (const { name } of howdy.neighbours) greeting.mentioned.add(name);
       return "counted";
     },
-    /** Whether this nara has answered the last hey_there of `target`, or enough others have. */
+    /**
+     * Returns whether this nara, or enough other naras, have replied to the last hey_there of
+     * `target`.
+     */
     isDecided(target: string): boolean {
       const greeting = greetings.get(target);
       return greeting !== undefined && isDecided(greeting);
     },
     /**
-     * False if this nara or enough others have answered, or if the greeting was replaced or is too
-     * old.
+     * Returns whether this nara should still reply: the greeting is neither replaced nor expired,
+     * and neither this nara nor enough others have replied.
      */
     isWanted: (greeting: Greeting, nowMs: number): boolean =>
       findWanted(greeting, nowMs) !== undefined,
-    /** Records the answer of this nara. @returns its Seq, or undefined if the answer is not wanted */
-    answer(wanted: Greeting, nowMs: number): number | undefined {
+    /**
+     * Records this nara's reply. Returns its sequence number, or undefined if no reply should be
+     * sent.
+     */
+    reply(wanted: Greeting, nowMs: number): number | undefined {
       const greeting = findWanted(wanted, nowMs);
       if (greeting === undefined) return undefined;
-      greeting.hasAnswered = true;
+      greeting.hasReplied = true;
       greeting.howdyCount += 1;
       return Math.min(greeting.howdyCount, enoughHowdys);
     },
     /**
-     * Records a howdy that nobody asked for. It also answers a hey_there of `target`.
-     *
-     * @returns its Seq
+     * Records an unsolicited howdy, and returns its sequence number. The howdy also counts as the
+     * reply to any pending hey_there of `target`.
      */
     introduce(target: string, nowMs: number): number {
       forgetOldGreetings(nowMs);
       const greeting = greetings.get(target);
       if (greeting === undefined || greeting.howdyCount >= enoughHowdys) return 1;
-      greeting.hasAnswered = true;
+      greeting.hasReplied = true;
       greeting.howdyCount += 1;
       return greeting.howdyCount;
     },
   };
 }
 
-interface AnswerTurn {
+interface ReplyTurn {
   readonly delayMs: number;
-  /** This many howdys of others make the answer unnecessary. With 0, the nara does not answer. */
+  /**
+   * The number of howdys from other naras that suppresses the reply. With 0, the nara never
+   * replies.
+   */
   readonly enough: number;
 }
 
-export interface AnswerSituation {
-  /** Number of naras that could answer, this one included. */
+export interface ReplySituation {
+  /** The number of naras that could reply, including this one. */
   readonly onlineCount: number;
-  /** Only for a nara that has just started: the hey_theres between its own and this one. */
+  /**
+   * The number of hey_theres between this nara's own hey_there and the hey_there to reply to. Set
+   * only if this nara has just started.
+   */
   readonly heyTheresBetween?: number | undefined;
-  /** Age by the clock of its author. If that clock is wrong, fewer naras answer. */
+  /**
+   * The age of the hey_there, according to its timestamp. If the author's clock is slow, fewer
+   * naras reply.
+   */
   readonly ageMs: number;
 }
 
-/** Howdys that answer one hey_there (docs/reference/protocol/presence-and-life.md §2). */
+/**
+ * The intended number of replies to a hey_there (docs/reference/protocol/presence-and-life.md §2).
+ */
 export const enoughHowdys = 10;
-/** Longest wait of a volunteer (docs/reference/protocol/presence-and-life.md §2). */
-export const maxAnswerDelayMs = 3_000;
-/** About this many naras answer first or volunteer. If no more are online, all of them do. */
+/** The maximum delay of a volunteer (presence-and-life.md §2). See `drawTurn` for the groups. */
+export const maxReplyDelayMs = 3_000;
+/**
+ * The expected number of first responders and volunteers together. In a village of at most this
+ * size, no nara is in reserve.
+ */
 const volunteerCount = 15;
-/** When a volunteer has received nine howdys, the tenth is usually on its way. */
+/** Once a volunteer has received nine howdys, the tenth is usually already in transit. */
 const enoughForVolunteers = enoughHowdys - 1;
-/** About this many answer first. In a small village, half of all naras do. */
+/**
+ * The expected number of first responders. In a small village, at least half of all naras are first
+ * responders.
+ */
 const firstCount = 4;
-/** The first ones have answered after this time. */
+/** The maximum delay of a first responder. */
 const firstDelayMs = 500;
-/** The reserve answers if there are fewer howdys than this. */
+/** Naras in reserve reply only if they have received fewer howdys than this. */
 const tooFewHowdys = 3;
-/** With a longer delay, a third of the volunteers would answer before they receive a howdy. */
-const longDelayMs = 500;
-/** Number of volunteers, and of naras in reserve, while messages take longer than that. */
+/** Above this latency, a third of the volunteers would reply before receiving any other howdy. */
+const highLatencyMs = 500;
+/** Replaces `volunteerCount` under high latency. The reserve then has the same expected size. */
 const volunteerCountWhenLate = 6;
-/** The same for naras that have just started. All seven residents of a new server still answer. */
+/**
+ * The number of volunteers among newly started naras under high latency. A server has seven
+ * residents, so all of them can reply when they start together.
+ */
 const newVolunteerCountWhenLate = 7;
 /**
- * The reserve waits no longer than this for late howdys, because a hey_there is forgotten after 30
- * s.
+ * The maximum extra time that the reserve waits for delayed howdys. It must leave time to reply
+ * before the hey_there expires after 30 s.
  */
 const maxWaitForLateMs = 20_000;
 
 /**
- * Howdys that all naras together send in one minute, about 2.7 MB. If hundreds of naras restart at
- * the same time, each still gets an answer. Thousands of invented names cannot cause more traffic.
+ * The budget of howdys for the whole village: about 2.7 MB a minute, at 3 KB each. It is enough for
+ * hundreds of naras that restart together to get a reply each, and caps the traffic that Sybil
+ * identities can cause.
  */
-const answersOfAllPerMinute = 900;
-/** The limit for one nara in a small village. */
-const maxAnswersPerMinute = 60;
+const totalRepliesPerMinute = 900;
+/** The rate limit per nara, which applies in a small village. */
+const maxRepliesPerMinute = 60;
 
-/** Howdys that one of `onlineCount` naras may send in a minute. It is at least one. */
-export const answersPerMinute = (onlineCount: number): number =>
-  Math.min(maxAnswersPerMinute, Math.max(1, answersOfAllPerMinute / onlineCount));
+/** Returns one nara's share of the budget of howdys per minute, which is at least one. */
+export const repliesPerMinute = (onlineCount: number): number =>
+  Math.min(maxRepliesPerMinute, Math.max(1, totalRepliesPerMinute / onlineCount));
 
 /**
- * When a nara answers a hey_there, and whether it has to. Each nara draws its turn at random:
+ * Decides when a nara replies to a hey_there, and how many other replies suppress its own. Each
+ * nara draws a random rank, which assigns it to a group:
  *
- * | turn | number of naras | answers | stays silent if it has received |
+ * | group | size | delay | suppressed by |
  * |---|---|---|---|
- * | first | about 4 | within 0.5 s | – |
- * | volunteer | about 11 | within 3 s | 9 howdys |
- * | reserve | all others | after 3 s to 6 s | 3 howdys |
+ * | first responders | about 4 | up to 0.5 s | nothing |
+ * | volunteers | about 11 | 0.5 s to 3 s | 9 howdys |
+ * | reserve | all others | 3 s to 6 s | 3 howdys |
  *
- * Without this rule, hundreds of naras would answer before they receive the howdys of the others.
- * If nobody answered first, ten invented naras could silence all others by answering every
- * hey_there.
+ * Without the groups, hundreds of naras would reply before receiving each other's howdys. First
+ * responders cannot be suppressed, because ten Sybil identities could otherwise silence everybody
+ * by replying to every hey_there.
  *
- * When messages arrive late, naras do not receive each other's howdys in time. Then there are only
- * about 2 volunteers and about 6 naras in reserve, and the reserve waits for the late messages.
+ * Under high latency, naras do not receive each other's howdys in time. There are then only about 2
+ * volunteers and about 6 naras in reserve, and the reserve also waits for the delayed howdys.
  *
- * A nara that has just started does not know how many are online, and chance would sometimes choose
- * too many of a crowd. So its rank is the number of hey_theres between its own and the one to answer.
- * Each rank then belongs to exactly one nara. The first nine volunteer. When messages arrive late, only
- * seven do, because naras without this delay have already answered from the reserve.
- * (docs/reference/protocol/presence-and-life.md §2, Howdy; docs/explanation/scale.md)
+ * A newly started nara does not know how many naras are online, so random ranks could select too
+ * many. Its rank is instead the number of hey_theres between its own and the one to reply to, which
+ * is unique. The first nine ranks volunteer. Under high latency only seven do, because naras with
+ * low latency have already replied from the reserve.
+ *
+ * See docs/reference/protocol/presence-and-life.md §2, Howdy, and docs/explanation/scale.md.
  */
 export function drawTurn(
-  { onlineCount, heyTheresBetween, ageMs }: AnswerSituation,
+  { onlineCount, heyTheresBetween, ageMs }: ReplySituation,
   random: Pick<Random, "fraction">,
-): AnswerTurn {
+): ReplyTurn {
   const moment = random.fraction();
-  const isNewHere = heyTheresBetween !== undefined;
-  // About n of all naras have a rank below n.
+  const isNewlyStarted = heyTheresBetween !== undefined;
+  // Ranks are uniform in [0, onlineCount), so about n naras have a rank below n.
   const rank = heyTheresBetween ?? random.fraction() * onlineCount;
   const half = onlineCount <= volunteerCount ? onlineCount / 2 : 0;
-  if (!isNewHere && rank < Math.max(firstCount, half)) {
+  if (!isNewlyStarted && rank < Math.max(firstCount, half)) {
     return { delayMs: moment * firstDelayMs, enough: Number.POSITIVE_INFINITY };
   }
-  const isLate = ageMs > longDelayMs;
+  const isLate = ageMs > highLatencyMs;
   const volunteersByChance = isLate ? volunteerCountWhenLate : volunteerCount;
   const volunteersByOrder = isLate ? newVolunteerCountWhenLate : enoughForVolunteers;
-  const volunteers = isNewHere ? volunteersByOrder : volunteersByChance;
+  const volunteers = isNewlyStarted ? volunteersByOrder : volunteersByChance;
   if (rank < volunteers) {
-    const delayMs = firstDelayMs + moment * (maxAnswerDelayMs - firstDelayMs);
+    const delayMs = firstDelayMs + moment * (maxReplyDelayMs - firstDelayMs);
     return { delayMs, enough: enoughForVolunteers };
   }
-  const delayMs = (1 + moment) * maxAnswerDelayMs;
+  const delayMs = (1 + moment) * maxReplyDelayMs;
   if (!isLate) return { delayMs, enough: tooFewHowdys };
-  const isInReserve = !isNewHere && rank < 2 * volunteers;
+  const isInReserve = !isNewlyStarted && rank < 2 * volunteers;
   return {
     delayMs: delayMs + Math.min(ageMs, maxWaitForLateMs),
     enough: isInReserve ? tooFewHowdys : 0,

@@ -20,27 +20,27 @@ const acquaintance = (name: string, online: "ONLINE" | "", lastSeenS: number) =>
 
 const greeting = { myName: "me", target: "bob", mentioned: new Set<string>(), shortMemory: false };
 
-test("a howdy is the same after encoding and decoding", () => {
+test("a howdy round-trips through encoding and decoding", () => {
   expect(decodeHowdy(encodeHowdy(howdy))).toEqual({ ok: true, value: howdy });
   expect(howdyText(howdy)).toBe("howdy:alice:bob:2");
 });
 
-test("observations in a howdy are never null, and an empty list of neighbours is", () => {
+test("observations are never encoded as null, but an empty list of neighbours is", () => {
   const wire = encodeHowdy({ ...howdy, neighbours: [], me: zeroStatus });
   expect(wire).toContain('"Observations":{}');
   expect(wire).toContain('"Neighbors":null');
 });
 
-test("a howdy with an invalid name is refused", () => {
+test("a howdy with an invalid name is rejected", () => {
   for (const broken of [{ from: "a:b" }, { to: "" }, { from: "x".repeat(64) }]) {
     expect(decodeHowdy(encodeHowdy({ ...howdy, ...broken }))).toEqual({
       ok: false,
-      refusal: "bad_name",
+      error: "bad_name",
     });
   }
 });
 
-test("invalid neighbours in a howdy are left out", () => {
+test("invalid neighbours in a howdy are omitted", () => {
   const [carol] = howdy.neighbours;
   const neighbours = [
     carol!,
@@ -51,7 +51,7 @@ test("invalid neighbours in a howdy are left out", () => {
   expect(decoded.ok && decoded.value.neighbours.map(({ name }) => name)).toEqual(["carol"]);
 });
 
-test("online neighbours that were seen longest ago are recommended first, and nobody twice", () => {
+test("online neighbours that were seen least recently are recommended first, and none twice", () => {
   const known = [
     acquaintance("bob", "ONLINE", 1),
     acquaintance("me", "ONLINE", 1),
@@ -64,7 +64,7 @@ test("online neighbours that were seen longest ago are recommended first, and no
   expect(chosen.map(({ name }) => name)).toEqual(["longago", "lately", "away"]);
 });
 
-test("a howdy names ten neighbours, five when memory is short", () => {
+test("a howdy recommends ten neighbours, or five in short memory mode", () => {
   const known = Array.from({ length: 12 }, (_, index) => acquaintance(`n${index}`, "", index + 1));
   expect(chooseNeighbours(known, greeting)).toHaveLength(10);
   expect(chooseNeighbours(known, { ...greeting, shortMemory: true })).toHaveLength(5);

@@ -1,13 +1,13 @@
 /**
- * The howdy, which answers a hey_there. It is published as
+ * The howdy, which is the reply to a hey_there. It is published as
  * `{From,To,Seq,You,Neighbors,Me,Signature}` on `nara/plaza/howdy`. The signature covers only
- * `From`, `To` and `Seq`, so everything else in it is hearsay. (docs/reference/protocol/presence-and-life.md
- * §1)
+ * `From`, `To` and `Seq`, so all other fields are unauthenticated
+ * (docs/reference/protocol/presence-and-life.md §1).
  */
 
 import type { DropReason } from "../../base/drops.ts";
 import { maxFieldBytes } from "../../base/limits.ts";
-import { accept, type Outcome, refuse } from "../../base/outcome.ts";
+import { err, ok, type Result } from "../../base/result.ts";
 import {
   convertedType,
   decodeGo,
@@ -21,13 +21,13 @@ import { hashId } from "../../codec/hash-id.ts";
 import { utf8, utf8Length } from "../../codec/utf8.ts";
 import { isValidPeerName } from "../../identity/names.ts";
 import { type LifeRecord, lifeRecordType } from "../../neighbours/life-record.ts";
-import { type NaraStatus, refuseStatus, statusType } from "../../neighbours/status.ts";
+import { type NaraStatus, statusType, validateStatus } from "../../neighbours/status.ts";
 import { behaviour, type Envelope, onlyInRuntimeMessages } from "../../runtime/behaviour.ts";
 import { notMyOwn, notRetained, signed, stagesWithOwnKey, toPlaza } from "../../runtime/stages.ts";
 
 export const howdyTopic = "nara/plaza/howdy";
 
-/** A nara that the sender recommends to the target. Nothing about it is proven. */
+/** A nara that the sender recommends to the target. All fields are unauthenticated. */
 export interface HowdyNeighbour {
   readonly name: string;
   readonly publicKey: string;
@@ -40,34 +40,37 @@ export interface Howdy {
   readonly from: string;
   /** The nara that sent the hey_there. */
   readonly to: string;
-  /** Number of this howdy among the answers to the same hey_there, from 1 to 10. */
+  /** The position of this howdy among the replies to the same hey_there, from 1 to 10. */
   readonly seq: number;
-  /** What the sender remembers about the target. */
+  /** The sender's record of the target's online state, start time and restarts. */
   readonly you: LifeRecord;
-  /** At most 10. */
+  /** Recommended neighbours. A nara sends at most 10. */
   readonly neighbours: readonly HowdyNeighbour[];
   /** The Status of the sender. Its `publicKey` verifies the signature. */
   readonly me: NaraStatus;
-  /** Base64. The Ed25519 signature of `howdyText`. */
+  /** The Ed25519 signature of `howdyText`, in base64. */
   readonly signature: string;
 }
 
 /**
- * Neighbours in one howdy, in general and with short memory (docs/reference/protocol/presence-and-life.md
- * §2).
+ * The maximum number of neighbours to send: normally, and in the memory mode "short", which
+ * minimises memory use (docs/reference/protocol/presence-and-life.md §2).
  */
 const maxNeighbours = 10;
 const maxNeighboursShortMemory = 5;
 /**
- * Neighbours that are read from a howdy, twice as many as the reference sends. The others are
- * ignored.
+ * The maximum number of neighbours to read from a howdy, twice as many as the reference sends. The
+ * rest are ignored.
  */
 const maxNeighboursRead = 20;
-/** A howdy is small, because everybody on the plaza receives it (docs/explanation/scale.md). */
+/**
+ * The size limit for sent howdys. It is low, because every nara on the plaza receives them
+ * (docs/explanation/scale.md).
+ */
 export const maxHowdyBytes = 3 * 1024;
 /**
- * Size of one neighbour. The one with the longest possible name has 600 bytes. Larger ones would
- * take the place of others.
+ * The size limit for one neighbour, so that an oversized entry cannot crowd out others. An entry
+ * with the longest valid name takes 600 bytes.
  */
 const maxNeighbourBytes = 700;
 
@@ -99,16 +102,19 @@ const wireType = struct({
   Signature: text,
 });
 
-/** The text that is signed (docs/reference/protocol/presence-and-life.md §1). */
+/**
+ * Returns the text that a howdy's signature covers (docs/reference/protocol/presence-and-life.md
+ * §1).
+ */
 export const howdyText = (howdy: Pick<Howdy, "from" | "to" | "seq">): string =>
   `howdy:${howdy.from}:${howdy.to}:${howdy.seq}`;
 
 /**
- * Writes the same bytes as the reference. An empty list of neighbours is written as `null`.
- * `Me.Observations` is never null, because that would make a Go peer panic later
- * (docs/reference/protocol/presence-and-life.md, Traps).
+ * Encodes a howdy with the same bytes as the reference. An empty list of neighbours is encoded as
+ * `null`. `Me.Observations` is never null, because that would later make a Go peer panic
+ * (docs/reference/protocol/presence-and-life.md, section "Traps").
  *
- * @throws RangeError if a number cannot be written as JSON
+ * @throws RangeError if a number cannot be represented in JSON.
  */
 export function encodeHowdy(howdy: Howdy): string {
   return encodeGo(wireType, {
@@ -136,12 +142,12 @@ export function neighboursThatFit(
   });
 }
 
-/** As long as the base64 of an Ed25519 signature, which has 64 bytes. */
+/** A placeholder with the length of a base64 Ed25519 signature (64 bytes). */
 const sampleSignature = "A".repeat(88);
 
 /**
- * Reads only the two names at the beginning. Undefined if the text does not begin as naras write
- * it.
+ * Extracts the sender and the target without parsing the whole JSON. Returns undefined if the text
+ * does not start with these fields in their usual form.
  */
 export function namesInHowdy(
   json: string,
@@ -151,17 +157,17 @@ export function namesInHowdy(
 }
 
 /**
- * Refuses the howdy if it is invalid. Neighbours with invalid names or too long fields are left
- * out.
+ * Decodes and validates a howdy, or returns the reason for dropping it. Neighbours with invalid
+ * names or oversized fields are omitted.
  */
-export function decodeHowdy(json: string): Outcome<Howdy, DropReason> {
+export function decodeHowdy(json: string): Result<Howdy, DropReason> {
   const decoded = decodeGo(wireType, json);
   if (!decoded.ok) return decoded;
   const wire = decoded.value;
-  if (!isValidPeerName(wire.From) || !isValidPeerName(wire.To)) return refuse("bad_name");
-  const refusal = refuseStatus(wire.Me);
-  if (refusal !== undefined) return refuse(refusal);
-  return accept({
+  if (!isValidPeerName(wire.From) || !isValidPeerName(wire.To)) return err("bad_name");
+  const error = validateStatus(wire.Me);
+  if (error !== undefined) return err(error);
+  return ok({
     from: wire.From,
     to: wire.To,
     seq: wire.Seq,
@@ -172,16 +178,16 @@ export function decodeHowdy(json: string): Outcome<Howdy, DropReason> {
   });
 }
 
-/** A nara that can be recommended. */
+/** The fields of a neighbour that `chooseNeighbours` needs. */
 export interface Recommendable {
   readonly name: string;
   readonly life: Pick<LifeRecord, "online" | "lastSeenS">;
 }
 
 /**
- * Chooses the neighbours that a howdy recommends. It leaves out the sender, the target and those
- * that other howdys have mentioned. Online naras come first, then those that were seen longest ago,
- * then the order is alphabetical. (docs/reference/protocol/presence-and-life.md §2)
+ * Chooses the neighbours that a howdy recommends, excluding the sender, the target, and naras that
+ * other howdys have mentioned. Online naras come first, and ties go to the least recently seen and
+ * then by name (docs/reference/protocol/presence-and-life.md §2).
  */
 export function chooseNeighbours<Known extends Recommendable>(
   known: readonly Known[],
@@ -212,7 +218,10 @@ function isValidNeighbour(neighbour: HowdyNeighbour): boolean {
   );
 }
 
-/** The id is the hash of the whole text. A howdy has no date, so it gets its time of arrival. */
+/**
+ * A howdy has no id or timestamp on the wire, so the hash of its text and its arrival time are
+ * used.
+ */
 const envelope: Envelope<Howdy> = {
   id: (draft) => hashId(encodeHowdy({ ...draft.payload, signature: "" })),
   signedBytes: ({ payload }) => utf8(howdyText(payload)),
@@ -223,7 +232,7 @@ const envelope: Envelope<Howdy> = {
     const payload = decoded.value;
     const { from, to, signature } = payload;
     const header = { ...onlyInRuntimeMessages, kind: "howdy", id: hashId(text), tsNs: atNs };
-    return accept({
+    return ok({
       message: { ...header, from, to, payload, signature },
       signedBytes: utf8(howdyText(payload)),
     });
@@ -238,9 +247,10 @@ const stages = stagesWithOwnKey<Howdy>(({ payload }) => ({
 }));
 
 /**
- * Howdys have no limit for each author: anybody can change the unsigned part of old ones, and would
- * use up the limit of their author. For the same reason their ids are not remembered. Only one howdy
- * of each author counts for each hey_there (howdy-responder.ts).
+ * The howdy behaviour. An attacker can replay an old howdy with altered unsigned fields, and each
+ * copy looks new. Deduplication by id would therefore not help, and the copies could exhaust a rate
+ * limit per author. Instead, only one howdy per author counts for each hey_there
+ * (howdy-responder.ts).
  */
 export const howdy = behaviour<Howdy>("howdy", {
   envelope,

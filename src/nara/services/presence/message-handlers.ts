@@ -1,19 +1,23 @@
 /**
- * What this nara does when it receives a message of presence (docs/reference/protocol/presence-and-life.md §2).
- * Signed events are in the lives already when they arrive here. Howdys and newspapers have no date, so they are
- * only contacts.
+ * Handles incoming presence messages: hey_theres, chaus, howdys and newspapers
+ * (docs/reference/protocol/presence-and-life.md §2).
+ *
+ * Hey_theres and chaus are signed events, which have already updated their author's life (online
+ * state, start time, restarts and uptime) when they arrive here. Howdys and newspapers have no
+ * timestamp and can be replayed, so they are at most weak evidence that their author is online
+ * (`recordContact`).
  */
 import { BoundedMap } from "../../base/bounded-map.ts";
 import type { DropReason } from "../../base/drops.ts";
 import { msOf } from "../../base/nanoseconds.ts";
 import { perMinute, TokenBucket } from "../../base/token-bucket.ts";
 import { chau, heyThere } from "../../events/presence.ts";
-import { isEvidence, social } from "../../events/social.ts";
+import { isHeartbeat, social } from "../../events/social.ts";
 import { oldestFirst, type SyncEvent, type SyncEventOf } from "../../events/sync-event.ts";
-import { isAbsent, provenOnlineMs } from "../../life/fold.ts";
+import { isAbsent, livenessTtlMs } from "../../life/fold.ts";
 import { buzzOf } from "../../neighbours/buzz.ts";
 import {
-  hasToldStatus,
+  hasSentStatus,
   isExpectedToStayOnline,
   type Neighbour,
 } from "../../neighbours/neighbour.ts";
@@ -24,10 +28,13 @@ import type { Announcer } from "./announcer.ts";
 import { type Howdy, howdy } from "./howdy.ts";
 import type { HowdyResponder } from "./howdy-responder.ts";
 import type { Neighbourhood } from "./neighbourhood.ts";
-import { createNewspaperMemory, type Newspaper, newspaper } from "./newspaper.ts";
+import { createReplayDetector, type Newspaper, newspaper } from "./newspaper.ts";
 import type { OwnState } from "./own-state.ts";
 
-/** Signing takes a millisecond, and invented naras can leave all the time. */
+/**
+ * Limits the events that this nara emits about others' chaus, because each takes a millisecond to
+ * sign, and Sybil identities can say chau at any rate.
+ */
 const goodbyesPerMinute = 60;
 
 export function handleMessages(
@@ -39,18 +46,21 @@ export function handleMessages(
 ): void {
   const { me, clock, keyring, ledger, lives } = nara;
   const { peers } = nara.mesh;
-  const newspaperMemory = createNewspaperMemory();
+  const replayDetector = createReplayDetector();
   const startTimeVotes = createStartTimeVotes();
   const goodbyeBudget = new TokenBucket(perMinute(goodbyesPerMinute), clock);
   const nowMs = (): number => msOf(clock.nowNs());
 
   const isLive = ({ tsNs }: SyncEvent, { source }: EventArrival): boolean =>
-    source.path === "plaza" && nowMs() - msOf(tsNs) <= provenOnlineMs;
+    source.path === "plaza" && nowMs() - msOf(tsNs) <= livenessTtlMs;
 
   const latestHeyThere = (name: string) => oldestFirst(ledger.targeting("hey-there", name)).at(-1);
 
-  /** A neighbour has said something about itself. An id that belongs to another nara is left out. */
-  const takeStatus = (name: string, statusOf: (known: Neighbour) => NaraStatus): void =>
+  /**
+   * Updates a neighbour's Status from one of its own messages. Discards the id if it belongs to
+   * another nara.
+   */
+  const updateStatus = (name: string, statusOf: (known: Neighbour) => NaraStatus): void =>
     neighbourhood.updateAsSeen(name, (known) => {
       const status = statusOf(known);
       const isForeignId = (keyring.nameOfId(status.id) ?? name) !== name;
@@ -67,19 +77,19 @@ export function handleMessages(
     const { From: from, MeshIP: meshIp } = event.payload;
     if (from === me.name || latestHeyThere(from)?.id !== event.id) return;
     peers.setProven(from, meshIp);
-    if (nowMs() - msOf(event.tsNs) > provenOnlineMs) return;
-    // Its uptime may begin again.
-    newspaperMemory.forget(from);
+    if (nowMs() - msOf(event.tsNs) > livenessTtlMs) return;
+    // The sender may have restarted, so the uptime in its newspapers may start from zero again.
+    replayDetector.forget(from);
     own.addBuzz(buzzOf.heyThere);
     // The signature does not cover the id, so it is only used if no id is known.
-    takeStatus(from, ({ status }) => ({
+    updateStatus(from, ({ status }) => ({
       ...status,
       id: status.id || arrival.claimedId,
       meshIp: meshIp || status.meshIp,
       meshEnabled: meshIp !== "" || status.meshEnabled,
     }));
     if (!isLive(event, arrival)) return;
-    howdys.answer(from, Number(clock.nowNs() - event.tsNs) / 1_000_000);
+    howdys.reply(from, Number(clock.nowNs() - event.tsNs) / 1_000_000);
     announcer.neighbourArrived();
   };
 
@@ -91,26 +101,31 @@ export function handleMessages(
     own.addBuzz(buzzOf.chau);
     const sender = neighbourhood.get(from);
     const hasLeft = wasOnline && sender?.life.online === "OFFLINE";
-    // This report lowers the clout of the nara that has left (§2, Chau in).
+    // Emit an event that lowers the clout of the nara that left (§2, Chau in).
     if (!hasLeft || !isExpectedToStayOnline(sender)) return;
     if (!own.booting() && goodbyeBudget.take())
       nara.emit(social, { type: "observation", actor: me.name, target: from, reason: "offline" });
   };
 
-  /** Only three fields of a howdy are signed, and anybody can send an old one again. So it only introduces a nara. */
+  /**
+   * Handles a howdy, and returns the reason if it is dropped. Most of its fields are unsigned and
+   * it can be replayed, so it may introduce an unknown nara, but never overrides what is already
+   * known.
+   */
   const onHowdy = ({ payload }: Message<Howdy>): DropReason | undefined => {
     const { from, to } = payload;
-    const verdict = howdys.count(payload);
+    const result = howdys.count(payload);
     const life = lives.lifeOf(from);
-    // Naras send a howdy that nobody asked for to make their id known to Go naras (`introduceMyself`).
-    if (verdict === "stale" && life.online === "ONLINE") return "needless";
+    // This is probably an unsolicited howdy, which only serves to make the sender's id known to
+    // naras of the Go implementation (`introduceMyself`).
+    if (result === "stale" && life.online === "ONLINE") return "needless";
     if (isAbsent(life)) return "stale";
-    if (verdict !== "counted") return verdict;
-    if (life.online === "") lives.takeContact(from, nowMs());
+    if (result !== "counted") return result;
+    if (life.online === "") lives.recordContact(from, nowMs());
     own.addBuzz(buzzOf.howdy);
     const known = neighbourhood.get(from);
-    if (known === undefined || !hasToldStatus(known))
-      takeStatus(from, ({ status }) => statusAfterHowdy(status, withCheckedTrend(payload.me)));
+    if (known === undefined || !hasSentStatus(known))
+      updateStatus(from, ({ status }) => statusAfterHowdy(status, withCheckedTrend(payload.me)));
     peers.addHint(from, payload.me.meshIp);
     if (to === me.name) onHowdyToMe(payload);
     return undefined;
@@ -120,12 +135,13 @@ export function handleMessages(
     neighbourhood.update(from, () => ({ greetedMe: true }));
     const others = neighbours.filter(({ name }) => name !== me.name && name !== from);
     for (const { name, meshIp } of others) peers.addHint(name, meshIp);
-    // Without a mesh, nothing else tells this nara how old it and its neighbours are.
-    const told = nara.trust.trustsEverybody() ? [{ name: me.name, life: you }, ...others] : [];
-    for (const { name, life } of told) {
+    // The start times in a howdy are unsigned, so use them only while this nara trusts every peer.
+    // A nara without a mesh has no other source for its own start time and those of its neighbours.
+    const claimed = nara.trust.trustsEverybody() ? [{ name: me.name, life: you }, ...others] : [];
+    for (const { name, life } of claimed) {
       if (!lives.has(name) || life.startTimeS <= 0 || life.startTimeS * 1000 > nowMs()) continue;
       const vote = { startTimeS: life.startTimeS, weightS: status.hostStats.uptimeS };
-      lives.takeToldStart(name, startTimeVotes.cast(name, from, vote) * 1000);
+      lives.recordHowdyStart(name, startTimeVotes.cast(name, from, vote) * 1000);
     }
     nara.addNote({
       kind: "howdy",
@@ -136,28 +152,34 @@ export function handleMessages(
     howdys.introduceMyself(from);
   };
 
-  /** Anybody can send old newspapers again. So they are contacts only of naras that send nothing better. */
-  const sendsEvidence = (name: string): boolean =>
+  /**
+   * Returns whether a nara is known to send heartbeats. Newspapers can be replayed, so they count
+   * as evidence of being online only for naras without heartbeats.
+   */
+  const sendsHeartbeats = (name: string): boolean =>
     lives.lifeOf(name).online !== "" && !lives.isGoNara(name);
 
   const onNewspaper = ({ payload: { from, status } }: Message<Newspaper>): void => {
     const { uptimeS } = status.hostStats;
-    const isLatest = newspaperMemory.isLatest(from, uptimeS, clock.monotonicMs() / 1000);
-    if (isLatest && !sendsEvidence(from)) lives.takeContact(from, nowMs());
+    const isLatest = replayDetector.isLatest(from, uptimeS, clock.monotonicMs() / 1000);
+    if (isLatest && !sendsHeartbeats(from)) lives.recordContact(from, nowMs());
     if (lives.lifeOf(from).online !== "ONLINE") {
-      if (neighbourhood.get(from) === undefined) newspaperMemory.forget(from);
+      if (neighbourhood.get(from) === undefined) replayDetector.forget(from);
       nara.drops.count("stale");
       return;
     }
-    // The signature covers the whole Status, and only a newspaper may tell a nickname.
-    takeStatus(from, (known) => ({
+    // A newspaper's signature covers the whole Status, so it is the only message that may set the
+    // nickname.
+    updateStatus(from, (known) => ({
       ...mergeStatus(known.status, withCheckedTrend(status)),
       nickname: status.nickname,
     }));
-    // A nara sends a hey_there when its address changes. An old newspaper may name one that an attacker has now.
+    // Prefer the address from the hey_there, which a nara sends whenever its address changes. A
+    // replayed newspaper could name an old address that now belongs to an attacker.
     if (!isLatest) return;
     const signed = latestHeyThere(from)?.payload.MeshIP;
-    // A hey_there from a backup has not passed `onHeyThere`.
+    // A hey_there that was restored from storage has not been through `onHeyThere`, so its address
+    // may not be set yet.
     if (signed === undefined || !peers.isProven(from))
       peers.setProven(from, signed ?? status.meshIp);
     peers.addHint(from, status.meshIp);
@@ -167,7 +189,7 @@ export function handleMessages(
   for (const name of lives.runningGoNaras())
     peers.setProven(name, latestHeyThere(name)?.payload.MeshIP ?? "");
 
-  neighbourhood.onForgotten(newspaperMemory.forget);
+  neighbourhood.onForgotten(replayDetector.forget);
   nara.on(heyThere, onHeyThere);
   nara.on(howdy, (message) => {
     const reason = onHowdy(message);
@@ -176,14 +198,15 @@ export function handleMessages(
   nara.on(newspaper, onNewspaper);
   nara.on(chau, onChau);
   nara.on(social, ({ payload }, { source }) => {
-    if (source.path === "plaza" && !isEvidence(payload)) own.addBuzz(buzzOf.social);
+    if (source.path === "plaza" && !isHeartbeat(payload)) own.addBuzz(buzzOf.social);
   });
 }
 
-function statusAfterHowdy(known: NaraStatus, told: NaraStatus): NaraStatus {
-  // A nara that only gossips sends no howdys, so this mode is forged. It would keep a crashed nara online for an hour.
-  const transportMode = told.transportMode === "gossip" ? "" : told.transportMode;
-  const merged = mergeStatus(known, { ...told, transportMode });
+function statusAfterHowdy(known: NaraStatus, claimed: NaraStatus): NaraStatus {
+  // A nara in gossip mode does not use the plaza, so a howdy that claims this mode must be forged.
+  // The mode has a longer timeout, so the forgery would keep a crashed nara online for an hour.
+  const transportMode = claimed.transportMode === "gossip" ? "" : claimed.transportMode;
+  const merged = mergeStatus(known, { ...claimed, transportMode });
   const { id, meshIp, meshEnabled } = known;
   return { ...merged, id: id || merged.id, ...(meshIp !== "" && { meshIp, meshEnabled }) };
 }
@@ -191,7 +214,7 @@ function statusAfterHowdy(known: NaraStatus, told: NaraStatus): NaraStatus {
 export interface StartTimeVote {
   /** Unix seconds. */
   readonly startTimeS: number;
-  /** Uptime of the voter's host, in seconds. It is the weight of the vote. */
+  /** The weight of the vote: the uptime of the voter's host, in seconds. */
   readonly weightS: number;
 }
 
@@ -200,15 +223,17 @@ interface VoteCluster {
   weightS: number;
 }
 
-/** Values that differ less than this from the first value of a cluster belong to it (§8). */
+/**
+ * A cluster contains the votes within this distance of its earliest vote (events-and-ledger.md §8).
+ */
 const clusterWidthS = 60;
 
 /**
- * Groups similar votes into clusters. The result is the median of the heaviest cluster that has at
- * least two votes. If there is none, it is the value of the heaviest cluster.
- * (docs/reference/protocol/events-and-ledger.md §8, consensus.go)
+ * Returns the consensus start time. Groups similar votes into clusters, and takes the median of the
+ * heaviest cluster with at least two votes, or else the heaviest single vote
+ * (docs/reference/protocol/events-and-ledger.md §8, consensus.go).
  *
- * @returns Unix seconds; undefined if there are no votes
+ * @returns Unix seconds, or undefined if there are no votes.
  */
 export function startTimeConsensus(votes: readonly StartTimeVote[]): number | undefined {
   const clusters: VoteCluster[] = [];
@@ -227,23 +252,29 @@ export function startTimeConsensus(votes: readonly StartTimeVote[]): number | un
 }
 
 /**
- * The largest weight of a vote, a month of uptime. With a larger one, a single liar could outweigh
- * all others. A month is also the age at which an aura stops changing (docs/reference/protocol/identity.md
- * §5).
+ * Caps the weight of a vote at a month of uptime, so that a single liar cannot outweigh all other
+ * voters.
  */
 const maxWeightS = 2_592_000;
-/** Ten howdys answer one hey_there, and each names ten naras (docs/reference/protocol/presence-and-life.md §2). */
+/**
+ * Bounds the stored votes, at twice what one hey_there yields: ten voters (the senders of howdys),
+ * and a hundred subjects (ten per howdy). See docs/reference/protocol/presence-and-life.md §2.
+ */
 const max = { voters: 20, subjects: 200 };
 
 /**
- * Combines the start times that howdys name. They are not signed, so they count only while this nara trusts
- * everybody, and only if no report names a start (docs/reference/protocol/presence-and-life.md §2;
+ * Collects the start times in howdys as votes. They are unsigned, so they are used only in the
+ * first minutes of a nara without trusted peers, and only if no observation or checkpoint has a
+ * start time (docs/reference/protocol/presence-and-life.md §2;
  * docs/reference/protocol/events-and-ledger.md §8, consensus.go).
  */
 export function createStartTimeVotes() {
   const bySubject = new BoundedMap<string, Map<string, StartTimeVote>>(max.subjects);
   return {
-    /** Of each voter, only the latest vote counts. @returns the start time of the subject by all votes, Unix seconds */
+    /**
+     * Records a vote, which replaces the voter's previous one. Returns the subject's consensus
+     * start time, in Unix seconds.
+     */
     cast(subject: string, voter: string, { startTimeS, weightS }: StartTimeVote): number {
       const votes = bySubject.get(subject) ?? new BoundedMap<string, StartTimeVote>(max.voters);
       bySubject.set(subject, votes);

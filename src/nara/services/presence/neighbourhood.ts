@@ -1,6 +1,8 @@
 /**
- * The neighbours: each nara that has a life and is not long gone, together with what it has said about itself.
- * The lives decide who is a neighbour, so this needs no limit of its own.
+ * Maintains the neighbour records. A record combines a nara's life (online state, start time and
+ * restarts, from life/lives.ts) with the Status that the nara has published. Every tracked nara is
+ * a neighbour unless it has been absent for too long. The number of lives is bounded, so the
+ * records need no limit of their own.
  */
 
 import { createListeners } from "../../base/listeners.ts";
@@ -12,7 +14,7 @@ import { zeroStatus } from "../../neighbours/status.ts";
 import type { ServiceContext } from "../../runtime/service.ts";
 
 export interface NeighbourChange {
-  /** Undefined if the nara was no neighbour before. */
+  /** The previous record, or undefined for a new neighbour. */
   readonly before: Neighbour | undefined;
   readonly after: Neighbour;
 }
@@ -24,7 +26,16 @@ export const forgetPeriodMs = 300_000;
 export type Neighbourhood = ReturnType<typeof createNeighbourhood>;
 
 export function createNeighbourhood(nara: ServiceContext) {
-  const { me, clock, keyring, ledger, listening, lives, log, neighbourStore: neighbours } = nara;
+  const {
+    me,
+    clock,
+    keyring,
+    ledger,
+    offlineTracker,
+    lives,
+    log,
+    neighbourStore: neighbours,
+  } = nara;
   const changes = createListeners<NeighbourChange>(log);
   const sightings = createListeners<NeighbourChange>(log);
   const forgotten = createListeners<string>(log);
@@ -36,13 +47,17 @@ export function createNeighbourhood(nara: ServiceContext) {
     const { totalUptimeS: _, ...life } = lives.lifeOf(name);
     if (isLongGone(life, secondsOf(clock.nowNs()))) return undefined;
     const known = neighbours.get(name);
-    // A name that only newspapers have shown can get another owner.
+    // Reuse the record only if the key is unchanged. A newspaper's signature does not cover the
+    // author's name, so a name known only from newspapers can later be assigned to another key.
     if (known?.status.publicKey === publicKey) return { ...known, life };
     const status = { ...zeroStatus, observations: null, publicKey, id: keyring.idOf(name) };
     return { name, status, life, greetedMe: false };
   };
 
-  /** Takes over the life of a nara, and changes what it has said about itself. */
+  /**
+   * Refreshes a neighbour's record from its life, and applies an optional patch. Removes the record
+   * if the nara is no longer a neighbour.
+   */
   const update = (name: string, patch?: NeighbourPatch): void => {
     const [before, known] = [neighbours.get(name), current(name)];
     if (before === undefined && known === undefined) return;
@@ -54,13 +69,13 @@ export function createNeighbourhood(nara: ServiceContext) {
     }
     changes.notify({ before, after });
     if (isOnline(after) && !(before && isOnline(before))) sightings.notify({ before, after });
-    // The lives have forgotten others to make room for this one.
+    // Other lives were evicted to make room for this one, so remove their records too.
     if (neighbours.size() > maxLives) refresh();
   };
 
-  /** Takes over the changes of all lives. */
+  /** Refreshes the records of all naras whose lives have changed. */
   const refresh = (): void => {
-    for (const name of lives.takeChanged()) update(name);
+    for (const name of lives.drainChanged()) update(name);
   };
 
   return {
@@ -68,18 +83,24 @@ export function createNeighbourhood(nara: ServiceContext) {
     all: neighbours.all,
     refresh,
     update,
-    /** Updates a neighbour that has just addressed this nara or everybody. */
+    /**
+     * Updates a neighbour from which a message has just arrived, and notifies the `onSighting`
+     * listeners.
+     */
     updateAsSeen(name: string, patch?: NeighbourPatch): void {
       const before = neighbours.get(name);
       update(name, patch);
       const after = neighbours.get(name);
-      // `update` has reported a nara that arrives or returns.
+      // `update` has already notified them if the neighbour has just come online.
       if (before && after && isOnline(before) && isOnline(after))
         sightings.notify({ before, after });
     },
-    /** Records how long a request to a neighbour and its response took. */
+    /**
+     * Records the round-trip time of a request to a neighbour, which also shows that the neighbour
+     * is online.
+     */
     noteRoundTrip(name: string, lastMs: number): void {
-      lives.takeContact(name, msOf(clock.nowNs()));
+      lives.recordContact(name, msOf(clock.nowNs()));
       update(name, ({ roundTrip }) => ({
         roundTrip: {
           lastMs,
@@ -88,14 +109,15 @@ export function createNeighbourhood(nara: ServiceContext) {
         },
       }));
     },
-    /** Naras that match the rule are not forgotten, however long they are absent. */
+    /** Exempts the naras that match `rule` from `forgetLongAbsent`. */
     retain(rule: (name: string) => boolean): void {
       retentionRules.push(rule);
     },
-    /** Forgets the keys and events of naras that have been absent for long. */
+    /** Deletes the keys and events of naras whose retention period has expired. */
     forgetLongAbsent(): void {
-      // After a long gap, everybody seems to be long gone.
-      if (listening.listenedForMs() < forgetPeriodMs) return;
+      // Wait after an offline interval, because until new messages arrive, every nara appears long
+      // absent.
+      if (offlineTracker.connectedForMs() < forgetPeriodMs) return;
       const nowS = secondsOf(clock.nowNs());
       for (const neighbour of neighbours.all()) if (!isOnline(neighbour)) update(neighbour.name);
       const names = lives.names().filter((name) => {
@@ -106,7 +128,10 @@ export function createNeighbourhood(nara: ServiceContext) {
       ledger.removeNaras(names);
     },
     onChange: changes.add,
-    /** A neighbour has shown that it is online. This is an occasion to tease it (presence-and-life.md §7). */
+    /**
+     * Subscribes to messages that show a neighbour online, each of which may trigger a tease
+     * (presence-and-life.md §7).
+     */
     onSighting: sightings.add,
     onForgotten: forgotten.add,
   };

@@ -1,11 +1,11 @@
 /**
- * The newspaper: the Status of a nara, published every 30 to 300 s on `nara/newspaper/{name}`. The
- * topic contains the name of its author. The signature covers the text of the `Status` value, so
- * this text is kept exactly as it was received. (docs/reference/protocol/presence-and-life.md §1)
+ * The newspaper: a nara's Status, published every 30 to 300 s on `nara/newspaper/{name}`. The
+ * signature covers the raw text of the `Status` value, so that text is preserved exactly as
+ * received (docs/reference/protocol/presence-and-life.md §1).
  */
 
 import type { DropReason } from "../../base/drops.ts";
-import { accept, type Outcome, refuse } from "../../base/outcome.ts";
+import { err, ok, type Result } from "../../base/result.ts";
 import { decodeGo, encodeGo, raw, struct, text } from "../../codec/go-types.ts";
 import { hashId } from "../../codec/hash-id.ts";
 import { utf8 } from "../../codec/utf8.ts";
@@ -26,12 +26,15 @@ export const newspaperFilter = "nara/newspaper/#";
 const topicPrefix = "nara/newspaper/";
 
 export interface Newspaper {
-  /** From the topic. The field `From` is ignored, because the signature does not cover it. */
+  /**
+   * The author's name, taken from the topic. The `From` field is ignored, because the signature
+   * does not cover it.
+   */
   readonly from: string;
   readonly status: NaraStatus;
   /** The signed text: the `Status` value exactly as it was sent. */
   readonly statusText: string;
-  /** Base64. The Ed25519 signature of `statusText`. */
+  /** The Ed25519 signature of `statusText`, in base64. */
   readonly signature: string;
 }
 
@@ -39,18 +42,18 @@ const wireType = struct({ From: text, Status: raw, Signature: text });
 
 export const newspaperTopic = (name: string): string => `${topicPrefix}${name}`;
 
-/** The name in the topic, if it is an allowed name. */
-function authorFromTopic(topic: string): Outcome<string, DropReason> {
-  if (!topic.startsWith(topicPrefix)) return refuse("wrong_topic");
+/** Extracts and validates the author's name in a topic. */
+function authorFromTopic(topic: string): Result<string, DropReason> {
+  if (!topic.startsWith(topicPrefix)) return err("wrong_topic");
   const name = topic.slice(topicPrefix.length);
-  return isValidPeerName(name) ? accept(name) : refuse("bad_name");
+  return isValidPeerName(name) ? ok(name) : err("bad_name");
 }
 
-/** The text that this nara signs and sends: its Status without observations. */
+/** Returns the text to sign and send: the Status without observations. */
 export const newspaperStatusText = (status: NaraStatus): string =>
   encodeStatus({ ...status, observations: null });
 
-/** @param newspaper `statusText` is sent exactly as it was signed */
+/** Encodes a newspaper. `statusText` is embedded verbatim, so that the signature stays valid. */
 export function encodeNewspaper(newspaper: Omit<Newspaper, "status">): string {
   return encodeGo(wireType, {
     From: newspaper.from,
@@ -59,26 +62,29 @@ export function encodeNewspaper(newspaper: Omit<Newspaper, "status">): string {
   });
 }
 
-/** Refuses a newspaper whose Status is missing, null or not an object. */
-export function decodeNewspaper(topic: string, json: string): Outcome<Newspaper, DropReason> {
+/**
+ * Decodes a newspaper, or returns the reason for dropping it, such as a Status that is missing,
+ * null or not an object.
+ */
+export function decodeNewspaper(topic: string, json: string): Result<Newspaper, DropReason> {
   const author = authorFromTopic(topic);
   if (!author.ok) return author;
   const envelope = decodeGo(wireType, json);
   if (!envelope.ok) return envelope;
   const { Status: statusText, Signature: signature } = envelope.value;
-  if (statusText === "" || statusText === "null") return refuse("invalid");
+  if (statusText === "" || statusText === "null") return err("invalid");
   const status = decodeStatus(statusText);
   if (!status.ok) return status;
-  return accept({ from: author.value, status: status.value, statusText, signature });
+  return ok({ from: author.value, status: status.value, statusText, signature });
 }
 
 /**
- * Newspapers of one author that are accepted in a minute. The reference publishes one every 30 s at
- * most (presence-and-life §2). The limit is higher, because refused newspapers are lost.
+ * The rate limit per author. The reference publishes at most one newspaper every 30 s
+ * (presence-and-life.md §2), but the limit is generous because a dropped newspaper is never resent.
  */
 const newspapersPerMinute = 20;
 
-/** A newspaper has no date, so it gets its time of arrival. */
+/** A newspaper has no timestamp on the wire, so its arrival time is used. */
 const envelope: Envelope<Newspaper> = {
   id: (draft) => newspaperId(draft.payload),
   signedBytes: ({ payload }) => utf8(payload.statusText),
@@ -94,7 +100,7 @@ const envelope: Envelope<Newspaper> = {
       id: newspaperId(payload),
       tsNs: atNs,
     };
-    return accept({
+    return ok({
       message: { ...header, from, payload, signature },
       signedBytes: utf8(statusText),
     });
@@ -127,43 +133,54 @@ export const newspaper = behaviour<Newspaper>("newspaper", {
   ],
 });
 
-/** Copies of one newspaper have the same id, whoever sends them. */
+/**
+ * Derives the id from the author and the signed text, so that all copies of a newspaper share it.
+ */
 const newspaperId = ({ from, statusText }: Newspaper): string => hashId(`${from}\n${statusText}`);
 
-interface HeardUptimes {
+interface UptimeHistory {
   readonly longestS: number;
-  /** When the uptimes in the last newspapers began, in seconds on the monotonic clock. */
+  /**
+   * The boot times implied by the most recent newspapers (arrival time minus uptime), in monotonic
+   * seconds.
+   */
   readonly startsS: readonly number[];
 }
 
-/** Newspapers arrive with different delays, and uptimes are measured some seconds earlier. */
+/**
+ * Implied boot times vary by this much, because of network latency and because the uptime is
+ * sampled before sending.
+ */
 const startToleranceS = 10;
 
 /**
- * Remembers the uptimes in the newspapers of each author. Newspapers have no date, so somebody could
- * send an old one again to make its author look online.
+ * Detects replayed newspapers by the host uptime in them. Newspapers have no timestamp, so an
+ * attacker could replay an old one to make its author appear online.
  */
-export function createNewspaperMemory() {
-  const heard = new Map<string, HeardUptimes>();
+export function createReplayDetector() {
+  const byAuthor = new Map<string, UptimeHistory>();
   return {
     /**
-     * Whether this is probably no old newspaper: its uptime is longer than in all earlier ones, or it has
-     * grown by the time that has passed since one of the last ones. Without the second rule, one copy from
-     * before a reboot would make all true newspapers look old.
+     * Records a newspaper, and returns whether it is probably fresh. That is the case if its uptime
+     * is the highest so far, or if it implies the same boot time as a recent newspaper. Without the
+     * second rule, one replay from before a reboot would make all genuine newspapers look old.
      *
-     * @param nowS seconds on the monotonic clock
+     * @param nowS The monotonic time in seconds.
      */
     isLatest(from: string, uptimeS: number, nowS: number): boolean {
-      const { longestS, startsS } = heard.get(from) ?? { longestS: -1, startsS: [] };
+      const { longestS, startsS } = byAuthor.get(from) ?? { longestS: -1, startsS: [] };
       const startS = nowS - uptimeS;
-      heard.set(from, {
+      byAuthor.set(from, {
         longestS: Math.max(longestS, uptimeS),
         startsS: [...startsS, startS].slice(-newspapersPerMinute),
       });
       const hasGrown = startsS.some((otherS) => Math.abs(otherS - startS) <= startToleranceS);
       return uptimeS > longestS || hasGrown;
     },
-    /** To be called when the author is no neighbour any more, or has sent a hey_there. */
-    forget: (from: string): void => void heard.delete(from),
+    /**
+     * Clears an author's history. Call this when the author sends a hey_there, or stops being a
+     * neighbour.
+     */
+    forget: (from: string): void => void byAuthor.delete(from),
   };
 }

@@ -1,7 +1,13 @@
-/** The state of this nara, and the Status that it sends in howdys and newspapers. */
+/**
+ * Holds this nara's own state, such as its buzz, chattiness, barrio and flair (a string of emoji
+ * badges), and builds the Status that it sends in howdys and newspapers. "Life" means a nara's
+ * online state, start time, restarts and uptime. The host is the machine or browser that runs the
+ * nara.
+ */
 import { BoundedMap } from "../../base/bounded-map.ts";
 import { msOf, secondsOf } from "../../base/nanoseconds.ts";
 import type { Clock } from "../../base/ports.ts";
+import type { Aura, Barrio } from "../../identity/appearance.ts";
 import { auraOf } from "../../identity/aura.ts";
 import {
   barrioOf,
@@ -12,9 +18,8 @@ import {
   monthAt,
 } from "../../identity/barrio.ts";
 import { flairOf } from "../../identity/flair.ts";
-import type { HostFigures } from "../../identity/host.ts";
-import type { Aura, Barrio } from "../../identity/looks.ts";
-import { isQuiet } from "../../identity/manners.ts";
+import type { HostMetrics } from "../../identity/host.ts";
+import { isQuiet } from "../../identity/preferences.ts";
 import { type Life, maxLives } from "../../life/lives.ts";
 import {
   buzzOf,
@@ -29,7 +34,7 @@ import { isOnline, type Neighbour } from "../../neighbours/neighbour.ts";
 import {
   type NaraStatus,
   noTrend,
-  type StashFigures,
+  type StashStats,
   type Trend,
   zeroStatus,
 } from "../../neighbours/status.ts";
@@ -39,18 +44,23 @@ import type { Neighbourhood } from "./neighbourhood.ts";
 
 /** The protocol version of this nara (docs/reference/protocol/identity.md §8). */
 const wireVersion = "0.2.0";
-/** Without a known load, the machine counts as idle, and the Status contains no load. */
+/** The load that is assumed if the host reports none. It counts as idle. */
 const unknownLoad = 0;
-/** Chattiness during quiet hours. Newspapers are published as rarely as possible. */
+/** The chattiness during the user's quiet hours, at which newspapers are published least often. */
 const quietChattiness = 0;
 
-/** What other services contribute to the Status. */
+/** The parts of the Status that other services provide. */
 export interface StatusSources {
-  /** The coordinates on the map of round trips; undefined if there are none. */
-  place(): Coordinate | undefined;
-  /** How much this nara keeps for others, and how many others keep its note. */
-  stash(): StashFigures;
-  /** The trend that this nara follows. */
+  /**
+   * Returns this nara's network coordinates, which are derived from round-trip times, or undefined
+   * if it has none.
+   */
+  coordinates(): Coordinate | undefined;
+  /**
+   * Returns how much this nara stores as a confidant, and how many confidants hold its own stash.
+   */
+  stash(): StashStats;
+  /** Returns the trend that this nara follows. */
   trend(): Trend;
 }
 
@@ -60,7 +70,7 @@ export function createOwnState(nara: ServiceContext, neighbourhood: Neighbourhoo
   const { identity, settings, clock, ledger, lives, mesh } = nara;
   const { host, earlierLife } = settings;
   const sources: StatusSources = {
-    place: () => undefined,
+    coordinates: () => undefined,
     stash: () => ({ stored: 0, bytes: 0, confidants: 0 }),
     trend: () => noTrend,
   };
@@ -68,9 +78,10 @@ export function createOwnState(nara: ServiceContext, neighbourhood: Neighbourhoo
   const nowS = (): number => secondsOf(clock.nowNs());
   const startedS = nowS();
   const runStartS = earlierLife?.lastRestartS ?? startedS;
+  /** When this nara last sent a hey_there or a newspaper, in Unix seconds. 0 means never. */
   let announcedAtS = 0;
   let buzzCount = startingBuzz;
-  let published = 0;
+  let statusBuzz = 0;
   let reducedAtMs = startedMs;
   let lastFlair = "";
 
@@ -89,19 +100,19 @@ export function createOwnState(nara: ServiceContext, neighbourhood: Neighbourhoo
   const life = (): Life => ({ ...lives.lifeOf(identity.name), lastRestartS: runStartS });
   const uptimeS = (): number => Math.floor((clock.monotonicMs() - startedMs) / 1000);
   const booting = (): boolean => isBooting({ lastSeenS: announcedAtS, lastRestartS: startedS });
-  const isQuietNow = (): boolean => isQuiet(settings.manners, host.minuteOfDay());
+  const isQuietNow = (): boolean => isQuiet(settings.preferences, host.minuteOfDay());
   const currentChattiness = (): number =>
     isQuietNow()
       ? quietChattiness
       : chattiness({
-          buzz: published,
+          buzz: statusBuzz,
           load: host.load() ?? unknownLoad,
           booting: booting(),
         });
 
   const barrios = createBarrioCache(clock, nara.projections.roundTrips);
   const ownBarrio = (): Barrio =>
-    barrios.current()({ name: identity.name, coordinate: sources.place() });
+    barrios.current()({ name: identity.name, coordinate: sources.coordinates() });
   const aura = (): Aura =>
     auraOf({
       soulText: identity.soulText,
@@ -110,8 +121,9 @@ export function createOwnState(nara: ServiceContext, neighbourhood: Neighbourhoo
       uptimeS: Math.max(0, announcedAtS - runStartS),
     });
   /**
-   * The life of this nara for its flair. While the age of a neighbour is unknown, nobody can
-   * say which of them is the oldest.
+   * Returns this nara's life, from which its flair gets the badges for the oldest and youngest
+   * nara. If the start time of any online neighbour is unknown, ages cannot be compared, so the
+   * returned start time is 0.
    */
   const comparedSelf = (peers: readonly Neighbour[]): Life => {
     const self = { ...life(), lastSeenS: announcedAtS };
@@ -121,7 +133,8 @@ export function createOwnState(nara: ServiceContext, neighbourhood: Neighbourhoo
   const flair = (): string => {
     const barrioFor = barrios.current();
     const neighbours = neighbourhood.all();
-    // A nara whose neighbours have all left would be both the oldest and the youngest.
+    // Ignore the neighbours if none is online, or this nara would be both the oldest and the
+    // youngest.
     const peers = neighbours.some(isOnline) ? neighbours : [];
     return flairOf({
       name: identity.name,
@@ -157,23 +170,31 @@ export function createOwnState(nara: ServiceContext, neighbourhood: Neighbourhoo
   });
 
   return {
-    /** Its life, in which `lastRestartS` is the start of the present run, as in the reference. */
+    /**
+     * Returns this nara's life. As in the reference, `lastRestartS` is the time of its latest
+     * start.
+     */
     life,
-    /** This nara has sent a hey_there or a newspaper. */
+    /** Records that this nara has sent a hey_there or a newspaper. */
     noteAnnouncement(): void {
       announcedAtS = nowS();
     },
-    /** During the first two minutes, a nara collects information and does not judge others. */
+    /**
+     * Returns whether this nara is in its first two minutes, in which it only gathers information
+     * about others.
+     */
     booting,
-    /** Whole seconds since the start of this nara. */
+    /** Returns the whole seconds since this nara started. */
     uptimeS,
     chattiness: currentChattiness,
-    /** Whether these are quiet hours. */
+    /** Returns whether the user's quiet hours are in effect. */
     isQuiet: isQuietNow,
-    /** The buzz in the Status. */
-    buzz: (): number => published,
+    /** Returns the buzz as published in the Status. */
+    buzz: (): number => statusBuzz,
     addBuzz,
-    /** Reduces the buzz by the time that has passed since the last call. */
+    /**
+     * Decays the buzz for the time elapsed since the last call, and recomputes the published value.
+     */
     reduceBuzz(): void {
       const periods = Math.floor((clock.monotonicMs() - reducedAtMs) / (buzzPeriodS * 1000));
       if (periods === 0) return;
@@ -186,11 +207,11 @@ export function createOwnState(nara: ServiceContext, neighbourhood: Neighbourhoo
         buzz: status.buzz,
         online: life.online,
       }));
-      published = publishedBuzz(buzzCount, published, peers);
+      statusBuzz = publishedBuzz(buzzCount, statusBuzz, peers);
     },
     aura,
     flair,
-    /** The trend that this nara follows. */
+    /** Returns the trend that this nara follows. */
     trend: (): Trend => sources.trend(),
     barrio: ownBarrio,
     barrioOf: (neighbour: Neighbour): Barrio => barrios.current()(locatedNara(neighbour)),
@@ -199,7 +220,7 @@ export function createOwnState(nara: ServiceContext, neighbourhood: Neighbourhoo
     },
     status(): NaraStatus {
       const status = fullStatus();
-      return settings.manners.stealth ? withoutDetails(status) : status;
+      return settings.preferences.stealth ? withoutDetails(status) : status;
     },
   };
 
@@ -213,11 +234,11 @@ export function createOwnState(nara: ServiceContext, neighbourhood: Neighbourhoo
       hostStats: {
         ...zeroStatus.hostStats,
         uptimeS: uptimeS(),
-        ...roundFigures(host.figures()),
+        ...truncateMetrics(host.metrics()),
         loadAvg: cutToHundredths(host.load() ?? unknownLoad),
       },
       chattiness: currentChattiness(),
-      buzz: published,
+      buzz: statusBuzz,
       trend: sources.trend().name,
       trendEmoji: sources.trend().emoji,
       personality: identity.personality,
@@ -227,9 +248,9 @@ export function createOwnState(nara: ServiceContext, neighbourhood: Neighbourhoo
       id: identity.id,
       meshEnabled: mesh.address() !== "",
       meshIp: mesh.address(),
-      coordinates: sources.place(),
+      coordinates: sources.coordinates(),
       transportMode: settings.transport.mode(),
-      nickname: settings.manners.nickname,
+      nickname: settings.preferences.nickname,
       eventStoreTotal: ledger.count(),
       eventStoreByKind: ledger.countsByKind(),
       eventStoreCritical: ledger.criticalCount(),
@@ -244,17 +265,18 @@ export function createOwnState(nara: ServiceContext, neighbourhood: Neighbourhoo
 }
 
 /**
- * The reference publishes whole numbers, except for the share of the processor (identity.md §8).
+ * Truncates all metrics except the CPU percentage to integers, as the reference publishes them
+ * (identity.md §8).
  */
-function roundFigures({ procCpuPercent, ...whole }: HostFigures): HostFigures {
-  const figures = Object.entries(whole).map(([name, value]) => [name, Math.trunc(value)]);
+function truncateMetrics({ procCpuPercent, ...whole }: HostMetrics): HostMetrics {
+  const entries = Object.entries(whole).map(([name, value]) => [name, Math.trunc(value)]);
   return {
-    ...Object.fromEntries(figures),
+    ...Object.fromEntries(entries),
     ...(procCpuPercent !== undefined && { procCpuPercent }),
   };
 }
 
-/** Cuts the number to two decimals (docs/reference/protocol/presence-and-life.md §4). */
+/** Truncates a number to two decimal places (docs/reference/protocol/presence-and-life.md §4). */
 const cutToHundredths = (load: number): number => Math.trunc(load * 100) / 100;
 
 const locatedNara = ({ name, status }: Neighbour): LocatedNara => ({
@@ -262,13 +284,14 @@ const locatedNara = ({ name, status }: Neighbour): LocatedNara => ({
   coordinate: status.coordinates,
 });
 
-/** See docs/reference/protocol/presence-and-life.md §3. */
+/** The minimum length of the boot phase (docs/reference/protocol/presence-and-life.md §3). */
 const bootingS = 120;
 
 /**
- * Whether this nara is booting, by its start and its last newspaper or hey_there.
+ * Returns whether a nara is still booting. The boot phase ends with its first newspaper or
+ * hey_there at least two minutes after its start.
  *
- * @param self times in Unix seconds, 0 for never
+ * @param self The times of the last such message and of the start, in Unix seconds. 0 means never.
  */
 export function isBooting(self: {
   readonly lastSeenS: number;
@@ -278,9 +301,9 @@ export function isBooting(self: {
 }
 
 /**
- * Removes what the Status says about the machine, mood, memory, coordinates and observations. The
- * uptime of the host stays, because it makes each newspaper different from the one before
- * (newspaper.ts).
+ * Strips a Status for stealth mode (a privacy preference), by removing host metrics, buzz,
+ * chattiness, storage statistics, coordinates and observations. The host's uptime remains, because
+ * receivers use it to detect replayed newspapers (newspaper.ts).
  */
 const withoutDetails = (status: NaraStatus): NaraStatus => ({
   ...zeroStatus,
@@ -302,7 +325,7 @@ const withoutDetails = (status: NaraStatus): NaraStatus => ({
 });
 
 interface CachedBarrio {
-  /** Its cell of the grid; undefined if the nara has no coordinates. */
+  /** The nara's grid cell, or undefined if it has no coordinates. */
   readonly cell: Cell | undefined;
   readonly barrio: Barrio;
 }
@@ -310,9 +333,8 @@ interface CachedBarrio {
 const dayNs = 86_400_000_000_000n;
 
 /**
- * Remembers in which barrio each nara lives. Barrios are requested every ten seconds, but computing
- * one needs a hash. So it is computed again only when the nara has moved to another cell of the
- * grid, and once a day.
+ * Memoizes each nara's barrio, which is needed every ten seconds and takes a hash to compute. An
+ * entry is recomputed when the nara moves to another grid cell, and once a day.
  */
 function createBarrioCache(clock: Pick<Clock, "nowNs">, roundTrips: Pick<RoundTrips, "gridMs">) {
   const byName = new BoundedMap<string, CachedBarrio>(maxLives + 1);
@@ -320,7 +342,7 @@ function createBarrioCache(clock: Pick<Clock, "nowNs">, roundTrips: Pick<RoundTr
   let month = monthAt(clock.nowNs(), 0);
 
   return {
-    /** @returns a function that finds the barrio of a nara, with the grid of this moment */
+    /** Returns a function that looks up a nara's barrio with the current grid size. */
     current(): (nara: LocatedNara) => Barrio {
       const nowNs = clock.nowNs();
       if (nowNs / dayNs !== day) {

@@ -1,33 +1,37 @@
 /**
- * Presence: tells others that this nara is online, and knows who else is. The figures of all lives come from
- * the fold (life/fold.ts); this service feeds it with contacts, and reports what follows from it.
+ * The presence service, which announces that this nara is online and tracks which other naras are.
+ * Each nara's life (online state, start time, restarts and uptime) is computed in life/fold.ts.
+ * This service feeds in liveness evidence from messages that are not events, and signs reports
+ * about the results.
  *
- * | received message | what this nara does |
+ * | received message | reaction |
  * |---|---|
- * | hey_there | takes over the address, and perhaps answers with a howdy |
- * | howdy | meets its sender. If it was sent to this nara, it also notes the addresses of others |
- * | newspaper | takes over the Status, and counts it as a contact if its author sends no evidence |
- * | chau | tells the plaza that its author has left |
+ * | hey_there | stores the sender's address, and may reply with a howdy |
+ * | howdy | adds the sender as a neighbour. If the howdy is for this nara, also stores the recommended addresses |
+ * | newspaper | stores the Status. Counts as liveness evidence if the author sends no heartbeats |
+ * | chau | emits a social event saying that the author has left |
  *
  * | sent message | when |
  * |---|---|
- * | hey_there | up to 5 s after the plaza opened, and when the mesh address changed |
- * | howdy | up to 6 s after a hey_there of another nara, or up to 26 s if messages arrive late, unless enough others answer |
- * | newspaper | every 30 to 300 s, depending on chattiness; within seconds if others lack its nickname |
- * | social event as evidence | about every 125 s |
- * | echo, to itself | every 10 s while an online neighbour has been silent for three minutes |
- * | chau | when the nara stops |
+ * | hey_there | up to 5 s after the plaza connects, and when the mesh address changes |
+ * | howdy | up to 6 s after another nara's hey_there (26 s under high latency), unless enough others reply |
+ * | newspaper | every 30 to 300 s, depending on chattiness, and within seconds if others lack this nara's nickname |
+ * | heartbeat (a social event) | about every 125 s |
+ * | echo (to itself, to detect message loss) | every 10 s while an online neighbour has been silent for three minutes |
+ * | chau | when this nara stops |
  *
- * Presence needs no other service. They subscribe to its events, and contribute their parts of the Status.
- * Its state is in neighbourhood.ts and own-state.ts. message-handlers.ts receives, and announcer.ts,
- * howdy-responder.ts, silence.ts and reporter.ts send.
+ * Presence depends on no other service. Other services subscribe to its events, and contribute
+ * their parts of the Status. The state is in neighbourhood.ts and own-state.ts, messages are
+ * received in message-handlers.ts, and they are sent by announcer.ts, howdy-responder.ts,
+ * silence.ts and reporter.ts.
  *
- * Sources: docs/reference/protocol/presence-and-life.md §2, §3, §5; docs/reference/differences.md, Presence.
+ * See docs/reference/protocol/presence-and-life.md §2, §3, §5, and docs/reference/differences.md,
+ * Presence.
  */
 import { createListeners } from "../../base/listeners.ts";
 import { nsOfMs } from "../../base/nanoseconds.ts";
-import type { OnlineState } from "../../identity/looks.ts";
-import type { Manners } from "../../identity/manners.ts";
+import type { OnlineState } from "../../identity/appearance.ts";
+import type { NaraPreferences } from "../../identity/preferences.ts";
 import { isOnline, type Neighbour } from "../../neighbours/neighbour.ts";
 import { type ApiOf, builtInService } from "../../runtime/service.ts";
 import { createAnnouncer } from "./announcer.ts";
@@ -38,15 +42,21 @@ import { createNeighbourhood, forgetPeriodMs, type NeighbourChange } from "./nei
 import { newspaper } from "./newspaper.ts";
 import { createOwnState } from "./own-state.ts";
 import { createReporter } from "./reporter.ts";
-import { checkOwnListening, createSilenceCheck } from "./silence.ts";
+import { createSilenceCheck, probeOwnConnection } from "./silence.ts";
 
 const periodsMs = { ownState: 1000, lives: 5000 };
-/** After this time, a nara that missed messages knows again what the others know. */
+/** How long a nara is assumed to need to catch up after being offline. */
 const catchingUpMs = 60_000;
-/** Time for the machine to restore its connections after a gap, or to notice that they are lost. */
+/**
+ * The delay before catching up, in which the machine restores its connections or detects that they
+ * are dead.
+ */
 const connectingMs = 5_000;
-/** Browsers may run timers only once a minute, which looks like a sleep. Zines bring the events of such a short one. */
-const minSleepToCatchUpMs = 120_000;
+/**
+ * Shorter suspensions trigger no catch-up, because zines deliver the missed events anyway. Browsers
+ * may throttle timers to once a minute, which looks like such a suspension.
+ */
+const minOfflineForCatchUpMs = 120_000;
 
 export type Presence = ApiOf<typeof presenceService>;
 
@@ -54,23 +64,26 @@ export const presenceService = builtInService({
   name: "presence",
   messages: [howdy, newspaper],
   setup(nara) {
-    const { me, keyring, listening, lives, settings } = nara;
+    const { me, keyring, offlineTracker, lives, settings } = nara;
     const ownChanges = createListeners<void>(nara.log);
     const missedMessages = createListeners<bigint>(nara.log);
-    const unanswered = createListeners<string>(nara.log);
+    const unresponsive = createListeners<string>(nara.log);
     const neighbourhood = createNeighbourhood(nara);
     const own = createOwnState(nara, neighbourhood);
     const announcer = createAnnouncer(nara, own, neighbourhood);
     const howdys = createHowdyResponder(nara, own, neighbourhood, announcer);
     const reporter = createReporter(nara);
-    const checkSilence = createSilenceCheck(nara, neighbourhood, unanswered.notify);
+    const checkSilence = createSilenceCheck(nara, neighbourhood, unresponsive.notify);
     let hasLeft = false;
-    let lastGapEndMs = Number.NaN;
-    /** The beginning of the gaps whose events have not been fetched yet, Unix ms. */
+    let lastOfflineEndMs = Number.NaN;
+    /**
+     * The start of the earliest offline interval whose events have not been fetched yet, in Unix
+     * milliseconds.
+     */
     let missedFromMs: number | undefined;
 
     const noteFirstMeeting = ({ before, after }: NeighbourChange): void => {
-      // A nara that goes on from another device or worker has met its neighbours already.
+      // A nara that has moved here from another device or worker has already met its neighbours.
       if (settings.earlierLife !== undefined || before?.life.online || !isOnline(after)) return;
       nara.addNote({
         kind: "met",
@@ -80,100 +93,133 @@ export const presenceService = builtInService({
       });
     };
 
-    const catchUpAfterGap = (): void => {
-      const { fromMs, toMs } = listening.lastGap();
+    /**
+     * Detects the end of an offline interval, and then resumes heartbeats and triggers the
+     * catch-up.
+     */
+    const catchUpAfterOffline = (): void => {
+      const { fromMs, toMs } = offlineTracker.lastInterval();
       if (fromMs === -Infinity) return;
-      if (toMs === Infinity || toMs - fromMs >= minSleepToCatchUpMs) {
-        if (toMs !== lastGapEndMs) missedFromMs ??= fromMs;
+      if (toMs === Infinity || toMs - fromMs >= minOfflineForCatchUpMs) {
+        if (toMs !== lastOfflineEndMs) missedFromMs ??= fromMs;
       }
-      if (toMs !== lastGapEndMs && toMs !== Infinity) announcer.woke();
-      lastGapEndMs = toMs;
-      if (missedFromMs === undefined || listening.listenedForMs() < connectingMs) return;
+      if (toMs !== lastOfflineEndMs && toMs !== Infinity) announcer.resumed();
+      lastOfflineEndMs = toMs;
+      if (missedFromMs === undefined || offlineTracker.connectedForMs() < connectingMs) return;
       missedMessages.notify(nsOfMs(Math.round(missedFromMs)));
       missedFromMs = undefined;
     };
 
     const updateOwnState = (): void => {
-      catchUpAfterGap();
+      catchUpAfterOffline();
       neighbourhood.refresh();
       own.reduceBuzz();
-      const { nickname, readOnly } = settings.manners;
+      const { nickname, readOnly } = settings.preferences;
       if (!readOnly) announcer.shareNickname(nickname);
       ownChanges.notify();
     };
 
     const isPassive = (): boolean =>
-      settings.manners.readOnly || announcer.isFirstHeyThereDelayed();
+      settings.preferences.readOnly || announcer.isFirstHeyThereDelayed();
 
     const updateLives = (): void => {
       lives.update();
       neighbourhood.refresh();
-      checkOwnListening(nara, neighbourhood);
+      probeOwnConnection(nara, neighbourhood);
       if (isPassive()) return;
-      reporter.note(me.name);
+      reporter.enqueue(me.name);
       reporter.report();
       checkSilence();
     };
 
     const hasJustReturned = (): boolean =>
-      listening.hadGapWithin(catchingUpMs) || announcer.isHoldingMessages();
+      offlineTracker.wasOfflineWithin(catchingUpMs) || announcer.isHoldingMessages();
 
     announcer.onHeyThereSent(howdys.heyThereSent);
-    neighbourhood.onChange(({ after }) => reporter.note(after.name));
+    neighbourhood.onChange(({ after }) => reporter.enqueue(after.name));
     neighbourhood.onChange(noteFirstMeeting);
     return {
       own,
       neighbour: neighbourhood.get,
       neighbours: neighbourhood.all,
-      /** In read-only mode, a nara calls nobody (§3). */
+      /**
+       * Returns the neighbours that may be sent requests. The list is empty in read-only mode (§3),
+       * and while this nara is delaying its first hey_there.
+       */
       neighboursToCall: (): readonly Neighbour[] => (isPassive() ? [] : neighbourhood.all()),
-      /** The state of this nara may have changed. It is emitted each second. */
+      /** Subscribes to possible changes of this nara's own state. Fires at least once a second. */
       onOwnChange: ownChanges.add,
       onNeighbourChange: neighbourhood.onChange,
       onNeighbourForgotten: neighbourhood.onForgotten,
       onSighting: neighbourhood.onSighting,
-      /** This nara can receive messages again. The listener gets since when it could not, in Unix nanoseconds. */
+      /**
+       * Subscribes to the end of offline intervals. The listener receives the start of the
+       * interval, in Unix nanoseconds.
+       */
       onMissedMessages: missedMessages.add,
-      /** A silent neighbour does not answer a ping. The plaza may have lost its chau. */
-      onUnanswered: unanswered.add,
+      /**
+       * Subscribes to silent neighbours that do not respond to a ping, and whose chau the plaza may
+       * have lost.
+       */
+      onUnresponsive: unresponsive.add,
       contributeToStatus: own.contributeToStatus,
       retain: neighbourhood.retain,
-      /** A nara has sent something of its own over the mesh. @param atS Unix seconds */
-      signOfLife(name: string, atS: number): void {
+      /**
+       * Records a nara's own message over the mesh as liveness evidence.
+       *
+       * @param atS The time of the message, in Unix seconds.
+       */
+      recordMeshContact(name: string, atS: number): void {
         if (name === me.name || keyring.keyOf(name) === undefined) return;
-        lives.takeContact(name, atS * 1000);
+        lives.recordContact(name, atS * 1000);
         neighbourhood.updateAsSeen(name);
       },
       /**
-       * What this nara knows for certain about the presence of another one at this moment; "" if it may
-       * be wrong. After its own chau it knows nothing, because others may stop together with it. After a
-       * gap in its listening it knows nothing about a nara until it hears from it again.
+       * Returns another nara's current online state, or "" if that is uncertain. There are two
+       * uncertain cases:
+       *
+       * - This nara has said chau, and other naras may be stopping at the same time.
+       * - This nara was offline, and has not seen the other nara since.
        */
       certainPresenceOf(name: string): OnlineState {
         const life = neighbourhood.get(name)?.life;
         if (life === undefined || hasLeft) return "";
-        return life.lastSeenS >= Math.floor(listening.lastGap().toMs / 1000) ? life.online : "";
+        return life.lastSeenS >= Math.floor(offlineTracker.lastInterval().toMs / 1000)
+          ? life.online
+          : "";
       },
       recentReports: reporter.recent,
       canGossipHeartbeat: announcer.canGossipHeartbeat,
       sendHeartbeat: announcer.sendHeartbeat,
-      /** This nara has missed messages until a moment ago, and asks others for them now. */
+      /**
+       * Returns whether this nara was offline until recently, and is still catching up or delaying
+       * its outgoing messages.
+       */
       hasJustReturned,
-      /** False while booting, after waking, during quiet hours, and in read-only mode. */
+      /**
+       * Returns whether this nara may start social activities. False while booting or catching up,
+       * during quiet hours, and in read-only mode.
+       */
       maySocialise: (): boolean =>
-        !settings.manners.readOnly && !own.booting() && !own.isQuiet() && !hasJustReturned(),
-      /** This nara has said chau, and is stopping. */
+        !settings.preferences.readOnly && !own.booting() && !own.isQuiet() && !hasJustReturned(),
+      /** Returns whether this nara has said chau and is stopping. */
       hasLeft: () => hasLeft,
       noteRoundTrip: neighbourhood.noteRoundTrip,
-      /** The nara says chau before it enters read-only mode, and hey_there after it leaves it. */
-      setManners(manners: Manners): void {
-        const wasReadOnly = settings.manners.readOnly;
-        if (manners.readOnly && !wasReadOnly) announcer.sayChau();
-        settings.manners = manners;
-        if (wasReadOnly && !manners.readOnly) announcer.endReadOnly();
+      /**
+       * Applies new preferences. Says chau before entering read-only mode, and hey_there after
+       * leaving it.
+       */
+      setPreferences(preferences: NaraPreferences): void {
+        const wasReadOnly = settings.preferences.readOnly;
+        if (preferences.readOnly && !wasReadOnly) announcer.sayChau();
+        settings.preferences = preferences;
+        if (wasReadOnly && !preferences.readOnly) announcer.endReadOnly();
         ownChanges.notify();
       },
-      /** To be called before `stop` if the nara goes on elsewhere. Nobody says chau for it then. */
+      /**
+       * Suppresses the chau. Call this before `stop` if this nara continues on another device or
+       * worker.
+       */
       omitChau: announcer.omitChau,
       start() {
         handleMessages(nara, own, neighbourhood, howdys, announcer);

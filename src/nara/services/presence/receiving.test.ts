@@ -1,4 +1,7 @@
-/** What a nara takes from the messages of a neighbour. The vectors have the cases of the reference. */
+/**
+ * Tests which data a nara accepts from a neighbour's presence messages. The vector tests cover the
+ * cases recorded from the reference.
+ */
 import { expect, test } from "vitest";
 import { createNetwork, seedOf } from "../../../../tests/support/network.ts";
 import { encodeBase64 } from "../../codec/base64.ts";
@@ -9,7 +12,7 @@ import { type NaraStatus, zeroStatus } from "../../neighbours/status.ts";
 import { encodeHowdy, howdyText, howdyTopic } from "./howdy.ts";
 import { encodeNewspaper, newspaperStatusText, newspaperTopic } from "./newspaper.ts";
 
-/** Bob has just sent his hey_there. Alice sends only what the test tells her to. */
+/** Starts bob, who has just sent his hey_there. Returns functions that publish alice's messages. */
 async function startBob() {
   const { clock, broker, crypto, join } = createNetwork();
   const bob = join("bob");
@@ -46,14 +49,14 @@ async function startBob() {
   return { clock, bob, announce, newspaper, howdy };
 }
 
-test("a hey_there without a mesh address keeps the old one, and its unsigned id is ignored", async () => {
+test("a hey_there without a mesh address preserves the old address, and its unsigned id is ignored", async () => {
   const { announce } = await startBob();
   await announce("hey-there", { ID: "ID", MeshIP: "100.64.0.9" });
   const alice = await announce("hey-there", { ID: "OTHER" });
   expect(alice?.status).toMatchObject({ id: "ID", meshIp: "100.64.0.9" });
 });
 
-test("the Status in a howdy replaces nothing that its sender has signed, and its observations are not kept", async () => {
+test("the Status in a howdy overrides nothing that its sender has signed, and its observations are discarded", async () => {
   const { announce, howdy } = await startBob();
   await announce("hey-there", { ID: "ID", MeshIP: "100.64.0.9" });
   const observations = new Map([["x", noLife]]);
@@ -66,7 +69,7 @@ test("the Status in a howdy replaces nothing that its sender has signed, and its
   });
 });
 
-test("a howdy with an invalid signature changes no belief", async () => {
+test("a howdy with an invalid signature changes no state", async () => {
   const { clock, bob, announce, howdy } = await startBob();
   const { startTimeS } = bob.life();
   const status = { version: "1", flair: "🍀", meshIp: "100.64.0.66" };
@@ -83,14 +86,14 @@ test("a howdy with an invalid signature changes no belief", async () => {
   expect(bob.life().startTimeS).toBe(1000);
 });
 
-test("only the nara itself can say its nickname, and take it back", async () => {
+test("only a nara's own newspaper can set or clear its nickname", async () => {
   const { howdy, newspaper } = await startBob();
   expect((await newspaper({ nickname: "Pipo" }))?.status.nickname).toBe("Pipo");
   expect((await howdy({ nickname: "Admin" }))?.status.nickname).toBe("Pipo");
   expect((await newspaper({}))?.status.nickname).toBe("");
 });
 
-test("an old chau changes nothing, but the chau of a slow clock does", async () => {
+test("an outdated chau is ignored, but a chau from a nara with a slow clock takes effect", async () => {
   const { announce, newspaper } = await startBob();
   await announce("hey-there", {}, 60n);
   await newspaper({});

@@ -1,6 +1,11 @@
 /**
- * Signs the reports that the ledger lacks (life/reports.ts). Only zines carry them. So a nara without a
- * mesh address makes none, and neither does a page with guides, because they report the same.
+ * Signs reports: observation events about a nara's status changes, restarts and start time. Go
+ * naras, which run the reference implementation, compute uptime only from such reports, so this
+ * module adds the reports that the ledger lacks (life/reports.ts).
+ *
+ * Reports travel only in zines, so a nara without a mesh address signs none. A nara that relies on
+ * bootstrap peers (trusted residents of its server) also signs none, because it would only
+ * duplicate their reports.
  */
 import { nsOfS } from "../../base/nanoseconds.ts";
 import { observation } from "../../events/observation.ts";
@@ -16,55 +21,70 @@ import {
 import type { ServiceContext } from "../../runtime/service.ts";
 import { zineSpanNs } from "../../sync/zine.ts";
 
-/** Signing takes a millisecond, and one zine can say that hundreds of invented naras have come or left. */
+/**
+ * Limits the work per call of `report`. Each signature takes a millisecond, and one zine can
+ * announce hundreds of Sybil identities.
+ */
 const maxReportsAtOnce = 15;
 /**
- * Go naras store 20 reports per observer and subject, and need all since the last checkpoint. So untrusted events are
- * corrected only up to this number of reports, or a Sybil identity could make the observer evict its true ones.
+ * This nara corrects false reports from untrusted naras by signing further reports. It stops
+ * correcting once it has signed this many reports about a subject since the subject's last
+ * checkpoint. Go naras store only 20 reports per observer and subject, so an attacker could
+ * otherwise provoke corrections until the genuine reports are evicted.
  */
 const maxReportsWithCorrections = 8;
-/** By then, a nara has fetched what others know about starts and restarts. */
+/**
+ * Starts and restarts are reported only after being connected for this long, by which time this
+ * nara has fetched the existing reports.
+ */
 const informedAfterMs = 150_000;
 
 export function createReporter(nara: ServiceContext) {
-  const { me, clock, keyring, ledger, lives, listening, mesh, trust } = nara;
-  /** The naras about which a report may be missing. */
+  const { me, clock, keyring, ledger, lives, offlineTracker, mesh, trust } = nara;
+  /** The naras that need to be checked for missing reports. */
   const unchecked = new Set<string>();
   let signed: readonly { readonly event: SyncEvent; readonly atNs: bigint }[] = [];
   let wasInformed = false;
 
-  const isGuide = (): boolean => trust.tierOf(me.name) === "guide";
-  const note = (name: string): void => {
+  const isBootstrapPeer = (): boolean => trust.tierOf(me.name) === "bootstrap";
+  const enqueue = (name: string): void => {
     if (lives.has(name)) unchecked.add(name);
   };
   ledger.onAdd(({ event: { kind, payload } }) => {
-    if (kind === "observation" || kind === "checkpoint") note(payload.subject);
+    if (kind === "observation" || kind === "checkpoint") enqueue(payload.subject);
   });
 
-  /** Its report comes back through the ledger, so the nara is checked again. @returns whether one was missing */
+  /**
+   * Signs at most one missing report about a nara, and returns whether one was missing. Adding the
+   * report to the ledger queues the nara for another check.
+   */
   const reportAbout = (subject: string, isInformed: boolean): boolean => {
     const folded = foldInput(lives.inputOf(subject));
-    // No nara sees its own absence. Its guess would replace the times that others have seen.
+    // A nara cannot observe its own absence, so it must not report one. Its estimate would override
+    // the times that others have observed.
     const changes = folded.changes.filter(
       ({ online }) => subject !== me.name || online === "ONLINE",
     );
     const life = { ...folded, changes };
-    const reports = reportsAbout(subject, lives.believedEventsAbout(subject));
-    const knowsOwnGaps = isGuide() && !lives.isGoNara(subject);
+    const reports = reportsAbout(subject, lives.trustedEventsAbout(subject));
+    // An outage of the server takes our own naras offline, but not Go naras.
+    const reportsOutages = isBootstrapPeer() && !lives.isGoNara(subject);
     const unknownTimes = lives.isGoNara(subject)
-      ? listening.gaps().filter(({ toMs }) => toMs < Infinity)
+      ? offlineTracker.intervals().filter(({ toMs }) => toMs < Infinity)
       : [];
-    // Anybody can date an unproven checkpoint, so the report that follows it waits for later liveness evidence.
+    // Anybody can create an unverified checkpoint with any date. Ignore such a checkpoint if it is
+    // dated after the subject was last seen.
     const goReports = reportsInLedger(ledger, subject, life.summary.lastSeenMs);
     const checkpointNs = nsOfS(reports.checkpoint?.payload.as_of_time ?? 0n);
     const own = reports.observations.filter(
       ({ emitter, tsNs }) => emitter === me.name && tsNs > checkpointNs,
     );
     const mayCorrect = own.length < maxReportsWithCorrections;
-    // Go naras may not have received an untrusted report. Those that have believe it, so both views must be right.
+    // Compare with the trusted reports first, and then with all reports. An untrusted report may
+    // have reached only some Go naras, and the uptime must be right both with and without it.
     const missing =
-      missingChange(life, reports, knowsOwnGaps, unknownTimes) ??
-      (mayCorrect ? missingChange(life, goReports, knowsOwnGaps, unknownTimes) : undefined) ??
+      missingChange(life, reports, reportsOutages, unknownTimes) ??
+      (mayCorrect ? missingChange(life, goReports, reportsOutages, unknownTimes) : undefined) ??
       (isInformed ? (missingRestart(life, reports) ?? missingStart(life, reports)) : undefined);
     if (missing === undefined) return false;
     const { fields, atNs } = missing;
@@ -74,23 +94,29 @@ export function createReporter(nara: ServiceContext) {
   };
 
   return {
-    /** The life of this nara has changed. */
-    note,
-    /** The reports that were signed in the last five minutes. Their own times may be much earlier. */
+    /** Queues a nara for a check, because its state has changed. */
+    enqueue,
+    /**
+     * Returns the reports signed in the last five minutes. Their timestamps may be much earlier.
+     */
     recent: (): readonly SyncEvent[] => signed.map(({ event }) => event),
-    /** To be called every few seconds. */
+    /**
+     * Signs the missing reports about the queued naras, most trusted first. Call this every few
+     * seconds.
+     */
     report(): void {
       signed = signed.filter(({ atNs }) => atNs > clock.nowNs() - zineSpanNs);
       const isReporting = mesh.address() !== "" && trust.policy().signsReports;
-      const isInformed = isReporting && listening.listenedForMs() >= informedAfterMs;
-      if (isInformed && !wasInformed) lives.names().forEach(note);
+      const isInformed = isReporting && offlineTracker.connectedForMs() >= informedAfterMs;
+      if (isInformed && !wasInformed) lives.names().forEach(enqueue);
       wasInformed = isInformed;
       if (!isReporting) unchecked.clear();
       let left = maxReportsAtOnce;
       for (const name of [...unchecked].sort(trust.mostTrustedFirst)) {
         if (left === 0 && lives.has(name)) continue;
         unchecked.delete(name);
-        // A name that only newspapers have shown may get another owner, who would inherit the reports.
+        // Skip names that are known only from newspapers, whose signature does not cover the name.
+        // Such a name can still be assigned to another key, which would inherit the reports.
         if (lives.has(name) && keyring.isProven(name) && reportAbout(name, isInformed)) left -= 1;
       }
     },

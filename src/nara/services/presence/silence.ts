@@ -1,83 +1,102 @@
 /**
- * Calls silent neighbours before they become MISSING. An answer is a contact, and is emitted as a `ping` event
- * (docs/reference/protocol/presence-and-life.md §5, Verification ping). If a neighbour does not answer, the
- * plaza may have lost its chau, so others are asked for it.
+ * Pings silent neighbours before they time out and become MISSING. A response counts as liveness
+ * evidence, and is shared as a `ping` event (docs/reference/protocol/presence-and-life.md §5,
+ * Verification ping). If a neighbour does not respond, the plaza may have lost its chau, so the
+ * chau is requested from other naras.
  */
 import { msOf } from "../../base/nanoseconds.ts";
 import { createRateLimit } from "../../base/token-bucket.ts";
 import { ping } from "../../events/ping.ts";
 import { isAbsent } from "../../life/fold.ts";
-import { canCall, isOnline, type Neighbour } from "../../neighbours/neighbour.ts";
+import { canReach, isOnline, type Neighbour } from "../../neighbours/neighbour.ts";
 import type { ServiceContext } from "../../runtime/service.ts";
 import type { Neighbourhood } from "./neighbourhood.ts";
 
-/** A chau that is fetched after this silence still counts as evidence. */
-const callAfterMs = 240_000;
-const callAgainAfterMs = 45_000;
-/** Usual pauses between evidence are shorter, so that echoes are rare. */
+/**
+ * How long a neighbour must be silent before the first ping. If the ping fails, its chau is
+ * fetched. A chau counts only while it is recent, so this delay must be short.
+ */
+const pingAfterMs = 240_000;
+const pingIntervalMs = 45_000;
+/**
+ * The silence before this nara tests its own connection. It exceeds the usual time between
+ * heartbeats, so that the test is rare.
+ */
 const echoAfterMs = 180_000;
-/** Invented naras that fall silent must not cause much traffic. */
-const perMinute = { calls: 60, questions: 6 };
+/** Rate limits, so that Sybil identities cannot cause much traffic by falling silent. */
+const perMinute = { pings: 60, chauLookups: 6 };
 
-/** A silence may be the fault of this nara. So it tests its own listening while a neighbour may become MISSING. */
-export function checkOwnListening(nara: ServiceContext, neighbourhood: Neighbourhood): void {
+/**
+ * Sends an echo (a message from this nara to itself over the plaza) while any neighbour is close to
+ * a timeout, to detect whether this nara is losing messages.
+ */
+export function probeOwnConnection(nara: ServiceContext, neighbourhood: Neighbourhood): void {
   const silentSinceS = (msOf(nara.clock.nowNs()) - echoAfterMs) / 1000;
-  if (neighbourhood.all().some((other) => isOnline(other) && other.life.lastSeenS < silentSinceS))
+  if (
+    neighbourhood
+      .all()
+      .some((neighbour) => isOnline(neighbour) && neighbour.life.lastSeenS < silentSinceS)
+  )
     nara.sendEcho();
 }
 
 /**
- * @param onUnanswered gets the name of an online neighbour that has not answered its first call
- * @returns a function to call every few seconds
+ * Creates the check, which must be called every few seconds.
+ *
+ * @param onUnresponsive Called with the name of an online neighbour that did not respond to its
+ *   first ping.
  */
 export function createSilenceCheck(
   nara: ServiceContext,
   neighbourhood: Neighbourhood,
-  onUnanswered: (name: string) => void,
+  onUnresponsive: (name: string) => void,
 ): () => void {
-  const { me, clock, keyring, listening, lives, mesh, trust } = nara;
+  const { me, clock, keyring, offlineTracker, lives, mesh, trust } = nara;
   const isWithinRate = createRateLimit(clock, 2);
-  /** When each neighbour that is still silent was last called, Unix ms. */
-  let calledAtMs = new Map<string, number>();
+  /** When each neighbour that is still silent was last pinged, in Unix milliseconds. */
+  let pingedAtMs = new Map<string, number>();
   const nowMs = (): number => msOf(clock.nowNs());
 
-  /** A nara that is only known from old events may be online, too. */
+  /**
+   * Returns whether a neighbour needs a ping. That includes neighbours whose state is unknown,
+   * because they may be online.
+   */
   const isSilent = (neighbour: Neighbour): boolean =>
     isOnline(neighbour)
-      ? Math.min(nowMs() - neighbour.life.lastSeenS * 1000, listening.listenedForMs()) >=
-        callAfterMs
+      ? Math.min(nowMs() - neighbour.life.lastSeenS * 1000, offlineTracker.connectedForMs()) >=
+        pingAfterMs
       : !isAbsent(neighbour.life);
 
-  const isAnswering = async (name: string): Promise<boolean> => {
-    const answer = await mesh.client.pingProvenAddress(name);
-    if (!answer.ok || answer.value.publicKey !== keyring.keyOf(name)) return false;
-    lives.takeContact(name, nowMs());
-    const rtt = Math.round(answer.value.rttMs * 10) / 10;
-    // A ping event with a round trip of 0 ms is invalid (§5).
+  const respondsToPing = async (name: string): Promise<boolean> => {
+    const response = await mesh.client.pingProvenAddress(name);
+    if (!response.ok || response.value.publicKey !== keyring.keyOf(name)) return false;
+    lives.recordContact(name, nowMs());
+    const rtt = Math.round(response.value.rttMs * 10) / 10;
+    // A ping event with a round-trip time of 0 ms is invalid (§5).
     if (rtt > 0) nara.emit(ping, { observer: me.name, target: name, rtt });
     return true;
   };
 
-  const call = async (neighbour: Neighbour, isFirstCall: boolean): Promise<void> => {
+  const probe = async (neighbour: Neighbour, isFirstPing: boolean): Promise<void> => {
     const { name } = neighbour;
-    if (canCall(nara, name) && (await isAnswering(name))) return;
-    if (isFirstCall && isOnline(neighbour) && isWithinRate("questions", perMinute.questions))
-      onUnanswered(name);
+    if (canReach(nara, name) && (await respondsToPing(name))) return;
+    if (isFirstPing && isOnline(neighbour) && isWithinRate("chauLookups", perMinute.chauLookups))
+      onUnresponsive(name);
   };
 
   return () => {
     if (mesh.address() === "") return;
     const silent = neighbourhood.all().filter(isSilent);
-    const earlier = calledAtMs;
-    calledAtMs = new Map();
+    const earlier = pingedAtMs;
+    pingedAtMs = new Map();
     for (const neighbour of silent.sort((a, b) => trust.mostTrustedFirst(a.name, b.name))) {
       const lastMs = earlier.get(neighbour.name);
       const isDue =
-        lastMs === undefined || (isOnline(neighbour) && nowMs() - lastMs >= callAgainAfterMs);
-      if (isDue && isWithinRate("calls", perMinute.calls)) {
-        calledAtMs.set(neighbour.name, nowMs());
-        void call(neighbour, lastMs === undefined);
-      } else if (lastMs !== undefined) calledAtMs.set(neighbour.name, lastMs);
+        lastMs === undefined || (isOnline(neighbour) && nowMs() - lastMs >= pingIntervalMs);
+      if (isDue && isWithinRate("pings", perMinute.pings)) {
+        pingedAtMs.set(neighbour.name, nowMs());
+        void probe(neighbour, lastMs === undefined);
+      } else if (lastMs !== undefined) pingedAtMs.set(neighbour.name, lastMs);
     }
   };
 }

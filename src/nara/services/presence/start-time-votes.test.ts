@@ -5,7 +5,7 @@ test("without votes there is no consensus", () => {
   expect(startTimeConsensus([])).toBeUndefined();
 });
 
-test("two similar votes win against a single one with more weight", () => {
+test("two similar votes outweigh a single heavier one", () => {
   const votes = [
     { startTimeS: 5000, weightS: 1000 },
     { startTimeS: 1010, weightS: 5 },

@@ -12,15 +12,18 @@ import { addEvent } from "../../testing/add-event.ts";
 import { createVirtualClock } from "../../testing/virtual-clock.ts";
 import { createWatchedLives } from "../../testing/watched-lives.ts";
 import { cloutOrder } from "../own-clout/clout-ladder.ts";
-import { acquaintance, distances, lifeViewOf } from "./details.ts";
+import { describeAcquaintance, distances, lifeViewOf } from "./details.ts";
 
 const giver = { soulText: "s", personality: { agreeableness: 50, sociability: 50, chill: 50 } };
 const minute = 60_000_000_000n;
 
-type Happenings = readonly Parameters<typeof newSyncEvent>[];
+type EventSpecs = readonly Parameters<typeof newSyncEvent>[];
 
-/** @param ignored teases that the personality of ann ignores */
-function meetingOf(events: Happenings, ignored: Happenings = []) {
+/**
+ * Builds ann's views of bob from these events. `ignored` lists teases that ann's personality
+ * discarded.
+ */
+function meetingOf(events: EventSpecs, ignored: EventSpecs = []) {
   const clock = createVirtualClock();
   const nowNs = clock.nowNs();
   const ledger = createLedger({
@@ -41,7 +44,7 @@ function meetingOf(events: Happenings, ignored: Happenings = []) {
         newSyncEvent(svc, nowNs - minutesAgo * minute, payload),
       ),
   };
-  const view = acquaintance("bob", 0, { me: { name: "ann" }, ledger, ignoredTeases });
+  const view = describeAcquaintance("bob", 0, { me: { name: "ann" }, ledger, ignoredTeases });
   const scores = projections.clout.scores(secondsOf(nowNs));
   const order = cloutOrder({ name: "ann", points: scores.get("ann") ?? 0 }, [], scores);
   const lifeOfNara = (name: string) => lifeViewOf(name, order, { lives, projections });
@@ -53,7 +56,7 @@ function meetingOf(events: Happenings, ignored: Happenings = []) {
   };
 }
 
-test("it counts what two naras did to each other, and not what they did to others", () => {
+test("only interactions between the two naras are counted", () => {
   const tease = (actor: string, target: string) => ({ type: "tease", actor, target });
   const { view, life, minutesAgo } = meetingOf([
     ["social", 90n, tease("bob", "carol")],
@@ -68,7 +71,7 @@ test("it counts what two naras did to each other, and not what they did to other
   expect(life.bestFriends.from).toEqual({ name: "ann", count: 2 });
 });
 
-test("teases count also if the personality ignores them", () => {
+test("teases count even if the personality discarded them", () => {
   const tease = (actor: string, target: string) => ({ type: "tease", actor, target });
   const { view } = meetingOf(
     [],
@@ -81,7 +84,7 @@ test("teases count also if the personality ignores them", () => {
   expect(view.teases).toEqual({ byMe: 1, ofMe: 1 });
 });
 
-test("two naras do not know each other since the time of a report, which is dated back", () => {
+test("backdated observations do not count as the first meeting", () => {
   const firstSeen = { type: "first-seen", observer: "ann", subject: "bob", start_time: 1n };
   const { view, minutesAgo } = meetingOf([
     ["observation", 600n, { ...firstSeen, importance: 3n }],
@@ -91,7 +94,7 @@ test("two naras do not know each other since the time of a report, which is date
   expect(minutesAgo(view.sinceMs)).toBe(2);
 });
 
-test("only a nara with clout has a place", () => {
+test("only a nara with clout has a rank", () => {
   const returned = {
     type: "observation",
     actor: "carol",
@@ -103,9 +106,13 @@ test("only a nara with clout has a place", () => {
   expect(ownLife.place).toBe(0);
 });
 
-test("online periods follow from the words of the nara and of trusted ones", () => {
+test("online periods follow from the nara's own events and from trusted observers", () => {
   const change = (observer: string, online_state: string) => ({
-    ...{ type: "status-change", observer, subject: "bob", online_state, importance: 2n },
+    type: "status-change",
+    observer,
+    subject: "bob",
+    online_state,
+    importance: 2n,
   });
   const meeting = meetingOf([
     ["hey-there", 60n, { From: "bob", PublicKey: "k" }],
@@ -119,9 +126,12 @@ test("online periods follow from the words of the nara and of trusted ones", () 
   ]);
 });
 
-test("naras whose points look the same share a place", () => {
+test("naras whose points are equal after rounding share a rank", () => {
   const returned = (target: string) => ({
-    ...{ type: "observation", actor: "carol", target, reason: "journey-complete" },
+    type: "observation",
+    actor: "carol",
+    target,
+    reason: "journey-complete",
   });
   const { life, ownLife } = meetingOf([
     ["social", 6n, returned("bob")],
@@ -144,7 +154,7 @@ const checkpointOfBob = (bornAgo: bigint, awake: bigint): Parameters<typeof newS
 const periodsIn = ({ life, minutesAgo }: ReturnType<typeof meetingOf>) =>
   life.online.map(({ fromMs, toMs }) => [minutesAgo(fromMs), toMs && minutesAgo(toMs)]);
 
-test("if a nara slept before its checkpoint, the events say when", () => {
+test("offline periods before a checkpoint are derived from the events", () => {
   const meeting = meetingOf([
     ["hey-there", 60n, { From: "bob", PublicKey: "k" }],
     ["chau", 50n, { From: "bob", PublicKey: "k" }],
@@ -160,9 +170,9 @@ test("if a nara slept before its checkpoint, the events say when", () => {
 test("a single tease or a tie makes no best friend", () => {
   const bestAfter = (...actors: readonly string[]) =>
     meetingOf(
-      actors.map((actor, at) => [
+      actors.map((actor, index) => [
         "social",
-        BigInt(at + 1),
+        BigInt(index + 1),
         { type: "tease", actor, target: "bob" },
       ]),
     ).life.bestFriends.from?.name;
@@ -180,7 +190,7 @@ const neighbour = (name: string, averageMs: number, place?: Coordinate): Neighbo
   greetedMe: false,
 });
 
-test("the nearest neighbour comes first, and a measured distance counts more than an estimate", () => {
+test("neighbours are sorted by distance, and a measurement takes precedence over an estimate", () => {
   const found = distances(here, [
     neighbour("far", 80, { ...here, x: 3 }),
     neighbour("estimated", 0, { ...here, y: 20 }),

@@ -1,17 +1,20 @@
-/** The details that pages show about single naras and the map. They are computed on request. */
+/**
+ * Computes, on request, the details that pages show about a single nara and about network
+ * distances.
+ */
 import { msOf } from "../../base/nanoseconds.ts";
 import { mentionsOf, type SyncEvent } from "../../events/sync-event.ts";
-import { type Coordinate, distanceMs, isFinitePlace } from "../../identity/barrio.ts";
+import { type Coordinate, distanceMs, isFiniteCoordinate } from "../../identity/barrio.ts";
 import { provenOnly } from "../../ledger/queries.ts";
 import { uptimePeriods } from "../../life/reports.ts";
 import { isOnline, type Neighbour } from "../../neighbours/neighbour.ts";
 import type { ReaderDeps, ServiceContext } from "../../runtime/service.ts";
 import type { CloutPlace } from "../own-clout/clout-ladder.ts";
 
-export type AcquaintanceView = ReturnType<typeof acquaintance>;
+export type AcquaintanceView = ReturnType<typeof describeAcquaintance>;
 
-/** What this nara and another one have done together. */
-export function acquaintance(
+/** Summarises the interactions between this nara and the nara `name`. */
+export function describeAcquaintance(
   name: string,
   opinionOfMe: number,
   { me, ledger, ignoredTeases }: ReaderDeps<"ignoredTeases" | "ledger">,
@@ -23,23 +26,26 @@ export function acquaintance(
   const teases = shared.flatMap((event) =>
     event.kind === "social" && event.payload.type === "tease" ? [event.payload] : [],
   );
-  // Reports are dated back, perhaps to a time before their author was born.
+  // Exclude observations: they are backdated, possibly to before their author existed.
   const meetings = shared.filter(({ kind }) => kind !== "observation");
   const earliestNs = meetings.reduce<bigint | undefined>(
     (earliest, { tsNs }) => (earliest === undefined || tsNs < earliest ? tsNs : earliest),
     undefined,
   );
   return {
-    /** The earliest remembered event in which both appear, except reports; 0 if there is none. */
+    /**
+     * The time of the earliest event in the ledger that involves both naras, excluding
+     * observations, or 0 if there is none.
+     */
     sinceMs: earliestNs === undefined ? 0 : msOf(earliestNs),
-    /** Remembered teases between the two. */
+    /** The number of known teases in each direction. */
     teases: {
       byMe: teases.filter(({ actor }) => actor === me.name).length,
       ofMe: teases.filter(({ target }) => target === me.name).length,
     },
-    /** Postcards of this nara that the other one has passed on. */
+    /** The number of this nara's postcards that the other nara has forwarded. */
     postcardsPassedOn: shared.filter((event) => isPassedOn(event, name, me.name)).length,
-    /** What the other one thinks of this nara, in points of clout; 0 if that is unknown. */
+    /** The clout that the other nara gives this nara, or 0 if unknown. */
     opinionOfMe,
   };
 }
@@ -50,45 +56,55 @@ const isPassedOn = (event: SyncEvent, carrier: string, writer: string): boolean 
   event.payload.actor === carrier &&
   event.payload.target === writer;
 
-/** The newest periods that a page shows. */
+/** The maximum number of online periods in the view. The newest are shown. */
 const maxPeriods = 200;
 
 export type LifeView = ReturnType<typeof lifeViewOf>;
 export type OnlinePeriod = LifeView["online"][number];
 
-/** How a nara lives, this one or another one. */
+/** Builds the activity summary of any nara, including this one. */
 export const lifeViewOf = (
   name: string,
   cloutOrder: readonly CloutPlace[],
   { lives, projections }: Pick<ServiceContext, "lives" | "projections">,
 ) => ({
-  /** The nara that teases it most, and the one that it teases most. Not for a tie or a single tease. */
-  bestFriends: projections.teases.clearFriendsOf(name),
-  /** Its place on the ladder of clout; 0 if it has no clout. */
+  /**
+   * The nara that teases `name` most, and the nara that `name` teases most. A tie or a single tease
+   * does not qualify.
+   */
+  bestFriends: projections.teases.clearTopPartnersOf(name),
+  /** The rank by clout, or 0 without clout. */
   place: cloutOrder.find((step) => step.name === name)?.place ?? 0,
-  /** When it was online in the last days, the oldest first. `toMs` is undefined if it is still online. */
-  online: uptimePeriods(name, lives.believedEventsAbout(name))
+  /**
+   * The recent online periods, oldest first. `toMs` is undefined for a period that has not ended.
+   */
+  online: uptimePeriods(name, lives.trustedEventsAbout(name))
     .filter(({ isOnline }) => isOnline)
     .slice(-maxPeriods)
     .map(({ startS, endS }) => ({ fromMs: startS * 1000, toMs: endS && endS * 1000 })),
 });
 
-/** How far away a neighbour is. */
+/** The network distance to a neighbour. */
 export interface DistanceView {
   readonly name: string;
-  /** The usual round trip, in ms. */
+  /** The average round-trip time. */
   readonly rttMs: number;
-  /** It was not measured, but follows from the places of both on the map of round trips. */
+  /**
+   * Whether `rttMs` is estimated from the Vivaldi coordinates of both naras, instead of measured.
+   */
   readonly isEstimated: boolean;
-  /** Its direction on that map, in radians; 0 if its place is unknown. */
+  /**
+   * The direction of the neighbour in the coordinate plane, in radians, or 0 if a coordinate is
+   * unknown.
+   */
   readonly direction: number;
 }
 
 /**
- * How far away the online neighbours are.
+ * Returns the distances to the online neighbours, nearest first. Neighbours at an unknown distance
+ * are omitted.
  *
- * @param place the place of this nara on the map of round trips
- * @returns the nearest first. Neighbours at an unknown distance are left out
+ * @param place This nara's Vivaldi coordinate.
  */
 export const distances = (
   place: Coordinate | undefined,
@@ -98,7 +114,7 @@ export const distances = (
     .filter(isOnline)
     .flatMap(({ name, status, roundTrip }): DistanceView[] => {
       const { coordinates: claimed } = status;
-      const coordinates = claimed && isFinitePlace(claimed) ? claimed : undefined;
+      const coordinates = claimed && isFiniteCoordinate(claimed) ? claimed : undefined;
       const estimate = distanceMs(place, coordinates) ?? 0;
       const rttMs = roundTrip?.averageMs ?? estimate;
       if (rttMs <= 0) return [];
@@ -106,4 +122,4 @@ export const distances = (
       const direction = isKnown ? Math.atan2(coordinates.y - place.y, coordinates.x - place.x) : 0;
       return [{ name, rttMs, isEstimated: roundTrip === undefined, direction }];
     })
-    .sort((one, other) => one.rttMs - other.rttMs);
+    .sort((a, b) => a.rttMs - b.rttMs);

@@ -1,11 +1,11 @@
 import { expect, test } from "vitest";
 import { english } from "../../base/texts.ts";
 import { newSyncEvent } from "../../events/sync-event.ts";
-import { descriptionOf, lineOf } from "./event-entries.ts";
+import { descriptionOf, entryFieldsOf } from "./event-entries.ts";
 
 test("a backfill of a Go nara is not shown as a restart", () => {
   const payload = { observer: "alice", subject: "bob", type: "restart", is_backfill: true };
   const backfill = newSyncEvent("observation", 1n, payload);
   expect(descriptionOf(backfill, english).text).toBe("someone remembers bob");
-  expect(lineOf(backfill, "carol").action).toBe("backfill");
+  expect(entryFieldsOf(backfill, "carol").action).toBe("backfill");
 });

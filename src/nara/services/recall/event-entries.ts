@@ -1,9 +1,9 @@
-/** How an event appears in the timeline and in other lists of a page. */
+/** Converts events to the entries that pages show in the timeline and in event lists. */
 import { msOf } from "../../base/nanoseconds.ts";
 import type { Texts } from "../../base/texts.ts";
 import type { EventDescription } from "../../events/event-kind.ts";
 import { jokeKeyOfReason } from "../../events/gestures.ts";
-import { isEvidence, isNotice, isOwnIdea, socialAction } from "../../events/social.ts";
+import { isHeartbeat, isOwnIdea, isSighting, socialAction } from "../../events/social.ts";
 import {
   actorOf,
   describeEvent,
@@ -13,10 +13,10 @@ import {
 } from "../../events/sync-event.ts";
 import type { ReaderDeps, TimelineNote } from "../../runtime/service.ts";
 
-/** The kind of an event, or what else a line of the timeline is about. */
+/** The kind of a timeline entry: an event kind, or a kind of local notification. */
 type TimelineKind = EventKindName | TimelineNote["kind"] | "plaza" | "key-conflict";
 
-/** One line of the timeline (docs/reference/protocol/ui-and-api.md §b, event table). */
+/** One entry of the timeline (docs/reference/protocol/ui-and-api.md §b, event table). */
 export interface TimelineEntry {
   readonly id: string;
   readonly kind: TimelineKind;
@@ -24,43 +24,49 @@ export interface TimelineEntry {
   readonly icon: string;
   readonly text: string;
   readonly detail: string;
-  /** The nara that the line is about, for its link and colour; "" for none. */
+  /** The name of the nara that the entry is about, for its link and colour, or "" for none. */
   readonly about: string;
-  /** False for hearsay: an event that its author did not sign. */
+  /** False for hearsay: an event that its author did not sign, and that a peer vouches for. */
   readonly signed: boolean;
-  /** Whether the line tells an event. Other lines are never in the nara's memory. */
+  /** Whether the entry represents an event. Other entries are local, and never in the ledger. */
   readonly isEvent: boolean;
-  /** Whether my nara did it, or it happened to my nara. */
+  /** Whether this nara is the entry's subject or target. */
   readonly isMine: boolean;
-  /** What happened exactly, for kinds that tell different things: "tease", "restart", "MISSING". */
+  /** The subtype, for kinds that have one. Examples: "tease", "restart", "MISSING". */
   readonly action?: string;
-  /** The nara that did it or noticed it. Only events have it. */
+  /** The nara that acted or observed. Only for events. */
   readonly actor?: string;
-  /** The nara to which it was done. Only events have it. */
+  /** The nara that was acted on or observed. Only for events. */
   readonly target?: string;
-  /** Only teases have it: the nara teased by itself, and its person did not ask for it. */
+  /** Whether the actor teased automatically, and not at its user's request. Only for teases. */
   readonly isOwnIdea?: boolean;
-  /** Only games have it: my nara has begun the game, so its owner has chosen the hand. */
+  /**
+   * Whether this nara started the game, in which case the user chose the hand. Only for games of
+   * rock-paper-scissors.
+   */
   readonly isChallenger?: boolean;
-  /** Only checkpoints have it: how long the voters say that the nara was awake in total. */
+  /** The subject's total uptime, as signed by the voters. Only for checkpoints. */
   readonly uptimeS?: number;
 }
 
-/** The entry of an event that the nara remembers. */
+/** Builds the entry for an event in the ledger. */
 export const entryOf = (
   event: SyncEvent,
   { me, texts, ledger }: ReaderDeps<"ledger" | "texts">,
 ): TimelineEntry => ({
   ...descriptionOf(event, texts()),
-  ...lineOf(event, me.name),
+  ...entryFieldsOf(event, me.name),
   id: event.id,
   atMs: msOf(event.tsNs),
   signed: ledger.trustOf(event.id)?.proof !== "vouched",
 });
 
-/** The icon and the words of an event in the timeline. */
+/**
+ * Returns the icon and localised text of an event. For a tease, `detail` is the translation key of
+ * its joke.
+ */
 export function descriptionOf(event: SyncEvent, texts: Texts): EventDescription {
-  if (event.kind === "social" && isEvidence(event.payload)) {
+  if (event.kind === "social" && isHeartbeat(event.payload)) {
     return { icon: "🕯️", ...texts.events.stillHere(event.payload.actor) };
   }
   const description = describeEvent(event, texts);
@@ -70,8 +76,8 @@ export function descriptionOf(event: SyncEvent, texts: Texts): EventDescription 
 export const jokeKeyOfEvent = ({ kind, payload, id }: SyncEvent): string | undefined =>
   kind === "social" && payload.type === "tease" ? jokeKeyOfReason(payload.reason, id) : undefined;
 
-/** A timeline entry without its icon and words. */
-export function lineOf(
+/** Returns the fields of an event's entry that do not depend on the language or the ledger. */
+export function entryFieldsOf(
   event: SyncEvent,
   myName: string,
 ): Omit<TimelineEntry, "id" | "atMs" | "signed" | keyof EventDescription> {
@@ -87,12 +93,12 @@ export function lineOf(
     ...(event.kind === "social" &&
       event.payload.type === "tease" && { isOwnIdea: isOwnIdea(event.payload) }),
     isEvent: true,
-    // What my nara noticed about another one is not about my nara.
+    // An observation is about its target, so `isMine` is false if this nara is only the observer.
     isMine: about === myName || target === myName,
   };
 }
 
-/** What happened exactly, for kinds that tell different things. */
+/** Returns the subtype of an event, or "" if its kind has none. */
 function actionOf({ kind, payload }: SyncEvent): string {
   if (kind === "social") return socialAction(payload);
   if (kind !== "observation") return "";
@@ -100,6 +106,6 @@ function actionOf({ kind, payload }: SyncEvent): string {
   return payload.type === "status-change" ? payload.online_state : payload.type;
 }
 
-/** Whether the event tells what its author noticed about another nara. */
+/** Returns whether the event records its author's observation of another nara. */
 export const isReport = (event: SyncEvent): boolean =>
-  event.kind === "observation" || (event.kind === "social" && isNotice(event.payload));
+  event.kind === "observation" || (event.kind === "social" && isSighting(event.payload));

@@ -1,26 +1,31 @@
-/** Explains an event with the beliefs that follow from it, and a belief with the events behind it. */
+/**
+ * Traces beliefs to events and back, for the page's inspector. A belief is a value that this nara
+ * derives from events about a nara: its clout, or a part of its life (online state, start time,
+ * restarts and uptime). A life is computed from a summary of the past, plus the events after that
+ * summary.
+ */
 import { msOf, nsOfMs, secondsOf } from "../../base/nanoseconds.ts";
 import {
   actorOf,
-  bringsKey,
+  embedsKey,
   encodeSyncEvent,
   isSigned,
   newestFirst,
   type SyncEvent,
   targetOf,
 } from "../../events/sync-event.ts";
-import type { OnlineState } from "../../identity/looks.ts";
-import { foldLife, provenOnlineMs, unknownLife } from "../../life/fold.ts";
+import type { OnlineState } from "../../identity/appearance.ts";
+import { foldLife, livenessTtlMs, unknownLife } from "../../life/fold.ts";
 import { foldInput, type Life, type LifeInput, type Lives, lifeFrom } from "../../life/lives.ts";
 import { pastFromReports } from "../../life/past.ts";
 import { reportedUptime, reportsAbout } from "../../life/reports.ts";
 import type { ReaderDeps } from "../../runtime/service.ts";
-import type { Intake } from "../../trust/intake.ts";
+import type { Ingestion } from "../../trust/ingestion.ts";
 import { entryOf } from "./event-entries.ts";
 
 type ExplanationDeps = ReaderDeps<
   "clock" | "ignoredTeases" | "ledger" | "lives" | "projections" | "texts"
-> & { readonly intake: Pick<Intake, "arrivalOf"> };
+> & { readonly ingestion: Pick<Ingestion, "arrivalOf"> };
 
 /** The beliefs about a nara that can be explained. */
 export type Belief = "online" | "start-time" | "restarts" | "last-restart" | "uptime" | "clout";
@@ -28,13 +33,16 @@ export type Belief = "online" | "start-time" | "restarts" | "last-restart" | "up
 interface Explained {
   readonly belief: Belief;
   /**
-   * Unix seconds for times, seconds for uptime, points for clout, a count for restarts; 0 if it is
-   * unknown. For "online", 1 means online.
+   * The value in the belief's unit: Unix seconds for times, seconds for uptime, points for clout,
+   * and a count for restarts. 0 means unknown. For the belief "online", 1 means online.
    */
   readonly value: number;
-  /** For "online", the state. "" for all other beliefs. */
+  /** The online state for the belief "online", and "" for all other beliefs. */
   readonly online: OnlineState;
-  /** The value before the latest events, and who says so. Undefined for clout, and if nobody knows the past. */
+  /**
+   * The value according to the summary, and the summary's source. Undefined for clout, and if there
+   * is no summary.
+   */
   readonly summary:
     | {
         readonly source: "own" | "guides" | "reports";
@@ -42,26 +50,30 @@ interface Explained {
         readonly untilMs: number;
       }
     | undefined;
-  /** The newest first. */
+  /** The events behind the belief, newest first. */
   readonly reasons: readonly Reason[];
 }
 
 interface Reason {
   readonly event: SyncEvent;
-  /** The points of clout that it adds, or the figure of the life after it. Undefined if the summary contains it. */
+  /**
+   * For clout, the points that the event adds. Otherwise the belief's value after the event.
+   * Undefined if the summary already includes the event.
+   */
   readonly value: number | undefined;
 }
 
-/** Largest number of events that a page gets for one belief. */
+/** The maximum number of events that a page receives per belief. */
 export const maxReasonsShown = 60;
 
 export type BeliefView = ReturnType<typeof explainBeliefs>[number];
 export type ReasonView = BeliefView["reasons"][number];
 
 /**
- * What the nara believes about another one, with the events behind each belief.
+ * Returns this nara's beliefs about the nara `name`, each with the events behind it.
  *
- * @param agoMs 0 for the present. Otherwise what the events until so long ago say, as far as it remembers them
+ * @param agoMs How far to look back, or 0 for the present. Past beliefs are reconstructed from the
+ *   events that are still in the ledger.
  */
 export const explainBeliefs = (name: string, agoMs: number, nara: ExplanationDeps) =>
   explain(name, agoMs, nara).map(({ reasons, ...belief }) => ({
@@ -69,34 +81,37 @@ export const explainBeliefs = (name: string, agoMs: number, nara: ExplanationDep
     reasons: reasons
       .slice(0, maxReasonsShown)
       .map(({ event, value }) => ({ ...entryOf(event, nara), value })),
-    /** Number of events behind it, also those that are not shown. */
+    /** The total number of events behind the belief, including those not listed. */
     total: reasons.length,
   }));
 
 export type EventView = NonNullable<ReturnType<typeof explainEvent>>;
 export type ShownArrival = NonNullable<EventView["arrival"]>;
 
-/** One event, and everything that the nara knows about it. Undefined if it does not remember the event. */
+/**
+ * Returns an event with its provenance and its effects on beliefs, or undefined if this nara does
+ * not have the event.
+ */
 export function explainEvent(id: string, nara: ExplanationDeps) {
   const event = nara.ledger.get(id) ?? nara.ignoredTeases.get(id);
   if (event === undefined) return undefined;
   return {
     ...entryOf(event, nara),
-    /** The nara that signed it; "" if it is unsigned, or a checkpoint. */
+    /** The nara that signed the event, or "" for an unsigned event or a checkpoint. */
     author: isSigned(event) ? event.emitter : "",
-    /** Naras that vouch for an unsigned event. */
+    /** The naras that vouch for an unsigned event. */
     vouchers: nara.ledger.trustOf(id)?.vouchers ?? [],
-    /** How it arrived. Undefined if the nara has forgotten that. */
+    /** How the event arrived. Undefined if that is no longer recorded. */
     arrival:
-      event.emitter === nara.me.name ? ({ path: "own" } as const) : nara.intake.arrivalOf(id),
-    /** The beliefs about its actor and its target that are based on it. */
+      event.emitter === nara.me.name ? ({ path: "own" } as const) : nara.ingestion.arrivalOf(id),
+    /** The beliefs about the event's actor and target that depend on the event. */
     effects: [...new Set([actorOf(event), targetOf(event)])].flatMap((about) =>
       explain(about, 0, nara).flatMap(({ belief, reasons }) => {
         const reason = reasons.find((candidate) => candidate.event.id === id);
         return reason === undefined ? [] : { about, belief, value: reason.value };
       }),
     ),
-    /** JSON, as naras send it. */
+    /** The event's JSON in wire format. */
     source: encodeSyncEvent(event),
   };
 }
@@ -107,7 +122,7 @@ function explain(name: string, agoMs: number, nara: ExplanationDeps): readonly E
   return [...explainLife(name, input, nara), explainClout(name, atMs, nara)];
 }
 
-const figureOf: Record<Exclude<Belief, "clout">, (life: Life) => number> = {
+const beliefSelectors: Record<Exclude<Belief, "clout">, (life: Life) => number> = {
   online: ({ online }) => Number(online === "ONLINE"),
   "start-time": ({ startTimeS }) => startTimeS,
   restarts: ({ restarts }) => restarts,
@@ -115,61 +130,67 @@ const figureOf: Record<Exclude<Belief, "clout">, (life: Life) => number> = {
   uptime: ({ totalUptimeS }) => totalUptimeS,
 };
 
-/** The life of an earlier time is not kept, so reports are its only witness. */
+/**
+ * Reconstructs the input for a life at an earlier time. Past states are not stored, so only the
+ * events in the ledger can be used.
+ */
 function earlierInput(name: string, nowMs: number, lives: Lives): LifeInput {
-  const events = lives.believedEventsAbout(name).filter(({ tsNs }) => msOf(tsNs) < nowMs);
+  const events = lives.trustedEventsAbout(name).filter(({ tsNs }) => msOf(tsNs) < nowMs);
   const isStillRunning = reportedUptime(reportsAbout(name, events)).isUp;
   const unwatched = { name, known: unknownLife, untilMs: nowMs, isStillRunning };
   const summary = pastFromReports(unwatched, events);
   return {
     summary: unknownLife,
     evidence: [{ kind: "reports", atMs: summary.lastSeenMs, summary }],
-    time: { nowMs, gaps: [], patienceMs: provenOnlineMs },
+    context: { nowMs, offlineIntervals: [], timeoutMs: livenessTtlMs },
   };
 }
 
-/** Begins with the latest summary, and lists each later event that has changed the figure. */
+/**
+ * Explains each part of a life: starts from the latest summary, and lists each later event that
+ * changed the value.
+ */
 function explainLife(
   name: string,
   input: LifeInput,
   { ledger }: ExplanationDeps,
 ): readonly Explained[] {
-  const witnessAt = input.evidence.findLastIndex((item) => "summary" in item);
-  const witness = input.evidence[witnessAt];
+  const summaryIndex = input.evidence.findLastIndex((item) => "summary" in item);
+  const summaryItem = input.evidence[summaryIndex];
   const { kind: source, summary } =
-    witness && "summary" in witness ? witness : ({ kind: "own", ...input } as const);
-  const signs = input.evidence.slice(witnessAt + 1);
+    summaryItem && "summary" in summaryItem ? summaryItem : ({ kind: "own", ...input } as const);
+  const laterEvidence = input.evidence.slice(summaryIndex + 1);
   const lifeAfter = (count: number): Life => {
-    const nowMs = signs[count - 1]?.atMs ?? summary.lastSeenMs;
-    return lifeFrom(foldLife(summary, signs.slice(0, count), { ...input.time, nowMs }));
+    const nowMs = laterEvidence[count - 1]?.atMs ?? summary.lastSeenMs;
+    return lifeFrom(foldLife(summary, laterEvidence.slice(0, count), { ...input.context, nowMs }));
   };
   const summarised = newestFirst(ledger.about(name))
-    .filter((event) => bringsKey(event) && msOf(event.tsNs) <= summary.lastSeenMs)
+    .filter((event) => embedsKey(event) && msOf(event.tsNs) <= summary.lastSeenMs)
     .map((event) => ({ event, value: undefined }));
   const life = lifeFrom(foldInput(input));
-  return Object.entries(figureOf).map(([belief, figureIn]) => {
-    const later = signs.flatMap((sign, at) => {
-      const event = "id" in sign ? ledger.get(sign.id) : undefined;
-      const value = figureIn(lifeAfter(at + 1));
-      return event === undefined || value === figureIn(lifeAfter(at)) ? [] : { event, value };
+  return Object.entries(beliefSelectors).map(([belief, select]) => {
+    const later = laterEvidence.flatMap((item, index) => {
+      const event = "id" in item ? ledger.get(item.id) : undefined;
+      const value = select(lifeAfter(index + 1));
+      return event === undefined || value === select(lifeAfter(index)) ? [] : { event, value };
     });
-    const isBehind = ({ event }: Reason, at: number): boolean =>
+    const explainsValue = ({ event }: Reason, index: number): boolean =>
       belief === "online"
-        ? at === 0 && later.length === 0
-        : secondsOf(event.tsNs) === figureIn(life);
+        ? index === 0 && later.length === 0
+        : secondsOf(event.tsNs) === select(life);
     const hasSummary = summary.lastSeenMs > 0 || summary.startMs > 0;
     return {
       belief: belief as Belief,
-      value: figureIn(life),
+      value: select(life),
       online: belief === "online" ? life.online : "",
       summary: hasSummary
         ? {
             source,
-            value: figureIn(lifeAfter(0)),
-            untilMs: summary.lastSeenMs || input.time.nowMs,
+            value: select(lifeAfter(0)),
+            untilMs: summary.lastSeenMs || input.context.nowMs,
           }
         : undefined,
-      reasons: [...later.reverse(), ...summarised.filter(isBehind)],
+      reasons: [...later.reverse(), ...summarised.filter(explainsValue)],
     };
   });
 }

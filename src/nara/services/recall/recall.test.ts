@@ -8,7 +8,7 @@ import { createProjections } from "../../projections/projections.ts";
 import { addEvent } from "../../testing/add-event.ts";
 import { createVirtualClock } from "../../testing/virtual-clock.ts";
 import { createWatchedLives } from "../../testing/watched-lives.ts";
-import { createIgnoredTeases } from "../../trust/intake.ts";
+import { createIgnoredTeases } from "../../trust/ingestion.ts";
 import type { TimelineEntry } from "./event-entries.ts";
 import { explainBeliefs, explainEvent, maxReasonsShown } from "./explanations.ts";
 import { type MemoryQuery, memoryPage, memoryView } from "./recall.ts";
@@ -17,7 +17,9 @@ const s = 1_000_000_000n;
 const everything: MemoryQuery = { kinds: [], name: "", words: "", cursor: "", limit: 10 };
 const giver = { soulText: "s", personality: { agreeableness: 50, sociability: 50, chill: 50 } };
 
-/** A nara's memory; its clock stands at the year 2026. */
+/**
+ * Creates a ledger with these events, and the queries over it. The virtual clock is set to 2026.
+ */
 function memoryOf(events: readonly SyncEvent[], capacity = 1000) {
   const clock = createVirtualClock();
   const ledger = createLedger({ capacity });
@@ -33,7 +35,7 @@ function memoryOf(events: readonly SyncEvent[], capacity = 1000) {
     lives,
     projections,
     ignoredTeases,
-    intake: { arrivalOf: () => ({ path: "zine" as const, from: "bob" }) },
+    ingestion: { arrivalOf: () => ({ path: "zine" as const, from: "bob" }) },
   };
   return {
     clock,
@@ -55,8 +57,8 @@ const tease = (atS: number, actor: string, target: string): SyncEvent =>
 const chau = (atS: number, name: string): SyncEvent =>
   newSyncEvent("chau", BigInt(atS) * s, { From: name, PublicKey: "k" });
 
-/** Everything, page after page. */
-function readOut(recall: ReturnType<typeof memoryOf>["recall"], query: MemoryQuery) {
+/** Reads all pages of a query. */
+function readAllPages(recall: ReturnType<typeof memoryOf>["recall"], query: MemoryQuery) {
   const entries: TimelineEntry[] = [];
   for (let cursor = "", pages = 0; pages < 100; pages++) {
     const page = recall.page({ ...query, cursor });
@@ -67,23 +69,25 @@ function readOut(recall: ReturnType<typeof memoryOf>["recall"], query: MemoryQue
   return entries;
 }
 
-test("page by page the whole memory is read, newest first, each event once", () => {
-  const events = Array.from({ length: 95 }, (_, at) => tease(1000 + at, "ann", `bob-${at}`));
+test("pagination returns every event once, newest first", () => {
+  const events = Array.from({ length: 95 }, (_, index) =>
+    tease(1000 + index, "ann", `bob-${index}`),
+  );
   const { recall } = memoryOf(events);
-  const entries = readOut(recall, everything);
+  const entries = readAllPages(recall, everything);
   expect(entries.map(({ id }) => id)).toEqual(events.map(({ id }) => id).toReversed());
   expect(recall.page(everything)).toMatchObject({ total: 95 });
 });
 
-test("one event is found by its id, and a forgotten one is not", () => {
+test("an event is found by its id, and an unknown id returns undefined", () => {
   const event = tease(1000, "ann", "bob");
   const { recall } = memoryOf([event]);
   expect(recall.event(event.id)).toMatchObject({ id: event.id, atMs: 1_000_000, about: "ann" });
   expect(recall.event("unknown")).toBeUndefined();
 });
 
-test("an event is mine if my nara did it or if it happened to my nara", () => {
-  // The memory belongs to ann.
+test("an event counts as this nara's if this nara is its actor or target", () => {
+  // The ledger belongs to ann.
   const missing = (observer: string, subject: string) => {
     const payload = { observer, subject, type: "status-change", online_state: "MISSING" };
     return newSyncEvent("observation", 1000n * s, { ...payload, importance: 2n }) as SyncEvent;
@@ -96,7 +100,7 @@ test("an event is mine if my nara did it or if it happened to my nara", () => {
   expect(isMine(missing("ann", "bob"))).toBe(false);
 });
 
-test("a tease that the nara ignored can be opened, but is not in the memory", async () => {
+test("a tease that the personality discarded can be looked up, but is not listed", async () => {
   const { recall, ignoredTeases } = memoryOf([]);
   const event = tease(1000, "ann", "me");
   ignoredTeases.add(event);
@@ -104,10 +108,10 @@ test("a tease that the nara ignored can be opened, but is not in the memory", as
   expect(recall.page(everything).total).toBe(0);
 });
 
-test("events with the same time appear once each, on whatever page", () => {
-  const events = Array.from({ length: 47 }, (_, at) => tease(1000, "ann", `bob-${at}`));
+test("events with equal timestamps appear exactly once across pages", () => {
+  const events = Array.from({ length: 47 }, (_, index) => tease(1000, "ann", `bob-${index}`));
   const { recall } = memoryOf([...events, tease(999, "ann", "bob"), tease(1001, "ann", "bob")]);
-  const ids = readOut(recall, { ...everything, limit: 5 }).map(({ id }) => id);
+  const ids = readAllPages(recall, { ...everything, limit: 5 }).map(({ id }) => id);
   expect(ids).toHaveLength(49);
   expect(new Set(ids).size).toBe(49);
 });
@@ -128,27 +132,29 @@ test("only events of the requested kinds and naras are returned and counted", ()
     tease(3, "carla", "bob"),
     chau(4, "ann"),
   ]);
-  const told = (query: Partial<MemoryQuery>) => {
+  const search = (query: Partial<MemoryQuery>) => {
     const { entries, total } = recall.page({ ...everything, ...query });
     return [entries.map(({ atMs }) => atMs / 1000), total];
   };
-  expect(told({ kinds: ["chau"] })).toEqual([[4], 1]);
-  expect(told({ kinds: ["chau", "social"] })).toEqual([[4, 3, 2, 1], 4]);
-  expect(told({ name: "ann" })).toEqual([[4, 2, 1], 3]);
-  expect(told({ name: "ann", kinds: ["social"] })).toEqual([[2, 1], 2]);
-  expect(told({ name: "nobody" })).toEqual([[], 0]);
-  expect(told({ kinds: ["no such kind"] })).toEqual([[], 0]);
+  expect(search({ kinds: ["chau"] })).toEqual([[4], 1]);
+  expect(search({ kinds: ["chau", "social"] })).toEqual([[4, 3, 2, 1], 4]);
+  expect(search({ name: "ann" })).toEqual([[4, 2, 1], 3]);
+  expect(search({ name: "ann", kinds: ["social"] })).toEqual([[2, 1], 2]);
+  expect(search({ name: "nobody" })).toEqual([[], 0]);
+  expect(search({ kinds: ["no such kind"] })).toEqual([[], 0]);
 });
 
-test("an invalid cursor starts at the beginning, and the length of a page is limited", () => {
-  const { recall } = memoryOf(Array.from({ length: 600 }, (_, at) => tease(at + 1, "ann", "bob")));
+test("an invalid cursor starts at the first page, and the page size is limited", () => {
+  const { recall } = memoryOf(
+    Array.from({ length: 600 }, (_, index) => tease(index + 1, "ann", "bob")),
+  );
   for (const cursor of ["-", "1", "1+2+3", "9".repeat(40)]) {
     expect(recall.page({ ...everything, cursor }).entries[0]?.atMs).toBe(600_000);
   }
   expect(recall.page({ ...everything, limit: 1e9 }).entries).toHaveLength(500);
 });
 
-test("an event that only shows presence has its own text", () => {
+test("a heartbeat has its own text", () => {
   const still = { type: "observation", actor: "ann", target: "ann", reason: "still-here" };
   const { recall } = memoryOf([newSyncEvent("social", s, still)]);
   expect(recall.page(everything).entries[0]).toMatchObject({
@@ -165,17 +171,22 @@ test("hearsay is marked as unsigned", () => {
   expect(recall.memory("short").hearsay).toBe(1);
 });
 
-test("each belief comes with its summary, and with the later events that have changed it", async () => {
+test("each belief comes with its summary, and with the later events that changed it", async () => {
   const { clock, ledger, lives, passUntil, recall } = memoryOf([]);
   const nowS = Number(clock.nowNs() / s);
   const report = newSyncEvent("observation", clock.nowNs() - 100n * s, {
-    ...{ observer: "carla", subject: "bob", type: "restart", importance: 3n },
-    ...{ start_time: 1000n, restart_num: 4n, last_restart: 5000n },
+    observer: "carla",
+    subject: "bob",
+    type: "restart",
+    importance: 3n,
+    start_time: 1000n,
+    restart_num: 4n,
+    last_restart: 5000n,
   });
   const heyThere = newSyncEvent("hey-there", clock.nowNs(), { From: "bob", PublicKey: "k" });
   for (const event of [chau(nowS - 10, "bob"), heyThere]) {
     addEvent(ledger, event);
-    lives.takeEvent({ ...event, emitter: "bob" });
+    lives.recordEvent({ ...event, emitter: "bob" });
   }
   addEvent(ledger, report);
   passUntil((nowS + 5) * 1000);
@@ -198,9 +209,9 @@ test("each belief comes with its summary, and with the later events that have ch
   expect(recall.beliefs("nobody", 0).every(({ total }) => total === 0)).toBe(true);
 });
 
-test("the reasons for clout are the newest teases, and their points add up to it", () => {
+test("clout is explained by the newest teases, whose points add up to it", () => {
   const nowS = Number(memoryOf([]).clock.nowNs() / s);
-  const teases = Array.from({ length: 100 }, (_, at) => tease(nowS - at, "ann", "bob"));
+  const teases = Array.from({ length: 100 }, (_, index) => tease(nowS - index, "ann", "bob"));
   const cloutAfter = (events: readonly SyncEvent[]) =>
     memoryOf(events).recall.beliefs("ann", 0).at(-1);
   const few = cloutAfter(teases.slice(0, 2));
@@ -210,18 +221,18 @@ test("the reasons for clout are the newest teases, and their points add up to it
   expect([many?.reasons.length, many?.total]).toEqual([maxReasonsShown, 100]);
 });
 
-test("pings that newer ones have replaced do not count as forgotten", () => {
-  const pings = Array.from({ length: 12 }, (_, at) =>
-    newSyncEvent("ping", BigInt(at + 1) * s, { observer: "ann", target: "bob", rtt: at + 1 }),
+test("superseded pings do not count as forgotten", () => {
+  const pings = Array.from({ length: 12 }, (_, index) =>
+    newSyncEvent("ping", BigInt(index + 1) * s, { observer: "ann", target: "bob", rtt: index + 1 }),
   );
   expect(memoryOf(pings).recall.memory("medium").kinds).toEqual([
     { kind: "ping", held: 5, forgotten: {} },
   ]);
 });
 
-test("for each kind, remembered and forgotten events are counted, with the reasons", () => {
+test("stored and evicted events are counted by kind, with the eviction reasons", () => {
   const { recall, ledger } = memoryOf(
-    Array.from({ length: 12 }, (_, at) => tease(at + 1, "ann", "bob")),
+    Array.from({ length: 12 }, (_, index) => tease(index + 1, "ann", "bob")),
     10,
   );
   addEvent(ledger, chau(50, "ann"));
@@ -238,19 +249,19 @@ test("for each kind, remembered and forgotten events are counted, with the reaso
   });
 });
 
-test("events are found by words in their text, in any case", () => {
+test("text search is case-insensitive", () => {
   const { recall } = memoryOf([
     tease(1000, "ann", "bob"),
     chau(1001, "bob"),
     tease(1002, "eve", "x"),
   ]);
-  const texts = readOut(recall, { ...everything, words: "TEASES" }).map(({ text }) => text);
+  const texts = readAllPages(recall, { ...everything, words: "TEASES" }).map(({ text }) => text);
   expect(texts).toEqual(["eve teases x", "ann teases bob"]);
   expect(recall.page({ ...everything, words: "teases", name: "bob" }).total).toBe(1);
   expect(recall.page({ ...everything, words: "umbrella" })).toMatchObject({ total: 0, cursor: "" });
 });
 
-test("an event says how it arrived, and what the nara believes because of it", () => {
+test("an event's explanation includes its arrival path and its effects on beliefs", () => {
   const event = tease(1000, "ann", "bob");
   const { recall } = memoryOf([event]);
   const found = recall.event(event.id);
@@ -259,12 +270,12 @@ test("an event says how it arrived, and what the nara believes because of it", (
   expect(JSON.parse(found?.source ?? "")).toMatchObject({ id: event.id, svc: "social" });
 });
 
-test("the nara knows what it believed an hour ago", () => {
+test("beliefs can be reconstructed for an earlier time", () => {
   const { clock, ledger, lives, recall } = memoryOf([]);
   const nowS = Number(clock.nowNs() / s);
   addEvent(ledger, chau(nowS - 60, "bob"));
-  lives.takeContact("bob", (nowS - 90) * 1000);
-  lives.takeEvent({ ...chau(nowS - 60, "bob"), emitter: "bob" });
+  lives.recordContact("bob", (nowS - 90) * 1000);
+  lives.recordEvent({ ...chau(nowS - 60, "bob"), emitter: "bob" });
   addEvent(
     ledger,
     newSyncEvent("hey-there", BigInt(nowS - 7200) * s, { From: "bob", PublicKey: "k" }),

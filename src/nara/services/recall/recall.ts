@@ -1,42 +1,46 @@
 /**
- * What a nara tells its owner about its memory: how much it holds, single events, and the reasons for its
- * beliefs. The details are too large for the view, so they are commands.
+ * Lets pages inspect the ledger: its size, a paginated search, single events, and the events behind
+ * each belief (a value that the nara derives from events). Only the size is part of the view. The
+ * rest is too large, and is fetched with commands.
  */
 
 import * as v from "valibot";
-import { accept } from "../../base/outcome.ts";
+import { ok } from "../../base/result.ts";
 import { wholeNumber } from "../../base/schemas.ts";
 import type { Texts } from "../../base/texts.ts";
 import { hasWords } from "../../codec/written-text.ts";
 import type { EventKindName, SyncEvent } from "../../events/sync-event.ts";
 import type { MemoryMode } from "../../identity/host.ts";
-import type { ForgetReason, Ledger } from "../../ledger/ledger.ts";
+import type { Ledger, RemovalReason } from "../../ledger/ledger.ts";
 import { builtInService, type ReaderDeps } from "../../runtime/service.ts";
 import { command, query, shortText } from "../../runtime/service-api.ts";
 import { coordinatesService } from "../coordinates/coordinates.ts";
 import { ownCloutService } from "../own-clout/own-clout.ts";
-import { acquaintance, distances, lifeViewOf } from "./details.ts";
+import { describeAcquaintance, distances, lifeViewOf } from "./details.ts";
 import { descriptionOf, entryOf, jokeKeyOfEvent } from "./event-entries.ts";
 import { explainBeliefs, explainEvent } from "./explanations.ts";
 
 const textList = (maxLength: number): v.GenericSchema<readonly string[]> =>
   v.pipe(v.array(shortText), v.maxLength(maxLength));
 
-/** A search in the memory. */
+/** A search query over the ledger. */
 export type MemoryQuery = Readonly<v.InferOutput<typeof memoryQuery>>;
 
 const memoryQuery = v.object({
-  /** Names of kinds. An empty list means all. */
+  /** The event kinds to include. An empty list includes all kinds. */
   kinds: textList(32),
-  /** A part of the name of the actor, the target or the emitter; "" for all naras. */
+  /** A substring of the actor's, target's or emitter's name, or "" for any nara. */
   name: shortText,
-  /** A part of the text of the event, in any case; "" for all texts. */
+  /** A case-insensitive substring of the event's text, or "" for any text. */
   words: shortText,
-  /** The keys of the page's jokes that contain `words`. The nara does not have the texts of jokes. */
+  /**
+   * The translation keys of the tease jokes that contain `words`. The page supplies them, because
+   * only the page has the joke texts.
+   */
   jokeKeys: v.optional(textList(256)),
-  /** The cursor of the page before; "" for the first page. */
+  /** The cursor returned with the previous page, or "" for the first page. */
   cursor: shortText,
-  /** Largest number of lines. */
+  /** The maximum number of entries to return. */
   limit: wholeNumber(1),
 });
 
@@ -46,13 +50,13 @@ export const recallService = builtInService({
   viewIntervalMs: 500,
   setup(nara, { coordinates, ownClout }) {
     nara.ledger.onAdd(nara.viewChanged);
-    nara.ledger.onForget(nara.viewChanged);
+    nara.ledger.onRemove(nara.viewChanged);
     nara.settings.onMemoryChange(nara.viewChanged);
     return {
       views: { memory: () => memoryView(nara.ledger, nara.settings.memory.mode) },
       commands: {
         recallEvents: query([memoryQuery], (wanted: MemoryQuery) => memoryPage(wanted, nara)),
-        /** Null if the nara does not remember the event. */
+        /** Returns null if the event is unknown. */
         explainEvent: query([shortText], (id: string) => explainEvent(id, nara) ?? null),
         explainBeliefs: query([shortText, wholeNumber(0)], (name: string, agoMs: number) =>
           explainBeliefs(name, agoMs, nara),
@@ -62,7 +66,7 @@ export const recallService = builtInService({
           takes: [shortText],
           sends: false,
           run: async (name: string) =>
-            accept(acquaintance(name, await ownClout.opinionOf(name), nara)),
+            ok(describeAcquaintance(name, await ownClout.opinionOf(name), nara)),
         }),
         describeLife: query([shortText], (name: string) =>
           lifeViewOf(name, ownClout.order(), nara),
@@ -75,80 +79,83 @@ export const recallService = builtInService({
 export type MemoryView = ReturnType<typeof memoryView>;
 export type MemoryOfKind = MemoryView["kinds"][number];
 
-/** How many events the nara remembers, and how many it has forgotten since its start. */
+/** Counts the events in the ledger, and those evicted since startup. */
 export const memoryView = (ledger: Ledger, mode: MemoryMode) => ({
   mode,
-  /** Largest number of events. */
+  /** The maximum number of events. */
   capacity: ledger.capacity,
   held: ledger.count(),
-  /** Number of events that their author has not signed. Other naras vouch for them. */
+  /** The number of events that their author did not sign, and that a peer vouches for. */
   hearsay: ledger.vouchedCount(),
-  /** Kinds with remembered or forgotten events, in alphabetical order. */
+  /** The counts for each kind with stored or evicted events, in alphabetical order. */
   kinds: kindsIn(ledger),
 });
 
-/** Nothing is lost if a newer or better proven event says the same. */
-export type LossReason = Exclude<ForgetReason, "ping_retention" | "replaced">;
+/**
+ * The eviction reasons that lose information. Excludes events that a newer or better verified event
+ * has superseded.
+ */
+export type LossReason = Exclude<RemovalReason, "ping_retention" | "replaced">;
 
 const isLoss = (reason: string): boolean => reason !== "ping_retention" && reason !== "replaced";
 
 function kindsIn(ledger: Ledger) {
   const held = ledger.countsByKind();
-  return Object.entries(ledger.forgotten())
+  return Object.entries(ledger.removalCounts())
     .map(([kind, reasons]) => ({
       kind: kind as EventKindName,
       held: held.get(kind as EventKindName) ?? 0,
-      /** Reasons with a count of 0 are missing. */
+      /** The number of evicted events by reason. Reasons with a count of 0 are omitted. */
       forgotten: Object.fromEntries(
         Object.entries(reasons).filter(([reason, count]) => count > 0 && isLoss(reason)),
       ) as { readonly [Reason in LossReason]?: number },
     }))
-    .filter((of) => of.held > 0 || Object.keys(of.forgotten).length > 0)
-    .sort((one, other) => (one.kind < other.kind ? -1 : 1));
+    .filter((counts) => counts.held > 0 || Object.keys(counts.forgotten).length > 0)
+    .sort((a, b) => (a.kind < b.kind ? -1 : 1));
 }
 
 export type MemoryPage = ReturnType<typeof memoryPage>;
 
-/** Largest number of lines in one page. It is limited, because a page is sent in one message. */
-const maxLines = 500;
+/** The maximum page size, because a page of results is sent as a single message. */
+const maxPageSize = 500;
 /**
- * Only this many of the newest events are searched, because a search blocks the nara.
- * A search in 50 000 events took 0.7 s on a busy machine with two cores.
+ * Text search covers only this many of the newest events, because it blocks the event loop.
+ * Searching 50 000 events took 0.7 s on a busy two-core machine.
  */
 const maxSearched = 20_000;
 
-/** All events that a nara remembers, page by page, with filters and a search. */
+/** Returns one page of the events that match a query. */
 export function memoryPage(
   { kinds, name, words, jokeKeys = [], cursor, limit }: MemoryQuery,
   nara: ReaderDeps<"ledger" | "texts">,
 ) {
   const { ledger, texts } = nara;
-  const start = readCursor(cursor);
+  const start = parseCursor(cursor);
   const found = words === "" ? undefined : idsWith(words, jokeKeys, ledger, texts());
-  const fits = (event: SyncEvent): boolean =>
+  const matches = (event: SyncEvent): boolean =>
     (kinds.length === 0 || kinds.includes(event.kind)) &&
     (found === undefined || found.has(event.id));
   const named = name === "" ? undefined : (other: string) => other.includes(name);
   const total =
     named === undefined && found === undefined
       ? countOf(ledger, kinds)
-      : ledger.countNaming(named ?? (() => true), fits);
-  const lines = Math.max(1, Math.min(limit, maxLines));
+      : ledger.countNaming(named ?? (() => true), matches);
+  const pageSize = Math.max(1, Math.min(limit, maxPageSize));
   const skipped = start?.sent ?? 0;
-  const maxToRead = Math.min(skipped + lines + 1, total);
-  const rest = ledger.newest(maxToRead, fits, { upToNs: start?.tsNs, named }).slice(skipped);
-  const sent = rest.slice(0, lines);
+  const maxToRead = Math.min(skipped + pageSize + 1, total);
+  const rest = ledger.newest(maxToRead, matches, { upToNs: start?.tsNs, named }).slice(skipped);
+  const sent = rest.slice(0, pageSize);
   return {
-    /** The newest first, by the time in the events. */
+    /** The entries, newest first by event timestamp. */
     entries: sent.map((event) => entryOf(event, nara)),
-    /** The cursor for the next page; "" if there are no older events. */
-    cursor: rest.length > lines ? cursorAfter(sent, start) : "",
-    /** Number of matching events on all pages. */
+    /** The cursor for the next page, or "" if this is the last page. */
+    cursor: rest.length > pageSize ? cursorAfter(sent, start) : "",
+    /** The number of matching events across all pages. */
     total,
   };
 }
 
-/** The ids of the events whose text contains these words, or that have one of these jokes. */
+/** Returns the ids of the events whose text contains `words`, or whose joke is in `jokeKeys`. */
 function idsWith(
   words: string,
   jokeKeys: readonly string[],
@@ -170,18 +177,18 @@ function idsWith(
 }
 
 /**
- * The end of a page: the time of its last event, and how many matching events with this time were
- * sent already.
+ * A pagination cursor: the timestamp of the last event returned, and how many matching events with
+ * that timestamp have been returned so far.
  */
 interface Cursor {
   readonly tsNs: bigint;
   readonly sent: number;
 }
 
-function readCursor(text: string): Cursor | undefined {
-  const parts = /^(-?\d{1,19})\+(\d{1,9})$/.exec(text);
-  if (parts === null) return undefined;
-  return { tsNs: BigInt(parts[1] ?? 0), sent: Number(parts[2]) };
+function parseCursor(text: string): Cursor | undefined {
+  const match = /^(-?\d{1,19})\+(\d{1,9})$/.exec(text);
+  if (match === null) return undefined;
+  return { tsNs: BigInt(match[1] ?? 0), sent: Number(match[2]) };
 }
 
 function cursorAfter(sent: readonly SyncEvent[], start: Cursor | undefined): string {

@@ -1,37 +1,39 @@
-/** The game on the mock runtime: alice is the nara under test, bob is a simulated peer. */
+/**
+ * Tests the game on the mock runtime. Alice is the nara under test, and bob is a simulated peer.
+ */
 import { expect, test } from "vitest";
 import { createNobleCrypto } from "../../../adapters/crypto/noble-crypto.ts";
 import { english } from "../../base/texts.ts";
 import { compareHands, hands } from "../../events/gestures.ts";
 import { unknownHost } from "../../identity/host.ts";
-import { openManners } from "../../identity/manners.ts";
+import { defaultPreferences } from "../../identity/preferences.ts";
 import type { Neighbour } from "../../neighbours/neighbour.ts";
 import { zeroStatus } from "../../neighbours/status.ts";
 import { builtInService, type TimelineNote } from "../../runtime/service.ts";
 import { createMockRuntime, type MockPeer, mockAddressOf } from "../../testing/mock-runtime.ts";
 import { createSeededRandom } from "../../testing/seeded-random.ts";
 import {
-  answerMs,
   challenge,
   chooseHand,
   commit,
+  commitmentOf,
   gameNote,
   gamesPerMinute,
   maxOpenGames,
+  openCommitment,
+  responseTimeoutMs,
   result,
   reveal,
   rockPaperScissorsService,
   type ShownHand,
-  sealOf,
-  unseal,
 } from "./rock-paper-scissors.ts";
 
 function scene({ mood = true } = {}) {
-  const told: TimelineNote[] = [];
+  const notes: TimelineNote[] = [];
   const noteReader = builtInService({
     name: "note-reader",
     setup(nara) {
-      nara.onNote((note) => told.push(note));
+      nara.onNote((note) => notes.push(note));
       return {};
     },
   });
@@ -39,7 +41,10 @@ function scene({ mood = true } = {}) {
     services: [rockPaperScissorsService, noteReader],
     crypto: createNobleCrypto(),
     settings: {
-      manners: { ...openManners, quietHours: mood ? null : { fromMinute: 0, toMinute: 60 } },
+      preferences: {
+        ...defaultPreferences,
+        quietHours: mood ? null : { fromMinute: 0, toMinute: 60 },
+      },
       host: { ...unknownHost, minuteOfDay: () => 30 },
     },
   });
@@ -47,17 +52,20 @@ function scene({ mood = true } = {}) {
     ...mock.commandsOf(rockPaperScissorsService),
     view: () => mock.viewOf(rockPaperScissorsService).games,
   };
-  const said = () => mock.sent.map(({ text }) => JSON.parse(text));
-  const last = (kind: string) => said().findLast((message) => message.kind === kind);
-  /** Lets everything that is under way arrive. */
+  const sentMessages = () => mock.sent.map(({ text }) => JSON.parse(text));
+  const last = (kind: string) => sentMessages().findLast((message) => message.kind === kind);
+  /** Delivers all messages in flight. */
   const pass = () => mock.clock.advance(1);
-  return { mock, game, told, said, last, pass, bob: mock.peer("bob") };
+  return { mock, game, notes, sentMessages, last, pass, bob: mock.peer("bob") };
 }
 
 type Scene = ReturnType<typeof scene>;
 
-/** Bob answers alice's challenge with a sealed hand, and her reveal with what he says it was. */
-async function answered(
+/**
+ * Makes bob commit to `sealed` in response to alice's challenge. If `shown` is given, he then
+ * reveals his hand with these overrides.
+ */
+async function respondAsBob(
   { mock, last, pass, bob }: Scene,
   sealed: string,
   shown?: Partial<ShownHand>,
@@ -65,7 +73,7 @@ async function answered(
   await pass();
   const { id, payload } = last("rps:challenge");
   const opened = { game: payload.game, hand: sealed, nonce: "bob's nonce" };
-  const seal = sealOf(bob.id, opened);
+  const seal = commitmentOf(bob.id, opened);
   await mock.deliver(bob, commit, { game: payload.game, seal }, { inReplyTo: id });
   await pass();
   if (shown === undefined) return;
@@ -73,52 +81,52 @@ async function answered(
   await mock.deliver(bob, result, { ...opened, ...shown }, { inReplyTo });
 }
 
-/** Bob challenges alice. */
+/** Makes the peer `by` challenge alice. */
 function challenged({ mock }: Scene, by: MockPeer, hand = "rock", game = "a game") {
   const opened = { game, hand, nonce: "a nonce" };
-  const seal = sealOf(by.id, opened);
+  const seal = commitmentOf(by.id, opened);
   return { opened, heard: mock.deliver(by, challenge, { game, seal }) };
 }
 
-test("both players seal a hand, then both show it, and the better one wins", async () => {
-  const its = scene();
-  const playing = its.game.play("bob", "rock");
-  await answered(its, "scissors", {});
+test("both players commit, then both reveal, and the better hand wins", async () => {
+  const setup = scene();
+  const playing = setup.game.play("bob", "rock");
+  await respondAsBob(setup, "scissors", {});
   const played = { name: "bob", mine: "rock", theirs: "scissors", outcome: "won" };
   expect(await playing).toEqual({ ok: true, value: played });
-  expect(its.told).toMatchObject([{ about: "bob", action: "won", isChallenger: true }]);
-  expect(its.game.view()).toMatchObject({ won: 1, lost: 0, drawn: 0 });
+  expect(setup.notes).toMatchObject([{ about: "bob", action: "won", isChallenger: true }]);
+  expect(setup.game.view()).toMatchObject({ won: 1, lost: 0, drawn: 0 });
 });
 
-test("no message reveals a hand before the opponent has sealed its own", async () => {
-  const its = scene();
-  void its.game.play("bob", "rock");
-  await its.pass();
-  expect(its.said()).toHaveLength(1);
-  expect(its.mock.sent[0]?.text).not.toMatch(/rock|nonce/);
-  const { game } = its.last("rps:challenge").payload;
+test("no message reveals a hand before the opponent has committed", async () => {
+  const setup = scene();
+  void setup.game.play("bob", "rock");
+  await setup.pass();
+  expect(setup.sentMessages()).toHaveLength(1);
+  expect(setup.mock.sent[0]?.text).not.toMatch(/rock|nonce/);
+  const { game } = setup.last("rps:challenge").payload;
   const curious = { game, hand: "paper", nonce: "" };
-  await its.mock.deliver(its.bob, reveal, curious);
-  expect(its.said()).toHaveLength(1);
-  expect(its.mock.runtime.drops.of("stale")).toBe(1);
+  await setup.mock.deliver(setup.bob, reveal, curious);
+  expect(setup.sentMessages()).toHaveLength(1);
+  expect(setup.mock.runtime.drops.of("stale")).toBe(1);
 });
 
-test("a player that shows another hand than the sealed one loses, and this is counted", async () => {
-  const its = scene();
-  const playing = its.game.play("bob", "rock");
-  await answered(its, "scissors", { hand: "paper" });
+test("a player whose reveal does not match its commitment forfeits, and the drop is counted", async () => {
+  const setup = scene();
+  const playing = setup.game.play("bob", "rock");
+  await respondAsBob(setup, "scissors", { hand: "paper" });
   expect(await playing).toMatchObject({ value: { theirs: undefined, outcome: "forfeited" } });
-  expect(its.mock.runtime.drops.of("broken_seal")).toBe(1);
-  expect(its.game.view()).toMatchObject({ won: 1, lost: 0, drawn: 0 });
+  expect(setup.mock.runtime.drops.of("broken_seal")).toBe(1);
+  expect(setup.game.view()).toMatchObject({ won: 1, lost: 0, drawn: 0 });
 });
 
-test("a player cannot seal two hands, and hide the worse one in the name of the game", async () => {
+test("a player cannot make a commitment ambiguous by changing the game id", async () => {
   const { game: games, mock, bob, last, pass } = scene();
   const playing = games.play("bob", "rock");
   await pass();
   const { id, payload } = last("rps:challenge");
   const { game } = payload;
-  const seal = sealOf(bob.id, { game, hand: "scissors", nonce: `${bob.id} paper nonce` });
+  const seal = commitmentOf(bob.id, { game, hand: "scissors", nonce: `${bob.id} paper nonce` });
   await mock.deliver(bob, commit, { game, seal }, { inReplyTo: id });
   await pass();
   const shown = { game: `${game} ${bob.id} scissors`, hand: "paper", nonce: "nonce" };
@@ -126,80 +134,80 @@ test("a player cannot seal two hands, and hide the worse one in the name of the 
   expect(await playing).toMatchObject({ value: { outcome: "forfeited" } });
 });
 
-test("a copied seal is invalid", async () => {
-  const its = scene();
-  const playing = its.game.play("bob", "rock");
-  await its.pass();
-  const { id, payload } = its.last("rps:challenge");
-  await its.mock.deliver(its.bob, commit, payload, { inReplyTo: id });
-  await its.pass();
-  const mine = its.last("rps:reveal");
-  await its.mock.deliver(its.bob, result, mine.payload, { inReplyTo: mine.id });
+test("a copied commitment is invalid", async () => {
+  const setup = scene();
+  const playing = setup.game.play("bob", "rock");
+  await setup.pass();
+  const { id, payload } = setup.last("rps:challenge");
+  await setup.mock.deliver(setup.bob, commit, payload, { inReplyTo: id });
+  await setup.pass();
+  const mine = setup.last("rps:reveal");
+  await setup.mock.deliver(setup.bob, result, mine.payload, { inReplyTo: mine.id });
   expect(await playing).toMatchObject({ value: { outcome: "forfeited" } });
 });
 
-test("a player that never shows its hand forfeits", async () => {
-  const its = scene();
-  const playing = its.game.play("bob", "rock");
-  await answered(its, "paper");
-  await its.mock.clock.advance(answerMs);
+test("a player that never reveals its hand forfeits", async () => {
+  const setup = scene();
+  const playing = setup.game.play("bob", "rock");
+  await respondAsBob(setup, "paper");
+  await setup.mock.clock.advance(responseTimeoutMs);
   expect(await playing).toMatchObject({ value: { theirs: undefined, outcome: "forfeited" } });
-  expect(its.mock.runtime.drops.of("broken_seal")).toBe(0);
+  expect(setup.mock.runtime.drops.of("broken_seal")).toBe(0);
 });
 
 test("a nara that stops during a game has not won", async () => {
-  const its = scene();
-  const playing = its.game.play("bob", "rock");
-  await answered(its, "paper");
-  await its.mock.runtime.stop();
+  const setup = scene();
+  const playing = setup.game.play("bob", "rock");
+  await respondAsBob(setup, "paper");
+  await setup.mock.runtime.stop();
   expect(await playing).toEqual({
     ok: false,
-    refusal: "Your nara has stopped. Reload the page.",
+    error: "Your nara has stopped. Reload the page.",
   });
-  expect(its.told).toEqual([]);
+  expect(setup.notes).toEqual([]);
 });
 
-test("an answer to another game is ignored", async () => {
-  const its = scene();
-  const playing = its.game.play("bob", "rock");
-  await its.pass();
-  const inReplyTo = its.last("rps:challenge").id;
-  await its.mock.deliver(its.bob, commit, { game: "another", seal: "x" }, { inReplyTo });
+test("a response with another game id counts as declining", async () => {
+  const setup = scene();
+  const playing = setup.game.play("bob", "rock");
+  await setup.pass();
+  const inReplyTo = setup.last("rps:challenge").id;
+  await setup.mock.deliver(setup.bob, commit, { game: "another", seal: "x" }, { inReplyTo });
   expect(await playing).toEqual({
     ok: false,
-    refusal: "bob doesn't feel like playing. Try again later.",
+    error: "bob doesn't feel like playing. Try again later.",
   });
 });
 
-test("the refusal distinguishes a nara that does not answer from one that cannot be reached", async () => {
-  const its = scene();
-  const playing = its.game.play("bob", "rock");
-  await its.mock.clock.advance(answerMs);
+test("the error distinguishes a timeout from an unknown nara", async () => {
+  const setup = scene();
+  const playing = setup.game.play("bob", "rock");
+  await setup.mock.clock.advance(responseTimeoutMs);
   expect(await playing).toEqual({
     ok: false,
-    refusal: "bob isn't answering. Try another neighbour.",
+    error: "bob isn't answering. Try another neighbour.",
   });
-  expect(await its.game.play("nobody", "rock")).toEqual({
+  expect(await setup.game.play("nobody", "rock")).toEqual({
     ok: false,
-    refusal: "You can play once you've met nobody.",
+    error: "You can play once you've met nobody.",
   });
-  expect(its.game.view()).toMatchObject({ won: 0, lost: 0, drawn: 0 });
+  expect(setup.game.view()).toMatchObject({ won: 0, lost: 0, drawn: 0 });
 });
 
-test("a nara cannot play in the place of another one by putting its id into a howdy", async () => {
-  const its = scene();
-  const carol = { name: "carol", status: { ...zeroStatus, id: its.bob.id } };
-  its.mock.runtime.neighbourStore.set("carol", carol as Neighbour);
-  its.mock.runtime.keyring.pin("carol", "", its.mock.stranger("carol").publicKey);
-  its.mock.runtime.mesh.peers.setProven("carol", mockAddressOf("carol"));
-  const playing = its.game.play("carol", "rock");
-  await answered(its, "paper");
-  await its.mock.clock.advance(answerMs);
+test("a nara cannot impersonate another player by claiming its id in a howdy", async () => {
+  const setup = scene();
+  const carol = { name: "carol", status: { ...zeroStatus, id: setup.bob.id } };
+  setup.mock.runtime.neighbourStore.set("carol", carol as Neighbour);
+  setup.mock.runtime.keyring.pin("carol", "", setup.mock.stranger("carol").publicKey);
+  setup.mock.runtime.mesh.peers.setProven("carol", mockAddressOf("carol"));
+  const playing = setup.game.play("carol", "rock");
+  await respondAsBob(setup, "paper");
+  await setup.mock.clock.advance(responseTimeoutMs);
   expect(await playing).toMatchObject({ ok: false });
-  expect(its.last("rps:reveal")).toBeUndefined();
+  expect(setup.last("rps:reveal")).toBeUndefined();
 });
 
-test("a nara that does not know the game drops it with a reason and says nothing", async () => {
+test("a nara without the game service drops a challenge with a reason, and does not respond", async () => {
   const { runtime, sent, deliver, peer } = createMockRuntime({
     services: [],
     crypto: createNobleCrypto(),
@@ -210,79 +218,79 @@ test("a nara that does not know the game drops it with a reason and says nothing
   expect(sent).toEqual([]);
 });
 
-test("a challenged nara plays automatically, and shows the hand that it sealed", async () => {
-  const its = scene();
-  const { opened, heard } = challenged(its, its.bob);
+test("a challenged nara plays automatically, and reveals the hand that it committed to", async () => {
+  const setup = scene();
+  const { opened, heard } = challenged(setup, setup.bob);
   await heard;
-  await its.pass();
-  const { seal } = its.last("rps:commit").payload;
-  expect(its.last("rps:result")).toBeUndefined();
-  await its.mock.deliver(its.bob, reveal, opened);
-  await its.pass();
-  const shown = its.last("rps:result").payload;
-  expect(sealOf(its.mock.me.id, shown)).toBe(seal);
-  expect(its.told).toMatchObject([
+  await setup.pass();
+  const { seal } = setup.last("rps:commit").payload;
+  expect(setup.last("rps:result")).toBeUndefined();
+  await setup.mock.deliver(setup.bob, reveal, opened);
+  await setup.pass();
+  const shown = setup.last("rps:result").payload;
+  expect(commitmentOf(setup.mock.me.id, shown)).toBe(seal);
+  expect(setup.notes).toMatchObject([
     { about: "bob", action: compareHands(shown.hand, "rock"), isChallenger: false },
   ]);
 });
 
-test("a challenger that shows another hand than the sealed one loses", async () => {
-  const its = scene();
-  const { opened, heard } = challenged(its, its.bob);
+test("a challenger whose reveal does not match its commitment forfeits", async () => {
+  const setup = scene();
+  const { opened, heard } = challenged(setup, setup.bob);
   await heard;
-  await its.mock.deliver(its.bob, reveal, { ...opened, hand: "paper" });
-  expect(its.told).toMatchObject([{ action: "forfeited" }]);
-  expect(its.mock.runtime.drops.of("broken_seal")).toBe(1);
+  await setup.mock.deliver(setup.bob, reveal, { ...opened, hand: "paper" });
+  expect(setup.notes).toMatchObject([{ action: "forfeited" }]);
+  expect(setup.mock.runtime.drops.of("broken_seal")).toBe(1);
 });
 
-test("a hand is shown once, and not after the game has expired", async () => {
-  const its = scene();
-  const { opened, heard } = challenged(its, its.bob);
+test("a hand is revealed only once, and not after the game has expired", async () => {
+  const setup = scene();
+  const { opened, heard } = challenged(setup, setup.bob);
   await heard;
-  await its.mock.clock.advance(2 * answerMs);
-  await its.mock.deliver(its.bob, reveal, opened);
-  expect(its.mock.runtime.drops.of("stale")).toBe(1);
-  const again = challenged(its, its.bob, "rock", "a later game");
+  await setup.mock.clock.advance(2 * responseTimeoutMs);
+  await setup.mock.deliver(setup.bob, reveal, opened);
+  expect(setup.mock.runtime.drops.of("stale")).toBe(1);
+  const again = challenged(setup, setup.bob, "rock", "a later game");
   await again.heard;
-  await its.mock.deliver(its.bob, reveal, again.opened);
-  await its.mock.clock.advance(1);
-  await its.mock.deliver(its.bob, reveal, again.opened);
-  expect(its.told).toHaveLength(1);
-  expect(its.mock.runtime.drops.of("stale")).toBe(2);
+  await setup.mock.deliver(setup.bob, reveal, again.opened);
+  await setup.mock.clock.advance(1);
+  await setup.mock.deliver(setup.bob, reveal, again.opened);
+  expect(setup.notes).toHaveLength(1);
+  expect(setup.mock.runtime.drops.of("stale")).toBe(2);
 });
 
-test("there is only one game with each neighbour at the same time", async () => {
-  const its = scene();
-  void its.game.play("bob", "rock");
-  expect(await its.game.play("bob", "paper")).toEqual({
+test("only one game per neighbour runs at a time", async () => {
+  const setup = scene();
+  void setup.game.play("bob", "rock");
+  expect(await setup.game.play("bob", "paper")).toEqual({
     ok: false,
-    refusal: "Finish your game with bob first.",
+    error: "Finish your game with bob first.",
   });
-  await challenged(its, its.bob).heard;
-  await its.pass();
-  expect(its.last("rps:commit").payload.seal).toBe("");
-  expect(its.mock.runtime.drops.of("rate_limited")).toBe(1);
+  await challenged(setup, setup.bob).heard;
+  await setup.pass();
+  expect(setup.last("rps:commit").payload.seal).toBe("");
+  expect(setup.mock.runtime.drops.of("rate_limited")).toBe(1);
 });
 
 test("the number of open games is limited", async () => {
-  const its = scene();
+  const setup = scene();
   for (let guest = 0; guest <= maxOpenGames; guest += 1) {
-    await challenged(its, its.mock.peer(`guest-${guest}`)).heard;
+    await challenged(setup, setup.mock.peer(`guest-${guest}`)).heard;
   }
-  await its.pass();
-  const seals = its.said().map(({ payload }) => payload.seal);
+  await setup.pass();
+  const seals = setup.sentMessages().map(({ payload }) => payload.seal);
   expect(seals.filter((seal) => seal !== "")).toHaveLength(maxOpenGames);
   expect(seals.at(-1)).toBe("");
 });
 
-test("the number of challenges in a minute is limited, also for own ones", async () => {
-  const its = scene({ mood: false });
+test("incoming and outgoing challenges are rate-limited", async () => {
+  const setup = scene({ mood: false });
   for (let game = 0; game < 50; game += 1) {
-    await challenged(its, its.bob, "rock", `game ${game}`).heard;
+    await challenged(setup, setup.bob, "rock", `game ${game}`).heard;
   }
-  await its.pass();
-  expect(its.said()).toHaveLength(gamesPerMinute);
-  expect(its.mock.runtime.drops.of("rate_limited")).toBe(50 - gamesPerMinute);
+  await setup.pass();
+  expect(setup.sentMessages()).toHaveLength(gamesPerMinute);
+  expect(setup.mock.runtime.drops.of("rate_limited")).toBe(50 - gamesPerMinute);
 
   const mine = scene();
   for (let game = 0; game < gamesPerMinute; game += 1) {
@@ -293,27 +301,27 @@ test("the number of challenges in a minute is limited, also for own ones", async
     await playing;
   }
   expect(await mine.game.play("bob", "rock")).toMatchObject({
-    refusal: "Too many games. Try again in a minute.",
+    error: "Too many games. Try again in a minute.",
   });
 });
 
-test("messages of strangers, to others and from yesterday are refused with a reason", async () => {
-  const its = scene();
-  await challenged(its, its.mock.stranger("mallory")).heard;
+test("messages from unknown senders, for other naras or from yesterday are dropped with a reason", async () => {
+  const setup = scene();
+  await challenged(setup, setup.mock.stranger("mallory")).heard;
   const forCarol = { toId: "carol-id-0000" };
-  await its.mock.deliver(its.bob, challenge, { game: "g", seal: "s" }, forCarol);
-  const tsNs = its.mock.clock.nowNs() - 86_400_000_000_000n;
-  await its.mock.deliver(its.bob, challenge, { game: "g", seal: "s" }, { tsNs });
-  const reasons = its.mock.runtime.drops.all().map(({ reason }) => reason);
+  await setup.mock.deliver(setup.bob, challenge, { game: "g", seal: "s" }, forCarol);
+  const tsNs = setup.mock.clock.nowNs() - 86_400_000_000_000n;
+  await setup.mock.deliver(setup.bob, challenge, { game: "g", seal: "s" }, { tsNs });
+  const reasons = setup.mock.runtime.drops.all().map(({ reason }) => reason);
   expect(reasons.toSorted()).toEqual(["not_for_me", "stale", "unknown_sender"]);
-  expect(its.said()).toEqual([]);
+  expect(setup.sentMessages()).toEqual([]);
 });
 
-test("a nara that wants quiet declines", async () => {
-  const its = scene({ mood: false });
-  await challenged(its, its.bob).heard;
-  await its.pass();
-  expect(its.last("rps:commit").payload.seal).toBe("");
+test("a nara declines during its quiet hours", async () => {
+  const setup = scene({ mood: false });
+  await challenged(setup, setup.bob).heard;
+  await setup.pass();
+  expect(setup.last("rps:commit").payload.seal).toBe("");
 });
 
 const opened = { game: "g", hand: "paper", nonce: "n" };
@@ -327,22 +335,22 @@ test("paper covers rock, rock blunts scissors, scissors cut paper", () => {
   ]);
 });
 
-test("a seal is valid only for the hand that was sealed", () => {
-  const seal = sealOf("alice-id", opened);
+test("a commitment opens only to the committed hand", () => {
+  const seal = commitmentOf("alice-id", opened);
   expect(seal).toMatch(/^[0-9a-f]{64}$/);
-  expect(unseal("alice-id", seal, opened)).toBe("paper");
+  expect(openCommitment("alice-id", seal, opened)).toBe("paper");
   for (const changed of [{ game: "h" }, { hand: "rock" }, { nonce: "m" }]) {
-    expect(unseal("alice-id", seal, { ...opened, ...changed })).toBeUndefined();
+    expect(openCommitment("alice-id", seal, { ...opened, ...changed })).toBeUndefined();
   }
-  expect(unseal("bob-id", seal, opened)).toBeUndefined();
+  expect(openCommitment("bob-id", seal, opened)).toBeUndefined();
 });
 
-test("a seal of an invalid hand is invalid", () => {
+test("a commitment to an invalid hand does not open", () => {
   const well = { ...opened, hand: "well" };
-  expect(unseal("alice-id", sealOf("alice-id", well), well)).toBeUndefined();
+  expect(openCommitment("alice-id", commitmentOf("alice-id", well), well)).toBeUndefined();
 });
 
-test("each nara plays all hands, and its personality changes how often", () => {
+test("each nara plays all hands, weighted by its personality", () => {
   const random = createSeededRandom(7);
   const calm = { chill: 99, agreeableness: 0, sociability: 0 };
   const count = { rock: 0, paper: 0, scissors: 0 };

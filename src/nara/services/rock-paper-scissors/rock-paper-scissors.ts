@@ -1,63 +1,67 @@
 /**
- * Rock-paper-scissors between two naras that do not trust each other. Each one first sends a sealed
- * hand, and shows the hand only when both seals are known. A player that shows another
- * hand, or none, forfeits the game. The reference has none of these messages.
+ * Rock-paper-scissors between two naras that do not trust each other, using a commit-reveal scheme.
+ * Each player first sends a hash of its hand (the commitment, called `seal` on the wire), and
+ * reveals the hand only when both commitments are known. A player that reveals a different hand, or
+ * none, forfeits. The Go reference implementation has none of these messages.
  *
- * | challenger | opponent |
+ * | challenger's request | opponent's response |
  * |---|---|
- * | `rps:challenge`: its seal | `rps:commit`: its seal, or none if it does not want to play |
+ * | `rps:challenge`: its commitment | `rps:commit`: its commitment, or "" to decline |
  * | `rps:reveal`: its hand and nonce | `rps:result`: its hand and nonce |
  */
 import { bytesToHex } from "@noble/hashes/utils.js";
 import * as v from "valibot";
 import { sha256Hex } from "#sha256";
-import { accept, type Outcome, refuse } from "../../base/outcome.ts";
+import { err, ok, type Result } from "../../base/result.ts";
 import { createRateLimit } from "../../base/token-bucket.ts";
 import { struct, text, type ValueOf } from "../../codec/go-types.ts";
 import { compareHands, type Hand, handIcons, hands } from "../../events/gestures.ts";
-import type { Personality } from "../../identity/looks.ts";
+import type { Personality } from "../../identity/appearance.ts";
 import { meshRequest } from "../../runtime/message-patterns.ts";
 import { type Addressee, builtInService, type TimelineNote } from "../../runtime/service.ts";
 import { command, shortText } from "../../runtime/service-api.ts";
 
-/** The games of rock-paper-scissors in which the user chose the hand. */
+/** The results of the games in which the user chose the hand. */
 export interface Score {
-  /** This includes games that the opponent has forfeited. */
+  /** Includes games that the opponent forfeited. */
   readonly won: number;
   readonly lost: number;
   readonly drawn: number;
 }
 
-/** A game that is over. */
+/** A finished game against the nara `name`. */
 export interface GameResult {
   readonly name: string;
   readonly mine: Hand;
-  /** Undefined if the opponent did not show the hand that it had sealed: it forfeits the game. */
+  /** Undefined if the opponent forfeited by not revealing the hand that it had committed to. */
   readonly theirs: Hand | undefined;
   readonly outcome: "won" | "lost" | "drawn" | "forfeited";
 }
 
-/** `game` is a random text that identifies the game. `seal` comes from `sealOf`. */
+/** `game` is a random game id. `seal` is the result of `commitmentOf`. */
 const sealedHand = struct({ game: text, seal: text });
 const shownHand = struct({ game: text, hand: text, nonce: text });
 export type ShownHand = ValueOf<typeof shownHand>;
 
-/** Games with one nara in a minute. A fast player needs at least six seconds for one. */
+/** The rate limit per opponent. Even a fast player needs six seconds for a game. */
 export const gamesPerMinute = 10;
 
-/** Guests on websites have no mesh, and play too. */
+/**
+ * The messages may also travel over the plaza, because guests (the naras of visitors to an
+ * embedding website) have no mesh address.
+ */
 const options = { perMinute: gamesPerMinute, maxAgeMs: 60_000, alsoOverPlaza: true };
 
-// First both players send a seal. An opponent that does not want to play sends an empty one.
+// Commit phase. An opponent declines by sending an empty commitment.
 export const commit = meshRequest("rps:commit", sealedHand, options);
-export const challenge = meshRequest("rps:challenge", sealedHand, { ...options, answer: commit });
-// Then both show their hands.
+export const challenge = meshRequest("rps:challenge", sealedHand, { ...options, response: commit });
+// Reveal phase.
 export const result = meshRequest("rps:result", shownHand, options);
-export const reveal = meshRequest("rps:reveal", shownHand, { ...options, answer: result });
+export const reveal = meshRequest("rps:reveal", shownHand, { ...options, response: result });
 
-/** How long the challenger waits for an answer. Its opponent waits twice as long. */
-export const answerMs = 8000;
-/** Games that others have started and that have not ended. */
+/** The challenger's timeout for each response. The opponent waits twice as long for the reveal. */
+export const responseTimeoutMs = 8000;
+/** The maximum number of unfinished games that other naras have started. */
 export const maxOpenGames = 8;
 
 type OpenGame = {
@@ -72,9 +76,12 @@ export const rockPaperScissorsService = builtInService({
   setup(nara) {
     const { me, clock, random } = nara;
     const score = { won: 0, lost: 0, drawn: 0 };
-    /** Names of challenged naras. They are not in `openGames`, so they cannot request the hand. */
+    /**
+     * The names of the naras that this nara is challenging. They are not in `openGames`, so they
+     * cannot obtain this nara's hand by sending a reveal.
+     */
     const challenged = new Set<string>();
-    /** Games that others have started, by the name of the challenger. */
+    /** The games that other naras have started, by the challenger's name. */
     const openGames = new Map<string, OpenGame>();
     const isPlaying = (name: string): boolean => challenged.has(name) || openGames.has(name);
     const mayChallenge = createRateLimit(clock, 100);
@@ -82,11 +89,13 @@ export const rockPaperScissorsService = builtInService({
 
     const finish = (name: string, state: OpenGame, shown?: ShownHand): GameResult => {
       const { game, hand: mine } = state.mine;
-      // With a `game` of its own choice, the opponent could open one seal in several ways.
-      const theirs = shown && unseal(state.theirId, state.theirSeal, { ...shown, game });
+      // Verify with the stored game id, and not the id in the reveal. If the opponent could choose
+      // the id now, one commitment could be opened to several hands.
+      const theirs = shown && openCommitment(state.theirId, state.theirSeal, { ...shown, game });
       if (shown !== undefined && theirs === undefined) nara.drops.count("broken_seal");
       const outcome = theirs === undefined ? "forfeited" : compareHands(mine, theirs);
-      // A challenged nara chooses its hand by itself, so only the challenger's user has played.
+      // Only games that this nara started count for the score, because a challenged nara chooses
+      // its hand automatically.
       const isChallenger = challenged.has(name);
       if (isChallenger) score[outcome === "forfeited" ? "won" : outcome] += 1;
       const played: GameResult = { name, mine, theirs, outcome };
@@ -95,42 +104,46 @@ export const rockPaperScissorsService = builtInService({
       return played;
     };
 
-    const playWith = async (to: Addressee, hand: Hand): Promise<Outcome<GameResult>> => {
-      const { silentPlayer, unreachablePlayer, unwillingPlayer, stopped } = nara.texts().refusals;
+    const playWith = async (to: Addressee, hand: Hand): Promise<Result<GameResult>> => {
+      const { silentPlayer, unreachablePlayer, unwillingPlayer, stopped } =
+        nara.texts().commandErrors;
       const mine = { game: randomText(), hand, nonce: randomText() };
-      const sealed = { game: mine.game, seal: sealOf(me.id, mine) };
-      const answer = await nara.call(challenge, sealed, { to, timeoutMs: answerMs });
-      if (!answer.ok && answer.refusal.type === "timed-out") return refuse(silentPlayer(to.name));
-      if (!answer.ok) return refuse(unreachablePlayer(to.name));
-      const { game, seal: theirSeal } = answer.value.payload;
-      if (game !== mine.game || theirSeal === "") return refuse(unwillingPlayer(to.name));
-      const shown = await nara.call(reveal, mine, { to, timeoutMs: answerMs });
-      if (!shown.ok && shown.refusal.type === "stopped") return refuse(stopped);
+      const sealed = { game: mine.game, seal: commitmentOf(me.id, mine) };
+      const response = await nara.request(challenge, sealed, { to, timeoutMs: responseTimeoutMs });
+      if (!response.ok && response.error.type === "timed-out") return err(silentPlayer(to.name));
+      if (!response.ok) return err(unreachablePlayer(to.name));
+      const { game, seal: theirSeal } = response.value.payload;
+      if (game !== mine.game || theirSeal === "") return err(unwillingPlayer(to.name));
+      const shown = await nara.request(reveal, mine, { to, timeoutMs: responseTimeoutMs });
+      if (!shown.ok && shown.error.type === "stopped") return err(stopped);
       const state = { mine, theirId: to.id, theirSeal };
-      return accept(finish(to.name, state, shown.ok ? shown.value.payload : undefined));
+      return ok(finish(to.name, state, shown.ok ? shown.value.payload : undefined));
     };
 
-    const play = async (name: string, hand: Hand): Promise<Outcome<GameResult>> => {
+    const play = async (name: string, hand: Hand): Promise<Result<GameResult>> => {
       const to = nara.contact(name);
-      if (to === undefined) return refuse(nara.texts().refusals.unknownPlayer(name));
-      if (isPlaying(name)) return refuse(nara.texts().refusals.stillPlaying(name));
-      if (!mayChallenge(name, gamesPerMinute)) return refuse(nara.texts().refusals.tooManyGames);
+      if (to === undefined) return err(nara.texts().commandErrors.unknownPlayer(name));
+      if (isPlaying(name)) return err(nara.texts().commandErrors.stillPlaying(name));
+      if (!mayChallenge(name, gamesPerMinute)) return err(nara.texts().commandErrors.tooManyGames);
       challenged.add(name);
       return playWith(to, hand).finally(() => challenged.delete(name));
     };
 
-    nara.answer(challenge, ({ from, fromId, payload: { game, seal } }) => {
+    nara.onRequest(challenge, ({ from, fromId, payload: { game, seal } }) => {
       const isBusy = isPlaying(from) || openGames.size >= maxOpenGames;
       if (isBusy) nara.drops.count("rate_limited");
       if (isBusy || nara.isQuiet()) return { game, seal: "" };
       const hand = chooseHand(nara.personality, random.fraction());
       const state = { mine: { game, hand, nonce: randomText() }, theirId: fromId, theirSeal: seal };
       openGames.set(from, state);
-      nara.after(2 * answerMs, () => openGames.get(from) === state && openGames.delete(from));
-      return { game, seal: sealOf(me.id, state.mine) };
+      nara.after(
+        2 * responseTimeoutMs,
+        () => openGames.get(from) === state && openGames.delete(from),
+      );
+      return { game, seal: commitmentOf(me.id, state.mine) };
     });
 
-    nara.answer(reveal, ({ from, payload }) => {
+    nara.onRequest(reveal, ({ from, payload }) => {
       const state = openGames.get(from);
       if (state?.mine.game !== payload.game) return void nara.drops.count("stale");
       openGames.delete(from);
@@ -149,24 +162,36 @@ export const rockPaperScissorsService = builtInService({
 });
 
 /**
- * SHA-256, hex. Without the nonce, an opponent could try all three hands. Without the player's id,
- * it could copy the seal and later the hand, and get a draw each time.
+ * Computes a commitment, as SHA-256 in hex. The nonce prevents the opponent from trying all three
+ * hands. The player's id prevents the opponent from copying the commitment and then the reveal,
+ * which would force a draw.
  */
-export const sealOf = (playerId: string, { game, hand, nonce }: ShownHand): string =>
+export const commitmentOf = (playerId: string, { game, hand, nonce }: ShownHand): string =>
   sha256Hex(`rps ${game} ${playerId} ${hand} ${nonce}`);
 
-/** The sealed hand; undefined if another hand was shown, or an invalid one. */
-export const unseal = (playerId: string, seal: string, shown: ShownHand): Hand | undefined =>
-  sealOf(playerId, shown) === seal ? hands.find((hand) => hand === shown.hand) : undefined;
+/** Returns the revealed hand if it is valid and matches the commitment, and otherwise undefined. */
+export const openCommitment = (
+  playerId: string,
+  seal: string,
+  shown: ShownHand,
+): Hand | undefined =>
+  commitmentOf(playerId, shown) === seal ? hands.find((hand) => hand === shown.hand) : undefined;
 
-/** Each hand is possible. Calm naras prefer rock, agreeable ones paper, sociable ones scissors. */
-export function chooseHand(of: Personality, fraction: number): Hand {
-  const [rock, paper, scissors] = [50 + of.chill, 50 + of.agreeableness, 50 + of.sociability];
-  const at = fraction * (rock + paper + scissors);
-  return at < rock ? "rock" : at < rock + paper ? "paper" : "scissors";
+/**
+ * Chooses a hand, given a random `fraction` in [0, 1). Chill favours rock, agreeableness favours
+ * paper, and sociability favours scissors.
+ */
+export function chooseHand(personality: Personality, fraction: number): Hand {
+  const [rock, paper, scissors] = [
+    50 + personality.chill,
+    50 + personality.agreeableness,
+    50 + personality.sociability,
+  ];
+  const roll = fraction * (rock + paper + scissors);
+  return roll < rock ? "rock" : roll < rock + paper ? "paper" : "scissors";
 }
 
-/** The line of a game in the timeline. */
+/** Builds the timeline entry for a finished game. */
 export const gameNote = ({ name, mine, theirs, outcome }: GameResult): TimelineNote => ({
   kind: "game",
   action: outcome,

@@ -1,10 +1,12 @@
 /**
- * Teases neighbours. When a neighbour is seen and there is a reason, this nara waits, and teases it
- * unless another one has done so. The owner can also ask for a tease. The nara and its owner
- * each wait five minutes before they tease the same neighbour again. The owner does not wait for the nara.
- * A browser nara is never teased about restarts or absence.
- * (docs/reference/protocol/presence-and-life.md §7; reasons: teases.ts; texts:
- * events/quips.ts)
+ * Sends teases, waves and postcard stamps to neighbours
+ * (docs/reference/protocol/presence-and-life.md §7). The reasons for teasing are in teases.ts, and
+ * the texts in events/quips.ts.
+ *
+ * When this nara sees a neighbour and has a reason to tease it, it waits briefly, and then teases
+ * unless another nara already has. The user can also send a tease. Automatic teases and the user's
+ * teases have separate five-minute cooldowns per neighbour. A browser nara is never teased about
+ * restarts or absence.
  */
 
 import * as v from "valibot";
@@ -12,22 +14,22 @@ import { BoundedMap } from "../../base/bounded-map.ts";
 import { teaseCooldownS } from "../../base/limits.ts";
 import { createListeners } from "../../base/listeners.ts";
 import { msOf, secondsOf } from "../../base/nanoseconds.ts";
-import { accept, type Outcome, refuse } from "../../base/outcome.ts";
+import { err, ok, type Result } from "../../base/result.ts";
 import { createRateLimit, perMinute, TokenBucket } from "../../base/token-bucket.ts";
 import { jokeKeyOfReason } from "../../events/gestures.ts";
 import { hasQuips, quip, type TeaseReason } from "../../events/quips.ts";
 import {
-  ownersTeasePayload,
   type SocialPayload,
   type TeaseTopic,
   teaseTopics,
+  userTeasePayload,
   type Wave,
   type WaveOrStamp,
   waveOrStampPayload,
   waves,
 } from "../../events/social.ts";
 import {
-  hasToldStatus,
+  hasSentStatus,
   isExpectedToStayOnline,
   isOnline,
   type Neighbour,
@@ -41,9 +43,9 @@ import {
   createTeaseCooldown,
   isAboutUptime,
   randomTeaseReason,
-  saidByAnother,
   teaseReason,
   waitsForOthers,
+  wasTeasedByAnother,
 } from "./teases.ts";
 
 const teaseReasons = v.union([
@@ -51,25 +53,28 @@ const teaseReasons = v.union([
   v.custom<TeaseReason>((reason) => typeof reason === "string" && hasQuips(reason)),
 ]);
 
-/** Longest wait for a tease of another nara (§7). */
+/**
+ * The maximum random delay before an automatic tease, during which another nara may tease first
+ * (§7).
+ */
 const maxDelayMs = 5_000;
-/** How much a tease adds to the buzz (§4). */
+/** The buzz gained by teasing (§4). */
 const buzzOfTease = 3;
-/** Teases of this nara in a minute. The limit also applies to programs that use its API. */
+/** The rate limit for all outgoing teases, including those requested through the API. */
 const teasesPerMinute = 10;
-/** Waves and stamps of this nara to one neighbour, and to all of them, in a minute. */
-const wavesAndStampsPerMinute = { one: 2, all: 10 };
-/** Neighbours whose last waves, stamps and teases from the owner are remembered. */
+/** The rate limits for outgoing waves and stamps: per neighbour, and in total. */
+const wavesAndStampsPerMinute = { perNeighbour: 2, total: 10 };
+/** The maximum number of neighbours tracked for the user's rate limits and cooldowns. */
 const maxReceivers = 100;
 /**
- * Pause between two automatic teases, so that there are not too many in a large network. The
- * reference has no such limit.
+ * The minimum interval between automatic teases, which limits traffic in a large network. The Go
+ * reference implementation has no such limit.
  */
-const autoTeasePauseMs = 120_000;
-/** Neighbours whose last noticed number is remembered. */
+const minAutoTeaseIntervalMs = 120_000;
+/** The maximum number of entries in `remarks`. */
 const maxRemarks = 2_000;
 
-/** A nara that has restarted publishes its first newspaper within this time. */
+/** A nara publishes its first newspaper within this time after a restart. */
 const justRestartedS = 20;
 
 export const socialService = builtInService({
@@ -78,25 +83,28 @@ export const socialService = builtInService({
   setup(nara, { presence, direct }) {
     const { me, clock, random, ledger } = nara;
     const { own } = presence;
-    const ownerTeases = createListeners<string>(nara.log);
+    const userTeases = createListeners<string>(nara.log);
     const mayTeaseNow = (): boolean =>
-      nara.settings.manners.teasesOthers && presence.maySocialise();
+      nara.settings.preferences.teasesOthers && presence.maySocialise();
     const nowS = (): number => secondsOf(clock.nowNs());
     const cooldown = createTeaseCooldown(nowS);
     const teaseBudget = new TokenBucket(perMinute(teasesPerMinute), clock);
     const mayWaveOrStamp = createRateLimit(clock, maxReceivers);
     let lastTeaseMs = Number.NEGATIVE_INFINITY;
-    /** Names of the neighbours that are being teased, or will be soon. */
+    /** The names of the neighbours for which a tease is scheduled or in flight. */
     const teasing = new Set<string>();
     /**
-     * The last number of restarts that was noticed for each neighbour, so that each number is
-     * noticed only once.
+     * The reason and restart count of the last tease about each neighbour's restarts, so that this
+     * nara does not tease twice about the same count.
      */
     const remarks = new BoundedMap<string, string>(maxRemarks);
 
-    const ownerDeadlinesMs = new BoundedMap<string, number>(maxReceivers);
-    /** When the owner may tease this neighbour again, Unix milliseconds; 0 if the owner has not teased it. */
-    const ownerMayTeaseAtMs = (name: string): number => ownerDeadlinesMs.get(name) ?? 0;
+    const userCooldownEndsMs = new BoundedMap<string, number>(maxReceivers);
+    /**
+     * Returns when the user may tease this neighbour again, in Unix milliseconds, or 0 if the user
+     * has not teased it.
+     */
+    const userMayTeaseAtMs = (name: string): number => userCooldownEndsMs.get(name) ?? 0;
 
     const occasionFor = (before: Neighbour, after: Neighbour) => ({
       target: after.name,
@@ -106,7 +114,8 @@ export const socialService = builtInService({
       online: after.life.online,
       onlineBefore: before.life.online,
       trend: after.status.trend,
-      // A nara forgets its trend when it stops, so it has not abandoned it.
+      // A restart clears a nara's trend (the fashion that it follows), which must not count as
+      // abandoning the trend.
       trendBefore: nowS() - after.life.lastRestartS < justRestartedS ? "" : before.status.trend,
       shareOfTrendBefore:
         before.status.trend === after.status.trend
@@ -117,11 +126,11 @@ export const socialService = builtInService({
 
     const sendTease = async (
       payload: Pick<SocialPayload, "type" | "actor" | "target" | "reason">,
-    ): Promise<Outcome<TeaseDelivery>> => {
+    ): Promise<Result<TeaseDelivery>> => {
       const { target, reason } = payload;
       if (!teaseBudget.take()) {
         nara.drops.count("rate_limited");
-        return refuse(nara.texts().refusals.tooManyTeases);
+        return err(nara.texts().commandErrors.tooManyTeases);
       }
       teasing.add(target);
       const delivery = await direct.deliver(target, payload);
@@ -130,14 +139,14 @@ export const socialService = builtInService({
       cooldown.forgetOld();
       cooldown.record(me.name, target);
       own.addBuzz(buzzOfTease);
-      return accept({
+      return ok({
         ...delivery.value,
         words:
           jokeKeyOfReason(reason, delivery.value.id) ?? quip(reason, target, nara.texts(), me.name),
       });
     };
 
-    const teaseByItself = (target: string, reason: TeaseReason | TeaseTopic) =>
+    const sendAutoTease = (target: string, reason: TeaseReason | TeaseTopic) =>
       sendTease({ type: "tease", actor: me.name, target, reason });
 
     const mayTease = (target: string): boolean =>
@@ -154,24 +163,26 @@ export const socialService = builtInService({
     const isUnfair = (target: string, reason: string): boolean =>
       isAboutUptime(reason) && !isExpectedToStayOnline(presence.neighbour(target));
 
-    const teaseUnlessSaid = (target: string, reason: TeaseReason): void => {
+    const teaseUnlessDuplicate = (target: string, reason: TeaseReason): void => {
       teasing.delete(target);
       if (isUnfair(target, reason)) return;
-      const isSaid = saidByAnother(
+      const isDuplicate = wasTeasedByAnother(
         ledger.about(target),
         { me: me.name, target, reason },
         clock.nowNs(),
       );
-      if (!isSaid && mayTease(target) && mayTeaseNow()) void teaseByItself(target, reason);
+      if (!isDuplicate && mayTease(target) && mayTeaseNow()) void sendAutoTease(target, reason);
     };
 
     const considerTease = ({ before, after }: NeighbourChange): void => {
       const target = after.name;
       if (before === undefined || target === me.name) return;
       const nowMs = clock.monotonicMs();
-      if (nowMs - lastTeaseMs < autoTeasePauseMs || !mayTease(target) || !mayTeaseNow()) return;
-      // Without a Status, the target may be a browser nara. The tease then waits for its first newspaper.
-      const isIdentified = hasToldStatus(after);
+      if (nowMs - lastTeaseMs < minAutoTeaseIntervalMs || !mayTease(target) || !mayTeaseNow())
+        return;
+      // Browser naras are exempt from teases about uptime, and only the target's newspaper shows
+      // whether it runs in a browser. Such a tease therefore waits for the first newspaper.
+      const isIdentified = hasSentStatus(after);
       const isBrowserNara = isIdentified && !isExpectedToStayOnline(after);
       if (isBrowserNara && !nara.trust.policy().teasesBrowserNaras) return;
       const chooseReason = isBrowserNara ? randomTeaseReason : teaseReason;
@@ -181,58 +192,64 @@ export const socialService = builtInService({
       teasing.add(target);
       const delayMs = waitsForOthers(reason) ? random.fraction() * maxDelayMs : 0;
       const waitMs = !isIdentified && isAboutUptime(reason) ? justRestartedS * 1000 : 0;
-      nara.after(waitMs + delayMs, () => teaseUnlessSaid(target, reason));
+      nara.after(waitMs + delayMs, () => teaseUnlessDuplicate(target, reason));
     };
 
-    const teaseForOwner = async (name: string): Promise<Outcome<TeaseDelivery>> => {
+    const sendUserTease = async (name: string): Promise<Result<TeaseDelivery>> => {
       const nowMs = msOf(clock.nowNs());
-      const minutesLeft = Math.ceil((ownerMayTeaseAtMs(name) - nowMs) / 60_000);
-      if (minutesLeft > 0) return refuse(nara.texts().refusals.justTeased(name, minutesLeft));
-      // The deadline is set first, so that a double click sends one tease.
-      ownerDeadlinesMs.set(name, nowMs + teaseCooldownS * 1000);
-      const sent = await sendTease(ownersTeasePayload(me.name, name));
-      if (!sent.ok) ownerDeadlinesMs.delete(name);
-      ownerTeases.notify(name);
+      const minutesLeft = Math.ceil((userMayTeaseAtMs(name) - nowMs) / 60_000);
+      if (minutesLeft > 0) return err(nara.texts().commandErrors.justTeased(name, minutesLeft));
+      // Start the cooldown before sending, so that a double click sends only one tease.
+      userCooldownEndsMs.set(name, nowMs + teaseCooldownS * 1000);
+      const sent = await sendTease(userTeasePayload(me.name, name));
+      if (!sent.ok) userCooldownEndsMs.delete(name);
+      userTeases.notify(name);
       return sent;
     };
 
     const tease = async (
       name: string,
       reason?: TeaseReason | TeaseTopic,
-    ): Promise<Outcome<TeaseDelivery>> => {
+    ): Promise<Result<TeaseDelivery>> => {
       nara.contact(name);
-      if (name === me.name) return refuse(nara.texts().refusals.teasesItself);
-      if (presence.neighbour(name) === undefined) return refuse(nara.texts().refusals.notMet(name));
-      if (reason === undefined) return teaseForOwner(name);
-      if (mayTease(name)) return teaseByItself(name, isUnfair(name, reason) ? "random" : reason);
-      return refuse(nara.texts().refusals.justTeased(name, cooldown.minutesLeft(me.name, name)));
+      if (name === me.name) return err(nara.texts().commandErrors.teasesItself);
+      if (presence.neighbour(name) === undefined)
+        return err(nara.texts().commandErrors.notMet(name));
+      if (reason === undefined) return sendUserTease(name);
+      if (mayTease(name)) return sendAutoTease(name, isUnfair(name, reason) ? "random" : reason);
+      return err(nara.texts().commandErrors.justTeased(name, cooldown.minutesLeft(me.name, name)));
     };
 
-    /** Waves at a neighbour, or stamps its postcard. */
-    const waveOrStamp = async (name: string, action: WaveOrStamp): Promise<Outcome<Delivery>> => {
+    /** Waves at a neighbour, or sends a stamp in reply to its postcard. */
+    const waveOrStamp = async (name: string, action: WaveOrStamp): Promise<Result<Delivery>> => {
       if (name === me.name || presence.neighbour(name) === undefined) {
-        return refuse(nara.texts().refusals.notMet(name));
+        return err(nara.texts().commandErrors.notMet(name));
       }
-      const { one, all } = wavesAndStampsPerMinute;
-      if (!mayWaveOrStamp(`to ${name}`, one) || !mayWaveOrStamp("to anybody", all)) {
-        return refuse(nara.texts().refusals.tooManyWaves);
+      const { perNeighbour, total } = wavesAndStampsPerMinute;
+      if (!mayWaveOrStamp(`to ${name}`, perNeighbour) || !mayWaveOrStamp("to anybody", total)) {
+        return err(nara.texts().commandErrors.tooManyWaves);
       }
       return direct.deliver(name, waveOrStampPayload(me.name, name, action));
     };
 
-    const wave = (name: string, reason: Wave = "wave"): Promise<Outcome<Delivery>> => {
+    const wave = (name: string, reason: Wave = "wave"): Promise<Result<Delivery>> => {
       nara.contact(name);
       return waveOrStamp(name, reason);
     };
 
     presence.onSighting(considerTease);
     return {
-      ownerMayTeaseAtMs,
-      /** `ownerMayTeaseAtMs` has changed for this neighbour. */
-      onOwnerTeased: ownerTeases.add,
+      userMayTeaseAtMs,
+      /**
+       * Subscribes to changes of `userMayTeaseAtMs`. The listener receives the neighbour's name.
+       */
+      onUserTeased: userTeases.add,
       waveOrStamp,
       commands: {
-        /** Teases a neighbour. Without a reason it is a tease of the owner, and the nara chooses the words. */
+        /**
+         * Teases a neighbour. Without a reason, the tease counts as the user's, and the nara
+         * chooses the text.
+         */
         tease: command({ takes: [shortText, v.optional(teaseReasons)], sends: true, run: tease }),
         wave: command({
           takes: [shortText, v.optional(v.picklist(waves))],
@@ -244,7 +261,10 @@ export const socialService = builtInService({
   },
 });
 
-/** The share of online naras that follow `trend`, 0–1. `seen` replaces its old record. */
+/**
+ * Returns the fraction of online naras that follow `trend`. `seen` replaces that neighbour's stale
+ * record in `all`.
+ */
 function shareOf(trend: string, seen: Neighbour, all: readonly Neighbour[]): number {
   if (trend === "") return 0;
   const here = all

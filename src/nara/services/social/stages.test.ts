@@ -15,14 +15,14 @@ const tease = (actor: string, reason: string) => ({
   reason,
 });
 
-async function listening() {
-  const heard: string[] = [];
+async function startListener() {
+  const received: string[] = [];
   const contexts: ServiceContext[] = [];
   const listener = builtInService({
     name: "listener",
     setup(nara) {
       contexts.push(nara);
-      nara.on(social, ({ payload }) => void heard.push(payload.reason));
+      nara.on(social, ({ payload }) => void received.push(payload.reason));
       return {};
     },
   });
@@ -30,24 +30,24 @@ async function listening() {
   const mock = createMockRuntime({ services: [listener], crypto, personality: chilled });
   await mock.runtime.start();
   await mock.clock.advance(1);
-  return { mock, heard, nara: contexts[0]! };
+  return { mock, received, nara: contexts[0]! };
 }
 
-test("events of others are remembered if the personality is interested, and counted if not", async () => {
-  const { mock, heard } = await listening();
+test("incoming events are stored if the personality accepts them, and counted as drops otherwise", async () => {
+  const { mock, received } = await startListener();
   const bob = mock.peer("bob");
   for (const reason of ["random", "comeback"]) {
     mock.plaza.inject("nara/plaza/social", utf8(bob.say(social, tease("bob", reason))));
   }
   await mock.clock.advance(10);
   await mock.runtime.settled();
-  expect(heard).toEqual(["comeback"]);
+  expect(received).toEqual(["comeback"]);
   expect(mock.runtime.drops.of("filtered")).toBe(1);
   expect(mock.runtime.ledger.count()).toBe(1);
 });
 
-test("own events are always published, and remembered if the personality is interested", async () => {
-  const { mock, nara } = await listening();
+test("own events are always published, but stored only if the personality accepts them", async () => {
+  const { mock, nara } = await startListener();
   expect(nara.emit(social, tease("alice", "random")).ok).toBe(true);
   expect(mock.runtime.ledger.count()).toBe(0);
   expect(nara.emit(social, tease("alice", "comeback")).ok).toBe(true);
@@ -55,8 +55,8 @@ test("own events are always published, and remembered if the personality is inte
   expect(mock.runtime.drops.total).toBe(0);
 });
 
-test("at most sixty teases of one author are accepted in a minute", async () => {
-  const { mock, heard } = await listening();
+test("incoming teases are rate-limited to sixty per author and minute", async () => {
+  const { mock, received } = await startListener();
   const bob = mock.peer("bob");
   for (let nth = 0; nth < 200; nth++) {
     const words = { ...tease("bob", "comeback"), target: `friend-${nth}` };
@@ -64,7 +64,7 @@ test("at most sixty teases of one author are accepted in a minute", async () => 
   }
   await mock.clock.advance(10);
   await mock.runtime.settled();
-  expect(heard).toHaveLength(60);
+  expect(received).toHaveLength(60);
   expect(mock.runtime.drops.of("rate_limited")).toBe(140);
   expect(mock.runtime.ledger.count()).toBe(60);
 });

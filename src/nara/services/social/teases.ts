@@ -1,27 +1,28 @@
 /**
- * Decides whether a nara teases another one, and why. The first reason that applies is used
- * (docs/reference/protocol/presence-and-life.md §7; docs/reference/protocol/tables/tease-reasons.json).
+ * The rules that decide whether a nara teases a neighbour, and for which reason. The first matching
+ * reason wins (docs/reference/protocol/presence-and-life.md §7;
+ * docs/reference/protocol/tables/tease-reasons.json).
  */
 import { teaseCooldownS } from "../../base/limits.ts";
 import { hash64 } from "../../codec/hash-id.ts";
 import { utf8 } from "../../codec/utf8.ts";
 import type { TeaseReason } from "../../events/quips.ts";
 import type { SyncEvent } from "../../events/sync-event.ts";
-import type { OnlineState, Personality } from "../../identity/looks.ts";
+import type { OnlineState, Personality } from "../../identity/appearance.ts";
 
 /** What is known about the neighbour that was just seen. Times are Unix seconds. */
 interface TeaseOccasion {
   readonly target: string;
   readonly nowS: number;
   readonly restarts: number;
-  /** 0 if unknown. The nara then counts as known since 1970. */
+  /** 0 if unknown, which makes the neighbour count as known since 1970. */
   readonly startTimeS: number;
   readonly online: OnlineState;
   readonly onlineBefore: OnlineState;
-  /** "" for none. */
+  /** The trend (a fashion shared by several naras) that the neighbour follows, or "" for none. */
   readonly trend: string;
   readonly trendBefore: string;
-  /** Share of all online naras, 0–1, that follow `trendBefore`. */
+  /** The fraction of online naras that follow `trendBefore`. */
   readonly shareOfTrendBefore: number;
   readonly isInMyBarrio: boolean;
 }
@@ -33,10 +34,11 @@ export interface Teaser {
 }
 
 const dayS = 86_400;
-/** Random teases are this much more likely within the same barrio. */
+/** The factor by which random teases are more likely within the same barrio. */
 const barrioBoost = 3;
 /**
- * If another nara has teased the same target for the same reason in this time, no tease is needed.
+ * A tease is suppressed if another nara teased the same target for the same reason within this
+ * window.
  */
 const recentTeaseNs = 30_000_000_000n;
 
@@ -51,21 +53,33 @@ export function teaseReason(me: Teaser, seen: TeaseOccasion): TeaseReason | unde
   return randomTeaseReason(me, seen);
 }
 
-/** The only reason that does not depend on the restarts or the absence of the target. */
+/**
+ * Returns "random" if a random tease is due. This is the only reason that does not depend on the
+ * target's restarts or absence.
+ */
 export function randomTeaseReason(me: Teaser, seen: TeaseOccasion): "random" | undefined {
   const boost = seen.isInMyBarrio ? barrioBoost : 1;
   return teasesAtRandom(me, seen.target, seen.nowS, boost) ? "random" : undefined;
 }
 
-/** A nara also loses its trend when it restarts. */
+/**
+ * Returns whether a reason depends on the target's restarts or absence. That includes
+ * `trend-abandon`, because a restart clears a nara's trend.
+ */
 export const isAboutUptime = (reason: string): boolean =>
   ["high-restarts", "nice-number", "comeback", "trend-abandon"].includes(reason);
 
-/** Whether a tease waits, and is not sent if another nara was faster. Random teases do not wait. */
+/**
+ * Returns whether a tease is delayed, so that it can be suppressed if another nara is faster.
+ * Random teases are not delayed.
+ */
 export const waitsForOthers = (reason: TeaseReason): boolean => reason !== "random";
 
-/** Whether another nara has just sent the same tease. Events from the future count, too. */
-export const saidByAnother = (
+/**
+ * Returns whether another nara has recently sent the same tease. Events with a future timestamp
+ * count too.
+ */
+export const wasTeasedByAnother = (
   events: readonly SyncEvent[],
   { me, target, reason }: { readonly me: string; readonly target: string; readonly reason: string },
   nowNs: bigint,
@@ -80,7 +94,10 @@ export const saidByAnother = (
       event.tsNs > nowNs - recentTeaseNs,
   );
 
-/** Whether there are more restarts a day than this nara tolerates. Never in the first day. */
+/**
+ * Returns whether the target restarts more often per day than this personality tolerates. Always
+ * false during the target's first day.
+ */
 export function restartsOften(
   { agreeableness, sociability, chill }: Personality,
   { restarts, startTimeS, nowS }: Pick<TeaseOccasion, "restarts" | "startTimeS" | "nowS">,
@@ -97,7 +114,11 @@ export const isComeback = (
   now: OnlineState,
 ): boolean => before === "MISSING" && now === "ONLINE" && sociability > 40;
 
-/** @param share of all online naras that follow the trend that was left, 0–1. */
+/**
+ * Returns whether the target has left a trend that is popular enough for a tease.
+ *
+ * @param share The fraction of online naras that follow the abandoned trend.
+ */
 export const leftTrend = (
   { agreeableness, sociability }: Personality,
   before: string,
@@ -106,7 +127,7 @@ export const leftTrend = (
 ): boolean =>
   before !== "" && now !== before && share >= 0.3 - sociability / 500 && agreeableness <= 70;
 
-/** The result is the same for the same nara, target and second. */
+/** Decides on a random tease. The result is deterministic for a given soul, target and second. */
 export function teasesAtRandom(
   { soulText, personality }: Teaser,
   target: string,
@@ -119,49 +140,58 @@ export function teasesAtRandom(
   return roll < Math.trunc(Math.min(50, chance));
 }
 
-/** Numbers that naras like (docs/reference/protocol/tables/tease-reasons.json, nice_numbers). */
-const listed: ReadonlySet<number> = new Set([
+/**
+ * Restart counts that naras find remarkable (docs/reference/protocol/tables/tease-reasons.json,
+ * nice_numbers).
+ */
+const niceNumbers: ReadonlySet<number> = new Set([
   42, 67, 69, 100, 111, 123, 200, 222, 300, 333, 365, 404, 420, 444, 500, 555, 666, 777, 888, 999,
   1000, 1234, 1337,
 ]);
-/** Multiples of this number are nice. */
+/** Multiples of this number count as nice too. */
 const round = 100;
 const minPalindrome = 10;
 
 export function isNiceNumber(n: number): boolean {
-  if (listed.has(n)) return true;
+  if (niceNumbers.has(n)) return true;
   if (n >= round && n % round === 0) return true;
   return n >= minPalindrome && isPalindrome(String(n));
 }
 
-/** How easily a number is noticed, 0–99. It is the same for all naras (nice_roll). */
+/**
+ * Returns a pseudo-random value from 0 to 99 that depends only on `n` (`nice_roll` in the
+ * reference). The lower the value, the more naras remark on the number.
+ */
 export const noticeability = (n: number): number => Number(hash64(utf8(`nice-${n}`)) % 100n);
 
-/** Whether a nara with this sociability notices the number. */
+/** Returns whether a nara with this sociability remarks on the number. */
 export const noticesNumber = (n: number, sociability: number): boolean =>
   isNiceNumber(n) && noticeability(n) < 60 + Math.trunc(sociability / 5);
 
 const isPalindrome = (digits: string): boolean => [...digits].reverse().join("") === digits;
 
-/** `cooldown_forget` of docs/reference/protocol/tables/tease-reasons.json. */
+/**
+ * The TTL of cooldown entries (`cooldown_forget` in
+ * docs/reference/protocol/tables/tease-reasons.json).
+ */
 const forgetAfterS = 600;
 
-/** @param nowS Unix seconds. */
+/** Creates the tease cooldown for each pair of actor and target. `nowS` returns Unix seconds. */
 export function createTeaseCooldown(nowS: () => number) {
   const teasedAtS = new Map<string, number>();
-  /** Names cannot contain spaces. */
+  /** The key is unambiguous, because names cannot contain spaces. */
   const keyOf = (actor: string, target: string): string => `${actor} ${target}`;
   const leftS = (actor: string, target: string): number =>
     (teasedAtS.get(keyOf(actor, target)) ?? Number.NEGATIVE_INFINITY) + teaseCooldownS - nowS();
 
   return {
     mayTease: (actor: string, target: string): boolean => leftS(actor, target) < 0,
-    /** The time until the next tease, rounded up; at least 1. */
+    /** Returns the minutes until the next tease is allowed, rounded up to at least 1. */
     minutesLeft: (actor: string, target: string): number =>
       Math.max(1, Math.ceil(leftS(actor, target) / 60)),
     record: (actor: string, target: string): void =>
       void teasedAtS.set(keyOf(actor, target), nowS()),
-    /** Forgets old entries. */
+    /** Removes expired entries. */
     forgetOld(): void {
       for (const [key, atS] of teasedAtS) {
         if (nowS() - atS > forgetAfterS) teasedAtS.delete(key);

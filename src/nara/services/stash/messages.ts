@@ -1,18 +1,20 @@
 /**
- * The messages of the stash.
+ * The messages of the stash, with which an owner backs up its encrypted note on other naras (its
+ * confidants).
  *
  * | kind | direction | meaning |
  * |---|---|---|
- * | stash:store | owner → confidant | please keep this note |
- * | stash:ack | confidant → owner | the note is kept, or the reason why not |
- * | stash:request | owner → confidant | please send the note back |
- * | stash:response | confidant → owner | the note, or that there is none. Also sent without a request when the owner returns |
- * | stash-refresh | owner → plaza | the owner is back, and asks its confidants for the note |
+ * | stash:store | owner → confidant | store this note |
+ * | stash:ack | confidant → owner | success, or the reason for the rejection |
+ * | stash:request | owner → confidant | send the note back |
+ * | stash:response | confidant → owner | the note, or that there is none. Also sent unsolicited when the owner returns |
+ * | stash-refresh | owner → plaza | the owner is back, and asks all its confidants for the note |
  *
- * Format: docs/reference/protocol/mesh-runtime-checkpoints.md §4. Stricter rules: docs/reference/differences.md, Stash.
+ * Format: docs/reference/protocol/mesh-runtime-checkpoints.md §4. Where this implementation is
+ * stricter: docs/reference/differences.md, Stash.
  */
 import { secondsOf } from "../../base/nanoseconds.ts";
-import { accept, type Outcome, refuse } from "../../base/outcome.ts";
+import { err, ok, type Result } from "../../base/result.ts";
 import {
   bool,
   bytes,
@@ -24,11 +26,14 @@ import {
 } from "../../codec/go-types.ts";
 import { type JsonLimits, plazaLimits } from "../../codec/json-reader.ts";
 import { nonceLength, type Sealed } from "../../identity/seal.ts";
-import { type CallRefusal, drop, proceed } from "../../runtime/behaviour.ts";
+import { drop, proceed, type RequestError } from "../../runtime/behaviour.ts";
 import { ephemeral, meshRequest } from "../../runtime/message-patterns.ts";
 import type { Addressee, ServiceContext } from "../../runtime/service.ts";
 
-/** The fields have the order in which they are signed. Times are Unix seconds. */
+/**
+ * The payloads. Field order matters, because it determines the signed bytes. Times are Unix
+ * seconds.
+ */
 export const stashPayloads = {
   "stash:store": struct({
     owner_id: text,
@@ -60,25 +65,25 @@ export type RequestPayload = ValueOf<(typeof stashPayloads)["stash:request"]>;
 export type ResponsePayload = ValueOf<(typeof stashPayloads)["stash:response"]>;
 
 /**
- * Largest size of a ciphertext. The reference has no limit. A note of this size in base64 fills a
- * third of the largest message (base/limits.ts, `maxFrameBytes`).
+ * The maximum size of a ciphertext. The Go reference implementation has no limit. In base64, a note
+ * of this size takes a third of the maximum message size (base/limits.ts, `maxFrameBytes`).
  */
 export const maxStashBytes = 64 * 1024;
 
 /**
- * Larger than the largest note in base64, so that a note that is too large gets the right answer.
+ * Allows strings longer than the largest valid note, so that an oversized note is parsed and gets a
+ * specific error response.
  */
 const stashLimits: JsonLimits = { ...plazaLimits, stringBytes: plazaLimits.size };
 
 /**
- * Messages of one author that are accepted in a minute. An owner stores and requests its note a few
- * times an hour.
+ * Rate limits per author. An honest owner stores and requests its note only a few times an hour.
  */
 const perMinute = { store: 30, ack: 60, request: 20, response: 30, refresh: 6 };
 
-// ── What a payload must hold, in the reference's words ──────────────────────────────────────
+// ── Validation, with the error texts of the Go reference implementation ──────────────────────
 
-export function whyStoreIsInvalid({
+export function validateStorePayload({
   owner_id,
   nonce,
   ciphertext,
@@ -88,8 +93,8 @@ export function whyStoreIsInvalid({
   return ciphertext === null || ciphertext.length === 0 ? "ciphertext required" : undefined;
 }
 
-/** For a request or a refresh. */
-export function whyRequestIsInvalid({
+/** Validates a request or a refresh. Returns the error text, or undefined. */
+export function validateRequestPayload({
   owner_id,
 }: Pick<RequestPayload, "owner_id">): string | undefined {
   return owner_id === "" ? noOwner : undefined;
@@ -105,9 +110,12 @@ export const stashAck = meshRequest("stash:ack", stashPayloads["stash:ack"], {
 export const stashStore = meshRequest("stash:store", stashPayloads["stash:store"], {
   perMinute: perMinute.store,
   limits: stashLimits,
-  answer: stashAck,
+  response: stashAck,
 });
-/** Sent again if it is refused: an owner that has just returned knows no keys yet. */
+/**
+ * Retried on rejection, because an owner that has just restarted does not know the sender's key
+ * yet.
+ */
 export const stashResponse = meshRequest("stash:response", stashPayloads["stash:response"], {
   perMinute: perMinute.response,
   limits: stashLimits,
@@ -115,91 +123,104 @@ export const stashResponse = meshRequest("stash:response", stashPayloads["stash:
 });
 export const stashRequest = meshRequest("stash:request", stashPayloads["stash:request"], {
   perMinute: perMinute.request,
-  answer: stashResponse,
+  response: stashResponse,
 });
 
 export const refreshTopic = "nara/plaza/stash_refresh";
 
 /**
- * All naras receive this message, but only confidants of its owner verify it.
+ * Declares the refresh message. Every nara receives it, but only the owner's confidants verify its
+ * signature.
  *
- * @param keepsFor whether this nara keeps a note for a name
+ * @param hasNoteOf Returns whether this nara stores a note for the given name.
  */
-export const createStashRefresh = (keepsFor: (ownerName: string) => boolean) =>
+export const createStashRefresh = (hasNoteOf: (ownerName: string) => boolean) =>
   ephemeral("stash-refresh", stashPayloads["stash-refresh"], {
     topic: refreshTopic,
     perMinute: perMinute.refresh,
-    // An older one was answered already.
+    // An older refresh has already been handled, so it can only be a replay.
     maxAgeMs: 60_000,
     first: {
       name: "kept",
-      prepare: ({ message }) => (keepsFor(message.from) ? proceed : drop("not_for_me")),
+      prepare: ({ message }) => (hasNoteOf(message.from) ? proceed : drop("not_for_me")),
     },
   });
 
-/** The runtime adds their answers. stash-refresh is missing, because it needs to know whose notes are kept. */
+/**
+ * The behaviours of the requests. Each response is registered automatically with its request.
+ * stash-refresh is registered separately, because it needs access to the stored notes.
+ */
 export const stashBehaviours = [stashStore, stashRequest] as const;
 
 /** An encrypted note that a confidant has sent back. */
 export interface ReturnedNote extends Sealed {
-  /** Time by the confidant's clock, in Unix seconds. */
+  /** When the confidant stored the note, by the confidant's clock, in Unix seconds. */
   readonly storedAtS: number;
 }
 
-export type ConfidantOutcome<Value> = Outcome<Value> & {
-  /** The confidant has answered that it does not keep the note: it has no room, or no copy. */
+export type ConfidantResult<Value> = Result<Value> & {
+  /**
+   * True if the confidant responded negatively, for example because it is full or has no copy.
+   * Unset after a timeout or transport error.
+   */
   readonly isDeclined?: boolean;
 };
 
-/** How long to wait for an answer (§4). */
-const answerMs = 30_000;
+/** The response timeout (§4). */
+const responseTimeoutMs = 30_000;
 
 export type ConfidantClient = ReturnType<typeof createConfidantClient>;
 
 /**
- * Sends requests to confidants: to store the note of this nara, or to send it back. Refusals have
- * the reference's words (docs/reference/protocol/mesh-runtime-checkpoints.md §4).
+ * Creates the client that asks confidants to store or return this nara's note. Errors are worded as
+ * in the Go reference implementation (docs/reference/protocol/mesh-runtime-checkpoints.md §4).
  */
-export function createConfidantClient(nara: Pick<ServiceContext, "me" | "clock" | "call">) {
+export function createConfidantClient(nara: Pick<ServiceContext, "me" | "clock" | "request">) {
   const { me, clock } = nara;
-  /** Times in requests never decrease, even if the clock is set back. */
+  /** Keeps request timestamps monotonic, even if the clock is set back. */
   let latestS = 0;
 
   return {
-    async storeWith(to: Addressee, { nonce, ciphertext }: Sealed): Promise<ConfidantOutcome<void>> {
+    async storeWith(to: Addressee, { nonce, ciphertext }: Sealed): Promise<ConfidantResult<void>> {
       latestS = Math.max(latestS, secondsOf(clock.nowNs()));
       const payload = { owner_id: me.id, owner: me.name, nonce, ciphertext, ts: latestS };
-      const answer = await nara.call(stashStore, payload, { to, timeoutMs: answerMs });
-      if (!answer.ok) return refuse(`store request: ${whyNot(answer.refusal, to)}`);
-      const ack = answer.value.payload;
-      if (ack.success) return accept(undefined);
-      return { ...refuse(`store failed: ${ack.reason}`), isDeclined: true };
+      const response = await nara.request(stashStore, payload, {
+        to,
+        timeoutMs: responseTimeoutMs,
+      });
+      if (!response.ok) return err(`store request: ${describeRequestError(response.error, to)}`);
+      const ack = response.value.payload;
+      if (ack.success) return ok(undefined);
+      return { ...err(`store failed: ${ack.reason}`), isDeclined: true };
     },
 
-    async requestFrom(to: Addressee): Promise<ConfidantOutcome<ReturnedNote>> {
+    async requestFrom(to: Addressee): Promise<ConfidantResult<ReturnedNote>> {
       const payload = { owner_id: me.id, request_id: "" };
-      const answer = await nara.call(stashRequest, payload, { to, timeoutMs: answerMs });
-      if (!answer.ok) return refuse(`request: ${whyNot(answer.refusal, to)}`);
-      const given = readReturnedNote(answer.value.payload);
-      if (given !== undefined) return accept(given);
-      return { ...refuse(`confidant ${to.id} has no stash for us`), isDeclined: true };
+      const response = await nara.request(stashRequest, payload, {
+        to,
+        timeoutMs: responseTimeoutMs,
+      });
+      if (!response.ok) return err(`request: ${describeRequestError(response.error, to)}`);
+      const note = readReturnedNote(response.value.payload);
+      if (note !== undefined) return ok(note);
+      return { ...err(`confidant ${to.id} has no stash for us`), isDeclined: true };
     },
   };
 }
 
-/** Undefined if the response contains no note. */
+/** Extracts the encrypted note from a response. Returns undefined if there is none. */
 export function readReturnedNote(response: ResponsePayload): ReturnedNote | undefined {
   const { found, nonce, ciphertext, stored_at: storedAtS } = response;
   if (!found || nonce === null || ciphertext === null || ciphertext.length === 0) return undefined;
   return { nonce, ciphertext, storedAtS };
 }
 
-function whyNot(refusal: CallRefusal, { id }: Addressee): string {
-  switch (refusal.type) {
+function describeRequestError(error: RequestError, { id }: Addressee): string {
+  switch (error.type) {
     case "timed-out":
       return "call timed out";
     case "not-sent":
-      return `mesh send to ${id}: ${refusal.why}`;
+      return `mesh send to ${id}: ${error.message}`;
     case "stopped":
       return "the nara stops";
   }

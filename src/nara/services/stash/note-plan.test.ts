@@ -3,15 +3,18 @@ import { createSeededRandom } from "../../testing/seeded-random.ts";
 import { rankByReliability } from "./note-plan.ts";
 
 test("the most reliable nara comes first, then the better half in random order, then the others", () => {
-  const candidates = Array.from({ length: 10 }, (_, at) => ({
-    name: `nara-${at}`,
-    id: `id-${at}`,
-    onlineMinutes: at + 1,
+  const candidates = Array.from({ length: 10 }, (_, index) => ({
+    name: `nara-${index}`,
+    id: `id-${index}`,
+    onlineMinutes: index + 1,
   }));
   const orders = [1, 2, 3, 4].map((seed) => {
     const random = createSeededRandom(seed);
-    const withLots = candidates.map((candidate) => ({ ...candidate, lot: random.fraction() }));
-    return rankByReliability(withLots).map(({ name }) => name);
+    const withTieBreakers = candidates.map((candidate) => ({
+      ...candidate,
+      tieBreaker: random.fraction(),
+    }));
+    return rankByReliability(withTieBreakers).map(({ name }) => name);
   });
   for (const order of orders) {
     expect(order[0]).toBe("nara-9");

@@ -1,19 +1,20 @@
 /**
- * Decides which neighbours should store the note, and which requests its owner sends. Everything here is
- * pure; own-note.ts has the state.
+ * Decides which neighbours should be the confidants of this nara's note, and which requests to send
+ * to them. All functions are pure. The state is in own-note.ts.
  *
- * The reference prefers neighbours with the longest uptime (docs/reference/protocol/mesh-runtime-checkpoints.md §4).
- * Here it does not matter what naras say about themselves, but how long this nara and its guides have seen
- * them online (docs/explanation/trust-and-life.md).
+ * The Go reference implementation prefers the neighbours that report the longest uptime
+ * (docs/reference/protocol/mesh-runtime-checkpoints.md §4). This implementation ignores
+ * self-reported uptime. It ranks neighbours by how long this nara and its server's residents have
+ * observed them online (docs/explanation/trust-and-life.md).
  *
- * Invariant: ask before overwriting. Another device may have stored a newer note, so a nara gets
- * the note only after it has said what it has.
+ * Invariant: read before write. Another device may have stored a newer note, so a neighbour is sent
+ * the note only after it has reported which version it holds.
  */
 
-/** Number of naras that should keep the note (§4). */
+/** The replication factor: the number of confidants that should store the note (§4). */
 export const wantedConfidants = 3;
 
-/** A neighbour that is online and can be called. */
+/** A neighbour that is online and reachable over the mesh. */
 export interface Candidate {
   readonly name: string;
   readonly id: string;
@@ -21,24 +22,24 @@ export interface Candidate {
 }
 
 export interface RankedCandidate extends Candidate {
-  /** A random number that it keeps, so that its rank does not change by chance. */
-  readonly lot: number;
+  /** A random tie-breaker. It is drawn once per candidate, so that the ranking is stable. */
+  readonly tieBreaker: number;
 }
 
-/** Sorts the most reliable candidate first. */
-const byReliability = (one: RankedCandidate, other: RankedCandidate): number =>
-  other.onlineMinutes - one.onlineMinutes || one.lot - other.lot;
+/** Comparator that puts the most reliable candidate first. */
+const byReliability = (a: RankedCandidate, b: RankedCandidate): number =>
+  b.onlineMinutes - a.onlineMinutes || a.tieBreaker - b.tieBreaker;
 
-/** In a young network, a few minutes of difference mean nothing. */
+/** Prevents churn in a young network, where a difference of a few minutes is insignificant. */
 const marginMinutes = 10;
 
-const isMuchMoreReliable = (one: Candidate, other: Candidate): boolean =>
-  one.onlineMinutes > 2 * other.onlineMinutes + marginMinutes;
+const isMuchMoreReliable = (candidate: Candidate, other: Candidate): boolean =>
+  candidate.onlineMinutes > 2 * other.onlineMinutes + marginMinutes;
 
 /**
- * Sorts the candidates in the order in which they are asked. The most reliable one comes first.
- * Then the better half follows in random order, so that not all naras choose the same few. The
- * others come last.
+ * Returns the candidates in the order in which to try them: the most reliable first, then the rest
+ * of the better half in random order, then all others. The random order spreads the load, so that
+ * naras do not all choose the same confidants.
  */
 export function rankByReliability<Nara extends RankedCandidate>(
   candidates: readonly Nara[],
@@ -48,32 +49,39 @@ export function rankByReliability<Nara extends RankedCandidate>(
   const [first, rest] = [ranked.slice(0, 1), ranked.slice(betterCount)];
   return [
     ...first,
-    ...ranked.slice(1, betterCount).sort((one, other) => one.lot - other.lot),
+    ...ranked.slice(1, betterCount).sort((a, b) => a.tieBreaker - b.tieBreaker),
     ...rest,
   ];
 }
 
 /**
- * - `searching`: no note of an earlier run is known. Reliable naras are asked for one.
- * - `recovering`: the note is back. Its confidants are looked for, before others get their places.
- * - `settled`: only the confidants and their successors get requests.
+ * The phase of the note's recovery after a start.
+ *
+ * - `searching`: no note from an earlier run is known. The most reliable neighbours are asked for
+ *   one.
+ * - `recovering`: a note has been found. Its existing confidants are located before free slots are
+ *   filled.
+ * - `settled`: only confidants and their replacements receive requests.
  */
 export type NotePhase = "searching" | "recovering" | "settled";
 
-/** What a neighbour has. Times are monotonic, and a version is the `savedAtMs` of a note. */
+/**
+ * What this nara knows about a neighbour's copy of the note. Times are monotonic. A version is a
+ * note's `savedAtMs`.
+ */
 export type PeerState =
-  | { readonly is: "unasked" }
-  /** It has no copy that counts. */
-  | { readonly is: "empty"; readonly atMs: number }
-  | { readonly is: "holding"; readonly version: number; readonly atMs: number }
-  /** It was holding, and may have lost its copy. */
-  | { readonly is: "unsure" }
-  /** It has refused the note, or has not answered. */
-  | { readonly is: "paused"; readonly untilMs: number };
+  | { readonly status: "unasked" }
+  /** The neighbour has no usable copy. */
+  | { readonly status: "empty"; readonly atMs: number }
+  | { readonly status: "holding"; readonly version: number; readonly atMs: number }
+  /** The neighbour held a copy, but may have lost it. */
+  | { readonly status: "unsure" }
+  /** The neighbour rejected the note or did not respond, and is not retried before `untilMs`. */
+  | { readonly status: "paused"; readonly untilMs: number };
 
 export interface NotePeer extends RankedCandidate {
   readonly state: PeerState;
-  /** The request that waits for its answer. Each nara gets one at a time. */
+  /** The request in flight. There is at most one per neighbour. */
   readonly pending: NoteRequest | undefined;
 }
 
@@ -84,86 +92,108 @@ export interface NoteRequest {
 
 export interface NoteSituation {
   readonly phase: NotePhase;
-  /** Undefined if there is no note. */
+  /** The current version of the note, or undefined if there is no note. */
   readonly version: number | undefined;
   readonly peers: readonly NotePeer[];
 }
 
-/** A search asks this many of the most reliable naras, and a few of them at once. */
+/**
+ * A search covers the `searchedPeers` most reliable neighbours, with `searchConcurrency` requests
+ * at a time.
+ */
 const searchedPeers = 16;
-const askedAtOnce = 4;
-/** After this time a confidant is asked again, in case it has lost the note unnoticed. */
-const answerValidMs = 3_600_000;
+const searchConcurrency = 4;
+/**
+ * The TTL of a response. After it, a confidant is asked again, in case it has silently lost the
+ * note.
+ */
+const responseTtlMs = 3_600_000;
 
-/** The requests to send now. */
-export function plan(situation: NoteSituation, nowMs: number): readonly NoteRequest[] {
-  const peers = new Set([...chosenToKeep(situation, nowMs), ...nextToSearch(situation)]);
+/** Returns the requests to send now. */
+export function planRequests(situation: NoteSituation, nowMs: number): readonly NoteRequest[] {
+  const peers = new Set([...selectHolders(situation, nowMs), ...nextToSearch(situation)]);
   return [...peers].flatMap((to): NoteRequest | [] => {
     const { state, pending } = to;
     if (pending !== undefined) return [];
-    if (!hasAnswered(state) || nowMs - state.atMs > answerValidMs) return { type: "ask", to };
+    if (!hasResponded(state) || nowMs - state.atMs > responseTtlMs) return { type: "ask", to };
     return holds(to, situation.version) ? [] : { type: "store", to };
   });
 }
 
-/** A nara that stops cannot ask any more. So only naras that have answered get the free places. */
+/**
+ * Returns the neighbours to send the note to at shutdown. There is no time left to read before
+ * writing, so only neighbours that have already responded are considered.
+ */
 export function planAtStop(situation: NoteSituation, nowMs: number): readonly Candidate[] {
-  const peers = situation.peers.filter(({ state }) => hasAnswered(state));
-  const chosen = chosenToKeep({ ...situation, peers }, nowMs);
+  const peers = situation.peers.filter(({ state }) => hasResponded(state));
+  const chosen = selectHolders({ ...situation, peers }, nowMs);
   return chosen.filter((peer) => !holds(peer, situation.version));
 }
 
-/** The naras that have a copy, or had one. Only the three most reliable ones count. */
+/**
+ * Returns the confidants: the three most reliable neighbours that hold a copy, or may still hold
+ * one.
+ */
 export const confidantsAmong = (peers: readonly NotePeer[]): readonly NotePeer[] =>
   peers
-    .filter(({ state }) => state.is === "holding" || state.is === "unsure")
+    .filter(({ state }) => state.status === "holding" || state.status === "unsure")
     .toSorted(byReliability)
     .slice(0, wantedConfidants);
 
-/** The confidants that keep the current version. */
-export const keepers = ({ peers, version }: NoteSituation): readonly NotePeer[] =>
+/** Returns the confidants that hold the current version. */
+export const upToDateConfidants = ({ peers, version }: NoteSituation): readonly NotePeer[] =>
   confidantsAmong(peers).filter((peer) => holds(peer, version));
 
-export const hasAllKeepers = (situation: NoteSituation): boolean =>
-  keepers(situation).length >= wantedConfidants;
+export const isFullyReplicated = (situation: NoteSituation): boolean =>
+  upToDateConfidants(situation).length >= wantedConfidants;
 
-/** Whether a search may end: the naras that have answered weigh at least as much as the silent ones. */
-export function isSearchAnswered({ peers }: NoteSituation): boolean {
+/**
+ * Returns whether enough neighbours have responded for a search to end. Each neighbour is weighted
+ * by its time online, and the responders must have at least half of the total weight.
+ */
+export function hasSearchQuorum({ peers }: NoteSituation): boolean {
   const balance = searched(peers).reduce(
-    (sum, peer) => sum + (hasAnswered(peer.state) ? 1 : -1) * (1 + peer.onlineMinutes),
+    (sum, peer) => sum + (hasResponded(peer.state) ? 1 : -1) * (1 + peer.onlineMinutes),
     0,
   );
   return balance >= 0;
 }
 
-/** The confidants, a nara for each free place, and the best one if it is much more reliable than all confidants. */
-function chosenToKeep({ phase, version, peers }: NoteSituation, nowMs: number) {
+/**
+ * Returns the neighbours that should hold the note: the confidants, one candidate for each free
+ * slot, and the best candidate if it is much more reliable than all confidants.
+ */
+function selectHolders({ phase, version, peers }: NoteSituation, nowMs: number) {
   if (version === undefined) return [];
   const confidants = confidantsAmong(peers);
-  // Go naras never delete a note, so each needless confidant loses a place forever.
-  if (phase === "recovering" && !peers.every(({ state }) => hasAnswered(state))) return confidants;
-  // Those that have failed before come last, so that silent naras cannot take all turns.
+  // Do not recruit until the search is complete. Go naras never delete a note, so each redundant
+  // confidant would lose a storage slot for good.
+  if (phase === "recovering" && !peers.every(({ state }) => hasResponded(state))) return confidants;
+  // Neighbours that failed before come last, so that unresponsive ones cannot starve the others.
   const others = rankByReliability(peers)
-    .filter((peer) => !confidants.includes(peer) && pauseEndMs(peer) <= nowMs)
-    .toSorted((one, other) => pauseEndMs(one) - pauseEndMs(other));
+    .filter((peer) => !confidants.includes(peer) && retryAtMs(peer) <= nowMs)
+    .toSorted((a, b) => retryAtMs(a) - retryAtMs(b));
   const [best] = others.toSorted(byReliability);
   const isMuchBetter = (peer: NotePeer): boolean =>
     peer === best && confidants.every((confidant) => isMuchMoreReliable(peer, confidant));
-  const freePlaces = wantedConfidants - confidants.length;
-  return [...confidants, ...others.filter((peer, at) => at < freePlaces || isMuchBetter(peer))];
+  const freeSlots = wantedConfidants - confidants.length;
+  return [
+    ...confidants,
+    ...others.filter((peer, index) => index < freeSlots || isMuchBetter(peer)),
+  ];
 }
 
 function nextToSearch(situation: NoteSituation): readonly NotePeer[] {
   const { phase, peers } = situation;
-  if (phase === "settled" || (phase === "recovering" && hasAllKeepers(situation))) return [];
+  if (phase === "settled" || (phase === "recovering" && isFullyReplicated(situation))) return [];
   return searched(peers)
-    .filter(({ state }) => state.is === "unasked")
-    .slice(0, askedAtOnce);
+    .filter(({ state }) => state.status === "unasked")
+    .slice(0, searchConcurrency);
 }
 
 const searched = (peers: readonly NotePeer[]) =>
   peers.toSorted(byReliability).slice(0, searchedPeers);
-const hasAnswered = (state: PeerState) => state.is === "empty" || state.is === "holding";
+const hasResponded = (state: PeerState) => state.status === "empty" || state.status === "holding";
 const holds = ({ state }: NotePeer, version: number | undefined): boolean =>
-  state.is === "holding" && state.version === version;
-const pauseEndMs = ({ state }: NotePeer): number => (state.is === "paused" ? state.untilMs : 0);
+  state.status === "holding" && state.version === version;
+const retryAtMs = ({ state }: NotePeer): number => (state.status === "paused" ? state.untilMs : 0);

@@ -1,13 +1,14 @@
 /**
- * A version of the note, and which of two versions counts. A sealed note contains the id of its
- * owner, so that another nara with the same seed does not use it.
+ * The versions of the user's note (the text that a nara stashes with its confidants), their
+ * encoding, and conflict resolution. The encrypted form includes the owner's id, so that another
+ * nara with the same key seed does not adopt the note.
  *
- * The newest version wins. If its writer has not seen the other one, that one is offered to the
- * person as the earlier note.
+ * Conflicts are resolved by last-writer-wins. If the winning version was written without knowledge
+ * of the losing one, the losing version is offered to the user as the earlier note.
  */
 
 import * as v from "valibot";
-import { accept, type Outcome, refuse } from "../../base/outcome.ts";
+import { err, ok, type Result } from "../../base/result.ts";
 import { decodeBase64 } from "../../codec/base64.ts";
 import {
   decodeGo,
@@ -27,35 +28,41 @@ import type { Migration, UserData } from "../../user-data/user-data.ts";
 
 export interface Note {
   readonly text: string;
-  /** When it was written, by the clock of this nara. The later of two notes counts. */
+  /** When the version was written, by this nara's clock. It also identifies the version. */
   readonly savedAtMs: number;
-  /** The times of the last versions that its writer has seen. All that are older than these count as seen. */
+  /**
+   * The `savedAtMs` of the most recent versions that the writer had seen. Versions older than all
+   * of these also count as seen.
+   */
   readonly replaces?: readonly number[];
 }
 
 export interface OwnNotes {
   readonly note?: Note;
-  /** A version that has lost against `note`, although the person has not replaced it. */
+  /** A concurrent version that lost to `note`, and that the user has not overwritten yet. */
   readonly earlier?: Note;
 }
 
 const maxReplaced = 32;
 
-/** The person saves a text. It replaces all that the notebook shows. */
+/**
+ * Returns the state after the user saves `text`. The new version supersedes both `note` and
+ * `earlier`.
+ */
 export function withText({ note, earlier }: OwnNotes, text: string, nowMs: number): OwnNotes {
-  const versionsOf = (one: Note) => [...(one.replaces ?? []), one.savedAtMs];
-  // A first note replaces only the time 0, so every older note is unseen.
+  const versionsOf = (version: Note) => [...(version.replaces ?? []), version.savedAtMs];
+  // A first note supersedes only the sentinel time 0, so that every older note counts as unseen.
   const seen = [...(note ? versionsOf(note) : [0]), ...(earlier ? versionsOf(earlier) : [])];
-  const replaces = [...new Set(seen)].sort((one, other) => one - other).slice(-maxReplaced);
+  const replaces = [...new Set(seen)].sort((a, b) => a - b).slice(-maxReplaced);
   return { note: { text, savedAtMs: Math.max(nowMs, Math.max(...seen) + 1), replaces } };
 }
 
-/** A copy has arrived. Returns the same object if it changes nothing. */
+/** Merges a received copy into the state. Returns `notes` itself if nothing changes. */
 export function withCopy(notes: OwnNotes, copy: Note): OwnNotes {
-  const known = [notes.note, notes.earlier].filter((one) => one !== undefined);
+  const known = [notes.note, notes.earlier].filter((version) => version !== undefined);
   if (known.some(({ savedAtMs }) => savedAtMs === copy.savedAtMs)) return notes;
   const [note = copy, ...older] = [...known, copy].sort((a, b) => b.savedAtMs - a.savedAtMs);
-  const earlier = older.find((other) => !isReplacedBy(note, other));
+  const earlier = older.find((version) => !isReplacedBy(note, version));
   if (note === notes.note && earlier === notes.earlier) return notes;
   return earlier === undefined ? { note } : { note, earlier };
 }
@@ -84,44 +91,43 @@ export const notePlaintext = (note: Note, ownerId: string): Uint8Array =>
     }),
   );
 
-/** February 1970. */
+/** The upper bound for unauthenticated times. As milliseconds, this is February 1970. */
 const latestUnprovenTimeMs = 2 ** 32;
 
 /**
- * Anybody can invent the time at which a copy was stored. So its seconds are read as milliseconds: such copies
- * keep their order, but never replace a note with an encrypted time.
+ * Converts the time at which a confidant stored a copy to a version time. The confidant could lie,
+ * so its seconds are read as milliseconds, which gives a date in 1970. Such copies keep their
+ * relative order, but never win against a note whose time is inside the ciphertext.
  */
 const unprovenTimeMs = (storedAtS: number): number =>
   Math.min(Math.max(1, storedAtS), latestUnprovenTimeMs);
 
 /**
- * Reads a decrypted note. Refuses a probe, which the reference sends to find out who would keep a
- * note. The reference may store any JSON. Such a text is used as the note.
+ * Parses a decrypted note. Rejects another nara's note, and the probe that Go naras send to test
+ * who would store a note. A Go nara may stash arbitrary JSON, which then becomes the note's text.
  *
- * @param storedAtS when the confidant stored it. For notes of the reference, this is the only known
- * time
+ * @param storedAtS When the confidant stored the note. For a Go nara's stash, this is the only
+ *   known time.
  */
-export function readNote(
+export function parseNote(
   plaintext: Uint8Array,
   ownerId: string,
   storedAtS: number,
-): Outcome<Note, "probe" | "another's"> {
+): Result<Note, "probe" | "wrong-owner"> {
   const source = fromUtf8(plaintext);
-  const read = decodeGo(wire, source, { ...plazaLimits, stringBytes: plazaLimits.size });
-  if (!read.ok || (read.value.owner_id === "" && read.value.test !== "probe")) {
-    return accept({ text: source, savedAtMs: unprovenTimeMs(storedAtS) });
+  const parsed = decodeGo(wire, source, { ...plazaLimits, stringBytes: plazaLimits.size });
+  if (!parsed.ok || (parsed.value.owner_id === "" && parsed.value.test !== "probe")) {
+    return ok({ text: source, savedAtMs: unprovenTimeMs(storedAtS) });
   }
-  const { owner_id, saved_at_ms: savedAtMs, note, replaces, test } = read.value;
-  if (owner_id === "" && test === "probe") return refuse("probe");
-  if (owner_id !== ownerId) return refuse("another's");
-  return accept({ text: note, savedAtMs, ...(replaces && { replaces }) });
+  const { owner_id, saved_at_ms: savedAtMs, note, replaces, test } = parsed.value;
+  if (owner_id === "" && test === "probe") return err("probe");
+  if (owner_id !== ownerId) return err("wrong-owner");
+  return ok({ text: note, savedAtMs, ...(replaces && { replaces }) });
 }
 
 /**
- * The note as user data. Each version is its own record, so when two devices edit the note
- * concurrently, both texts survive until the user saves again.
- *
- * The id is `savedAtMs`.
+ * The note's versions in the user data, with `savedAtMs` as the record id. Each version is a
+ * separate record, so that concurrent edits on two devices both survive until the user saves again.
  */
 export const noteVersions = collection<Note>(
   "notes",
@@ -133,7 +139,7 @@ export const noteVersions = collection<Note>(
 );
 
 /** Stores the current versions, and deletes those that the user has replaced. */
-export const storeNotes = (userData: UserData, current: () => OwnNotes): Promise<Outcome<void>> =>
+export const storeNotes = (userData: UserData, current: () => OwnNotes): Promise<Result<void>> =>
   userData.update((transaction) => {
     const { note, earlier } = current();
     for (const version of [note, earlier])
@@ -142,7 +148,10 @@ export const storeNotes = (userData: UserData, current: () => OwnNotes): Promise
       transaction.delete(noteVersions, String(savedAtMs));
   });
 
-/** Version 0.2 stored one line for each version: its nonce and ciphertext in base64. */
+/**
+ * Migrates the format of version 0.2, which stored one base64 line (nonce and ciphertext) per
+ * version of the note.
+ */
 export const migrateNotes =
   (owner: Pick<ServiceContext, "me" | "open">): Migration =>
   (document, transaction) => {
@@ -150,8 +159,8 @@ export const migrateNotes =
       const bytes = decodeBase64(line) ?? new Uint8Array();
       const [nonce, ciphertext] = [bytes.subarray(0, nonceLength), bytes.subarray(nonceLength)];
       const opened = owner.open({ nonce, ciphertext });
-      const read = opened.ok ? readNote(opened.value, owner.me.id, 0) : opened;
-      return read.ok ? read.value : [];
+      const parsed = opened.ok ? parseNote(opened.value, owner.me.id, 0) : opened;
+      return parsed.ok ? parsed.value : [];
     });
     for (const note of notes) transaction.set(noteVersions, String(note.savedAtMs), note, 0);
     return notes.length > 0;

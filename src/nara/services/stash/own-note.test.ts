@@ -1,49 +1,54 @@
-/** The choice of confidants among silent, full and invented neighbours. */
+/**
+ * Tests the choice of confidants among neighbours that are unresponsive, full, or Sybil identities.
+ */
 import { expect, test } from "vitest";
 import { createNobleCrypto } from "../../../adapters/crypto/noble-crypto.ts";
 import { msOf } from "../../base/nanoseconds.ts";
-import { accept, refuse } from "../../base/outcome.ts";
+import { err, ok } from "../../base/result.ts";
 import type { Sealed } from "../../identity/seal.ts";
 import { builtInService } from "../../runtime/service.ts";
 import { createMockRuntime } from "../../testing/mock-runtime.ts";
 import type { ConfidantClient, ReturnedNote } from "./messages.ts";
 import { notePlaintext } from "./note.ts";
-import { type Candidate, keepers } from "./note-plan.ts";
+import { type Candidate, upToDateConfidants } from "./note-plan.ts";
 import { createOwnNote } from "./own-note.ts";
 
-const silentKeys = Array.from({ length: 12 }, (_, at) => `silent-${at}`);
-const freeKeys = ["free-1", "free-2", "free-3"];
-const friends = ["bob", "carol", "dave"];
+const unresponsive = Array.from({ length: 12 }, (_, index) => `silent-${index}`);
+const sybils = ["free-1", "free-2", "free-3"];
+const reliable = ["bob", "carol", "dave"];
 
-/** Friends have been online for an hour, the full nara for two, and all others for a minute. */
+/**
+ * The reliable naras have been online for an hour, the full nara for two, the newborn not at all,
+ * and all others for a minute.
+ */
 function candidate(name: string): Candidate {
-  const minutes = name === "full" ? 120 : friends.includes(name) ? 60 : 1;
+  const minutes = name === "full" ? 120 : reliable.includes(name) ? 60 : 1;
   return { name, id: name, onlineMinutes: name === "newborn" ? 0 : minutes };
 }
 
-/** Alice starts while these naras are online. */
+/** Starts alice while these naras are online. */
 const startAmong = (...names: readonly string[]) => start(names, true);
 
 function start(names: readonly string[], mayHaveNote: boolean) {
   const asked: string[] = [];
   const online = new Set(names);
   const sent: { readonly to: string; readonly sealed: Sealed }[] = [];
-  /** What naras send back when they are asked. */
+  /** The copy that each nara returns on request. */
   const copies = new Map<string, ReturnedNote>();
   const unreachable = new Set<string>();
   const confidantClient: ConfidantClient = {
     requestFrom: async ({ name }) => {
       asked.push(name);
-      if (unreachable.has(name)) return refuse("no answer");
+      if (unreachable.has(name)) return err("no answer");
       const copy = copies.get(name);
-      return copy ? accept(copy) : { ...refuse("no note"), isDeclined: true };
+      return copy ? ok(copy) : { ...err("no note"), isDeclined: true };
     },
     storeWith: ({ name }, sealed) =>
       new Promise((resolve) => {
         sent.push({ to: name, sealed });
-        if (silentKeys.includes(name)) clock.after(30_000, () => resolve(refuse("no answer")));
-        else if (name === "full") resolve({ ...refuse("no room"), isDeclined: true });
-        else clock.after(100, () => resolve(accept(undefined)));
+        if (unresponsive.includes(name)) clock.after(30_000, () => resolve(err("no answer")));
+        else if (name === "full") resolve({ ...err("no room"), isDeclined: true });
+        else clock.after(100, () => resolve(ok(undefined)));
       }),
   };
   const candidates = () => [...online].map(candidate);
@@ -59,7 +64,7 @@ function start(names: readonly string[], mayHaveNote: boolean) {
         mayHaveNote,
         confidantClient,
         candidates,
-        askPlaza() {},
+        broadcastRequest() {},
         onChange() {},
       }),
     }),
@@ -70,9 +75,14 @@ function start(names: readonly string[], mayHaveNote: boolean) {
   return {
     copyOf: runtime.apiOf(owner).copyOf,
     asked,
-    ...{ own, clock, online, sent, copies, unreachable },
+    own,
+    clock,
+    online,
+    sent,
+    copies,
+    unreachable,
     confidants: () =>
-      keepers(own.situation())
+      upToDateConfidants(own.situation())
         .map(({ name }) => name)
         .sort(),
     async meet(newcomers: readonly string[]) {
@@ -83,7 +93,7 @@ function start(names: readonly string[], mayHaveNote: boolean) {
   };
 }
 
-/** Alice has written a note while these naras were online. */
+/** Starts alice among these naras, and writes a note. */
 async function writeAmong(...names: readonly string[]) {
   const scene = startAmong(...names);
   await scene.clock.advance(10_000);
@@ -92,36 +102,36 @@ async function writeAmong(...names: readonly string[]) {
   return scene;
 }
 
-test("a confidant keeps its place if its copy arrives before its howdy", async () => {
+test("a confidant keeps its slot if its copy arrives before its howdy", async () => {
   const { own, clock, copyOf, copies, meet, sent, confidants } = startAmong();
-  for (const name of freeKeys) {
+  for (const name of sybils) {
     copies.set(name, copyOf("old", 1));
     own.receiveCopy(copyOf("old", 1), name);
   }
-  await meet([...freeKeys, ...silentKeys]);
+  await meet([...sybils, ...unresponsive]);
   await clock.advance(60_000);
-  expect([confidants(), sent]).toEqual([freeKeys, []]);
+  expect([confidants(), sent]).toEqual([sybils, []]);
 });
 
-test("a new nara asks only those Go naras for its note that it has sent it to", async () => {
-  const { own, clock, asked, confidants } = start([...friends, "full"], false);
+test("a new nara requests its note only from Go naras that it has sent it to", async () => {
+  const { own, clock, asked, confidants } = start([...reliable, "full"], false);
   void own.write("milk");
   await clock.advance(60_000);
-  expect([confidants(), asked]).toEqual([friends, []]);
+  expect([confidants(), asked]).toEqual([reliable, []]);
   own.connectionChanged();
   await clock.advance(60_000);
-  expect(asked.toSorted()).toEqual(friends);
+  expect(asked.toSorted()).toEqual(reliable);
 });
 
-test("a new nara asks Go naras first once another device has written a note", async () => {
-  const { own, clock, asked, copyOf } = start(friends, false);
+test("a new nara reads from Go naras before writing, once another device has written a note", async () => {
+  const { own, clock, asked, copyOf } = start(reliable, false);
   own.receiveCopy(copyOf("from the phone", 1), "bob");
   await clock.advance(60_000);
-  expect(asked.toSorted()).toEqual(friends);
+  expect(asked.toSorted()).toEqual(reliable);
 });
 
-test("a nara that does not say what it has never gets the note", async () => {
-  const { own, clock, unreachable, sent } = startAmong(...friends);
+test("a nara that has not reported its version is never sent the note", async () => {
+  const { own, clock, unreachable, sent } = startAmong(...reliable);
   unreachable.add("bob");
   void own.write("milk");
   await clock.advance(60_000);
@@ -129,75 +139,75 @@ test("a nara that does not say what it has never gets the note", async () => {
   expect(sent.map(({ to }) => to).sort()).toEqual(["carol", "dave"]);
 });
 
-test("confidants get a changed note while the nara waits for silent keys", async () => {
+test("confidants get an update while requests to unresponsive naras are pending", async () => {
   const { own, clock, meet, confidants } = await writeAmong("bob", "carol");
-  await meet(silentKeys);
+  await meet(unresponsive);
   const writing = own.write("feed the cat");
   await clock.advance(1000);
   expect(confidants()).toEqual(["bob", "carol"]);
   expect(await writing).toMatchObject({ ok: true });
 });
 
-test("a confidant that has left is removed while the nara waits for silent keys", async () => {
+test("a confidant that left is removed while requests to unresponsive naras are pending", async () => {
   const { own, online, meet, confidants } = await writeAmong("bob", "carol");
-  await meet(silentKeys);
+  await meet(unresponsive);
   online.delete("bob");
   own.step();
   expect(confidants()).toEqual(["carol"]);
 });
 
-test("a friend that returns is asked before the remaining silent keys", async () => {
-  const { clock, meet, confidants } = await writeAmong(...silentKeys);
+test("a reliable nara that returns is tried before the remaining unresponsive naras", async () => {
+  const { clock, meet, confidants } = await writeAmong(...unresponsive);
   await meet(["bob"]);
   await clock.advance(30_000);
   expect(confidants()).toEqual(["bob"]);
 });
 
-test("free keys do not become confidants by sending a copy of the note", async () => {
-  const { own, sent, meet, confidants } = await writeAmong(...friends);
-  await meet(freeKeys);
-  for (const name of freeKeys) {
+test("Sybil identities cannot become confidants by replaying the note", async () => {
+  const { own, sent, meet, confidants } = await writeAmong(...reliable);
+  await meet(sybils);
+  for (const name of sybils) {
     for (const { sealed } of sent) own.receiveCopy({ ...sealed, storedAtS: 1 }, name);
   }
-  expect(confidants()).toEqual(friends);
+  expect(confidants()).toEqual(reliable);
 });
 
-test("free keys do not get the places of confidants that have left by sending a copy", async () => {
-  const { own, online, sent, confidants } = await writeAmong(...friends);
+test("Sybil identities cannot take the slots of departed confidants by replaying the note", async () => {
+  const { own, online, sent, confidants } = await writeAmong(...reliable);
   for (const name of ["carol", "dave"]) online.delete(name);
   own.step();
-  for (const name of freeKeys) {
+  for (const name of sybils) {
     online.add(name);
     for (const { sealed } of sent) own.receiveCopy({ ...sealed, storedAtS: 1 }, name);
   }
   expect(confidants()).toEqual(["bob"]);
 });
 
-test("a much more reliable nara replaces one of three free keys", async () => {
-  const { meet, confidants } = await writeAmong(...freeKeys);
+test("a much more reliable nara replaces one of three Sybil identities", async () => {
+  const { meet, confidants } = await writeAmong(...sybils);
   await meet(["bob"]);
   expect(confidants()).toEqual(["bob", expect.any(String), expect.any(String)]);
 });
 
-test("each version is sent once, also if the note changes before its confidants answer", async () => {
-  const { own, clock, sent, confidants } = await writeAmong(...friends);
+test("each version is sent once, even if the note changes before the confidants respond", async () => {
+  const { own, clock, sent, confidants } = await writeAmong(...reliable);
   void own.write("feed the cat");
   own.step();
   void own.write("feed the dog");
   await clock.advance(1000);
-  expect(confidants()).toEqual(friends);
+  expect(confidants()).toEqual(reliable);
   expect(sent.filter(({ to }) => to === "bob")).toHaveLength(3);
 });
 
-test("if the most reliable nara is full, the next one replaces a free key", async () => {
-  const { meet, confidants } = await writeAmong(...freeKeys);
+test("if the most reliable nara is full, the next best replaces a Sybil identity", async () => {
+  const { meet, confidants } = await writeAmong(...sybils);
   await meet(["full", "bob"]);
   expect(confidants()).toContain("bob");
 });
 
-test("a newborn is asked before silent keys are asked again", async () => {
+test("a new nara is tried before unresponsive naras are retried", async () => {
   const { own, clock, meet, confidants } = await writeAmong("bob", "carol");
-  await meet([...silentKeys, "newborn"]);
+  await meet([...unresponsive, "newborn"]);
   for (let check = 0; check < 30; check += 1) {
     own.step();
     await clock.advance(15_000);
@@ -206,29 +216,29 @@ test("a newborn is asked before silent keys are asked again", async () => {
 });
 
 test("a confidant that restarts just after it has stored the note gets it again", async () => {
-  const { own, clock, sent } = await writeAmong(...friends);
-  own.heardHeyThere("bob", 0);
+  const { own, clock, sent } = await writeAmong(...reliable);
+  own.handleHeyThere("bob", 0);
   await clock.advance(5000);
   expect(sent.filter(({ to }) => to === "bob")).toHaveLength(2);
 });
 
 test("a hey_there from before the start causes no new requests", async () => {
-  const { own, clock, sent } = await writeAmong(...friends);
-  own.heardHeyThere("bob", 60_000);
+  const { own, clock, sent } = await writeAmong(...reliable);
+  own.handleHeyThere("bob", 60_000);
   await clock.advance(5000);
   expect(sent).toHaveLength(3);
 });
 
 test("storing the note again does not overwrite what another device has saved since", async () => {
-  const { own, clock, copies, copyOf } = await writeAmong(...friends);
-  for (const name of friends) copies.set(name, copyOf("feed the cat", msOf(clock.nowNs())));
+  const { own, clock, copies, copyOf } = await writeAmong(...reliable);
+  for (const name of reliable) copies.set(name, copyOf("feed the cat", msOf(clock.nowNs())));
   await clock.pass({ hours: 2 });
   own.step();
   await clock.advance(1000);
   expect(own.note()?.text).toBe("feed the cat");
 });
 
-test("a save does not ask a full nara again", async () => {
+test("saving does not retry a full nara", async () => {
   const { own, clock, sent } = await writeAmong("full", "bob", "carol");
   void own.write("feed the cat");
   await clock.advance(1000);
@@ -236,13 +246,13 @@ test("a save does not ask a full nara again", async () => {
 });
 
 test.for([
-  { silent: friends, isSearching: true },
+  { silent: reliable, isSearching: true },
   { silent: ["bob"], isSearching: false },
   { silent: ["newborn"], isSearching: false },
 ])(
-  "if $silent do not answer, the search goes on: $isSearching",
+  "if $silent do not respond, the search continues: $isSearching",
   async ({ silent, isSearching }) => {
-    const { own, clock, unreachable } = startAmong(...friends, "newborn");
+    const { own, clock, unreachable } = startAmong(...reliable, "newborn");
     for (const name of silent) unreachable.add(name);
     await clock.advance(60_000);
     expect(own.isSearching()).toBe(isSearching);
@@ -250,7 +260,7 @@ test.for([
 );
 
 test("an earlier note is offered until the next save, and does not come back", async () => {
-  const { own, copyOf } = await writeAmong(...friends);
+  const { own, copyOf } = await writeAmong(...reliable);
   own.receiveCopy(copyOf("old", 1), "bob");
   expect(own.earlier()?.text).toBe("old");
   void own.write("old, and milk");
@@ -259,7 +269,7 @@ test("an earlier note is offered until the next save, and does not come back", a
 });
 
 test("no version of a long series of saves comes back as an earlier note", async () => {
-  const { own, sent } = await writeAmong(...friends);
+  const { own, sent } = await writeAmong(...reliable);
   for (let save = 0; save < 100; save++) void own.write(`version ${save}`);
   for (const { sealed } of sent) own.receiveCopy({ ...sealed, storedAtS: 1 }, "bob");
   expect([own.note()?.text, own.earlier()]).toEqual(["version 99", undefined]);

@@ -1,16 +1,20 @@
 /**
- * The note of this nara. It has copies on the device and with three confidants. This file keeps the
- * state: the note, the phase, and what each neighbour has. Something changes the state, and then
- * `step` sends the requests that `plan` (note-plan.ts) returns.
+ * The owner's side of the stash: replicates this nara's note to the device and to three confidants,
+ * and recovers it after a restart.
  *
- * Invariant: the newest copy wins. Every copy passes `withCopy` (note.ts), wherever it comes from.
+ * This module holds the state: the note, the recovery phase, and what each neighbour holds. It
+ * works as a reconciliation loop: after each state change, `step` sends the requests that
+ * `planRequests` (note-plan.ts) returns.
+ *
+ * Invariant: the newest version wins. Every copy is merged by `withCopy` (note.ts), whatever its
+ * source.
  */
 
 import { BoundedMap } from "../../base/bounded-map.ts";
 import { maxNoteBytes } from "../../base/limits.ts";
 import { msOf } from "../../base/nanoseconds.ts";
-import { accept, type Outcome, refuse } from "../../base/outcome.ts";
 import type { Cancel } from "../../base/ports.ts";
+import { err, ok, type Result } from "../../base/result.ts";
 import { backoffMs } from "../../base/retry.ts";
 import { utf8Length } from "../../codec/utf8.ts";
 import type { ServiceContext } from "../../runtime/service.ts";
@@ -20,7 +24,7 @@ import {
   notePlaintext,
   noteVersions,
   type OwnNotes,
-  readNote,
+  parseNote,
   storeNotes,
   withCopy,
   withText,
@@ -28,48 +32,62 @@ import {
 import {
   type Candidate,
   confidantsAmong,
-  hasAllKeepers,
-  isSearchAnswered,
-  keepers,
+  hasSearchQuorum,
+  isFullyReplicated,
   type NotePeer,
   type NotePhase,
   type NoteRequest,
   type NoteSituation,
   type PeerState,
-  plan,
   planAtStop,
+  planRequests,
+  upToDateConfidants,
   wantedConfidants,
 } from "./note-plan.ts";
 
 interface OwnNoteDeps {
   readonly nara: ServiceContext;
-  /** False if nobody can have a note from an earlier run. */
+  /** False if no note from before this start can exist, as for a newly created soul. */
   readonly mayHaveNote: boolean;
   readonly confidantClient: ConfidantClient;
-  /** Neighbours that are online and can be called. */
+  /** Returns the neighbours that are online and reachable over the mesh. */
   candidates(): readonly Candidate[];
-  /** Asks everybody on the plaza for the note. */
-  askPlaza(): void;
+  /** Broadcasts a request for the note on the plaza. */
+  broadcastRequest(): void;
   onChange(): void;
 }
 
 export type OwnNote = ReturnType<typeof createOwnNote>;
 
-/** Requests go out only while it is `ready`. While it is `new`, others may not know this nara yet. */
+/**
+ * The state of the mesh connection. Requests are sent only while it is `ready`. While it is `new`,
+ * other naras may not know this nara yet.
+ */
 type MeshLink = "lost" | "new" | "ready";
 
-/** The hey_there is sent within 5 s, and howdys follow within 3 s. A new address is announced after 6 s. */
+/**
+ * The time from connecting until other naras know this nara, with a margin. Normally, the hey_there
+ * is sent within 5 s and howdys follow within 3 s. After a change of address, the hey_there is sent
+ * after 6 s.
+ */
 const knownAfterMs = 8500;
-/** Confidants try for this long to send the note back. A search without enough answers is repeated for twice as long. */
+/**
+ * The duration of each search for the note. The first search lasts 45 s, which is how long
+ * confidants keep trying to send a note back. Without enough responses, the search is repeated with
+ * exponential backoff.
+ */
 const searchBackoff = { firstMs: 45_000 };
-/** A nara without room is asked again later than one that did not answer. */
-const pauseMs = { refused: 600_000, silent: 60_000 };
-/** After a failure, the next nara is tried after this time. */
+/** The retry delay for a neighbour that rejected the note, and for one that did not respond. */
+const retryDelayMs = { rejected: 600_000, silent: 60_000 };
+/** The delay between a failure and trying the next neighbour. */
 const nextTryMs = 1000;
-/** After a hey_there, both naras know each other's keys within this time. */
+/** Two naras know each other's keys within this time after a hey_there. */
 const keysKnownMs = 4000;
 const firstConfidantTimeoutMs = 12_000;
-/** Bounded, because Sybil identities could fill the list of naras that were sent the note. */
+/**
+ * Bounds `recipients` (the naras that have been sent the note), because Sybil identities could fill
+ * it.
+ */
 const maxRecipients = 1000;
 
 export function createOwnNote(deps: OwnNoteDeps) {
@@ -78,16 +96,18 @@ export function createOwnNote(deps: OwnNoteDeps) {
   let notes: OwnNotes = {};
   let phase: NotePhase = deps.mayHaveNote ? "searching" : "settled";
   let link: MeshLink = "new";
-  /** By name, because anybody can claim an id. */
+  /** The candidates by name. Ids are not used as keys, because anyone can claim an id. */
   let peers = new Map<string, NotePeer>();
-  /** Naras whose copy has arrived before their howdy. */
+  /** The naras that sent a copy of the note before this nara knew them as neighbours. */
   const earlySenders = new Set<string>();
-  /** All answers are newer than this, so an older hey_there changes nothing. */
-  let allDoubtedAtMs = clock.monotonicMs();
-  /** False while every known version of the note was written in this run. */
+  /**
+   * When all peer states were last invalidated. A hey_there from before this time has no effect.
+   */
+  let invalidatedAtMs = clock.monotonicMs();
+  /** False while this nara has written every known version of the note itself, since it started. */
   let hasOtherWriters = deps.mayHaveNote;
   const recipients = new BoundedMap<string, true>(maxRecipients);
-  let onKept = (): void => {};
+  let onReplicated = (): void => {};
   let cancelReady: Cancel | undefined;
   let cancelSearch: Cancel | undefined;
 
@@ -101,8 +121,8 @@ export function createOwnNote(deps: OwnNoteDeps) {
 
   // ── The note and the device ────────────────────────────────────────────────────────────────
 
-  /** @returns whether the copy has changed the notes */
-  const takeCopy = (copy: Note): boolean => {
+  /** Merges a copy, and returns whether that changed the notes. */
+  const mergeCopy = (copy: Note): boolean => {
     if (notes.note === undefined && phase === "searching") phase = "recovering";
     const before = notes;
     notes = withCopy(notes, copy);
@@ -111,7 +131,7 @@ export function createOwnNote(deps: OwnNoteDeps) {
   };
 
   nara.userData.watch(noteVersions, () => {
-    for (const [, copy] of nara.userData.entries(noteVersions)) takeCopy(copy);
+    for (const [, copy] of nara.userData.entries(noteVersions)) mergeCopy(copy);
     step();
   });
 
@@ -119,19 +139,23 @@ export function createOwnNote(deps: OwnNoteDeps) {
 
   // ── The neighbours ─────────────────────────────────────────────────────────────────────────
 
-  /** An answer to a pending request no longer counts after this. */
+  /**
+   * Sets a neighbour's state. The response to any request in flight no longer updates that state.
+   */
   const setState = (name: string, state: PeerState): void => {
     const peer = peers.get(name);
     if (peer !== undefined) peers.set(name, { ...peer, state, pending: undefined });
   };
 
-  const doubt = ({ name, state }: NotePeer): void =>
-    setState(name, { is: state.is === "holding" || state.is === "unsure" ? "unsure" : "unasked" });
+  const invalidate = ({ name, state }: NotePeer): void =>
+    setState(name, {
+      status: state.status === "holding" || state.status === "unsure" ? "unsure" : "unasked",
+    });
 
   const updatePeers = (): void => {
     const newPeer = (name: string): Omit<NotePeer, keyof Candidate> => ({
-      lot: nara.random.fraction(),
-      state: { is: earlySenders.delete(name) ? "unsure" : "unasked" },
+      tieBreaker: nara.random.fraction(),
+      state: { status: earlySenders.delete(name) ? "unsure" : "unasked" },
       pending: undefined,
     });
     const online = deps.candidates().map((candidate) => ({
@@ -139,11 +163,12 @@ export function createOwnNote(deps: OwnNoteDeps) {
       ...candidate,
     }));
     peers = new Map(online.map((peer) => [peer.name, peer]));
-    // Anybody who has seen the sealed note can send it back. That must not earn a place later.
+    // Treat the copies of all other neighbours as absent. Anyone who has seen the encrypted note
+    // can replay it, and must not become a confidant that way.
     const confidants = confidantsAmong(online);
     for (const peer of online) {
-      if (peer.state.is === "holding" && !confidants.includes(peer))
-        setState(peer.name, { is: "empty", atMs: peer.state.atMs });
+      if (peer.state.status === "holding" && !confidants.includes(peer))
+        setState(peer.name, { status: "empty", atMs: peer.state.atMs });
     }
   };
 
@@ -151,8 +176,8 @@ export function createOwnNote(deps: OwnNoteDeps) {
     if (!hasWork()) return;
     updatePeers();
     if (link === "ready")
-      for (const request of plan(situation(), clock.monotonicMs())) void send(request);
-    if (keepers(situation()).length > 0) onKept();
+      for (const request of planRequests(situation(), clock.monotonicMs())) void send(request);
+    if (upToDateConfidants(situation()).length > 0) onReplicated();
     deps.onChange();
   };
 
@@ -163,58 +188,59 @@ export function createOwnNote(deps: OwnNoteDeps) {
     const { note } = notes;
     const state = await (request.type === "store" && note
       ? store(request.to, note)
-      : ask(request.to));
+      : fetchCopy(request.to));
     if (peers.get(name)?.pending === request) setState(name, state);
-    if (state.is === "paused") nara.after(nextTryMs, step);
+    if (state.status === "paused") nara.after(nextTryMs, step);
     else step();
   };
 
-  const ask = async (to: Candidate): Promise<PeerState> => {
-    // A Go nara logs a warning if it is asked for a stash that it does not have.
+  const fetchCopy = async (to: Candidate): Promise<PeerState> => {
+    // Skip a request that is known to fail, because a Go nara logs a warning when asked for a stash
+    // that it does not have.
     const mayHaveCopy = hasOtherWriters || recipients.has(to.name);
     if (!mayHaveCopy && nara.lives.isGoNara(to.name))
-      return { is: "empty", atMs: clock.monotonicMs() };
-    const given = await confidantClient.requestFrom(to);
-    if (given.ok) return openCopy(given.value, to.name);
-    return given.isDeclined ? { is: "empty", atMs: clock.monotonicMs() } : paused("silent");
+      return { status: "empty", atMs: clock.monotonicMs() };
+    const response = await confidantClient.requestFrom(to);
+    if (response.ok) return openCopy(response.value, to.name);
+    return response.isDeclined ? { status: "empty", atMs: clock.monotonicMs() } : paused("silent");
   };
 
   const store = async (to: Candidate, note: Note): Promise<PeerState> => {
     const stored = await confidantClient.storeWith(to, sealed(note));
-    // Without a response, the note may have arrived.
+    // Without a response, the neighbour may still have stored the note.
     if (stored.ok || !stored.isDeclined) recipients.set(to.name, true);
-    if (stored.ok) return { is: "holding", version: note.savedAtMs, atMs: clock.monotonicMs() };
-    nara.log.info(`${to.name} does not keep the note: ${stored.refusal}`);
-    return paused(stored.isDeclined ? "refused" : "silent");
+    if (stored.ok) return { status: "holding", version: note.savedAtMs, atMs: clock.monotonicMs() };
+    nara.log.info(`failed to store the note with ${to.name}: ${stored.error}`);
+    return paused(stored.isDeclined ? "rejected" : "silent");
   };
 
-  const paused = (why: keyof typeof pauseMs): PeerState => ({
-    is: "paused",
-    untilMs: clock.monotonicMs() + pauseMs[why],
+  const paused = (cause: keyof typeof retryDelayMs): PeerState => ({
+    status: "paused",
+    untilMs: clock.monotonicMs() + retryDelayMs[cause],
   });
 
-  /** Takes a copy that a nara has sent, and returns what this nara has. */
-  const openCopy = (given: ReturnedNote, from: string): PeerState => {
+  /** Decrypts and merges a copy from the nara `from`, and returns that nara's new state. */
+  const openCopy = (returned: ReturnedNote, from: string): PeerState => {
     const atMs = clock.monotonicMs();
-    const opened = nara.open(given);
+    const opened = nara.open(returned);
     if (!opened.ok) {
-      nara.log.error(`the note that ${from} sent back cannot be decrypted: ${opened.refusal}`);
-      return { is: "empty", atMs };
+      nara.log.error(`failed to decrypt the note returned by ${from}: ${opened.error}`);
+      return { status: "empty", atMs };
     }
-    const copy = readNote(opened.value, me.id, given.storedAtS);
+    const copy = parseNote(opened.value, me.id, returned.storedAtS);
     if (!copy.ok) {
-      nara.log.info(`${from} sent an invalid note: ${copy.refusal}`);
-      return { is: "empty", atMs };
+      nara.log.info(`${from} sent an invalid note: ${copy.error}`);
+      return { status: "empty", atMs };
     }
-    if (takeCopy(copy.value)) void storeOnDevice();
-    return { is: "holding", version: copy.value.savedAtMs, atMs };
+    if (mergeCopy(copy.value)) void storeOnDevice();
+    return { status: "holding", version: copy.value.savedAtMs, atMs };
   };
 
   const search = (retries: number): void => {
-    if (phase !== "settled" && !hasAllKeepers(situation())) deps.askPlaza();
+    if (phase !== "settled" && !isFullyReplicated(situation())) deps.broadcastRequest();
     cancelSearch = nara.after(backoffMs(searchBackoff, retries), () => {
-      if (phase === "searching" && (link !== "ready" || !isSearchAnswered(situation()))) {
-        for (const peer of peers.values()) if (peer.state.is === "paused") doubt(peer);
+      if (phase === "searching" && (link !== "ready" || !hasSearchQuorum(situation()))) {
+        for (const peer of peers.values()) if (peer.state.status === "paused") invalidate(peer);
         search(retries + 1);
       } else {
         if (phase === "searching")
@@ -229,18 +255,21 @@ export function createOwnNote(deps: OwnNoteDeps) {
     });
   };
 
-  /** Refusals have the reference's words. */
-  const firstConfidant = async (): Promise<Outcome<void>> => {
+  /**
+   * Waits until at least one confidant holds the current version. Errors are worded as in the Go
+   * reference implementation.
+   */
+  const waitForConfidant = async (): Promise<Result<void>> => {
     if (peers.size < wantedConfidants && confidantsAmong(situation().peers).length === 0) {
-      const why = `need at least ${wantedConfidants} online peers, only found ${peers.size}`;
-      return refuse(`failed to auto-select confidants: ${why}`);
+      const reason = `need at least ${wantedConfidants} online peers, only found ${peers.size}`;
+      return err(`failed to auto-select confidants: ${reason}`);
     }
     await new Promise<void>((resolve) => {
-      onKept = resolve;
+      onReplicated = resolve;
       nara.after(firstConfidantTimeoutMs, resolve);
     });
-    if (keepers(situation()).length > 0) return accept(undefined);
-    return refuse(`only found 0 willing confidants, need ${wantedConfidants}`);
+    if (upToDateConfidants(situation()).length > 0) return ok(undefined);
+    return err(`only found 0 willing confidants, need ${wantedConfidants}`);
   };
 
   return {
@@ -250,46 +279,57 @@ export function createOwnNote(deps: OwnNoteDeps) {
     situation,
     step,
 
-    /** @param enough with `device`, the result is that of the device, and errors are sentences for the user */
-    async write(text: string, enough?: "device"): Promise<Outcome<void>> {
+    /**
+     * Saves a new version of the note. By default, resolves when a confidant has stored it.
+     *
+     * @param durability With `device`, resolves when the device has persisted the note, and errors
+     *   are localised. A device without storage still waits for a confidant.
+     */
+    async write(text: string, durability?: "device"): Promise<Result<void>> {
       if (utf8Length(text) > maxNoteBytes) {
-        return refuse(`a note may have at most ${maxNoteBytes} bytes`);
+        return err(`a note may have at most ${maxNoteBytes} bytes`);
       }
       notes = withText(notes, text, msOf(clock.nowNs()));
       if (phase === "recovering") phase = "settled";
       const stored = storeOnDevice();
       step();
-      const isWithConfidant = firstConfidant();
-      if (enough !== "device") return isWithConfidant;
+      const isWithConfidant = waitForConfidant();
+      if (durability !== "device") return isWithConfidant;
       if (nara.userData.isPersistent || (await isWithConfidant).ok) return stored;
-      return refuse(nara.texts().refusals.nobodyKeepsNote);
+      return err(nara.texts().commandErrors.noteNotReplicated);
     },
 
-    /** Only during the recovery, a copy without a request makes its sender a confidant. */
-    receiveCopy(given: ReturnedNote, from: string): void {
-      const state = openCopy(given, from);
-      if (phase === "recovering" && state.is === "holding") {
+    /** Handles an unsolicited copy. It makes its sender a confidant only during recovery. */
+    receiveCopy(returned: ReturnedNote, from: string): void {
+      const state = openCopy(returned, from);
+      if (phase === "recovering" && state.status === "holding") {
         if (peers.has(from)) setState(from, state);
         else earlySenders.add(from);
       }
       step();
     },
 
-    /** Its author may have restarted. Then it has lost its copy, and may have room again. */
-    heardHeyThere(name: string, ageMs: number): void {
-      if (!hasWork() || clock.monotonicMs() - ageMs < allDoubtedAtMs) return;
+    /**
+     * Handles a hey_there. Its sender may have restarted, in which case it has lost its copy and
+     * may have free capacity again.
+     */
+    handleHeyThere(name: string, ageMs: number): void {
+      if (!hasWork() || clock.monotonicMs() - ageMs < invalidatedAtMs) return;
       nara.after(keysKnownMs, () => {
         const peer = peers.get(name);
-        if (peer === undefined || (peer.state.is === "unasked" && !peer.pending)) return;
-        doubt(peer);
+        if (peer === undefined || (peer.state.status === "unasked" && !peer.pending)) return;
+        invalidate(peer);
         step();
       });
     },
 
-    /** The plaza has opened, or the mesh was lost or is back. Others may have restarted unnoticed. */
+    /**
+     * Handles a change in plaza or mesh connectivity. Invalidates all peer states, because
+     * neighbours may have restarted unnoticed.
+     */
     connectionChanged(): void {
       cancelReady?.();
-      link = nara.mesh.trouble() === "" ? "new" : "lost";
+      link = nara.mesh.unreachableReason() === "" ? "new" : "lost";
       if (link === "new") {
         cancelReady = nara.after(knownAfterMs, () => {
           link = "ready";
@@ -297,12 +337,12 @@ export function createOwnNote(deps: OwnNoteDeps) {
           step();
         });
       }
-      for (const peer of peers.values()) doubt(peer);
-      allDoubtedAtMs = clock.monotonicMs();
+      for (const peer of peers.values()) invalidate(peer);
+      invalidatedAtMs = clock.monotonicMs();
       deps.onChange();
     },
 
-    /** Sends the note to naras for the free places. Nobody waits for their answers. */
+    /** Sends the note to neighbours that can fill the free slots, without waiting for responses. */
     stop(): void {
       link = "lost";
       const { note } = notes;

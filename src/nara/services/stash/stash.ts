@@ -1,27 +1,27 @@
 /**
- * The stash: other naras keep a note for this one, and it keeps notes for them. The notes of
- * others are only in memory.
+ * The stash service. This nara backs up its encrypted note on other naras (its confidants), and is
+ * itself a confidant for other owners. Their notes are held only in memory.
  *
  * | received message | what this nara does |
  * |---|---|
- * | stash:store | keeps the note if it belongs to the sender, is newer, and there is room. Answers with the result |
- * | stash:request | sends the note back to its owner, and to nobody else |
- * | stash-refresh, or a hey_there of an owner | sends the note back without a request |
- * | stash:response | decrypts the note. The one that was written last counts |
+ * | stash:store | stores the note if the sender owns it, it is not older than the stored one, and there is capacity. Responds with the result |
+ * | stash:request | sends the note back, but only to its owner |
+ * | stash-refresh, or an owner's hey_there | sends the note back unsolicited |
+ * | stash:response | decrypts this nara's own note. The newest version wins |
  *
- * own-note.ts sees to it that the device and three naras keep the note of this nara.
+ * own-note.ts replicates this nara's note to the device and to three confidants.
  *
- * Sources: docs/reference/protocol/mesh-runtime-checkpoints.md §4;
- * docs/reference/differences.md, Stash.
+ * Sources: docs/reference/protocol/mesh-runtime-checkpoints.md §4; docs/reference/differences.md,
+ * Stash.
  */
 
 import * as v from "valibot";
 import { msOf, secondsOf } from "../../base/nanoseconds.ts";
-import { refuse } from "../../base/outcome.ts";
+import { err } from "../../base/result.ts";
 import { chau, heyThere } from "../../events/presence.ts";
 import { social } from "../../events/social.ts";
 import { reachableNeighbours } from "../../neighbours/neighbour.ts";
-import type { StashFigures } from "../../neighbours/status.ts";
+import type { StashStats } from "../../neighbours/status.ts";
 import { type Message, namePrefix } from "../../runtime/behaviour.ts";
 import {
   type Addressee,
@@ -30,7 +30,7 @@ import {
   type ServiceContext,
 } from "../../runtime/service.ts";
 import { command, query } from "../../runtime/service-api.ts";
-import { createKeeper, createNoteReturns, maxOwners, responseOf } from "./keeper.ts";
+import { createNoteReturns, createNoteStore, maxOwners, responseOf } from "./confidant.ts";
 import {
   createConfidantClient,
   createStashRefresh,
@@ -39,18 +39,21 @@ import {
   stashRequest,
   stashResponse,
   stashStore,
-  whyRequestIsInvalid,
+  validateRequestPayload,
 } from "./messages.ts";
-import { type Candidate, keepers, wantedConfidants } from "./note-plan.ts";
+import { type Candidate, upToDateConfidants, wantedConfidants } from "./note-plan.ts";
 import { createOwnNote } from "./own-note.ts";
 
-/** Start of the search for naras that do not use the plaza. */
+/** If the plaza has not opened after this time, the search for the note starts without it. */
 const withoutPlazaMs = 10_000;
-/** Time between two checks of the confidants. */
+/** The interval between checks of the confidants. */
 const checkPeriodMs = 15_000;
-/** Presence has handled a chau by then. */
+/** The delay after a chau, by which time the presence service has marked the sender as offline. */
 const afterChauMs = 1000;
-/** An older hey_there was recovered from others. Its author has not just returned. */
+/**
+ * An older hey_there is a historical event fetched from a peer, and does not mean that its author
+ * has just returned.
+ */
 const maxHeyThereAgeNs = 300_000_000_000n;
 
 export type Stash = ApiOf<typeof stashService>;
@@ -62,10 +65,10 @@ export const stashService = builtInService({
   viewIntervalMs: 500,
   setup(nara) {
     const { me, clock, settings } = nara;
-    const room = (): number => maxOwners(settings.memory.mode);
-    const keeper = createKeeper(room, nara.trust.tierOf);
-    const keepsNoteOf = (name: string): boolean => keeper.of(name) !== undefined;
-    const stashRefresh = nara.register(createStashRefresh(keepsNoteOf));
+    const capacity = (): number => maxOwners(settings.memory.mode);
+    const noteStore = createNoteStore(capacity, nara.trust.tierOf);
+    const hasNoteOf = (name: string): boolean => noteStore.of(name) !== undefined;
+    const stashRefresh = nara.register(createStashRefresh(hasNoteOf));
 
     const candidates = (): readonly Candidate[] =>
       reachableNeighbours(nara, nara).flatMap(({ name, status }) => {
@@ -75,46 +78,46 @@ export const stashService = builtInService({
       });
 
     const nowS = (): number => secondsOf(clock.nowNs());
-    const returns = createNoteReturns(nara, keeper);
-    nara.onErased(keeper.delete);
+    const returns = createNoteReturns(nara, noteStore);
+    nara.onErased(noteStore.delete);
     settings.onMemoryChange(nara.viewChanged);
     const own = createOwnNote({
       nara,
       mayHaveNote: settings.mayHaveNote,
       confidantClient: createConfidantClient(nara),
       candidates,
-      askPlaza() {
+      broadcastRequest() {
         if (nara.plaza.isOpen()) nara.emit(stashRefresh, { owner_id: me.id, owner: me.name });
       },
       onChange: nara.viewChanged,
     });
-    const confidants = () => keepers(own.situation()).map(({ name }) => name);
+    const confidants = () => upToDateConfidants(own.situation()).map(({ name }) => name);
 
     // ── Notes of others ──────────────────────────────────────────────────────────────────────
 
-    nara.answer(stashStore, (message) => {
+    nara.onRequest(stashStore, (message) => {
       const { owner_id } = message.payload;
       const owner = authorOf(message);
-      const outcome = keeper.store(owner, message.payload, nowS());
-      const ack = { owner_id, stored_at: nowS(), success: outcome.ok };
-      if (!outcome.ok) {
-        nara.drops.count(outcome.refusal.reason);
-        nara.log.info(`refuses the note of ${owner.name}: ${outcome.refusal.why}`);
-        return { ...ack, reason: outcome.refusal.why };
+      const result = noteStore.store(owner, message.payload, nowS());
+      const ack = { owner_id, stored_at: nowS(), success: result.ok };
+      if (!result.ok) {
+        nara.drops.count(result.error.reason);
+        nara.log.info(`rejected the note of ${owner.name}: ${result.error.message}`);
+        return { ...ack, reason: result.error.message };
       }
-      nara.log.info(`keeps a note for ${owner.name}`);
-      if (outcome.value.isNew) emitStashStored(nara, owner.name);
+      nara.log.info(`stored a note for ${owner.name}`);
+      if (result.value.isNew) emitStashStored(nara, owner.name);
       nara.viewChanged();
       return { ...ack, reason: "" };
     });
 
-    nara.answer(stashRequest, (message) => {
+    nara.onRequest(stashRequest, (message) => {
       const { owner_id, request_id } = message.payload;
       const isOwn =
-        whyRequestIsInvalid(message.payload) === undefined && owner_id === message.fromId;
+        validateRequestPayload(message.payload) === undefined && owner_id === message.fromId;
       if (!isOwn) nara.drops.count(owner_id === "" ? "invalid" : "not_its_author");
-      const kept = isOwn ? keeper.of(message.from) : undefined;
-      return responseOf(owner_id, request_id, kept);
+      const note = isOwn ? noteStore.of(message.from) : undefined;
+      return responseOf(owner_id, request_id, note);
     });
 
     nara.on(stashRefresh, ({ payload, from, fromId }) => {
@@ -126,7 +129,7 @@ export const stashService = builtInService({
       const { From: name } = payload;
       if (clock.nowNs() - tsNs > maxHeyThereAgeNs) return;
       returns.pushAfterRestart(name);
-      own.heardHeyThere(name, msOf(clock.nowNs() - tsNs));
+      own.handleHeyThere(name, msOf(clock.nowNs() - tsNs));
     });
 
     // ── The note of this nara ────────────────────────────────────────────────────────────────
@@ -136,61 +139,64 @@ export const stashService = builtInService({
     });
 
     nara.on(stashResponse, (message) => {
-      const given = readReturnedNote(message.payload);
+      const note = readReturnedNote(message.payload);
       if (message.payload.owner_id !== me.id) nara.drops.count("not_for_me");
-      else if (given !== undefined) own.receiveCopy(given, message.from);
+      else if (note !== undefined) own.receiveCopy(note, message.from);
     });
 
-    let meshTrouble = nara.mesh.trouble();
+    let meshError = nara.mesh.unreachableReason();
     const stopListening = nara.mesh.onChange(() => {
-      const before = meshTrouble;
-      meshTrouble = nara.mesh.trouble();
-      if (meshTrouble !== before) own.connectionChanged();
+      const before = meshError;
+      meshError = nara.mesh.unreachableReason();
+      if (meshError !== before) own.connectionChanged();
     });
 
-    const figures = (): StashFigures => ({
-      stored: keeper.count,
-      bytes: keeper.bytes,
+    const stats = (): StashStats => ({
+      stored: noteStore.count,
+      bytes: noteStore.bytes,
       confidants: confidants().length,
     });
 
     return {
       write: own.write,
       note: own.note,
-      figures,
-      /** Whether this nara keeps a note for the nara with this name. */
-      keepsNoteOf,
+      stats,
+      /** Returns whether this nara stores a note for the given name. */
+      hasNoteOf,
       views: {
-        /** The page requests the text of the note with a command. */
+        /** The view omits the note's text, which pages fetch with `readNote`. */
         stash: () => ({
-          /** The nara still asks others for a note of an earlier run. */
+          /** Whether the nara is still searching for a note from an earlier run. */
           isSearching: own.isSearching(),
-          /** When the note was written; 0 if there is none. */
+          /** When the note was written, or 0 if there is no note. */
           savedAtMs: own.note()?.savedAtMs ?? 0,
-          /** There is an older version that the user has not replaced. */
+          /** Whether there is a concurrent older version that the user has not overwritten. */
           hasEarlier: own.earlier() !== undefined,
-          /** The naras that keep the current version of the note, sorted. */
+          /** The names of the confidants that hold the current version, sorted. */
           confidants: confidants().sort(),
-          /** Number of naras that should keep it. */
+          /** The target number of confidants. */
           wanted: wantedConfidants,
-          /** Notes that are kept for others. `room` is the largest number of owners. */
-          keeping: { owners: keeper.count, bytes: keeper.bytes, room: room() },
+          /** The notes stored for other naras. `capacity` is the maximum number of owners. */
+          keeping: { owners: noteStore.count, bytes: noteStore.bytes, capacity: capacity() },
         }),
       },
       commands: {
         /**
-         * Replaces the note and its earlier version. Succeeds when the device has persisted it or, without a
-         * device, a confidant has it. So it needs no connection.
+         * Saves a note, superseding all known versions. Succeeds when the device has persisted it,
+         * so it works offline. Without device storage, succeeds when a confidant has stored it.
          */
         writeNote: command({
           takes: [v.string()],
           sends: false,
           run: (text: string) =>
-            nara.settings.manners.readOnly
-              ? refuse(nara.texts().refusals.readOnly)
+            nara.settings.preferences.readOnly
+              ? err(nara.texts().commandErrors.readOnly)
               : own.write(text, "device"),
         }),
-        /** `earlier` is an older version that the user has not replaced. */
+        /**
+         * Returns the note, and as `earlier` a concurrent older version that the user has not
+         * overwritten.
+         */
         readNote: query([], () => ({ note: own.note(), earlier: own.earlier() })),
       },
       start() {
@@ -212,8 +218,8 @@ export const stashService = builtInService({
 const authorOf = ({ from, fromId }: Message): Addressee => ({ name: from, id: fromId });
 
 /**
- * Emits an event that adds to the clout of both naras (docs/reference/protocol/events-and-ledger.md §8,
- * Clout), once for each owner.
+ * Emits the event that adds to the clout of both confidant and owner
+ * (docs/reference/protocol/events-and-ledger.md §8, Clout). Called only for an owner's first note.
  */
 function emitStashStored(nara: ServiceContext, owner: string): void {
   nara.emit(social, {

@@ -1,9 +1,9 @@
 import { expect, test } from "vitest";
 import { createIdleNara } from "../../testing/idle-nara.ts";
-import type { Souvenir } from "./album.ts";
+import type { AlbumItem } from "./album.ts";
 
 const { name, id, aura, personality } = createIdleNara().me();
-const souvenir = (atMs: number, kind: Souvenir["kind"] = "game"): Souvenir => ({
+const albumItem = (atMs: number, kind: AlbumItem["kind"] = "game"): AlbumItem => ({
   id: `${kind} ${atMs}`,
   kind,
   nara: { name, id, aura, personality },
@@ -13,32 +13,32 @@ const souvenir = (atMs: number, kind: Souvenir["kind"] = "game"): Souvenir => ({
   marks: [],
 });
 
-test("souvenirs of several pages and devices are listed once, newest first", async () => {
+test("items from several pages and devices are listed once, newest first", async () => {
   const [phone, laptop] = [createIdleNara(), createIdleNara()];
-  await phone.addSouvenirs([souvenir(1), souvenir(2)]);
-  await phone.addSouvenirs([{ ...souvenir(1), text: "ignored" }]);
-  await laptop.addSouvenirs([souvenir(2), souvenir(3)]);
+  await phone.addAlbumItems([albumItem(1), albumItem(2)]);
+  await phone.addAlbumItems([{ ...albumItem(1), text: "ignored" }]);
+  await laptop.addAlbumItems([albumItem(2), albumItem(3)]);
   const { revision } = phone.view().album;
   await phone.runtime.userData.merge([...laptop.runtime.userData.records.values()]);
   expect(phone.view().album.revision).not.toBe(revision);
-  expect(await phone.listSouvenirs()).toMatchObject({
-    value: [souvenir(3), souvenir(2), souvenir(1)],
+  expect(await phone.listAlbumItems()).toMatchObject({
+    value: [albumItem(3), albumItem(2), albumItem(1)],
   });
 });
 
-test("the album never drops a souvenir", async () => {
+test("the album never evicts an item", async () => {
   const nara = createIdleNara();
-  const games = Array.from({ length: 600 }, (_, at) => souvenir(at + 2));
-  await nara.addSouvenirs([souvenir(0, "postcard"), souvenir(1)]);
-  await nara.addSouvenirs(games);
-  expect(await nara.listSouvenirs()).toMatchObject({
-    value: [...games.reverse(), souvenir(1), souvenir(0, "postcard")],
+  const games = Array.from({ length: 600 }, (_, index) => albumItem(index + 2));
+  await nara.addAlbumItems([albumItem(0, "postcard"), albumItem(1)]);
+  await nara.addAlbumItems(games);
+  expect(await nara.listAlbumItems()).toMatchObject({
+    value: [...games.reverse(), albumItem(1), albumItem(0, "postcard")],
   });
 });
 
-test("a resident's postcard is in the album, but does not turn sync on", async () => {
+test("a resident's postcard is stored in the album, but does not enable sync", async () => {
   const nara = createIdleNara();
-  await nara.addSouvenirs([souvenir(1, "resident-postcard")]);
-  expect(await nara.listSouvenirs()).toMatchObject({ value: [souvenir(1, "resident-postcard")] });
+  await nara.addAlbumItems([albumItem(1, "resident-postcard")]);
+  expect(await nara.listAlbumItems()).toMatchObject({ value: [albumItem(1, "resident-postcard")] });
   expect(nara.view().sync.hasUserData).toBe(false);
 });

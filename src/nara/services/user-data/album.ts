@@ -1,21 +1,22 @@
 /**
- * The album's souvenirs, with one immutable record for each. None is ever deleted. Pages create them from
- * what the view shows.
+ * Stores the user's album: permanent records of postcards, stamps, games and checkpoints, which the
+ * ledger would eventually forget. Each item is one immutable record, and is never deleted. Pages
+ * create the items from the view.
  */
 
 import * as v from "valibot";
-import { accept } from "../../base/outcome.ts";
+import { ok } from "../../base/result.ts";
 import { builtInService } from "../../runtime/service.ts";
 import { command } from "../../runtime/service-api.ts";
 import { collection } from "../../user-data/records.ts";
 
 const aura = v.object({ primary: v.string(), secondary: v.string() });
 
-export const souvenirSchema = v.object({
-  /** Unique among all souvenirs. It starts with the kind. */
+export const albumItemSchema = v.object({
+  /** A unique id that starts with the item's kind. */
   id: v.string(),
   kind: v.picklist(["postcard", "resident-postcard", "stamp", "game", "checkpoint"]),
-  /** The nara that it belongs to, as it was then. */
+  /** A snapshot of the nara that the item belongs to. */
   nara: v.object({
     name: v.string(),
     id: v.string(),
@@ -27,49 +28,55 @@ export const souvenirSchema = v.object({
     }),
   }),
   atMs: v.number(),
-  /** When a postcard was sent; 0 for other kinds. */
+  /** When a postcard was sent, or 0 for other kinds. */
   sentAtMs: v.number(),
   /**
-   * The message of a postcard that returned, or that the person has answered; otherwise "".
-   * Earlier versions stored an English text for games and checkpoints.
+   * The text of a postcard that returned, or that the user replied to. Otherwise "", except that
+   * earlier versions stored an English text for games and checkpoints.
    */
   text: v.string(),
   /**
-   * The proven author of the postcard that the user has answered. Earlier versions stored the name
-   * on the card without proof, so a quote without this key is attributed to nobody.
+   * The verified key of the author of a postcard that the user replied to. Earlier versions stored
+   * an unverified name, so a quote without this key is shown without an author.
    */
   authorKey: v.optional(v.string()),
-  /** Only checkpoints have them, except those that earlier versions stored. */
+  /** A checkpoint's statistics. Absent for other kinds, and in items stored by earlier versions. */
   figures: v.optional(
     v.object({ restarts: v.number(), uptimeS: v.number(), firstSeenAtMs: v.number() }),
   ),
+  /** The naras that took part, such as the carriers of a postcard or the voters of a checkpoint. */
   marks: v.array(
     v.object({
       nara: v.string(),
-      /** Empty strings if it was unknown. */
+      /** The colours are "" if the nara's aura was unknown. */
       aura,
       stamp: v.string(),
       atMs: v.number(),
-      /** "" for all kinds but postcards. */
+      /** The signature of a postcard's hop, or "" for other kinds. */
       signature: v.string(),
     }),
   ),
 });
-export type Souvenir = v.InferOutput<typeof souvenirSchema>;
+export type AlbumItem = v.InferOutput<typeof albumItemSchema>;
 
-export const souvenirs = collection("souvenirs", souvenirSchema);
-/** These arrive without any action of the user. */
-const residentPostcards = collection("resident-postcards", souvenirSchema, { isAutomatic: true });
-const collections = [souvenirs, residentPostcards];
+export const albumItems = collection("souvenirs", albumItemSchema);
+/**
+ * Postcards from residents. The user's first write normally enables sync with the server, but these
+ * postcards arrive without any user action. They therefore have their own collection, in which
+ * `isAutomatic` prevents that.
+ */
+const residentPostcards = collection("resident-postcards", albumItemSchema, { isAutomatic: true });
+const collections = [albumItems, residentPostcards];
 
-const newestFirst = (a: Souvenir, b: Souvenir): number => b.atMs - a.atMs || (a.id < b.id ? -1 : 1);
+const newestFirst = (a: AlbumItem, b: AlbumItem): number =>
+  b.atMs - a.atMs || (a.id < b.id ? -1 : 1);
 
 export const albumService = builtInService({
   name: "album",
   setup(nara) {
     const { userData } = nara;
-    const list = (): Souvenir[] =>
-      collections.flatMap((source) => userData.entries(source).map(([, souvenir]) => souvenir));
+    const list = (): AlbumItem[] =>
+      collections.flatMap((source) => userData.entries(source).map(([, item]) => item));
     let revision = 0;
     for (const source of collections)
       userData.watch(source, (ids) => {
@@ -77,30 +84,29 @@ export const albumService = builtInService({
         nara.viewChanged();
       });
 
-    const addSouvenirs = (found: readonly Souvenir[]) =>
+    const addAlbumItems = (items: readonly AlbumItem[]) =>
       userData.update((transaction) => {
-        for (const souvenir of found) {
-          const target = souvenir.kind === "resident-postcard" ? residentPostcards : souvenirs;
-          if (userData.get(target, souvenir.id) === undefined)
-            transaction.set(target, souvenir.id, souvenir);
+        for (const item of items) {
+          const target = item.kind === "resident-postcard" ? residentPostcards : albumItems;
+          if (userData.get(target, item.id) === undefined) transaction.set(target, item.id, item);
         }
       });
 
     return {
-      /** The souvenirs are too large for the view. `revision` changes whenever they do. */
+      /** The items are too large for the view. Pages refetch them when `revision` changes. */
       views: { album: () => ({ revision }) },
       commands: {
-        /** Returns all souvenirs, newest first. */
-        listSouvenirs: command({
+        /** Returns all items, newest first. */
+        listAlbumItems: command({
           takes: [],
           sends: false,
-          run: () => userData.transact(() => accept(list().sort(newestFirst))),
+          run: () => userData.transact(() => ok(list().sort(newestFirst))),
         }),
-        /** Idempotent: a souvenir whose id is known is ignored. */
-        addSouvenirs: command({
-          takes: [v.array(souvenirSchema)],
+        /** Adds items to the album. Idempotent: an item whose id already exists is ignored. */
+        addAlbumItems: command({
+          takes: [v.array(albumItemSchema)],
           sends: false,
-          run: addSouvenirs,
+          run: addAlbumItems,
         }),
       },
     };

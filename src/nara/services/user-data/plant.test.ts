@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { createIdleNara } from "../../testing/idle-nara.ts";
 import { syncSetting } from "../../user-data/records.ts";
 
-test("visits on two devices add up, each day counts once, and they do not turn sync on", async () => {
+test("visits on two devices are merged, each day counts once, and visits do not enable sync", async () => {
   const [phone, laptop] = [createIdleNara(), createIdleNara()];
   await phone.growPlant([10, 11, 40]);
   await laptop.growPlant([40, 41]);

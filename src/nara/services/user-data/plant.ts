@@ -1,6 +1,7 @@
 /**
- * The plant beside the nara grows one step on each day with a visit. The days are a grow-only set, so
- * the visits of all devices add up, a day counts once, and a new device cannot reset the plant.
+ * Tracks the plant that is drawn beside the nara. It grows one step for each day on which the user
+ * opens the app. The days form a grow-only set (a CRDT), so visits on all devices merge, each day
+ * counts once, and a new device cannot reset the plant.
  */
 
 import * as v from "valibot";
@@ -8,7 +9,10 @@ import { builtInService } from "../../runtime/service.ts";
 import { command } from "../../runtime/service-api.ts";
 import { collection } from "../../user-data/records.ts";
 
-/** The id is the number of the day in the user's calendar. */
+/**
+ * The set of visit days. A record's id is the number of days since 1970-01-01 in the user's time
+ * zone.
+ */
 export const plantDays = collection("plant-days", v.literal(true), { isAutomatic: true });
 
 export const plantService = builtInService({
@@ -19,13 +23,13 @@ export const plantService = builtInService({
     return {
       views: { plant: () => ({ steps: Math.max(0, userData.ids(plantDays).length - 1) }) },
       commands: {
-        /** Records visits on these days, which are counted from 1970. */
+        /** Records visits on these days (days since 1970-01-01). Idempotent. */
         growPlant: command({
           takes: [v.array(v.pipe(v.number(), v.integer()))],
           sends: false,
           run: (days: readonly number[]) =>
             userData.update((transaction) => {
-              // With a fixed timestamp, all devices create identical records.
+              // The fixed timestamp 0 makes all devices create identical records.
               for (const day of days) transaction.set(plantDays, String(day), true, 0);
             }),
         }),

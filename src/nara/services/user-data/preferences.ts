@@ -1,9 +1,12 @@
-/** The user's nickname and preferences. Each is its own record, so changes from two devices merge. */
+/**
+ * Stores the user's nickname and preferences, and applies them to the running nara. Each preference
+ * is a separate record, so that changes on two devices merge.
+ */
 
 import * as v from "valibot";
 import { quietHoursSchema } from "../../base/schemas.ts";
 import { cleanNickname } from "../../codec/written-text.ts";
-import type { Manners } from "../../identity/manners.ts";
+import type { NaraPreferences } from "../../identity/preferences.ts";
 import { builtInService } from "../../runtime/service.ts";
 import { command } from "../../runtime/service-api.ts";
 import { collection } from "../../user-data/records.ts";
@@ -18,7 +21,10 @@ const preferencesSchema = v.object({
   quietHours: v.exactOptional(quietHoursSchema),
 });
 
-/** The id is the name of a preference, and the value is an object with only that member. */
+/**
+ * One record per preference. The id is the preference's name, and the value is an object with only
+ * that member.
+ */
 export const preferences = collection("preferences", preferencesSchema);
 
 export const preferencesService = builtInService({
@@ -28,17 +34,17 @@ export const preferencesService = builtInService({
     const { userData, settings } = nara;
     userData.watch(preferences, (names) => {
       const changes = names.map((name) => userData.get(preferences, name));
-      presence.setManners(Object.assign({}, settings.manners, ...changes));
+      presence.setPreferences(Object.assign({}, settings.preferences, ...changes));
       nara.viewChanged();
     });
     return {
-      views: { preferences: () => settings.manners },
+      views: { preferences: () => settings.preferences },
       commands: {
-        /** Changes the given preferences, and leaves the others alone. */
+        /** Updates the given preferences, and leaves the others unchanged. */
         setPreferences: command({
           takes: [preferencesSchema],
           sends: false,
-          run: (changes: Partial<Manners>) =>
+          run: (changes: Partial<NaraPreferences>) =>
             userData.update((transaction) => {
               for (const [name, value] of Object.entries(changes))
                 transaction.set(preferences, name, { [name]: value });

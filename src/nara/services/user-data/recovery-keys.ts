@@ -1,13 +1,15 @@
 /**
- * Wraps the soul with recovery keys (docs/explanation/devices.md). The sync service registers the results
- * at the server. The keys of the cookie and the link are derived from the soul, so all devices share one
- * entry for each.
+ * Manages the recovery keys with which a user can restore the soul: a cookie, a link, and passkeys
+ * (docs/explanation/devices.md). Each key wraps (encrypts) a copy of the soul, and the sync service
+ * uploads these copies to the server. The cookie key and the link key are derived from the soul
+ * with HKDF, so they are the same on all of the user's devices, and each needs only one wrapped
+ * copy.
  */
 import { hkdf } from "@noble/hashes/hkdf.js";
 import { sha256 } from "@noble/hashes/sha2.js";
 import { bytesToHex } from "@noble/hashes/utils.js";
 import * as v from "valibot";
-import { accept } from "../../base/outcome.ts";
+import { ok } from "../../base/result.ts";
 import { sha256Hex } from "../../codec/sha256.ts";
 import { utf8 } from "../../codec/utf8.ts";
 import { wrapSoul } from "../../identity/seal.ts";
@@ -19,7 +21,10 @@ import { wrappedSouls } from "./sync.ts";
 export interface RecoveryKeysView {
   readonly passkeys: number;
   readonly hasLink: boolean;
-  /** The user has responded to the one-time offer of a passkey or link, on any device. */
+  /**
+   * Whether the user has responded, on any device, to the one-time prompt to set up a passkey or
+   * link.
+   */
   readonly isOfferClosed: boolean;
 }
 
@@ -29,7 +34,8 @@ export const recoveryKeysService = builtInService({
   name: "recovery-keys",
   setup(nara) {
     const { identity, userData } = nara;
-    // A soul can be imported under another name, and the wrapped soul contains the name.
+    // The name is part of the derivation, because the wrapped soul contains the name, and the same
+    // soul can be imported under another name.
     const deriveKey = (purpose: string): string =>
       bytesToHex(
         hkdf(
@@ -58,18 +64,19 @@ export const recoveryKeysService = builtInService({
         const id = sha256Hex(key);
         if (userData.get(wrappedSouls, id) === undefined)
           transaction.set(wrappedSouls, id, wrapSoul(identity, key, nara.random));
-        return accept(key);
+        return ok(key);
       });
 
     userData.watch(wrappedSouls, () => nara.viewChanged());
     userData.watch(closedOffers, () => nara.viewChanged());
     return {
       views: { recoveryKeys: view },
-      // Adding a key is idempotent, returns the key, and turns sync on unless the user has turned it off.
+      // Adding a key is idempotent and returns the key. It also enables sync, unless the user has
+      // disabled it.
       commands: {
         addCookieKey: command({ takes: [], sends: false, run: () => addKey(cookieKey) }),
         addLinkKey: command({ takes: [], sends: false, run: () => addKey(linkKey) }),
-        /** Takes the PRF output of a passkey, in hex. */
+        /** Adds a passkey. The argument is the output of the WebAuthn PRF extension, in hex. */
         addPasskey: command({
           takes: [v.pipe(v.string(), v.regex(/^[0-9a-f]{64}$/))],
           sends: false,

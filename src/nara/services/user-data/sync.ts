@@ -1,12 +1,12 @@
 /**
- * Keeps the server's encrypted copy of the user data up to date (docs/explanation/sync.md). It syncs
- * after each change, after each reconnect, and every few minutes.
+ * Synchronises the user data with its encrypted copy on the server (docs/explanation/sync.md). Sync
+ * runs after each change, after each reconnect, and every five minutes.
  */
 
 import * as v from "valibot";
 import { msOf } from "../../base/nanoseconds.ts";
-import { accept, type Outcome, refuse } from "../../base/outcome.ts";
 import type { Cancel } from "../../base/ports.ts";
+import { err, ok, type Result } from "../../base/result.ts";
 import { waitAtMost } from "../../base/retry.ts";
 import { createTextCipher } from "../../identity/seal.ts";
 import { createBackgroundTask } from "../../runtime/background-task.ts";
@@ -16,15 +16,17 @@ import { collection, syncSetting } from "../../user-data/records.ts";
 import { createReplication, type SyncResult } from "../../user-data/replication.ts";
 
 /**
+ * The state of sync.
+ *
  * | state | meaning |
  * |---|---|
- * | empty | the user has not named or made anything yet |
+ * | empty | the user has not created any data yet |
  * | syncing | changes are being exchanged |
  * | synced | the server has everything that this device has |
  * | offline | the server or the device's storage is failing. Sync is retried |
- * | quota | the server has no capacity for the latest changes. They are safe on the device |
- * | off | the user has turned sync off, and the server's copy is deleted |
- * | unsupported | there is no server, or its operator has turned sync off |
+ * | quota | the server has no capacity for the latest changes. They are still stored on the device |
+ * | off | the user has disabled sync, and the server's copy has been deleted |
+ * | unsupported | there is no server, or its operator has disabled sync |
  */
 export type SyncState =
   | "empty"
@@ -35,27 +37,34 @@ export type SyncState =
   | "off"
   | "unsupported";
 
-/** `durable`: the changes are in the synced copy or, without sync, on the device. `volatile`: there is neither. */
+/**
+ * The result of a flush. `durable`: the changes are on the server or, without sync, persisted on
+ * the device. `volatile`: there is neither sync nor device storage.
+ */
 type FlushResult = "durable" | "volatile" | "offline" | "quota";
 
 export interface SyncView {
   readonly state: SyncState;
-  /** False if the user has turned sync off, even if the server does not know it yet. */
+  /** False if the user has disabled sync, even if the server has not been told yet. */
   readonly isEnabled: boolean;
-  /** Whether the user has named or made anything. Unlike `empty`, it is also known without a server. */
+  /**
+   * Whether the user has created any data. Unlike the state `empty`, this is also known without a
+   * server.
+   */
   readonly hasUserData: boolean;
-  /** When the state was last `synced` since the nara started, in Unix milliseconds. */
+  /** When sync last succeeded, in Unix milliseconds. Undefined if it has not since startup. */
   readonly syncedAtMs: number | undefined;
 }
 
 /**
- * The soul, encrypted with a recovery key, under the SHA-256 of that key. These are user data so that
- * every device renews the server's entries, and restores them if the server has lost them.
+ * Copies of the soul, each encrypted with a recovery key (a cookie, link or passkey). The record id
+ * is the SHA-256 hash of that key. The copies are stored as user data, so that every device can
+ * renew them on the server, or restore them if the server has lost them.
  */
 export const wrappedSouls = collection("wrapped-souls", v.string());
 
 const intervalMs = 300_000;
-/** How long a stopping nara waits for its last changes to be uploaded. */
+/** How long shutdown waits for the last changes to be uploaded. */
 const flushTimeoutMs = 2000;
 
 export type Sync = ApiOf<typeof syncService>;
@@ -67,7 +76,7 @@ export const syncService = builtInService({
     const cipher = createTextCipher(nara.identity.soul.seed, "nara:sync:v1", nara.random);
     const replication = createReplication({ userData, server, cipher, random: nara.random });
     const isEnabled = (): boolean | undefined => userData.get(syncSetting, "enabled");
-    /** The wrapped souls that were sent on this connection. */
+    /** The wrapped souls that have been sent to the server on the current connection. */
     const registered = new Map<string, string | null>();
     let state: SyncState = "syncing";
     let syncedAtMs: number | undefined;
@@ -88,20 +97,21 @@ export const syncService = builtInService({
         if (!response.ok) return response;
         registered.set(id, wrappedSoul);
       }
-      return accept(undefined);
+      return ok(undefined);
     };
 
     const exchange = async (): Promise<SyncState> => {
       const pulled = await replication.pull();
-      hasPulled = pulled.ok || pulled.refusal === "unsupported";
-      if (!pulled.ok) return stateAfter(pulled.refusal);
+      hasPulled = pulled.ok || pulled.error === "unsupported";
+      if (!pulled.ok) return stateAfter(pulled.error);
       const isOn = isEnabled();
       if (isOn === undefined) return "empty";
-      // Both steps always run, so that a quota on one does not hold up the other.
+      // Run both steps before checking for errors, so that a quota error in one does not block the
+      // other.
       const renewed = await registerWrappedSouls();
       const pushed = await (isOn ? replication.push() : replication.deleteCopy());
-      if (!pushed.ok) return stateAfter(pushed.refusal);
-      if (!renewed.ok) return stateAfter(renewed.refusal);
+      if (!pushed.ok) return stateAfter(pushed.error);
+      if (!renewed.ok) return stateAfter(renewed.error);
       return isOn ? "synced" : "off";
     };
 
@@ -118,33 +128,38 @@ export const syncService = builtInService({
       if (!(await task.run())) return "offline";
       if (state === "off" || state === "unsupported")
         return userData.isPersistent ? "durable" : "volatile";
-      // The quota may have rejected only a recovery key.
+      // If no changes are pending, the quota error concerned only a recovery key.
       return state === "quota" && replication.hasPending() ? "quota" : "durable";
     };
 
-    const syncNow = async (): Promise<Outcome<void>> => {
+    const syncNow = async (): Promise<Result<void>> => {
       const result = await flush();
-      const { refusals, userData: texts } = nara.texts();
-      // Unlike mail, a new passkey or link also depends on its recovery key.
-      if (result === "durable") return state === "quota" ? refuse(texts.quota) : accept(undefined);
+      const { commandErrors, userData: texts } = nara.texts();
+      // Fail even if only a recovery key hit the quota, because the caller may have just added a
+      // passkey or link.
+      if (result === "durable") return state === "quota" ? err(texts.quota) : ok(undefined);
       const errors = {
-        offline: refusals.notConnected,
+        offline: commandErrors.notConnected,
         quota: texts.quota,
         volatile: texts.notStored,
       };
-      return refuse(errors[result]);
+      return err(errors[result]);
     };
 
     return {
-      /** Resolves with whether this device has merged the server's copy on the current connection. */
+      /**
+       * Pulls the server's copy unless that has happened on the current connection. Resolves to
+       * whether the copy has been merged.
+       */
       async ensurePulled(): Promise<boolean> {
         if (!hasPulled) await task.run();
         return hasPulled;
       },
-      /** Syncs all changes so far, and resolves with the outcome. */
+      /** Syncs all changes made so far, and resolves with the result. */
       flush,
       async start() {
-        // Later services start with the user's data. If it cannot be read, the task retries.
+        // Load first, so that later services start with the user's data. If loading fails, the sync
+        // task retries it.
         await userData.load();
         userData.onChange(() => {
           if (isEnabled() && (state === "synced" || state === "empty")) enter("syncing");
@@ -172,9 +187,15 @@ export const syncService = builtInService({
         }),
       },
       commands: {
-        /** Resolves when the server has all changes so far. Without sync, the device must have them. */
+        /**
+         * Resolves when the server has all changes made so far or, without sync, when the device
+         * has persisted them.
+         */
         syncNow: command({ takes: [], sends: false, run: syncNow }),
-        /** Applies to all devices. Turning sync off deletes the server's copy and its recovery keys. */
+        /**
+         * Enables or disables sync on all devices. Disabling it deletes the user data and the
+         * recovery entries on the server.
+         */
         setSyncEnabled: command({
           takes: [v.boolean()],
           sends: false,
@@ -186,5 +207,5 @@ export const syncService = builtInService({
   },
 });
 
-const stateAfter = (error: Extract<SyncResult, { ok: false }>["refusal"]): SyncState =>
+const stateAfter = (error: Extract<SyncResult, { ok: false }>["error"]): SyncState =>
   error === "quota" || error === "unsupported" ? error : "offline";

@@ -1,6 +1,10 @@
 /**
- * The frame in which the readers of a website are naras (docs/explanation/embedding.md). Its address is
- * `/village/VILLAGE`, or `/village/VILLAGE?count` to show only how many they are.
+ * The entry point of the iframe that shows a website village: a separate plaza on which the
+ * visitors of an embedding website meet. Each visitor is represented by a guest, which is a nara
+ * created for that website. The guest is independent of any nara that the visitor has in the app
+ * (docs/explanation/embedding.md).
+ *
+ * The URL is `/village/VILLAGE`, or `/village/VILLAGE?count` to report only the number of visitors.
  */
 
 import { createEffect, createMemo, createSignal, on, onCleanup, Show } from "solid-js";
@@ -9,10 +13,10 @@ import type { Cancel } from "../../../nara/base/ports.ts";
 import { addressOf, decodeSubject } from "../../../shared/addresses.ts";
 import { scenerySvg } from "../../../shared/creature/scenery.ts";
 import { shortName } from "../../../shared/short-name.ts";
-import { guestWorker } from "../../../worker/base/worker-names.ts";
+import { guestWorkerName } from "../../../worker/base/worker-names.ts";
 import { connectToHost } from "../../../worker/page/connect.ts";
 import { applyAura } from "../../base/apply-aura.ts";
-import { addressOfFrame, followNews } from "../../base/embedding.ts";
+import { iframePathOf, subscribeToNara } from "../../base/embedding.ts";
 import { linkWithSecret } from "../../base/navigation.tsx";
 import {
   createPageContext,
@@ -23,31 +27,32 @@ import {
   useTexts,
 } from "../../base/page-context.ts";
 import { listen } from "../../base/scoped.ts";
-import { type CommandAnswer, createAnswer } from "../../components/answer.tsx";
-import { Part } from "../../components/part.tsx";
+import { Boundary } from "../../components/boundary.tsx";
+import { type CommandFeedback, createFeedback } from "../../components/feedback.tsx";
 import { newLinkCode, sendSoul } from "../../features/devices/link-code.ts";
-import { followHostPage, languageOfFrame, observeLeastHeight, tellHostPage } from "../host-page.ts";
-import { Readers } from "./readers.tsx";
+import { followHostPage, languageOfFrame, observeMinHeight, postToHostPage } from "../host-page.ts";
+import { Guests } from "./guests.tsx";
 import { hereText, neighboursIn } from "./shown-in-village.ts";
 
-/** How long my nara waves if the website wants it. */
+/** How long the guest waves after the website has called `wave()`. */
 const waveMs = 4000;
 
 /**
- * The guest of this reader, and the naras of the others who read the website now.
+ * Shows this visitor's guest, and the guests of the other current visitors.
  *
- * @param props.isCount shows nothing, and only tells the website how many readers are here
+ * @param props.isCount if true, renders nothing and only posts the number of visitors to the
+ *   website
  */
 const Village = (props: { readonly name: string; readonly isCount: boolean }) => {
   const page = usePage();
   const { client, flags } = page;
   const texts = useTexts("village");
   const common = useTexts("common");
-  const answer = createAnswer();
+  const feedback = createFeedback();
   const isHere = createMemo(() => client.host().status === "running");
-  const guest = createKeptGuest(page, answer, isHere);
+  const guest = createGuestAdoption(page, feedback, isHere);
   const [isWaving, setWaving] = createSignal(false);
-  const [leastHeight, setLeastHeight] = createSignal(0);
+  const [minHeight, setMinHeight] = createSignal(0);
   const [dialogHeight, setDialogHeight] = createSignal(0);
   let main!: HTMLElement;
   let dialog!: HTMLDialogElement;
@@ -55,10 +60,11 @@ const Village = (props: { readonly name: string; readonly isCount: boolean }) =>
     setWaving(true);
     setTimeout(() => setWaving(false), waveMs);
   });
-  // The website learns nothing else, because it may know who its reader is.
+  // Post only the count and the height. The website may know its visitor's identity, so it must not
+  // learn which guest belongs to the visitor.
   createEffect(() => {
     const howMany = isHere() ? hereText(texts, neighboursIn(client.view)) : "";
-    tellHostPage(howMany, Math.max(leastHeight(), dialogHeight()));
+    postToHostPage(howMany, Math.max(minHeight(), dialogHeight()));
   });
   if (props.isCount) return null;
 
@@ -66,7 +72,7 @@ const Village = (props: { readonly name: string; readonly isCount: boolean }) =>
   createEffect(() => {
     if (!isHere()) return;
     const parts = main.querySelectorAll(".readers, .stage");
-    const observer = observeLeastHeight(main, parts, setLeastHeight);
+    const observer = observeMinHeight(main, parts, setMinHeight);
     onCleanup(() => observer.disconnect());
   });
   const explain = (): void => {
@@ -76,10 +82,10 @@ const Village = (props: { readonly name: string; readonly isCount: boolean }) =>
   const Absent = () => (
     <Show
       when={client.host().status === "soul-unreadable"}
-      fallback={<p role="status">{client.trouble() ?? texts.starting}</p>}
+      fallback={<p role="status">{client.hostError() ?? texts.starting}</p>}
     >
       <p role="status">{page.catalogue.unreadable.title}</p>
-      <button type="button" onClick={() => void client.ask("startAnew", [])}>
+      <button type="button" onClick={() => void client.request("startAnew", [])}>
         {page.catalogue.unreadable.confirm}
       </button>
     </Show>
@@ -93,12 +99,12 @@ const Village = (props: { readonly name: string; readonly isCount: boolean }) =>
           aria-hidden="true"
           innerHTML={scenerySvg(client.view.me.aura, "auto")}
         />
-        <Readers
-          answer={answer}
+        <Guests
+          feedback={feedback}
           isWaving={isWaving()}
           areOthersHidden={areOthersHidden()}
           offer={
-            <button type="button" disabled={answer.busy()} onClick={() => void guest.keep()}>
+            <button type="button" disabled={feedback.busy()} onClick={() => void guest.keep()}>
               {texts.keep}
             </button>
           }
@@ -106,7 +112,7 @@ const Village = (props: { readonly name: string; readonly isCount: boolean }) =>
           <button type="button" onClick={explain}>
             {texts.whatIsThis}
           </button>
-        </Readers>
+        </Guests>
         <dialog ref={dialog} aria-label={texts.whatIsThis} onClose={() => setDialogHeight(0)}>
           <p>
             {texts.explanation(<strong translate="no">{shortName(client.view.me.name)}</strong>)}
@@ -136,18 +142,21 @@ const Village = (props: { readonly name: string; readonly isCount: boolean }) =>
 };
 
 /**
- * A reader can keep the guest. It then moves to the reader's own page, as to another device. That page opens
- * in a window of its own, so the website cannot cover it, and asks before it accepts the nara. The guest stays
- * here until then, because the reader may close that window. The residents of the server meet it as soon as it
- * lives there. Then this website gets a new guest. Otherwise everybody could see when the nara of that page
- * reads the website.
+ * Lets the visitor adopt the guest as their nara in the app ("Keep this nara"). Must be called in a
+ * component.
  *
- * Call it in a component. If the reader wanted to keep the guest, it waits until the guest has moved, and then
- * replaces it. It does not wait while nobody sees the frame.
+ * 1. `keep` encrypts the soul with a link code (a one-time secret), and uploads it. It also opens
+ *    the app in a new window, which the website cannot overlay. The visitor confirms there.
+ * 2. The guest keeps running in the iframe, because the visitor may close that window without
+ *    confirming.
+ * 3. While the iframe is visible, it watches whether the server's residents have met the guest on
+ *    the app's plaza. If they have, the adoption is complete.
+ * 4. The iframe then creates a new guest. Otherwise anybody could see when the owner of the adopted
+ *    nara visits the website.
  */
-function createKeptGuest(
+function createGuestAdoption(
   page: Pick<PageContext, "client" | "flags" | "catalogue">,
-  answer: CommandAnswer,
+  feedback: CommandFeedback,
   isRunning: () => boolean,
 ) {
   const { client, flags, catalogue } = page;
@@ -156,16 +165,16 @@ function createKeptGuest(
 
   const replaceGuest = async (name: string): Promise<void> => {
     stopFollowing();
-    if (!(await answer.ask("startAnew", [])).ok) return;
+    if (!(await feedback.request("startAnew", [])).ok) return;
     flags.set("guest-kept", false);
-    answer.show(texts.guestMoved(shortName(name)));
+    feedback.show(texts.guestMoved(shortName(name)));
   };
   const stopFollowing = (): void => stopNews?.();
   const follow = (): void => {
     stopFollowing();
     if (!isRunning() || !flags.has("guest-kept") || document.visibilityState === "hidden") return;
     const { name, publicKey } = client.view.me;
-    stopNews = followNews(addressOfFrame(name), (atHome) => {
+    stopNews = subscribeToNara(iframePathOf(name), (atHome) => {
       if (atHome?.publicKey === publicKey) void replaceGuest(name);
     });
   };
@@ -174,14 +183,14 @@ function createKeptGuest(
   onCleanup(stopFollowing);
 
   return {
-    /** Opens the reader's own page. Call it during a click, because browsers allow it only then. */
+    /** Starts the adoption. Must be called during a click, or the browser blocks the new window. */
     async keep(): Promise<void> {
       const code = newLinkCode();
       window.open(linkWithSecret("keep", code), "_blank", "noopener");
       flags.set("guest-kept", true);
       const sending = sendSoul(page, code);
-      if (!(await answer.waitFor(sending)).ok) return;
-      answer.show(texts.continueInWindow(shortName(client.view.me.name)));
+      if (!(await feedback.waitFor(sending)).ok) return;
+      feedback.show(texts.continueInWindow(shortName(client.view.me.name)));
       follow();
     },
   };
@@ -189,14 +198,14 @@ function createKeptGuest(
 
 const village = decodeSubject(location.pathname.split("/").at(-1) ?? "");
 void translateDocument(window, languageOfFrame(window)).then((catalogue) => {
-  const host = connectToHost(guestWorker(village), false, catalogue.language);
+  const host = connectToHost(guestWorkerName(village), false, catalogue.language);
   document.title = catalogue.embed.villageTitle;
   render(
     () => (
       <PageContextProvider.Provider value={createPageContext(host, catalogue)}>
-        <Part>
+        <Boundary>
           <Village name={village} isCount={new URLSearchParams(location.search).has("count")} />
-        </Part>
+        </Boundary>
       </PageContextProvider.Provider>
     ),
     document.body,

@@ -4,7 +4,7 @@ import { scene as sceneTexts } from "../../../locales/en/scene.ts";
 import type { News } from "../../features/scene/scenes.ts";
 import { playedNews, quietView, sampleNames } from "../../testing/sample-news.ts";
 import { sampleNeighbour, sampleView } from "../../testing/sample-view.ts";
-import { hereText, neighboursIn, newsIn, readersFirst, shownPartOf } from "./shown-in-village.ts";
+import { guestsFirst, hereText, neighboursIn, newsIn, shownPartOf } from "./shown-in-village.ts";
 
 const nowMs = 1e12;
 const view = sampleView(0, nowMs);
@@ -16,7 +16,7 @@ const howdy: News = {
   isMine: true,
 };
 
-test("a village shows no names that somebody chose", () => {
+test("a village shows no user-chosen names", () => {
   const named = (name: string) =>
     ({ ...sampleNeighbour(0, nowMs), name, online: "ONLINE" }) as const;
   const neighbours = [named("calm-fox-042"), named("buy-pills-042"), named("alice")];
@@ -37,7 +37,7 @@ test("a village plays a tease without its joke", () => {
   expect(shownPartOf(tease)).toEqual({ ...tease, joke: "" });
 });
 
-test("a village plays no trends, postcards or other scenes with what somebody wrote", () => {
+test("a village plays no trends, postcards or other scenes with user-written text", () => {
   const shownTypes = sampleNames.flatMap((name) => {
     const { news } = playedNews(name, quietView(nowMs));
     return shownPartOf({ ...news, actor: howdy.actor, target: "calm-owl" })?.type ?? [];
@@ -52,19 +52,19 @@ test("a village plays no trends, postcards or other scenes with what somebody wr
   ]);
 });
 
-const afterHowdy = { played: [howdy], told: "" };
+const afterHowdy = { played: [howdy], actionText: "" };
 const fox = { ...sampleNeighbour(0, nowMs), name: "calm-fox-042", online: "ONLINE" } as const;
 
-test("readers stand before residents", () => {
+test("visitors are sorted before residents", () => {
   const naras = ["calm-owl", "shy-cat-007", "slow-bear", fox.name].map((name) => ({
     ...fox,
     name,
   }));
-  const names = readersFirst(naras).map(({ name }) => name);
+  const names = guestsFirst(naras).map(({ name }) => name);
   expect(names).toEqual(["shy-cat-007", fox.name, "calm-owl", "slow-bear"]);
 });
 
-test("after a minute, the village shows no news, but what a reader can do", () => {
+test("after a minute, a hint replaces the description of the last scene", () => {
   const textAfter = (ms: number, neighbours = [fox]): string =>
     newsIn(villageTexts, sceneTexts, { ...view, neighbours }, afterHowdy, nowMs + ms);
   expect(textAfter(50_000)).toBe("calm-fox-042 says howdy");
@@ -77,9 +77,9 @@ test("a village does not call its naras neighbours", () => {
   expect(newsIn(villageTexts, sceneTexts, view, crowd, nowMs)).toBe("2 naras come over to say hi");
 });
 
-test("readers count, my own nara included, and residents do not", () => {
-  const reader = { ...sampleNeighbour(0, nowMs), name: "calm-fox-042" };
+test("the visitor count includes the user's own nara and excludes residents", () => {
+  const guest = { ...sampleNeighbour(0, nowMs), name: "calm-fox-042" };
   const resident = { ...sampleNeighbour(1, nowMs), name: "calm-owl" };
   expect(hereText(villageTexts, [resident])).toBe("1 reader here");
-  expect(hereText(villageTexts, [resident, reader])).toBe("2 readers here");
+  expect(hereText(villageTexts, [resident, guest])).toBe("2 readers here");
 });

@@ -1,4 +1,8 @@
-/** What a reader of a website sees of the naras of the others. Nothing of it is text that somebody wrote, so no nickname. */
+/**
+ * Selects what a website village shows. A website village is a separate plaza on which the visitors
+ * of an embedding website meet, each represented by a nara (a guest). Nobody moderates it, so it
+ * shows no user-written text, such as nicknames, custom names or the jokes in teases.
+ */
 
 import type { Catalogue } from "../../../locales/catalogue.ts";
 import { isGeneratedName, isVillageResidentName } from "../../../nara/identity/names.ts";
@@ -10,27 +14,33 @@ import { type News, narasIn, sentenceOf } from "../../features/scene/scenes.ts";
 
 type VillageTexts = Catalogue["village"];
 
+/** Returns whether a name is safe to show, because no user has chosen it. */
 export const isShownName = (name: string): boolean =>
   isGeneratedName(name) || isVillageResidentName(name);
 
-/** The others are the residents of the village. */
-export const isReader = (name: string): boolean => !isVillageResidentName(name);
+/**
+ * Returns whether the nara belongs to a visitor. All other naras in the village are its residents.
+ */
+export const isGuest = (name: string): boolean => !isVillageResidentName(name);
 
-/** Leaves out names that somebody has chosen. */
+/** Returns the online neighbours, except those with user-chosen names. */
 export const neighboursIn = ({
   neighbours,
 }: Pick<NaraView, "neighbours">): readonly NeighbourView[] =>
   neighbours.filter(({ name, online }) => online === "ONLINE" && isShownName(name));
 
-/** Says how many readers are here, my own nara included. */
+/** Returns a sentence with the number of visitors, including the user. */
 export const hereText = (texts: VillageTexts, neighbours: readonly NeighbourView[]): string =>
-  texts.readersHere(neighbours.filter(({ name }) => isReader(name)).length + 1);
+  texts.guestsHere(neighbours.filter(({ name }) => isGuest(name)).length + 1);
 
-/** Readers come before residents. The order within both groups stays. */
-export const readersFirst = (naras: readonly NeighbourView[]): readonly NeighbourView[] =>
-  naras.toSorted((one, other) => Number(isReader(other.name)) - Number(isReader(one.name)));
+/** Moves visitors before residents. The sort is stable. */
+export const guestsFirst = (naras: readonly NeighbourView[]): readonly NeighbourView[] =>
+  naras.toSorted((a, b) => Number(isGuest(b.name)) - Number(isGuest(a.name)));
 
-/** All other scenes show what somebody wrote, such as a trend or a postcard, or need a landscape. */
+/**
+ * The types of activity (`News`) that a village animates. The other types either contain
+ * user-written text, as postcards do, or need the scenery of the app's home page.
+ */
 const shownTypes: readonly News["type"][] = [
   "howdy",
   "arrival",
@@ -40,18 +50,24 @@ const shownTypes: readonly News["type"][] = [
   "game",
 ];
 
-/** What a village plays of a piece of news; undefined for nothing. The joke of a tease can be any text. */
+/**
+ * Returns the activity as a village may show it, or undefined if it must be hidden. The joke of a
+ * tease is removed, because it can be arbitrary text.
+ */
 export const shownPartOf = (news: News): News | undefined => {
   const isShown = shownTypes.includes(news.type) && narasIn(news).every(isShownName);
   if (!isShown || news.mail !== undefined) return undefined;
   return news.type === "tease" ? { ...news, joke: "" } : news;
 };
 
-/** Undefined if the news is not about a game. */
+/** Returns the result of the game, or undefined if the activity is not a game. */
 export const gameIn = (news: News): GameResult | undefined =>
   news.type === "game" ? news.game : undefined;
 
-/** The sentence of a scene. Unlike the first screen, a village does not speak of neighbours. */
+/**
+ * Returns the sentence that describes the animated activities. Groups of naras are described with
+ * the village's own texts, because the texts of the app's home page would call them "neighbours".
+ */
 export const sentenceIn = (
   texts: VillageTexts,
   scene: Catalogue["scene"],
@@ -62,22 +78,28 @@ export const sentenceIn = (
   return sentenceOf({ ...scene, crowds }, played, myName);
 };
 
-interface Happenings {
-  /** The last scene. */
+interface VillageStatusInput {
+  /** The activities of the last animation. */
   readonly played: readonly News[];
-  /** What follows from a click of the reader; "" for nothing. */
-  readonly told: string;
+  /** The text that results from the user's last action, or "" if there is none. */
+  readonly actionText: string;
 }
 
-/** The sentence of the last scene, for a minute. Then a hint about what the reader can do. */
+/**
+ * Returns the status line, which is the first of these that applies:
+ *
+ * 1. The result of the user's last action.
+ * 2. The description of the last animation, if its activity is less than a minute old.
+ * 3. A hint about what the user can do.
+ */
 export const newsIn = (
   texts: VillageTexts,
   scene: Catalogue["scene"],
   { me, neighbours }: Pick<NaraView, "me" | "neighbours">,
-  { played, told }: Happenings,
+  { played, actionText }: VillageStatusInput,
   nowMs: number,
 ): string => {
-  if (told !== "") return told;
+  if (actionText !== "") return actionText;
   if (played.some(({ atMs }) => nowMs - atMs < outdatedAfterMs))
     return sentenceIn(texts, scene, played, me.name);
   return neighboursIn({ neighbours }).length === 0 ? texts.nobodyMet : texts.chooseNara;

@@ -1,12 +1,15 @@
-/** Two devices find each other by a code. One shows it, and the other one scans or enters it. */
+/**
+ * Components for linking two devices with a one-time code. One device shows the code, and the other
+ * device scans or enters it.
+ */
 
 import encodeQR from "qr";
 import { BarcodeDetector } from "qr/decode.js";
 import { createSignal, type JSX, onCleanup, onMount, Show } from "solid-js";
 import { LinkButton } from "../../base/navigation.tsx";
 import { useTexts } from "../../base/page-context.ts";
-import { Answer, type CommandAnswer } from "../../components/answer.tsx";
 import { TextField } from "../../components/controls.tsx";
+import { type CommandFeedback, Feedback } from "../../components/feedback.tsx";
 import { CopyButton } from "../../components/share.tsx";
 import { parseLinkCode } from "./link-code.ts";
 import "./devices.css";
@@ -17,7 +20,10 @@ interface EnterOrShowCodeProps {
   readonly show: JSX.Element;
 }
 
-/** Offers one direction at a time, with a button that switches to the other. */
+/**
+ * Shows either a form for entering the other device's code, or this device's code. A button
+ * switches between the two.
+ */
 export const EnterOrShowCode = (props: EnterOrShowCodeProps) => {
   const texts = useTexts("devices").code;
   const [isEntering, setEntering] = createSignal(props.initial === "enter");
@@ -37,9 +43,12 @@ export const EnterOrShowCode = (props: EnterOrShowCodeProps) => {
 
 interface ShownCodeProps {
   readonly code: string;
-  /** What the QR code contains: the code or a link with it. Undefined if it would be of no use. */
+  /**
+   * The content of the QR code: the code itself, or a link that contains it. If undefined, no QR
+   * code is shown.
+   */
   readonly scanned: string | undefined;
-  /** Says where to type the code. */
+  /** Instructions that tell the user where to enter the code. */
   readonly children: JSX.Element;
 }
 
@@ -65,11 +74,11 @@ export const qrCodeOf = (text: string): string =>
 
 interface CodeFormProps {
   readonly button: string;
-  readonly answer: CommandAnswer;
+  readonly feedback: CommandFeedback;
   readonly onCode: (code: string) => void;
 }
 
-/** Where a person enters the code of the other device, or scans it. */
+/** A form in which the user enters or scans the code that the other device shows. */
 export const CodeForm = (props: CodeFormProps) => {
   const texts = useTexts("devices");
   const [typed, setTyped] = createSignal("");
@@ -79,7 +88,7 @@ export const CodeForm = (props: CodeFormProps) => {
     event.preventDefault();
     const code = parseLinkCode(typed());
     if (code !== undefined) props.onCode(code);
-    else props.answer.show(texts.code.invalid);
+    else props.feedback.show(texts.code.invalid);
   };
   const useScanned = (code: string): void => {
     setScanning(false);
@@ -90,10 +99,10 @@ export const CodeForm = (props: CodeFormProps) => {
   return (
     <form onSubmit={submit} novalidate>
       <TextField label={texts.code.label} value={typed()} onInput={setTyped}>
-        <button type="submit" disabled={props.answer.busy()}>
+        <button type="submit" disabled={props.feedback.busy()}>
           {props.button}
         </button>
-        {/* Browsers offer no camera on pages without HTTPS. */}
+        {/* `navigator.mediaDevices` is undefined on pages without HTTPS. */}
         <Show when={navigator.mediaDevices !== undefined}>
           <button
             type="button"
@@ -107,24 +116,24 @@ export const CodeForm = (props: CodeFormProps) => {
       <Show when={isScanning()}>
         <CodeScanner
           onCode={useScanned}
-          onTrouble={(why) => {
+          onError={(message) => {
             setScanning(false);
-            props.answer.show(why);
+            props.feedback.show(message);
           }}
         />
       </Show>
-      <Answer answer={props.answer} />
+      <Feedback feedback={props.feedback} />
     </form>
   );
 };
 
 interface CodeScannerProps {
   readonly onCode: (code: string) => void;
-  /** The camera cannot be used. */
-  readonly onTrouble: (why: string) => void;
+  /** Called with a user-facing message if the camera cannot be used. */
+  readonly onError: (message: string) => void;
 }
 
-const betweenPicturesMs = 150;
+const scanIntervalMs = 150;
 
 /** Reads the QR code of the other device with the camera. */
 const CodeScanner = (props: CodeScannerProps) => {
@@ -143,7 +152,7 @@ const CodeScanner = (props: CodeScannerProps) => {
       const [found] = await detector.detect(video).catch(() => []);
       const code = found && parseLinkCode(found.rawValue);
       if (isOpen && code !== undefined) return props.onCode(code);
-      await new Promise((resolve) => setTimeout(resolve, betweenPicturesMs));
+      await new Promise((resolve) => setTimeout(resolve, scanIntervalMs));
     }
   };
 
@@ -155,7 +164,7 @@ const CodeScanner = (props: CodeScannerProps) => {
       await video.play();
       await scan();
     } catch {
-      if (isOpen) props.onTrouble(texts.code.noCamera);
+      if (isOpen) props.onError(texts.code.noCamera);
     }
   });
 

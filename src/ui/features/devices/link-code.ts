@@ -1,14 +1,17 @@
 /**
- * Link codes and recovery keys, and the wrapped souls that they unlock (docs/explanation/devices.md).
+ * Link codes and recovery keys: the secrets with which a soul is wrapped (encrypted) for transfer
+ * to another device (docs/explanation/devices.md). A link code works once, whereas a recovery key
+ * is long-lived.
  *
- * One device creates and shows a link code, as text and as a QR code, and the other one reads it. Links carry
- * a code or key in their fragment, which browsers do not send to the server. The server stores only wrapped
- * souls (src/server/web). Errors are sentences for the user.
+ * One device creates a link code and shows it as text and as a QR code, and the other device reads
+ * it. Links carry a code or key in the URL fragment, which browsers do not send to the server. The
+ * server stores only wrapped souls, indexed by the hash of their secret (src/server/web). All
+ * errors are user-facing messages.
  */
 
 import { sha256 } from "@noble/hashes/sha2.js";
 import { bytesToHex, utf8ToBytes } from "@noble/hashes/utils.js";
-import type { Outcome } from "../../../nara/base/outcome.ts";
+import type { Result } from "../../../nara/base/result.ts";
 import { erasedMarker } from "../../../shared/server-contract.ts";
 import { fetchText, type TextResponse } from "../../../worker/base/own-server.ts";
 import { waitForPendingUpdate } from "../../../worker/page/app-updates.ts";
@@ -16,8 +19,9 @@ import type { CommandResults } from "../../../worker/protocol.ts";
 import type { PageContext } from "../../base/page-context.ts";
 
 /**
- * Returns the fragment, and removes it from the address bar and the tab's history. A link code works only
- * once, so it stays there if an update is about to reload the page.
+ * Returns the URL fragment, and removes it from the address bar and the tab's history. If an app
+ * update is about to reload the page, this function waits and leaves the fragment for the reloaded
+ * page, because a link code can be redeemed only once.
  */
 export async function takeSecretFromAddress(): Promise<string> {
   const secret = location.hash;
@@ -26,12 +30,21 @@ export async function takeSecretFromAddress(): Promise<string> {
   return secret;
 }
 
-/** Without I, L, O and U, which people confuse with others. Each character has five bits. */
+/**
+ * Crockford's Base32 alphabet, with five bits per character. It omits I, L, O and U, which are
+ * easily misread.
+ */
 const characters = "0123456789ABCDEFGHJKMNPQRSTVWXYZ";
-/** 100 bits. The server knows its hash, so it could brute-force a much shorter code. */
+/**
+ * 20 characters give 100 bits. The server learns the code's hash, so it could brute-force a much
+ * shorter code.
+ */
 const randomLength = 20;
 
-/** The random characters and a check character, in groups of three for people who type them. */
+/**
+ * Generates a link code: random characters and one check character, in groups of three for easier
+ * typing.
+ */
 export function newLinkCode(): string {
   const values = [...crypto.getRandomValues(new Uint8Array(randomLength))].map(
     (byte) => byte % characters.length,
@@ -40,9 +53,11 @@ export function newLinkCode(): string {
 }
 
 /**
- * Finds the code in what somebody typed, pasted or scanned. It may be the end of a link.
+ * Parses a link code from typed, pasted or scanned text, which may be a link with the code as its
+ * fragment.
  *
- * @returns undefined if there is none, or if it is mistyped
+ * @returns the code in canonical form, or undefined if the text contains no code or the checksum is
+ *   wrong
  */
 export function parseLinkCode(text: string): string | undefined {
   const code = text
@@ -58,7 +73,10 @@ export function parseLinkCode(text: string): string | undefined {
     : undefined;
 }
 
-/** A polynomial checksum in GF(32), modulo x⁵ + x² + 1. It detects any one wrong character, and any swap of two. */
+/**
+ * Computes a polynomial checksum in GF(32), modulo x⁵ + x² + 1. It detects any single wrong
+ * character, and any swap of two characters.
+ */
 const checksumOf = (values: readonly number[]): number =>
   values.reduce((sum, value) => {
     const shifted = (sum ^ value) << 1;
@@ -72,20 +90,26 @@ type Page = Pick<PageContext, "client" | "catalogue">;
 
 const pollIntervalMs = 1500;
 
-/** Leaves the soul at the server, for the device that knows the link code. */
-export async function sendSoul(page: Page, code: string): Promise<Outcome<void>> {
-  const wrapped = await page.client.ask("wrapSoul", [code]);
+/**
+ * Wraps the soul with the link code, and uploads it to the server for the device that knows the
+ * code.
+ */
+export async function sendSoul(page: Page, code: string): Promise<Result<void>> {
+  const wrapped = await page.client.request("wrapSoul", [code]);
   if (!wrapped.ok) return wrapped;
   const response = await fetchText(`rendezvous/${idOf(code)}`, "PUT", wrapped.value);
   return response?.status === 201 ? { ok: true, value: undefined } : errorOf(page, response);
 }
 
-/** Polls until the other device has sent its soul. Resolves with undefined if the signal aborts first. */
+/**
+ * Polls until the other device has uploaded its soul, and unwraps it. Resolves with undefined if
+ * the signal aborts first.
+ */
 export async function receiveSoul(
   page: Page,
   code: string,
   signal: AbortSignal,
-): Promise<Outcome<UnwrappedNara> | undefined> {
+): Promise<Result<UnwrappedNara> | undefined> {
   while (!signal.aborted) {
     const response = await fetchText(`rendezvous/${idOf(code)}`);
     if (response?.status !== 204) return unwrap(page, code, response);
@@ -94,11 +118,14 @@ export async function receiveSoul(
   return undefined;
 }
 
-/** Fetches the soul that the key of a passkey or a recovery link wraps. */
-export const recoverSoul = async (page: Page, key: string): Promise<Outcome<UnwrappedNara>> =>
+/**
+ * Downloads and unwraps the soul that belongs to a recovery key, which comes from a passkey or a
+ * recovery link.
+ */
+export const recoverSoul = async (page: Page, key: string): Promise<Result<UnwrappedNara>> =>
   unwrap(page, key, await fetchText(`recovery/souls/${idOf(key)}`));
 
-/** Finds the key in a recovery link. */
+/** Extracts the key from a recovery link. Returns undefined if the text contains none. */
 export const parseRecoveryKey = (link: string): string | undefined =>
   /(?:^|#)([0-9a-f]{64})$/.exec(link.trim())?.[1];
 
@@ -106,10 +133,10 @@ const idOf = (key: string): string => bytesToHex(sha256(utf8ToBytes(key)));
 
 const unwrap = (page: Page, key: string, response: TextResponse | undefined) =>
   response?.status === 200
-    ? page.client.ask("unwrapSoul", [key, response.text])
+    ? page.client.request("unwrapSoul", [key, response.text])
     : errorOf(page, response);
 
-function errorOf({ catalogue }: Page, response: TextResponse | undefined): Outcome<never> {
+function errorOf({ catalogue }: Page, response: TextResponse | undefined): Result<never> {
   const { errors } = catalogue.devices;
   const byStatus: Record<number, string> = {
     409: errors.codeUsed,
@@ -117,5 +144,5 @@ function errorOf({ catalogue }: Page, response: TextResponse | undefined): Outco
     429: errors.busy,
     503: errors.busy,
   };
-  return { ok: false, refusal: (response && byStatus[response.status]) ?? errors.noConnection };
+  return { ok: false, error: (response && byStatus[response.status]) ?? errors.noConnection };
 }

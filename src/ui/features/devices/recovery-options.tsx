@@ -1,44 +1,52 @@
 /**
- * The ways to get a nara onto another device: a passkey, a recovery link, and a link code
- * (docs/explanation/devices.md).
+ * The controls for making a nara available on another device: a passkey, a recovery link, or a
+ * one-time link code (docs/explanation/devices.md). A passkey or a recovery link provides a
+ * recovery key, which decrypts a copy of the soul on the server. Sync is the feature that stores
+ * this copy, and the encrypted user data, on the server.
  */
 
 import { bytesToHex } from "@noble/hashes/utils.js";
 import { createEffect, createResource, createSignal, onMount, Show } from "solid-js";
 import type { Catalogue } from "../../../locales/catalogue.ts";
-import type { Outcome } from "../../../nara/base/outcome.ts";
+import type { Result } from "../../../nara/base/result.ts";
 import type { NaraClient } from "../../base/nara-client.ts";
 import { linkWithSecret } from "../../base/navigation.tsx";
 import { usePage, useTexts } from "../../base/page-context.ts";
 import { runAfter } from "../../base/scoped.ts";
-import { Answer, createAnswer } from "../../components/answer.tsx";
+import { createFeedback, Feedback } from "../../components/feedback.tsx";
 import { Dialog } from "../../components/layout.tsx";
 import { CodeForm, EnterOrShowCode, ShownCode } from "./codes.tsx";
 import { newLinkCode, sendSoul } from "./link-code.ts";
 
-/** Whether the server keeps a copy of the user data, or will once there is any. */
+/** Returns whether sync is enabled and the server supports it. */
 export const canSync = ({ view: { sync } }: NaraClient): boolean =>
   sync.isEnabled && sync.state !== "unsupported";
 
-/** Creates a passkey or shows the recovery link, in Settings and in the one-time offer on the home page. */
+/**
+ * Lets the user create a passkey or view the recovery link. Used in Settings and in the one-time
+ * prompt on the home page.
+ */
 export const RecoveryOptions = () => {
   const { client } = usePage();
   const { recovery: texts, errors } = useTexts("devices");
-  const answer = createAnswer();
+  const feedback = createFeedback();
   const [hasPasskeySupport] = createResource(canUsePasskeys);
   const [link, setLink] = createSignal<string>();
 
-  /** A key works only after the server has received the wrapped soul. */
-  const upload = async (added: Outcome<string>): Promise<Outcome<string>> => {
-    const synced = added.ok ? await client.ask("syncNow", []) : added;
+  /**
+   * Syncs after a recovery key was added. The key is usable only after sync has uploaded a copy of
+   * the soul encrypted with that key.
+   */
+  const upload = async (added: Result<string>): Promise<Result<string>> => {
+    const synced = added.ok ? await client.request("syncNow", []) : added;
     return synced.ok ? added : synced;
   };
-  const addPasskey = async (): Promise<Outcome<string>> => {
+  const addPasskey = async (): Promise<Result<string>> => {
     const key = await createPasskey(client.view.me.name, errors);
-    return key.ok ? upload(await client.ask("addPasskey", [key.value])) : key;
+    return key.ok ? upload(await client.request("addPasskey", [key.value])) : key;
   };
   const showLink = async (): Promise<void> => {
-    const key = await answer.waitFor(client.ask("addLinkKey", []).then(upload));
+    const key = await feedback.waitFor(client.request("addLinkKey", []).then(upload));
     if (key.ok) setLink(linkWithSecret("signIn", key.value));
   };
 
@@ -53,7 +61,7 @@ export const RecoveryOptions = () => {
           <button
             type="button"
             class="primary"
-            onClick={() => void answer.send(addPasskey, () => texts.passkeyAdded)}
+            onClick={() => void feedback.send(addPasskey, () => texts.passkeyAdded)}
           >
             {texts.addPasskey}
           </button>
@@ -62,7 +70,7 @@ export const RecoveryOptions = () => {
           {texts.showLink}
         </button>
       </p>
-      <Answer answer={answer} />
+      <Feedback feedback={feedback} />
       <Show when={link()}>
         {(shown) => (
           <ShownCode code={shown()} scanned={shown()}>
@@ -80,8 +88,9 @@ export const RecoverySheet = () => (
   </Dialog>
 );
 
-// Gets a recovery key from a passkey, with the PRF extension (WebAuthn Level 3, §10.1.4). The server never
-// verifies an assertion, so the challenges are arbitrary and nothing about the credential is stored.
+// The following functions derive a recovery key from a passkey with the PRF extension (WebAuthn
+// Level 3, §10.1.4). The server never verifies an assertion, so the challenges are arbitrary, and
+// nothing about the credential is stored.
 
 type ErrorTexts = Catalogue["devices"]["errors"];
 
@@ -91,22 +100,26 @@ const extensions = {
 /** COSE identifiers of Ed25519, ES256 and RS256. */
 const algorithms = [-8, -7, -257];
 
-/** Whether the browser may support PRF here. Whether the authenticator does is only known after using it. */
+/**
+ * Returns whether the browser may support the PRF extension on this origin. Support by the
+ * authenticator is known only after using it.
+ */
 export async function canUsePasskeys(): Promise<boolean> {
-  // The relying party must have a domain name.
+  // WebAuthn requires a domain name as the relying party id, so it does not work at an IP address.
   const isIpAddress = /^[\d.]+$|:/.test(location.hostname);
   if (isIpAddress || typeof PublicKeyCredential === "undefined") return false;
   const capabilities = await PublicKeyCredential.getClientCapabilities?.().catch(() => undefined);
   return capabilities?.["extension:prf"] !== false;
 }
 
-/** Creates a passkey, and returns its recovery key. Call it during a click. */
-async function createPasskey(name: string, texts: ErrorTexts): Promise<Outcome<string>> {
+/** Creates a passkey, and returns its recovery key. Must be called during a user gesture. */
+async function createPasskey(name: string, texts: ErrorTexts): Promise<Result<string>> {
   const credential = (await navigator.credentials
     .create({
       publicKey: {
         rp: { name: "nara" },
-        // Reusing an id would overwrite an earlier passkey, even if this attempt fails later.
+        // Use a random user id. Reusing an id would overwrite an earlier passkey, even if this
+        // attempt then fails.
         user: { id: randomBytes(), name, displayName: name },
         challenge: randomBytes(),
         pubKeyCredParams: algorithms.map((alg) => ({ type: "public-key", alg })),
@@ -121,11 +134,14 @@ async function createPasskey(name: string, texts: ErrorTexts): Promise<Outcome<s
   return readPasskey(texts, [{ type: "public-key", id: credential.rawId }]);
 }
 
-/** Lets the user choose a passkey, and returns its recovery key. Call it during a click. */
+/**
+ * Lets the user choose a passkey, and returns its recovery key. Must be called during a user
+ * gesture.
+ */
 export async function readPasskey(
   texts: ErrorTexts,
   allowCredentials: PublicKeyCredentialDescriptor[] = [],
-): Promise<Outcome<string>> {
+): Promise<Result<string>> {
   const credential = await navigator.credentials
     .get({
       publicKey: {
@@ -139,35 +155,45 @@ export async function readPasskey(
   return keyOf(credential as PublicKeyCredential | null, texts);
 }
 
-function keyOf(credential: PublicKeyCredential | null, texts: ErrorTexts): Outcome<string> {
-  if (credential === null) return { ok: false, refusal: texts.passkeyCancelled };
+function keyOf(credential: PublicKeyCredential | null, texts: ErrorTexts): Result<string> {
+  if (credential === null) return { ok: false, error: texts.passkeyCancelled };
   const output = credential.getClientExtensionResults().prf?.results?.first;
-  if (output === undefined) return { ok: false, refusal: texts.passkeyUnsupported };
+  if (output === undefined) return { ok: false, error: texts.passkeyUnsupported };
   return { ok: true, value: bytesToHex(new Uint8Array(output as ArrayBuffer)) };
 }
 
 const randomBytes = () => crypto.getRandomValues(new Uint8Array(32));
 
-/** The server keeps the soul for five minutes (`limits.store.rendezvous`). */
-const codeLastsMs = 5 * 60_000;
+/**
+ * The TTL of an uploaded soul on the server (`limits.store.rendezvous`). After this time, the code
+ * is hidden.
+ */
+const codeTtlMs = 5 * 60_000;
 const loopbackHost = /^(127\.[\d.]+|\[::1\]|(.+\.)?localhost)$/;
 
-/** Sends the soul to another device, which scans the code shown here, or shows one itself. */
+/**
+ * Transfers the soul to another device. Either this device shows a link code, or the user enters
+ * the code that the other device shows.
+ */
 export const AddDevice = () => {
   const page = usePage();
   const texts = useTexts("devices").add;
   const [code, setCode] = createSignal<string>();
   const [isSynced, setSynced] = createSignal(true);
-  const shown = createAnswer();
-  const entered = createAnswer();
+  const shown = createFeedback();
+  const entered = createFeedback();
   const canPhoneOpenLink = !loopbackHost.test(location.hostname);
-  createEffect(() => code() && runAfter(codeLastsMs, () => setCode(undefined)));
+  createEffect(() => code() && runAfter(codeTtlMs, () => setCode(undefined)));
 
-  /** Only the soul is sent. The other device gets the user data from the server's copy. */
+  /**
+   * Syncs the user data, and uploads the soul. The other device then downloads the user data from
+   * the server.
+   */
   const send = async (linkCode: string) => {
-    // This starts sync for a nara that has only collected things so far.
-    const started = await page.client.ask("addCookieKey", []);
-    setSynced(started.ok && (await page.client.ask("syncNow", [])).ok);
+    // Sync may not have started yet, for example if the user data consists only of album items.
+    // Adding a recovery key starts it.
+    const started = await page.client.request("addCookieKey", []);
+    setSynced(started.ok && (await page.client.request("syncNow", [])).ok);
     return sendSoul(page, linkCode);
   };
   const showCode = async (): Promise<void> => {
@@ -212,13 +238,13 @@ export const AddDevice = () => {
         )}
       </Show>
       <p>{texts.warning}</p>
-      <Answer answer={shown} />
+      <Feedback feedback={shown} />
     </>
   );
   const EnterCode = () => (
     <>
       <p>{texts.enterCode}</p>
-      <CodeForm button={texts.send} answer={entered} onCode={(to) => void sendToEntered(to)} />
+      <CodeForm button={texts.send} feedback={entered} onCode={(to) => void sendToEntered(to)} />
     </>
   );
 

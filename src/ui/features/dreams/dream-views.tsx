@@ -1,4 +1,8 @@
-/** Shows dreams, and lets the user send or share them. Loaded on demand (load-dreams.tsx). */
+/**
+ * Components that show a dream and let the user send it to a friend or share it as an image. A
+ * dream is a picture with a caption, which the user's nara composes once a day
+ * (docs/explanation/dreams.md). This module is lazy-loaded by load-dreams.tsx.
+ */
 
 import { createMemo, createSignal, For, type JSX, onCleanup, Show } from "solid-js";
 import { unwrap } from "solid-js/store";
@@ -17,19 +21,23 @@ import { useFriendName } from "../../base/friend-names.ts";
 import { LinkButton } from "../../base/navigation.tsx";
 import { usePage } from "../../base/page-context.ts";
 import { noonOf } from "../../base/time.ts";
-import { Answer, createAnswer } from "../../components/answer.tsx";
+import { createFeedback, Feedback } from "../../components/feedback.tsx";
 import { drawDream } from "./pictures/draw-dream.ts";
 import "./dreams.css";
 
 export type DreamTexts = typeof import("../../../locales/en/dreams.ts");
 export type DreamViews = ReturnType<typeof createDreamViews>;
 
-const napMs = 4000;
+const napDurationMs = 4000;
 
+/** Creates the dream components with the lazy-loaded texts of one language. */
 export function createDreamViews(texts: DreamTexts) {
   const { labels } = texts;
 
-  /** Draws nothing for a place that only a later version knows. */
+  /**
+   * Renders the picture of a dream. Renders nothing if the dream's place (its setting) is unknown,
+   * which happens when a newer version of the app created the dream.
+   */
   const DreamImage = (props: { readonly picture: DreamPicture }) => {
     const { flags } = usePage();
     const place = (): Place | undefined =>
@@ -61,23 +69,25 @@ export function createDreamViews(texts: DreamTexts) {
     });
   }
 
-  /** The picture with its caption, like a photo, and the buttons below it. */
+  /** Renders a dream like a photo print, with its caption and the buttons to send and share it. */
   const DreamPrint = (props: {
     readonly dream: Dream;
-    /** The date by default. */
+    /** The line below the caption. Defaults to the date of the dream. */
     readonly note?: string;
     readonly firstButton?: JSX.Element;
   }) => {
     const { client, catalogue } = usePage();
     const friendName = useFriendName();
     const caption = useCaption(() => props.dream);
-    const answer = createAnswer();
+    const feedback = createFeedback();
     const [isChoosing, setChoosing] = createSignal(false);
     const [sentTo, setSentTo] = createSignal<readonly string[]>([]);
     let figure!: HTMLElement;
     const date = (): string => catalogue.dates.date(noonOf(props.dream.day));
 
-    /** Friends who are in the dream come first. */
+    /**
+     * The friends to whom the dream can still be sent. Friends who appear in the dream come first.
+     */
     const recipients = createMemo(() => {
       const isInDream = ({ id }: FriendView) => props.dream.companions.some((c) => c.id === id);
       return client.view.friends.all
@@ -85,7 +95,7 @@ export function createDreamViews(texts: DreamTexts) {
         .toSorted((a, b) => Number(isInDream(b)) - Number(isInDream(a)));
     });
     const send = async (friend: FriendView): Promise<void> => {
-      const sent = await answer.sendCommand(
+      const sent = await feedback.sendCommand(
         "sendDream",
         [friend.key, caption(), unwrap(props.dream)],
         () => labels.sent(friendName(friend)),
@@ -125,15 +135,15 @@ export function createDreamViews(texts: DreamTexts) {
             </button>
           </Show>
         </div>
-        <Answer answer={answer} />
+        <Feedback feedback={feedback} />
       </div>
     );
   };
 
-  /** Today's dream on Home, until the user dismisses it. */
+  /** Shows today's dream on the Home page until the user dismisses it. */
   const TodaysDream = (props: { readonly dream: Dream; readonly isNewPlace: boolean }) => {
     const { client, now } = usePage();
-    const answer = createAnswer();
+    const feedback = createFeedback();
     const note = (): string =>
       [
         props.dream.isNap ? labels.napDream : labels.lastNight,
@@ -142,8 +152,8 @@ export function createDreamViews(texts: DreamTexts) {
           : []),
       ].join(" · ");
     const dismiss = async (): Promise<void> => {
-      const dismissed = await answer.ask("dismissDream", []);
-      // The button is about to disappear, so the focus needs a new place.
+      const dismissed = await feedback.request("dismissDream", []);
+      // Move the focus to the page, because the focused button is about to be removed.
       if (dismissed.ok) document.querySelector("main")?.focus({ preventScroll: true });
     };
     return (
@@ -160,36 +170,39 @@ export function createDreamViews(texts: DreamTexts) {
         <Show when={props.dream.isNap}>
           <p class="dream-note">{labels.afterNap}</p>
         </Show>
-        <Answer answer={answer} />
+        <Feedback feedback={feedback} />
       </section>
     );
   };
 
-  /** Lets a newcomer see a dream on the first day. */
+  /**
+   * Shows a button that makes the nara take a short nap and dream. Without it, a new user would
+   * have to wait until the next day for the first dream.
+   */
   const NapOffer = (props: { readonly onSleepChange: (isAsleep: boolean) => void }) => {
     const { client } = usePage();
-    const answer = createAnswer();
+    const feedback = createFeedback();
     let timer: number | undefined;
     onCleanup(() => {
       window.clearTimeout(timer);
       props.onSleepChange(false);
     });
     const nap = async (): Promise<void> => {
-      if (answer.busy()) return;
+      if (feedback.busy()) return;
       props.onSleepChange(true);
       const slept = new Promise((resolve) => {
-        timer = window.setTimeout(resolve, napMs);
+        timer = window.setTimeout(resolve, napDurationMs);
       });
-      await answer.waitFor(slept.then(() => client.ask("takeNap", [])));
+      await feedback.waitFor(slept.then(() => client.request("takeNap", [])));
       props.onSleepChange(false);
     };
     return (
       <div class="notice nap-offer">
-        <p role="status">{answer.busy() ? labels.napping : labels.sleepy}</p>
-        <button type="button" aria-disabled={answer.busy()} onClick={() => void nap()}>
+        <p role="status">{feedback.busy() ? labels.napping : labels.sleepy}</p>
+        <button type="button" aria-disabled={feedback.busy()} onClick={() => void nap()}>
           {labels.takeNap}
         </button>
-        <Answer answer={answer} />
+        <Feedback feedback={feedback} />
       </div>
     );
   };
@@ -197,18 +210,21 @@ export function createDreamViews(texts: DreamTexts) {
   return { texts, DreamImage, DreamPrint, TodaysDream, NapOffer };
 }
 
-/** As an image, a picture adds one node to the document instead of hundreds, and needs no unique ids. */
+/**
+ * Returns the picture as a data URL. Unlike inline SVG, an `<img>` adds one DOM node instead of
+ * hundreds, and its ids cannot collide with those of other pictures.
+ */
 const imageUrl = (place: Place, picture: DreamPicture, withoutEyes: boolean): string =>
   `data:image/svg+xml,${encodeURIComponent(drawDream(place, picture, { idPrefix: "dream", withoutEyes }))}`;
 
 interface PrintTexts {
   readonly caption: string;
   readonly note: string;
-  /** Font families, as in CSS. */
+  /** A CSS `font-family` value. */
   readonly font: string;
 }
 
-/** In pixels. */
+/** The layout of the shared image, in pixels. */
 const picture = { width: 1120, height: 840 };
 const margin = 48;
 const lineHeight = 68;
@@ -228,7 +244,7 @@ async function drawPrint(
   const captionTop = picture.height + 1.5 * margin;
   const noteY = captionTop + (lines.length + 1) * lineHeight;
 
-  // Resizing a canvas resets its context.
+  // Resizing a canvas resets its context, so the font must be set again below.
   canvas.width = picture.width + 2 * margin;
   canvas.height = noteY + margin;
   context.fillStyle = "#fffdf8";

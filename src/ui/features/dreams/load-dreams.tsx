@@ -1,39 +1,49 @@
-/** The part of dreams that the first screen has. Their pictures and texts are loaded on demand. */
+/**
+ * The part of the dreams feature that is in the initial bundle. A dream is a picture with a
+ * caption, which the user's nara composes once a day (docs/explanation/dreams.md). This module
+ * lazy-loads the pictures and texts, and reports the user's visits to the nara.
+ */
 import { createEffect, createMemo, on } from "solid-js";
 import type { Language } from "../../../locales/languages.ts";
 import { usePage } from "../../base/page-context.ts";
-import { createPageInSight } from "../../base/page-visibility.ts";
+import { createPageVisibility } from "../../base/page-visibility.ts";
 import { dayOf } from "../../base/time.ts";
-import { onDemand } from "../../components/part.tsx";
+import { onDemand } from "../../components/boundary.tsx";
 import type { DreamTexts } from "./dream-views.tsx";
 
-const textsIn: Readonly<Record<Language, () => Promise<DreamTexts>>> = {
+const textLoaders: Readonly<Record<Language, () => Promise<DreamTexts>>> = {
   en: () => import("../../../locales/en/dreams.ts"),
   es: () => import("../../../locales/es/dreams.ts"),
 };
 
 export const WithDreamViews = onDemand(async (language) => {
-  const [views, texts] = await Promise.all([import("./dream-views.tsx"), textsIn[language]()]);
+  const [views, texts] = await Promise.all([import("./dream-views.tsx"), textLoaders[language]()]);
   return views.createDreamViews(texts);
 });
 
-/** A page can be closed without warning, so the nara records its company at this interval. */
-const rememberIntervalMs = 15_000;
+/**
+ * How often the nara records which neighbours are present, as candidates for its next dream.
+ * Recording only at the end of a visit would be unreliable, because a page can be closed without
+ * warning.
+ */
+const recordNeighboursIntervalMs = 15_000;
 
 /**
- * Reports the user's visits to the nara, which dreams of them (docs/explanation/dreams.md).
- * Runs until the calling component is removed. The storage notice reports failures.
+ * Notifies the nara whenever the page becomes visible, and periodically asks the nara to record its
+ * neighbours. Runs until the calling component is unmounted. Errors are ignored here, because the
+ * page has a general notice for storage failures.
  */
 export function reportVisits(): void {
   const { client, now } = usePage();
-  const isVisible = createPageInSight(document);
-  // A visit that lasts past midnight brings no dream, because the nara has not slept.
+  const isVisible = createPageVisibility(document);
+  // A visit begins when the page becomes visible or the nara restarts. Passing midnight with the
+  // page open does not begin a visit, because a nara dreams only while the user is away.
   const start = createMemo(() => `${client.view.me.id} ${client.view.me.lastStartAtMs}`);
   createEffect(
     on([isVisible, start], ([visible]) => {
-      if (visible) void client.ask("beginVisit", [dayOf(client.nowMs())]);
+      if (visible) void client.request("beginVisit", [dayOf(client.nowMs())]);
     }),
   );
-  const interval = createMemo(() => Math.floor(now() / rememberIntervalMs));
-  createEffect(on(interval, () => void client.ask("rememberCompany", []), { defer: true }));
+  const interval = createMemo(() => Math.floor(now() / recordNeighboursIntervalMs));
+  createEffect(on(interval, () => void client.request("rememberCompany", []), { defer: true }));
 }

@@ -1,18 +1,18 @@
-/** The sheets that create and accept an invitation to be friends. */
+/** The dialogs for creating and accepting a friend invitation. */
 
 import { useLocation } from "@solidjs/router";
 import { createEffect, createSignal, For, onCleanup, Show } from "solid-js";
 import type { FriendsView, InvitationView } from "../../../nara/view/view.ts";
 import type { NaraView } from "../../../nara/view/view-parts.ts";
 import { addressOf, findInvitationCode } from "../../../shared/addresses.ts";
-import { askNara } from "../../base/ask-nara.ts";
 import { subjectOf } from "../../base/friend-names.ts";
 import { Link, LinkButton, linkTo, useViews } from "../../base/navigation.tsx";
 import { usePage, useTexts } from "../../base/page-context.ts";
+import { createQuery } from "../../base/query.ts";
 import { runEvery } from "../../base/scoped.ts";
-import { Answer, createAnswer } from "../../components/answer.tsx";
 import { createSettingChanges, Fold, TextField } from "../../components/controls.tsx";
 import { Creature } from "../../components/creature.tsx";
+import { createFeedback, Feedback } from "../../components/feedback.tsx";
 import { Dialog } from "../../components/layout.tsx";
 import { CopyButton, ShareLink } from "../../components/share.tsx";
 import { qrCodeOf } from "../devices/codes.tsx";
@@ -21,38 +21,51 @@ import "./friends.css";
 
 type OwnInvitation = FriendsView["invitations"][number];
 
-/** An invitation with less time left is not offered again: it could expire before the friend opens it. */
+/**
+ * An existing invitation is reused only if it is valid for at least this long, so that it does not
+ * expire before the friend opens it.
+ */
 const minTimeLeftMs = 2 * 86_400_000;
 
-/** The sheet with a link and a QR code that make a friend. */
+/**
+ * The dialog that shows an invitation as a link and a QR code. It reuses a suitable invitation, or
+ * creates a new one.
+ */
 export const Invite = () => {
   const { client, names } = usePage();
   const { view } = client;
   const texts = useTexts("inviting");
   const dates = useTexts("dates");
-  const answer = createAnswer();
+  const feedback = createFeedback();
   const lacksNickname = client.view.preferences.nickname === "";
   const naming = createSettingChanges();
   const [nickname, setNickname] = createSignal("");
-  /** It is saved at once, because the link beside it may be shared at any moment. */
+  /**
+   * Saves the nickname on every keystroke, because the invitation link contains the nickname and
+   * may be shared at any moment.
+   */
   const changeNickname = (typed: string): void => {
     setNickname(typed);
     void naming.setPreferences({ nickname: typed });
   };
   const links = () => view.friends.invitations.filter(({ askedKey }) => askedKey === undefined);
-  // A full code changes with the nickname, so the time of expiry identifies an invitation.
+  // The shown invitation is identified by its expiry time, because its code changes with the
+  // nickname.
   const [shownExpiryMs, setShownExpiryMs] = createSignal<number>();
-  // A used one is not offered again, because a removed friend cannot use it twice.
+  // Reuse an invitation only if nobody has accepted it. The new link may be meant for a removed
+  // friend, who cannot accept the same invitation twice.
   const unused = () =>
     links().findLast(
-      (one) => one.acceptedCount === 0 && one.expiresAtMs > client.nowMs() + minTimeLeftMs,
+      (invitation) =>
+        invitation.acceptedCount === 0 && invitation.expiresAtMs > client.nowMs() + minTimeLeftMs,
     );
   const shown = () => links().find(({ expiresAtMs }) => expiresAtMs === shownExpiryMs());
-  const earlier = () => (answer.busy() ? [] : links().filter((one) => one !== shown()));
+  const earlier = () =>
+    feedback.busy() ? [] : links().filter((invitation) => invitation !== shown());
 
   const invite = async (): Promise<void> => {
-    if (answer.busy()) return;
-    const made = await answer.ask("invite", [], texts.making);
+    if (feedback.busy()) return;
+    const made = await feedback.request("invite", [], texts.making);
     if (made.ok) setShownExpiryMs(made.value.expiresAtMs);
   };
   let hasChosen = false;
@@ -63,7 +76,7 @@ export const Invite = () => {
   });
 
   const withdraw = ({ code }: OwnInvitation) =>
-    answer.sendCommand("dismissInvitation", [code], () => texts.withdrawn);
+    feedback.sendCommand("dismissInvitation", [code], () => texts.withdrawn);
   const Validity = (props: { readonly of: OwnInvitation }) => (
     <p class="help">
       {texts.validUntil(dates.dateAndTime(props.of.expiresAtMs))}{" "}
@@ -75,7 +88,7 @@ export const Invite = () => {
   return (
     <Dialog id="invite" class="invitation" title={texts.invite}>
       <p class="story-line">
-        {view.friends.postOffice === "none" ? texts.bothOnline : texts.introduction}
+        {view.friends.mailbox === "none" ? texts.bothOnline : texts.introduction}
       </p>
       <Show when={lacksNickname}>
         <TextField
@@ -84,12 +97,12 @@ export const Invite = () => {
           value={nickname()}
           onInput={changeNickname}
         />
-        <Answer answer={naming.answer} />
+        <Feedback feedback={naming.feedback} />
       </Show>
       <Show
         when={shown()}
         fallback={
-          <button type="button" class="primary" aria-disabled={answer.busy()} onClick={invite}>
+          <button type="button" class="primary" aria-disabled={feedback.busy()} onClick={invite}>
             {texts.makeNew}
           </button>
         }
@@ -121,11 +134,11 @@ export const Invite = () => {
           );
         }}
       </Show>
-      <Answer answer={answer} />
+      <Feedback feedback={feedback} />
       <Show when={earlier().length > 0}>
         <div class="group">
           <Fold title={texts.earlier}>
-            <For each={earlier()}>{(one) => <Validity of={one} />}</For>
+            <For each={earlier()}>{(invitation) => <Validity of={invitation} />}</For>
           </Fold>
         </div>
       </Show>
@@ -138,24 +151,32 @@ export const Invite = () => {
 
 const retryDelayMs = 5000;
 
-/** The sheet that the link of an invitation opens. Without a valid code in the address, it asks for the link. */
+/**
+ * The dialog that an invitation link opens. If the URL contains no valid code, the dialog asks the
+ * user to paste the link.
+ */
 export const Accept = () => {
   const { view } = usePage().client;
   const texts = useTexts("inviting");
-  const { notConnected } = useTexts("refusals");
+  const { notConnected } = useTexts("commandErrors");
   const location = useLocation();
   const [pasted, setPasted] = createSignal("");
   const code = () => findInvitationCode(pasted() || location.hash);
   const [hasFailed, setFailed] = createSignal(false);
 
   const Inspected = (props: { readonly code: string }) => {
-    // The server verifies the inviter, so the request is repeated until it gets through.
+    // Verifying the inviter needs the server, so the request is retried until the nara is
+    // connected.
     const [attempt, setAttempt] = createSignal(0);
-    const { value, trouble } = askNara("inspectInvitation", (): [string] => [props.code], {
-      again: () => [view.friends.postOffice, attempt()],
-    });
-    const isConnecting = (): boolean => trouble() === notConnected;
-    const error = () => !isConnecting() && trouble();
+    const { value, error: queryError } = createQuery(
+      "inspectInvitation",
+      (): [string] => [props.code],
+      {
+        refetchOn: () => [view.friends.mailbox, attempt()],
+      },
+    );
+    const isConnecting = (): boolean => queryError() === notConnected;
+    const error = () => !isConnecting() && queryError();
     createEffect(() => error() && setFailed(true));
     runEvery(retryDelayMs, () => isConnecting() && setAttempt(attempt() + 1));
     return (
@@ -191,11 +212,14 @@ const Offer = (props: { readonly invitation: InvitationView; readonly link: stri
   const { client, flags } = usePage();
   const texts = useTexts("inviting");
   const { replace } = useViews();
-  const answer = createAnswer();
+  const feedback = createFeedback();
   const naming = createSettingChanges();
   const lacksNickname = client.view.preferences.nickname === "";
   const [nickname, setNickname] = createSignal("");
-  /** Without a connection, the person would not learn that the invitation was withdrawn. */
+  /**
+   * Accepting requires a connection, because otherwise the user would not learn that the invitation
+   * has been withdrawn.
+   */
   const canAccept = (): boolean => isConnected(client.view);
   let isOpen = true;
   onCleanup(() => {
@@ -204,18 +228,23 @@ const Offer = (props: { readonly invitation: InvitationView; readonly link: stri
 
   const accept = async (event: SubmitEvent): Promise<void> => {
     event.preventDefault();
-    if (!canAccept() || answer.busy() || naming.answer.busy()) return;
+    if (!canAccept() || feedback.busy() || naming.feedback.busy()) return;
     if (nickname() !== "" && !(await naming.setPreferences({ nickname: nickname() }))) return;
     if (lacksNickname) flags.set("name-asked", true);
-    const friend = await answer.ask("acceptInvitation", [props.invitation.code], texts.accepting);
-    // This also removes the secret from the address and from the history.
+    const friend = await feedback.request(
+      "acceptInvitation",
+      [props.invitation.code],
+      texts.accepting,
+    );
+    // Replacing the history entry also removes the secret invitation code from the URL and the
+    // history.
     if (friend.ok && isOpen) replace("letters", subjectOf(friend.value));
   };
 
   return (
     <>
       <div class="inviter">
-        <Creature looks={props.invitation.from} mood="happy" />
+        <Creature appearance={props.invitation.from} mood="happy" />
         <p class="character">{texts.wantsToBeFriends(<CardName card={props.invitation.from} />)}</p>
       </div>
       <form onSubmit={accept}>
@@ -227,16 +256,19 @@ const Offer = (props: { readonly invitation: InvitationView; readonly link: stri
             onInput={setNickname}
           />
         </Show>
-        <button type="submit" class="primary" aria-disabled={answer.busy() || !canAccept()}>
+        <button type="submit" class="primary" aria-disabled={feedback.busy() || !canAccept()}>
           {canAccept() ? texts.accept : texts.connecting}
         </button>
-        <Answer answer={naming.answer.refused() ? naming.answer : answer} />
+        <Feedback feedback={naming.feedback.hasFailed() ? naming.feedback : feedback} />
       </form>
       <p>
         {!flags.has("birth-shown") && `${texts.whatIsThis} `}
-        {client.view.friends.postOffice === "none" ? texts.bothOnline : texts.whatFriendsDo}
+        {client.view.friends.mailbox === "none" ? texts.bothOnline : texts.whatFriendsDo}
       </p>
-      {/* A phone may open a link in another browser than the one in which the person's nara lives. */}
+      {/*
+       * A phone may open the invitation in a browser other than the one that holds the user's nara.
+       * A user who is new to this browser can therefore copy the link.
+       */}
       <Show when={!flags.has("birth-shown")}>
         <p class="help">
           {texts.haveNaraElsewhere} <CopyButton text={props.link} />
@@ -246,8 +278,11 @@ const Offer = (props: { readonly invitation: InvitationView; readonly link: stri
   );
 };
 
-/** The link of an invitation. Its code follows a `#`, so browsers do not send it to the server. */
+/**
+ * Returns the link for an invitation. The code is in the URL fragment, which browsers do not send
+ * to the server.
+ */
 const linkOfInvitation = (code: string): string => linkTo(`${addressOf("accept")}#${code}`);
 
 const isConnected = ({ plaza, friends }: NaraView): boolean =>
-  plaza.state === "open" && friends.postOffice !== "unreachable";
+  plaza.state === "open" && friends.mailbox !== "unreachable";

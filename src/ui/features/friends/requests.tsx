@@ -1,28 +1,28 @@
-/** Naras that have asked to be friends, each with Accept and Decline. */
+/** The list of incoming friend requests, each with buttons to accept and decline. */
 import { For, Show } from "solid-js";
 import type { InvitationView, NaraCard } from "../../../nara/view/view.ts";
 import { shortName } from "../../../shared/short-name.ts";
 import { subjectOf } from "../../base/friend-names.ts";
 import { Link, useViews } from "../../base/navigation.tsx";
 import { useTexts } from "../../base/page-context.ts";
-import { createAnswer, Refusal } from "../../components/answer.tsx";
 import { Creature } from "../../components/creature.tsx";
+import { createFeedback, ErrorFeedback } from "../../components/feedback.tsx";
 
 export const Requests = (props: { readonly requests: readonly InvitationView[] }) => {
   const texts = useTexts("inviting");
   const { open } = useViews();
-  const answer = createAnswer();
+  const feedback = createFeedback();
   const accept = async ({ code }: InvitationView): Promise<void> => {
-    const friend = await answer.ask("acceptInvitation", [code]);
+    const friend = await feedback.request("acceptInvitation", [code]);
     if (friend.ok) open("letters", subjectOf(friend.value));
   };
-  const decline = ({ code }: InvitationView) => answer.ask("dismissInvitation", [code]);
+  const decline = ({ code }: InvitationView) => feedback.request("dismissInvitation", [code]);
   return (
     <>
       <For each={props.requests}>
         {(request) => (
           <div class="notice friend-request">
-            <Creature looks={request.from} />
+            <Creature appearance={request.from} />
             <p>
               {texts.wantsToBeFriends(
                 <Link view="nara" subject={request.from.name}>
@@ -41,12 +41,16 @@ export const Requests = (props: { readonly requests: readonly InvitationView[] }
           </div>
         )}
       </For>
-      <Refusal answer={answer} />
+      <ErrorFeedback feedback={feedback} />
     </>
   );
 };
 
-/** The name of a nara that mine may not have met. Nicknames and short names are not unique, so the full name follows. */
+/**
+ * Renders the name from a nara's card. The card is the self-description that comes with an
+ * invitation, so it is available even for an unknown nara. The full name is appended, because
+ * nicknames and short names are not unique.
+ */
 export const CardName = (props: { readonly card: NaraCard }) => {
   const label = (): string => props.card.nickname || shortName(props.card.name);
   return (

@@ -1,4 +1,8 @@
-/** A dialog to play rock-paper-scissors. A neighbour's nara answers at once. A friend answers in person. */
+/**
+ * The rock-paper-scissors dialog. Against a neighbour, the other nara chooses its hand
+ * automatically and immediately. Against a friend, the other user chooses, and the moves are
+ * exchanged asynchronously as mail.
+ */
 import { createSignal, For, type JSX, Show } from "solid-js";
 import type { Hand } from "../../../nara/events/gestures.ts";
 import type { GameResult } from "../../../nara/services/rock-paper-scissors/rock-paper-scissors.ts";
@@ -9,9 +13,9 @@ import { describeHands, gameResult } from "../../base/action-results.ts";
 import { isFriendAwake } from "../../base/connection-status.ts";
 import { findFriend, useNameOf } from "../../base/friend-names.ts";
 import { usePage, useTexts } from "../../base/page-context.ts";
-import { Answer, createAnswer } from "../../components/answer.tsx";
 import { Creature } from "../../components/creature.tsx";
-import { MailTrouble, markOthersRead } from "../../components/friend-mail.tsx";
+import { createFeedback, Feedback } from "../../components/feedback.tsx";
+import { MailErrorNotice, markNonLettersRead } from "../../components/friend-mail.tsx";
 import { Dialog } from "../../components/layout.tsx";
 import { FriendOrNaraName, NamesIn, NaraName } from "../../components/nara-name.tsx";
 import "./game.css";
@@ -39,24 +43,29 @@ const WithNeighbour = (props: { readonly name: string }) => {
   const texts = useTexts("games");
   const [mine, setMine] = createSignal<Hand | undefined>();
   const [played, setPlayed] = createSignal<GameResult | undefined>();
-  const answer = createAnswer();
+  const feedback = createFeedback();
 
   const play = async (hand: Hand): Promise<void> => {
     setMine(hand);
     setPlayed(undefined);
-    const result = await answer.ask("play", [props.name, hand]);
+    const result = await feedback.request("play", [props.name, hand]);
     if (result.ok) {
       setPlayed(result.value);
-      answer.show(gameResult(texts, result.value));
+      feedback.show(gameResult(texts, result.value));
     } else setMine(undefined);
   };
 
   return (
     <>
-      <Table name={props.name} mine={mine()} hidden={answer.busy() ? "…" : "?"} result={played()} />
-      <Answer answer={answer} about={props.name} />
-      <Hands isWaiting={answer.busy()} onChoose={play}>
-        {answer.busy() ? (
+      <Table
+        name={props.name}
+        mine={mine()}
+        hidden={feedback.busy() ? "…" : "?"}
+        result={played()}
+      />
+      <Feedback feedback={feedback} about={props.name} />
+      <Hands isWaiting={feedback.busy()} onChoose={play}>
+        {feedback.busy() ? (
           <NamesIn text={texts.waitingFor(props.name)} among={[props.name]} />
         ) : (
           texts.choose
@@ -72,17 +81,17 @@ const WithNeighbour = (props: { readonly name: string }) => {
 const WithFriend = (props: { readonly friend: FriendView }) => {
   const { client } = usePage();
   const texts = useTexts("games");
-  const answer = createAnswer();
-  markOthersRead(() => props.friend);
+  const feedback = createFeedback();
+  markNonLettersRead(() => props.friend);
   const name = (): string => props.friend.name;
-  const state = () => props.friend.game?.is;
+  const state = () => props.friend.game?.state;
   const mine = (): Hand | undefined => {
     const { game } = props.friend;
-    return game === null || game.is === "my turn" ? undefined : game.mine;
+    return game === null || game.state === "my turn" ? undefined : game.mine;
   };
   const result = (): GameResult | undefined => {
     const { game } = props.friend;
-    return game?.is === "over" ? { ...game, name: name() } : undefined;
+    return game?.state === "over" ? { ...game, name: name() } : undefined;
   };
   const lastResultText = (): string => {
     const { lastResult, score } = props.friend;
@@ -101,7 +110,7 @@ const WithFriend = (props: { readonly friend: FriendView }) => {
     if (state() === "their turn") return texts.waitingFor(name());
     return state() === "over" ? texts.playAgain : texts.choose;
   };
-  const play = (hand: Hand) => answer.ask("playWithFriend", [props.friend.key, hand]);
+  const play = (hand: Hand) => feedback.request("playWithFriend", [props.friend.key, hand]);
 
   return (
     <>
@@ -112,13 +121,16 @@ const WithFriend = (props: { readonly friend: FriendView }) => {
         result={result()}
       />
       <p class="answer" role="status">
-        <NamesIn text={answer.text() || stateText()} among={[name()]} />
+        <NamesIn text={feedback.text() || stateText()} among={[name()]} />
       </p>
-      <Hands isWaiting={answer.busy() || state() === "their turn"} onChoose={play}>
+      <Hands isWaiting={feedback.busy() || state() === "their turn"} onChoose={play}>
         <NamesIn text={legend()} among={[name()]} />
       </Hands>
-      <MailTrouble friend={props.friend} />
-      {/* The friend may have opened the next game before the user saw the end of this one. */}
+      <MailErrorNotice friend={props.friend} />
+      {/*
+       * Show the previous result, because the friend may have started the next game before the user
+       * saw how the previous game ended.
+       */}
       <Show when={state() !== "over" && lastResultText()}>
         <p class="help">
           <NamesIn text={texts.lastGame(lastResultText())} among={[name()]} />
@@ -129,10 +141,10 @@ const WithFriend = (props: { readonly friend: FriendView }) => {
 };
 
 interface GameTableProps {
-  /** Of the other player. */
+  /** The name of the opponent. */
   readonly name: string;
   readonly mine: Hand | undefined;
-  /** Stands for the other hand until there is a result. */
+  /** The placeholder for the opponent's hand until there is a result. */
   readonly hidden: string;
   readonly result: GameResult | undefined;
 }
@@ -156,11 +168,14 @@ const Table = (props: GameTableProps) => {
 interface HandsProps {
   readonly isWaiting: boolean;
   readonly onChoose: (hand: Hand) => unknown;
-  /** The legend. */
+  /** The legend of the fieldset. */
   readonly children: JSX.Element;
 }
 
-/** The buttons are not disabled while a game runs, because a disabled button loses the focus. */
+/**
+ * The buttons for choosing a hand. While waiting, they use `aria-disabled`, because a disabled
+ * button would lose the focus.
+ */
 const Hands = (props: HandsProps) => {
   const texts = useTexts("games");
   return (
@@ -186,7 +201,7 @@ const Player = (props: { readonly name: string; readonly hand: string; readonly 
   return (
     <div>
       <Show when={[view.me, ...view.neighbours].find(({ name }) => name === props.name)}>
-        {(looks) => <Creature looks={looks()} mood={props.mood} />}
+        {(appearance) => <Creature appearance={appearance()} mood={props.mood} />}
       </Show>
       <NaraName name={props.name} />
       <span class="game-hand">{props.hand}</span>

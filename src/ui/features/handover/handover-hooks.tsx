@@ -1,4 +1,8 @@
-/** The part of a change of domain that every page has. It loads the rest (handover.tsx) on demand. */
+/**
+ * The hooks that every page needs for a handover: moving the user's nara from a retired origin to
+ * the current one after the server's domain has changed. The rest of the feature (handover.tsx) is
+ * loaded on demand.
+ */
 import { createSignal, type ParentProps, Show } from "solid-js";
 import type { Language } from "../../../locales/languages.ts";
 import { retryDownload } from "../../../shared/retry-download.ts";
@@ -11,33 +15,40 @@ import {
 import { fetchText, hasServer } from "../../../worker/base/own-server.ts";
 import { usePage } from "../../base/page-context.ts";
 import { createSessionValues } from "../../base/page-values.ts";
-import { onDemand } from "../../components/part.tsx";
-import { conflictValue, noticeValue, readDomainChange, stayValue } from "./handover-state.ts";
+import { onDemand } from "../../components/boundary.tsx";
+import {
+  handoverConflictKey,
+  handoverNoticeKey,
+  handoverPostponedKey,
+  readDomainChange,
+} from "./handover-state.ts";
 
 /**
- * Checks now, and whenever the page becomes visible, because apps and tabs are often only resumed.
+ * Redirects to the handover page if this origin has been retired. Checks now, and again whenever
+ * the page becomes visible, because apps and tabs are often resumed without a reload.
  *
- * @param mustWait the page must not start before a cached app has asked the server, because it would
- *   create a nara or use up a link code. Otherwise the request does not delay the start.
- * @returns true if the page is leaving
+ * @param mustWait whether to wait for the result of the check. It matters only for a page from the
+ *   service worker's cache, which has to query the server. Set it if starting the app would create
+ *   a nara or redeem a one-time sign-in code
+ * @returns true if the page is redirecting
  */
 export async function leaveRetiredOrigin(mustWait: boolean): Promise<boolean> {
-  if (!hasServer || createSessionValues().read(stayValue) !== undefined) return false;
+  if (!hasServer || createSessionValues().read(handoverPostponedKey) !== undefined) return false;
   const leave = (change: DomainChange | undefined, path: string): boolean => {
     if (!change?.retired.includes(location.origin)) return false;
     location.replace(handoverUrl(location.origin, { path }));
     return true;
   };
-  const askServer = async (path: string): Promise<boolean> =>
+  const checkServer = async (path: string): Promise<boolean> =>
     leave(parseDomainChange((await fetchText(domainChangePath.slice(1)))?.text ?? ""), path);
   const currentPath = (): string => location.pathname + location.search + location.hash;
 
   if (leave(readDomainChange(), currentPath())) return true;
   document.addEventListener("visibilitychange", () => {
-    if (document.visibilityState === "visible") void askServer(currentPath());
+    if (document.visibilityState === "visible") void checkServer(currentPath());
   });
   if (!navigator.serviceWorker?.controller) return false;
-  const isLeaving = askServer(currentPath());
+  const isLeaving = checkServer(currentPath());
   return mustWait && isLeaving;
 }
 
@@ -49,9 +60,12 @@ export async function startHandoverPage(root: HTMLElement, language: Language): 
   await loaded?.runHandoverPage(root, language);
 }
 
-/** Shows its children once the user has chosen a nara, so that the right one opens the link. */
+/**
+ * If the user had a different nara at each origin, asks which nara to use before rendering the
+ * children. This ensures that a link, such as an invitation, is opened by the chosen nara.
+ */
 export const AfterNaraChoice = (props: ParentProps) => {
-  const [arrivedId, onDone] = usePendingValue(conflictValue);
+  const [arrivedId, onDone] = usePendingValue(handoverConflictKey);
   return (
     <Show when={arrivedId()} keyed fallback={props.children}>
       {(id) => (
@@ -64,7 +78,7 @@ export const AfterNaraChoice = (props: ParentProps) => {
 };
 
 export const MovedNoticeSlot = () => {
-  const [isPending, onDone] = usePendingValue(noticeValue);
+  const [isPending, onDone] = usePendingValue(handoverNoticeKey);
   return (
     <Show when={isPending()}>
       <WithHandoverViews>{({ MovedNotice }) => <MovedNotice onDone={onDone} />}</WithHandoverViews>
@@ -72,7 +86,7 @@ export const MovedNoticeSlot = () => {
   );
 };
 
-/** A page value, and the function that deletes it. */
+/** Returns a signal with a value from local storage, and a function that deletes the value. */
 function usePendingValue(name: string) {
   const { values } = usePage();
   const [value, setValue] = createSignal(values.read(name));

@@ -1,18 +1,33 @@
-/** What a page stores about a change of domain, and what the server has told it. */
+/**
+ * The storage keys for a handover, and the reader for the server's announcement of a domain change.
+ * After the server's domain has changed, a handover moves the user's nara from the retired origin
+ * to the current origin.
+ */
 import {
   type DomainChange,
   domainChangeMeta,
   parseDomainChange,
 } from "../../../shared/server-contract.ts";
 
-/** Page value at the current origin: the id of the nara that has arrived beside another one. */
-export const conflictValue = "handover-conflict";
-/** Page value at the current origin, until the user has dismissed the notice about the move. */
-export const noticeValue = "handover-notice";
-/** Session value at a retired origin: the user continues here in this tab. */
-export const stayValue = "handover-postponed";
+/**
+ * Local storage key at the current origin. Set if the user already had another nara there. The
+ * value is the id of the transferred nara, and is deleted once the user has chosen between the two
+ * naras.
+ */
+export const handoverConflictKey = "handover-conflict";
+/**
+ * Local storage key at the current origin. Set until the user dismisses the notice about the move.
+ */
+export const handoverNoticeKey = "handover-notice";
+/**
+ * Session storage key at a retired origin. Set if the user has postponed the handover in this tab.
+ */
+export const handoverPostponedKey = "handover-postponed";
 
-/** What the server has written into this page. A page from the service worker's cache has nothing. */
+/**
+ * Reads the domain change from the meta tag that the server injects. Returns undefined if there is
+ * no such tag, as in a page from the service worker's cache.
+ */
 export const readDomainChange = (): DomainChange | undefined =>
   parseDomainChange(
     document.querySelector<HTMLMetaElement>(`meta[name=${domainChangeMeta}]`)?.content ?? "",

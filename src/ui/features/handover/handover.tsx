@@ -1,7 +1,8 @@
 /**
- * What users see of a change of domain: the page that runs each step of the handover
- * (src/worker/handover/handover.ts), and what follows at the current origin. This file and its texts are
- * loaded on demand.
+ * The user interface of a handover, which moves the user's nara from a retired origin to the
+ * current one after the server's domain has changed. It consists of the page that runs each step of
+ * the protocol (src/worker/handover/handover.ts), and the prompts that follow at the current
+ * origin. This module and its texts are loaded on demand.
  */
 
 import { For, type JSX } from "solid-js";
@@ -17,22 +18,30 @@ import { LinkButton } from "../../base/navigation.tsx";
 import { unsubscribeBrowser } from "../../base/notifications.ts";
 import { type PageFlag, usePage } from "../../base/page-context.ts";
 import { createPageValues, createSessionValues, type PageValues } from "../../base/page-values.ts";
-import { Answer, createAnswer } from "../../components/answer.tsx";
 import { Creature } from "../../components/creature.tsx";
+import { createFeedback, Feedback } from "../../components/feedback.tsx";
 import { CardScreen } from "../../components/layout.tsx";
 import { fetchReplacedNaras } from "../settings/backups.ts";
-import { conflictValue, noticeValue, readDomainChange, stayValue } from "./handover-state.ts";
+import {
+  handoverConflictKey,
+  handoverNoticeKey,
+  handoverPostponedKey,
+  readDomainChange,
+} from "./handover-state.ts";
 
 const textsIn = { en, es } satisfies Record<Language, typeof en>;
-const secretValue = "handover-secret";
-/** These stay at their origin. So Home offers notifications and the installation again. */
+const handoverSecretKey = "handover-secret";
+/**
+ * Local storage flags that are not transferred, because they apply only to the origin that set
+ * them. As a result, the home page offers notifications and installation again after a handover.
+ */
 const originFlags: readonly string[] = [
   "notifications-offered",
   "install-offer-closed",
   "guest-kept",
 ] satisfies PageFlag[];
 
-/** Runs the step in the address, and navigates to the next one. */
+/** Runs the handover step that the URL fragment specifies, and navigates to the next step. */
 export async function runHandoverPage(root: HTMLElement, language: Language): Promise<void> {
   const texts = textsIn[language];
   const change = readDomainChange();
@@ -49,7 +58,7 @@ export async function runHandoverPage(root: HTMLElement, language: Language): Pr
   };
   const startAgain = (): void => location.replace(location.origin + path);
   const stay = (): void => {
-    session.write(stayValue, "yes");
+    session.write(handoverPostponedKey, "yes");
     startAgain();
   };
   const StayButton = () => (
@@ -76,7 +85,8 @@ export async function runHandoverPage(root: HTMLElement, language: Language): Pr
     </>
   );
 
-  // An app on iOS has its own storage, which neither Safari nor an app of the new domain can read.
+  // An installed app on iOS has separate storage, which neither Safari nor an app of the new domain
+  // can read, so show manual instructions.
   if (isRetired && isIosApp(window)) return show(IosInstructions);
   if (isRetired && failed !== undefined) return show(Failure);
   show(() => <p role="status">{texts.moving(host)}</p>);
@@ -84,17 +94,18 @@ export async function runHandoverPage(root: HTMLElement, language: Language): Pr
     change,
     origin: location.origin,
     fragment: location.hash,
-    secret: session.read(secretValue),
+    secret: session.read(handoverSecretKey),
     pageValues: values.readAll(),
   });
   if (step.ok) {
     await applyEffect(step.value, values, session);
     return location.replace(step.value.url);
   }
-  console.error(`handover: ${step.refusal}`);
-  session.write(secretValue, undefined);
+  console.error(`handover: ${step.error}`);
+  session.write(handoverSecretKey, undefined);
   if (isRetired) return show(Failure);
-  // The nara is still at the retired origin, so the user decides there how to continue.
+  // The nara is still at the retired origin, so return there and let the user decide how to
+  // continue.
   const sender = change.retired.find((origin) => origin === from);
   if (sender === undefined) startAgain();
   else location.replace(handoverUrl(sender, { path, failed: "yes" }));
@@ -105,15 +116,15 @@ async function applyEffect(
   values: PageValues,
   session: PageValues,
 ): Promise<void> {
-  if (step.effect === "store-secret") session.write(secretValue, step.secret);
+  if (step.effect === "store-secret") session.write(handoverSecretKey, step.secret);
   if (step.effect === "received") {
-    session.write(secretValue, undefined);
+    session.write(handoverSecretKey, undefined);
     const skipsBirth = { "birth-shown": "yes" } satisfies Partial<Record<PageFlag, string>>;
     for (const [name, text] of Object.entries({ ...step.pageValues, ...skipsBirth })) {
       if (!originFlags.includes(name)) values.write(name, values.read(name) ?? text);
     }
-    values.write(conflictValue, step.conflictId);
-    values.write(noticeValue, "yes");
+    values.write(handoverConflictKey, step.conflictId);
+    values.write(handoverNoticeKey, "yes");
   }
   if (step.effect === "cleared") {
     values.clearExcept(["language", "guest-kept"]);
@@ -121,15 +132,18 @@ async function applyEffect(
   }
 }
 
-/** Asks which nara to use, if the user had one at each origin. The other one stays in Settings. */
+/**
+ * Asks which nara to use, if the user had a different nara at each origin. The nara that is not
+ * chosen remains available in Settings.
+ */
 export const ChooseNara = (props: { readonly arrivedId: string; onDone(): void }) => {
   const { client, catalogue } = usePage();
   const texts = textsIn[catalogue.language];
   const replaced = fetchReplacedNaras(client);
-  const answer = createAnswer();
+  const feedback = createFeedback();
   const arrived = () => replaced()?.filter(({ id }) => id === props.arrivedId);
   const useArrived = async (): Promise<void> => {
-    const result = await answer.ask("bringBackReplaced", [props.arrivedId]);
+    const result = await feedback.request("bringBackReplaced", [props.arrivedId]);
     if (result.ok) props.onDone();
   };
   return (
@@ -138,31 +152,31 @@ export const ChooseNara = (props: { readonly arrivedId: string; onDone(): void }
       <For each={arrived()}>
         {(nara) => (
           <div class="found">
-            <Creature looks={nara} />
+            <Creature appearance={nara} />
             <p>
               {texts.arrived} · {texts.friends(nara.friendCount)}
             </p>
-            <button type="button" class="primary" disabled={answer.busy()} onClick={useArrived}>
+            <button type="button" class="primary" disabled={feedback.busy()} onClick={useArrived}>
               {texts.use(nara.nickname || shortName(nara.name))}
             </button>
           </div>
         )}
       </For>
       <div class="found">
-        <Creature looks={client.view.me} />
+        <Creature appearance={client.view.me} />
         <p>
           {texts.wasHere} · {texts.friends(client.view.friends.all.length)}
         </p>
-        <button type="button" disabled={answer.busy()} onClick={() => props.onDone()}>
+        <button type="button" disabled={feedback.busy()} onClick={() => props.onDone()}>
           {texts.use(client.view.preferences.nickname || shortName(client.view.me.name))}
         </button>
       </div>
-      <Answer answer={answer} />
+      <Feedback feedback={feedback} />
     </CardScreen>
   );
 };
 
-/** Says what did not move. */
+/** Tells the user that the nara has moved to this domain, and what was not transferred. */
 export const MovedNotice = (props: { onDone(): void }) => {
   const { catalogue } = usePage();
   return (

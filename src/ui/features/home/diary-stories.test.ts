@@ -4,8 +4,8 @@ import { type Activity, fromReturnedCard } from "../../base/activity.ts";
 import type { NaraKind } from "../../base/names.ts";
 import { samplePostcard } from "../../testing/sample-postcard.ts";
 import { sampleView } from "../../testing/sample-view.ts";
-import { activitiesIn, gameSouvenir, postcardSouvenir } from "../post/souvenir.ts";
-import { byImportance, storiesOf } from "./diary-stories.ts";
+import { activitiesFromAlbum, createGameItem, createPostcardItem } from "../post/album-items.ts";
+import { buildStories, sortByImportance } from "./diary-stories.ts";
 
 const catalogue = await loadCatalogue("en");
 const evening = new Date(2026, 5, 10, 20).getTime();
@@ -27,8 +27,8 @@ const tease = (minutesAgo: number, actor: string, target: string, isOwnIdea = fa
 });
 
 const stories = (activities: readonly Activity[]) =>
-  byImportance(
-    storiesOf(activities, {
+  sortByImportance(
+    buildStories(activities, {
       catalogue,
       myName: "mochi",
       myShownName: "Ana",
@@ -36,19 +36,22 @@ const stories = (activities: readonly Activity[]) =>
       kindOf: (name) => kinds[name] ?? "resident",
     }),
   );
-/** Without the start of my nara, which is always last here. */
-const told = (...parts: Parameters<typeof stories>) =>
-  stories(...parts)
+/**
+ * Returns the stories as text, without the last one, which in these tests is always the start of
+ * the user's nara.
+ */
+const storyTexts = (...args: Parameters<typeof stories>) =>
+  stories(...args)
     .slice(0, -1)
     .map(({ text, detail, message }) => `${text} / ${message ?? detail}`);
 
-test("a newborn has a story", () => {
+test("a new nara has a story about its start", () => {
   expect(stories([])).toMatchObject([{ text: "mochi wakes up" }]);
 });
 
-test("what a person did to my nara comes first, also after a night, then what is about my nara", () => {
+test("ranks another user's action on the own nara first, even hours later, then other stories about the own nara", () => {
   expect(
-    told([
+    storyTexts([
       tease(600, "ben", "mochi"),
       tease(30, "owl", "mochi", true),
       tease(1, "owl", "fox", true),
@@ -56,9 +59,9 @@ test("what a person did to my nara comes first, also after a night, then what is
   ).toEqual(["ben teases you / “boo”", "owl teases you / “boo”", "owl teases fox / “boo”"]);
 });
 
-test("a tease that the nara of a person made by itself is told as its own idea", () => {
+test("marks a tease as unprompted if a user's nara sent it autonomously", () => {
   expect(
-    told([
+    storyTexts([
       tease(3, "mochi", "owl"),
       tease(1, "mochi", "owl", true),
       tease(2, "ben", "mochi", true),
@@ -70,17 +73,17 @@ test("a tease that the nara of a person made by itself is told as its own idea",
   ]);
 });
 
-test("a joke that residents repeat has one row", () => {
-  expect(told([tease(20, "owl", "mochi", true), tease(1, "fox", "mochi", true)])).toEqual([
+test("merges a joke that residents repeat into one row", () => {
+  expect(storyTexts([tease(20, "owl", "mochi", true), tease(1, "fox", "mochi", true)])).toEqual([
     "fox teases you / “boo”",
   ]);
 });
 
-test("the howdys of residents are one story, and a person has its own", () => {
+test("merges the howdys of residents into one story, and gives each user a separate one", () => {
   const howdys = ["fox", "ben", "owl", "fox"].map(
-    (actor, at): Activity => ({ ...base(9 - at, actor), type: "howdy" }),
+    (actor, index): Activity => ({ ...base(9 - index, actor), type: "howdy" }),
   );
-  expect(told(howdys)).toEqual([
+  expect(storyTexts(howdys)).toEqual([
     "ben says howdy / and waves",
     "two neighbours say howdy / fox and owl",
   ]);
@@ -93,23 +96,26 @@ const game = {
   isPlayedByUser: true,
 } as const;
 
-test("a game that my nara has played by itself has no story", () => {
-  expect(told([{ ...game, isPlayedByUser: false }])).toEqual([]);
+test("omits a game that the nara played autonomously", () => {
+  expect(storyTexts([{ ...game, isPlayedByUser: false }])).toEqual([]);
 });
 
-test("games and postcards are told once, whether the nara or only the album remembers them", () => {
+test("lists a game or postcard once, whether it comes from the nara, the album or both", () => {
   const card = { id: "1", message: "hello", sentAtMs: 0, homeAtMs: evening, hops: [] };
   const view = sampleView(1, 0);
-  const kept = activitiesIn([gameSouvenir(game, view), postcardSouvenir(card, view)], "mochi");
+  const fromAlbum = activitiesFromAlbum(
+    [createGameItem(game, view), createPostcardItem(card, view)],
+    "mochi",
+  );
   const expected = [
     "your postcard is back / hello",
     expect.stringMatching(/^a game with owl . rock/),
   ];
-  expect(told(kept)).toEqual(expected);
-  expect(told([...kept, game, fromReturnedCard(card, "mochi")])).toEqual(expected);
+  expect(storyTexts(fromAlbum)).toEqual(expected);
+  expect(storyTexts([...fromAlbum, game, fromReturnedCard(card, "mochi")])).toEqual(expected);
 });
 
-test("the letters of one friend are one row, which waits while one is sealed, like a game", () => {
+test("merges a friend's letters into one row, and marks unopened letters and pending moves as waiting", () => {
   const mail = { friendKey: "key", isUnread: true };
   const letter = (minutesAgo: number): Activity => ({
     ...base(minutesAgo, "ben"),
@@ -124,14 +130,14 @@ test("the letters of one friend are one row, which waits while one is sealed, li
   ]);
 });
 
-test("the pats of one day are added up", () => {
+test("sums the pats of one day", () => {
   const pats = [1, 2].map(
     (count): Activity => ({ ...base(count, "mochi"), type: "pats", count, isUnread: true }),
   );
-  expect(told(pats)).toEqual([expect.stringMatching(/^three \w+ patted you/i)]);
+  expect(storyTexts(pats)).toEqual([expect.stringMatching(/^three \w+ patted you/i)]);
 });
 
-test("a resident's postcard is about me if it has the name that I chose", () => {
+test("treats a resident's postcard as about the user if it contains the user's nickname", () => {
   const isAboutMe = (message: string) => {
     const card = samplePostcard("owl", message);
     return stories([{ ...base(0, "owl"), type: "postcard-carried", card }])[0]?.isAboutMe;

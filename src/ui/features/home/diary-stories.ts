@@ -1,4 +1,8 @@
-/** Words the activities for the diary. Each story is one row, and may stand for several activities. */
+/**
+ * Converts activities (typed records of what has happened) into the stories of the diary. A story
+ * is one row of the diary, and may summarise several activities. A "person" is a nara that belongs
+ * to a human, as opposed to a resident or another program.
+ */
 
 import type { Catalogue } from "../../../locales/catalogue.ts";
 import type { ViewName } from "../../../shared/addresses.ts";
@@ -7,41 +11,54 @@ import { subjectOf } from "../../base/friend-names.ts";
 import { isNotableOwnIdea, type NaraKind } from "../../base/names.ts";
 import { withJoke } from "../../base/spoken-lines.ts";
 import { dayOf } from "../../base/time.ts";
-import { answerLink } from "../post/journey.ts";
+import { replyLink } from "../post/journey.ts";
 
 export interface Story {
-  /** Stories with the same id tell the same thing, and only the latest one is shown. */
+  /** The deduplication key. Of several stories with the same id, only the latest is shown. */
   readonly id: string;
   readonly atMs: number;
-  /** Who takes part. The row shows the face of the first one. */
+  /** The names of the naras involved. The row shows the face of the first. */
   readonly naras: readonly string[];
-  /** It contains real names. */
+  /**
+   * The first line. It contains the naras' real names, which the row replaces with display names.
+   */
   readonly text: string;
-  /** The second line, in the words of the page or of a nara. */
+  /** The second line, if the app or a nara generated it. */
   readonly detail: string;
-  /** The second line, if a person may have written it. */
+  /**
+   * Replaces `detail` with text that a user may have written, such as the message of a postcard.
+   */
   readonly message?: string;
   readonly link: { readonly view: ViewName; readonly subject?: string; readonly search?: string };
   readonly isAboutMe: boolean;
-  /** Another person did it, and not a nara by itself. */
-  readonly isByPerson: boolean;
-  /** News from friends or readers that the user has not seen yet. */
+  /** True if a human caused the story, false if a nara acted autonomously. */
+  readonly isByUser: boolean;
+  /**
+   * True for news that the user has not seen yet. Applies only to news from friends, and from
+   * visitors of a website that embeds the nara.
+   */
   readonly isUnread?: boolean;
-  /** It waits until the user opens a letter or chooses a hand. */
+  /**
+   * True while the story needs an action from the user: opening a letter or making a move in a
+   * game.
+   */
   readonly isWaiting?: boolean;
 }
 
 export interface StoryContext {
   readonly catalogue: Catalogue;
   readonly myName: string;
-  /** What residents call my nara in their postcards. */
+  /** The display name of the user's nara, which residents use in their postcards. */
   readonly myShownName: string;
   readonly startedAtMs: number;
   kindOf(name: string): NaraKind;
 }
 
-/** The latest first. There is always at least one: my nara has woken up. */
-export function storiesOf(
+/**
+ * Builds the stories for the activities, newest first. The result always includes a story about the
+ * start of the user's nara.
+ */
+export function buildStories(
   activities: readonly Activity[],
   context: StoryContext,
 ): readonly Story[] {
@@ -53,11 +70,11 @@ export function storiesOf(
     naras: [myName],
     link: { view: "me" },
     isAboutMe: false,
-    isByPerson: false,
+    isByUser: false,
   };
   const stories = new Map([[start.id, start]]);
   for (const activity of activities.toSorted((a, b) => a.atMs - b.atMs)) {
-    const wording = wordingOf(activity, activities, context);
+    const wording = describeActivity(activity, activities, context);
     if (wording === undefined) continue;
     const { id, atMs, actor, target, isMine, mail } = activity;
     const subject = mail ? subjectOf({ key: mail.friendKey }) : actor === myName ? target : actor;
@@ -68,7 +85,7 @@ export function storiesOf(
       detail: "",
       link: subject === undefined ? { view: "me" } : { view: "nara", subject },
       isAboutMe: isMine,
-      isByPerson: mail !== undefined || kindOf(actor) === "person",
+      isByUser: mail !== undefined || kindOf(actor) === "person",
       isUnread: mail?.isUnread ?? false,
       ...wording,
     };
@@ -80,22 +97,24 @@ export function storiesOf(
 const hourMs = 3_600_000;
 
 /**
- * The most important first. A story about my nara or from a person counts as one hour later than it was,
- * and one that is both as a day later. So a person who returns first reads what friends have done.
+ * Sorts stories by importance, highest first. The score is the time of the story plus a bonus. A
+ * story that is about the user's nara and was caused by a human gets one day. A story that meets
+ * only one of these conditions gets one hour. A returning user therefore sees first what friends
+ * have done.
  */
-export const byImportance = (stories: readonly Story[]): readonly Story[] => {
-  const weight = ({ atMs, isAboutMe, isByPerson }: Story): number =>
-    atMs + (isAboutMe && isByPerson ? 24 * hourMs : isAboutMe || isByPerson ? hourMs : 0);
-  return stories.toSorted((one, other) => weight(other) - weight(one));
+export const sortByImportance = (stories: readonly Story[]): readonly Story[] => {
+  const weight = ({ atMs, isAboutMe, isByUser }: Story): number =>
+    atMs + (isAboutMe && isByUser ? 24 * hourMs : isAboutMe || isByUser ? hourMs : 0);
+  return stories.toSorted((a, b) => weight(b) - weight(a));
 };
 
 export const letterStoryId = (friendKey: string): string => `letter ${friendKey}`;
 
-/** The text of a story, and what differs from the defaults in `storiesOf`. */
+/** The text of a story, and the fields that override the defaults in `buildStories`. */
 type StoryWording = Pick<Story, "text"> & Partial<Story>;
 
-/** Undefined for activities that only the scene shows. */
-function wordingOf(
+/** Returns the wording of an activity, or undefined if the diary does not list it. */
+function describeActivity(
   activity: Activity,
   all: readonly Activity[],
   context: StoryContext,
@@ -105,7 +124,11 @@ function wordingOf(
   const { actor, mail } = activity;
   const day = dayOf(activity.atMs);
   const subject = mail ? subjectOf({ key: mail.friendKey }) : actor;
-  const act = (type: "tease" | "wave" | "stamp", target: string, isOwnIdea = false): string =>
+  const describeAction = (
+    type: "tease" | "wave" | "stamp",
+    target: string,
+    isOwnIdea = false,
+  ): string =>
     actor === myName && !isOwnIdea
       ? texts.byYou[type](target)
       : texts.byOther[type](actor, target === myName ? null : target);
@@ -114,35 +137,41 @@ function wordingOf(
     case "howdy":
     case "arrival":
     case "goodbye":
-      return presenceWording(activity.type, activity, all, context);
+      return describePresence(activity.type, activity, all, context);
     case "tease": {
       const isOwnIdea = isNotableOwnIdea(activity, kindOf);
       const joke = texts.quoted(
         withJoke(catalogue.jokes, { action: "tease", detail: activity.joke }),
       );
-      const text = act("tease", activity.target, isOwnIdea);
-      if (isOwnIdea) return { text, detail: texts.ownIdea(joke), isByPerson: false };
-      // A joke that residents tell several times a day has one row.
+      const text = describeAction("tease", activity.target, isOwnIdea);
+      if (isOwnIdea) return { text, detail: texts.ownIdea(joke), isByUser: false };
+      // Residents repeat their jokes, so deduplicate autonomous teases by joke and day.
       const id = activity.isOwnIdea ? `tease ${joke} ${activity.isMine} ${day}` : activity.id;
       return { id, text, detail: joke };
     }
     case "wave": {
       const id = `wave ${subject} ${activity.target} ${day}`;
-      return { id, text: act("wave", activity.target), detail: mail ? friendNews.wave : "" };
+      return {
+        id,
+        text: describeAction("wave", activity.target),
+        detail: mail ? friendNews.wave : "",
+      };
     }
     case "stamp":
-      return { text: act("stamp", activity.target), detail: activity.stamp };
+      return { text: describeAction("stamp", activity.target), detail: activity.stamp };
     case "postcard-home": {
       const { id, message } = activity.card;
       return { text: texts.postcardHome, message, link: { view: "postcard", subject: id } };
     }
     case "postcard-carried": {
       const { message, from } = activity.card;
-      // My nara carries every postcard, also those for others. Post opens the latest of each writer.
-      const namesMe = [myName, context.myShownName].some((name) => message.includes(name));
-      const isAboutMe = namesMe || kindOf(actor) === "person";
+      // The user's nara also forwards postcards that are meant for others, so check whom the
+      // postcard is for. Keep one story per sender, because the link opens only that sender's
+      // latest postcard.
+      const mentionsMe = [myName, context.myShownName].some((name) => message.includes(name));
+      const isAboutMe = mentionsMe || kindOf(actor) === "person";
       const text = (from.role === "author" ? texts.postcardFrom : texts.postcardPassedOn)(actor);
-      return { id: `postcard ${actor}`, text, message, link: answerLink(actor), isAboutMe };
+      return { id: `postcard ${actor}`, text, message, link: replyLink(actor), isAboutMe };
     }
     case "game": {
       if (!activity.isPlayedByUser) return undefined;
@@ -173,15 +202,18 @@ function wordingOf(
       const ofDay = onSameDay(activity, all);
       const count = ofDay.reduce((sum, pats) => sum + pats.count, 0);
       const isUnread = ofDay.some((pats) => pats.isUnread);
-      return { id: `pats ${day}`, ...friendNews.pats(count), isByPerson: true, isUnread };
+      return { id: `pats ${day}`, ...friendNews.pats(count), isByUser: true, isUnread };
     }
     default:
       return undefined;
   }
 }
 
-/** Each person who greeted, came or left has a row. What all others did on one day is one row. */
-function presenceWording(
+/**
+ * Returns the wording of a howdy, arrival or goodbye. Each person gets one row per day. All other
+ * naras share one row per type and day.
+ */
+function describePresence(
   type: keyof Catalogue["diary"]["presence"],
   activity: Activity,
   all: readonly Activity[],
@@ -193,14 +225,17 @@ function presenceWording(
   const single = { text: one(actor), detail, isAboutMe: false };
   if (kindOf(actor) === "person") return { ...single, id: `presence ${actor} ${day}` };
   const id = `${type} ${day}`;
-  const actors = onSameDay(activity, all).map((other) => other.actor);
+  const actors = onSameDay(activity, all).map((sameDay) => sameDay.actor);
   const naras = [...new Set(actors.reverse())].filter((name) => kindOf(name) !== "person");
   if (naras.length === 1) return { ...single, id };
   const link = { view: "neighbours" } as const;
   return { ...single, id, naras, text: many(naras.length), detail: common.listNames(naras), link };
 }
 
-/** The activities of the same type on the same day, including this one. */
+/**
+ * Returns all activities that have the same type and local date as the given activity, including
+ * the activity itself.
+ */
 const onSameDay = <Type extends Activity["type"]>(
   { type, atMs }: ActivityOf<Type>,
   all: readonly Activity[],
@@ -208,7 +243,7 @@ const onSameDay = <Type extends Activity["type"]>(
   const startMs = new Date(atMs).setHours(0, 0, 0, 0);
   const endMs = new Date(atMs).setHours(24, 0, 0, 0);
   return all.filter(
-    (other): other is ActivityOf<Type> =>
-      other.type === type && other.atMs >= startMs && other.atMs < endMs,
+    (candidate): candidate is ActivityOf<Type> =>
+      candidate.type === type && candidate.atMs >= startMs && candidate.atMs < endMs,
   );
 };

@@ -1,33 +1,38 @@
-/** The diary on Home: the three most important stories, or all news of friends, and below them a few more for each day. */
+/**
+ * The diary on the Home page: a list of stories, each a row about something that has happened. The
+ * top section shows the three most important stories, or more if there is more unread news from
+ * friends. The other stories follow, grouped by day.
+ */
 
 import { type Accessor, createEffect, createMemo, For, Show } from "solid-js";
 import { roundedAgeMs } from "../../../locales/formats.ts";
 import { minAbsenceMs } from "../../../worker/protocol.ts";
 import { listActivities } from "../../base/activity.ts";
-import { askNara } from "../../base/ask-nara.ts";
 import { findFriend } from "../../base/friend-names.ts";
 import { Link, useViews } from "../../base/navigation.tsx";
 import { usePage, useTexts } from "../../base/page-context.ts";
-import { createPageInSight } from "../../base/page-visibility.ts";
+import { createPageVisibility } from "../../base/page-visibility.ts";
+import { createQuery } from "../../base/query.ts";
 import { dayMs, dayOf } from "../../base/time.ts";
+import { Rows } from "../../components/boundary.tsx";
 import { Face } from "../../components/creature.tsx";
 import { NamesIn, PlainNamesIn } from "../../components/nara-name.tsx";
-import { Rows } from "../../components/part.tsx";
 import { Time } from "../../components/time.tsx";
+import { activitiesFromAlbum, albumItemsOf, useAlbum } from "../post/album-items.ts";
 import { writerOnCard } from "../post/letters/unread-letters.tsx";
-import { activitiesIn, souvenirsOf, useAlbum } from "../post/souvenir.ts";
-import { byImportance, letterStoryId, type Story, storiesOf } from "./diary-stories.ts";
+import { buildStories, letterStoryId, type Story, sortByImportance } from "./diary-stories.ts";
 
 const latestCount = 3;
 const storiesPerDay = 8;
-/** Older souvenirs are only in the album, so that the diary stays short. */
-const souvenirsForMs = 7 * dayMs;
+/** Album items older than this are left out, to keep the diary short. */
+const maxAlbumItemAgeMs = 7 * dayMs;
 
 export const Diary = () => {
   const texts = useTexts("diary");
   const { view } = usePage().client;
   const all = useStories();
   const stories = createMemo(() => {
+    // Omit the letter that the Home page already announces on a separate card.
     const onCard = letterStoryId(writerOnCard(view.friends)?.key ?? "");
     return all().filter(({ id }) => id !== onCard);
   });
@@ -35,7 +40,7 @@ export const Diary = () => {
   markNewsRead();
   return (
     <section class="diary" aria-label={texts.title}>
-      {/* It has at least the height of three rows, so that nothing jumps. */}
+      {/* This section reserves the height of three rows, to avoid a layout shift. */}
       <div class="latest-events">
         <Stories stories={stories().slice(0, topCount())} label={texts.latest} />
       </div>
@@ -44,21 +49,26 @@ export const Diary = () => {
   );
 };
 
-/** Marks what friends and readers have done as read, while the person can see the diary. */
+/**
+ * While the diary is visible, marks two kinds of news as read:
+ * - news from friends, except letters;
+ * - pats, which are greetings from the visitors of a website that embeds the nara.
+ */
 function markNewsRead(): void {
-  const { view, ask } = usePage().client;
+  const { view, request } = usePage().client;
   const { isSheetOpen } = useViews();
-  const isInSight = createPageInSight(document);
+  const isVisible = createPageVisibility(document);
   createEffect(() => {
-    if (!isInSight() || isSheetOpen()) return;
+    if (!isVisible() || isSheetOpen()) return;
     const { news, pats } = view.friends;
     const unread = news.filter(({ type, state }) => state === "unread" && type !== "letter");
-    for (const key of new Set(unread.map((one) => one.key))) void ask("markRead", [key, "others"]);
-    if (pats.some(({ isRead }) => !isRead)) void ask("markPatsRead", []);
+    for (const key of new Set(unread.map((item) => item.key)))
+      void request("markRead", [key, "others"]);
+    if (pats.some(({ isRead }) => !isRead)) void request("markPatsRead", []);
   });
 }
 
-const Days = (props: { readonly stories: readonly ToldStory[] }) => {
+const Days = (props: { readonly stories: readonly DiaryStory[] }) => {
   const { now } = usePage();
   const texts = useTexts("diary");
   const today = createMemo(() => dayOf(now()));
@@ -89,22 +99,25 @@ const Days = (props: { readonly stories: readonly ToldStory[] }) => {
 };
 
 export const latestFirst = (stories: readonly Story[]): readonly Story[] =>
-  stories.toSorted((one, other) => other.atMs - one.atMs);
+  stories.toSorted((a, b) => b.atMs - a.atMs);
 
-export interface ToldStory extends Story {
-  /** It happened while the person was away. */
+export interface DiaryStory extends Story {
+  /** True if the story happened while the user was away. */
   readonly isMissed?: boolean;
-  /** News of a friend or of readers. It stands before all other stories. */
+  /** True for news that is unread or needs an action. Such a story is pinned above all others. */
   readonly isFirst?: boolean;
 }
 
-/** All stories, the most important first. */
-export const useStories = (): Accessor<readonly ToldStory[]> => {
+/** Returns an accessor for all stories, the most important first. */
+export const useStories = (): Accessor<readonly DiaryStory[]> => {
   const { client, catalogue, names, absence } = usePage();
   const { view } = client;
   const album = useAlbum();
-  const lastVisit = askNara("readLastVisit", () => []).value;
-  /** A story stays first after it is marked as read, so that no row moves while the person reads. */
+  const lastVisit = createQuery("readLastVisit", () => []).value;
+  /**
+   * The ids of all stories that were unread at some point. They stay pinned after being marked as
+   * read, so that no row moves while the user is reading.
+   */
   const unreadIds = new Set<string>();
   return createMemo(() => {
     const { leftAtMs, returnedAtMs } = absence[0]() ?? {
@@ -113,11 +126,11 @@ export const useStories = (): Accessor<readonly ToldStory[]> => {
     };
     const wasAway = returnedAtMs - leftAtMs >= minAbsenceMs;
     const { name: myName, id, lastStartAtMs: startedAtMs } = view.me;
-    const souvenirs = souvenirsOf(album.souvenirs(), id).filter(
-      ({ atMs }) => client.nowMs() - atMs < souvenirsForMs,
+    const albumItems = albumItemsOf(album.items(), id).filter(
+      ({ atMs }) => client.nowMs() - atMs < maxAlbumItemAgeMs,
     );
-    const stories = storiesOf(
-      [...activitiesIn(souvenirs, myName), ...listActivities(view, lastVisit()?.news)],
+    const stories = buildStories(
+      [...activitiesFromAlbum(albumItems, myName), ...listActivities(view, lastVisit()?.news)],
       {
         catalogue,
         myName,
@@ -132,20 +145,24 @@ export const useStories = (): Accessor<readonly ToldStory[]> => {
     const others = stories.filter((story) => !first.includes(story));
     return [
       ...latestFirst(first).map((story) => ({ ...story, isFirst: true })),
-      ...byImportance(others),
+      ...sortByImportance(others),
     ].map((story) => ({ ...story, isMissed: isWhileAway(story) }));
   });
 };
 
 interface StoriesProps {
-  readonly stories: readonly ToldStory[];
+  readonly stories: readonly DiaryStory[];
   readonly label: string;
-  /** The nara whose page shows the list. No row links to that page. */
+  /**
+   * The name of the nara whose profile shows the list. Rows that would link to this profile are not
+   * links.
+   */
   readonly onPageOf?: string;
 }
 
 export const Stories = (props: StoriesProps) => {
-  // By id, so that a row keeps its elements and the focus when other stories arrive.
+  // Key the rows by id, so that a row retains its DOM nodes and the focus when other stories
+  // arrive.
   const byId = createMemo(() => new Map(props.stories.map((story) => [story.id, story])));
   const { client } = usePage();
   const isHere = ({ link: { view, subject } }: Story): boolean =>
@@ -173,16 +190,17 @@ export const Stories = (props: StoriesProps) => {
   );
 };
 
-const Row = (props: { readonly story: ToldStory }) => {
+const Row = (props: { readonly story: DiaryStory }) => {
   const { now } = usePage();
   const texts = useTexts("diary");
   const { duration } = useTexts("common");
-  // Each new story makes all stories again. These memos keep the elements of a row as they are.
+  // All story objects are recreated whenever a story is added. Memoize the fields, so that
+  // unchanged rows are not rendered again.
   const field = <Name extends "text" | "detail" | "atMs">(name: Name) =>
     createMemo(() => props.story[name]);
   const [text, detail, atMs] = [field("text"), field("detail"), field("atMs")];
   const naras = createMemo(() => props.story.naras, [], {
-    equals: (one, other) => one.join() === other.join(),
+    equals: (a, b) => a.join() === b.join(),
   });
   const ageMs = () => roundedAgeMs(now(), atMs());
   return (

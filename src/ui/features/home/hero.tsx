@@ -1,16 +1,19 @@
-/** My nara in its landscape, with its name below. Around it, events are played. */
+/**
+ * The top of the Home page: the user's nara in its landscape, its name, and the area in which
+ * recent events are animated. On the first visit, a birth animation plays here.
+ */
 
 import { type Accessor, createEffect, createSignal, For, Show } from "solid-js";
 import type { Mood } from "../../../shared/creature/face.ts";
 import { usePage, useTexts } from "../../base/page-context.ts";
 import { listen, runAfter } from "../../base/scoped.ts";
+import { Deferred } from "../../components/boundary.tsx";
 import { Creature } from "../../components/creature.tsx";
-import { InTurn } from "../../components/part.tsx";
 import { Scene } from "../scene/scene.tsx";
 
 export const Hero = (props: {
   readonly birth: BirthSteps;
-  /** Replaces the nara's mood while it naps or shows its dream. */
+  /** Overrides the nara's mood while it takes a nap or while the page shows what it has dreamed. */
   readonly sleep: "asleep" | "stirring" | undefined;
 }) => {
   const { client, names } = usePage();
@@ -26,9 +29,12 @@ export const Hero = (props: {
     <section class="hero" aria-label={texts.yourNara} ref={hero}>
       <button type="button" class="pat" aria-label={texts.pat(shownName())}>
         <span class="figure">
-          <InTurn isFirst>
-            <Creature looks={me} mood={newbornMoods[props.birth.step()] ?? props.sleep ?? mood()} />
-          </InTurn>
+          <Deferred isFirst>
+            <Creature
+              appearance={me}
+              mood={newbornMoods[props.birth.step()] ?? props.sleep ?? mood()}
+            />
+          </Deferred>
         </span>
       </button>
       <div class="plate">
@@ -36,28 +42,28 @@ export const Hero = (props: {
           <bdi translate="no" data-me={me.name}>
             <Show when={isBeingBorn()} fallback={shownName()}>
               <For each={shownName().split(/(?<=[ -])/)}>
-                {(word, at) => <span style={{ "--at": at() }}>{word}</span>}
+                {(word, index) => <span style={{ "--at": index() }}>{word}</span>}
               </For>
             </Show>
           </bdi>
         </h1>
         <p class="identity">{common.character(me.personality).join(", ")}</p>
-        <InTurn isFirst>
+        <Deferred isFirst>
           <Show when={!isBeingBorn()}>
             <Scene area={hero} onMood={setMood} isPaused={props.sleep !== undefined} />
           </Show>
-        </InTurn>
+        </Deferred>
       </div>
       <Show when={isBeingBorn()}>
-        <InTurn isFirst>
+        <Deferred isFirst>
           <Birth birth={props.birth} />
-        </InTurn>
+        </Deferred>
       </Show>
     </section>
   );
 };
 
-/** A nara is born asleep, and its name wakes it. */
+/** The nara's mood in each step of the birth animation. It sleeps until its name appears. */
 const newbornMoods: Partial<Record<BirthStep, Mood>> = {
   stirring: "asleep",
   condensing: "asleep",
@@ -65,7 +71,7 @@ const newbornMoods: Partial<Record<BirthStep, Mood>> = {
   "in-character": "happy",
 };
 
-/** The animation of a nara's birth. Escape, the mouse wheel and a button skip it. */
+/** Renders the birth animation. The user can skip it with Escape, the mouse wheel or a button. */
 const Birth = (props: { readonly birth: BirthSteps }) => {
   const texts = useTexts("birth");
   const line = (): string => {
@@ -78,7 +84,7 @@ const Birth = (props: { readonly birth: BirthSteps }) => {
     <>
       <div class="motes" aria-hidden="true">
         <For each={Array.from({ length: 18 })}>
-          {(_, at) => <i ref={(mote) => placeMote(mote, at())} />}
+          {(_, index) => <i ref={(mote) => placeMote(mote, index())} />}
         </For>
       </div>
       <p class="birth-line" role="status">
@@ -91,40 +97,50 @@ const Birth = (props: { readonly birth: BirthSteps }) => {
   );
 };
 
-/** Spreads the motes around the centre, each a golden angle (2.4 rad) after the one before. */
-const placeMote = (mote: HTMLElement, at: number): void => {
-  const angle = at * 2.4;
-  const reach = 9 + (at % 5) * 2.5;
+/**
+ * Sets the start position of a particle. Successive particles are a golden angle (2.4 rad) apart,
+ * which spreads them evenly around the centre.
+ */
+const placeMote = (mote: HTMLElement, index: number): void => {
+  const angle = index * 2.4;
+  const reach = 9 + (index % 5) * 2.5;
   mote.style.setProperty("--from-x", `${(Math.cos(angle) * reach).toFixed(1)}rem`);
   mote.style.setProperty("--from-y", `${(Math.sin(angle) * reach).toFixed(1)}rem`);
-  // Negative, because the main thread would have to start each mote that waits.
-  mote.style.setProperty("animation-delay", `${at * -130}ms`);
+  // Use a negative delay, so that all animations start at once. With positive delays, the main
+  // thread would have to start each one separately.
+  mote.style.setProperty("animation-delay", `${index * -130}ms`);
 };
 
-/** `home` is the last step. Later visits begin with it. */
+/**
+ * The steps of the birth animation, in order. `home` is the final state. Later visits skip the
+ * animation and start in `home`.
+ */
 export type BirthStep = "stirring" | "condensing" | "named" | "in-character" | "home";
 
-const after: Readonly<Record<BirthStep, { readonly lastsMs: number; readonly next: BirthStep }>> = {
-  stirring: { lastsMs: 1700, next: "condensing" },
-  condensing: { lastsMs: 2300, next: "named" },
-  named: { lastsMs: 1900, next: "in-character" },
-  "in-character": { lastsMs: 2100, next: "home" },
-  home: { lastsMs: 0, next: "home" },
+const transitions: Readonly<
+  Record<BirthStep, { readonly durationMs: number; readonly next: BirthStep }>
+> = {
+  stirring: { durationMs: 1700, next: "condensing" },
+  condensing: { durationMs: 2300, next: "named" },
+  named: { durationMs: 1900, next: "in-character" },
+  "in-character": { durationMs: 2100, next: "home" },
+  home: { durationMs: 0, next: "home" },
 };
 
 type BirthSteps = ReturnType<typeof createBirthSteps>;
 
 /**
- * Advances the birth animation step by step. The nara already runs while the animation plays.
+ * Creates the state machine of the birth animation. The nara is already running while the animation
+ * plays.
  *
- * @param isShown false on later visits, and for people who want no animation.
- * @param isCovered while a sheet covers the home page, the animation waits.
+ * @param isShown false skips the animation, for example on later visits or with reduced motion.
+ * @param isCovered true while a dialog covers the Home page, which pauses the animation.
  */
 export const createBirthSteps = (isShown: boolean, isCovered: Accessor<boolean>) => {
   const [step, setStep] = createSignal<BirthStep>(isShown ? "stirring" : "home");
   createEffect(() => {
-    const { lastsMs, next } = after[step()];
-    if (next !== step() && !isCovered()) runAfter(lastsMs, () => setStep(next));
+    const { durationMs, next } = transitions[step()];
+    if (next !== step() && !isCovered()) runAfter(durationMs, () => setStep(next));
   });
   return { step, skip: () => setStep("home") };
 };

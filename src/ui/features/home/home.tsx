@@ -1,14 +1,18 @@
-/** The home page: my nara in its landscape, its aura and clout, and the diary. */
+/** The Home page: the user's nara in its landscape, its aura and clout, notices, and the diary. */
 import { createEffect, createMemo, createSignal, For, onCleanup, Show } from "solid-js";
 import { withSign } from "../../../locales/formats.ts";
 import { fogOf, hueNameOf } from "../../../shared/creature/drawing.ts";
 import { parseBlockedReason } from "../../../shared/server-contract.ts";
-import { isLeftOnPurpose, offlineText, troublesOf } from "../../base/connection-status.ts";
+import {
+  isOfflineByChoice,
+  listConnectionWarnings,
+  offlineText,
+} from "../../base/connection-status.ts";
 import { HoodLink, Link, useViews } from "../../base/navigation.tsx";
 import { usePage, useTexts } from "../../base/page-context.ts";
+import { Deferred } from "../../components/boundary.tsx";
 import { Creature } from "../../components/creature.tsx";
 import { Dialog } from "../../components/layout.tsx";
-import { InTurn } from "../../components/part.tsx";
 import { Requests } from "../friends/requests.tsx";
 import { MovedNoticeSlot } from "../handover/handover-hooks.tsx";
 import { LetterCard } from "../post/letters/unread-letters.tsx";
@@ -18,7 +22,7 @@ import { Diary } from "./diary.tsx";
 import { createBirthSteps, Hero } from "./hero.tsx";
 import {
   InstallOffer,
-  NameQuestion,
+  NamePrompt,
   NapOfferSlot,
   NotificationOffer,
   RecoveryOffer,
@@ -29,13 +33,14 @@ import {
 export const Home = () => {
   const { client, catalogue, flags, reducedMotion, startQueue } = usePage();
   const { isSheetOpen } = useViews();
-  // A nara that the recovery cookie has restored is not born again.
+  // Skip the birth animation if the nara is not new, but was restored from its backup in a cookie.
   const isBirthShown = !flags.has("birth-shown") && !client.isRestored() && !reducedMotion;
   const birth = createBirthSteps(isBirthShown, isSheetOpen);
   createEffect(() => {
     document.documentElement.dataset.step = birth.step();
     if (birth.step() === "home" && !isSheetOpen()) flags.set("birth-shown", true);
-    // The birth hides the rest of the page, so that is built during its last step.
+    // The birth animation hides the rest of the page, so defer rendering the rest until the
+    // animation's last step.
     startQueue.setPaused(!["in-character", "home"].includes(birth.step()) && !isSheetOpen());
   });
   onCleanup(() => {
@@ -50,7 +55,7 @@ export const Home = () => {
       <Hero birth={birth} sleep={isNapping() ? "asleep" : hasDream() ? "stirring" : undefined} />
       <TodaysDreamSlot />
       <div class="below">
-        <InTurn>
+        <Deferred>
           <div class="home-facts">
             <AuraCard />
             <CloutCard />
@@ -72,15 +77,15 @@ export const Home = () => {
               <NotificationOffer />
               <RecoveryOffer />
               <NapOfferSlot onSleepChange={setNapping} />
-              <NameQuestion />
+              <NamePrompt />
               <InstallOffer />
             </div>
             <SignInLink />
           </div>
-        </InTurn>
-        <InTurn>
+        </Deferred>
+        <Deferred>
           <Diary />
-        </InTurn>
+        </Deferred>
       </div>
     </>
   );
@@ -92,13 +97,15 @@ const PlazaNotice = () => {
   const texts = useTexts("notices");
   const offline = createMemo(() => {
     const { plaza } = client.view;
-    // Retrying does not help a blocked user, so only the block is shown.
+    // If the operator has blocked the user, omit the retry hint, because retrying would not help.
     return plaza.state === "offline" && !parseBlockedReason(plaza.reason) ? plaza : undefined;
   });
   return (
     <>
       <div role="status">
-        <For each={troublesOf(texts, client)}>{(line) => <p class="notice">{line}</p>}</For>
+        <For each={listConnectionWarnings(texts, client)}>
+          {(line) => <p class="notice">{line}</p>}
+        </For>
         <Show when={client.view.outbox.some(({ state }) => state === "failed")}>
           <p class="notice">
             <Link view="post">{texts.failedPostcard}</Link>
@@ -109,7 +116,7 @@ const PlazaNotice = () => {
         {(plaza) => (
           <p class="notice-more">
             {offlineText(texts, now(), plaza())}{" "}
-            <Show when={isLeftOnPurpose(offline()) || client.settings().plazaUrl !== ""}>
+            <Show when={isOfflineByChoice(offline()) || client.settings().plazaUrl !== ""}>
               <HoodLink tab="connection" class="link">
                 {texts.checkConnection}
               </HoodLink>
@@ -121,18 +128,25 @@ const PlazaNotice = () => {
   );
 };
 
-/** After this time, the way back is only in the settings. */
-const shownForMs = 600_000;
+/**
+ * How long the undo notice is shown. Afterwards, the replaced nara can only be restored in the
+ * settings.
+ */
+const undoNoticeDurationMs = 600_000;
 
-/** For some minutes after a nara was replaced, shows the way back to it. */
+/**
+ * Offers to restore the previous nara. The notice is shown for a few minutes after the user has
+ * replaced that nara.
+ */
 const UndoNotice = () => {
   const { client, flags, names, now } = usePage();
   const texts = useTexts("notices");
   const replaced = fetchReplacedNaras(client);
   const recent = () => {
     const nara = replaced()?.[0];
-    // The user has just chosen between a pinned nara and the current one (handover.tsx).
-    if (nara === undefined || nara.isPinned || now() - nara.replacedAtMs >= shownForMs)
+    // `isPinned` means that the nara was replaced when the app moved to another domain. Offer no
+    // undo then, because the user has explicitly chosen which nara to keep (see handover.tsx).
+    if (nara === undefined || nara.isPinned || now() - nara.replacedAtMs >= undoNoticeDurationMs)
       return undefined;
     return flags.has(`undo-notice-closed-${nara.replacedAtMs}`) ? undefined : nara;
   };
@@ -169,7 +183,7 @@ const AuraCard = () => {
   );
 };
 
-/** Explains the colours of the aura. */
+/** A dialog that explains the colours of the aura. */
 export const AuraSheet = () => {
   const { client, now } = usePage();
   const texts = useTexts("aura");
@@ -178,7 +192,7 @@ export const AuraSheet = () => {
   const { me } = client.view;
   return (
     <Dialog id="aura" class="aura" title={`${texts.title}: ${words()}`}>
-      <Creature looks={me} />
+      <Creature appearance={me} />
       <For each={["primary", "secondary"] as const}>
         {(part) => (
           <p class="aura-colour">
@@ -192,7 +206,7 @@ export const AuraSheet = () => {
   );
 };
 
-/** "violet and gold". */
+/** Returns an accessor for the names of the aura's colours, such as "violet and gold". */
 const useAuraWords = (): (() => string) => {
   const { me } = usePage().client.view;
   const texts = useTexts("aura");
@@ -212,14 +226,18 @@ const Swatch = (props: { readonly colours: readonly string[] }) => (
   />
 );
 
-/** The value of my nara's clout, and its latest gain. The sheet that it opens explains rank and decay. */
+/**
+ * Shows the clout of the user's nara and its latest gain. Links to a dialog that explains the
+ * nara's rank and how clout decays.
+ */
 const CloutCard = () => {
   const { view } = usePage().client;
   const texts = useTexts("clout");
   const value = (): string => (view.clout ? withSign(view.clout.points).replace("+", "") : "…");
   const gain = (): string => {
     const { gain: latest, points = 0 } = view.clout ?? {};
-    // Clout fades, and a gain above the total would look like a mistake.
+    // Clout decays, so the latest gain can exceed the total. Hide such a gain, because it would
+    // look like a bug.
     const isShown = latest && Math.round(10 * latest.points) <= Math.round(10 * points);
     return isShown ? `${withSign(latest.points)} ${texts.causes[latest.cause]}` : "";
   };

@@ -1,4 +1,11 @@
-/** What Home offers at the right moment: notifications, recovery, a nickname, a dream, and installation. */
+/**
+ * The offers that the Home page makes when each becomes relevant:
+ * - enabling notifications;
+ * - setting up recovery, which restores the nara if the device is lost;
+ * - choosing a nickname;
+ * - putting the nara down for a nap, after which it shows its first dream (a picture);
+ * - installing the app.
+ */
 
 import {
   createEffect,
@@ -14,22 +21,22 @@ import { Link, LinkButton, useViews } from "../../base/navigation.tsx";
 import { useNotifications } from "../../base/notifications.ts";
 import { type PageContext, usePage, useTexts } from "../../base/page-context.ts";
 import { runAfter, runEvery } from "../../base/scoped.ts";
-import { createAnswer, Refusal } from "../../components/answer.tsx";
+import { createFeedback, ErrorFeedback } from "../../components/feedback.tsx";
 import { WithDreamViews } from "../dreams/load-dreams.tsx";
 
-/** Offers notifications after the first friend, until the person has answered. */
+/** Offers push notifications once the user has a friend, until the user accepts or declines. */
 export const NotificationOffer = () => {
   const { client, flags } = usePage();
   const texts = useTexts("notifications");
   const { showHow } = useTexts("install");
   const { isOn, obstacle, turnOn } = useNotifications();
-  const answer = createAnswer();
+  const feedback = createFeedback();
   const isOffered = (): boolean =>
     client.view.friends.all.length > 0 &&
     client.view.notifications.serverKey !== undefined &&
     !flags.has("notifications-offered") &&
     !isOn() &&
-    (obstacle() === undefined || obstacle() === "not-installed" || answer.refused());
+    (obstacle() === undefined || obstacle() === "not-installed" || feedback.hasFailed());
   return (
     <Show when={isOffered()}>
       <p class="notice">
@@ -44,12 +51,12 @@ export const NotificationOffer = () => {
             <span role="alert">{texts.obstacles.denied}</span>
           </Match>
           <Match when={obstacle() === undefined}>
-            <span aria-live="polite">{answer.text() || texts.offer}</span>{" "}
+            <span aria-live="polite">{feedback.text() || texts.offer}</span>{" "}
             <button
               type="button"
               class="link"
-              aria-busy={answer.busy()}
-              onClick={() => void answer.send(turnOn, () => "")}
+              aria-busy={feedback.busy()}
+              onClick={() => void feedback.send(turnOn, () => "")}
             >
               {texts.turnOn}
             </button>
@@ -63,27 +70,32 @@ export const NotificationOffer = () => {
   );
 };
 
+/**
+ * Offers to set up recovery once the user has a friend or returns on a later day. If sync between
+ * devices is off or unsupported, it offers to save a backup instead.
+ */
 export const RecoveryOffer = () => {
   const { client } = usePage();
   const { view } = client;
   const texts = useTexts("devices").offer;
   const { open } = useViews();
   const [isLaterDay] = createResource(async () => {
-    const visit = await client.ask("readLastVisit", []);
+    const visit = await client.request("readLastVisit", []);
     const midnightMs = new Date(client.nowMs()).setHours(0, 0, 0, 0);
     return visit.ok && visit.value !== null && visit.value.endedAtMs < midnightMs;
   });
   const isLocalOnly = (): boolean => view.sync.state === "off" || view.sync.state === "unsupported";
   const isOffered = (): boolean => {
     const { passkeys, hasLink, isOfferClosed } = view.recoveryKeys;
-    // Before the first sync, this device cannot know whether another one has made the offer.
+    // Wait for the first sync, because the user may have closed the offer on another device.
     const isUpToDate =
       view.sync.syncedAtMs !== undefined || view.sync.state === "empty" || isLocalOnly();
     const isDue = view.friends.all.length > 0 || isLaterDay() === true;
     return isUpToDate && isDue && !isOfferClosed && !hasLink && passkeys === 0;
   };
-  // If this cannot be stored, the offer stays, and the storage notice says why.
-  const close = (): void => void client.ask("closeRecoveryOffer", []);
+  // Errors are ignored here. The offer then stays visible, and the page's storage notice shows the
+  // cause.
+  const close = (): void => void client.request("closeRecoveryOffer", []);
   const accept = (): void => {
     close();
     if (isLocalOnly()) open("settings", "", "?backup");
@@ -92,7 +104,7 @@ export const RecoveryOffer = () => {
   return (
     <Show when={isOffered()}>
       <p class="notice">
-        {texts.why}{" "}
+        {texts.reason}{" "}
         <LinkButton onClick={accept}>{isLocalOnly() ? texts.saveBackup : texts.setUp}</LinkButton>{" "}
         <LinkButton onClick={close}>{texts.decline}</LinkButton>
       </p>
@@ -100,10 +112,15 @@ export const RecoveryOffer = () => {
   );
 };
 
+/**
+ * Links to the sign-in dialog while the nara is new, for users who already have a nara on another
+ * device.
+ */
 export const SignInLink = () => {
   const { sync } = usePage().client.view;
   const { signIn } = useTexts("devices");
-  // A device that has just signed in has no user data until its first sync ends.
+  // Hide the link while syncing, because a device that has just signed in has no user data until
+  // its first sync completes.
   const isNewborn = (): boolean => !sync.hasUserData && sync.state !== "syncing";
   return (
     <Show when={isNewborn()}>
@@ -116,27 +133,31 @@ export const SignInLink = () => {
   );
 };
 
-/** False once the question was answered or skipped, and for a nara that was not born in this browser. */
-const isNameQuestionOpen = ({ client, flags }: PageContext): boolean =>
+/**
+ * Returns whether to ask for a nickname. False if the user has already chosen a nickname or skipped
+ * the question, or if the nara was restored instead of newly created.
+ */
+const isNamePromptOpen = ({ client, flags }: PageContext): boolean =>
   !flags.has("name-asked") && !client.isRestored() && client.view.preferences.nickname === "";
 
-/** Asks for a nickname after the birth, once. It is an ordinary notice, so it takes no focus and blocks nothing. */
-export const NameQuestion = () => {
+/** Asks a new user for a nickname, once. The form is not modal and does not take the focus. */
+export const NamePrompt = () => {
   const page = usePage();
-  const texts = useTexts("birth").nameQuestion;
-  const answer = createAnswer();
+  const texts = useTexts("birth").namePrompt;
+  const feedback = createFeedback();
   const close = () => page.flags.set("name-asked", true);
-  // The question must not return after a reload, or when the nickname is deleted.
-  createEffect(() => isNameQuestionOpen(page) || close());
+  // Persist that the question is closed, so that it does not reappear after a reload or when the
+  // user deletes the nickname.
+  createEffect(() => isNamePromptOpen(page) || close());
 
   let field!: HTMLInputElement;
   const save = async (event: SubmitEvent): Promise<void> => {
     event.preventDefault();
     const changes = { nickname: field.value };
-    if ((await answer.ask("setPreferences", [changes])).ok) close();
+    if ((await feedback.request("setPreferences", [changes])).ok) close();
   };
   return (
-    <Show when={isNameQuestionOpen(page)}>
+    <Show when={isNamePromptOpen(page)}>
       <div class="notice name-question">
         <form onSubmit={save}>
           <label for="own-name">{texts.question}</label>
@@ -157,14 +178,17 @@ export const NameQuestion = () => {
             </button>
             <LinkButton onClick={close}>{texts.skip}</LinkButton>
           </div>
-          <Refusal answer={answer} />
+          <ErrorFeedback feedback={feedback} />
         </form>
       </div>
     </Show>
   );
 };
 
-/** By then the neighbours have arrived, and can be in the dream. An unanswered question gets more time. */
+/**
+ * The time from the nara's start until the nap is offered. The delay lets neighbours be discovered,
+ * so that they can appear in the dream. It is longer while the user is being asked for a nickname.
+ */
 const napOfferDelayMs = { usual: 30_000, whileAskingName: 90_000 };
 
 export const TodaysDreamSlot = () => {
@@ -185,7 +209,7 @@ export const TodaysDreamSlot = () => {
 export const NapOfferSlot = (props: { readonly onSleepChange: (isAsleep: boolean) => void }) => {
   const page = usePage();
   const { client, now } = page;
-  const delayMs = () => napOfferDelayMs[isNameQuestionOpen(page) ? "whileAskingName" : "usual"];
+  const delayMs = () => napOfferDelayMs[isNamePromptOpen(page) ? "whileAskingName" : "usual"];
   const { dreams, me } = client.view;
   const isDue = createMemo(
     () => dreams.today.state === "nap" && now() - me.lastStartAtMs >= delayMs(),
@@ -199,22 +223,28 @@ export const NapOfferSlot = (props: { readonly onSleepChange: (isAsleep: boolean
   );
 };
 
-/** Well after the line about the seed has appeared (scene/scene.tsx). */
-const offeredAfterMs = 120_000;
-/** The offer hides after this time, unless it is in use. It stays on the page "Me". */
-const staysForMs = 60_000;
+/**
+ * The time from page load until installation is offered on the first visit. The delay is long so
+ * that the offer does not compete with the hints for new users (scene/scene.tsx).
+ */
+const installOfferDelayMs = 120_000;
+/**
+ * The offer is hidden after this time, unless it is hovered or focused. The user can still install
+ * the app from the Me page.
+ */
+const installOfferDurationMs = 60_000;
 
 /**
- * Offers to install the page as an app: after two minutes of the first visit, or on the next one.
- * It stands above the diary, so it covers nothing.
+ * Offers to install the page as an app, two minutes into the first visit or immediately on later
+ * visits. The offer is placed in the flow above the diary, so it covers no content.
  */
 export const InstallOffer = () => {
-  const { flags, installer, lastLooks } = usePage();
+  const { flags, installer, lastAppearance } = usePage();
   const texts = useTexts("install");
   const [isOffered, setOffered] = createSignal(false);
   onMount(() => {
     if (flags.has("install-offer-closed")) return;
-    const delayMs = lastLooks === undefined ? offeredAfterMs - performance.now() : 0;
+    const delayMs = lastAppearance === undefined ? installOfferDelayMs - performance.now() : 0;
     runAfter(delayMs, () => setOffered(true));
   });
   const close = (): void => {
@@ -224,7 +254,7 @@ export const InstallOffer = () => {
   const isShown = (): boolean => isOffered() && installer.way() !== "no";
   createEffect(() => {
     if (!isShown()) return;
-    runEvery(staysForMs, () => {
+    runEvery(installOfferDurationMs, () => {
       const isInUse = document.querySelector(".install-offer:is(:hover, :focus-within)") !== null;
       if (!isInUse && document.visibilityState === "visible") setOffered(false);
     });
@@ -246,7 +276,10 @@ export const InstallOffer = () => {
   );
 };
 
-/** Lets the person install the page as an app, or says how. Empty if the browser cannot do it. */
+/**
+ * Shows an install button, or instructions on iOS. Renders nothing if the browser cannot install
+ * the app.
+ */
 export const HowToInstall = () => {
   const { installer } = usePage();
   const texts = useTexts("install");

@@ -1,4 +1,7 @@
-/** The page about my nara, with the ways to all that belongs to it; and the help. */
+/**
+ * The "Me" page and the help dialog. The page shows the user's nara, and links to its profile,
+ * album, settings and other screens.
+ */
 
 import { createResource, For, Show } from "solid-js";
 import { buzzLevel } from "../../../locales/formats.ts";
@@ -13,8 +16,8 @@ import { EmbedOffer, ShareNara } from "../../components/share.tsx";
 import { HowToInstall } from "../home/offers.tsx";
 import "./me.css";
 
-/** The views that Me leads to, with the paths of their pictures, 24 units wide and high. */
-const pictures = {
+/** The screens that the page links to, each with the SVG path data of its icon (24×24 view box). */
+const icons = {
   nara: "M12 20C2 13 3 5.500 8 5.500c2 0 3.300 1 4 2.500.7-1.500 2-2.500 4-2.500 5 0 6 7.500-4 14.500Z",
   album: "M4 5h16v14H4zM4 16l5-5 4 4 2.500-2.500L20 17M15.500 9h.01",
   settings:
@@ -27,13 +30,13 @@ export const Me = () => {
   const { client, installer } = usePage();
   const texts = useTexts("me");
   const common = useTexts("common");
-  const pats = useTexts("readerPats");
+  const pats = useTexts("visitorPats");
   const { me } = client.view;
   const patCount = () => client.view.friends.patCount;
   return (
     <section class="view me" aria-labelledby="page-title">
       <header>
-        <Creature looks={me} />
+        <Creature appearance={me} />
         <h1 id="page-title">
           <NaraName name={me.name} withRealName />
         </h1>
@@ -49,15 +52,15 @@ export const Me = () => {
       </header>
       <div class="stack">
         <ul class="places">
-          <For each={Object.keys(pictures) as (keyof typeof pictures)[]}>
+          <For each={Object.keys(icons) as (keyof typeof icons)[]}>
             {(view) => (
               <li>
                 <Link view={view} subject={view === "hood" ? "nara" : me.name}>
                   <svg viewBox="0 0 24 24" aria-hidden="true">
-                    <path d={pictures[view]} />
+                    <path d={icons[view]} />
                   </svg>
                   <span>
-                    {texts.places[view].label} <small>{texts.places[view].meaning}</small>
+                    {texts.links[view].label} <small>{texts.links[view].meaning}</small>
                   </span>
                 </Link>
               </li>
@@ -74,7 +77,7 @@ export const Me = () => {
   );
 };
 
-/** Explains nara to somebody who has never heard of it. */
+/** The help dialog, which explains the app to newcomers. */
 export const About = () => {
   const texts = useTexts("about");
   return (
@@ -99,7 +102,7 @@ export const About = () => {
   );
 };
 
-/** The operator's contact and terms of use, for the help. */
+/** Shows the server operator's contact and terms of use, if they are configured. */
 const OperatorLinks = () => {
   const texts = useTexts("moderation");
   const [resource] = createResource(hasServer, fetchOperator);
@@ -132,7 +135,10 @@ const OperatorLinks = () => {
   );
 };
 
-/** It comes from the server that also serves the program, so it is trusted. */
+/**
+ * Fetches the operator's information. The JSON is not validated, because it comes from the same
+ * server as the app's code.
+ */
 async function fetchOperator(): Promise<OperatorInfo> {
   const response = await fetchText(operatorPath);
   return response?.status === 200 ? JSON.parse(response.text) : {};

@@ -1,4 +1,7 @@
-/** Blocking and reporting a nara: the controls, and the sheet for its profile, a letter or a postcard. */
+/**
+ * The controls for blocking a nara, and the dialog for reporting its profile, a letter or a
+ * postcard to the server's operator.
+ */
 import { useLocation } from "@solidjs/router";
 import { createResource, createSignal, Match, type ParentProps, Show, Switch } from "solid-js";
 import type { ReportSelection } from "../../../nara/services/abuse-reports.ts";
@@ -6,23 +9,29 @@ import { hasServer } from "../../../worker/base/own-server.ts";
 import { findBlocked, relationTo } from "../../base/friend-names.ts";
 import { Link, LinkButton } from "../../base/navigation.tsx";
 import { usePage, useTexts } from "../../base/page-context.ts";
-import { Answer, createAnswer } from "../../components/answer.tsx";
+import { createFeedback, Feedback } from "../../components/feedback.tsx";
 import { Dialog } from "../../components/layout.tsx";
 import "./moderation.css";
 
-/** The key identifies the nara, because its name can pass to another one. */
+/**
+ * A nara's name and public key. Only the key identifies the nara, because another nara can later
+ * take the same name.
+ */
 export interface NamedKey {
   readonly name: string;
   readonly key: string;
 }
 
-/** @param props.children further buttons in the same row */
+/**
+ * A button that blocks or unblocks a nara.
+ * @param props.children additional buttons for the same row
+ */
 export const BlockButton = (props: ParentProps<{ readonly nara: NamedKey }>) => {
   const { client } = usePage();
   const texts = useTexts("friendship");
-  const answer = createAnswer();
+  const feedback = createFeedback();
   const isBlocked = (): boolean => findBlocked(client.view, props.nara.key) !== undefined;
-  const toggle = () => answer.ask("block", [props.nara.key, props.nara.name, !isBlocked()]);
+  const toggle = () => feedback.request("block", [props.nara.key, props.nara.name, !isBlocked()]);
   return (
     <div class="stack blocking">
       <div class="buttons">
@@ -34,23 +43,26 @@ export const BlockButton = (props: ParentProps<{ readonly nara: NamedKey }>) => 
       <p class="help" role="status">
         {isBlocked() && texts.isBlocked}
       </p>
-      <Answer answer={answer} />
+      <Feedback feedback={feedback} />
     </div>
   );
 };
 
-/** Takes the place of everything that could be sent to a blocked or deleted nara. Shows nothing for others. */
+/**
+ * If the nara is blocked or deleted, shows a notice that says so, which replaces the controls for
+ * messaging the nara. Otherwise renders nothing.
+ */
 export const UnreachableNotice = (props: { readonly nara: NamedKey }) => {
   const { client, names } = usePage();
   const texts = useTexts("friendship");
-  const answer = createAnswer();
+  const feedback = createFeedback();
   const relation = () => relationTo(client.view, props.nara.key);
-  const unblock = () => answer.ask("block", [props.nara.key, props.nara.name, false]);
+  const unblock = () => feedback.request("block", [props.nara.key, props.nara.name, false]);
   return (
     <Switch>
       <Match when={relation() === "deleted"}>
         <p class="notice" role="status">
-          {texts.troubles.erased(names.shownName(props.nara.name))}
+          {texts.mailErrors.erased(names.shownName(props.nara.name))}
         </p>
       </Match>
       <Match when={relation() === "blocked"}>
@@ -58,14 +70,17 @@ export const UnreachableNotice = (props: { readonly nara: NamedKey }) => {
           {texts.relations.blocked}
           {" · "}
           <LinkButton onClick={unblock}>{texts.unblock}</LinkButton>
-          <Answer answer={answer} />
+          <Feedback feedback={feedback} />
         </div>
       </Match>
     </Switch>
   );
 };
 
-/** A static host has no operator who could receive a report. */
+/**
+ * A link to the report dialog. Renders nothing in a build for a static host, which has no operator
+ * to receive reports.
+ */
 export const ReportProfileLink = (props: { readonly nara: NamedKey }) => (
   <Show when={hasServer}>
     <Link view="report" subject={props.nara.name} search={toSearch(props.nara)} class="button">
@@ -74,7 +89,10 @@ export const ReportProfileLink = (props: { readonly nara: NamedKey }) => (
   </Show>
 );
 
-/** A flag beside a letter or a postcard. @param props.item its id */
+/**
+ * A flag icon beside a letter or a postcard, which opens the report dialog.
+ * @param props.item identifies the letter or the postcard
+ */
 export const FlagLink = (props: {
   readonly nara: NamedKey;
   readonly item:
@@ -103,11 +121,17 @@ const toSearch = ({ key }: NamedKey, item?: Record<string, string>): string =>
 
 interface ReportableItem {
   readonly selection: ReportSelection;
-  /** Undefined or empty if it is not quoted. */
+  /** The text to quote in the form. If it is undefined or empty, nothing is quoted. */
   readonly text?: string;
 }
 
-/** The query names the nara's `key`, and perhaps a `letter` or a `postcard`, which may be `folded`. It is read once. */
+/**
+ * The dialog for reporting and blocking. It reads these URL query parameters once, when it opens:
+ *
+ * - `key`: the nara's public key.
+ * - `letter` or `postcard`: the id of the reported item. Without either, the profile is reported.
+ * - `folded`: present if the postcard's text is collapsed, so that the form does not quote it.
+ */
 export const ReportSheet = (props: { readonly name: string }) => {
   const { client, names } = usePage();
   const texts = useTexts("moderation");
@@ -117,7 +141,7 @@ export const ReportSheet = (props: { readonly name: string }) => {
   const findItem = async (): Promise<ReportableItem | undefined> => {
     const [letterId, postcardId] = [query.get("letter"), query.get("postcard")];
     if (letterId !== null) {
-      const history = await client.ask("historyWith", [nara.key]);
+      const history = await client.request("historyWith", [nara.key]);
       const letter = history.ok ? history.value.find(({ id }) => id === letterId) : undefined;
       return letter && { selection: { type: "letter", id: letter.id }, text: letter.text };
     }
@@ -131,7 +155,8 @@ export const ReportSheet = (props: { readonly name: string }) => {
   const isOnlyForwarded = client.view.postcards.carriedCards.some(
     ({ id, from }) => id === query.get("postcard") && from.role === "forwarder",
   );
-  // Read once, because blocking hides the nickname.
+  // The title is not reactive, because blocking the nara hides its nickname and would change the
+  // title.
   const title = useTexts("titles").views.report(names.shownName(nara.name));
 
   return (
@@ -158,21 +183,21 @@ export const ReportSheet = (props: { readonly name: string }) => {
 const ReportForm = (props: { readonly nara: NamedKey; readonly item: ReportableItem }) => {
   const { client } = usePage();
   const texts = useTexts("moderation");
-  const answer = createAnswer();
+  const feedback = createFeedback();
   const [comment, setComment] = createSignal("");
   const [isSent, setSent] = createSignal(false);
   const type = () => props.item.selection.type;
   const send = async (event: Event): Promise<void> => {
     event.preventDefault();
-    if (answer.busy()) return;
-    const request = client.ask("report", [props.nara, props.item.selection, comment().trim()]);
-    setSent((await answer.waitFor(request, texts.sending)).ok);
+    if (feedback.busy()) return;
+    const request = client.request("report", [props.nara, props.item.selection, comment().trim()]);
+    setSent((await feedback.waitFor(request, texts.sending)).ok);
   };
   return (
     <form class="report-form" onSubmit={send}>
       <h3>{texts.titles[type()]}</h3>
       <Show when={isSent()}>
-        {/* It replaces the focused button, so it takes the focus. */}
+        {/* This notice replaces the focused submit button, so it takes over the focus. */}
         <p class="notice" tabindex="-1" ref={(line) => queueMicrotask(() => line.focus())}>
           {texts.sent}
         </p>
@@ -193,10 +218,10 @@ const ReportForm = (props: { readonly nara: NamedKey; readonly item: ReportableI
             onInput={({ currentTarget }) => setComment(currentTarget.value)}
           />
         </label>
-        <button type="submit" class="primary" aria-disabled={answer.busy()}>
+        <button type="submit" class="primary" aria-disabled={feedback.busy()}>
           {texts.send}
         </button>
-        <Answer answer={answer} />
+        <Feedback feedback={feedback} />
       </Show>
     </form>
   );

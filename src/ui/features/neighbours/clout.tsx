@@ -1,16 +1,19 @@
-/** A sheet with a ladder: the naras in the order of their clout, and what changed it. */
+/**
+ * The clout dialog: a leaderboard of naras, drawn as a ladder, with the events that changed each
+ * nara's clout.
+ */
 import { For, Show } from "solid-js";
 import { withSign } from "../../../locales/formats.ts";
 import type { CloutOpinion, CloutStep } from "../../../nara/view/view.ts";
-import { keepsSocial, remembersPostcards } from "../../../worker/protocol.ts";
-import { askNara } from "../../base/ask-nara.ts";
+import { storesPostcards, storesSocial } from "../../../worker/protocol.ts";
 import { Link } from "../../base/navigation.tsx";
 import { usePage, useTexts } from "../../base/page-context.ts";
+import { createQuery } from "../../base/query.ts";
+import { Rows } from "../../components/boundary.tsx";
 import { Bar } from "../../components/controls.tsx";
 import { Face } from "../../components/creature.tsx";
 import { Dialog } from "../../components/layout.tsx";
 import { NamesIn, NaraName, PlainNamesIn } from "../../components/nara-name.tsx";
-import { Rows } from "../../components/part.tsx";
 import "./neighbours.css";
 
 const maxFans = 3;
@@ -18,26 +21,27 @@ const maxFans = 3;
 export const Clout = () => {
   const { client } = usePage();
   const texts = useTexts("clout");
-  const ladder = askNara("describeClout", () => [], {
-    again: () => client.view.clout,
-    everyMs: 10_000,
+  const ladder = createQuery("describeClout", () => [], {
+    refetchOn: () => client.view.clout,
+    pollIntervalMs: 10_000,
     key: "name",
   });
-  // Until the nara has asked its neighbours, it knows only a part of the events.
+  // Hide the leaderboard until the nara has fetched missed events from its neighbours, because it
+  // would be based on incomplete data.
   const shown = () => (client.view.clout?.isCurrent ? ladder.value() : undefined);
   const hasClout = () => shown()?.steps.some(({ place }) => place > 0);
   const fans = () =>
     (shown()?.opinionsOfMe ?? []).filter(({ points }) => points >= 0.1).slice(0, maxFans);
   const taste = (): string => {
     const { personality } = client.view.me;
-    const postcards = remembersPostcards(personality) ? "" : texts.ignoresPostcards;
-    return `${postcards} ${keepsSocial(personality, "tease", "random") ? "" : texts.ignoresTeases}`;
+    const postcards = storesPostcards(personality) ? "" : texts.ignoresPostcards;
+    return `${postcards} ${storesSocial(personality, "tease", "random") ? "" : texts.ignoresTeases}`;
   };
   const status = (): string => {
     const { clout } = client.view;
     if (!clout?.isCurrent) return texts.catchingUp;
     const rank = clout.place > 0 ? texts.rank(clout.place, clout.naras) : texts.unranked;
-    return ladder.trouble() ?? (hasClout() === false ? texts.nobodyHasClout : rank);
+    return ladder.error() ?? (hasClout() === false ? texts.nobodyHasClout : rank);
   };
   return (
     <Dialog id="clout" class="clout" title={texts.title}>
@@ -65,12 +69,15 @@ export const Clout = () => {
   );
 };
 
-/** One nara on the ladder. It opens to show the reasons of my nara. */
+/**
+ * One row of the leaderboard. It expands to list the events from which the user's nara computed the
+ * score.
+ */
 const Step = (props: { readonly step: CloutStep; readonly highest: number }) => {
   const { client } = usePage();
   const { shownName } = usePage().names;
   const texts = useTexts("clout");
-  /** The points that the listed changes do not explain. */
+  /** Returns the remaining points that the listed changes do not account for. */
   const rest = (): number =>
     props.step.changes.reduce((sum, { points }) => sum - points, props.step.points);
   const isMine = (): boolean => props.step.name === client.view.me.name;
@@ -121,7 +128,7 @@ const Step = (props: { readonly step: CloutStep; readonly highest: number }) => 
   );
 };
 
-/** A neighbour, and the clout that it gives my nara. */
+/** Shows a neighbour, and the clout that this neighbour gives the user's nara. */
 const Fan = (props: { readonly fan: CloutOpinion }) => {
   const texts = useTexts("clout");
   return (

@@ -1,4 +1,6 @@
-/** The page with all neighbours: friends first, then other people, then residents. */
+/**
+ * The page that lists all neighbours: friends first, then the naras of other users, then residents.
+ */
 
 import {
   createComputed,
@@ -12,29 +14,32 @@ import {
 } from "solid-js";
 import { hasWords } from "../../../nara/codec/written-text.ts";
 import type { FriendView, NeighbourView } from "../../../nara/view/view.ts";
-import type { CreatureLooks } from "../../../shared/creature/drawing.ts";
-import { askNara } from "../../base/ask-nara.ts";
+import type { CreatureAppearance } from "../../../shared/creature/drawing.ts";
 import { isCutOff, type ShownOnline, shownOnline } from "../../base/connection-status.ts";
 import { findFriend, relationTo, subjectOf } from "../../base/friend-names.ts";
 import { Link } from "../../base/navigation.tsx";
 import { asNeighbour, sortNeighbours } from "../../base/neighbour-list.ts";
 import { usePage, useTexts } from "../../base/page-context.ts";
+import { createQuery } from "../../base/query.ts";
+import { Rows } from "../../components/boundary.tsx";
 import { Creature } from "../../components/creature.tsx";
 import { Page, PageSection } from "../../components/layout.tsx";
 import { FriendOrNaraName } from "../../components/nara-name.tsx";
-import { Rows } from "../../components/part.tsx";
 import { Requests } from "../friends/requests.tsx";
 import "./neighbours.css";
 
-/** Fewer neighbours can be found without a search. */
-const searchFrom = 13;
+/** The search field is shown only if there are at least this many neighbours. */
+const minCountForSearch = 13;
 
 export const Neighbours = () => {
   const { client, names } = usePage();
   const { view } = client;
   const texts = useTexts("neighbours");
   const [words, setWords] = createSignal("");
-  /** The neighbours have unique names, so they lack friends who share theirs with another friend. */
+  /**
+   * Friends that are missing from `view.neighbours`. That list has one entry per name, so it omits
+   * a friend who shares a name with another friend.
+   */
   const namesakes = createMemo(() =>
     view.friends.all
       .filter(({ key, name }) => findFriend(view, name)?.key !== key)
@@ -46,7 +51,9 @@ export const Neighbours = () => {
     ),
   );
   const count = (): string => {
-    const online = view.neighbours.filter((one) => shownOnline(one, view) === "ONLINE").length;
+    const online = view.neighbours.filter(
+      (neighbour) => shownOnline(neighbour, view) === "ONLINE",
+    ).length;
     if (words() !== "") return texts.found(found().length);
     if (isCutOff(view)) return texts.cutOff;
     return view.neighbours.length === 0 ? texts.none : texts.areOnline(online, found().length);
@@ -70,7 +77,7 @@ export const Neighbours = () => {
         <Link view="clout" class="button">
           {texts.clout}
         </Link>
-        <Show when={view.neighbours.length >= searchFrom || words() !== ""}>
+        <Show when={view.neighbours.length >= minCountForSearch || words() !== ""}>
           <input
             type="search"
             dir="auto"
@@ -123,17 +130,17 @@ const Cards = (props: { readonly neighbours: readonly NeighbourView[] }) => {
   return (
     <ul class="neighbour-cards" ref={keepFocus(() => props.neighbours)}>
       <Rows each={props.neighbours}>
-        {(one) => (
+        {(neighbour) => (
           <Card
-            looks={one}
-            friend={findFriend(view, one.publicKey)}
-            isAwake={shownOnline(one, view) === "ONLINE"}
+            appearance={neighbour}
+            friend={findFriend(view, neighbour.publicKey)}
+            isAwake={shownOnline(neighbour, view) === "ONLINE"}
           >
-            <Show when={one.character}>
+            <Show when={neighbour.character}>
               {(character) => <small class="soft">{texts.interests[character()]}</small>}
             </Show>
-            <OnlineStatus online={shownOnline(one, view)} publicKey={one.publicKey} />
-            <Show when={findFriend(view, one.publicKey)?.elsewhere}>
+            <OnlineStatus online={shownOnline(neighbour, view)} publicKey={neighbour.publicKey} />
+            <Show when={findFriend(view, neighbour.publicKey)?.elsewhere}>
               <small class="soft">{texts.elsewhere}</small>
             </Show>
           </Card>
@@ -144,27 +151,30 @@ const Cards = (props: { readonly neighbours: readonly NeighbourView[] }) => {
 };
 
 interface CardProps extends ParentProps {
-  readonly looks: CreatureLooks & { readonly name: string };
+  readonly appearance: CreatureAppearance & { readonly name: string };
   readonly friend?: FriendView | undefined;
   readonly isAwake?: boolean;
 }
 
 const Card = (props: CardProps) => (
   <li>
-    <Creature looks={props.looks} asleep={!props.isAwake} />
-    <Link view="nara" subject={props.friend ? subjectOf(props.friend) : props.looks.name}>
-      <FriendOrNaraName friend={props.friend} name={props.looks.name} />
+    <Creature appearance={props.appearance} asleep={!props.isAwake} />
+    <Link view="nara" subject={props.friend ? subjectOf(props.friend) : props.appearance.name}>
+      <FriendOrNaraName friend={props.friend} name={props.appearance.name} />
     </Link>
     {props.children}
   </li>
 );
 
-/** Without a connection: who was online at the end of the last visit. */
+/**
+ * Lists the naras that were online at the end of the user's previous visit. Shown while there is no
+ * connection.
+ */
 const LastVisit = () => {
   const { names, now } = usePage();
   const texts = useTexts("neighbours");
   const { timeAgo } = useTexts("common");
-  const lastVisit = askNara("readLastVisit", () => []).value;
+  const lastVisit = createQuery("readLastVisit", () => []).value;
   return (
     <Show when={lastVisit()}>
       {(visit) => (
@@ -174,7 +184,7 @@ const LastVisit = () => {
         >
           <ul class="neighbour-cards">
             <Rows each={names.peopleFirst(visit().neighbours.filter(({ isOnline }) => isOnline))}>
-              {(one) => <Card looks={one} />}
+              {(neighbour) => <Card appearance={neighbour} />}
             </Rows>
           </ul>
         </PageSection>
@@ -183,7 +193,10 @@ const LastVisit = () => {
   );
 };
 
-/** The online status of a neighbour as an icon and a word. Each status has its own shape. */
+/**
+ * Shows the online status of a neighbour as an icon and a word. Each status has a distinct shape,
+ * so that it does not rely on colour.
+ */
 export const OnlineStatus = (props: {
   readonly online: ShownOnline;
   readonly publicKey?: string;
@@ -203,15 +216,16 @@ export const OnlineStatus = (props: {
 };
 
 /**
- * If the order of a list changes, the browser takes the focus from the item that moves. This gives it back.
+ * Restores the focus after a list has been reordered, because browsers blur an element that is
+ * moved in the DOM.
  *
- * @returns a function for the `ref` of the list
+ * @returns a callback for the `ref` of the list
  */
 const keepFocus =
   (items: () => unknown) =>
   (list: HTMLElement): void => {
     let focused: HTMLElement | null = null;
-    // This runs before the items move, and the effect runs afterwards.
+    // `createComputed` runs before the DOM is updated, and `createEffect` runs afterwards.
     createComputed(
       on(items, () => {
         focused = list.querySelector(":focus");

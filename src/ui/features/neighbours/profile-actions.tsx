@@ -1,65 +1,65 @@
-/** The actions on the profile of a neighbour, a friend or a stranger. */
+/** The action buttons on the profile of a neighbour, a friend or a stranger. */
 
 import { createSignal, Show } from "solid-js";
-import type { Outcome } from "../../../nara/base/outcome.ts";
+import type { Result } from "../../../nara/base/result.ts";
 import type { FriendView, NeighbourView } from "../../../nara/view/view.ts";
 import { hasServer } from "../../../worker/base/own-server.ts";
 import { teaseResult, waveResult } from "../../base/action-results.ts";
-import { addressOfFrame } from "../../base/embedding.ts";
+import { iframePathOf } from "../../base/embedding.ts";
 import { relationTo, subjectOf, useFriendName } from "../../base/friend-names.ts";
 import { Link } from "../../base/navigation.tsx";
 import { usePage, useTexts } from "../../base/page-context.ts";
 import { withJoke } from "../../base/spoken-lines.ts";
 import { minutesUntil } from "../../base/time.ts";
-import { Answer, createAnswer } from "../../components/answer.tsx";
 import { Confirmation } from "../../components/controls.tsx";
-import { MailTrouble, markOthersRead } from "../../components/friend-mail.tsx";
+import { createFeedback, Feedback } from "../../components/feedback.tsx";
+import { MailErrorNotice, markNonLettersRead } from "../../components/friend-mail.tsx";
 import { hiddenWords } from "../../components/nara-name.tsx";
 import { BlockButton, ReportProfileLink } from "../moderation/moderation.tsx";
 
-interface DeedsProps {
+interface NeighbourActionsProps {
   readonly name: string;
   readonly isOnline: boolean;
-  /** When the person may tease the neighbour again. */
+  /** When the cooldown ends and the user may tease this neighbour again, in Unix milliseconds. */
   readonly mayTeaseAtMs: number;
-  /** The neighbour has received a wave or a tease, and cares about it. */
+  /** Called when the neighbour has confirmed that it stored the wave or the tease. */
   readonly onReceived: () => void;
 }
 
-/** What my nara can do with a neighbour: wave, tease and play. */
-export const Deeds = (props: DeedsProps) => {
+/** The actions for a neighbour that is not a friend: wave, tease and play. */
+export const NeighbourActions = (props: NeighbourActionsProps) => {
   const { client, names, now } = usePage();
-  const results = useTexts("deedResults");
+  const results = useTexts("interactionResults");
   const jokes = useTexts("jokes");
   const texts = useTexts("profile");
-  const answer = createAnswer();
+  const feedback = createFeedback();
   const wave = async (): Promise<void> => {
     const { name } = props;
-    const sent = await answer.sendCommand("wave", [name], (result) =>
+    const sent = await feedback.sendCommand("wave", [name], (result) =>
       waveResult(results, result, name),
     );
-    if (sent?.isKept) props.onReceived();
+    if (sent?.isStored) props.onReceived();
   };
   const minutesToWait = (): number => minutesUntil(props.mayTeaseAtMs, { now, client });
   const mustWait = (): boolean => minutesToWait() > 0;
   const tease = async (): Promise<void> => {
     if (mustWait()) return;
     const { name } = props;
-    const sent = await answer.sendCommand("tease", [name], (result) =>
+    const sent = await feedback.sendCommand("tease", [name], (result) =>
       teaseResult(results, jokes, result, name),
     );
-    if (sent?.isKept) props.onReceived();
+    if (sent?.isStored) props.onReceived();
   };
   return (
     <div class="deeds">
       <Show when={props.isOnline}>
-        <button type="button" class="primary" aria-disabled={answer.busy()} onClick={wave}>
+        <button type="button" class="primary" aria-disabled={feedback.busy()} onClick={wave}>
           <span>{texts.wave(names.shownName(props.name), hiddenWords)}</span>
         </button>
         <button
           type="button"
           classList={{ waits: mustWait() }}
-          aria-disabled={answer.busy() || mustWait()}
+          aria-disabled={feedback.busy() || mustWait()}
           onClick={tease}
         >
           <span>{texts.tease(names.shownName(props.name), hiddenWords)}</span>
@@ -71,33 +71,36 @@ export const Deeds = (props: DeedsProps) => {
           {texts.play}
         </Link>
       </Show>
-      <Answer answer={answer} about={props.name} />
+      <Feedback feedback={feedback} about={props.name} />
     </div>
   );
 };
 
-interface FriendDeedsProps {
+interface FriendActionsProps {
   readonly friend: FriendView;
   readonly isAwake: boolean;
-  /** A wave or a tease is on its way. */
+  /** Called when a wave or a tease has been sent. */
   readonly onGreeted: () => void;
 }
 
-/** All of this is mail, so the friend may be asleep. */
-export const FriendDeeds = (props: FriendDeedsProps) => {
+/**
+ * The actions for a friend: write, wave, tease and play. All of them are sent as mail, so they also
+ * work while the friend is offline.
+ */
+export const FriendActions = (props: FriendActionsProps) => {
   const friendName = useFriendName();
   const texts = useTexts("friendship");
   const profile = useTexts("profile");
-  const results = useTexts("deedResults");
+  const results = useTexts("interactionResults");
   const jokes = useTexts("jokes");
   const { turnNotes } = useTexts("games");
-  const answer = createAnswer();
+  const feedback = createFeedback();
   const shownName = (): string => friendName(props.friend);
-  markOthersRead(() => props.friend);
+  markNonLettersRead(() => props.friend);
 
   const greet = async (type: "wave" | "tease"): Promise<void> => {
     const { key, name } = props.friend;
-    const sent = await answer.sendCommand("greetFriend", [key, type], ({ text }) => {
+    const sent = await feedback.sendCommand("greetFriend", [key, type], ({ text }) => {
       const joke = withJoke(jokes, { action: type, detail: text });
       const done = type === "wave" ? results.waved(name) : results.whispered(joke, name);
       return props.isAwake ? done : `${done} ${texts.isAsleep}`;
@@ -105,8 +108,8 @@ export const FriendDeeds = (props: FriendDeedsProps) => {
     if (sent !== undefined) props.onGreeted();
   };
   const gameNote = (): string => {
-    const is = props.friend.game?.is ?? "over";
-    return is === "over" ? "" : turnNotes[is];
+    const status = props.friend.game?.state ?? "over";
+    return status === "over" ? "" : turnNotes[status];
   };
 
   return (
@@ -118,18 +121,18 @@ export const FriendDeeds = (props: FriendDeedsProps) => {
             <small>{texts.unread(props.friend.unreadLetters)}</small>
           </Show>
         </Link>
-        <button type="button" aria-disabled={answer.busy()} onClick={() => greet("wave")}>
+        <button type="button" aria-disabled={feedback.busy()} onClick={() => greet("wave")}>
           <span>{profile.wave(shownName(), hiddenWords)}</span>
         </button>
-        <button type="button" aria-disabled={answer.busy()} onClick={() => greet("tease")}>
+        <button type="button" aria-disabled={feedback.busy()} onClick={() => greet("tease")}>
           <span>{profile.tease(shownName(), hiddenWords)}</span>
         </button>
         <Link view="game" subject={subjectOf(props.friend)} class="button">
           {profile.play} <small>{gameNote()}</small>
         </Link>
-        <Answer answer={answer} about={props.friend.name} />
+        <Feedback feedback={feedback} about={props.friend.name} />
       </div>
-      <MailTrouble friend={props.friend} />
+      <MailErrorNotice friend={props.friend} />
     </>
   );
 };
@@ -141,7 +144,7 @@ export const BlockAndRemove = (props: {
   const { client } = usePage();
   const friendName = useFriendName();
   const texts = useTexts("friendship");
-  const answer = createAnswer();
+  const feedback = createFeedback();
   const [isConfirming, setConfirming] = createSignal(false);
   let section!: HTMLDivElement;
   const nara = () => ({ name: props.nara.name, key: props.nara.publicKey });
@@ -151,7 +154,7 @@ export const BlockAndRemove = (props: {
   };
   const remove = (): void => {
     stopConfirming();
-    void answer.sendCommand("removeFriend", [props.nara.publicKey], () => texts.removed);
+    void feedback.sendCommand("removeFriend", [props.nara.publicKey], () => texts.removed);
   };
   const RemoveButton = () => (
     <button
@@ -188,65 +191,76 @@ export const BlockAndRemove = (props: {
           onCancel={stopConfirming}
         />
       </Show>
-      <Answer answer={answer} />
+      <Feedback feedback={feedback} />
     </div>
   );
 };
 
 interface StrangerActionsProps {
   readonly nara: Pick<NeighbourView, "name" | "publicKey">;
-  /** It is awake and in this village. Otherwise only the server can reach it. */
+  /**
+   * Whether the nara is online in the user's village. Otherwise it can be reached only through the
+   * server.
+   */
   readonly isHere: boolean;
   readonly onPat: () => void;
 }
 
-/** What a visitor can do with another user's nara that is not a friend yet. It may be asleep or in another village. */
+/**
+ * The actions for another user's nara that is not a friend: send a friend request, or give it a pat
+ * (an anonymous greeting that the server counts). Both work while the nara is offline or in another
+ * village.
+ */
 export const StrangerActions = (props: StrangerActionsProps) => {
   const { client } = usePage();
   const { friends } = client.view;
   const texts = useTexts("friendship");
-  const { notConnected } = useTexts("refusals");
-  const answer = createAnswer();
+  const { notConnected } = useTexts("commandErrors");
+  const feedback = createFeedback();
   const ownRequest = () =>
     friends.invitations.find(({ askedKey }) => askedKey === props.nara.publicKey);
-  const canAsk = (): boolean =>
+  const canRequest = (): boolean =>
     !friends.hidesStrangers &&
     !friends.requests.some(({ from }) => from.name === props.nara.name) &&
-    (props.isHere || friends.postOffice !== "none" || ownRequest() !== undefined);
+    (props.isHere || friends.mailbox !== "none" || ownRequest() !== undefined);
 
-  // One button does both, so that it keeps the focus.
-  const askOrWithdraw = () => {
+  // A single button sends and withdraws the friend request, so that it keeps the focus when its
+  // label changes.
+  const toggleRequest = () => {
     const code = ownRequest()?.code;
-    if (code !== undefined) return answer.sendCommand("dismissInvitation", [code], () => "");
-    return answer.sendCommand("askToBeFriends", [props.nara.name], () =>
-      props.isHere ? texts.asked : texts.askedWhileAway(props.nara.name),
+    if (code !== undefined) return feedback.sendCommand("dismissInvitation", [code], () => "");
+    return feedback.sendCommand("sendFriendRequest", [props.nara.name], () =>
+      props.isHere ? texts.requestSent : texts.requestSentWhileAway(props.nara.name),
     );
   };
 
-  /** The same request as in an embed. The server counts one pat for each visitor and day. */
-  const sendPat = async (): Promise<Outcome<void>> => {
-    const request = fetch(`${addressOfFrame(props.nara.name)}/pat`, { method: "POST" });
+  /**
+   * Sends a pat to the same endpoint as an embed does. The server counts at most one pat per
+   * visitor per day.
+   */
+  const sendPat = async (): Promise<Result<void>> => {
+    const request = fetch(`${iframePathOf(props.nara.name)}/pat`, { method: "POST" });
     const response = await request.catch(() => undefined);
-    return response?.ok ? { ok: true, value: undefined } : { ok: false, refusal: notConnected };
+    return response?.ok ? { ok: true, value: undefined } : { ok: false, error: notConnected };
   };
   const pat = () => {
     props.onPat();
-    return answer.send(sendPat, () => texts.patted(props.nara.name));
+    return feedback.send(sendPat, () => texts.patted(props.nara.name));
   };
 
   return (
     <div class="deeds">
       <Show when={!props.isHere && hasServer}>
-        <button type="button" class="primary" aria-disabled={answer.busy()} onClick={pat}>
+        <button type="button" class="primary" aria-disabled={feedback.busy()} onClick={pat}>
           {texts.pat}
         </button>
       </Show>
-      <Show when={canAsk()}>
-        <button type="button" aria-disabled={answer.busy()} onClick={askOrWithdraw}>
-          {ownRequest() ? texts.withdrawRequest : texts.ask}
+      <Show when={canRequest()}>
+        <button type="button" aria-disabled={feedback.busy()} onClick={toggleRequest}>
+          {ownRequest() ? texts.withdrawRequest : texts.sendRequest}
         </button>
       </Show>
-      <Answer answer={answer} about={props.nara.name} />
+      <Feedback feedback={feedback} about={props.nara.name} />
     </div>
   );
 };

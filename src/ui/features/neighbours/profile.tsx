@@ -1,12 +1,15 @@
-/** The sheet about one nara: who it is, what I can do with it, and what we share. */
+/**
+ * The profile dialog of a nara: who it is, the available actions, and its history with the user's
+ * nara.
+ */
 
 import { createResource, For, Match, type ParentProps, Show, Switch } from "solid-js";
 import { buzzLevel } from "../../../locales/formats.ts";
 import type { EmbeddedNara, FriendView } from "../../../nara/view/view.ts";
 import { hasServer } from "../../../worker/base/own-server.ts";
-import { askNara } from "../../base/ask-nara.ts";
+import { isPersonalityKnown } from "../../base/appearance-cache.ts";
 import { shownOnline } from "../../base/connection-status.ts";
-import { addressOfFrame } from "../../base/embedding.ts";
+import { iframePathOf } from "../../base/embedding.ts";
 import {
   blockedName,
   findBlocked,
@@ -15,11 +18,11 @@ import {
   subjectOf,
   useNameOf,
 } from "../../base/friend-names.ts";
-import { isCharacterKnown } from "../../base/known-looks.ts";
 import { browserBadge } from "../../base/names.ts";
 import { HoodLink, Link } from "../../base/navigation.tsx";
 import { asNeighbour } from "../../base/neighbour-list.ts";
 import { type PageContext, usePage, useTexts } from "../../base/page-context.ts";
+import { createQuery } from "../../base/query.ts";
 import { Creature } from "../../components/creature.tsx";
 import { Dialog } from "../../components/layout.tsx";
 import { FriendOrNaraName, NamesIn, NaraName } from "../../components/nara-name.tsx";
@@ -27,18 +30,23 @@ import { EmbedOffer, ShareNara } from "../../components/share.tsx";
 import { Requests } from "../friends/requests.tsx";
 import { latestFirst, Stories, useStories } from "../home/diary.tsx";
 import { UnreachableNotice } from "../moderation/moderation.tsx";
-import { souvenirsOf, useAlbum } from "../post/souvenir.ts";
+import { albumItemsOf, useAlbum } from "../post/album-items.ts";
 import { WithPresentViews } from "../residents/residents.tsx";
 import { OnlineStatus } from "./neighbours.tsx";
-import { BlockAndRemove, Deeds, FriendDeeds, StrangerActions } from "./profile-actions.tsx";
-import { sharedMemories } from "./shared-memories.ts";
+import {
+  BlockAndRemove,
+  FriendActions,
+  NeighbourActions,
+  StrangerActions,
+} from "./profile-actions.tsx";
+import { describeSharedHistory } from "./shared-history.ts";
 import "./neighbours.css";
 
 /**
- * My own nara, a neighbour, or a nara that mine has not met since its start. People reach all three by links
- * that others have shared.
+ * Shows the profile of the user's own nara, of a neighbour, or of a nara that has not been seen in
+ * this session. Shared links can lead to any of the three.
  *
- * @param props.subject from the address: a name, a friend's key, or any other text.
+ * @param props.subject the route parameter: a name, a friend's key, or arbitrary text
  */
 export const Profile = (props: { readonly subject: string }) => {
   const { client, creatures, flags, names, now } = usePage();
@@ -73,33 +81,39 @@ export const Profile = (props: { readonly subject: string }) => {
   };
   const pat = () => creatures.in(portrait)?.pat();
   const known = () => (isMe() ? view.me : neighbour());
-  /** My nara lacks the looks of a nara that has not told it about itself yet. */
-  const lacksLooks = (): boolean => {
+  /** Whether the appearance is unknown, because the nara's status message has not arrived yet. */
+  const lacksAppearance = (): boolean => {
     const nara = known();
-    return nara === undefined || !isCharacterKnown(nara);
+    return nara === undefined || !isPersonalityKnown(nara);
   };
   const [elsewhere] = createResource(
-    () => lacksLooks() && name(),
+    () => lacksAppearance() && name(),
     (name) => findElsewhere(name, client),
   );
-  const found = () => (lacksLooks() && elsewhere.state === "ready" ? elsewhere() : undefined);
-  const looks = () => {
-    const other = found();
-    return other && ["", other.id].includes(known()?.id ?? "") ? other : known();
+  const found = () => (lacksAppearance() && elsewhere.state === "ready" ? elsewhere() : undefined);
+  const appearance = () => {
+    const remote = found();
+    return remote && ["", remote.id].includes(known()?.id ?? "") ? remote : known();
   };
   const isAwake = (): boolean => {
-    const one = neighbour();
-    if (one !== undefined) return shownOnline(one, view) === "ONLINE";
+    const listed = neighbour();
+    if (listed !== undefined) return shownOnline(listed, view) === "ONLINE";
     return isMe() || (found()?.isOnline === true && found()?.seenAtMs === undefined);
   };
-  /** My nara knows its own village only after it has got an address. */
+  /**
+   * Whether the displayed nara lives in a different village from the user's nara. The user's
+   * village is known only once the user's nara has a mesh address.
+   */
   const livesElsewhere = (): boolean => {
-    const other = found();
-    if (neighbour() !== undefined || other === undefined) return Boolean(friend()?.elsewhere);
+    const remote = found();
+    if (neighbour() !== undefined || remote === undefined) return Boolean(friend()?.elsewhere);
     const { address, village } = view.mesh;
-    return other.seenAtMs === undefined && address !== "" && (other.village ?? 1) !== village;
+    return remote.seenAtMs === undefined && address !== "" && (remote.village ?? 1) !== village;
   };
-  /** Undefined for my own nara, and if nobody knows its key. */
+  /**
+   * Returns the nara's name and public key, or undefined if the key is unknown or the nara is the
+   * user's own.
+   */
   const withKey = () => {
     const publicKey = neighbour()?.publicKey || requests()[0]?.from.key || found()?.publicKey;
     return publicKey && !isMe() ? { name: neighbour()?.name ?? name(), publicKey } : undefined;
@@ -108,17 +122,21 @@ export const Profile = (props: { readonly subject: string }) => {
   const blocked = () => findBlocked(view, withKey()?.publicKey);
   const isPerson = (): boolean =>
     names.isPerson(name()) || found()?.flair?.includes(browserBadge) === true;
-  /** "all abuzz, copies bob's style". */
+  /**
+   * Describes the nara's buzz and the fashion trend that it follows, for example "all abuzz, copies
+   * bob's style".
+   */
   const mood = (): string => {
     const { buzz = 0, trend = "" } = neighbour() ?? {};
     const word = common.buzz[buzzLevel(buzz)];
     return trend === "" ? word : `${word}, ${common.trend(trend, name())}`;
   };
-  const whereItIs = (): string => {
-    const other = found();
-    if (other === undefined) return elsewhere.loading ? texts.searching : texts.notMet;
-    if (other.seenAtMs !== undefined) return texts.lastVisit(common.timeAgo(now(), other.seenAtMs));
-    return other.isOnline ? texts.notMet : texts.asleep;
+  const whereabouts = (): string => {
+    const remote = found();
+    if (remote === undefined) return elsewhere.loading ? texts.searching : texts.notMet;
+    if (remote.seenAtMs !== undefined)
+      return texts.lastVisit(common.timeAgo(now(), remote.seenAtMs));
+    return remote.isOnline ? texts.notMet : texts.asleep;
   };
   return (
     <Dialog
@@ -134,26 +152,26 @@ export const Profile = (props: { readonly subject: string }) => {
       }
     >
       <div class="portrait" ref={portrait}>
-        <Show when={looks()}>
-          {(one) => (
+        <Show when={appearance()}>
+          {(nara) => (
             <>
-              <Creature looks={one()} asleep={!isAwake()} />
-              <Show when={isCharacterKnown(one()) && !neighbour()?.character}>
-                <p class="character">{texts.character(one().personality)}</p>
+              <Creature appearance={nara()} asleep={!isAwake()} />
+              <Show when={isPersonalityKnown(nara()) && !neighbour()?.character}>
+                <p class="character">{texts.character(nara().personality)}</p>
               </Show>
             </>
           )}
         </Show>
-        <Switch fallback={<p>{whereItIs()}</p>}>
+        <Switch fallback={<p>{whereabouts()}</p>}>
           <Match when={isMe()}>
             <Link view="me">{texts.kinds.me}</Link>
           </Match>
           <Match when={neighbour()}>
-            {(one) => (
+            {(nara) => (
               <>
                 <p class="soft">
-                  <OnlineStatus online={shownOnline(one(), view)} publicKey={one().publicKey} />
-                  <Show when={isAwake() && !lacksLooks() && !livesElsewhere()}>
+                  <OnlineStatus online={shownOnline(nara(), view)} publicKey={nara().publicKey} />
+                  <Show when={isAwake() && !lacksAppearance() && !livesElsewhere()}>
                     {" · "}
                     <NamesIn text={mood()} />
                   </Show>
@@ -177,27 +195,29 @@ export const Profile = (props: { readonly subject: string }) => {
         {(nara) => <UnreachableNotice nara={{ name: nara().name, key: nara().publicKey }} />}
       </Show>
       <Show when={neighbour()}>
-        {(one) => (
+        {(nara) => (
           <>
             <Show when={relation() === "friend" && friend()}>
-              {(its) => <FriendDeeds friend={its()} isAwake={isAwake()} onGreeted={pat} />}
+              {(shownFriend) => (
+                <FriendActions friend={shownFriend()} isAwake={isAwake()} onGreeted={pat} />
+              )}
             </Show>
             <Show when={relation() === "stranger"}>
-              <Deeds
+              <NeighbourActions
                 name={name()}
                 isOnline={isAwake()}
-                mayTeaseAtMs={one().ownerMayTeaseAtMs}
+                mayTeaseAtMs={nara().userMayTeaseAtMs}
                 onReceived={pat}
               />
             </Show>
-            <Show when={one().character} keyed>
+            <Show when={nara().character} keyed>
               {(character) => (
                 <WithPresentViews>
                   {(views) => <views.CharacterStory texts={views.texts} character={character} />}
                 </WithPresentViews>
               )}
             </Show>
-            <Show when={one().keyConflicts > 0}>
+            <Show when={nara().keyConflicts > 0}>
               <p class="notice">{texts.impostor}</p>
             </Show>
           </>
@@ -212,7 +232,9 @@ export const Profile = (props: { readonly subject: string }) => {
           />
         )}
       </Show>
-      {/* For people who opened a shared link and have not seen the home page yet. */}
+      {/*
+       * An introduction for new users who opened a shared link and have not seen the home page yet.
+       */}
       <Show when={!flags.has("birth-shown") && !isMe()}>
         <p>
           {texts.whatIsThis((words) => (
@@ -220,28 +242,28 @@ export const Profile = (props: { readonly subject: string }) => {
           ))}
         </p>
       </Show>
-      <Show when={friend()}>{(its) => <YouTwoFriends friend={its()} />}</Show>
+      <Show when={friend()}>{(shownFriend) => <FriendHistory friend={shownFriend()} />}</Show>
       <Lately name={name()} />
       <Show when={neighbour() && !friend()}>
-        <YouTwo name={name()} knowsCharacter={!lacksLooks()} />
+        <NeighbourHistory name={name()} isPersonalityKnown={!lacksAppearance()} />
       </Show>
       <Show when={known() && relation() !== "deleted"}>
-        <ItsLife name={name()} />
+        <LifeFacts name={name()} />
         <div class="buttons">
-          {/* The first one, because it stays in its place when it opens. */}
+          {/* This control comes first, so that it does not move when it expands. */}
           <EmbedOffer name={name()} />
           <ShareNara name={name()} />
         </div>
       </Show>
-      <Show when={withKey()}>{(one) => <BlockAndRemove nara={one()} friend={friend()} />}</Show>
+      <Show when={withKey()}>{(nara) => <BlockAndRemove nara={nara()} friend={friend()} />}</Show>
       <HoodLink name={name()} />
     </Dialog>
   );
 };
 
-const askEveryMs = 15_000;
+const pollIntervalMs = 15_000;
 
-/** The style hides it while it has no line. */
+/** A titled section of the profile. CSS hides the section while it contains no list item. */
 const Section = (props: ParentProps<{ readonly title: string }>) => (
   <section class="about-nara" aria-label={props.title}>
     <h3>{props.title}</h3>
@@ -249,51 +271,65 @@ const Section = (props: ParentProps<{ readonly title: string }>) => (
   </section>
 );
 
-/** Home has only one line for a joke. Here it can be read in full. */
+/**
+ * Lists the latest diary entries about the nara. The joke of a tease is shown in full here, whereas
+ * the home page truncates it to one line.
+ */
 export const Lately = (props: { readonly name: string }) => {
   const { lately } = useTexts("profile");
   const stories = useStories();
-  const its = () => stories().filter(({ naras }) => naras.slice(0, 2).includes(props.name));
+  const related = () => stories().filter(({ naras }) => naras.slice(0, 2).includes(props.name));
   return (
     <Section title={lately}>
-      <Stories stories={latestFirst(its().slice(0, 4))} label={lately} onPageOf={props.name} />
+      <Stories stories={latestFirst(related().slice(0, 4))} label={lately} onPageOf={props.name} />
     </Section>
   );
 };
 
-/** @param props.knowsCharacter without it, nobody can guess what it thinks of my nara. */
-const YouTwo = (props: { readonly name: string; readonly knowsCharacter: boolean }) => {
+/**
+ * Shows the shared history with a neighbour that is not a friend.
+ *
+ * @param props.isPersonalityKnown if false, the neighbour's opinion of the user's nara is omitted,
+ *   because that opinion is estimated from the neighbour's personality
+ */
+const NeighbourHistory = (props: {
+  readonly name: string;
+  readonly isPersonalityKnown: boolean;
+}) => {
   const { client, now } = usePage();
   const { view } = client;
   const texts = useTexts("profile");
-  const acquaintance = askNara("describeAcquaintance", () => [props.name], {
-    again: () => view.timeline.findLast(({ isMine }) => isMine)?.id,
-    everyMs: askEveryMs,
+  const acquaintance = createQuery("describeAcquaintance", () => [props.name], {
+    refetchOn: () => view.timeline.findLast(({ isMine }) => isMine)?.id,
+    pollIntervalMs,
   });
   const album = useAlbum();
   const lines = (): readonly string[] => {
     const found = acquaintance.value();
     if (found === undefined) return [];
-    const known = props.knowsCharacter ? found : { ...found, opinionOfMe: 0 };
-    const souvenirs = souvenirsOf(album.souvenirs(), view.me.id);
-    return sharedMemories(texts, props.name, known, souvenirs, now());
+    const known = props.isPersonalityKnown ? found : { ...found, opinionOfMe: 0 };
+    const items = albumItemsOf(album.items(), view.me.id);
+    return describeSharedHistory(texts, props.name, known, items, now());
   };
   return <SharedFacts lines={lines()} />;
 };
 
-/** From the history on the device, so it lasts across visits. */
-const YouTwoFriends = (props: { readonly friend: FriendView }) => {
+/**
+ * Shows the shared history with a friend. It is computed from the stored mail, so it persists
+ * across visits.
+ */
+const FriendHistory = (props: { readonly friend: FriendView }) => {
   const texts = useTexts("friendship");
   const dates = useTexts("dates");
   const lines = (): readonly string[] => {
     const { sinceMs, counts, score, lastResult } = props.friend;
-    const deeds = (["letter", "wave", "tease"] as const).flatMap((type) => {
+    const totals = (["letter", "wave", "tease"] as const).flatMap((type) => {
       const { mine, theirs } = counts[type];
       return mine + theirs > 0 ? texts.counts[type](mine, theirs) : [];
     });
     return [
       texts.since(dates.date(sinceMs)),
-      ...deeds,
+      ...totals,
       ...(lastResult ? [texts.score(score)] : []),
     ];
   };
@@ -308,9 +344,9 @@ const SharedFacts = (props: { readonly lines: readonly string[] }) => (
   </Section>
 );
 
-const ItsLife = (props: { readonly name: string }) => {
+const LifeFacts = (props: { readonly name: string }) => {
   const texts = useTexts("life");
-  const life = askNara("describeLife", () => [props.name], { everyMs: askEveryMs }).value;
+  const life = createQuery("describeLife", () => [props.name], { pollIntervalMs }).value;
   const friend = (name: string) => (
     <Link view="nara" subject={name}>
       <NaraName name={name} />
@@ -342,32 +378,41 @@ const ItsLife = (props: { readonly name: string }) => {
 interface FoundNara
   extends Pick<EmbeddedNara, "name" | "id" | "aura" | "personality" | "isOnline" | "village">,
     Partial<Pick<EmbeddedNara, "publicKey" | "flair">> {
-  /** The end of the last visit, if only that one knows the nara. */
+  /**
+   * Set only if the data comes from the user's previous visit: the time at which that visit ended.
+   */
   readonly seenAtMs?: number | undefined;
 }
 
-/** Finds out how a nara looks whose status my nara has not received: from the server, or from the last visit. */
+/**
+ * Looks up a nara whose status message has not arrived: first on the server, and then in the data
+ * stored from the user's previous visit.
+ */
 const findElsewhere = async (
   name: string,
   client: PageContext["client"],
 ): Promise<FoundNara | undefined> => {
-  const onServer = await askServer(name);
+  const onServer = await fetchFromServer(name);
   if (onServer !== null) return onServer;
-  const answer = await client.ask("readLastVisit", []);
-  const visit = answer.ok ? answer.value : null;
+  const result = await client.request("readLastVisit", []);
+  const visit = result.ok ? result.value : null;
   const nara = visit?.neighbours.find((neighbour) => neighbour.name === name);
   return nara && { ...nara, seenAtMs: visit?.endedAtMs };
 };
 
-/** Null if no resident of the server knows the nara, or if there is no server. */
-const askServer = (name: string): Promise<EmbeddedNara | null> =>
+/**
+ * Fetches a nara's state by reading one event from the event stream that the server provides for
+ * embeds. Resolves with null if no resident knows the nara, if the request fails, or if there is no
+ * server.
+ */
+const fetchFromServer = (name: string): Promise<EmbeddedNara | null> =>
   new Promise((resolve) => {
     if (!hasServer) return resolve(null);
-    const news = new EventSource(`${addressOfFrame(name)}/news`);
-    const answer = (nara: EmbeddedNara | null): void => {
+    const news = new EventSource(`${iframePathOf(name)}/news`);
+    const finish = (nara: EmbeddedNara | null): void => {
       news.close();
       resolve(nara);
     };
-    news.addEventListener("message", ({ data }) => answer(JSON.parse(data)));
-    news.addEventListener("error", () => answer(null));
+    news.addEventListener("message", ({ data }) => finish(JSON.parse(data)));
+    news.addEventListener("error", () => finish(null));
   });

@@ -1,21 +1,28 @@
-/** Warnings about user data that an action would lose. */
+/** Warnings that an action would lose user data. */
 import { Show } from "solid-js";
 import { usePage, useTexts } from "../../base/page-context.ts";
 import { wouldLoseText } from "./note-status.ts";
 
-/** Warns beside an action that ends the nara or the page, if text of the notebook would be lost. */
+/**
+ * Warns that the user's private note or its draft would be lost. Place it beside an action that
+ * stops the nara or leaves the page.
+ */
 export const NoteLossWarning = () => {
   const page = usePage();
   const [draft] = page.noteDraft;
   const texts = useTexts("notebook");
   return (
     <Show when={wouldLoseText(page)}>
-      <p class="notice">{draft() ? texts.draftWarning : texts.safety.notKept}</p>
+      <p class="notice">{draft() ? texts.draftWarning : texts.safety.notBackedUp}</p>
     </Show>
   );
 };
 
-/** Warns beside an action that replaces the nara, if it has user data. */
+/**
+ * Warns that friends and other user data belong to the current nara, and are not transferred to its
+ * replacement. Place it beside an action that replaces the nara. Renders nothing if there is no
+ * user data.
+ */
 export const FriendsStayWarning = () => {
   const { client } = usePage();
   const texts = useTexts("backup");
@@ -30,7 +37,10 @@ export const FriendsStayWarning = () => {
   );
 };
 
-/** Shows the draft of the note while the notebook cannot be opened, so that the person can copy it. */
+/**
+ * Shows the unsaved draft of the note on screens where the notebook is unavailable, so that the
+ * user can copy the text.
+ */
 export const UnsavedText = () => {
   const [draft] = usePage().noteDraft;
   const texts = useTexts("notebook");

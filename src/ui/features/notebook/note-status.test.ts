@@ -2,34 +2,34 @@ import { expect, test } from "vitest";
 import { notebook as texts } from "../../../locales/en/settings.ts";
 import { excessBytes, noteSafety, updatedDraft } from "./note-status.ts";
 
-const kept = (count: number, savedAtMs = 1) => ({
+const stashed = (count: number, savedAtMs = 1) => ({
   savedAtMs,
   isSearching: false,
   confidants: ["bob", "carol", "dave"].slice(0, count),
   wanted: 3,
 });
-const searching = { ...kept(0, 0), isSearching: true };
+const searching = { ...stashed(0, 0), isSearching: true };
 const usual = { isOffline: false, isOnDevice: true };
 
-test("the text says how safe a note is", () => {
+test("the status says how many confidants store the note", () => {
   expect(noteSafety(texts, searching, usual)).toContain("Asking the neighbours");
-  expect(noteSafety(texts, kept(0, 0), usual)).toContain("No saved note");
-  expect(noteSafety(texts, kept(0), usual)).toContain("Saved on this device");
-  expect(noteSafety(texts, kept(1), usual)).toBe(
+  expect(noteSafety(texts, stashed(0, 0), usual)).toContain("No saved note");
+  expect(noteSafety(texts, stashed(0), usual)).toContain("Saved on this device");
+  expect(noteSafety(texts, stashed(1), usual)).toBe(
     "1 of 3 copies stored. Looking for more neighbours…",
   );
-  expect(noteSafety(texts, kept(2), usual)).toContain("2 of 3 copies stored");
-  expect(noteSafety(texts, kept(3), usual)).toContain("Your note is safe");
+  expect(noteSafety(texts, stashed(2), usual)).toContain("2 of 3 copies stored");
+  expect(noteSafety(texts, stashed(3), usual)).toContain("Your note is safe");
 });
 
-test("without a connection, nobody is asked for the note", () => {
+test("without a connection, the status says offline instead of searching", () => {
   expect(noteSafety(texts, searching, { ...usual, isOffline: true })).toContain("offline");
 });
 
-test("notes of others are counted", () => {
-  expect(texts.keptForOthers(0)).toBe("");
-  expect(texts.keptForOthers(1)).toContain("looking after a note");
-  expect(texts.keptForOthers(4)).toContain("looking after 4 notes");
+test("the notes stored for other naras are counted", () => {
+  expect(texts.storedForOthers(0)).toBe("");
+  expect(texts.storedForOthers(1)).toContain("looking after a note");
+  expect(texts.storedForOthers(4)).toContain("looking after 4 notes");
 });
 
 test("the size of a note is counted in UTF-8 bytes", () => {
@@ -37,19 +37,21 @@ test("the size of a note is counted in UTF-8 bytes", () => {
   expect(excessBytes("ünü", 3)).toBe(2);
 });
 
-test("the text warns if neither the device nor a friend keeps the note", () => {
-  expect(noteSafety(texts, kept(0), { ...usual, isOnDevice: false })).toContain("you'll lose it");
+test("the status warns if neither the device nor a confidant stores the note", () => {
+  expect(noteSafety(texts, stashed(0), { ...usual, isOnDevice: false })).toContain(
+    "you'll lose it",
+  );
 });
 
 const draft = { text: "milk", basedOn: "" };
 
-test("a note that arrives while the person types is put above the draft, once", () => {
+test("a note that arrives while the user types is prepended to the draft once", () => {
   const both = updatedDraft(draft, "water the fern", "");
   expect(both?.text).toBe("water the fern\n\nmilk");
   expect(updatedDraft(both, "water the fern", "")).toEqual(both);
 });
 
-test("the draft ends when it is saved", () => {
+test("the draft is cleared once it has been saved", () => {
   expect(updatedDraft(draft, "milk", "milk")).toBeUndefined();
 });
 

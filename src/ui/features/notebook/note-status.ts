@@ -1,4 +1,7 @@
-/** Whether the note is safe and fits, and the protection of text that is not saved yet. */
+/**
+ * The status of the user's private note, which the nara stashes with confidants: how well it is
+ * replicated, and whether it fits the size limit. Also protects unsaved text against loss.
+ */
 
 import { createEffect, createMemo, on } from "solid-js";
 import type { Catalogue } from "../../../locales/catalogue.ts";
@@ -8,7 +11,7 @@ import { listen } from "../../base/scoped.ts";
 
 type NoteState = Pick<StashView, "savedAtMs" | "isSearching" | "confidants" | "wanted">;
 
-/** How safe the note is. */
+/** Returns a sentence that says where the note is stored, and by how many confidants. */
 export function noteSafety(
   { safety }: Catalogue["notebook"],
   { savedAtMs, isSearching, confidants, wanted }: NoteState,
@@ -19,19 +22,23 @@ export function noteSafety(
     if (isOffline) return safety.offline;
     return isSearching ? safety.searching : safety.noNote;
   }
-  if (count === 0) return isOnDevice ? safety.onlyHere : safety.notKept;
-  return count < wanted ? safety.keptByFew(count, wanted) : safety.safe;
+  if (count === 0) return isOnDevice ? safety.onlyHere : safety.notBackedUp;
+  return count < wanted ? safety.tooFewCopies(count, wanted) : safety.safe;
 }
 
-/** How many UTF-8 bytes the text is too long; 0 if it fits. */
-export const excessBytes = (text: string, most: number): number =>
-  Math.max(0, new TextEncoder().encode(text).length - most);
+/** Returns by how many UTF-8 bytes the text exceeds the limit, or 0 if it fits. */
+export const excessBytes = (text: string, maxBytes: number): number =>
+  Math.max(0, new TextEncoder().encode(text).length - maxBytes);
 
 /**
- * The draft after the saved text was read again. A note can come back from friends, or from another tab, while
- * the person types. It is put above the draft, because saving would otherwise replace a text that nobody has seen.
+ * Merges the saved note, which has just been read, into the draft. Returns the new draft, or
+ * undefined if there are no unsaved changes.
  *
- * @param sentText what this notebook has saved last
+ * A note can arrive from confidants or from another tab while the user is typing. Such a note is
+ * prepended to the draft, because saving would otherwise overwrite text that the user has never
+ * seen.
+ *
+ * @param sentText the text that was last saved from this editor
  */
 export function updatedDraft(
   draft: NoteDraft | undefined,
@@ -47,23 +54,29 @@ type NotePage = Pick<PageContext, "client" | "noteDraft">;
 
 const isRunning = (client: NotePage["client"]): boolean => client.host().status === "running";
 
-/** The note is only in memory: neither the device, the server nor a confidant has it. */
+/**
+ * Returns whether the note exists only in memory, because neither the device, the server nor a
+ * confidant has stored it.
+ */
 export const isNoteInDanger = ({ storage, view }: NotePage["client"]): boolean =>
   storage() !== "working" &&
   view.sync.state !== "synced" &&
   view.stash.savedAtMs > 0 &&
   view.stash.confidants.length === 0;
 
-/** Whether text would be lost if this page and its nara stopped now. */
+/** Returns whether text would be lost if this page and its nara stopped now. */
 export const wouldLoseText = ({ client, noteDraft: [draft] }: NotePage): boolean =>
   draft() !== undefined || (isRunning(client) && isNoteInDanger(client));
 
-/** Protects the note and its draft on every view, also while the notebook is closed. */
+/**
+ * Asks for confirmation before the page unloads if the note or its draft would be lost. Also
+ * discards the draft when the nara is replaced. Both work even while the note editor is closed.
+ */
 export function guardNote(page: NotePage): void {
   const { client } = page;
   const [, setDraft] = page.noteDraft;
 
-  // The draft of one nara must not replace the note of the next one.
+  // Discard the draft when the nara changes, so that it cannot overwrite the note of the new nara.
   const ownerId = createMemo<string>(
     (lastId) => (isRunning(client) ? client.view.me.id : lastId),
     "",
@@ -71,7 +84,7 @@ export function guardNote(page: NotePage): void {
   createEffect(on(ownerId, () => setDraft(undefined)));
 
   createEffect(() => {
-    // A soul that was deleted from the storage would be lost in the same way.
+    // Also ask if the browser has cleared its storage, because the soul then exists only in memory.
     if (!wouldLoseText(page) && client.storage() !== "cleared") return;
     listen(window, "beforeunload", (event) => event.preventDefault());
   });

@@ -1,11 +1,14 @@
-/** A dialog with one private note, stored encrypted on the device and by confidants, and the list of confidants. */
+/**
+ * The notebook dialog: an editor for the user's private note, and the list of confidants. The note
+ * is stored encrypted, on the device and as a stash with the confidants.
+ */
 
 import { createEffect, createSignal, For, on, Show, untrack } from "solid-js";
 import { maxNoteBytes } from "../../../worker/protocol.ts";
 import { isCutOff } from "../../base/connection-status.ts";
 import { usePage, useTexts } from "../../base/page-context.ts";
-import { Answer, createAnswer } from "../../components/answer.tsx";
 import { Face } from "../../components/creature.tsx";
+import { createFeedback, Feedback } from "../../components/feedback.tsx";
 import { Dialog } from "../../components/layout.tsx";
 import { NaraName } from "../../components/nara-name.tsx";
 import { excessBytes, isNoteInDanger, noteSafety, updatedDraft } from "./note-status.ts";
@@ -21,17 +24,17 @@ export const Notebook = () => {
   const [earlier, setEarlier] = createSignal<string | undefined>();
   let sentText = "";
   let field: HTMLTextAreaElement | undefined;
-  const answer = createAnswer();
+  const feedback = createFeedback();
   const shownText = (): string => draft()?.text ?? savedText();
   const isChanged = (): boolean => shownText() !== savedText();
   const excess = (): number => excessBytes(shownText(), maxNoteBytes);
   const edit = (text: string): void => {
     setDraft(text === savedText() ? undefined : { text, basedOn: savedText() });
-    answer.show("");
+    feedback.show("");
   };
 
   const read = async (): Promise<void> => {
-    const result = await client.ask("readNote", []);
+    const result = await client.request("readNote", []);
     if (!result.ok) return;
     const text = result.value.note?.text ?? "";
     setDraft(updatedDraft(draft(), text, sentText));
@@ -39,9 +42,9 @@ export const Notebook = () => {
     setEarlier(result.value.earlier?.text);
   };
   createEffect(on([() => stash.savedAtMs, () => stash.hasEarlier], () => void read()));
-  // A refusal is no longer true when a friend keeps the note.
+  // Once a confidant has stored the note, clear any error message from an earlier attempt to save.
   createEffect(() => {
-    if (stash.confidants.length > 0 && untrack(answer.refused)) answer.show("");
+    if (stash.confidants.length > 0 && untrack(feedback.hasFailed)) feedback.show("");
   });
   const safety = (): string =>
     noteSafety(texts, stash, {
@@ -51,14 +54,16 @@ export const Notebook = () => {
 
   const save = async (event: SubmitEvent): Promise<void> => {
     event.preventDefault();
-    // A note may have arrived since the last change of the view.
+    // Read the stored note first, because a newer version may have arrived that is not displayed
+    // yet.
     await read();
-    if (answer.busy() || excess() > 0) return;
+    if (feedback.busy() || excess() > 0) return;
     sentText = shownText();
-    const result = await answer.ask("writeNote", [sentText]);
-    // The notebook may be closed by now, and then nothing else would remove the saved draft.
+    const result = await feedback.request("writeNote", [sentText]);
+    // Read again to clear the saved draft. The effect above would not run if the dialog has been
+    // closed meanwhile.
     await read();
-    if (result.ok && !isChanged()) answer.show(texts.saved);
+    if (result.ok && !isChanged()) feedback.show(texts.saved);
   };
 
   const discard = (): void => {
@@ -85,7 +90,7 @@ export const Notebook = () => {
           <p
             id="note-safety"
             class="help"
-            classList={{ trouble: !answer.busy() && isNoteInDanger(client) }}
+            classList={{ trouble: !feedback.busy() && isNoteInDanger(client) }}
             aria-live="polite"
           >
             <Show when={excess() === 0} fallback={texts.tooLong(excess())}>
@@ -94,15 +99,15 @@ export const Notebook = () => {
               </Show>
             </Show>
           </p>
-          <button type="submit" class="primary" disabled={answer.busy() || excess() > 0}>
-            {answer.busy() ? texts.saving : common.save}
+          <button type="submit" class="primary" disabled={feedback.busy() || excess() > 0}>
+            {feedback.busy() ? texts.saving : common.save}
           </button>
           <Show when={isChanged()}>
             <button type="button" class="quiet" onClick={discard}>
               {texts.discard}
             </button>
           </Show>
-          <Answer answer={answer} />
+          <Feedback feedback={feedback} />
         </div>
       </form>
       <Show when={earlier()}>
@@ -112,7 +117,7 @@ export const Notebook = () => {
             <p class="earlier-text" dir="auto" translate="no">
               {text()}
             </p>
-            <p class="help">{texts.earlierIsNotKept}</p>
+            <p class="help">{texts.earlierWillBeDeleted}</p>
             <button type="button" onClick={() => edit(text())}>
               {texts.useEarlier}
             </button>
@@ -120,8 +125,8 @@ export const Notebook = () => {
         )}
       </Show>
       <section class="stack">
-        <h3>{texts.friendsTitle}</h3>
-        <ul class="buttons" aria-label={texts.friendsTitle}>
+        <h3>{texts.confidantsTitle}</h3>
+        <ul class="buttons" aria-label={texts.confidantsTitle}>
           <For each={stash.confidants}>
             {(name) => (
               <li class="confidant">
@@ -131,7 +136,7 @@ export const Notebook = () => {
             )}
           </For>
         </ul>
-        <p class="help">{texts.keptForOthers(stash.keeping.owners)}</p>
+        <p class="help">{texts.storedForOthers(stash.keeping.owners)}</p>
       </section>
     </Dialog>
   );

@@ -3,7 +3,7 @@ import { postcards as postcardTexts } from "../../../locales/en/post.ts";
 import { postcardLimit } from "../../../worker/protocol.ts";
 import { messageError, sharedText } from "./draft.ts";
 
-test("a message must not be empty or too long, and spaces at both ends do not count", () => {
+test("rejects an empty or overlong message, ignoring leading and trailing whitespace", () => {
   expect(messageError(postcardTexts, " \n ")).toBe("Write a message first.");
   expect(messageError(postcardTexts, ` ${"💌".repeat(postcardLimit.characters)} `)).toBeUndefined();
   expect(messageError(postcardTexts, "x".repeat(postcardLimit.characters + 1))).toBe(
@@ -21,7 +21,7 @@ test.each([
   ["?url=https%3A%2F%2Fnara.example%2F", "https://nara.example/"],
   ["?text=%20look+at+this%0A&url=https%3A%2F%2Fnara.example", "look at this https://nara.example"],
   ["?text=%E0%A4%A", "\ufffd%A"],
-])("the address %j shares the text %j", (search, text) => {
+])("extracts from the query %j the shared text %j", (search, text) => {
   expect(sharedText(search)).toBe(text);
 });
 

@@ -1,4 +1,7 @@
-/** The message of a postcard before it is sent: where it comes from, and whether it can be sent. */
+/**
+ * Helpers for the draft of a postcard: validation, and prefilling it with text that another app has
+ * shared.
+ */
 
 import { type Accessor, createSignal, onCleanup } from "solid-js";
 import type { Catalogue } from "../../../locales/catalogue.ts";
@@ -12,13 +15,16 @@ import {
 import { postcardLimit } from "../../../worker/protocol.ts";
 import { listen } from "../../base/scoped.ts";
 
-/** Characters, as the nara counts them. */
+/**
+ * Returns the length of a message in characters, counted as the nara does when it enforces the
+ * length limit of a postcard.
+ */
 export const lengthOf = (message: string): number => charactersOf(cleanText(message)).length;
 
 export const excessOf = (message: string): number =>
   excessCharacters(cleanText(message), postcardLimit);
 
-/** Undefined for a good message. */
+/** Validates a message. Returns a localised error, or undefined if the message can be sent. */
 export const messageError = (
   texts: Catalogue["postcards"],
   message: string,
@@ -28,15 +34,18 @@ export const messageError = (
   return excess > 0 ? texts.tooLong(excess) : undefined;
 };
 
-/** More than a postcard holds, so that the person can choose what to delete. */
+/**
+ * The limit for shared text. It exceeds the limit of a postcard, so that the user can choose what
+ * to delete.
+ */
 const draftLimit = { characters: 2000, bytes: 4 * postcardLimit.bytes };
 
 /**
- * Text that another app shares with the installed one becomes the draft.
+ * Extracts a draft from text that another app has shared through the Web Share Target API.
  *
- * @param search the query of the address, `?text=…&url=…`, as the manifest declares it. Any website
- *   can link to it.
- * @returns the draft; "" if nothing was shared.
+ * @param search the query string, `?text=…&url=…`, as declared in the web app manifest. It is
+ *   untrusted, because any website can link to it.
+ * @returns the draft, or "" if nothing was shared.
  */
 export const sharedText = (search: string): string => {
   const query = new URLSearchParams(search);
@@ -45,22 +54,23 @@ export const sharedText = (search: string): string => {
   return cutText(cleanText(text), draftLimit);
 };
 
-const pauseMs = 1000;
+const focusDelayMs = 1000;
 
 /**
- * Whether the page was opened or got the focus less than a second ago. Another website can lay its
- * window over this page and close it between the two clicks of a double click.
+ * Returns a signal that is true for one second after the page has opened or gained focus. It
+ * protects against double-clickjacking, in which another website covers this page with its window
+ * and closes that window between the two clicks of a double click.
  */
 export const createJustFocused = (page: Window): Accessor<boolean> => {
   const [isJustFocused, setJustFocused] = createSignal(true);
   let timer = 0;
-  const pause = (): void => {
+  const restartDelay = (): void => {
     setJustFocused(true);
     page.clearTimeout(timer);
-    timer = page.setTimeout(() => setJustFocused(false), pauseMs);
+    timer = page.setTimeout(() => setJustFocused(false), focusDelayMs);
   };
-  pause();
-  listen(page, "focus", pause);
+  restartDelay();
+  listen(page, "focus", restartDelay);
   onCleanup(() => page.clearTimeout(timer));
   return isJustFocused;
 };

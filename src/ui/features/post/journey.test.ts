@@ -2,9 +2,9 @@ import { expect, test } from "vitest";
 import { common, common as commonTexts } from "../../../locales/en/common.ts";
 import { postcards as postcardTexts } from "../../../locales/en/post.ts";
 import {
-  answersAfter,
   firstCharacter,
   journeySummary,
+  listStampReplies,
   postmarkName,
   sinceLastHop,
   travelStatus,
@@ -19,7 +19,7 @@ const underWay = {
   isLost: false,
 };
 
-test("the text says only what is known about a postcard on its way", () => {
+test("the status of a postcard in transit states only what is known", () => {
   expect(travelStatus(postcardTexts, underWay, "42 s")).toBe("Sent 42 s ago.");
   expect(travelStatus(postcardTexts, { ...underWay, takenBy: "bob" }, "42 s")).toBe(
     "Sent 42 s ago, picked up by bob.",
@@ -42,7 +42,7 @@ test("the summary of a journey has its hops, and its duration if it is known", (
   expect(journeySummary(postcardTexts, { ...card, hops: [hop], sentAtMs: 0 })).toBe("1 stop");
 });
 
-test("the receipt says how long each hop took, unless it took no second, or the clocks contradict each other", () => {
+test("shows the duration of each hop, unless it is under a second or the timestamps are inconsistent", () => {
   const hops = [
     { atMs: 5000 },
     { atMs: 8000 },
@@ -50,7 +50,7 @@ test("the receipt says how long each hop took, unless it took no second, or the 
     { atMs: 7000 },
     { atMs: Number.NaN },
   ];
-  expect(hops.map((_, at) => sinceLastHop(commonTexts, hops, at))).toEqual([
+  expect(hops.map((_, index) => sinceLastHop(commonTexts, hops, index))).toEqual([
     "",
     "+3 s",
     "",
@@ -77,21 +77,21 @@ const card = (id: string, atMs: number, ...carriers: string[]) => ({
   hops: carriers.map((nara) => ({ nara, atMs, stamp: "🌟", signature: "" })),
 });
 const cards = [card("new", 200, "ann"), card("old", 100, "ann", "bob")];
-const answer = (actor: string, atMs: number, target = "me", type: "stamp" | "wave" = "stamp") =>
+const reply = (actor: string, atMs: number, target = "me", type: "stamp" | "wave" = "stamp") =>
   ({ type, id: "", actor, atMs, target, isMine: true, stamp: "🌈" }) as const;
 
-test("an answer is shown with the latest postcard that its nara signed before it", () => {
-  const activities = [answer("ann", 150), answer("ann", 250), answer("bob", 260)];
-  expect(answersAfter("old", cards, activities, "me")).toEqual([activities[0], activities[2]]);
-  expect(answersAfter("new", cards, activities, "me")).toEqual([activities[1]]);
+test("assigns a stamp reply to the latest postcard that its sender had signed before replying", () => {
+  const activities = [reply("ann", 150), reply("ann", 250), reply("bob", 260)];
+  expect(listStampReplies("old", cards, activities, "me")).toEqual([activities[0], activities[2]]);
+  expect(listStampReplies("new", cards, activities, "me")).toEqual([activities[1]]);
 });
 
-test("waves, answers to others and answers from before the postcard are not shown", () => {
+test("ignores waves, replies to other naras and replies that predate the postcard", () => {
   const activities = [
-    answer("bob", 150, "me", "wave"),
-    answer("bob", 150, "ann"),
-    answer("bob", 50),
-    answer("cy", 150),
+    reply("bob", 150, "me", "wave"),
+    reply("bob", 150, "ann"),
+    reply("bob", 50),
+    reply("cy", 150),
   ];
-  expect(answersAfter("old", cards, activities, "me")).toEqual([]);
+  expect(listStampReplies("old", cards, activities, "me")).toEqual([]);
 });

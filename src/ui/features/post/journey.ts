@@ -1,4 +1,8 @@
-/** The journey of a postcard: what is known about it, what fits on its postmarks, and the stamps that answer it. */
+/**
+ * Helpers to display the journey of a postcard: its status, the texts on its postmarks, and its
+ * stamp replies. Each nara that forwards a postcard signs it and adds an emoji, called a stamp. A
+ * stamp reply is a further emoji that such a nara sends to the author afterwards.
+ */
 
 import type { Catalogue } from "../../../locales/catalogue.ts";
 import { charactersOf, cleanText } from "../../../nara/codec/written-text.ts";
@@ -6,9 +10,9 @@ import type { PostcardHome, PostcardHop, PostcardUnderWay } from "../../../nara/
 import type { Activity, ActivityOf } from "../../base/activity.ts";
 
 /**
- * What its sender knows about a postcard that has not returned yet.
+ * Returns the status text of one of the user's postcards that has not returned yet.
  *
- * @param since how long it has been away
+ * @param since the formatted time since the postcard was sent.
  */
 export const travelStatus = (
   texts: Catalogue["postcards"],
@@ -20,24 +24,33 @@ export const travelStatus = (
   return takenBy === "" ? texts.underWay(since) : texts.takenBy(since, takenBy);
 };
 
-/** "4 stops in 12 s". */
+/**
+ * Returns a summary such as "4 stops in 12 s". The duration is omitted if `sentAtMs` is 0, which
+ * means unknown.
+ */
 export const journeySummary = (
   texts: Catalogue["postcards"],
   { hops, sentAtMs, homeAtMs }: PostcardHome,
 ): string => texts.journey(hops.length, sentAtMs === 0 ? undefined : homeAtMs - sentAtMs);
 
-/** "+3 s": the time since the hop before. "" if there is none, if it is below a second, or if the clocks differ too much. */
+/**
+ * Formats the time since the previous hop, such as "+3 s". Returns "" for the first hop, and if the
+ * difference is under a second or negative because of clock skew.
+ */
 export const sinceLastHop = (
   { duration }: Catalogue["common"],
   hops: readonly Pick<PostcardHop, "atMs">[],
-  at: number,
+  index: number,
 ): string => {
-  const [before, hop] = [hops[at - 1], hops[at]];
+  const [before, hop] = [hops[index - 1], hops[index]];
   if (before === undefined || hop === undefined || !(hop.atMs >= before.atMs + 1000)) return "";
   return `+${duration(hop.atMs - before.atMs)}`;
 };
 
-/** The first character of a stamp, because other naras may send any text as a stamp. */
+/**
+ * Returns the first character of a stamp. Stamps are truncated because other naras may send
+ * arbitrary text.
+ */
 export const firstCharacter = ({ stamp }: Pick<PostcardHop, "stamp">): string =>
   charactersOf(stamp)[0] ?? "";
 
@@ -53,27 +66,32 @@ export const postmarkName = (name: string): string => {
 
 const maxNameLength = 17;
 
-export type Answer = ActivityOf<"stamp">;
+export type StampReply = ActivityOf<"stamp">;
 
 /**
- * An answer does not name its postcard. So it is shown with the latest one that its nara signed before
- * it, and the page says only that it came after that postcard. Both times are from the clock of that nara.
+ * Returns the stamp replies that belong to a postcard. A reply carries no postcard id, so it is
+ * matched to a postcard by time (see `findRepliedCardId`). The match can be wrong, so the page says
+ * only that the reply came after the postcard.
  *
- * @param cards all known postcards of my nara.
+ * @param cards all known postcards of the user's nara.
  */
-export const answersAfter = (
+export const listStampReplies = (
   cardId: string,
   cards: readonly Pick<PostcardHome, "id" | "hops">[],
   activities: readonly Activity[],
   myName: string,
-): readonly Answer[] =>
+): readonly StampReply[] =>
   activities
     .filter((activity) => activity.type === "stamp")
-    .filter((answer) => answeredCardId(answer, cards, myName) === cardId);
+    .filter((reply) => findRepliedCardId(reply, cards, myName) === cardId);
 
-/** Finds the postcard that a stamp answers: my last one that the sender of the stamp had signed. Undefined if there is none. */
-export const answeredCardId = (
-  { actor, target, atMs }: Answer,
+/**
+ * Returns the id of the postcard that a stamp reply refers to: the user's latest postcard that the
+ * replying nara had signed before it replied. Clock skew does not matter, because both timestamps
+ * come from that nara's clock. Returns undefined if there is no such postcard.
+ */
+export const findRepliedCardId = (
+  { actor, target, atMs }: StampReply,
   cards: readonly Pick<PostcardHome, "id" | "hops">[],
   myName: string,
 ): string | undefined => {
@@ -81,9 +99,12 @@ export const answeredCardId = (
   return cards
     .flatMap(({ id, hops }) => hops.map((hop) => ({ id, hop })))
     .filter(({ hop }) => hop.nara === actor && hop.atMs <= atMs)
-    .sort((one, other) => other.hop.atMs - one.hop.atMs)[0]?.id;
+    .sort((a, b) => b.hop.atMs - a.hop.atMs)[0]?.id;
 };
 
-/** The link to the page "Post" with the latest postcard of one writer at the top, ready for a stamp. */
-export const answerLink = (writer: string) =>
+/**
+ * Returns a link to the Post page that shows the latest postcard of `writer` at the top, ready for
+ * a stamp reply.
+ */
+export const replyLink = (writer: string) =>
   ({ view: "post", search: `?answer=${encodeURIComponent(writer)}` }) as const;

@@ -1,4 +1,7 @@
-/** The page Post: letters first, then postcards to write, follow and look at. And a sheet with one postcard. */
+/**
+ * The Post page, with the inbox of letters, the form for a new postcard, and the lists of pending,
+ * returned and forwarded postcards. This module also has the dialog for a single postcard.
+ */
 import { useLocation } from "@solidjs/router";
 import { createEffect, createMemo, type JSX, on, onMount, type ParentProps, Show } from "solid-js";
 import { cutText, type TextLimit } from "../../../nara/codec/written-text.ts";
@@ -7,22 +10,29 @@ import type { QueuedPostcard } from "../../../worker/protocol.ts";
 import { isBlockedName, relationTo, subjectOf, useFriendName } from "../../base/friend-names.ts";
 import { Link } from "../../base/navigation.tsx";
 import { usePage, useTexts } from "../../base/page-context.ts";
-import { Answer, createAnswer } from "../../components/answer.tsx";
+import { Rows } from "../../components/boundary.tsx";
 import { Face } from "../../components/creature.tsx";
+import { createFeedback, Feedback } from "../../components/feedback.tsx";
 import { Dialog, Page, PageSection } from "../../components/layout.tsx";
 import { NamesIn, PlainNamesIn } from "../../components/nara-name.tsx";
-import { Rows } from "../../components/part.tsx";
+import { albumItemsOf, postcardOf, returnedCards, useAlbum } from "./album-items.ts";
 import { travelStatus } from "./journey.ts";
 import { isDeliveryError } from "./letters/letter-display.ts";
 import { byLatestLetter, UnreadCount } from "./letters/unread-letters.tsx";
 import { CarriedPostcard, PostcardForm, ReturnedPostcard } from "./postcard.tsx";
-import { postcardOf, returnedCards, souvenirsOf, useAlbum } from "./souvenir.ts";
 import "./post.css";
 
-/** After a longer journey, the person may already be writing the next postcard. */
-const watchedForMs = 10_000;
-/** Home plays a journey until a minute after the return (`outdatedAfterMs`), and may play other news first. */
-const offersJourneyForMs = 30_000;
+/**
+ * Scroll to a returned postcard only if its journey took at most this long. After a longer journey,
+ * the user may already be writing the next postcard.
+ */
+const maxAutoScrollJourneyMs = 10_000;
+/**
+ * After a postcard has returned, a link to the animation of its journey on the Home page is shown
+ * for this long. The Home page discards animations that are a minute old (`outdatedAfterMs`), and
+ * this time leaves a margin for other animations that are queued first.
+ */
+const journeyLinkDurationMs = 30_000;
 
 export const Post = () => {
   const { pages } = useTexts("firstScreen");
@@ -44,35 +54,39 @@ const Postcards = () => {
     cards().carriedCards.filter(({ from }) => !isBlockedName(client.view, from.name));
   let section!: HTMLElement;
   let returned!: HTMLUListElement;
-  /** Most postcards return within seconds, while the person who sent them still looks at the form. */
+  /**
+   * Scrolls to a postcard that has just returned. Most return within seconds, while the user is
+   * still looking at the form.
+   */
   const showReturned = (): void => {
     const [latest] = cards().home;
-    if (latest === undefined || latest.homeAtMs - latest.sentAtMs > watchedForMs) return;
+    if (latest === undefined || latest.homeAtMs - latest.sentAtMs > maxAutoScrollJourneyMs) return;
     returned.firstElementChild?.scrollIntoView({ block: "center" });
   };
   const latestId = createMemo(() => cards().home[0]?.id);
   createEffect(on(latestId, showReturned, { defer: true }));
   const address = useLocation();
-  // A link with a query is about a postcard. The router first scrolls to the top.
+  // A URL with a query refers to a postcard, so scroll to this section. Wait one frame, because the
+  // router first scrolls to the top.
   onMount(() => address.search && requestAnimationFrame(() => section.scrollIntoView()));
-  /** The person came to answer the latest postcard of this nara (`answerLink`), so it stands above the form. */
-  const toAnswer = createMemo(() => {
+  /**
+   * The postcard that the user has come to reply to, through `replyLink`. It is shown above the
+   * form.
+   */
+  const cardToReplyTo = createMemo(() => {
     const sender = new URLSearchParams(address.search).get("answer");
     return carried().find(({ from }) => from.name === sender);
   });
   const otherCarried = () =>
     carried()
-      .filter((card) => card !== toAnswer())
-      .sort(
-        (one, other) =>
-          Number(names.isPerson(other.from.name)) - Number(names.isPerson(one.from.name)),
-      );
+      .filter((card) => card !== cardToReplyTo())
+      .sort((a, b) => Number(names.isPerson(b.from.name)) - Number(names.isPerson(a.from.name)));
 
   return (
     <section class="postcard-part" aria-label={texts.title} ref={section}>
       <h2>{texts.title}</h2>
       <p class="story-line">{texts.introduction}</p>
-      <Show when={toAnswer()}>
+      <Show when={cardToReplyTo()}>
         {(card) => (
           <ul>
             <CarriedPostcard card={card()} isOpen />
@@ -83,23 +97,25 @@ const Postcards = () => {
       <Show when={client.view.outbox.length > 0}>
         <PageSection title={texts.underWayTitle}>
           <ul class="travellers">
-            <Rows each={client.view.outbox}>{(kept) => <Kept kept={kept} />}</Rows>
+            <Rows each={client.view.outbox}>
+              {(postcard) => <OutboxEntry postcard={postcard} />}
+            </Rows>
           </ul>
         </PageSection>
       </Show>
       <PageSection title={texts.returnedTitle}>
         <p class="help">
-          {texts.keptInAlbum((words) => (
+          {texts.savedInAlbum((words) => (
             <Link view="album">{words}</Link>
           ))}{" "}
-          <Show when={now() - (cards().home[0]?.homeAtMs ?? 0) < offersJourneyForMs}>
+          <Show when={now() - (cards().home[0]?.homeAtMs ?? 0) < journeyLinkDurationMs}>
             <Link view="home">{texts.watchJourney}</Link>
           </Show>
         </p>
         <ul class="gallery" aria-label={texts.returnedList} ref={returned}>
           <Rows each={cards().home}>
-            {(card, at) => (
-              <ReturnedPostcard card={card} ownCards={cards().home} id={`card-${at()}`} />
+            {(card, index) => (
+              <ReturnedPostcard card={card} ownCards={cards().home} id={`card-${index()}`} />
             )}
           </Rows>
         </ul>
@@ -115,15 +131,17 @@ const Postcards = () => {
   );
 };
 
-/** @param props.id any text, because it comes from the address. */
+/**
+ * Renders the dialog for one of the user's postcards.
+ *
+ * @param props.id the postcard's id. It comes from the URL, so it can be any text.
+ */
 export const Postcard = (props: { readonly id: string }) => {
   const { view } = usePage().client;
   const texts = useTexts("postcards");
   const album = useAlbum();
   const hasId = ({ id }: { readonly id: string }): boolean => id === props.id;
-  const returned = createMemo(() =>
-    returnedCards(album.souvenirs(), view.postcards.home).find(hasId),
-  );
+  const returned = createMemo(() => returnedCards(album.items(), view.postcards.home).find(hasId));
   const underWay = () => view.postcards.underWay.find(hasId);
   return (
     <Dialog id="postcard" class="postcards" title={texts.sheetTitle}>
@@ -133,11 +151,8 @@ export const Postcard = (props: { readonly id: string }) => {
             <ReturnedPostcard
               id="card"
               card={card()}
-              ownCards={returnedCards(
-                souvenirsOf(album.souvenirs(), view.me.id),
-                view.postcards.home,
-              )}
-              sender={album.souvenirs().find((one) => postcardOf(one)?.id === props.id)?.nara}
+              ownCards={returnedCards(albumItemsOf(album.items(), view.me.id), view.postcards.home)}
+              sender={album.items().find((item) => postcardOf(item)?.id === props.id)?.nara}
             />
           )}
         </Show>
@@ -150,33 +165,35 @@ export const Postcard = (props: { readonly id: string }) => {
   );
 };
 
-const Kept = (props: { readonly kept: QueuedPostcard }) => {
+const OutboxEntry = (props: { readonly postcard: QueuedPostcard }) => {
   const { client } = usePage();
   const texts = useTexts("postcards");
-  const answer = createAnswer();
-  const { message } = props.kept;
-  const isTravelling = (): boolean => props.kept.state === "travelling";
-  const underWay = () => client.view.postcards.underWay.find(({ id }) => id === props.kept.cardId);
+  const feedback = createFeedback();
+  const { message } = props.postcard;
+  const isTravelling = (): boolean => props.postcard.state === "travelling";
+  const underWay = () =>
+    client.view.postcards.underWay.find(({ id }) => id === props.postcard.cardId);
   const status = (): string =>
     ({
       waiting: texts.waits,
       travelling: texts.sending,
-      failed: props.kept.refusal ?? texts.notBack,
-    })[props.kept.state];
-  const ask = (name: "queuePostcard" | "discardPostcard") => () => void answer.ask(name, [message]);
+      failed: props.postcard.error ?? texts.notBack,
+    })[props.postcard.state];
+  const commandHandler = (name: "queuePostcard" | "discardPostcard") => () =>
+    void feedback.request(name, [message]);
   const buttons = (
     <Show when={!isTravelling()}>
       <p class="buttons">
-        <Show when={props.kept.state === "failed"}>
-          <button type="button" onClick={ask("queuePostcard")}>
+        <Show when={props.postcard.state === "failed"}>
+          <button type="button" onClick={commandHandler("queuePostcard")}>
             {texts.sendAgain}
           </button>
         </Show>
-        <button type="button" onClick={ask("discardPostcard")}>
+        <button type="button" onClick={commandHandler("discardPostcard")}>
           {texts.discard}
         </button>
       </p>
-      <Answer answer={answer} />
+      <Feedback feedback={feedback} />
     </Show>
   );
   return (
@@ -221,10 +238,16 @@ const Traveller = (
   </li>
 );
 
-/** More than fits into a row. Screen readers say all of it, as part of the link. */
+/**
+ * The maximum length of a preview. It is more than a row can show, but bounded because screen
+ * readers read all of it as part of the link.
+ */
 const previewLimit: TextLimit = { characters: 100, bytes: 800 };
 
-/** The inbox at the top of Post: each friend with a preview of the last letter, or an offer to invite one. */
+/**
+ * The inbox: each friend with a preview of the latest letter. If the user has no friends, the inbox
+ * offers to invite a friend.
+ */
 const LetterList = () => {
   const { view } = usePage().client;
   const texts = useTexts("letters");
@@ -242,14 +265,14 @@ const LetterList = () => {
     >
       <ul class="pen-friends">
         <Rows each={byLatestLetter(view.friends.all)}>
-          {(friend) => <PenFriend friend={friend} />}
+          {(friend) => <InboxRow friend={friend} />}
         </Rows>
       </ul>
     </Show>
   );
 };
 
-const PenFriend = (props: { readonly friend: FriendView }) => {
+const InboxRow = (props: { readonly friend: FriendView }) => {
   const { client, now } = usePage();
   const friendName = useFriendName();
   const texts = useTexts("letters");
@@ -260,7 +283,10 @@ const PenFriend = (props: { readonly friend: FriendView }) => {
     const state = props.friend.lastLetter?.state;
     return isDeliveryError(state) ? texts.status[state](friendName(props.friend)) : undefined;
   };
-  /** Stands in for the preview. An unopened letter has none, because it is still sealed. */
+  /**
+   * Returns a status to show instead of the preview, if there is one. Unread letters get no
+   * preview, because they stay sealed until the user opens them.
+   */
   const note = (): string | undefined => {
     const { lastLetter, unreadLetters } = props.friend;
     const relation = relationTo(client.view, props.friend.key);
@@ -271,7 +297,7 @@ const PenFriend = (props: { readonly friend: FriendView }) => {
   return (
     <li>
       <Link view="letters" subject={subjectOf(props.friend)} class={unread() > 0 ? "airmail" : ""}>
-        <Face name={props.friend.name} looks={props.friend} size={44} />
+        <Face name={props.friend.name} appearance={props.friend} size={44} />
         <p>
           <b translate="no">{friendName(props.friend)}</b>{" "}
           <Show

@@ -1,4 +1,7 @@
-/** Postcards as they are shown: one that returned, one that my nara passed on, and one that is being written. */
+/**
+ * Components for postcards: the user's own returned postcard, another nara's postcard that the
+ * user's nara has forwarded, and the form for writing a postcard.
+ */
 
 import { useLocation } from "@solidjs/router";
 import { createEffect, createMemo, createSignal, For, on, onCleanup, Show } from "solid-js";
@@ -8,23 +11,23 @@ import type {
   PostcardHome,
   PostcardHop,
 } from "../../../nara/view/view.ts";
-import type { CreatureLooks } from "../../../shared/creature/drawing.ts";
+import type { CreatureAppearance } from "../../../shared/creature/drawing.ts";
 import { tokensFromAura } from "../../../shared/tokens.ts";
 import { postcardLimit, stamps } from "../../../worker/protocol.ts";
 import { listActivities } from "../../base/activity.ts";
 import { shortened } from "../../base/names.ts";
 import { Link, useViews } from "../../base/navigation.tsx";
 import { usePage, useTexts } from "../../base/page-context.ts";
-import { Answer, createAnswer } from "../../components/answer.tsx";
 import { Creature, Face } from "../../components/creature.tsx";
+import { createFeedback, Feedback } from "../../components/feedback.tsx";
 import { NaraName, PlainNamesIn } from "../../components/nara-name.tsx";
 import { Time } from "../../components/time.tsx";
 import { FlagLink } from "../moderation/moderation.tsx";
 import { createJustFocused, excessOf, lengthOf, messageError, sharedText } from "./draft.ts";
 import {
-  answersAfter,
   firstCharacter,
   journeySummary,
+  listStampReplies,
   postmarkName,
   sinceLastHop,
 } from "./journey.ts";
@@ -32,16 +35,22 @@ import {
 interface ReturnedPostcardProps {
   readonly card: PostcardHome;
   readonly id: string;
-  /** All known postcards of the present nara. Only these get its answers. */
+  /**
+   * All known postcards of the current nara. They are needed to work out which postcard a stamp
+   * reply (an emoji sent back to the author) refers to.
+   */
   readonly ownCards: readonly PostcardHome[];
-  /** The present nara by default. */
-  readonly sender?: CreatureLooks | undefined;
+  /** The appearance of the nara that sent the postcard. Defaults to the current nara. */
+  readonly sender?: CreatureAppearance | undefined;
 }
 
-/** The number of postmarks that fit on the front. The list below shows all hops. */
+/**
+ * The number of postmarks that fit on the front of a postcard. The expandable list below the
+ * postcard shows all hops.
+ */
 const maxPostmarks = 10;
 
-/** A postcard that returned: its front in my nara's colours, with a postmark of each hop. */
+/** Renders a returned postcard in the colours of the user's nara, with a postmark for each hop. */
 export const ReturnedPostcard = (props: ReturnedPostcardProps) => {
   const { client, now } = usePage();
   const texts = useTexts("postcards");
@@ -50,8 +59,13 @@ export const ReturnedPostcard = (props: ReturnedPostcardProps) => {
   const auraOf = (name: string): Aura | undefined =>
     [client.view.me, ...client.view.neighbours].find((nara) => nara.name === name)?.aura;
   const hidden = (): number => props.card.hops.length - maxPostmarks;
-  const answers = createMemo(() =>
-    answersAfter(props.card.id, props.ownCards, listActivities(client.view), client.view.me.name),
+  const stampReplies = createMemo(() =>
+    listStampReplies(
+      props.card.id,
+      props.ownCards,
+      listActivities(client.view),
+      client.view.me.name,
+    ),
   );
   return (
     <li class="card-home">
@@ -60,12 +74,17 @@ export const ReturnedPostcard = (props: ReturnedPostcardProps) => {
           <PlainNamesIn text={props.card.message} />
         </p>
         <span class="card-stamp">
-          <Creature looks={props.sender ?? client.view.me} />
+          <Creature appearance={props.sender ?? client.view.me} />
         </span>
         <div class="marks">
           <For each={props.card.hops.slice(0, maxPostmarks)}>
-            {(hop, at) => (
-              <Postmark hop={hop} at={at()} aura={auraOf(hop.nara)} id={`${props.id}-${at()}`} />
+            {(hop, index) => (
+              <Postmark
+                hop={hop}
+                index={index()}
+                aura={auraOf(hop.nara)}
+                id={`${props.id}-${index()}`}
+              />
             )}
           </For>
           <Show when={hidden() > 0}>
@@ -75,13 +94,13 @@ export const ReturnedPostcard = (props: ReturnedPostcardProps) => {
           </Show>
         </div>
       </article>
-      <Show when={answers().length > 0}>
+      <Show when={stampReplies().length > 0}>
         <p class="help">
-          {texts.answersAfter}
-          <For each={answers()}>
-            {({ actor, stamp }, at) => (
+          {texts.repliesLabel}
+          <For each={stampReplies()}>
+            {({ actor, stamp }, index) => (
               <>
-                {at() === 0 ? " " : ", "}
+                {index() === 0 ? " " : ", "}
                 <NaraName name={actor} /> {stamp}
               </>
             )}
@@ -97,7 +116,7 @@ export const ReturnedPostcard = (props: ReturnedPostcardProps) => {
         </summary>
         <ol class="receipt">
           <For each={props.card.hops}>
-            {(hop, at) => (
+            {(hop, index) => (
               <li>
                 <span class="way-stamp">
                   <span class="hidden">{texts.stamp} </span>
@@ -108,7 +127,7 @@ export const ReturnedPostcard = (props: ReturnedPostcardProps) => {
                 <span class="receipt-signature">
                   <span aria-hidden="true">✓</span> {texts.signed}{" "}
                   <code translate="no">{shortened(hop.signature)}</code>
-                  <span class="soft"> {sinceLastHop(common, props.card.hops, at())}</span>
+                  <span class="soft"> {sinceLastHop(common, props.card.hops, index())}</span>
                 </span>
               </li>
             )}
@@ -121,10 +140,10 @@ export const ReturnedPostcard = (props: ReturnedPostcardProps) => {
 
 interface PostmarkProps {
   readonly hop: PostcardHop;
-  readonly at: number;
-  /** The aura of the nara, if it is known. */
+  readonly index: number;
+  /** The aura of the nara that stamped the postcard, if it is known. */
   readonly aura: Aura | undefined;
-  /** Unique on the page. */
+  /** A prefix for element ids, which must be unique in the document. */
   readonly id: string;
 }
 
@@ -137,8 +156,8 @@ const Postmark = (props: PostmarkProps) => {
   const { names } = usePage();
   const { time } = useTexts("dates");
   const applyStyle = (mark: HTMLElement): void => {
-    mark.style.setProperty("--tilt", `${tilts[props.at % tilts.length]}deg`);
-    mark.style.setProperty("--lift", `${lifts[props.at % lifts.length]}%`);
+    mark.style.setProperty("--tilt", `${tilts[props.index % tilts.length]}deg`);
+    mark.style.setProperty("--lift", `${lifts[props.index % lifts.length]}%`);
     if (props.aura === undefined || props.aura.primary === "") return;
     const { light, dark } = tokensFromAura(props.aura);
     mark.style.setProperty("--mark", `light-dark(${light["accent-text"]}, ${dark["accent-text"]})`);
@@ -169,28 +188,32 @@ const Postmark = (props: PostmarkProps) => {
 };
 
 /**
- * A postcard of another nara that my nara has passed on. The user can answer its proven author with a stamp.
+ * Renders another nara's postcard that the user's nara has forwarded. If the author is verified,
+ * the user can reply with a stamp. A stranger's message may be "folded", which means hidden until
+ * the user chooses to see it.
  *
- * @param props.isOpen the message and the stamps are visible at once
+ * @param props.isOpen shows the message and the choice of stamps initially.
  */
 export const CarriedPostcard = (props: { readonly card: Card; readonly isOpen?: boolean }) => {
   const { now } = usePage();
   const texts = useTexts("postcards");
   const { timeAgo } = useTexts("common");
-  const answer = createAnswer();
-  const stampIt = async (stamp: (typeof stamps)[number]): Promise<void> => {
-    if (answer.busy()) return;
+  const feedback = createFeedback();
+  const replyWithStamp = async (stamp: (typeof stamps)[number]): Promise<void> => {
+    if (feedback.busy()) return;
     const { id } = props.card;
-    await answer.ask("answerPostcard", [id, stamp]);
+    await feedback.request("answerPostcard", [id, stamp]);
   };
-  // Made once, so that the link keeps the focus when the time changes.
+  // Create the link only once, so that it does not lose the focus when the relative time beside it
+  // is updated.
   const sender = (
     <Link view="nara" subject={props.card.from.name}>
       <NaraName name={props.card.from.name} />
     </Link>
   );
   const hasAuthor = (): boolean => props.card.from.role === "author";
-  // This component may get another card, which must start folded. So it remembers the text, not a flag.
+  // Store the unfolded text instead of a flag, because this component may be reused for another
+  // postcard, which must start folded.
   const [unfolded, setUnfolded] = createSignal(props.isOpen ? props.card.foldedMessage : undefined);
   const isFolded = (): boolean => ![undefined, unfolded()].includes(props.card.foldedMessage);
   let message!: HTMLParagraphElement;
@@ -229,24 +252,24 @@ export const CarriedPostcard = (props: { readonly card: Card; readonly isOpen?: 
         </Show>
         <Show when={props.card.answer !== ""}>
           <p role="status">
-            {texts.answeredWith(<span class="given-stamp">{props.card.answer}</span>)}
+            {texts.repliedWith(<span class="given-stamp">{props.card.answer}</span>)}
           </p>
         </Show>
         <Show when={hasAuthor() && !isFolded() && props.card.answer === ""}>
           <details class="stamps" open={props.isOpen}>
-            <summary>{texts.answerWithStamp}</summary>
-            <fieldset aria-busy={answer.busy()}>
+            <summary>{texts.replyWithStamp}</summary>
+            <fieldset aria-busy={feedback.busy()}>
               <legend class="hidden">{texts.stamp}</legend>
               <For each={stamps}>
                 {(stamp) => (
-                  <button type="button" class="round" onClick={() => stampIt(stamp)}>
+                  <button type="button" class="round" onClick={() => replyWithStamp(stamp)}>
                     {stamp}
                   </button>
                 )}
               </For>
             </fieldset>
           </details>
-          <Answer answer={answer} />
+          <Feedback feedback={feedback} />
         </Show>
       </div>
       <FlagLink
@@ -266,18 +289,20 @@ export const PostcardForm = () => {
   const shared = sharedText(address.search);
   const [message, setMessage] = postcardDraft;
   if (shared !== "") setMessage(shared);
-  // Any website can fill in the form, so a person must have seen it before it is sent.
+  // Any website can prefill the form through the URL. To prevent clickjacking, disable sending
+  // until the user has had time to see the text.
   const isTooEarly = shared === "" ? () => false : createJustFocused(window);
-  // Shared text must be seen with its delay each time.
+  // When the form closes, discard text that was prefilled through the URL, unless the user has
+  // edited it. If kept, the text would return as an ordinary draft, without the clickjacking delay.
   onCleanup(() => message() === shared && setMessage(""));
   const [hasTriedToSend, setHasTriedToSend] = createSignal(false);
-  const answer = createAnswer();
+  const feedback = createFeedback();
   const { failedPostcard } = useTexts("notices");
-  // The list of such postcards may be below the edge of the screen.
+  // Report a failed postcard here too, because the outbox may be scrolled out of view.
   const hasFailed = createMemo(() => client.view.outbox.some(({ state }) => state === "failed"));
-  createEffect(on(hasFailed, (failed) => answer.show(failed ? failedPostcard : "")));
+  createEffect(on(hasFailed, (failed) => feedback.show(failed ? failedPostcard : "")));
   const isTooLong = (): boolean => excessOf(message()) > 0;
-  const trouble = (): string | undefined =>
+  const validationError = (): string | undefined =>
     hasTriedToSend() || isTooLong() ? messageError(texts, message()) : undefined;
 
   const hint = (): string => {
@@ -289,15 +314,15 @@ export const PostcardForm = () => {
   const submit = async (event: SubmitEvent): Promise<void> => {
     event.preventDefault();
     setHasTriedToSend(true);
-    if (messageError(texts, message()) !== undefined || answer.busy()) return;
-    const written = message();
-    const result = await answer.ask("queuePostcard", [written]);
+    if (messageError(texts, message()) !== undefined || feedback.busy()) return;
+    const submitted = message();
+    const result = await feedback.request("queuePostcard", [submitted]);
     if (!result.ok) return;
-    if (message() === written) setMessage("");
+    if (message() === submitted) setMessage("");
     setHasTriedToSend(false);
-    // Else the shared text would be there again when the page is loaded again.
+    // Remove the query, so that a reload does not prefill the shared text again.
     if (address.search !== "") replace("post");
-    answer.show(texts.accepted);
+    feedback.show(texts.accepted);
   };
 
   return (
@@ -312,13 +337,13 @@ export const PostcardForm = () => {
             dir="auto"
             value={message()}
             placeholder={texts.messagePlaceholder}
-            aria-invalid={trouble() !== undefined}
+            aria-invalid={validationError() !== undefined}
             aria-describedby="postcard-help"
             onInput={({ currentTarget }) => setMessage(currentTarget.value)}
           />
         </div>
         <span class="card-stamp">
-          <Creature looks={client.view.me} />
+          <Creature appearance={client.view.me} />
         </span>
         <p class="postcard-address">
           <For each={texts.address}>{(line) => <span>{line}</span>}</For>
@@ -329,10 +354,10 @@ export const PostcardForm = () => {
         <p
           id="postcard-help"
           class="help"
-          classList={{ trouble: trouble() !== undefined }}
+          classList={{ trouble: validationError() !== undefined }}
           aria-live="polite"
         >
-          {trouble() ?? hint()}
+          {validationError() ?? hint()}
         </p>
         <span class="postcard-length" classList={{ over: isTooLong() }}>
           {lengthOf(message())}
@@ -340,11 +365,11 @@ export const PostcardForm = () => {
           <span aria-hidden="true">/</span>
           {postcardLimit.characters}
         </span>
-        <button type="submit" class="primary" disabled={answer.busy() || isTooEarly()}>
-          {answer.busy() ? texts.sending : texts.send}
+        <button type="submit" class="primary" disabled={feedback.busy() || isTooEarly()}>
+          {feedback.busy() ? texts.sending : texts.send}
         </button>
       </div>
-      <Answer answer={answer} />
+      <Feedback feedback={feedback} />
     </form>
   );
 };

@@ -1,9 +1,12 @@
-/** The drawings of the presents, three for each character, on a grid of 64 by 64. */
+/**
+ * SVG drawings of the presents that residents give to the user. Each resident plays a fictional
+ * character, and each character has three presents, drawn on a 64 by 64 grid.
+ */
 import { For } from "solid-js";
-import type { CharacterId } from "../../../nara/identity/looks.ts";
+import type { CharacterId } from "../../../nara/identity/appearance.ts";
 import type { StoryPart } from "../../../nara/services/acquaintances/acquaintances.ts";
 
-/** The attributes of an SVG path. By default, it has an outline and no fill. */
+/** The attributes of an SVG path. By default, a path has an outline and no fill. */
 interface Stroke {
   readonly d: string;
   readonly fill?: string;
@@ -35,7 +38,7 @@ const line = (d: string, stroke = ink, width = 1.6): Stroke => ({
   "stroke-width": width,
 });
 const shine = (d: string): Stroke => line(d, white, 2.4);
-/** A thick line with an outline. */
+/** Draws a thick line with an outline. */
 const rod = (colour: string, d: string, width = 3): Drawing => [
   line(d, ink, width + 3.2),
   line(d, colour, width),
@@ -45,11 +48,11 @@ const oval = (x: number, y: number, rx: number, ry = rx): string =>
 const sparkle = (x: number, y: number): Stroke =>
   patch("#f5b82e", `M${x} ${y - 4}q.6 3.4 4 4q-3.4.6-4 4q-.6-3.4-4-4q3.4-.6 4-4z`);
 
-/** One row of a pine cone. */
+/** Draws one row of scales of a pine cone. */
 const scales = (colour: string, y: number, xs: readonly number[]): Drawing =>
   xs.map((x) => shape(colour, `M${x - 5.5} ${y + 2}q5.5-4 11 0q1 7-5.5 11q-6.5-4-5.5-11z`));
 
-/** @param side 1 if the toe points to the right, -1 if to the left */
+/** Draws a sock whose toe points to the right (1) or to the left (-1). */
 const sock = (side: 1 | -1): Drawing => {
   const x = (offset: number): number => 32 + side * offset;
   const toe = `Q${x(22)} 43 ${x(19)} 51Q${x(16)} 58 ${x(7)} 55`;
@@ -228,7 +231,10 @@ const drawings: Readonly<Record<CharacterId, readonly [Drawing, Drawing, Drawing
   ],
 };
 
-/** Decorative: the name of the present is always beside it. */
+/**
+ * Renders a present. The image is hidden from screen readers, because the present's name is always
+ * shown beside it.
+ */
 export const PresentPicture = (props: {
   readonly character: CharacterId;
   readonly part: StoryPart;

@@ -1,14 +1,19 @@
-/** Presents and stories: at the door on Home, on a resident's profile, and in the album. */
+/**
+ * Components for the residents' presents, on the Home page, on a resident's profile and in the
+ * album. Each resident plays a fictional character, which gives the user three presents. A present
+ * becomes due when the user has met the character on a certain number of days, and comes with one
+ * part of the character's story (docs/explanation/residents.md).
+ */
 import { createMemo, createSignal, For, Show } from "solid-js";
 import { withTarget } from "../../../nara/events/quips.ts";
-import type { CharacterId } from "../../../nara/identity/looks.ts";
+import type { CharacterId } from "../../../nara/identity/appearance.ts";
 import type {
   CharacterView,
   StoryPart,
 } from "../../../nara/services/acquaintances/acquaintances.ts";
 import { usePage } from "../../base/page-context.ts";
-import { createAnswer, Refusal } from "../../components/answer.tsx";
 import { Face } from "../../components/creature.tsx";
+import { createFeedback, ErrorFeedback } from "../../components/feedback.tsx";
 import { PresentPicture } from "./present-pictures.tsx";
 import "./presents.css";
 
@@ -23,10 +28,16 @@ interface Present {
   readonly part: StoryPart;
 }
 
-/** The profile hints at a present that is at most this many meetings away. */
+/**
+ * The profile announces a present as "soon" when at most this many days of meeting the character
+ * remain until the present is due.
+ */
 const soonDays = 3;
 
-/** Shows one present at a time. An opened one stays until the user has thanked its giver. */
+/**
+ * Shows the waiting presents on the Home page, one at a time. An opened present stays visible until
+ * the user thanks the resident.
+ */
 export const Door = (props: WithStories) => {
   const { view } = usePage().client;
   const { presents } = props.texts;
@@ -67,7 +78,10 @@ export const Door = (props: WithStories) => {
   );
 };
 
-/** For a resident's profile: how well the two know each other, and its story so far. */
+/**
+ * Shows on a resident's profile how well the user knows the character, and the parts of its story
+ * that are unlocked.
+ */
 export const CharacterStory = (props: WithStories & { readonly character: CharacterId }) => {
   const { view } = usePage().client;
   const { presents, stories } = props.texts;
@@ -104,7 +118,10 @@ export const CharacterStory = (props: WithStories & { readonly character: Charac
   );
 };
 
-/** Has three slots for each character that the user has met, wherever it lives now. */
+/**
+ * Renders the album's section of presents. It covers every character that the user has met,
+ * including characters that are not in the current village.
+ */
 export const PresentSlots = (props: WithStories) => {
   const { view } = usePage().client;
   const { presents, stories } = props.texts;
@@ -112,7 +129,7 @@ export const PresentSlots = (props: WithStories) => {
     view.acquaintances.characters
       .filter(({ daysMet }) => daysMet > 0)
       .flatMap((giver) => giver.presents.map((present) => ({ giver, ...present })))
-      .sort((first, second) => first.dueAtDays - second.dueAtDays),
+      .sort((a, b) => a.dueAtDays - b.dueAtDays),
   );
   const isOpenedOrNext = ({ giver, part }: ReturnType<typeof slots>[number]): boolean =>
     giver.presents.slice(0, part).every(({ state }) => state === "opened");
@@ -149,21 +166,21 @@ interface ParcelProps extends WithStories {
   readonly onOpen: (present: Present) => void;
 }
 
-/** The waiting present that was due first, still wrapped. */
+/** Shows the unopened present that became due first, with a button to open it. */
 const Parcel = (props: ParcelProps) => {
   const { client } = usePage();
   const { presents, stories } = props.texts;
-  const answer = createAnswer();
+  const feedback = createFeedback();
   const waiting = () =>
     props.givers
       .flatMap((giver) => giver.presents.map((present) => ({ giver, ...present })))
       .filter(({ state }) => state === "waiting")
-      .sort((first, second) => first.dueAtDays - second.dueAtDays)[0];
+      .sort((a, b) => a.dueAtDays - b.dueAtDays)[0];
   const residentName = (id: CharacterId): string =>
     client.view.neighbours.find(({ character }) => character === id)?.name ?? "";
   const open = async (present: Present): Promise<void> => {
-    if (answer.busy()) return;
-    const saved = await answer.ask("openPresent", [present.giver.id]);
+    if (feedback.busy()) return;
+    const saved = await feedback.request("openPresent", [present.giver.id]);
     if (saved.ok) props.onOpen(present);
   };
   return (
@@ -174,7 +191,7 @@ const Parcel = (props: ParcelProps) => {
           <div>
             <p>{presents.atDoor(<b translate="no">{present().giver.name}</b>)}</p>
             <p class="help">{stories[present().giver.id][present().part].teaser}</p>
-            <Refusal answer={answer} />
+            <ErrorFeedback feedback={feedback} />
           </div>
           <button type="button" class="primary" onClick={() => open(present())}>
             {presents.open}
@@ -191,12 +208,14 @@ const Note = (props: WithStories & Present) => {
   return <p class="present-note">{withTarget(template(), names.shownName(client.view.me.name))}</p>;
 };
 
-/** The level of the acquaintance, and the progress towards the next present. */
+/** Shows how well the user knows a character, and the progress towards the next present. */
 const Closeness = (props: WithStories & { readonly character: CharacterView }) => {
   const { acquaintance: texts } = props.texts;
   const days = () => props.character.daysMet;
   const next = () => props.character.presents.find(({ state }) => state === "not-due");
-  /** Each present begins the next level. */
+  /**
+   * Returns the level of acquaintance, which rises by one with each present that has become due.
+   */
   const level = (): keyof typeof texts.levels => {
     const part = next()?.part;
     return part === undefined ? "old" : (["new", "nodding", "close"] as const)[part];

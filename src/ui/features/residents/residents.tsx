@@ -1,13 +1,14 @@
 /**
- * What other features show of the residents' characters (docs/explanation/residents.md). The views
- * with their drawings and stories are loaded on demand (present-views.tsx).
+ * The entry point of the residents feature. Each resident plays a fictional character, which gives
+ * presents once the user has met it on enough days (docs/explanation/residents.md). This module
+ * records those meetings, and lazy-loads the components, drawings and stories (present-views.tsx).
  */
 import { createEffect, createMemo, Show } from "solid-js";
 import type { Language } from "../../../locales/languages.ts";
 import { shownOnline } from "../../base/connection-status.ts";
 import { usePage } from "../../base/page-context.ts";
-import { createPageInSight } from "../../base/page-visibility.ts";
-import { onDemand } from "../../components/part.tsx";
+import { createPageVisibility } from "../../base/page-visibility.ts";
+import { onDemand } from "../../components/boundary.tsx";
 import type { StoryTexts } from "./present-views.tsx";
 
 const storyLoaders: Readonly<Record<Language, () => Promise<StoryTexts>>> = {
@@ -23,16 +24,16 @@ export const WithPresentViews = onDemand(async (language) => {
   return { ...views, texts };
 });
 
-/** Records a meeting with each character that is online while the user can see the page. */
+/** Records a meeting with each character that is online while the page is visible. */
 export function recordMeetings(today: () => number): void {
-  const { view, ask } = usePage().client;
-  const isInSight = createPageInSight(document);
+  const { view, request } = usePage().client;
+  const isVisible = createPageVisibility(document);
   const meeting = createMemo(
     () => ({
       naraId: view.me.id,
       day: today(),
       met: view.neighbours.flatMap((nara) =>
-        nara.character && isInSight() && shownOnline(nara, view) === "ONLINE" ? nara.character : [],
+        nara.character && isVisible() && shownOnline(nara, view) === "ONLINE" ? nara.character : [],
       ),
     }),
     undefined,
@@ -40,12 +41,15 @@ export function recordMeetings(today: () => number): void {
   );
   createEffect(() => {
     const { day, met } = meeting();
-    // The storage notice already reports a failure.
-    if (met.length > 0) void ask("meetResidents", [day, met]);
+    // Errors are ignored here, because the page has a general notice for storage failures.
+    if (met.length > 0) void request("meetResidents", [day, met]);
   });
 }
 
-/** The card on Home. It stays after the present has been opened, so that its note can be read. */
+/**
+ * Shows a waiting present on the Home page. The component stays mounted after the present is
+ * opened, so that the user can read its note.
+ */
 export const PresentAtDoor = () => {
   const { view } = usePage().client;
   const hasHadPresent = createMemo(

@@ -1,23 +1,27 @@
 /**
- * A plant beside my nara grows one step on each new day on which the person comes. It is part of the
- * picture, like a habit, and its age is user data (docs/explanation/living-scene.md).
+ * The garden beside the user's nara. Its plant grows by one step on each day on which the user
+ * visits, and flowers every third step. The garden is purely decorative, and the plant's age is
+ * stored as user data (docs/explanation/living-scene.md).
  */
 import * as v from "valibot";
-import { disc, outlined, shape } from "../../../shared/creature/worn.ts";
+import { disc, outlined, shape } from "../../../shared/creature/accessories.ts";
 import type { NaraClient } from "../../base/nara-client.ts";
 import { type PageValues, parseJson } from "../../base/page-values.ts";
 
 export type PlantStage = "seed" | "sprout" | "leaves" | "flower";
 
 export interface Garden {
-  /** On the day of a flower, its seed lies there already. */
+  /**
+   * The stage of the growing plant. In the `flower` stage, a flower has just bloomed and the next
+   * seed is shown.
+   */
   readonly stage: PlantStage;
-  /** The colours of the latest flowers, the newest last. */
+  /** The colours of the most recent flowers, oldest first. */
   readonly flowers: readonly FlowerColour[];
 }
 
-const oldKey = "garden";
-const oldGrowth = v.object({
+const legacyKey = "garden";
+const legacyGrowthSchema = v.object({
   naraId: v.string(),
   day: v.number(),
   steps: v.pipe(v.number(), v.minValue(0), v.maxValue(10_000)),
@@ -28,21 +32,24 @@ type FlowerColour = (typeof flowerColours)[number];
 const maxFlowers = 3;
 
 /**
- * Records today's visit. Version 0.2 stored the last day and the number of steps in local storage;
- * they are migrated as that many consecutive days.
+ * Records today's visit, and migrates the data of version 0.2. That version stored only the day of
+ * the last visit and the number of steps, in local storage. The migration records visits on enough
+ * consecutive days to reproduce those steps.
  */
-export async function visitGarden(
-  { ask }: Pick<NaraClient, "ask">,
+export async function recordGardenVisit(
+  { request }: Pick<NaraClient, "request">,
   values: PageValues,
   naraId: string,
   today: number,
 ): Promise<void> {
-  const old = parseJson(values.read(oldKey));
-  const isMine = v.is(oldGrowth, old) && old.naraId === naraId;
-  const earlier = isMine ? Array.from({ length: old.steps + 1 }, (_, ago) => old.day - ago) : [];
-  // The storage notice already reports a failure.
-  const saved = await ask("growPlant", [[...earlier, today]]);
-  if (saved.ok && isMine) values.write(oldKey, undefined);
+  const legacy = parseJson(values.read(legacyKey));
+  const isMine = v.is(legacyGrowthSchema, legacy) && legacy.naraId === naraId;
+  const earlier = isMine
+    ? Array.from({ length: legacy.steps + 1 }, (_, ago) => legacy.day - ago)
+    : [];
+  // Errors are ignored here, because the page has a general notice for storage failures.
+  const saved = await request("growPlant", [[...earlier, today]]);
+  if (saved.ok && isMine) values.write(legacyKey, undefined);
 }
 
 export const gardenOf = (naraId: string, steps: number): Garden => {
@@ -51,7 +58,7 @@ export const gardenOf = (naraId: string, steps: number): Garden => {
   const firstKind = naraId.charCodeAt(naraId.length - 1);
   const flowers = Array.from(
     { length: bloomed },
-    (_, at) => flowerColours[(firstKind + at) % flowerColours.length] ?? "pink",
+    (_, index) => flowerColours[(firstKind + index) % flowerColours.length] ?? "pink",
   );
   return {
     stage: ([bloomed > 0 ? "flower" : "seed", "sprout", "leaves"] as const)[age] ?? "seed",
@@ -84,10 +91,15 @@ const flower = (colour: FlowerColour, height: number): readonly string[] => [
   disc("cream", 0, -height, 2.3),
 ];
 
-/** SVG in the units of a creature, whose foot is at (0, 0): the flowers on the left, and the plant on the right. */
+/**
+ * Returns the garden as SVG markup, with the foot of the nara at (0, 0). The flowers are on the
+ * nara's left and the growing plant is on its right.
+ */
 export const drawGarden = ({ stage, flowers }: Garden): string =>
   [
-    ...flowers.map((colour, at) => [-38 - 9 * at, flower(colour, at === 1 ? 13 : 19)] as const),
+    ...flowers.map(
+      (colour, index) => [-38 - 9 * index, flower(colour, index === 1 ? 13 : 19)] as const,
+    ),
     [44, plants[stage]] as const,
   ]
     .map(([x, shapes]) => `<g transform="translate(${x}) scale(.8)">${outlined(shapes)}</g>`)

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { createSpirits, moodOf } from "./habits.ts";
 
-test("a teased nara sulks for a while, unless somebody pats it", () => {
+test("a teased nara sulks for a while, unless the user pats it", () => {
   const spirits = createSpirits();
   spirits.change(-0.5, 0);
   expect(moodOf(spirits.at(8_000))).toBe("sulking");

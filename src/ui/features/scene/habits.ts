@@ -1,6 +1,7 @@
 /**
- * What my nara does while nothing happens. Habits follow the time of day, and never claim that
- * something happened. The body moves only for a moment, which saves the battery, and a word stays longer.
+ * The idle animations ("habits") of the user's nara, and its mood between scenes (animations of
+ * recent events). Habits depend on the time of day and never suggest that an event has happened. To
+ * save battery, the body moves only briefly, while the speech bubble stays longer.
  */
 
 import { clamp } from "../../../shared/clamp.ts";
@@ -11,14 +12,19 @@ import type { Stage } from "./stage.ts";
 
 export type Habit = "notice-person" | keyof Spoken["habits"];
 
-/** Time between two habits. */
-export const habitPauseMs = 45_000;
-export const habitLastsMs = 2400;
-const movesMs = 900;
-/** Stop motion: six frames while the body moves. The word then stays until the habit ends. */
-const framesAtMs = [150, 300, 450, 600, 750, movesMs];
+/** The interval between two habits. */
+export const habitIntervalMs = 45_000;
+export const habitDurationMs = 2400;
+const movementDurationMs = 900;
+/** The movement is rendered as only six frames. The last frame stays until the habit ends. */
+const framesAtMs = [150, 300, 450, 600, 750, movementDurationMs];
 
-/** @param hour of the person's clock  @param count how many habits came before */
+/**
+ * Selects the next habit in rotation.
+ *
+ * @param hour the user's local hour, from 0 to 23.
+ * @param count the number of habits played so far.
+ */
 export const habitAt = (hour: number, count: number): Habit => {
   const isNight = hour >= 22 || hour < 6;
   const choices = ["look-at-the-sky", isNight ? "doze" : "stretch", "hum"] as const;
@@ -34,19 +40,21 @@ export const playHabit = (
   recentLines: RecentLines,
 ): void => {
   const lines = habit === "notice-person" ? spoken.return[temper] : spoken.habits[habit];
-  const { mood, frames } = ways[habit];
-  stage.move(body, frames, { atMs: 0, lastsMs: movesMs });
-  stage.feel(body, mood, { atMs: 0, lastsMs: habitLastsMs });
-  // The sun or the moon stands at the upper right.
+  const { mood, frames } = habitAnimations[habit];
+  stage.move(body, frames, { atMs: 0, durationMs: movementDurationMs });
+  stage.feel(body, mood, { atMs: 0, durationMs: habitDurationMs });
+  // Look to the upper right, where the sun or the moon is drawn.
   if (habit === "look-at-the-sky") stage.look(body, { x: stage.width, y: 0 }, 0);
-  stage.say(body, recentLines.take(lines), { atMs: 0, lastsMs: habitLastsMs });
+  stage.say(body, recentLines.take(lines), { atMs: 0, durationMs: habitDurationMs });
   stage.showOnlyAt(framesAtMs);
 };
 
 const poses = (...between: readonly string[]): Keyframe[] =>
   ["none", ...between, "none"].map((transform) => ({ transform }));
 
-const ways: Readonly<Record<Habit, { readonly mood: Mood; readonly frames: Keyframe[] }>> = {
+const habitAnimations: Readonly<
+  Record<Habit, { readonly mood: Mood; readonly frames: Keyframe[] }>
+> = {
   "notice-person": {
     mood: "happy",
     frames: poses("scale(1.2, 1.08)", "scale(1.1, 1.2)", "scale(1.15)"),
@@ -57,12 +65,12 @@ const ways: Readonly<Record<Habit, { readonly mood: Mood; readonly frames: Keyfr
   stretch: { mood: "stirring", frames: poses("scale(1.12, 0.82)", "scale(0.88, 1.18)") },
 };
 
-// The spirits of my nara follow the attention that it gets and what neighbours do. They decide its mood
-// between scenes. Nobody else learns about them, and they change neither buzz nor chattiness.
+// The "spirits" of the user's nara are a value from −1 (hurt) to 1 (delighted) that determines its
+// mood between scenes. The user's touches and the neighbours' actions change the value, and it
+// decays exponentially towards 0. It is local to the page and does not affect the nara's behaviour
+// on the network.
 
-/** From −1 for hurt to 1 for delighted. */
-
-/** In this time, the spirits go half of the way back to 0. */
+/** The half-life of the decay towards 0. */
 const halfLifeMs = 15_000;
 
 export const createSpirits = () => {
@@ -70,9 +78,9 @@ export const createSpirits = () => {
   let sinceMs = 0;
   const at = (nowMs: number): number => level * 0.5 ** (Math.max(0, nowMs - sinceMs) / halfLifeMs);
   return {
-    /** @param by how much better it feels; less than 0 for worse */
-    change(by: number, nowMs: number): void {
-      level = clamp(at(nowMs) + by, -1, 1);
+    /** Adds `delta` to the current spirits. A positive value improves the mood. */
+    change(delta: number, nowMs: number): void {
+      level = clamp(at(nowMs) + delta, -1, 1);
       sinceMs = nowMs;
     },
     at,
@@ -89,7 +97,7 @@ const pleasant: readonly News["type"][] = [
   "postcard-carried",
 ];
 
-/** How much a piece of news about my nara changes its spirits. */
+/** Returns how much an activity that involves the user's nara changes its spirits. */
 export const spiritsChangeOf = (news: News, myName: string, temper: Temper): number => {
   if (news.type === "tease" && news.target === myName) return temper === "lively" ? 0.2 : -0.5;
   if (news.type === "game")

@@ -1,4 +1,8 @@
-/** How bodies and things move in scenes: keyframes for the browser. */
+/**
+ * Web Animations keyframes for the naras and objects in a scene, which is a short animation of a
+ * recent event. Some keyframes depend on a nara's temper, which is a coarse category of its
+ * personality.
+ */
 import type { Temper } from "../../../shared/creature/face.ts";
 import type { Point } from "./stage.ts";
 
@@ -6,18 +10,27 @@ export const moveTo = ({ x, y }: Point): Keyframe => ({
   translate: `${x.toFixed(1)}px ${y.toFixed(1)}px`,
 });
 
-/** The centre of a thing stays at least this far below the upper edge. This matters on a small stage. */
+/**
+ * The minimum distance in pixels between an object's centre and the top edge. It keeps objects
+ * visible when the scene has little height.
+ */
 const minY = 14;
 
-/** A path through the air, at most `height` px above the straight line at its middle. */
+/**
+ * Returns a parabolic path whose apex is at most `height` pixels above the straight line between
+ * the two points.
+ */
 export const arc = (from: Point, to: Point, height: number): Keyframe[] =>
   Array.from({ length: 9 }, (_, step) => {
-    const part = step / 8;
-    const room = Math.max(0, (from.y + to.y) / 2 - minY);
-    const lift = 4 * Math.min(height, room) * part * (1 - part);
+    const progress = step / 8;
+    const maxHeight = Math.max(0, (from.y + to.y) / 2 - minY);
+    const lift = 4 * Math.min(height, maxHeight) * progress * (1 - progress);
     return {
-      ...moveTo({ x: from.x + (to.x - from.x) * part, y: from.y + (to.y - from.y) * part - lift }),
-      rotate: `${Math.round(part * 24 - 12)}deg`,
+      ...moveTo({
+        x: from.x + (to.x - from.x) * progress,
+        y: from.y + (to.y - from.y) * progress - lift,
+      }),
+      rotate: `${Math.round(progress * 24 - 12)}deg`,
     };
   });
 
@@ -40,7 +53,7 @@ export const hop: Keyframe[] = [
   { transform: "none" },
 ];
 
-/** How a nara says hello with its body. */
+/** The movement with which a nara greets, for each temper. */
 export const bows: Readonly<Record<Temper, Keyframe[]>> = {
   calm: [{ transform: "none" }, { transform: "rotate(14deg)" }, { transform: "none" }],
   shy: [
@@ -62,7 +75,7 @@ export const bows: Readonly<Record<Temper, Keyframe[]>> = {
 export const wave: Keyframe[] = [0, -16, 14, -16, 14, -10, 0].map((angle) => ({
   transform: `rotate(${angle}deg)`,
 }));
-/** A hand that appears at a point and waves. */
+/** Returns the keyframes of a hand that appears at a point and waves. */
 export const wavingHand = (at: Point): Keyframe[] =>
   [0, -25, 20, -25, 20, -25, 20, -25, 0].map((angle) => ({
     ...moveTo({ x: at.x, y: Math.max(at.y, minY) }),
@@ -89,29 +102,32 @@ export const stretch: Keyframe[] = [
   { transform: "none" },
 ];
 
-/** What a teased nara does. @param direction 1 if the pebble came from the left, −1 from the right */
+/**
+ * The reaction of a teased nara, for each temper. A tease is shown as a thrown pebble. `direction`
+ * is 1 if the pebble came from the left, and −1 if it came from the right.
+ */
 export const flinch: Readonly<Record<Temper, (direction: number) => Keyframe[]>> = {
-  // It hardly moves.
+  // A calm nara barely moves.
   calm: (direction) => [
     { transform: "none" },
     { transform: `rotate(${direction * 3}deg)`, offset: 0.1 },
     { transform: "none" },
   ],
-  // It shrinks and moves aside.
+  // A shy nara shrinks and moves aside.
   shy: (direction) => [
     { transform: "none" },
     { transform: `translateX(${direction * 12}%) scale(0.7)`, offset: 0.12 },
     { transform: `translateX(${direction * 12}%) scale(0.62)`, offset: 0.75 },
     { transform: "none" },
   ],
-  // It draws itself up.
+  // A proud nara straightens up.
   proud: (direction) => [
     { transform: "none" },
     { transform: `rotate(${direction * 16}deg)`, offset: 0.1 },
     { transform: "scale(0.96, 1.06)", offset: 0.3 },
     { transform: "none" },
   ],
-  // It laughs.
+  // A lively nara shakes with laughter.
   lively: (direction) => [
     { transform: "none" },
     { transform: `rotate(${direction * 18}deg)`, offset: 0.08 },

@@ -5,13 +5,17 @@ import { createReplyOffer, replyTo } from "./reply.ts";
 
 const nowMs = 1e12;
 
-/** @param later changes the view after the scene */
+/**
+ * Returns the kind of reply that is offered after a sample scene.
+ *
+ * @param later changes the view between the scene and the offer.
+ */
 const offered = (name: SampleName, isMine = true, later = (view: NaraView) => view) => {
   const { news, view } = playedNews(name, quietView(nowMs), isMine);
   return replyTo(news, later(view), nowMs)?.kind;
 };
 
-test("the person can reply to what a neighbour did to their nara", () => {
+test("offers a reply to a neighbour's action on the user's nara", () => {
   const names = ["social tease", "social wave", "game lost", "postcard-passes"] as const;
   expect(names.map((name) => offered(name))).toEqual(["tease", "wave", "game", "post"]);
 });
@@ -23,7 +27,7 @@ test("a folded postcard must be read before it can be stamped", () => {
   expect(replyTo({ ...news, card }, view, nowMs)?.kind).toBe("read");
 });
 
-test("a wave is offered, with its reason, only while the person may not tease this neighbour again", () => {
+test("offers a wave instead of a tease, with the reason, only during the tease cooldown", () => {
   const { news, view } = playedNews("social tease", quietView(nowMs));
   const nextTeaseAtMs = nowMs + 120_000;
   expect(replyTo(news, view, nowMs, nextTeaseAtMs)).toMatchObject({ kind: "wave", nextTeaseAtMs });
@@ -33,15 +37,15 @@ test("a wave is offered, with its reason, only while the person may not tease th
   });
 });
 
-test("nothing is offered after a victory, or after what others did to each other", () => {
+test("offers no reply after a won game, or to interactions between other naras", () => {
   expect(offered("game won")).toBeUndefined();
   expect(offered("social tease", false)).toBeUndefined();
 });
 
-test("nothing is offered if the neighbour has left, or if its postcard is answered", () => {
+test("offers no reply if the neighbour is offline or its postcard already has a reply", () => {
   const allLeft = (view: NaraView): NaraView => ({
     ...view,
-    neighbours: view.neighbours.map((one) => ({ ...one, online: "OFFLINE" })),
+    neighbours: view.neighbours.map((neighbour) => ({ ...neighbour, online: "OFFLINE" })),
   });
   const answered = ({ postcards, ...view }: NaraView): NaraView => {
     const carriedCards = postcards.carriedCards.map((card) => ({ ...card, answer: "🌸" }));
@@ -51,7 +55,7 @@ test("nothing is offered if the neighbour has left, or if its postcard is answer
   expect(offered("postcard-passes", true, answered)).toBeUndefined();
 });
 
-test("a reply that was sent does not turn into another one until other news is shown", () => {
+test("keeps showing a sent reply until another activity is shown", () => {
   const { news } = playedNews("social tease", quietView(nowMs));
   const tease = { kind: "tease", name: "owl" } as const;
   const wave = { kind: "wave", name: "owl" } as const;

@@ -1,4 +1,7 @@
-/** Chooses the one action that the page offers after a scene. */
+/**
+ * Selects the single reply, such as teasing back, that the Home page offers after it has animated a
+ * neighbour's action.
+ */
 
 import type { Catalogue } from "../../../locales/catalogue.ts";
 import type { NaraView } from "../../../nara/view/view-parts.ts";
@@ -8,11 +11,17 @@ import type { News } from "./scenes.ts";
 
 export interface Reply {
   readonly kind: keyof Catalogue["scene"]["replies"];
-  /** The neighbour that gets the reply. */
+  /** The name of the neighbour that receives the reply. */
   readonly name: string;
-  /** Set if the reply is sent as mail. */
+  /**
+   * The recipient's key if the recipient is a friend. The reply is then sent as private mail, like
+   * a letter.
+   */
   readonly friendKey?: string;
-  /** Only if a wave is offered because the person may not tease yet. */
+  /**
+   * The time from which the user may tease this neighbour again. Set only if a wave is offered
+   * instead of a tease because that time has not come yet.
+   */
   readonly nextTeaseAtMs?: number;
 }
 
@@ -25,10 +34,11 @@ const kindOf = (news: News): Reply["kind"] | undefined => {
 };
 
 /**
- * Only for what a neighbour did to my nara, and while that neighbour is online. Waves and teases
- * also reach a sleeping friend.
+ * Returns the reply to offer for an activity, or undefined if there is none. A reply is offered
+ * only for a neighbour's action on the user's nara, and only while that neighbour is online. A
+ * friend can also be waved at or teased while offline.
  *
- * @param nextTeaseAtMs when the person may tease the actor again
+ * @param nextTeaseAtMs when the user may tease the actor again.
  */
 export const replyTo = (
   news: News,
@@ -42,7 +52,7 @@ export const replyTo = (
     return { kind: type, name: actor, friendKey: friend.key };
   const mustWait = type === "tease" && nowMs < nextTeaseAtMs;
   const kind = mustWait ? "wave" : kindOf(news);
-  const neighbour = view.neighbours.find((one) => one.name === actor);
+  const neighbour = view.neighbours.find((candidate) => candidate.name === actor);
   if (kind === undefined || !isMine || neighbour === undefined) return undefined;
   const isAnswered =
     (kind === "post" || kind === "read") &&
@@ -52,13 +62,20 @@ export const replyTo = (
     : undefined;
 };
 
-/** Keeps a reply that was sent, so that its button says "Sent" until other news is shown. */
+/**
+ * Creates the state of the reply button. Once a reply is sent, it stays selected, so that the
+ * button shows "Sent" until another activity is displayed.
+ */
 export const createReplyOffer = () => {
   let shownNews: News | undefined;
   let offered: Reply | undefined;
   let isSent = false;
   return {
-    /** @param possible what the person could reply now */
+    /**
+     * Returns the reply to display.
+     *
+     * @param possible the reply that is currently available.
+     */
     replyFor(news: News | undefined, possible: Reply | undefined): Reply | undefined {
       if (news !== shownNews) isSent = false;
       shownNews = news;

@@ -11,7 +11,7 @@ const view = quietView(nowMs);
 const after = (before: NaraView, name: SampleName, atMs = nowMs, isMine = true): NaraView =>
   withDelta(before, sampleNews(name, before, atMs, isMine));
 
-test("news is read once, and not if it is from before the start of my nara", () => {
+test("returns each activity once, and ignores activities from before the nara started", () => {
   const read = createNewsReader();
   read([], nowMs - 1000, nowMs);
   const teased = after(after(view, "social wave", nowMs - 5000), "social tease");
@@ -25,7 +25,7 @@ test.each([
   ["checkpoint", false, 0],
   ["social tease", true, 0],
 ] as const)(
-  "%s (mine: %s) on another page gives %i scenes, for one minute",
+  "%s (mine: %s) that happened while another page was open yields %i scenes, for one minute",
   (name, isMine, count) => {
     const activities = listActivities(after(view, name, nowMs, isMine));
     expect(createNewsReader()(activities, 0, nowMs + 59_000)).toHaveLength(count);
@@ -33,7 +33,7 @@ test.each([
   },
 );
 
-test("what a friend sent long ago is played once, unless the user has seen it", () => {
+test("plays old mail from a friend once, unless the user has read it", () => {
   const friends = sampleFriend(sampleNeighbour(1, nowMs), [
     { type: "wave", state: "read" },
     { type: "letter" },
@@ -44,16 +44,19 @@ test("what a friend sent long ago is played once, unless the user has seen it", 
   expect(read(activities, nowMs, nowMs)).toEqual([]);
 });
 
-test("a neighbour that changes its trend is news, and one that arrives with a trend is not", () => {
+test("reports a neighbour's change of trend, but not the trend that it arrives with", () => {
   const read = createTrendReader();
   const fox = { ...sampleNeighbour(1, nowMs), trend: "hats" };
   expect(read([fox], nowMs)).toEqual([]);
   expect(read([{ ...fox, trend: "" }], nowMs)).toMatchObject([{ type: "trend", isJoined: false }]);
 });
 
-test("the latest news of my nara joins what several neighbours did", () => {
+test("the latest news about the user's nara groups the same action of several neighbours", () => {
   const latest = (seen: NaraView) => latestNews(listActivities(seen)).map(({ type }) => type);
-  const greeted = [1, 2, 3].reduce((before, at) => after(before, "howdy", nowMs + at * 1000), view);
+  const greeted = [1, 2, 3].reduce(
+    (before, index) => after(before, "howdy", nowMs + index * 1000),
+    view,
+  );
   expect(latest(greeted)).toEqual(["howdy", "howdy", "howdy"]);
   const teased = after(greeted, "social tease", nowMs + 9000);
   expect(latest(teased)).toEqual(["tease"]);

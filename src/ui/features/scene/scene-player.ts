@@ -1,6 +1,10 @@
 /**
- * Plays the news of my nara, one scene after the other, and keeps the list of those who stand on the stage.
- * The first screen and villages use it (docs/explanation/living-scene.md).
+ * Plays the nara's news as a sequence of scenes, and manages the cast. The Home page and the
+ * village widget for other websites both use this player (docs/explanation/living-scene.md).
+ *
+ * - News is an activity, such as a tease or a howdy, that can be animated.
+ * - A scene is the animation of news, and the stage is the area in which it plays.
+ * - The cast is the set of neighbours on the stage, each in a numbered slot (`place`).
  */
 
 import { createEffect, createMemo, createSignal, onCleanup } from "solid-js";
@@ -30,38 +34,59 @@ import { createStage, type Stage, type StageOptions } from "./stage.ts";
 import "./things.css";
 
 export interface ScenePlayerOptions {
-  /** Called before each scene. */
+  /** Returns the options of the stage. Called before each scene. */
   stage(): Omit<StageOptions, "creatures" | "isReducedMotion">;
-  /** How many neighbours fit on the stage. */
+  /** Returns the number of slots, which is how many neighbours fit on the stage. */
   places(): number;
-  /** Number of places, from place 0, to which acting naras move. Default 0. */
+  /**
+   * The number of slots, starting at slot 0, into which the naras of the current scene are moved.
+   * Defaults to 0.
+   */
   readonly actingPlaces?: number;
-  /** These neighbours stand there also without a scene, if there is room. */
+  /** Returns the neighbours that fill free slots even when they take part in no scene. */
   regulars(): readonly NeighbourView[];
-  /** These stand there before all others, awake or asleep. */
+  /**
+   * Returns the names of the user's friends, who get slots first, whether they are online or not.
+   */
   friends?(): readonly string[];
-  /** Whether this regular only appears with its scene, if one waits in the queue. */
+  /**
+   * Returns true if this neighbour from `regulars` should stay off the stage until its queued scene
+   * starts.
+   */
   waitsForOwnScene(name: string): boolean;
-  /** This neighbour never makes room for others; "" for none. */
-  keptName?(): string;
-  /** The part of the news that may be shown; undefined for nothing. By default, all of it. */
+  /**
+   * Returns the name of a neighbour that is never evicted from the stage, or "" if there is none.
+   */
+  pinnedName?(): string;
+  /**
+   * Filters news before it is queued. Returns the part that may be shown, or undefined to skip it.
+   * By default, all news is shown.
+   */
   shownPartOf?(news: News): News | undefined;
-  /** Whether a person is behind this neighbour. What people do is played at once. */
+  /**
+   * Returns true if the neighbour belongs to a human, whose actions are played without throttling.
+   */
   isPerson(name: string): boolean;
   onScene(news: readonly News[]): void;
-  /** Reactive. While it is true, neighbours come and go, but nothing is played. */
+  /**
+   * A reactive accessor. While it returns true, the cast is still updated, but no scenes are
+   * played.
+   */
   isPaused?(): boolean;
-  /** Played while nothing happens. News ends it, unless it `goesFirst`. */
+  /**
+   * An animation that is played between scenes. News interrupts it, unless `goesFirst` returns
+   * true.
+   */
   readonly idleAnimation?: {
     atMs(): number;
-    /** News waits while this is true. */
+    /** While this returns true, news stays queued. */
     goesFirst(): boolean;
-    readonly lastsMs: number;
+    readonly durationMs: number;
     play(stage: Stage): void;
   };
 }
 
-/** It stops when its owner is removed. */
+/** Creates a scene player, which runs until its Solid owner is disposed. */
 export const createScenePlayer = (options: ScenePlayerOptions) => {
   const { absence, client, creatures, names, recentLines, reducedMotion } = usePage();
   const { spoken } = useTexts("scene");
@@ -84,18 +109,21 @@ export const createScenePlayer = (options: ScenePlayerOptions) => {
   const friends = createMemo(() => options.friends?.().filter((name) => !isBlocked(name)) ?? []);
   const [cast, setCast] = createSignal<readonly PlacedNara[]>([]);
   const [acting, setActing] = createSignal<readonly string[]>([]);
-  /** Undefined between scenes. */
+  /** The stage of the current scene, or undefined between scenes. */
   let stage: Stage | undefined;
   let timer: number | undefined;
-  /** The cast before the last nara disappeared. */
+  /** The cast as it was before the most recent removal. */
   let castBefore: readonly PlacedNara[] = [];
 
   const neighbour = (name: string): NeighbourView | undefined =>
-    view.neighbours.find((one) => one.name === name);
-  const isOnline = (one: NeighbourView | undefined): boolean =>
-    one !== undefined && shownOnline(one, view) === "ONLINE";
+    view.neighbours.find((candidate) => candidate.name === name);
+  const isOnline = (nara: NeighbourView | undefined): boolean =>
+    nara !== undefined && shownOnline(nara, view) === "ONLINE";
 
-  /** Removes offline neighbours after their last scene, and gives the places to friends, then to regulars. */
+  /**
+   * Removes offline neighbours that have no queued scene, and fills the free slots with friends
+   * first and then with `regulars`.
+   */
   const updateCast = (): void => {
     const first = friends().slice(0, places());
     const stays = (name: string): boolean =>
@@ -103,7 +131,7 @@ export const createScenePlayer = (options: ScenePlayerOptions) => {
     const here = cast().filter(({ name }) => stays(name) && !isBlocked(name));
     const present = new Set([...here.map(({ name }) => name), ...first]);
     const more = regulars()
-      .filter((one) => !present.has(one.name) && isOnline(one))
+      .filter((candidate) => !present.has(candidate.name) && isOnline(candidate))
       .map(({ name }) => name)
       .filter(
         (name) =>
@@ -121,29 +149,30 @@ export const createScenePlayer = (options: ScenePlayerOptions) => {
     stage = undefined;
     setActing([]);
   };
-  const openStage = (lastsMs: number): Stage => {
+  const openStage = (durationMs: number): Stage => {
     end();
     timer = window.setTimeout(() => {
       end();
       continueQueue();
-    }, lastsMs);
+    }, durationMs);
     stage = createStage({ ...options.stage(), creatures, isReducedMotion: reducedMotion });
     return stage;
   };
 
-  const start = (crowd: readonly News[], lastsMs: number): void => {
+  const start = (crowd: readonly News[], durationMs: number): void => {
     const hasGreeted = (name: string): boolean => neighbour(name)?.greetedMe === true;
     const near = crowd.filter((news) => !isFarAway(news, cast(), places(), hasGreeted));
-    const kept = cast().flatMap(({ name }) => (name === options.keptName?.() ? name : []));
+    const pinned = cast().flatMap(({ name }) => (name === options.pinnedName?.() ? name : []));
     const naras = near.flatMap(narasIn).filter((name) => name !== me && neighbour(name));
-    // Friends make room only for those that act.
+    // Friends give up their slots only to the naras that act in this scene.
     const staying = friends().slice(0, places() - (options.actingPlaces ?? 0));
-    const all = withNaras(cast(), [...staying, ...kept, ...naras, ...friends()], places());
+    const all = withNaras(cast(), [...staying, ...pinned, ...naras, ...friends()], places());
     setCast(withNarasFirst(all, naras, options.actingPlaces ?? 0));
-    // This comes first, because the new sentence may change the size of the stage.
+    // Notify the listener before the stage is measured, because the sentence that it renders may
+    // change the size of the stage.
     options.onScene(crowd);
     const personalityOf = (name: string) => (name === me ? view.me : neighbour(name))?.personality;
-    const opened = openStage(lastsMs);
+    const opened = openStage(durationMs);
     setActing(naras);
     play(opened, near, {
       me,
@@ -156,10 +185,12 @@ export const createScenePlayer = (options: ScenePlayerOptions) => {
     playFarAway(opened, crowd.length - near.length);
   };
 
-  /** Plays what comes next, or waits for it. */
+  /**
+   * Starts the next scene or the idle animation if one is due, and otherwise sets a timer for it.
+   */
   const continueQueue = (): void => {
     if (document.visibilityState === "hidden") {
-      // A phone freezes a hidden page, and would go on with this scene much later.
+      // End the scene now. A phone freezes a hidden page and would resume the scene much later.
       if (stage !== undefined) end();
       return;
     }
@@ -170,14 +201,14 @@ export const createScenePlayer = (options: ScenePlayerOptions) => {
     }
     const crowd = idleAnimation?.goesFirst() ? undefined : queue.next(client.nowMs());
     if (crowd?.[0] !== undefined) {
-      start(crowd, sceneOf(crowd[0]).lastsMs);
+      start(crowd, sceneOf(crowd[0]).durationMs);
       return;
     }
     if (stage !== undefined) return;
     window.clearTimeout(timer);
     updateCast();
     if (idleAnimation !== undefined && client.nowMs() >= idleAnimation.atMs()) {
-      idleAnimation.play(openStage(idleAnimation.lastsMs));
+      idleAnimation.play(openStage(idleAnimation.durationMs));
       return;
     }
     const times = [queue.nextAtMs(), idleAnimation?.atMs()].filter((atMs) => atMs !== undefined);
@@ -185,9 +216,11 @@ export const createScenePlayer = (options: ScenePlayerOptions) => {
     timer = window.setTimeout(continueQueue, Math.max(50, Math.min(...times) - client.nowMs()));
   };
 
-  /** True if the nara is on the hill, has just left it, or has a scene waiting. */
+  /**
+   * Returns true if the nara is on the stage, has just left it, or takes part in a queued scene.
+   */
   const isOnHill = (name: string): boolean =>
-    [...cast(), ...castBefore].some((one) => one.name === name) || queue.hasNewsOf(name);
+    [...cast(), ...castBefore].some((placed) => placed.name === name) || queue.hasNewsOf(name);
 
   const onStage = createMemo(() => cast().flatMap(({ name }) => neighbour(name) ?? []));
   const activities = createMemo(() => listActivities(view));
@@ -200,32 +233,41 @@ export const createScenePlayer = (options: ScenePlayerOptions) => {
     for (const news of found.flatMap((whole) => shownPartOf(whole) ?? [])) {
       if (!isDepartureOf(news, friends()) && !isGoodbyeOfStranger(news, isOnHill)) queue.add(news);
     }
-    // Regulars also come and go without news.
+    // Track these signals too, because the cast can change without any news.
     regulars();
     friends();
     options.isPaused?.();
-    // Inside an effect, neighbours that come to the stage would not be drawn before the scene begins.
+    // Defer to a microtask. Inside an effect, Solid would not render new cast members before the
+    // scene measures them.
     queueMicrotask(continueQueue);
   });
   listen(document, "visibilitychange", continueQueue);
   onCleanup(end);
 
   return {
-    /** Sorted by place, because browsers restart the animations of an element that moves in the DOM. */
-    cast: () => [...cast()].sort((one, other) => one.place - other.place),
+    /**
+     * Returns the cast sorted by slot. The order must be stable, because browsers restart the
+     * animations of an element that is moved in the DOM.
+     */
+    cast: () => [...cast()].sort((a, b) => a.place - b.place),
     neighbour,
-    /** Whether this neighbour takes part in the scene that is being played. */
+    /** Returns true if the neighbour takes part in the current scene. */
     isActing: (name: string) => acting().includes(name),
   };
 };
 
-/** Neighbours greet a nara while its birth is still being shown. */
+/**
+ * Normally, news from before the player was created is skipped. It is still played if the nara
+ * started less than this long ago, because neighbours greet a new nara before the page has created
+ * the player.
+ */
 const justStartedMs = 45_000;
 
 /**
- * Finds the activities that the scene has not been given yet.
- * The returned function gives the news since its last call. Its first call gives only unread mail, the news
- * of a nara that has just started, and the results of what the user has just asked for on another page.
+ * Creates a function that returns the news that has arrived since its previous call.
+ *
+ * The first call skips the backlog, with three exceptions: unread mail, all news of a nara that has
+ * just started, and the recent results of actions that the user took on another page.
  */
 export function createNewsReader() {
   let seenIds: ReadonlySet<string> | undefined;
@@ -235,20 +277,25 @@ export function createNewsReader() {
     seenIds = new Set(playable.map(({ id }) => id));
     return playable.flatMap((news) => {
       if (seenBefore?.has(news.id)) return [];
-      // Mail may have waited for days, and zines carry old events. Both count from their arrival.
+      // Give mail and zines their time of arrival, so that the queue does not drop them as
+      // outdated. Mail may have waited for days, and zines carry old events.
       if (news.mail !== undefined) return news.mail.isUnread ? { ...news, atMs: nowMs } : [];
       if (news.type === "zine") return seenBefore ? { ...news, atMs: nowMs } : [];
       const isRequested =
         (news.type === "postcard-home" || (news.type === "checkpoint" && news.isMine)) &&
         nowMs - news.atMs < outdatedAfterMs;
       const isNew = seenBefore !== undefined || nowMs - startedAtMs < justStartedMs || isRequested;
-      // Neighbours also report what happened before my nara started.
+      // Skip events from before the nara started, which neighbours also pass on.
       return isNew && news.atMs >= startedAtMs ? news : [];
     });
   };
 }
 
-/** A neighbour's trend is a state and has no event. The returned function gives the changes since its last call. */
+/**
+ * Creates a function that returns which neighbours have changed their trend (a fashion that naras
+ * follow) since its previous call. Changes are detected by comparison, because a trend is part of a
+ * nara's status and has no event.
+ */
 export function createTrendReader() {
   let trends: ReadonlyMap<string, string> = new Map();
   return (neighbours: readonly NeighbourView[], nowMs: number): readonly News[] => {
@@ -267,11 +314,17 @@ export function createTrendReader() {
   };
 }
 
-/** For this long, news about my nara alone is preferred to later news of a crowd, such as greetings. */
+/**
+ * Individual news, such as a tease, takes precedence over group news, such as greetings, unless the
+ * group news is newer by at least this much.
+ */
 const personalNewsMs = 10_000;
 const sameCrowdMs = 60_000;
 
-/** The latest news about my nara, except mail; several pieces if neighbours did the same within a minute. */
+/**
+ * Returns the latest news about the user's nara, excluding mail and zines. The result has several
+ * items if several neighbours did the same thing within a minute.
+ */
 export function latestNews(activities: readonly Activity[]): readonly News[] {
   const mine = activities
     .filter(hasScene)

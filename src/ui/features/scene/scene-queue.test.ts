@@ -4,8 +4,11 @@ import { samplePostcard } from "../../testing/sample-postcard.ts";
 import { createSceneQueue } from "./scene-queue.ts";
 import type { News } from "./scenes.ts";
 
-/** Ben and Cleo are people, and Cleo is a friend. The visit starts at time 0. */
-function createHill() {
+/**
+ * Creates a queue in which Ben and Cleo are humans, and Cleo is also a friend. The visit starts at
+ * time 0.
+ */
+function createTestQueue() {
   let nowMs = 0;
   const queue = createSceneQueue({
     myName: "me",
@@ -15,7 +18,7 @@ function createHill() {
     isFriend: (name) => name === "cleo",
     visitStartMs: () => 0,
   });
-  /** What is played at this second, after this news has arrived. */
+  /** Adds the news at the given second, and returns what the queue plays then. */
   const playAt = (second: number, ...added: readonly News[]): readonly News[] => {
     nowMs = second * 1000;
     for (const news of added) queue.add({ ...news, atMs: news.atMs || nowMs });
@@ -45,16 +48,16 @@ const presence = (type: "howdy" | "arrival" | "goodbye", actor: string): News =>
   isMine: type === "howdy",
 });
 
-test("on a busy network, the first minute is lively, and then there is a scene every half minute", () => {
-  const { playAt } = createHill();
+test("on a busy network, plays scenes back to back for a minute, and then one every 30 seconds", () => {
+  const { playAt } = createTestQueue();
   const seconds = Array.from({ length: 300 }, (_, second) => second).filter(
     (second) => playAt(second, tease(`nara-${second}`, "me")).length > 0,
   );
   expect(seconds).toEqual([0, 8, 16, 24, 32, 40, 48, 56, 64, 94, 124, 154, 184, 214, 244, 274]);
 });
 
-test("a network that repeats itself gets each joke, postcard and wave played once in half an hour", () => {
-  const { playAt } = createHill();
+test("plays a repeated joke, postcard or wave only once in half an hour", () => {
+  const { playAt } = createTestQueue();
   const card = samplePostcard("ben", "soup?");
   const postcard: News = { ...between("ben", "me"), type: "postcard-carried", card };
   const played = Array.from({ length: 1800 }, (_, second) =>
@@ -64,7 +67,7 @@ test("a network that repeats itself gets each joke, postcard and wave played onc
   expect(playAt(1900, wave("fox", "me"))).toHaveLength(1);
 });
 
-test("what the user does, a person does or a friend sends is played at once, even on a calm hill", () => {
+test("plays the user's actions, a human's actions and a friend's mail at once, even while throttled", () => {
   const letter: News = {
     ...between("cleo", "me"),
     type: "letter",
@@ -72,14 +75,14 @@ test("what the user does, a person does or a friend sends is played at once, eve
     mail: { friendKey: "key", isUnread: true },
   };
   for (const news of [wave("me", "fox"), tease("ben", "me"), letter]) {
-    const { actorsAt } = createHill();
+    const { actorsAt } = createTestQueue();
     expect(actorsAt(100, tease("fox", "me"))).toBe("fox");
     expect(actorsAt(101, wave("owl", "me"), news)).toBe(news.actor);
   }
 });
 
-test("people among themselves, and a friend who arrives, wait only for the end of the scene", () => {
-  const { actorsAt } = createHill();
+test("interactions between other humans and a friend's arrival wait only for the current scene", () => {
+  const { actorsAt } = createTestQueue();
   actorsAt(100, tease("fox", "me"));
   expect(actorsAt(101, presence("arrival", "ben"), presence("arrival", "cleo"))).toBe("");
   expect(actorsAt(108, wave("ben", "owl"))).toBe("cleo");
@@ -87,32 +90,32 @@ test("people among themselves, and a friend who arrives, wait only for the end o
   expect(actorsAt(125)).toBe("");
 });
 
-test("a person's tease is always played, but its joke is not repeated", () => {
-  const { playAt } = createHill();
+test("always plays a human's tease, but omits a repeated joke", () => {
+  const { playAt } = createTestQueue();
   expect(playAt(100, tease("ben", "me"))).toMatchObject([{ joke: "joke of ben" }]);
   expect(playAt(200, tease("ben", "me"))).toMatchObject([{ joke: "" }]);
 });
 
-test("the reaction to what the user did does not wait for half a minute", () => {
-  const { actorsAt } = createHill();
+test("does not throttle the reaction to the user's action", () => {
+  const { actorsAt } = createTestQueue();
   actorsAt(100, wave("me", "fox"));
   expect(actorsAt(107, wave("fox", "me"))).toBe("fox");
 });
 
-test("after a person's tease, there is time to reply even in the first minute", () => {
-  const { queue, actorsAt } = createHill();
+test("leaves time to reply to a human's tease, even in the first minute", () => {
+  const { queue, actorsAt } = createTestQueue();
   expect(actorsAt(1, tease("fox", "me"), tease("ben", "me"))).toBe("ben");
   expect(queue.nextAtMs()).toBeGreaterThan(16_000);
 });
 
-test("ambient news about my nara comes first, then a goodbye, then the rest", () => {
-  const { actorsAt } = createHill();
+test("orders ambient news: about the user's nara first, then goodbyes, then the rest", () => {
+  const { actorsAt } = createTestQueue();
   const all = [tease("fox", "owl"), presence("goodbye", "bear"), tease("cat", "me")];
   expect([actorsAt(1, ...all), actorsAt(10), actorsAt(20)]).toEqual(["cat", "bear", "fox"]);
 });
 
-test("neighbours that greet are one scene, and later greetings are left out for a minute", () => {
-  const { queue, actorsAt } = createHill();
+test("merges greetings into one scene, and drops further greetings for a minute", () => {
+  const { queue, actorsAt } = createTestQueue();
   const howdys = ["fox", "owl", "fox", "bear"].map((name) => presence("howdy", name));
   expect(actorsAt(1, ...howdys)).toBe("fox owl bear");
   expect(actorsAt(10, presence("howdy", "cat"))).toBe("");
@@ -120,15 +123,15 @@ test("neighbours that greet are one scene, and later greetings are left out for 
   expect(actorsAt(61, presence("howdy", "cat"))).toBe("cat");
 });
 
-test("news about others expires after half a minute, and news about my nara after a minute", () => {
+test("expires news about others after 30 seconds, and news about the user's nara after a minute", () => {
   const playedAt = (second: number, news: News) =>
-    createHill().actorsAt(second, { ...news, atMs: 1000 });
+    createTestQueue().actorsAt(second, { ...news, atMs: 1000 });
   expect([30, 31].map((second) => playedAt(second, tease("fox", "owl")))).toEqual(["fox", ""]);
   expect([60, 61].map((second) => playedAt(second, tease("fox", "me")))).toEqual(["fox", ""]);
 });
 
-test("what a nara did before its goodbye is not played after it", () => {
-  const { queue, playAt } = createHill();
+test("does not play a nara's earlier actions after its goodbye", () => {
+  const { queue, playAt } = createTestQueue();
   playAt(5, presence("goodbye", "fox"), { ...tease("fox", "owl"), atMs: 3000 });
   expect(playAt(15, presence("arrival", "fox"))).toMatchObject([{ type: "arrival" }]);
   expect(queue.nextAtMs()).toBeUndefined();

@@ -1,6 +1,10 @@
 /**
- * Decides which news is played next, and when. What people do is played at once. Everything else is
- * ambient: after the first minute of a visit it is played once per half minute, and never twice in half an hour.
+ * A priority queue that decides which news is played next, and when. News is an activity, such as a
+ * tease, that can be played as a short animation (a scene) on the page's stage.
+ *
+ * Actions of humans are played as soon as possible. All other news is "ambient". After the first
+ * minute of a visit, ambient news is throttled to one scene every 30 seconds. The same ambient
+ * content is not repeated within half an hour.
  */
 import type { RecentLines } from "../../base/spoken-lines.ts";
 import { isAddressedTo, type News, narasIn, onePerActor, sceneOf } from "./scenes.ts";
@@ -8,31 +12,41 @@ import { isAddressedTo, type News, narasIn, onePerActor, sceneOf } from "./scene
 export interface SceneQueueDeps {
   readonly myName: string;
   readonly recentLines: RecentLines;
-  /** How many neighbours fit on the hill. */
+  /** Returns the maximum number of neighbours in one scene. */
   maxCrowd(): number;
-  /** Whether a person is behind this neighbour. */
+  /** Returns true if the neighbour belongs to a human. */
   isPerson(name: string): boolean;
   isFriend(name: string): boolean;
-  /** When the page was opened, or the user returned to it. */
+  /** Returns when the user opened the page or last returned to it. */
   visitStartMs(): number;
 }
 
-/** Older news is only told in the diary. */
+/** The TTL of queued news. Older news is not played, and appears only in the diary. */
 export const outdatedAfterMs = 60_000;
-/** The same for ambient news about other naras. */
+/** The shorter TTL of ambient news that does not involve the user's nara. */
 const othersOutdatedAfterMs = 30_000;
+/** Ambient scenes are not throttled during this initial part of a visit. */
 const livelyForMs = 60_000;
-/** From the start of a scene to the start of the next ambient one, after the lively minute. */
+/** While throttled, the time from the start of a scene to the start of the next ambient scene. */
 const calmIntervalMs = 30_000;
-/** Between two scenes. */
-const pauseMs = 1000;
-/** After a person has addressed my nara, this leaves time to reply even in the lively minute. */
-const replyPauseMs = 10_000;
-/** Neighbours answer a hey_there one after the other. The later ones come to the hill without a scene. */
-const greetingPauseMs = 60_000;
-const maxWaiting = 50;
+/** The minimum pause between two scenes. */
+const sceneGapMs = 1000;
+/**
+ * The pause before the next ambient scene after a human has acted on the user's nara. It gives the
+ * user time to reply while ambient scenes are not yet throttled.
+ */
+const replyDelayMs = 10_000;
+/**
+ * After a scene of howdys, further howdys get no scene for this long. Neighbours answer a hey_there
+ * one after another, and would otherwise cause a series of similar scenes.
+ */
+const greetingCooldownMs = 60_000;
+const maxQueueLength = 50;
 
-/** In order of priority: the user did it, a person did it to my nara, a person did it, or it is ambient. */
+/**
+ * Who caused the news, from highest to lowest priority: the user, another human acting on the
+ * user's nara, another human, or no human.
+ */
 const origins = ["user", "person-to-me", "person", "ambient"] as const;
 type Origin = (typeof origins)[number];
 
@@ -43,8 +57,11 @@ interface QueuedNews {
 
 export function createSceneQueue(deps: SceneQueueDeps) {
   const { myName, recentLines } = deps;
-  let waiting: readonly QueuedNews[] = [];
-  /** The goodbyes that were played. News from before them may still arrive. */
+  let queued: readonly QueuedNews[] = [];
+  /**
+   * The recently played goodbyes. News that predates a nara's goodbye but arrives after it is
+   * dropped.
+   */
   let goodbyes: readonly News[] = [];
   let current: { readonly origin: Origin; readonly endMs: number } = {
     origin: "ambient",
@@ -57,79 +74,91 @@ export function createSceneQueue(deps: SceneQueueDeps) {
     if (origin === "ambient") return ambientAtMs;
     const interrupts =
       origin === "user" || (origin === "person-to-me" && rankOf(current.origin) > rankOf(origin));
-    return interrupts ? 0 : current.endMs + pauseMs;
+    return interrupts ? 0 : current.endMs + sceneGapMs;
   };
 
   const isPlayable = ({ news, origin }: QueuedNews, nowMs: number): boolean => {
     const { type, actor, target, atMs, isMine } = news;
     const isMinor = origin === "ambient" && !isMine && type !== "goodbye";
     if (nowMs - atMs >= (isMinor ? othersOutdatedAfterMs : outdatedAfterMs)) return false;
-    if (type === "howdy" && nowMs - greetedAtMs < greetingPauseMs) return false;
+    if (type === "howdy" && nowMs - greetedAtMs < greetingCooldownMs) return false;
     if (goodbyes.some((chau) => [actor, target].includes(chau.actor) && atMs <= chau.atMs))
       return false;
     const mayRepeat = origin === "user" || (origin !== "ambient" && type !== "postcard-carried");
-    return mayRepeat || !recentLines.has(lineOf(news));
+    return mayRepeat || !recentLines.has(repetitionKeyOf(news));
   };
 
-  /** Among ambient news, my nara comes first. A goodbye is next, because its nara waits on the hill until then. */
-  const first = (): QueuedNews | undefined => {
+  /**
+   * Returns the entry with the highest priority. Within one origin, news about the user's nara
+   * comes first. Goodbyes come next, because the departed nara stays on the stage until its goodbye
+   * is played.
+   */
+  const peek = (): QueuedNews | undefined => {
     const priority = ({ news, origin }: QueuedNews): number =>
       4 * rankOf(origin) +
       (isAddressedTo(news, myName) ? 0 : news.isMine ? 1 : news.type === "goodbye" ? 2 : 3);
-    return waiting.toSorted((a, b) => priority(a) - priority(b))[0];
+    return queued.toSorted((a, b) => priority(a) - priority(b))[0];
   };
 
   const nextAmbientMs = (origin: Origin, nowMs: number, endMs: number): number => {
-    // Reactions to what the user did are not delayed.
+    // Do not throttle after an action of the user, so that the reaction to it is played promptly.
     const isLively = origin === "user" || nowMs - deps.visitStartMs() < livelyForMs;
     if (!isLively) return nowMs + calmIntervalMs;
-    return endMs + (origin === "person-to-me" ? replyPauseMs : pauseMs);
+    return endMs + (origin === "person-to-me" ? replyDelayMs : sceneGapMs);
   };
 
-  /** Records the line. A person's tease is played even if its joke was told recently, but without the joke. */
+  /**
+   * Records the news as recently played. If the news is a tease whose joke was shown recently,
+   * returns the tease without the joke. This happens for teases by humans, which are played even if
+   * they repeat.
+   */
   const withoutRepeatedJoke = (news: News): News =>
-    recentLines.take([lineOf(news)]) === undefined && news.type === "tease"
+    recentLines.take([repetitionKeyOf(news)]) === undefined && news.type === "tease"
       ? { ...news, joke: "" }
       : news;
 
   return {
     add(news: News): void {
-      waiting = [...waiting, { news, origin: originOf(news, deps) }];
-      if (waiting.length <= maxWaiting) return;
-      const oldestAmbient = waiting.findIndex(({ origin }) => origin === "ambient");
-      waiting = waiting.toSpliced(Math.max(0, oldestAmbient), 1);
+      queued = [...queued, { news, origin: originOf(news, deps) }];
+      if (queued.length <= maxQueueLength) return;
+      const oldestAmbient = queued.findIndex(({ origin }) => origin === "ambient");
+      queued = queued.toSpliced(Math.max(0, oldestAmbient), 1);
     },
-    /** The news to play now; several pieces if a crowd does the same. It may interrupt the current scene. */
+    /**
+     * Dequeues the news to play now, which may interrupt the current scene. Returns several items
+     * if several naras did the same thing, and undefined if nothing is due.
+     */
     next(nowMs: number): readonly News[] | undefined {
-      waiting = waiting.filter((entry) => isPlayable(entry, nowMs));
-      const entry = first();
+      queued = queued.filter((entry) => isPlayable(entry, nowMs));
+      const entry = peek();
       if (entry === undefined || nowMs < startsAtMs(entry)) return undefined;
       const { news, origin } = entry;
-      const { crowd, lastsMs } = sceneOf(news);
+      const { crowd, durationMs } = sceneOf(news);
       const isAlike = (other: QueuedNews): boolean =>
         other.news.type === news.type &&
         other.news.isMine === news.isMine &&
         other.origin === origin;
-      const together = crowd === undefined ? [entry] : waiting.filter(isAlike);
+      const together = crowd === undefined ? [entry] : queued.filter(isAlike);
       const played = onePerActor(together.map((other) => other.news)).slice(0, deps.maxCrowd());
-      // Several letters or waves of one nara are one scene.
-      waiting = waiting.filter(
+      // Also remove the actors' other news of the same type, so that several letters or waves from
+      // one nara yield one scene.
+      queued = queued.filter(
         (other) => !isAlike(other) || !played.some(({ actor }) => actor === other.news.actor),
       );
       if (news.type === "howdy") greetedAtMs = nowMs;
       if (news.type === "goodbye")
         goodbyes = [...goodbyes.filter(({ atMs }) => nowMs - atMs < outdatedAfterMs), ...played];
-      current = { origin, endMs: nowMs + lastsMs };
+      current = { origin, endMs: nowMs + durationMs };
       ambientAtMs = nextAmbientMs(origin, nowMs, current.endMs);
       return played.map(withoutRepeatedJoke);
     },
-    /** When `next` should be called. Undefined if nothing waits. */
+    /** Returns when to call `next` again, or undefined if the queue is empty. */
     nextAtMs(): number | undefined {
-      const entry = first();
+      const entry = peek();
       return entry && startsAtMs(entry);
     },
-    /** Whether this nara takes part in news that waits. */
-    hasNewsOf: (name: string) => waiting.some(({ news }) => narasIn(news).includes(name)),
+    /** Returns true if the nara takes part in any queued news. */
+    hasNewsOf: (name: string) => queued.some(({ news }) => narasIn(news).includes(name)),
   };
 }
 
@@ -156,15 +185,19 @@ function originOf(news: News, { myName, isPerson, isFriend }: SceneQueueDeps): O
     case "checkpoint":
       return news.isMine ? "person" : "ambient";
     case "arrival":
-      // In a large village, some stranger opens a page every few seconds.
+      // Only a friend's arrival has priority, because in a large village a stranger arrives every
+      // few seconds.
       return isFriend(news.actor) ? "person" : "ambient";
     default:
       return "ambient";
   }
 }
 
-/** What would make a scene a repetition: its text, or else who does what to whom. */
-function lineOf(news: News): string {
+/**
+ * Returns the key by which repeated scenes are detected: the text of the news, or else its type,
+ * actor and target.
+ */
+function repetitionKeyOf(news: News): string {
   if (news.type === "tease" && news.joke !== "") return news.joke;
   if (news.type === "zine") return news.rumour;
   return "card" in news ? news.card.message : `${news.type} ${news.actor} ${news.target}`;

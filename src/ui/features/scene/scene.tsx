@@ -1,6 +1,8 @@
 /**
- * Plays on the first screen what happens among the naras (docs/explanation/living-scene.md): neighbours
- * on the hill, the scenes, and the sentence that says what is happening.
+ * The animated part of the Home page: the neighbours that stand on the hill around the user's nara,
+ * the scenes in which they act out recent events, and the sentence that describes the current
+ * scene. Between scenes, the nara plays idle animations, called habits
+ * (docs/explanation/living-scene.md).
  */
 
 import { createEffect, createMemo, createSignal, For, Match, Show, Switch } from "solid-js";
@@ -14,12 +16,12 @@ import { dayOf } from "../../base/time.ts";
 import { Creature } from "../../components/creature.tsx";
 import { NaraName } from "../../components/nara-name.tsx";
 import { byLatestLetter } from "../post/letters/unread-letters.tsx";
-import { drawGarden, gardenOf, visitGarden } from "./garden.ts";
+import { drawGarden, gardenOf, recordGardenVisit } from "./garden.ts";
 import {
   createSpirits,
   habitAt,
-  habitLastsMs,
-  habitPauseMs,
+  habitDurationMs,
+  habitIntervalMs,
   moodOf,
   playHabit,
   spiritsChangeOf,
@@ -32,18 +34,18 @@ import { Touch } from "./touch.tsx";
 import { type Cue, createVoice, cueOf } from "./voice.ts";
 import "./hill.css";
 
-/** Number of places on the hill (hill.css). */
+/** Returns the number of slots for neighbours on the hill. It must match the layout in hill.css. */
 const places = (): number => (window.innerWidth < 768 ? 4 : 6);
 
-/** A person that returned longer ago is not greeted. */
+/** The nara greets a returning user only within this time after the return. */
 const justReturnedMs = 20_000;
 
 interface SceneProps {
-  /** The element that fills the scene, with the picture of my nara in it. */
+  /** The element that spans the scene and contains the user's nara. */
   readonly area: HTMLElement;
-  /** Called with the mood of my nara between scenes. */
+  /** Called with the mood that the user's nara shows between scenes. */
   readonly onMood: (mood: Mood) => void;
-  /** No scene is played while my nara naps or shows its dream. */
+  /** Suspends the scenes. Set while the nara takes a nap or the page shows what it has dreamed. */
   readonly isPaused: boolean;
 }
 
@@ -63,9 +65,9 @@ export const Scene = (props: SceneProps) => {
   const spirits = createSpirits();
   const voice = createVoice(window, flags);
   let habitCount = 0;
-  let hasPersonReturned = false;
+  let hasUserReturned = false;
   let newsWaitsUntilMs = 0;
-  let habitAtMs = client.nowMs() + habitPauseMs;
+  let habitAtMs = client.nowMs() + habitIntervalMs;
 
   const changeSpirits = (change: number): void => spirits.change(change, client.nowMs());
   createEffect(() => props.onMood(moodOf(spirits.at(now()))));
@@ -82,36 +84,36 @@ export const Scene = (props: SceneProps) => {
   };
 
   const onScene = (news: readonly News[]): void => {
-    habitAtMs = client.nowMs() + habitPauseMs;
+    habitAtMs = client.nowMs() + habitIntervalMs;
     setLastScene(news);
     if (news.some(({ isMine }) => isMine)) setLastSceneAboutMe(news);
-    const [cue] = news.flatMap((one) => cueOf(one, me) ?? []);
+    const [cue] = news.flatMap((item) => cueOf(item, me) ?? []);
     if (cue !== undefined) voice(cue, temperOf(view.me.personality));
-    for (const one of news) {
-      if (one.isMine) changeSpirits(spiritsChangeOf(one, me, temperOf(view.me.personality)));
+    for (const item of news) {
+      if (item.isMine) changeSpirits(spiritsChangeOf(item, me, temperOf(view.me.personality)));
     }
   };
 
   const startHabit = (stage: Stage): void => {
-    habitAtMs = client.nowMs() + habitPauseMs;
+    habitAtMs = client.nowMs() + habitIntervalMs;
     const body = bodyOf(me);
-    const habit = hasPersonReturned
+    const habit = hasUserReturned
       ? "notice-person"
       : habitAt(new Date(client.nowMs()).getHours(), habitCount);
-    hasPersonReturned = false;
+    hasUserReturned = false;
     habitCount += 1;
     if (body !== undefined)
       playHabit(stage, body, habit, temperOf(view.me.personality), spoken, recentLines);
   };
-  /** My nara greets a person who returns, but not on the first visit. */
+  /** Greets a returning user, except on the first visit. */
   createEffect(() => {
     const hidden = absence[0]();
     const returnedAtMs = hidden?.returnedAtMs ?? client.nowMs() - performance.now();
     if (client.nowMs() - returnedAtMs > justReturnedMs || (!hidden && isNew())) return;
-    hasPersonReturned = true;
+    hasUserReturned = true;
     habitAtMs = client.nowMs();
-    // The news that has piled up in a hidden page must wait until the greeting is over.
-    if (hidden) newsWaitsUntilMs = habitAtMs + habitLastsMs;
+    // Until the greeting is over, hold back the news that was queued while the page was hidden.
+    if (hidden) newsWaitsUntilMs = habitAtMs + habitDurationMs;
   });
 
   const friends = createMemo(() => [
@@ -130,26 +132,27 @@ export const Scene = (props: SceneProps) => {
     regulars: () =>
       peopleFirst(view.neighbours.filter(({ name, greetedMe }) => greetedMe || isPerson(name))),
     waitsForOwnScene: (name) => !isPerson(name),
-    // Without friends, one person stays on the hill when it is full, and comes there without a greeting.
-    keptName: (): string => (friends().length === 0 && onHill().find(isPerson)) || "",
+    // If the user has no friends, pin one human's nara to the hill, so that residents cannot
+    // displace it.
+    pinnedName: (): string => (friends().length === 0 && onHill().find(isPerson)) || "",
     isPerson,
     onScene,
     isPaused: () => props.isPaused,
     idleAnimation: {
       atMs: () => habitAtMs,
       goesFirst: () => client.nowMs() < newsWaitsUntilMs,
-      lastsMs: habitLastsMs,
+      durationMs: habitDurationMs,
       play: startHabit,
     },
   });
   const onHill = createMemo(() => cast().map(({ name }) => name));
   const named = createMemo(() => namedOnHill(onHill(), newsInSentence()));
-  const isTrendInSight = (): boolean =>
-    [view.me, ...onHill().map(neighbour)].some((one) => one?.trendEmoji);
+  const isTrendVisible = (): boolean =>
+    [view.me, ...onHill().map(neighbour)].some((nara) => nara?.trendEmoji);
 
   return (
     <>
-      <Hint isNew={isNew()} isTrendInSight={isTrendInSight()} />
+      <Hint isNew={isNew()} isTrendVisible={isTrendVisible()} />
       <Sentence
         played={lastScene()}
         lastAboutMe={lastSceneAboutMe()}
@@ -162,7 +165,7 @@ export const Scene = (props: SceneProps) => {
         <For each={cast()}>
           {({ name, place }) => (
             <Show when={neighbour(name)}>
-              {(looks) => (
+              {(appearance) => (
                 <li
                   data-nara={name}
                   data-place={place}
@@ -171,11 +174,11 @@ export const Scene = (props: SceneProps) => {
                   <Link view="nara" subject={name} label={texts.onHill(shownName(name))}>
                     <span class="figure">
                       <Creature
-                        looks={looks()}
+                        appearance={appearance()}
                         asleep={
                           friends().includes(name) &&
                           !isActing(name) &&
-                          shownOnline(looks(), view) !== "ONLINE"
+                          shownOnline(appearance(), view) !== "ONLINE"
                         }
                       />
                       <span class="name-tag" aria-hidden="true">
@@ -197,22 +200,24 @@ export const Scene = (props: SceneProps) => {
   );
 };
 
-/** How long each hint stays. The invitation ends earlier with a touch. */
-const hintLastsMs = { invitation: 40_000, plant: 20_000, trend: 10_000 };
-/** Long enough to read the invitation. Later visits do not show it. */
+/**
+ * How long each hint is shown. The invitation to touch the nara ends early when the user does so.
+ */
+const hintDurationsMs = { invitation: 40_000, plant: 20_000, trend: 10_000 };
+/** After this time, the invitation counts as read and is not shown on later visits. */
 const readAfterMs = 10_000;
 
 interface HintProps {
-  /** The person has not touched the nara yet. */
+  /** True until a new user has touched the nara. */
   readonly isNew: boolean;
-  /** Somebody on the hill wears a trend. */
-  readonly isTrendInSight: boolean;
+  /** True if a nara on the hill wears the accessory of a trend (a fashion that naras follow). */
+  readonly isTrendVisible: boolean;
 }
 
 /**
- * The garden, and the hints that stand below the name for a while, one after the other. The first invites a
- * new person to touch their nara. The next says what the plant does tomorrow. Once, one explains what a trend
- * is.
+ * Renders the garden, whose plant grows with each day's visit, and a sequence of temporary hints
+ * below the nara's name. The first hint invites a new user to touch the nara. The second says what
+ * the plant will do tomorrow. The third explains trends, and is shown only once.
  */
 const Hint = (props: HintProps) => {
   const { client, flags, now, values } = usePage();
@@ -220,7 +225,7 @@ const Hint = (props: HintProps) => {
   const day = createMemo(() => dayOf(now()));
   const isStored = (): boolean => client.storage() === "working";
   createEffect(() => {
-    if (isStored()) void visitGarden(client, values, client.view.me.id, day());
+    if (isStored()) void recordGardenVisit(client, values, client.view.me.id, day());
   });
   const garden = createMemo(() => gardenOf(client.view.me.id, client.view.plant.steps));
   const [past, setPast] = createSignal<readonly string[]>([]);
@@ -228,7 +233,7 @@ const Hint = (props: HintProps) => {
     const isDue = {
       invitation: props.isNew,
       plant: isStored(),
-      trend: props.isTrendInSight && !flags.has("trend-explained"),
+      trend: props.isTrendVisible && !flags.has("trend-explained"),
     };
     const names = ["invitation", "plant", "trend"] as const;
     return names.find((name) => isDue[name] && !past().includes(name));
@@ -237,9 +242,9 @@ const Hint = (props: HintProps) => {
   createEffect(() => {
     const name = hint();
     if (name === undefined) return;
-    runAfter(hintLastsMs[name], () => {
+    runAfter(hintDurationsMs[name], () => {
       setPast([...past(), name]);
-      // Nobody has read it in a hidden page, so the next visit shows it again.
+      // If the page is hidden, the user has not read the hint, so show it again on the next visit.
       if (name === "trend") flags.set("trend-explained", !document.hidden);
     });
   });

@@ -25,22 +25,25 @@ test("every scene has a sample", () => {
   expect(new Set(sampled)).toEqual(new Set(Object.keys(scenes)));
 });
 
-test.each(sampleNames)("%s has a sentence of at most ten words, without my nara's name", (name) => {
-  for (const isMine of [true, false]) {
-    for (const sentence of sentences(playedNews(name, view, isMine).news)) {
-      expect(sentence.split(" ").length).toBeLessThanOrEqual(10);
-      expect(sentence).not.toContain(me);
+test.each(sampleNames)(
+  "%s has a sentence of at most ten words, without the name of the user's nara",
+  (name) => {
+    for (const isMine of [true, false]) {
+      for (const sentence of sentences(playedNews(name, view, isMine).news)) {
+        expect(sentence.split(" ").length).toBeLessThanOrEqual(10);
+        expect(sentence).not.toContain(me);
+      }
     }
-  }
-});
+  },
+);
 
-test("the sentence says that my postcard is back only after the scene has shown its journey", () => {
+test("the sentence reveals that the postcard is back only after the scene has shown its journey", () => {
   const { news } = playedNews("postcard-home", view);
   expect(sentences(news, true)[0]).toBe("your postcard is doing the rounds…");
   expect(sentences(news)[0]).toMatch(/^your postcard is back/);
 });
 
-test("a postcard mentions my nara only if it contains its whole name", () => {
+test("a postcard mentions the user's nara only if it contains the name as a whole word", () => {
   const sentence = (message: string) => {
     const card = samplePostcard("fox", message);
     return sentenceOf(english, [{ ...base, type: "postcard-carried", card }], "ann");
@@ -49,7 +52,7 @@ test("a postcard mentions my nara only if it contains its whole name", () => {
   expect(sentence("we are planning")).toBe("you pass on fox's postcard");
 });
 
-test("each language has its own grammar for my nara", () => {
+test("each language has its own grammar for the user's nara", () => {
   const tease = (actor: string, target: string, isOwnIdea = false) =>
     sentences({ ...base, type: "tease", actor, target, joke: "", isOwnIdea });
   expect(tease("fox", me)).toEqual(["fox teases you", "fox te hace una broma"]);
@@ -64,14 +67,14 @@ test("each language has its own grammar for my nara", () => {
   ]);
 });
 
-test("the sentence about a checkpoint says the uptime that was agreed", () => {
+test("the sentence about a checkpoint states the agreed uptime", () => {
   expect(sentences({ ...base, type: "checkpoint", uptimeS: 750 })).toEqual([
     "it's official: fox has been awake for 12 min",
     "es oficial: fox lleva despierto 12 min",
   ]);
 });
 
-test("a game is the user's only if the user has chosen the hand", () => {
+test("a game is attributed to the user only if the user chose the hand", () => {
   const game = { name: "fox", mine: "rock", theirs: "scissors", outcome: "won" } as const;
   const sentence = (isPlayedByUser: boolean) =>
     sentences({ ...base, type: "game", game, isPlayedByUser })[0];
@@ -82,19 +85,19 @@ test("a game is the user's only if the user has chosen the hand", () => {
 const places = (cast: ReturnType<typeof withNaras>) =>
   Object.fromEntries(cast.map(({ name, place }) => [name, place]));
 
-test("naras keep their places while others come and go", () => {
+test("naras retain their slots while others enter and leave", () => {
   const two = withNaras([], ["fox", "owl"], 3);
   expect(places(two)).toEqual({ fox: 0, owl: 1 });
   const without = two.filter(({ name }) => name !== "fox");
   expect(places(withNaras(without, ["bear", "owl"], 3))).toEqual({ bear: 0, owl: 1 });
 });
 
-test("on a full hill, the nara that took part in no scene for the longest time makes room", () => {
+test("a full hill evicts the nara that least recently took part in a scene", () => {
   const full = withNaras(withNaras([], ["fox", "owl", "bear"], 3), ["fox"], 3);
   expect(places(withNaras(full, ["cat"], 3))).toEqual({ fox: 0, bear: 2, cat: 1 });
 });
 
-test("after the window became narrower, everybody stands on a place that exists", () => {
+test("after the window shrinks, all naras are in slots that still exist", () => {
   const wide = withNaras([], ["fox", "owl", "bear", "cat"], 4);
   expect(places(withNaras(wide, ["cat"], 2))).toEqual({ owl: 1, cat: 0 });
 });
@@ -118,7 +121,7 @@ test("news is far away if it is between strangers and the hill is full", () => {
   expect(isFar({ target: "me", isMine: true })).toBe(false);
 });
 
-test("those who act change places with those in the first places, unless they are too many", () => {
+test("acting naras swap into the first slots, unless there are too many of them", () => {
   const cast = withNaras([], ["a", "b", "c", "d"], 4);
   const placesAfter = (...names: string[]) =>
     withNarasFirst(cast, names, 2).map(({ place }) => place);
@@ -129,13 +132,13 @@ test("those who act change places with those in the first places, unless they ar
 
 test("only a nara on the hill says goodbye in a scene", () => {
   const isLeftOut = (type: "goodbye" | "arrival", actor: string): boolean =>
-    isGoodbyeOfStranger({ type, actor, id: "", atMs: 0, isMine: false }, (one) => one === "fox");
+    isGoodbyeOfStranger({ type, actor, id: "", atMs: 0, isMine: false }, (name) => name === "fox");
   expect(isLeftOut("goodbye", "owl")).toBe(true);
   expect(isLeftOut("goodbye", "fox")).toBe(false);
   expect(isLeftOut("arrival", "owl")).toBe(false);
 });
 
-test("one or two naras in the sentence show their names", () => {
+test("shows name tags if the sentence involves at most two naras on the hill", () => {
   const hill = ["a", "b", "c", "d"];
   const toMe = (...actors: string[]) => actors.map((actor) => ({ actor, target: "me" }));
   expect(namedOnHill(hill, toMe("a", "b"))).toEqual(["a", "b"]);

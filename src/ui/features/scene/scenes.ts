@@ -1,43 +1,56 @@
-/** Which activities are played on the hill, for how long, and with which sentence (docs/explanation/living-scene.md). */
+/**
+ * Defines the scenes: short animations in which the naras on the hill of the Home page act out an
+ * activity. This module says which activities have a scene, how long it lasts, which sentence
+ * describes it, and which neighbours stand on the hill (docs/explanation/living-scene.md).
+ */
 
 import type { Catalogue } from "../../../locales/catalogue.ts";
 import type { Who } from "../../../locales/en/scene.ts";
 import type { Activity, ActivityOf } from "../../base/activity.ts";
 
 type SceneTexts = Catalogue["scene"];
-/** What naras say in scenes. */
+/** The lines that naras say in speech bubbles. */
 export type Spoken = SceneTexts["spoken"];
 
 export interface Scene {
-  readonly lastsMs: number;
-  /** Until this time the scene has another sentence, which does not give the ending away. */
+  readonly durationMs: number;
+  /**
+   * Set for a scene that builds up to an outcome, such as the winner of a game. For this long from
+   * its start, the scene is described by an opening sentence that does not reveal the outcome.
+   */
   readonly openingMs?: number;
-  /** The sentence if several naras do it. They are played as one scene. */
+  /**
+   * The key of the sentence for several naras that do the same thing. If it is set, their
+   * activities are merged into one scene.
+   */
   readonly crowd?: keyof SceneTexts["crowds"];
 }
 
-/** When the postcard of my nara is back from its journey, from the beginning of the scene. */
+/**
+ * The time from the start of the `postcard-home` scene until the postcard is back at the user's
+ * nara.
+ */
 export const postcardHomeAtMs = 6700;
 
 export const scenes = {
-  howdy: { lastsMs: 5000, crowd: "greet" },
-  arrival: { lastsMs: 4500, crowd: "arrive" },
-  goodbye: { lastsMs: 5000, crowd: "leave" },
-  restart: { lastsMs: 4000 },
-  missing: { lastsMs: 4500 },
-  tease: { lastsMs: 6500 },
-  wave: { lastsMs: 5500 },
-  stamp: { lastsMs: 5500, crowd: "answerPostcard" },
-  "postcard-hop": { lastsMs: 4500, crowd: "stampPostcard" },
-  "postcard-end": { lastsMs: 4500 },
-  "postcard-home": { lastsMs: 9000, openingMs: postcardHomeAtMs },
-  "postcard-carried": { lastsMs: 7000 },
-  "note-kept": { lastsMs: 4500 },
-  checkpoint: { lastsMs: 6000 },
-  game: { lastsMs: 5500, openingMs: 3000 },
-  trend: { lastsMs: 4500 },
-  letter: { lastsMs: 6000 },
-  zine: { lastsMs: 5500 },
+  howdy: { durationMs: 5000, crowd: "greet" },
+  arrival: { durationMs: 4500, crowd: "arrive" },
+  goodbye: { durationMs: 5000, crowd: "leave" },
+  restart: { durationMs: 4000 },
+  missing: { durationMs: 4500 },
+  tease: { durationMs: 6500 },
+  wave: { durationMs: 5500 },
+  stamp: { durationMs: 5500, crowd: "answerPostcard" },
+  "postcard-hop": { durationMs: 4500, crowd: "stampPostcard" },
+  "postcard-end": { durationMs: 4500 },
+  "postcard-home": { durationMs: 9000, openingMs: postcardHomeAtMs },
+  "postcard-carried": { durationMs: 7000 },
+  "note-kept": { durationMs: 4500 },
+  checkpoint: { durationMs: 6000 },
+  game: { durationMs: 5500, openingMs: 3000 },
+  trend: { durationMs: 4500 },
+  letter: { durationMs: 6000 },
+  zine: { durationMs: 5500 },
 } satisfies { readonly [Type in Activity["type"]]?: Scene };
 
 /** An activity that has a scene. */
@@ -48,33 +61,33 @@ export const hasScene = (activity: Activity): activity is News =>
 
 export const sceneOf = ({ type }: Pick<News, "type">): Scene => scenes[type];
 
-/** A neighbour teases my nara, waves or writes to it. */
+/** Returns true if the news is a tease, a wave or a letter for the user's nara. */
 export const isAddressedTo = ({ type, target }: News, myName: string): boolean =>
   target === myName && (type === "tease" || type === "wave" || type === "letter");
 
-/** The naras on the way of a postcard, and their stamps. Empty for other news. */
+/** Returns the naras on a postcard's route, with their stamps. The list is empty for other news. */
 export const routeOf = (
   news: News,
 ): readonly { readonly nara: string; readonly stamp: string }[] =>
   "card" in news ? news.card.hops : [];
 
-/** All naras that take part. */
+/** Returns the names of all naras that take part in the news. */
 export const narasIn = (news: News): readonly string[] => [
   news.actor,
   ...(news.target === undefined ? [] : [news.target]),
   ...routeOf(news).map(({ nara }) => nara),
 ];
 
-/** Keeps only the last piece of news of each actor. */
+/** Returns only the latest news of each actor. */
 export const onePerActor = (all: readonly News[]): readonly News[] => [
   ...new Map(all.map((news) => [news.actor, news])).values(),
 ];
 
 /**
- * The sentence under the name of my nara.
+ * Returns the sentence that describes a scene, or "" if there is no news.
  *
- * @param crowd several pieces of news of the same type
- * @param isOpening the scene has not shown its ending yet
+ * @param crowd the activities of the scene, which all have the same type.
+ * @param isOpening true while the scene has not yet shown its outcome.
  */
 export function sentenceOf(
   { sentences, crowds }: SceneTexts,
@@ -97,7 +110,7 @@ export function sentenceOf(
       return isOpening ? sentences.postcardTravels : sentences.postcardHome(news.card.hops.length);
     case "postcard-carried":
       if (news.card.from.role === "forwarder") return sentences.postcardPassedOn(news.actor);
-      // A postcard has no address, but its text may name my nara.
+      // A postcard has no recipient, but its text may mention the user's nara.
       return news.card.message.split(/[^\w-]+/).includes(myName)
         ? sentences.postcardNamesMe(news.actor)
         : sentences.postcardCarried(news.actor);
@@ -116,19 +129,20 @@ export function sentenceOf(
   }
 }
 
-// Which neighbours stand on the hill, and where. Those that act take the first places.
+// The cast is the list of neighbours on the hill, each in a numbered slot (`place`). The naras that
+// act in the current scene move to the first slots.
 
 export interface PlacedNara {
   readonly name: string;
-  /** From 0. */
+  /** The zero-based index of the slot. */
   readonly place: number;
 }
 
 /**
- * Lets some naras come to the hill. If it is full, those that took part in no scene for the longest
- * time make room.
+ * Returns the cast with the named naras added, or marked as most recently used. If the hill is
+ * full, the naras that least recently took part in a scene are evicted (LRU).
  *
- * @param cast sorted by their latest scene, the most recent last.
+ * @param cast the current cast, least recently used first.
  */
 export const withNaras = (
   cast: readonly PlacedNara[],
@@ -142,12 +156,16 @@ export const withNaras = (
   const taken = [...staying, ...alreadyHere].map(({ place }) => place);
   const free = freePlaces(places, taken);
   const placed = wanted.map(
-    (name) => alreadyHere.find((one) => one.name === name) ?? { name, place: free.shift() ?? 0 },
+    (name) =>
+      alreadyHere.find((member) => member.name === name) ?? { name, place: free.shift() ?? 0 },
   );
   return [...staying, ...placed];
 };
 
-/** These naras change places with those in the first places, if all of them fit there. */
+/**
+ * Returns the cast with the named naras swapped into the first `firstPlaces` slots. Returns it
+ * unchanged if they do not all fit there.
+ */
 export const withNarasFirst = (
   cast: readonly PlacedNara[],
   names: readonly string[],
@@ -157,20 +175,23 @@ export const withNarasFirst = (
   if (theirPlaces.length > firstPlaces) return cast;
   const free = freePlaces(firstPlaces, theirPlaces);
   const moves = new Map<number, number>();
-  for (const place of theirPlaces.filter((one) => one >= firstPlaces)) {
+  for (const place of theirPlaces.filter((slot) => slot >= firstPlaces)) {
     const first = free.shift() ?? 0;
     moves.set(place, first).set(first, place);
   }
-  return cast.map((one) => {
-    const place = moves.get(one.place);
-    return place === undefined ? one : { ...one, place };
+  return cast.map((member) => {
+    const place = moves.get(member.place);
+    return place === undefined ? member : { ...member, place };
   });
 };
 
 const freePlaces = (places: number, taken: readonly number[]): number[] =>
   Array.from({ length: places }, (_, place) => place).filter((place) => !taken.includes(place));
 
-/** True for news between strangers while the hill is full. They do not come to the hill. */
+/**
+ * Returns true if the hill is full and the news involves only strangers, who then stay off the
+ * hill. A stranger is a nara that is not on the hill and has not greeted the user's nara.
+ */
 export const isFarAway = (
   news: News,
   cast: readonly PlacedNara[],
@@ -178,30 +199,39 @@ export const isFarAway = (
   hasGreetedMe: (name: string) => boolean,
 ): boolean => {
   const isNear = (name: string): boolean =>
-    hasGreetedMe(name) || cast.some((one) => one.name === name);
+    hasGreetedMe(name) || cast.some((member) => member.name === name);
   return !news.isMine && cast.length >= places && !narasIn(news).some(isNear);
 };
 
-/** The person has not seen this nara, so its goodbye is only told in the diary. */
+/**
+ * Returns true for the goodbye of a nara that was not on the hill. It gets no scene, because the
+ * user has never seen that nara.
+ */
 export const isGoodbyeOfStranger = (
   { type, actor }: News,
   isOnHill: (name: string) => boolean,
 ): boolean => type === "goodbye" && !isOnHill(actor);
 
-/** A friend does not leave the hill. It falls asleep there. */
+/**
+ * Returns true if the news says that a friend has gone offline. It gets no scene, because a friend
+ * stays on the hill, asleep.
+ */
 export const isDepartureOf = ({ type, actor }: News, friends: readonly string[]): boolean =>
   (type === "goodbye" || type === "missing") && friends.includes(actor);
 
-/** More names would cover each other. */
+/** The maximum number of visible name tags. More would overlap. */
 const maxNames = 2;
 
-/** The naras that show their name tag. Only those in the current sentence do, because tags overlap. */
+/**
+ * Returns the naras that show a name tag: the naras that the scene's sentence mentions, or none if
+ * it mentions too many.
+ */
 export const namedOnHill = (
   names: readonly string[],
-  told: readonly Pick<News, "actor" | "target">[],
+  news: readonly Pick<News, "actor" | "target">[],
 ): readonly string[] => {
   const inSentence = names.filter((name) =>
-    told.some(({ actor, target }) => name === actor || name === target),
+    news.some(({ actor, target }) => name === actor || name === target),
   );
   return inSentence.length <= maxNames ? inSentence : [];
 };

@@ -1,4 +1,11 @@
-/** The sentence under the name of my nara: what is happening, or what happened to my nara last. */
+/**
+ * The status sentence below the name of the user's nara. It describes the current scene (the
+ * animation of a recent activity), or else the last scene that involved the user's nara. It may
+ * offer a reply button.
+ *
+ * Some scenes build up to an outcome, such as the winner of a game. The part before the outcome is
+ * the scene's "opening", during which the sentence must not reveal the outcome.
+ */
 
 import { createEffect, createMemo, createSignal, on, Show } from "solid-js";
 import { subjectOf } from "../../base/friend-names.ts";
@@ -7,33 +14,36 @@ import { Link } from "../../base/navigation.tsx";
 import { usePage, useTexts } from "../../base/page-context.ts";
 import { runAfter } from "../../base/scoped.ts";
 import { minutesUntil } from "../../base/time.ts";
-import { Answer, createAnswer } from "../../components/answer.tsx";
+import { createFeedback, Feedback } from "../../components/feedback.tsx";
 import { NamesIn } from "../../components/nara-name.tsx";
-import { answerLink } from "../post/journey.ts";
+import { replyLink } from "../post/journey.ts";
 import { createReplyOffer, type Reply, replyTo } from "./reply.ts";
 import { type News, narasIn, sceneOf, sentenceOf } from "./scenes.ts";
 
-/** After this time, the sentence shows how old its news is. */
+/** If the activity is older than this, its age is shown beside the sentence. */
 const freshMs = 60_000;
-/** After this time, a sentence about others is replaced by the last one about my nara. */
+/**
+ * After this time, a sentence about other naras is replaced by the last sentence about the user's
+ * nara.
+ */
 const aboutOthersMs = 14_000;
 
 interface SentenceProps {
-  /** The news of the last scene. */
+  /** The activities of the latest scene. */
   readonly played: readonly News[];
-  /** The news of the last scene in which my nara took part. */
+  /** The activities of the latest scene that involved the user's nara. */
   readonly lastAboutMe: readonly News[];
-  /** Called with the news that the sentence tells now. */
+  /** Called with the activities that the sentence currently describes. */
   readonly onNewsChange: (news: readonly News[]) => void;
 }
 
-/** A click opens the nara that the sentence is about. */
+/** Renders the sentence as a link to the nara that it is about. */
 export const Sentence = (props: SentenceProps) => {
   const { client, names, now, reducedMotion } = usePage();
   const texts = useTexts("scene");
   const common = useTexts("common");
   const [isLongOver, setLongOver] = createSignal(false);
-  /** The scene that has shown its ending. */
+  /** The activities of the latest scene whose opening has ended. */
   const [ended, setEnded] = createSignal<readonly News[]>();
   createEffect(
     on(
@@ -46,16 +56,22 @@ export const Sentence = (props: SentenceProps) => {
       },
     ),
   );
-  /** Screen readers have said this sentence before. */
+  /**
+   * Returns true if the sentence has fallen back to an earlier scene, which screen readers should
+   * not announce again.
+   */
   const isRepeated = (): boolean =>
     isLongOver() && props.lastAboutMe.length > 0 && props.lastAboutMe !== props.played;
   const shown = (): readonly News[] => (isRepeated() ? props.lastAboutMe : props.played);
   createEffect(() => props.onNewsChange(shown()));
   const news = () => shown().at(-1);
   const isOffline = (): boolean => client.view.plaza.state === "offline";
-  /** A still picture shows the ending at once. */
+  /**
+   * Returns true while the scene has not revealed its outcome. With reduced motion, the outcome is
+   * shown at once.
+   */
   const isOpening = (): boolean => !reducedMotion && !isRepeated() && ended() !== props.played;
-  const told = (): readonly News[] =>
+  const described = (): readonly News[] =>
     shown().map((news) =>
       news.type === "tease" ? { ...news, isOwnIdea: isNotableOwnIdea(news, names.kindOf) } : news,
     );
@@ -67,39 +83,38 @@ export const Sentence = (props: SentenceProps) => {
   const text = (): string =>
     isOffline()
       ? texts.offline
-      : sentenceOf(texts, told(), client.view.me.name, isOpening()) || texts.noNews;
+      : sentenceOf(texts, described(), client.view.me.name, isOpening()) || texts.noNews;
   const isOld = (): boolean => !isOffline() && now() - (news()?.atMs ?? now()) > freshMs;
   const link = () => {
-    const one = news();
-    if (one === undefined || isOffline()) return undefined;
+    const latest = news();
+    if (latest === undefined || isOffline()) return undefined;
     if (shown().length > 1) return { view: "neighbours" } as const;
-    if (one.mail !== undefined) {
-      const subject = subjectOf({ key: one.mail.friendKey });
-      return { view: one.type === "letter" ? "letters" : "nara", subject } as const;
+    if (latest.mail !== undefined) {
+      const subject = subjectOf({ key: latest.mail.friendKey });
+      return { view: latest.type === "letter" ? "letters" : "nara", subject } as const;
     }
-    const other = one.actor === client.view.me.name ? one.target : one.actor;
+    const other = latest.actor === client.view.me.name ? latest.target : latest.actor;
     return other === undefined ? undefined : ({ view: "nara", subject: other } as const);
   };
   const nextTeaseAtMs = (name: string) =>
-    client.view.neighbours.find((one) => one.name === name)?.ownerMayTeaseAtMs;
+    client.view.neighbours.find((neighbour) => neighbour.name === name)?.userMayTeaseAtMs;
   const possibleReply = () => {
-    const one = news();
-    if (one === undefined || isOffline()) return undefined;
-    // The button would show the result before the scene does.
-    return isOpening() && sceneOf(one).openingMs
+    const latest = news();
+    if (latest === undefined || isOffline()) return undefined;
+    // Offer no reply during the opening, because the button would reveal the outcome before the
+    // scene does.
+    return isOpening() && sceneOf(latest).openingMs
       ? undefined
-      : replyTo(one, client.view, client.nowMs(), nextTeaseAtMs(one.actor));
+      : replyTo(latest, client.view, client.nowMs(), nextTeaseAtMs(latest.actor));
   };
   const offer = createReplyOffer();
   const reply = createMemo(
     () => offer.replyFor(news(), possibleReply()),
     undefined,
-    // The button keeps the focus while it offers the same reply.
+    // Treat equivalent replies as equal, so that the button is not recreated and does not lose the
+    // focus.
     {
-      equals: (one, other) =>
-        one?.kind === other?.kind &&
-        one?.name === other?.name &&
-        one?.friendKey === other?.friendKey,
+      equals: (a, b) => a?.kind === b?.kind && a?.name === b?.name && a?.friendKey === b?.friendKey,
     },
   );
   return (
@@ -126,36 +141,37 @@ export const Sentence = (props: SentenceProps) => {
 };
 
 interface ReplyButtonProps {
-  /** Read once; the caller must render this with `keyed`. */
+  /** This prop is not reactive, so the caller must render the button with `keyed`. */
   readonly reply: Reply;
   readonly onSend: () => void;
 }
 
-/** Replies to what a neighbour did. The next scene shows the result. */
+/** A button that replies to a neighbour's action. The next scene shows the result. */
 const ReplyButton = (props: ReplyButtonProps) => {
   const { client, now } = usePage();
   const { kind, name, friendKey, nextTeaseAtMs = 0 } = props.reply;
   const texts = useTexts("scene");
   const label = texts.replies[kind];
-  // The person chooses a hand or a stamp first.
+  // These replies are links to another view, where the user chooses rock, paper or scissors, reads
+  // the postcard, or picks an emoji to send back.
   if (kind === "game" || kind === "post" || kind === "read") {
-    const link = kind === "game" ? { view: kind, subject: name } : answerLink(name);
+    const link = kind === "game" ? { view: kind, subject: name } : replyLink(name);
     return (
       <Link {...link} class="button reply">
         {label}
       </Link>
     );
   }
-  const answer = createAnswer();
+  const feedback = createFeedback();
   const [wasClicked, setClicked] = createSignal(false);
-  const isSent = (): boolean => wasClicked() && !answer.refused();
+  const isSent = (): boolean => wasClicked() && !feedback.hasFailed();
   const minutesLeft = (): number => minutesUntil(nextTeaseAtMs, { now, client });
   const send = (): void => {
     if (isSent()) return;
     setClicked(true);
     props.onSend();
-    if (friendKey === undefined) void answer.ask(kind, [name]);
-    else void answer.ask("greetFriend", [friendKey, kind]);
+    if (friendKey === undefined) void feedback.request(kind, [name]);
+    else void feedback.request("greetFriend", [friendKey, kind]);
   };
   return (
     <>
@@ -165,7 +181,7 @@ const ReplyButton = (props: ReplyButtonProps) => {
           <small>{texts.nextTease(minutesLeft())}</small>
         </Show>
       </button>
-      <Answer answer={answer} />
+      <Feedback feedback={feedback} />
     </>
   );
 };

@@ -45,12 +45,12 @@ const first = {
   endMs: 1000,
 };
 
-test("a bubble makes way for one that is shown at the same time, but not for an earlier one", () => {
+test("a bubble avoids one that is shown at the same time, but not one that has ended", () => {
   expect(placeBubble({ ...first, top: 90 }, [first], 300)?.top).toBe(57);
   expect(placeBubble({ ...first, startMs: 1000, endMs: 2000 }, [first], 300)?.top).toBe(100);
 });
 
-test("a bubble without room is left out", () => {
+test("omits a bubble that does not fit", () => {
   const tall = { ...first, top: 0, height: 80 };
   expect(placeBubble(tall, [tall], 120)).toBeUndefined();
 });

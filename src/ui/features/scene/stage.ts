@@ -1,15 +1,18 @@
 /**
- * Moves the bodies of naras and small things between them for the length of one scene. All movements
- * are handed to the browser at once, as animations of transforms, so little script runs while they play
- * (docs/explanation/living-scene.md). For people who want no animations, all movements stop in their middle,
- * which gives one still picture.
+ * The stage renders one scene, which is a short animation of a recent event. It animates the naras'
+ * bodies, speech bubbles and small objects ("things"). A body is the element that contains the
+ * drawing of a nara, its "creature".
+ *
+ * All movements are scheduled up front with the Web Animations API, so little script runs while
+ * they play (docs/explanation/living-scene.md). With reduced motion, every animation is paused at
+ * its midpoint, which yields one still picture.
  */
 
 import type { Mood } from "../../../shared/creature/face.ts";
-import { generatedName, shortName } from "../../../shared/short-name.ts";
+import { generatedNamePattern, shortName } from "../../../shared/short-name.ts";
 import type { Creatures } from "../../base/creatures.ts";
 
-/** Pixels from the upper left corner of the scene. */
+/** A position in pixels from the top left corner of the stage. */
 export interface Point {
   readonly x: number;
   readonly y: number;
@@ -17,11 +20,13 @@ export interface Point {
 
 export interface Timing {
   readonly atMs: number;
-  readonly lastsMs: number;
+  readonly durationMs: number;
   readonly easing?: string;
 }
 
-/** Objects that appear during a scene (things.css). `sign` is any text or emoji. */
+/**
+ * The objects that can appear in a scene, styled in things.css. A `sign` shows any text or emoji.
+ */
 export type ThingKind =
   | "pebble"
   | "postcard"
@@ -34,9 +39,9 @@ export type ThingKind =
 
 export interface OpenPostcard {
   readonly words: string;
-  /** `words` is a placeholder for the message. */
+  /** True if the message is hidden, in which case `words` is a placeholder. */
   readonly isFolded?: boolean;
-  /** Says whose postcard it is. */
+  /** A line that names the sender. */
   readonly caption: string;
   readonly stamp: string;
 }
@@ -44,23 +49,32 @@ export interface OpenPostcard {
 export type Stage = ReturnType<typeof createStage>;
 
 export interface StageOptions {
-  /** The whole scene. It must be positioned. */
+  /**
+   * The element that spans the scene. It must be positioned, because coordinates are relative to
+   * it.
+   */
   readonly area: HTMLElement;
-  /** Contains the things of a scene. */
+  /** The container to which the objects and speech bubbles are added. */
   readonly things: HTMLElement;
   readonly creatures: Creatures;
   readonly isReducedMotion: boolean;
   body(name: string): HTMLElement | undefined;
-  /** The bubbles of others stay above this body. */
+  /** The body of the user's nara, which speech bubbles must not cover. */
   readonly neverCovered?: HTMLElement | undefined;
 }
 
-/** A picture has an empty margin. The creature reaches this part of its size from the centre. */
+/**
+ * The visible radius of a creature as a fraction of its element's size. It is below 0.5 because the
+ * picture has an empty margin.
+ */
 export const bodyRadius = 0.38;
 const popMs = 260;
-/** The shortest tail of a speech bubble, in font sizes. */
+/** The minimum length of a speech bubble's tail, in em. */
 const tailEm = 0.65;
-/** The least height of the first screen. On a lower stage, all distances are shorter. */
+/**
+ * The minimum height of the stage on the Home page, in pixels. On a smaller stage, distances are
+ * scaled down proportionally.
+ */
 const fullHeight = 300;
 
 export const createStage = ({
@@ -74,36 +88,36 @@ export const createStage = ({
   const scaled = (pixels: number): number => pixels * Math.min(1, area.clientHeight / fullHeight);
   const animations: Animation[] = [];
   const timers: number[] = [];
-  /** The bodies whose mood or gaze this scene has changed. */
+  /** The bodies whose mood or gaze must be reset when the scene ends. */
   const moved = new Set<Element>();
   const bubbles: Bubble[] = [];
 
   const animate = (
     element: Element,
     frames: Keyframe[],
-    { atMs, lastsMs, easing = "ease-in-out" }: Timing,
+    { atMs, durationMs, easing = "ease-in-out" }: Timing,
   ): void => {
-    const animation = element.animate(frames, { delay: atMs, duration: lastsMs, easing });
+    const animation = element.animate(frames, { delay: atMs, duration: durationMs, easing });
     animations.push(animation);
     if (!isReducedMotion) return;
     animation.pause();
-    animation.currentTime = atMs + lastsMs / 2;
+    animation.currentTime = atMs + durationMs / 2;
   };
 
-  /** A still picture shows everything at once. */
-  const later = (atMs: number, task: () => void): void => {
+  /** Runs a task at a time within the scene. With reduced motion, all tasks run at once. */
+  const schedule = (atMs: number, task: () => void): void => {
     timers.push(window.setTimeout(task, isReducedMotion ? 0 : atMs));
   };
 
   const look = (element: Element, { x, y }: Point, atMs: number): void => {
     moved.add(element);
-    later(atMs, () => {
+    schedule(atMs, () => {
       const corner = area.getBoundingClientRect();
       creatures.in(element)?.lookAt({ x: corner.x + x, y: corner.y + y });
     });
   };
 
-  /** The centre of the body in the layout. Running animations do not change it. */
+  /** Returns the centre of a body's layout position, ignoring running animations. */
   const centreOf = ({ parentElement: place }: Element): Point => {
     if (place === null) return { x: 0, y: 0 };
     let [x, y] = [place.offsetWidth / 2, place.offsetHeight / 2];
@@ -125,9 +139,11 @@ export const createStage = ({
     return thing;
   };
 
-  /** Shows a thing with its upper left corner at a point. It grows out of `from`. */
+  /**
+   * Shows an object with its top left corner at `corner`. The object grows out of the point `from`.
+   */
   const popUp = (thing: HTMLElement, corner: Point, timing: Timing, from = corner): void => {
-    const pop = Math.min(0.3, popMs / timing.lastsMs);
+    const pop = Math.min(0.3, popMs / timing.durationMs);
     const at = ({ x, y }: Point) => ({ translate: `${x}px ${y}px`, visibility: "visible" });
     const frames = [
       { ...at(from), scale: 0 },
@@ -138,7 +154,10 @@ export const createStage = ({
     animate(thing, frames, timing);
   };
 
-  /** How far down a bubble between these edges may reach. */
+  /**
+   * Returns the lowest y that a bubble between `left` and `right` may reach without covering the
+   * user's nara.
+   */
   const lowestBottom = (left: number, right: number): number => {
     if (neverCovered === undefined) return area.clientHeight;
     const { x, y } = centreOf(neverCovered);
@@ -150,45 +169,59 @@ export const createStage = ({
   };
 
   return {
-    /** Pixels. */
+    /** The width of the stage, in pixels. */
     width: area.clientWidth,
-    /** A distance on the first screen, made smaller for a small stage. */
+    /** Scales a distance in pixels down if the stage is smaller than on the Home page. */
     scaled,
-    /** The body of a nara; undefined if it is not on the hill. */
+    /** Returns the body element of a nara, or undefined if the nara is not on the stage. */
     body,
     centreOf,
-    /** Moves a body. Its shadow and name follow `translate`, but do not turn. Afterwards, it is as before. */
+    /**
+     * Animates a body, which returns to its original state afterwards. Frames with `transform`
+     * affect only the creature. Other frames, such as `translate`, also move its shadow and name
+     * tag.
+     */
     move(element: Element, frames: Keyframe[], timing: Timing) {
       const isPose = frames.some(({ transform }) => transform !== undefined);
       animate((isPose && element.querySelector(".body")) || element, frames, timing);
     },
-    /** The creature in a body shows a mood. */
-    feel(element: Element, mood: Mood, { atMs, lastsMs }: Timing) {
-      later(atMs, () => creatures.in(element)?.feel(mood, isReducedMotion ? undefined : lastsMs));
+    /** Sets the mood of the creature in a body element for a while. */
+    feel(element: Element, mood: Mood, { atMs, durationMs }: Timing) {
+      schedule(atMs, () =>
+        creatures.in(element)?.feel(mood, isReducedMotion ? undefined : durationMs),
+      );
       moved.add(element);
     },
-    /** From this time on, the creature in a body looks at a point. */
+    /** Turns the eyes of the creature in a body element towards a point, from the given time on. */
     look,
-    /** Adds a thing that is only there for a part of the scene. */
+    /** Adds an object that is visible only for the duration of its animation. */
     add(kind: ThingKind, text: string, frames: Keyframe[], timing: Timing) {
       if (isReducedMotion && kind === "flash") return;
-      // A still picture shows a postcard once, where it arrives.
+      // A still picture shows only the last leg of a postcard's route.
       if (isReducedMotion && kind === "postcard")
         things.querySelector("[data-kind=postcard]")?.remove();
       const thing = createThing(kind, text);
-      // Invisible before and after its time.
+      // Objects are hidden by default, so this animation makes the object visible only during its
+      // timing.
       animate(thing, [{ visibility: "visible" }, { visibility: "visible" }], timing);
       animate(thing, frames, timing);
-      // A busy browser hides it late. Until then, it must not jump to the corner.
+      // Hold the first and last frame. Otherwise the object would jump to the top left corner if a
+      // busy browser hides it late.
       animations.at(-1)?.effect?.updateTiming({ fill: "both" });
     },
     /**
-     * Shows words above a body, in a bubble that points at it. All others look at it.
+     * Shows a speech bubble above a body, and makes all other creatures look at the speaker. The
+     * bubble is omitted if it does not fit.
      *
-     * @param at where the body is at that time
+     * @param position the speaker's position at that time.
      */
-    say(speaker: HTMLElement, words: string | undefined, timing: Timing, at = centreOf(speaker)) {
-      const { x, y } = at;
+    say(
+      speaker: HTMLElement,
+      words: string | undefined,
+      timing: Timing,
+      position = centreOf(speaker),
+    ) {
+      const { x, y } = position;
       if (!words) return;
       for (const listener of area.querySelectorAll(".creature")) {
         if (!speaker.contains(listener)) look(listener, { x, y }, timing.atMs);
@@ -201,13 +234,14 @@ export const createStage = ({
       bubble.style.setProperty("--speaker-x", `${x - left}px`);
       const tail = tailEm * Number.parseFloat(getComputedStyle(bubble).fontSize);
       const bottom = y - speaker.offsetHeight * 0.45 - gap;
-      // Home has its header at the top. A frame has no room to spare.
+      // Leave space for the header of the Home page. A stage that is embedded in another website
+      // has no such header, and is recognised by having no `neverCovered`.
       const minTop = neverCovered === undefined ? 0 : scaled(70);
       const top = Math.max(Math.min(bottom, lowestBottom(left, left + width)) - height, minTop);
-      // A still picture shows all bubbles at once.
+      // A still picture shows all bubbles at once, so treat them as simultaneous.
       const [startMs, endMs] = isReducedMotion
         ? [0, 1]
-        : [timing.atMs, timing.atMs + timing.lastsMs];
+        : [timing.atMs, timing.atMs + timing.durationMs];
       const wanted = { left, top, width, height, tail, speakerTop: bottom + tail, startMs, endMs };
       const placed = placeBubble(wanted, bubbles, area.clientHeight);
       if (placed === undefined) return bubble.remove();
@@ -215,7 +249,7 @@ export const createStage = ({
       bubble.style.setProperty("--tail", `${placed.tail}px`);
       popUp(bubble, { x: left, y: placed.top }, timing);
     },
-    /** A postcard rises from the body of its reader, and is large enough to read. */
+    /** Shows a postcard at a readable size, rising from the body of the nara that reads it. */
     openPostcard(reader: HTMLElement, postcard: OpenPostcard, timing: Timing) {
       const { words, isFolded = false, caption, stamp } = postcard;
       const card = createThing("open-postcard", words);
@@ -226,17 +260,19 @@ export const createStage = ({
       const top = Math.max(y - reader.offsetHeight / 2 - card.offsetHeight, scaled(70));
       popUp(card, { x: left, y: top }, timing, { x: left, y: y - card.offsetHeight / 2 });
     },
-    /** Pauses the animations, and shows one frame at each of these times. This saves the battery. */
+    /**
+     * Pauses the animations and renders only one frame at each of the given times, to save battery.
+     */
     showOnlyAt(timesMs: readonly number[]) {
       if (isReducedMotion) return;
       for (const animation of animations) animation.pause();
       for (const atMs of timesMs) {
-        later(atMs, () => {
+        schedule(atMs, () => {
           for (const animation of animations) animation.currentTime = atMs;
         });
       }
     },
-    /** Removes everything that belongs to this scene. */
+    /** Cancels the scene's timers and animations, and removes its objects. */
     end() {
       for (const timer of timers) window.clearTimeout(timer);
       for (const animation of animations) animation.cancel();
@@ -246,29 +282,35 @@ export const createStage = ({
       }
       things.replaceChildren();
     },
-    /** Turns the light of the nearest house on or off. */
+    /** Turns the light of the nearest house in the landscape on or off. */
     setLight(near: Point, isLit: boolean) {
       const [nearest] = [...document.querySelectorAll(".landscape .house")]
         .filter((house) => house.hasAttribute("data-dark") === isLit)
         .map((house) => ({ house, x: house.getBoundingClientRect().x }))
         .filter(({ x }) => x > 0 && x < area.clientWidth)
-        .sort((one, other) => Math.abs(one.x - near.x) - Math.abs(other.x - near.x));
+        .sort((a, b) => Math.abs(a.x - near.x) - Math.abs(b.x - near.x));
       nearest?.house.toggleAttribute("data-dark", !isLit);
     },
   };
 };
 
-/** A speech bubble, whose `top` and `tail` {@link placeBubble} adjusts. Lengths are pixels from the top left of the stage. */
+/**
+ * A speech bubble. {@link placeBubble} adjusts its `top` and `tail`. All values are in pixels, and
+ * positions are relative to the top left corner of the stage.
+ */
 export interface Bubble {
   readonly left: number;
   readonly width: number;
-  /** Without the tail. */
+  /** The height without the tail. */
   readonly height: number;
-  /** The length of the shortest tail. */
+  /** The length of the tail. Before placement, this is the minimum length. */
   readonly tail: number;
-  /** Where the bubble would like to be. */
+  /** The position of the top edge. Before placement, this is the preferred position. */
   readonly top: number;
-  /** The tail grows until it reaches this height, if there is room. */
+  /**
+   * The y coordinate of the speaker's top edge. The tail is extended down to this edge if no other
+   * bubble is in the way.
+   */
   readonly speakerTop: number;
   readonly startMs: number;
   readonly endMs: number;
@@ -277,8 +319,9 @@ export interface Bubble {
 const gap = 3;
 
 /**
- * Moves a bubble up or down, by as little as possible, until it is clear of the bubbles that are shown at the
- * same time. Undefined if the stage has no room: a line that is left out is better than two that cannot be read.
+ * Moves a bubble up or down as little as possible so that it does not overlap any simultaneous
+ * bubble. Returns undefined if there is no free position, because omitting one bubble is better
+ * than making two unreadable.
  */
 export function placeBubble(
   wanted: Bubble,
@@ -312,15 +355,21 @@ export function placeBubble(
 
 export const bottomOf = ({ top, height, tail }: Bubble): number => top + height + tail;
 
-/** Sets the text of an element that Solid does not draw. Generated names in it are shortened, and never translated. */
+/**
+ * Sets the text of an element that Solid does not render. Generated nara names in the text are
+ * shortened and excluded from the browser's translation.
+ */
 export function writeWords(element: HTMLElement, text: string): void {
-  const parts = text.split(new RegExp(`\\b(${generatedName})\\b`));
+  const parts = text.split(new RegExp(`\\b(${generatedNamePattern})\\b`));
   element.textContent = parts.length === 1 ? text : "";
   if (parts.length === 1) return;
-  // One span around all parts, because the element may be a grid.
+  // Wrap all parts in one span, because the element may be a grid, in which each part would get its
+  // own cell.
   element
     .appendChild(document.createElement("span"))
-    .append(...parts.map((part, at) => (at % 2 === 1 ? untranslated(shortName(part)) : part)));
+    .append(
+      ...parts.map((part, index) => (index % 2 === 1 ? untranslated(shortName(part)) : part)),
+    );
 }
 
 const untranslated = (textContent: string): HTMLElement =>

@@ -1,4 +1,7 @@
-/** What my nara does when the user touches or throws it. Pure functions. */
+/**
+ * Pure functions for the reactions of the user's nara to being touched or thrown: what it says, and
+ * its trajectory.
+ */
 
 import type { Catalogue } from "../../../locales/catalogue.ts";
 import type { Personality } from "../../../nara/view/view.ts";
@@ -8,19 +11,24 @@ import type { Point } from "./stage.ts";
 
 export type Gesture = "pat" | "stroke" | "carry" | "throw";
 
-/** @param count how often it was touched before */
-export const touchAnswer = (
+/**
+ * Returns the line with which the nara reacts to a gesture. The lines depend on its personality and
+ * are used in rotation.
+ *
+ * @param count the number of earlier touches.
+ */
+export const touchReaction = (
   texts: Catalogue["touch"],
   personality: Personality,
   gesture: Gesture,
   count: number,
 ): string => {
-  const answers =
-    gesture === "pat" ? patAnswers(texts, personality) : texts[gesture][temperOf(personality)];
-  return answers[count % answers.length] ?? "";
+  const lines =
+    gesture === "pat" ? patReactions(texts, personality) : texts[gesture][temperOf(personality)];
+  return lines[count % lines.length] ?? "";
 };
 
-const patAnswers = (
+const patReactions = (
   { pat }: Catalogue["touch"],
   { agreeableness, sociability, chill }: Personality,
 ): readonly string[] => [
@@ -29,52 +37,54 @@ const patAnswers = (
   ...(agreeableness >= 50 ? pat.sweet : pat.contrary),
 ];
 
-/** How far it can go from home, in pixels. Home is the ground. */
-export interface Room {
+/** How far the nara can move from its home position on the ground, in pixels. */
+export interface Bounds {
   readonly left: number;
   readonly right: number;
   readonly up: number;
 }
 
 export interface ThrowPath {
-  /** One every {@link stepMs}, beginning where it was thrown and ending at home. */
+  /**
+   * The positions relative to home, one every {@link stepMs}, from the point of release to (0, 0).
+   */
   readonly points: readonly Point[];
-  readonly lastsMs: number;
+  readonly durationMs: number;
 }
 
 const stepMs = 32;
-/** Pixels per ms². */
+/** In pixels per ms². */
 const gravity = 0.0032;
 const bounce = { wall: 0.6, ground: 0.45 } as const;
-/** Pixels per ms. */
+/** This speed and the following ones are in pixels per ms. */
 const walkSpeed = 0.45;
 const maxSpeed = 2.6;
-/** A slower nara stays on the ground. */
+/** Below this vertical speed, the nara stops bouncing. */
 const restSpeed = 0.16;
-const longestFlightMs = 4000;
+const maxFlightMs = 4000;
 
 /**
- * The path of a nara that a person has thrown: it falls, bounces, and walks home. Pure.
+ * Simulates a throw: the nara falls, bounces, and then walks home.
  *
- * @param speed in pixels per ms
+ * @param speed the initial velocity, in pixels per ms.
  */
-export const throwPath = (from: Point, speed: Point, room: Room): ThrowPath => {
+export const throwPath = (from: Point, speed: Point, bounds: Bounds): ThrowPath => {
   const points: Point[] = [from];
   let { x, y } = from;
   let speedX = clamp(speed.x, -maxSpeed, maxSpeed);
   let speedY = clamp(speed.y, -maxSpeed, maxSpeed);
-  for (let ms = 0; ms < longestFlightMs; ms += stepMs) {
+  for (let ms = 0; ms < maxFlightMs; ms += stepMs) {
     speedY += gravity * stepMs;
     x += speedX * stepMs;
     y += speedY * stepMs;
-    if (x < -room.left || x > room.right) speedX *= -bounce.wall;
-    if (y < -room.up) speedY = Math.abs(speedY) * bounce.wall;
+    if (x < -bounds.left || x > bounds.right) speedX *= -bounce.wall;
+    if (y < -bounds.up) speedY = Math.abs(speedY) * bounce.wall;
     if (y >= 0) {
       speedY *= -bounce.ground;
       speedX *= 0.7;
     }
-    x = clamp(x, -room.left, room.right);
-    y = clamp(y, -room.up, 0);
+    x = clamp(x, -bounds.left, bounds.right);
+    y = clamp(y, -bounds.up, 0);
     points.push({ x, y });
     if (y === 0 && Math.abs(speedY) < restSpeed) break;
   }
@@ -84,5 +94,5 @@ export const throwPath = (from: Point, speed: Point, room: Room): ThrowPath => {
     const lift = step % 8 < 4 ? 5 : 0;
     points.push(partLeft === 0 ? { x: 0, y: 0 } : { x: x * partLeft, y: -lift });
   }
-  return { points, lastsMs: (points.length - 1) * stepMs };
+  return { points, durationMs: (points.length - 1) * stepMs };
 };

@@ -1,38 +1,42 @@
-/** My nara can be squashed, stroked, carried and thrown. It answers in its own way. */
+/**
+ * Recognises pointer gestures on the user's nara (pat, stroke, carry and throw), and shows its
+ * reaction in a speech bubble.
+ */
 
 import { createEffect, createSignal, Show } from "solid-js";
 import { clamp } from "../../../shared/clamp.ts";
 import { usePage, useTexts } from "../../base/page-context.ts";
 import { listen, runAfter } from "../../base/scoped.ts";
 import type { Point } from "./stage.ts";
-import { type Gesture, throwPath, touchAnswer } from "./touch-rules.ts";
+import { type Gesture, throwPath, touchReaction } from "./touch-rules.ts";
 
 interface TouchProps {
-  /** The whole scene. */
+  /** The element within whose bounds a thrown nara stays. */
   readonly area: HTMLElement;
-  /** The button with the picture of my nara. */
+  /** The button that contains the user's nara. */
   readonly button: HTMLElement;
   readonly onTouch: (gesture: Gesture) => void;
 }
 
-/** A finger that moved less has only tapped. */
+/** A pointer movement of up to this many pixels counts as a tap. */
 const tapPx = 10;
 /** After this many changes of direction, the gesture is a stroke. */
 const strokeTurns = 2;
-/** Pixels per ms. A slower nara was put down, not thrown. */
+/** The minimum speed of a throw, in pixels per ms. A slower release puts the nara down. */
 const throwSpeed = 0.35;
-/** A finger that rested for this long before it let go does not throw. */
+/** A release is not a throw if the pointer has been still for this long. */
 const restMs = 120;
-/** How long the answer is shown. Its animation in hill.css has the same length. */
-const answerMs = 5000;
+/** How long the reaction is shown. It must match the `say` animation in hill.css. */
+const reactionDurationMs = 5000;
 
+/** The state of a gesture while the pointer is down. */
 interface Hold {
   readonly start: Point;
   readonly last: Point & { readonly atMs: number };
   readonly speed: Point;
-  /** How often the finger turned back. */
+  /** The number of times that the pointer has reversed its horizontal direction. */
   readonly turns: number;
-  /** Where it turned back last. */
+  /** The furthest x that the pointer has reached in its current direction. */
   readonly turnX: number;
   readonly direction: number;
   readonly isCarried: boolean;
@@ -41,16 +45,16 @@ interface Hold {
 export const Touch = (props: TouchProps) => {
   const { client, creatures, reducedMotion } = usePage();
   const texts = useTexts("touch");
-  const [answer, setAnswer] = createSignal<{ readonly text: string }>();
+  const [reaction, setReaction] = createSignal<{ readonly text: string }>();
   const { button, area } = props;
   const body = button.querySelector<HTMLElement>(".figure");
   let hold: Hold | undefined;
   let wasMoved = false;
   let count = 0;
-  createEffect(() => answer() && runAfter(answerMs, () => setAnswer(undefined)));
+  createEffect(() => reaction() && runAfter(reactionDurationMs, () => setReaction(undefined)));
 
   const react = (gesture: Gesture): void => {
-    setAnswer({ text: touchAnswer(texts, client.view.me.personality, gesture, count) });
+    setReaction({ text: touchReaction(texts, client.view.me.personality, gesture, count) });
     count += 1;
     props.onTouch(gesture);
   };
@@ -119,7 +123,7 @@ export const Touch = (props: TouchProps) => {
     if (reducedMotion) return;
     const middle = button.offsetLeft + button.offsetWidth / 2;
     const from = { x: last.x - start.x, y: Math.min(0, last.y - start.y) };
-    const { points, lastsMs } = throwPath(from, speed, {
+    const { points, durationMs } = throwPath(from, speed, {
       left: Math.max(middle - 60, -from.x),
       right: Math.max(area.clientWidth - middle - 60, from.x),
       up: Math.max(button.offsetTop, -from.y),
@@ -128,11 +132,11 @@ export const Touch = (props: TouchProps) => {
       translate: `${x.toFixed(1)}px ${y.toFixed(1)}px`,
       rotate: `${(x / 6).toFixed(1)}deg`,
     }));
-    body.animate(frames, { duration: lastsMs, easing: "linear" });
+    body.animate(frames, { duration: durationMs, easing: "linear" });
   };
 
   const onClick = (event: MouseEvent): void => {
-    // Ignore the click that ends a drag. A click by keyboard has `detail` 0.
+    // Ignore the click that ends a drag. Keyboard clicks have `detail` 0 and always count.
     if (wasMoved && event.detail > 0) return;
     creatures.in(button)?.pat();
     react("pat");
@@ -146,7 +150,7 @@ export const Touch = (props: TouchProps) => {
 
   return (
     <p class="pat-answer" role="status">
-      <Show when={answer()} keyed>
+      <Show when={reaction()} keyed>
         {({ text }) => <span>{texts.withoutName(text)}</span>}
       </Show>
     </p>

@@ -34,7 +34,7 @@ const setUp = (...turnedOn: PageFlag[]) => {
   return { heard, device, flags, voice: createVoice(device, flags) };
 };
 
-test("sound and vibration are off at first, and each can be turned on by itself", () => {
+test("sound and vibration are off by default, and can be enabled independently", () => {
   const { heard, device, flags, voice } = setUp();
   voice("pat", "calm");
   expect([heard.opened, device.navigator.vibrate.mock.calls.length]).toEqual([0, 0]);
@@ -47,12 +47,12 @@ test("sound and vibration are off at first, and each can be turned on by itself"
   expect([heard.opened, device.navigator.vibrate.mock.calls.length]).toEqual([1, 1]);
 });
 
-test("tunes that overlap share an audio context, which is closed after the last one", () => {
+test("overlapping tunes share an audio context, which is closed after the last one", () => {
   const { heard, voice } = setUp("sound");
   voice("pat", "calm");
   vi.advanceTimersByTime(800);
   voice("throw", "calm");
-  vi.advanceTimersByTime(tonesOf("throw", "calm")[0]!.lastsMs);
+  vi.advanceTimersByTime(tonesOf("throw", "calm")[0]!.durationMs);
   expect(heard).toMatchObject({ opened: 1, running: 1 });
   vi.advanceTimersByTime(1000);
   expect(heard.running).toBe(0);
@@ -60,7 +60,7 @@ test("tunes that overlap share an audio context, which is closed after the last 
   expect(heard).toMatchObject({ opened: 2, running: 1 });
 });
 
-test("a page that is hidden, or that nobody has touched, is silent and still", () => {
+test("neither plays nor vibrates while the page is hidden or has no user activation", () => {
   const { heard, device, voice } = setUp("sound", "vibration");
   device.document.visibilityState = "hidden";
   voice("teased", "shy");
@@ -78,7 +78,7 @@ test("a browser without vibration still plays tones, and each temper has its own
   expect(new Set(heard.pitchesHz).size).toBe(4);
 });
 
-test("only teases and greetings for my nara are heard", () => {
+test("only teases and greetings for the user's nara have a cue", () => {
   const mine = { isMine: true, target: "me" };
   expect(cueOf({ ...mine, type: "tease" }, "me")).toBe("teased");
   expect(cueOf({ ...mine, type: "wave" }, "me")).toBe("greeted");

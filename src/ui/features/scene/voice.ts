@@ -1,13 +1,13 @@
 /**
- * The tones and the vibration with which my nara answers, if the user has turned them on
- * (docs/explanation/living-scene.md).
+ * Sound and vibration feedback of the user's nara when it is touched, teased or greeted. Both are
+ * off until the user enables them (docs/explanation/living-scene.md).
  */
 
 import type { Temper } from "../../../shared/creature/face.ts";
 import type { PageFlags } from "../../base/page-context.ts";
 import type { News } from "./scenes.ts";
 
-/** What is used of the window. */
+/** The subset of `window` that this module uses, so that tests can fake it. */
 export interface Device {
   readonly document: Pick<Document, "visibilityState">;
   readonly navigator: {
@@ -20,14 +20,20 @@ export interface Device {
 
 export type Voice = (cue: Cue, temper: Temper) => void;
 
-/** From 0 to 1. */
+/** The peak gain of a tone, from 0 to 1. */
 const volume = 0.12;
 const fadeInS = 0.02;
-/** Time for the sound card to start, and to play the end of the last tone. */
+/**
+ * The extra time before the audio context is closed. It allows for the start-up and output latency
+ * of the audio device.
+ */
 const closingDelayMs = 700;
 
 export const createVoice = (device: Device, flags: Pick<PageFlags, "has">): Voice => {
-  /** A running audio context keeps the sound card awake, so it exists only while tones are played. */
+  /**
+   * Exists only while tones are playing, because a running audio context keeps the audio hardware
+   * awake.
+   */
   let audio: AudioContext | undefined;
   let tunesPlaying = 0;
 
@@ -38,9 +44,9 @@ export const createVoice = (device: Device, flags: Pick<PageFlags, "has">): Voic
     let passedMs = 0;
     for (const tone of tones) {
       scheduleTone(audio, tone, nowS + passedMs / 1000);
-      passedMs += tone.lastsMs;
+      passedMs += tone.durationMs;
     }
-    // A timer, because tones never end if the browser does not allow sound.
+    // Use a timer instead of the `ended` event, which never fires if the browser blocks audio.
     device.setTimeout(() => {
       tunesPlaying -= 1;
       if (tunesPlaying > 0) return;
@@ -51,7 +57,8 @@ export const createVoice = (device: Device, flags: Pick<PageFlags, "has">): Voic
 
   return (cue, temper) => {
     const { document, navigator } = device;
-    // Browsers refuse both until the person has touched the page.
+    // Browsers block sound and vibration until the user has interacted with the page (user
+    // activation).
     const isUntouched = navigator.userActivation?.hasBeenActive === false;
     if (document.visibilityState === "hidden" || isUntouched) return;
     if (flags.has("vibration")) navigator.vibrate?.([...vibrationsMs[cue]]);
@@ -59,12 +66,16 @@ export const createVoice = (device: Device, flags: Pick<PageFlags, "has">): Voic
   };
 };
 
-const scheduleTone = (audio: AudioContext, { fromHz, toHz, lastsMs }: Tone, atS: number): void => {
-  const endS = atS + lastsMs / 1000;
+const scheduleTone = (
+  audio: AudioContext,
+  { fromHz, toHz, durationMs }: Tone,
+  atS: number,
+): void => {
+  const endS = atS + durationMs / 1000;
   const oscillator = audio.createOscillator();
   oscillator.frequency.setValueAtTime(fromHz, atS);
   oscillator.frequency.exponentialRampToValueAtTime(toHz, endS);
-  // A tone that begins or ends at once would click.
+  // Fade the tone in and out, because an abrupt start or end causes an audible click.
   const loudness = audio.createGain();
   loudness.gain.setValueAtTime(0, atS);
   loudness.gain.linearRampToValueAtTime(volume, atS + fadeInS);
@@ -74,17 +85,17 @@ const scheduleTone = (audio: AudioContext, { fromHz, toHz, lastsMs }: Tone, atS:
   oscillator.stop(endS);
 };
 
-/** What happens to my nara. */
+/** An occurrence that the user's nara responds to with a sound or a vibration. */
 export type Cue = "pat" | "stroke" | "carry" | "throw" | "teased" | "greeted";
 
 /** One tone, which glides from one pitch to another. */
 export interface Tone {
   readonly fromHz: number;
   readonly toHz: number;
-  readonly lastsMs: number;
+  readonly durationMs: number;
 }
 
-type Tune = readonly (readonly [fromSemitones: number, toSemitones: number, lastsMs: number])[];
+type Tune = readonly (readonly [fromSemitones: number, toSemitones: number, durationMs: number])[];
 
 const tunes: Readonly<Record<Cue, Tune>> = {
   pat: [[0, 5, 130]],
@@ -104,20 +115,23 @@ const tunes: Readonly<Record<Cue, Tune>> = {
   ],
 };
 
-/** The speaker of a phone can hardly play lower tones. */
+/**
+ * The base pitch for each temper (type of personality). No pitch is lower, because phone speakers
+ * reproduce low pitches poorly.
+ */
 const voiceHz: Readonly<Record<Temper, number>> = { calm: 330, proud: 392, lively: 523, shy: 659 };
 
-/** The tones follow each other without a pause. */
+/** Returns the tones for a cue, which are played back to back. */
 export const tonesOf = (cue: Cue, temper: Temper): readonly Tone[] => {
   const pitchHz = (semitones: number): number => voiceHz[temper] * 2 ** (semitones / 12);
-  return tunes[cue].map(([from, to, lastsMs]) => ({
+  return tunes[cue].map(([from, to, durationMs]) => ({
     fromHz: pitchHz(from),
     toHz: pitchHz(to),
-    lastsMs,
+    durationMs,
   }));
 };
 
-/** Times with and without vibration, in turns. */
+/** Patterns for `navigator.vibrate`: alternating durations of vibration and pause. */
 const vibrationsMs: Readonly<Record<Cue, readonly number[]>> = {
   pat: [15],
   stroke: [10, 60, 10],
@@ -127,7 +141,10 @@ const vibrationsMs: Readonly<Record<Cue, readonly number[]>> = {
   greeted: [12, 90, 20],
 };
 
-/** Undefined unless a neighbour teases or greets my nara. */
+/**
+ * Returns the cue for an activity in which a neighbour teases or greets the user's nara, and
+ * undefined for any other.
+ */
 export const cueOf = (
   { type, target, isMine }: Pick<News, "type" | "target" | "isMine">,
   myName: string,

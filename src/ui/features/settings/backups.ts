@@ -1,8 +1,9 @@
 /**
- * Backup files, and the naras that this browser has replaced.
+ * Writes and reads backup files. Also lists the naras that the user has replaced in this browser,
+ * for example by restoring a backup.
  *
- * The first line of a backup is the soul, and the second has the user data. The name of the nara is in the
- * file name.
+ * The first line of a backup file contains the soul, and the second line contains the user data.
+ * The nara's name is in the file name.
  */
 
 import { createResource, type Resource } from "solid-js";
@@ -10,28 +11,29 @@ import type { CommandResults } from "../../../worker/protocol.ts";
 import { downloadFile } from "../../base/downloads.ts";
 import type { NaraClient } from "../../base/nara-client.ts";
 import type { PageContext } from "../../base/page-context.ts";
-import type { CommandAnswer } from "../../components/answer.tsx";
+import type { CommandFeedback } from "../../components/feedback.tsx";
 
-export async function saveBackup(page: PageContext, answer: CommandAnswer): Promise<void> {
-  const exported = await answer.waitFor(page.client.ask("exportSoul", []));
+export async function saveBackup(page: PageContext, feedback: CommandFeedback): Promise<void> {
+  const exported = await feedback.waitFor(page.client.request("exportSoul", []));
   if (!exported.ok) return;
-  // A nara that cannot run still has its soul saved.
-  const userData = await page.client.ask("exportUserData", []);
+  // If the user data cannot be exported, for example because the nara is not running, the soul is
+  // saved alone.
+  const userData = await page.client.request("exportUserData", []);
   const lines = [exported.value.soul, ...(userData.ok ? [userData.value] : [])];
   const file = soulFileName(exported.value.name);
   downloadFile(file, new Blob([`${lines.join("\n")}\n`], { type: "text/plain" }));
   const { downloaded, onlySoul } = page.catalogue.backup;
-  answer.show(userData.ok ? downloaded(file) : `${downloaded(file)} ${onlySoul}`);
+  feedback.show(userData.ok ? downloaded(file) : `${downloaded(file)} ${onlySoul}`);
 }
 
-/** Tens of thousands of long letters fit. */
-export const largestSoulFileBytes = 64 * 2 ** 20;
+/** The size limit for a backup file, which is enough for tens of thousands of long letters. */
+export const maxSoulFileBytes = 64 * 2 ** 20;
 
 export const soulFileName = (name: string): string => `${name}.soul.txt`;
 
 export interface BackupFile {
   readonly soul: string;
-  /** "" stands for the name that the soul generates. */
+  /** The nara's name, or "" to use the name that is generated from the soul. */
   readonly name: string;
   readonly userData?: string | undefined;
 }
@@ -39,17 +41,21 @@ export interface BackupFile {
 export const readSoulFile = (fileName: string, text: string): BackupFile => ({
   soul: text.trim().split(/\s/, 1)[0] ?? "",
   userData: text.trim().replace(/^\S*\s*/, "") || undefined,
-  // Browsers add " (1)" to a second download.
+  // Browsers append " (1)" to the name of a file that is downloaded again.
   name: /^([a-z0-9][a-z0-9-]{0,62})\.soul(?: ?\(\d+\))?\.txt$/.exec(fileName)?.[1] ?? "",
 });
 
-/** The naras that were replaced in the last day, the newest one first. */
+/**
+ * Fetches the replaced naras that can still be restored in this browser, newest first. A nara
+ * expires one day after it was replaced. The exception is a nara that was replaced because the app
+ * moved to another domain, which never expires.
+ */
 export const fetchReplacedNaras = (
   client: NaraClient,
 ): Resource<CommandResults["listReplacedNaras"]> => {
   const [replaced] = createResource(async () => {
-    const answer = await client.ask("listReplacedNaras", []);
-    return answer.ok ? answer.value : [];
+    const result = await client.request("listReplacedNaras", []);
+    return result.ok ? result.value : [];
   });
   return replaced;
 };

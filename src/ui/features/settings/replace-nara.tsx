@@ -1,58 +1,61 @@
 /**
- * Replaces the nara with one from a backup or with a new one, and offers the way back for a day.
- *
- * A backup is a file with a soul and its user data. Restoring one first shows whose it is, and warns.
+ * Forms that replace the current nara, either from a backup (a file with a soul and its user data)
+ * or with a new nara. A replaced nara can be restored for one day.
  */
 
 import { createSignal, For, onMount, Show } from "solid-js";
 import type { CommandResults } from "../../../worker/protocol.ts";
 import { useViews } from "../../base/navigation.tsx";
 import { usePage, useTexts } from "../../base/page-context.ts";
-import { Answer, createAnswer } from "../../components/answer.tsx";
 import { TextField } from "../../components/controls.tsx";
 import { Creature } from "../../components/creature.tsx";
+import { createFeedback, Feedback } from "../../components/feedback.tsx";
 import { FriendsStayWarning, NoteLossWarning } from "../notebook/data-loss-warnings.tsx";
 import {
   type BackupFile,
   fetchReplacedNaras,
-  largestSoulFileBytes,
+  maxSoulFileBytes,
   readSoulFile,
   saveBackup,
 } from "./backups.ts";
 import { nameError } from "./settings-input.ts";
 
 interface ImportSoulProps {
-  /** Name of the nara that the import replaces; "" for none. */
-  readonly presentName: string;
+  /** The name of the nara that the import replaces, or "" if there is none. */
+  readonly currentName: string;
   readonly onDone?: () => void;
 }
 
+/**
+ * Restores a backup. Before importing, the form shows which nara the backup contains, and warns
+ * about what would be replaced.
+ */
 export const ImportSoul = (props: ImportSoulProps) => {
   const page = usePage();
   const texts = useTexts("backup");
   const [entered, setEntered] = createSignal<BackupFile>({ soul: "", name: "" });
   const [found, setFound] = createSignal<CommandResults["inspectSoul"]>();
-  const answer = createAnswer();
-  const edit = (some: Partial<BackupFile>): void => {
-    setEntered({ ...entered(), ...some });
+  const feedback = createFeedback();
+  const edit = (changes: Partial<BackupFile>): void => {
+    setEntered({ ...entered(), ...changes });
     setFound(undefined);
   };
   const isNothingNew = () => found()?.same === true && entered().userData === undefined;
   const inspect = async (event?: SubmitEvent): Promise<void> => {
     event?.preventDefault();
-    if (entered().soul.trim() === "") return answer.show(texts.nothingChosen);
-    const result = await answer.ask("inspectSoul", [entered()]);
+    if (entered().soul.trim() === "") return feedback.show(texts.nothingChosen);
+    const result = await feedback.request("inspectSoul", [entered()]);
     if (result.ok) setFound(result.value);
   };
   const readFile = async (file: File | undefined): Promise<void> => {
     if (file === undefined) return;
-    if (file.size > largestSoulFileBytes) return answer.show(texts.tooLarge);
+    if (file.size > maxSoulFileBytes) return feedback.show(texts.tooLarge);
     edit(readSoulFile(file.name, await file.text()));
     await inspect();
   };
   const restore = async (): Promise<void> => {
     page.flags.set("name-asked", true);
-    if ((await answer.ask("importSoul", [entered()])).ok) props.onDone?.();
+    if ((await feedback.request("importSoul", [entered()])).ok) props.onDone?.();
   };
   return (
     <form onSubmit={inspect}>
@@ -79,59 +82,63 @@ export const ImportSoul = (props: ImportSoulProps) => {
       <Show when={found()}>
         {(nara) => (
           <div class="found">
-            <Creature looks={nara()} />
+            <Creature appearance={nara()} />
             <p role="status">
               {isNothingNew() ? texts.same : texts.whose(nara().name)}{" "}
               {nara().bondValid || texts.brokenBond}
             </p>
             <Show when={!isNothingNew()}>
-              <Show when={props.presentName !== "" && !nara().same}>
-                <p class="notice">{texts.replaces(props.presentName)}</p>
+              <Show when={props.currentName !== "" && !nara().same}>
+                <p class="notice">{texts.replaces(props.currentName)}</p>
                 <NoteLossWarning />
                 <FriendsStayWarning />
-                <button type="button" class="primary" onClick={() => void saveBackup(page, answer)}>
-                  {texts.savePresent(props.presentName)}
+                <button
+                  type="button"
+                  class="primary"
+                  onClick={() => void saveBackup(page, feedback)}
+                >
+                  {texts.savePresent(props.currentName)}
                 </button>
               </Show>
-              <button type="button" class="danger" disabled={answer.busy()} onClick={restore}>
+              <button type="button" class="danger" disabled={feedback.busy()} onClick={restore}>
                 {texts.confirm(nara().name)}
               </button>
             </Show>
           </div>
         )}
       </Show>
-      <Answer answer={answer} />
+      <Feedback feedback={feedback} />
     </form>
   );
 };
 
 /**
- * Starts over under a new name, and offers the way back to naras that were replaced in the last day.
- * The body, the character and the key follow from the name, so all of them change.
+ * Replaces the current nara with a new nara under a name that the user chooses, after showing a
+ * preview. The appearance, the personality and the key derive from the name, so all of them change.
  */
 export const StartOver = () => {
   const { flags } = usePage();
   const { open } = useViews();
   const texts = useTexts("name");
   const [name, setName] = createSignal("");
-  const [trouble, setTrouble] = createSignal<string>();
+  const [error, setError] = createSignal<string>();
   const [next, setNext] = createSignal<CommandResults["previewRename"]>();
-  const answer = createAnswer();
+  const feedback = createFeedback();
   const edit = (typed: string): void => {
     setName(typed);
-    setTrouble(undefined);
+    setError(undefined);
     setNext(undefined);
   };
   const preview = async (event: SubmitEvent): Promise<void> => {
     event.preventDefault();
-    if (setTrouble(nameError(texts, name())) !== undefined) return;
-    const result = await answer.ask("previewRename", [name()]);
+    if (setError(nameError(texts, name())) !== undefined) return;
+    const result = await feedback.request("previewRename", [name()]);
     if (result.ok) setNext(result.value);
   };
   const startOver = async (): Promise<void> => {
-    // The home page shows the birth of the new body.
+    // Make the home page play the birth animation for the new nara.
     flags.set("birth-shown", false);
-    const result = await answer.ask("rename", [name()]);
+    const result = await feedback.request("rename", [name()]);
     if (!result.ok) return void flags.set("birth-shown", true);
     open("home");
   };
@@ -144,21 +151,21 @@ export const StartOver = () => {
         value={name()}
         onInput={edit}
         hint={texts.newNameHint}
-        trouble={trouble()}
+        error={error()}
       >
         <button type="submit">{texts.preview}</button>
       </TextField>
       <Show when={next()}>
         {(after) => (
           <div class="found" ref={(box) => onMount(() => box.scrollIntoView({ block: "nearest" }))}>
-            <Creature looks={after()} />
+            <Creature appearance={after()} />
             <p>{texts.undoHint}</p>
             <NoteLossWarning />
             <FriendsStayWarning />
             <button
               type="button"
               class="danger"
-              disabled={answer.busy() || after().same}
+              disabled={feedback.busy() || after().same}
               onClick={startOver}
             >
               {texts.startOverAs(after().name)}
@@ -166,19 +173,22 @@ export const StartOver = () => {
           </div>
         )}
       </Show>
-      <Answer answer={answer} />
+      <Feedback feedback={feedback} />
     </form>
   );
 };
 
+/**
+ * Lists the replaced naras, each with a button that restores it. Renders nothing if there are none.
+ */
 export const ReplacedNaras = (props: { readonly onDone?: () => void }) => {
   const { client, now } = usePage();
   const texts = useTexts("name");
   const { timeAgo } = useTexts("common");
   const replaced = fetchReplacedNaras(client);
-  const answer = createAnswer();
+  const feedback = createFeedback();
   const bringBack = async (id: string): Promise<void> => {
-    if ((await answer.ask("bringBackReplaced", [id])).ok) props.onDone?.();
+    if ((await feedback.request("bringBackReplaced", [id])).ok) props.onDone?.();
   };
   return (
     <Show when={replaced()?.length}>
@@ -191,9 +201,9 @@ export const ReplacedNaras = (props: { readonly onDone?: () => void }) => {
         <For each={replaced()}>
           {(nara) => (
             <p class="replaced">
-              <Creature looks={nara} asleep />
+              <Creature appearance={nara} asleep />
               <span>
-                <button type="button" disabled={answer.busy()} onClick={() => bringBack(nara.id)}>
+                <button type="button" disabled={feedback.busy()} onClick={() => bringBack(nara.id)}>
                   {texts.bringBack(nara.name)}
                 </button>
                 <small>
@@ -205,7 +215,7 @@ export const ReplacedNaras = (props: { readonly onDone?: () => void }) => {
             </p>
           )}
         </For>
-        <Answer answer={answer} />
+        <Feedback feedback={feedback} />
       </section>
     </Show>
   );

@@ -9,7 +9,7 @@ test("times of day are parsed and formatted", () => {
     expect(parseMinute(typed)).toBeUndefined();
 });
 
-test("a bad name is refused with the reason", () => {
+test("an invalid name is rejected with a reason", () => {
   expect(nameError(texts, "noisy-bear-189")).toBeUndefined();
   expect(nameError(texts, "0")).toBeUndefined();
   expect(nameError(texts, "")).toBeDefined();

@@ -5,11 +5,14 @@
 
 import type { Catalogue } from "../../../locales/catalogue.ts";
 
-/** `07:05` for 425. */
+/** Formats minutes since midnight as `HH:MM`, for example 425 as `07:05`. */
 export const formatMinute = (minute: number): string =>
   [Math.floor(minute / 60), minute % 60].map((part) => String(part).padStart(2, "0")).join(":");
 
-/** Undefined if the text is not a time of day. */
+/**
+ * Parses `HH:MM` or `HH:MM:SS` into minutes since midnight. Returns undefined if the text is not a
+ * time of day.
+ */
 export function parseMinute(typed: string): number | undefined {
   const [, hour, minute] = /^(\d\d):(\d\d)(?::\d\d)?$/.exec(typed) ?? [];
   const minutes = Number(hour) * 60 + Number(minute);
@@ -18,7 +21,10 @@ export function parseMinute(typed: string): number | undefined {
 
 const maxNameCharacters = 63;
 
-/** Undefined for a good name. */
+/**
+ * Validates the name for a new nara. Returns a user-facing error message, or undefined if the name
+ * is valid.
+ */
 export const nameError = (texts: Catalogue["name"], name: string): string | undefined => {
   if (name === "") return texts.badName.empty;
   if (name.length > maxNameCharacters) return texts.tooLong(maxNameCharacters);

@@ -1,4 +1,7 @@
-/** The everyday settings, on one page. Rare steps are folded. Technical settings are under the hood. */
+/**
+ * The Settings dialog. Rarely used actions are in collapsed sections. Technical settings are not
+ * here, but in the inspector (features/under-the-hood).
+ */
 import { useSearchParams } from "@solidjs/router";
 import { createEffect, createMemo, createSignal, For, on, Show } from "solid-js";
 import { languages } from "../../../locales/catalogue.ts";
@@ -10,7 +13,6 @@ import { blockedName } from "../../base/friend-names.ts";
 import { useViews } from "../../base/navigation.tsx";
 import { useNotifications } from "../../base/notifications.ts";
 import { storeLanguage, usePage, useTexts } from "../../base/page-context.ts";
-import { Answer, type CommandAnswer, createAnswer } from "../../components/answer.tsx";
 import {
   Confirmation,
   createSettingChanges,
@@ -20,6 +22,7 @@ import {
   Toggle,
 } from "../../components/controls.tsx";
 import { Face } from "../../components/creature.tsx";
+import { type CommandFeedback, createFeedback, Feedback } from "../../components/feedback.tsx";
 import { Dialog } from "../../components/layout.tsx";
 import { hiddenWords } from "../../components/nara-name.tsx";
 import { AddDevice, RecoveryOptions } from "../devices/recovery-options.tsx";
@@ -31,27 +34,30 @@ import { DeleteNara, SignOut } from "./sign-out.tsx";
 import { StorageNotice } from "./storage-notice.tsx";
 import "../moderation/moderation.css";
 
-/** With `?backup` in the address, the button for the backup has the focus. */
+/**
+ * Renders the dialog. If the URL has the query parameter `backup`, the backup button gets the
+ * focus.
+ */
 export const Settings = () => {
   const page = usePage();
   const texts = useTexts("settings");
   const devices = useTexts("devices");
   const { open } = useViews();
   const [search] = useSearchParams();
-  const backup = createAnswer();
+  const backup = createFeedback();
   return (
     <Dialog id="settings" class="settings" title={texts.title}>
       <StorageNotice />
       <ReplacedNaras onDone={() => open("home")} />
       <Nickname />
-      <Manners />
+      <Preferences />
       <BlockedNaras />
       <ThisDevice />
       <SyncSettings />
       <section class="group">
-        <h3>{texts.keeping}</h3>
+        <h3>{texts.backupAndDevices}</h3>
         <div class="stack">
-          <p class="help">{texts.whyBackup}</p>
+          <p class="help">{texts.backupWarning}</p>
           <div class="buttons">
             <button
               type="button"
@@ -61,7 +67,7 @@ export const Settings = () => {
             >
               {texts.saveBackup}
             </button>
-            <Answer answer={backup} />
+            <Feedback feedback={backup} />
           </div>
         </div>
         <Show when={hasServer}>
@@ -93,18 +99,19 @@ const Nickname = () => {
   const { client } = usePage();
   const texts = useTexts("settings");
   const { tooLong } = useTexts("name");
-  const { answer, setPreferences } = createSettingChanges();
+  const { feedback, setPreferences } = createSettingChanges();
   const saved = createMemo(() => client.view.preferences.nickname);
   const [typed, setTyped] = createSignal(saved());
   const isTooLong = (): boolean => excessCharacters(cleanText(typed()), nicknameLimit) > 0;
-  // A nara that comes back brings its own nickname.
+  // Reset the field when the saved nickname changes, for example after another nara has been
+  // restored.
   createEffect(on(saved, setTyped));
   const submit = async (event: SubmitEvent): Promise<void> => {
     event.preventDefault();
-    answer.show("");
+    feedback.show("");
     if (isTooLong() || !(await setPreferences({ nickname: typed() }))) return;
     setTyped(saved());
-    answer.show(client.storage() === "working" ? texts.saved : texts.notSaved);
+    feedback.show(client.storage() === "working" ? texts.saved : texts.notSaved);
   };
   return (
     <form onSubmit={submit}>
@@ -113,50 +120,50 @@ const Nickname = () => {
         value={typed()}
         onInput={setTyped}
         hint={texts.nicknameHint}
-        trouble={isTooLong() ? tooLong(nicknameLimit.characters) : undefined}
+        error={isTooLong() ? tooLong(nicknameLimit.characters) : undefined}
       >
         <button type="submit">{useTexts("common").save}</button>
       </TextField>
-      <Answer answer={answer} />
+      <Feedback feedback={feedback} />
     </form>
   );
 };
 
-/** The first suggestion for quiet hours. */
+/** The default for quiet hours, in minutes since midnight. */
 const night = { fromMinute: 22 * 60, toMinute: 7 * 60 };
 
-const Manners = () => {
+const Preferences = () => {
   const { client } = usePage();
   const texts = useTexts("settings");
-  const { answer, setPreferences } = createSettingChanges();
-  const manners = () => client.view.preferences;
-  // What is typed can be invalid, so it may differ from what is saved.
+  const { feedback, setPreferences } = createSettingChanges();
+  const preferences = () => client.view.preferences;
+  // Hold the entered hours in a separate signal, because an invalid entry is shown but not saved.
   const [hours, setHours] = createSignal(night);
-  createEffect(() => setHours({ ...(manners().quietHours ?? night) }));
+  createEffect(() => setHours({ ...(preferences().quietHours ?? night) }));
   const changeTime = (end: keyof typeof night, typed: string): void => {
     const quietHours = setHours({ ...hours(), [end]: parseMinute(typed) ?? hours()[end] });
-    if (quietHours.fromMinute === quietHours.toMinute) answer.show(texts.sameTimes);
+    if (quietHours.fromMinute === quietHours.toMinute) feedback.show(texts.sameTimes);
     else void setPreferences({ quietHours });
   };
   const toggleQuietHours = (isOn: boolean) => setPreferences({ quietHours: isOn ? night : null });
   return (
     <section class="group">
-      <h3>{texts.manners}</h3>
+      <h3>{texts.preferences}</h3>
       <For each={["teasesOthers", "followsTrends"] as const}>
-        {(manner) => (
+        {(preference) => (
           <Toggle
-            {...texts[manner]}
-            isOn={manners()[manner]}
-            onChange={(isOn) => setPreferences({ [manner]: isOn })}
+            {...texts[preference]}
+            isOn={preferences()[preference]}
+            onChange={(isOn) => setPreferences({ [preference]: isOn })}
           />
         )}
       </For>
       <Toggle
         {...texts.quietHours}
-        isOn={manners().quietHours !== null}
+        isOn={preferences().quietHours !== null}
         onChange={toggleQuietHours}
       />
-      <Show when={manners().quietHours !== null}>
+      <Show when={preferences().quietHours !== null}>
         <For each={["fromMinute", "toMinute"] as const}>
           {(end) => (
             <label class="setting">
@@ -170,23 +177,26 @@ const Manners = () => {
           )}
         </For>
       </Show>
-      <Answer answer={answer} />
+      <Feedback feedback={feedback} />
     </section>
   );
 };
 
-/** These belong to the browser, and are not synced. */
+/** The settings that are stored only in this browser, and are not synced. */
 const ThisDevice = () => {
   const { flags, catalogue, values } = usePage();
   const texts = useTexts("settings");
-  const answer = createAnswer();
+  const feedback = createFeedback();
   const offered = (["without-eyes", "sound", "vibration"] as const).filter(
     (flag) => flag !== "vibration" || "vibrate" in navigator,
   );
-  /** A page has one language as long as it is open (docs/explanation/texts.md). */
+  /**
+   * Stores the language and reloads, because the language is fixed for the lifetime of a page
+   * (docs/explanation/texts.md).
+   */
   const chooseLanguage = (chosen: Language): void => {
     if (storeLanguage(values, chosen)) location.reload();
-    else answer.show(texts.languageNotStored);
+    else feedback.show(texts.languageNotStored);
   };
   return (
     <section class="group">
@@ -198,23 +208,23 @@ const ThisDevice = () => {
         chosen={catalogue.language}
         onChoose={chooseLanguage}
       />
-      <NotificationSwitch answer={answer} />
+      <NotificationSwitch feedback={feedback} />
       <For each={offered}>
         {(flag) => (
           <Toggle
             {...texts[flag]}
             isOn={flags.has(flag)}
-            onChange={(on) => answer.show(flags.set(flag, on) ? "" : texts.notSaved)}
+            onChange={(on) => feedback.show(flags.set(flag, on) ? "" : texts.notSaved)}
           />
         )}
       </For>
-      <Answer answer={answer} />
+      <Feedback feedback={feedback} />
     </section>
   );
 };
 
-/** The switch for notifications, or the reason why there are none. */
-const NotificationSwitch = (props: { readonly answer: CommandAnswer }) => {
+/** The toggle for push notifications, or the reason why they are unavailable. */
+const NotificationSwitch = (props: { readonly feedback: CommandFeedback }) => {
   const texts = useTexts("notifications");
   const { isOn, isOverQuota, obstacle, turnOn, turnOff } = useNotifications();
   return (
@@ -225,7 +235,7 @@ const NotificationSwitch = (props: { readonly answer: CommandAnswer }) => {
           label={texts.label}
           meaning={isOverQuota() ? texts.overQuota : texts.meaning}
           isOn={isOn()}
-          onChange={(on) => props.answer.waitFor(on ? turnOn() : turnOff())}
+          onChange={(on) => props.feedback.waitFor(on ? turnOn() : turnOff())}
         />
       }
     >
@@ -240,24 +250,27 @@ const NotificationSwitch = (props: { readonly answer: CommandAnswer }) => {
   );
 };
 
-/** The state of the server's encrypted copy, and the switch that turns sync on or off for all devices. */
+/**
+ * Shows the status of sync, which stores an encrypted copy of the user data on the server. The
+ * toggle turns sync on or off for all of the user's devices.
+ */
 const SyncSettings = () => {
   const { client, now } = usePage();
   const texts = useTexts("sync");
   const { timeAgo } = useTexts("common");
-  const answer = createAnswer();
+  const feedback = createFeedback();
   const [isConfirming, setConfirming] = createSignal(false);
   let section!: HTMLElement;
 
   const status = (): string => {
     const { state, isEnabled, syncedAtMs = now() } = client.view.sync;
     if (state === "unsupported") return texts.states.unsupported;
-    // The state lags behind the switch until the server has responded.
+    // `state` lags behind `isEnabled` until the server has responded.
     if (!isEnabled) return state === "off" ? texts.states.off : texts.deleting;
     if (state === "synced") return texts.synced(timeAgo(now(), Math.min(now(), syncedAtMs)));
     return texts.states[state === "off" ? "syncing" : state];
   };
-  const setEnabled = (isEnabled: boolean) => answer.ask("setSyncEnabled", [isEnabled]);
+  const setEnabled = (isEnabled: boolean) => feedback.request("setSyncEnabled", [isEnabled]);
   const stopConfirming = (): void => {
     setConfirming(false);
     section.querySelector("input")?.focus();
@@ -287,16 +300,16 @@ const SyncSettings = () => {
           />
         </Show>
       </div>
-      <Answer answer={answer} />
+      <Feedback feedback={feedback} />
     </section>
   );
 };
 
-/** All blocked naras, also those that my nara has forgotten. */
+/** Lists all blocked naras, including those that are no longer neighbours. */
 const BlockedNaras = () => {
   const { client } = usePage();
   const texts = useTexts("friendship");
-  const answer = createAnswer();
+  const feedback = createFeedback();
   return (
     <Show when={client.view.friends.blocked.length > 0}>
       <section class="group" aria-label={texts.blocked}>
@@ -304,11 +317,11 @@ const BlockedNaras = () => {
         <For each={client.view.friends.blocked}>
           {(nara) => (
             <div class="setting blocked-nara">
-              <Face name={nara.name} looks={nara.card} size={36} />
+              <Face name={nara.name} appearance={nara.card} size={36} />
               <span translate="no">{blockedName(nara)}</span>
               <button
                 type="button"
-                onClick={() => void answer.ask("block", [nara.key, nara.name, false])}
+                onClick={() => void feedback.request("block", [nara.key, nara.name, false])}
               >
                 {texts.unblock}
                 {hiddenWords(` ${blockedName(nara)}`)}
@@ -316,7 +329,7 @@ const BlockedNaras = () => {
             </div>
           )}
         </For>
-        <Answer answer={answer} />
+        <Feedback feedback={feedback} />
       </section>
     </Show>
   );

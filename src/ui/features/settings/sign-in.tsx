@@ -1,16 +1,20 @@
-/** "I already have a nara": finds it by a passkey, a recovery link, another device or a backup file. */
+/**
+ * Signs in to an existing nara with a passkey, a recovery link, a one-time link code from another
+ * device, or a backup file. The same dialog lets the user adopt a guest, which is the nara that an
+ * embed on another website created for the user.
+ */
 
 import { createResource, createSignal, Match, onCleanup, onMount, Show, Switch } from "solid-js";
-import type { Outcome } from "../../../nara/base/outcome.ts";
+import type { Result } from "../../../nara/base/result.ts";
 import { hasServer } from "../../../worker/base/own-server.ts";
 import { isEmptyNewborn } from "../../../worker/protocol.ts";
-import { addressOfFrame, followNews } from "../../base/embedding.ts";
+import { iframePathOf, subscribeToNara } from "../../base/embedding.ts";
 import { hasSecretInAddress, isKeepAddress, useViews } from "../../base/navigation.tsx";
 import { usePage, useTexts } from "../../base/page-context.ts";
 import { listen } from "../../base/scoped.ts";
-import { Answer, type CommandAnswer, createAnswer } from "../../components/answer.tsx";
 import { Fold, GuardedButton, TextField } from "../../components/controls.tsx";
 import { Creature } from "../../components/creature.tsx";
+import { type CommandFeedback, createFeedback, Feedback } from "../../components/feedback.tsx";
 import { Dialog } from "../../components/layout.tsx";
 import { CodeForm, EnterOrShowCode, ShownCode } from "../devices/codes.tsx";
 import {
@@ -27,54 +31,65 @@ import { FriendsStayWarning, NoteLossWarning } from "../notebook/data-loss-warni
 import { ImportSoul } from "./replace-nara.tsx";
 
 interface SignInProps {
-  /** The nara is probably in another browser of this device, which cannot scan its own screen. */
+  /**
+   * Set if the nara is probably in another browser on this device. The code field is then shown
+   * first, because a device cannot scan its own screen.
+   */
   readonly isOnSameDevice?: boolean;
   readonly onDone?: () => void;
 }
 
-/** The other device sends its soul before it shows a code. An embed sends it while this page opens. */
+/**
+ * How long to poll the server for the soul after a code was entered. A short time suffices: another
+ * device uploads the soul before it shows the code, and an embed uploads the soul while this page
+ * opens.
+ */
 const codeTimeoutMs = 10_000;
 
 export const SignIn = (props: SignInProps) => {
   const page = usePage();
-  const { signIn: texts, kept, errors } = useTexts("devices");
-  const isKeptGuest = isKeepAddress();
+  const { signIn: texts, adoption, errors } = useTexts("devices");
+  const isAdoptingGuest = isKeepAddress();
   const [found, setFound] = createSignal<UnwrappedNara>();
   const [hasPasskeySupport] = createResource(canUsePasskeys);
-  const answer = createAnswer();
+  const feedback = createFeedback();
   const onDone = (): void => props.onDone?.();
 
   const search = async (
-    status: CommandAnswer,
-    result: Promise<Outcome<UnwrappedNara>>,
+    status: CommandFeedback,
+    result: Promise<Result<UnwrappedNara>>,
   ): Promise<void> => {
     const nara = await status.waitFor(result, texts.looking);
     if (nara.ok) setFound(nara.value);
   };
-  const findByPasskey = async (): Promise<Outcome<UnwrappedNara>> => {
+  const findByPasskey = async (): Promise<Result<UnwrappedNara>> => {
     const key = await readPasskey(errors);
     return key.ok ? recoverSoul(page, key.value) : key;
   };
-  /** @param secret a recovery key or a link code, possibly at the end of a link */
-  const findBySecret = async (secret: string): Promise<Outcome<UnwrappedNara>> => {
+  /**
+   * Fetches the nara that a secret unlocks.
+   * @param secret a recovery key or a link code, possibly as the fragment of a link
+   */
+  const findBySecret = async (secret: string): Promise<Result<UnwrappedNara>> => {
     const [key, code] = [parseRecoveryKey(secret), parseLinkCode(secret)];
     if (key !== undefined) return recoverSoul(page, key);
-    if (code === undefined) return { ok: false, refusal: errors.badLink };
-    const refusal = isKeptGuest ? kept.nothingThere : errors.unknownCode(location.host);
+    if (code === undefined) return { ok: false, error: errors.badLink };
+    const error = isAdoptingGuest ? adoption.nothingThere : errors.unknownCode(location.host);
     return (
-      (await receiveSoul(page, code, AbortSignal.timeout(codeTimeoutMs))) ?? { ok: false, refusal }
+      (await receiveSoul(page, code, AbortSignal.timeout(codeTimeoutMs))) ?? { ok: false, error }
     );
   };
   const readAddress = (): void => {
-    if (hasSecretInAddress()) void search(answer, takeSecretFromAddress().then(findBySecret));
-    else if (isKeptGuest) answer.show(kept.nothingThere);
+    if (hasSecretInAddress()) void search(feedback, takeSecretFromAddress().then(findBySecret));
+    else if (isAdoptingGuest) feedback.show(adoption.nothingThere);
   };
   onMount(readAddress);
-  // A link that is pasted into the address bar of this view does not reload the page.
+  // Pasting a sign-in link into the address bar changes only the fragment, and does not reload the
+  // page.
   listen(window, "hashchange", readAddress);
 
   const EnterLink = () => {
-    const status = createAnswer();
+    const status = createFeedback();
     const [typed, setTyped] = createSignal("");
     const submit = (event: SubmitEvent): void => {
       event.preventDefault();
@@ -87,42 +102,42 @@ export const SignIn = (props: SignInProps) => {
             {texts.continue}
           </button>
         </TextField>
-        <Answer answer={status} />
+        <Feedback feedback={status} />
       </form>
     );
   };
   const EnterCode = () => {
-    const status = createAnswer();
+    const status = createFeedback();
     return (
       <CodeForm
         button={texts.continue}
-        answer={status}
+        feedback={status}
         onCode={(code) => void search(status, findBySecret(code))}
       />
     );
   };
   const ShowCode = () => {
-    const status = createAnswer();
+    const status = createFeedback();
     const code = newLinkCode();
     const closed = new AbortController();
     onCleanup(() => closed.abort());
     onMount(async () => {
       const nara = await receiveSoul(page, code, closed.signal);
       if (nara?.ok) setFound(nara.value);
-      else if (nara !== undefined) status.show(nara.refusal);
+      else if (nara !== undefined) status.show(nara.error);
     });
     return (
       <>
         <ShownCode code={code} scanned={code}>
           {texts.enterThere}
         </ShownCode>
-        <Answer answer={status} />
+        <Feedback feedback={status} />
       </>
     );
   };
   const Restore = () => (
     <ImportSoul
-      presentName={page.client.host().status === "running" ? page.client.view.me.name : ""}
+      currentName={page.client.host().status === "running" ? page.client.view.me.name : ""}
       onDone={onDone}
     />
   );
@@ -133,7 +148,7 @@ export const SignIn = (props: SignInProps) => {
         {(nara) => (
           <ConfirmNara
             nara={nara}
-            isKeptGuest={isKeptGuest}
+            isAdoptingGuest={isAdoptingGuest}
             onDone={onDone}
             onCancel={() => {
               setFound(undefined);
@@ -142,8 +157,8 @@ export const SignIn = (props: SignInProps) => {
           />
         )}
       </Match>
-      <Match when={isKeptGuest}>
-        <Answer answer={answer} />
+      <Match when={isAdoptingGuest}>
+        <Feedback feedback={feedback} />
       </Match>
       <Match when={hasServer}>
         <Show when={props.isOnSameDevice}>
@@ -154,13 +169,13 @@ export const SignIn = (props: SignInProps) => {
           <button
             type="button"
             class="primary"
-            disabled={answer.busy()}
-            onClick={() => void search(answer, findByPasskey())}
+            disabled={feedback.busy()}
+            onClick={() => void search(feedback, findByPasskey())}
           >
             {texts.passkey}
           </button>
         </Show>
-        <Answer answer={answer} />
+        <Feedback feedback={feedback} />
         <div class="group">
           <Fold title={texts.link}>
             <EnterLink />
@@ -191,7 +206,7 @@ export const SignInSheet = () => {
   const texts = useTexts("devices");
   const { open } = useViews();
   return (
-    <Dialog id="sign-in" title={isKeepAddress() ? texts.kept.title : texts.signIn.title}>
+    <Dialog id="sign-in" title={isKeepAddress() ? texts.adoption.title : texts.signIn.title}>
       <SignIn onDone={() => open("home")} />
     </Dialog>
   );
@@ -199,19 +214,25 @@ export const SignInSheet = () => {
 
 interface ConfirmNaraProps {
   readonly nara: UnwrappedNara;
-  /** It is the guest of a website. */
-  readonly isKeptGuest: boolean;
+  /** Whether the nara is a guest from a website's embed. */
+  readonly isAdoptingGuest: boolean;
   readonly onDone: () => void;
   readonly onCancel: () => void;
 }
 
-/** Shows the nara that was found, and asks before using it. Any website can open a link to a nara of its own. */
-const ConfirmNara = ({ nara, isKeptGuest, onDone, onCancel }: ConfirmNaraProps) => {
+/**
+ * Shows the nara that was found, and asks for confirmation before signing in. The confirmation is
+ * required because any website can open a sign-in link to a nara that the website controls.
+ */
+const ConfirmNara = ({ nara, isAdoptingGuest, onDone, onCancel }: ConfirmNaraProps) => {
   const { client, flags } = usePage();
   const texts = useTexts("devices");
-  const question = isKeptGuest ? texts.kept : texts.found;
-  const answer = createAnswer();
-  /** Undefined if nothing is replaced, or only a newborn without user data. */
+  const prompt = isAdoptingGuest ? texts.adoption : texts.found;
+  const feedback = createFeedback();
+  /**
+   * Returns the name of the nara that signing in would replace. Returns undefined if there is none,
+   * or if it is a new nara without user data.
+   */
   const replacedName = (): string | undefined => {
     const host = client.host();
     if (nara.same) return undefined;
@@ -221,18 +242,18 @@ const ConfirmNara = ({ nara, isKeptGuest, onDone, onCancel }: ConfirmNaraProps) 
 
   const accept = async (): Promise<void> => {
     const { soul, name } = nara;
-    const command = isKeptGuest ? "importSoul" : "signIn";
+    const command = isAdoptingGuest ? "importSoul" : "signIn";
     flags.set("birth-shown", true);
-    flags.set("name-asked", !isKeptGuest);
-    if (!(await answer.ask(command, [{ soul, name }])).ok) return;
-    if (isKeptGuest) letServerRemember(name);
+    flags.set("name-asked", !isAdoptingGuest);
+    if (!(await feedback.request(command, [{ soul, name }])).ok) return;
+    if (isAdoptingGuest) letServerRemember(name);
     onDone();
   };
 
   return (
     <section class="found" aria-label={texts.found.title}>
-      <Creature looks={nara} />
-      <p role="status">{question.ready(nara.name)}</p>
+      <Creature appearance={nara} />
+      <p role="status">{prompt.ready(nara.name)}</p>
       <Show when={replacedName()}>
         {(name) => (
           <>
@@ -243,24 +264,26 @@ const ConfirmNara = ({ nara, isKeptGuest, onDone, onCancel }: ConfirmNaraProps) 
       </Show>
       <NoteLossWarning />
       <p class="buttons">
-        <GuardedButton isBusy={answer.busy()} onClick={() => void accept()}>
-          {question.accept(nara.name)}
+        <GuardedButton isBusy={feedback.busy()} onClick={() => void accept()}>
+          {prompt.accept(nara.name)}
         </GuardedButton>
         <button type="button" onClick={onCancel}>
           {texts.found.cancel}
         </button>
       </p>
-      <Answer answer={answer} />
+      <Feedback feedback={feedback} />
     </section>
   );
 };
 
 /**
- * The server remembers a nara across restarts only if somebody has asked about it. The website needs this:
- * it may ask weeks later whether its guest has moved (village/main.tsx).
+ * Makes the server persist an adopted nara, by subscribing to the nara's state until the server
+ * knows its appearance. Across restarts, the server remembers only naras that a client has
+ * requested. The website's embed needs this record, because it may check weeks later whether its
+ * guest was adopted (embed/village/main.tsx).
  */
 function letServerRemember(name: string): void {
-  const stop = followNews(addressOfFrame(name), (nara) => {
+  const stop = subscribeToNara(iframePathOf(name), (nara) => {
     if (nara !== null && nara.aura.primary !== "") stop();
   });
 }

@@ -1,11 +1,14 @@
-/** Removes the nara: from this device, or everywhere. */
+/**
+ * The controls for signing out, which removes the nara from this device, and for deleting the nara
+ * everywhere.
+ */
 import { createResource, createSignal, Show } from "solid-js";
-import type { Outcome } from "../../../nara/base/outcome.ts";
+import type { Result } from "../../../nara/base/result.ts";
 import { shortName } from "../../../shared/short-name.ts";
 import { linkWithSecret } from "../../base/navigation.tsx";
 import { usePage, useTexts } from "../../base/page-context.ts";
-import { Answer, createAnswer } from "../../components/answer.tsx";
 import { Toggle } from "../../components/controls.tsx";
+import { createFeedback, Feedback } from "../../components/feedback.tsx";
 import { ShownCode } from "../devices/codes.tsx";
 import { canSync } from "../devices/recovery-options.tsx";
 import { NoteLossWarning } from "../notebook/data-loss-warnings.tsx";
@@ -13,14 +16,19 @@ import { fetchReplacedNaras, saveBackup } from "./backups.ts";
 
 type Risk = "none" | "onlyCopy" | "unsynced" | "onlyLink" | "noWayBack" | "unknown";
 
-/** Removes the nara from this device. It syncs first, and warns about what could not be recovered. */
+/**
+ * Removes the nara from this device. First syncs the user data to the server, and warns if the nara
+ * or its data would be unrecoverable after signing out.
+ */
 export const SignOut = () => {
   const page = usePage();
   const { client } = page;
   const { signOut: texts, offer, recovery } = useTexts("devices");
-  const answer = createAnswer();
+  const feedback = createFeedback();
   const replaced = fetchReplacedNaras(client);
-  const [isSynced, { refetch }] = createResource(async () => (await client.ask("syncNow", [])).ok);
+  const [isSynced, { refetch }] = createResource(
+    async () => (await client.request("syncNow", [])).ok,
+  );
 
   const risk = (): Risk => {
     if (client.host().status !== "running") return "unknown";
@@ -28,20 +36,22 @@ export const SignOut = () => {
     if (!canSync(client) || sync.state === "empty") return "onlyCopy";
     if (!isSynced()) return "unsynced";
     if (recoveryKeys.passkeys > 0) return "none";
-    // The link exists once it has been shown, which does not mean that the user has saved it.
+    // A recovery link is created when it is first shown, so its existence does not prove that the
+    // user has saved it.
     return recoveryKeys.hasLink ? "onlyLink" : "noWayBack";
   };
   const [link] = createResource(
     () => risk() === "onlyLink",
     async () => {
-      const key = await answer.ask("addLinkKey", []);
+      const key = await feedback.request("addLinkKey", []);
       return key.ok ? linkWithSecret("signIn", key.value) : undefined;
     },
   );
-  const signOut = async (): Promise<Outcome<void>> => {
-    // Data may have changed since the user read the warning. A new risk needs a new confirmation.
+  const signOut = async (): Promise<Result<void>> => {
+    // Sync again, because data may have changed since the last sync. If this fails, do not sign
+    // out: the dialog now warns about unsynced data, and the user must confirm again.
     if (isSynced() && !(await refetch())) return { ok: true, value: undefined };
-    return client.ask("signOut", []);
+    return client.request("signOut", []);
   };
 
   return (
@@ -64,34 +74,34 @@ export const SignOut = () => {
         <NoteLossWarning />
         <p class="buttons">
           <Show when={risk() !== "none" && risk() !== "unknown"}>
-            <button type="button" onClick={() => void saveBackup(page, answer)}>
+            <button type="button" onClick={() => void saveBackup(page, feedback)}>
               {offer.saveBackup}
             </button>
           </Show>
           <button
             type="button"
             class="danger"
-            disabled={answer.busy()}
-            onClick={() => void answer.waitFor(signOut())}
+            disabled={feedback.busy()}
+            onClick={() => void feedback.waitFor(signOut())}
           >
             {risk() === "none" ? texts.title : texts.anyway}
           </button>
         </p>
       </Show>
-      <Answer answer={answer} />
+      <Feedback feedback={feedback} />
     </>
   );
 };
 
-/** "Delete my nara": says what will be lost, and erases the nara once the user has confirmed that. */
+/** Explains what deleting the nara destroys, and erases the nara once the user has confirmed. */
 export const DeleteNara = () => {
   const { client } = usePage();
   const { erase: texts, signOut } = useTexts("devices");
-  const answer = createAnswer();
+  const feedback = createFeedback();
   const replaced = fetchReplacedNaras(client);
   const [isConfirmed, setConfirmed] = createSignal(false);
   const name = (): string => client.view.preferences.nickname || shortName(client.view.me.name);
-  const hasServerCopy = (): boolean => client.view.friends.postOffice !== "none";
+  const hasServerCopy = (): boolean => client.view.friends.mailbox !== "none";
   return (
     <>
       <p>
@@ -108,13 +118,13 @@ export const DeleteNara = () => {
         <button
           type="button"
           class="danger"
-          disabled={!isConfirmed() || answer.busy()}
-          onClick={() => void answer.ask("erase", [], texts.deleting)}
+          disabled={!isConfirmed() || feedback.busy()}
+          onClick={() => void feedback.request("erase", [], texts.deleting)}
         >
           {texts.button(name())}
         </button>
       </p>
-      <Answer answer={answer} />
+      <Feedback feedback={feedback} />
     </>
   );
 };

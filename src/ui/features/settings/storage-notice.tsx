@@ -1,39 +1,42 @@
-/** Says why the nara is not stored, and offers what helps. The states are in src/worker/storage/storage.ts. */
+/**
+ * A notice that explains why the browser cannot store the nara, and offers to save a backup or to
+ * store the nara again. The storage states are defined in src/worker/storage/storage.ts.
+ */
 
 import { createSignal, Show } from "solid-js";
 import { LinkButton } from "../../base/navigation.tsx";
 import { usePage, useTexts } from "../../base/page-context.ts";
-import { Answer, createAnswer } from "../../components/answer.tsx";
+import { createFeedback, Feedback } from "../../components/feedback.tsx";
 import { saveBackup } from "./backups.ts";
 
 export const StorageNotice = () => {
   const page = usePage();
   const { client } = page;
   const texts = useTexts("storage");
-  const answer = createAnswer();
+  const feedback = createFeedback();
   const [dismissed, setDismissed] = createSignal<string>();
-  const trouble = () => {
+  const errorState = () => {
     const state = client.storage();
     return state === "working" || state === dismissed() ? undefined : state;
   };
   const storeAgain = async (): Promise<void> => {
     page.values.storeAgain();
-    await answer.ask("storeAgain", []);
+    await feedback.request("storeAgain", []);
   };
   return (
-    <Show when={trouble()}>
+    <Show when={errorState()}>
       {(state) => (
         <div class="notice" role="alert">
           <span>{texts[state()]}</span>{" "}
           <Show when={state() === "cleared"}>
             <LinkButton onClick={storeAgain}>{texts.storeAgain}</LinkButton>{" "}
           </Show>
-          <LinkButton onClick={() => saveBackup(page, answer)}>{texts.save}</LinkButton>{" "}
+          <LinkButton onClick={() => saveBackup(page, feedback)}>{texts.save}</LinkButton>{" "}
           <Show when={state() !== "cleared"}>
             <LinkButton onClick={() => setDismissed(state())}>{texts.notNow}</LinkButton>
           </Show>
-          <Show when={answer.text()}>
-            <Answer answer={answer} />
+          <Show when={feedback.text()}>
+            <Feedback feedback={feedback} />
           </Show>
         </div>
       )}

@@ -1,4 +1,9 @@
-/** What my nara believes of a nara, now or earlier: the events behind each belief, its checkpoints and their votes. */
+/**
+ * Sections of the inspector ("Under the hood") that show what the user's nara believes about a
+ * selected nara, now or at an earlier time. They also show the selected nara's checkpoints with
+ * their votes. A belief is a value derived from events, such as the online status, the number of
+ * restarts or the clout. Each belief is listed with the events that support it.
+ */
 
 import { createSignal, For, Show } from "solid-js";
 import type {
@@ -7,13 +12,14 @@ import type {
   NeighbourView,
   VoterView,
 } from "../../../nara/view/view.ts";
-import { askNara } from "../../base/ask-nara.ts";
 import { shortened } from "../../base/names.ts";
 import { usePage, useTexts } from "../../base/page-context.ts";
+import { createQuery } from "../../base/query.ts";
 import { minutesUntil } from "../../base/time.ts";
-import { Answer, createAnswer } from "../../components/answer.tsx";
 import { Fold, Select } from "../../components/controls.tsx";
+import { createFeedback, Feedback } from "../../components/feedback.tsx";
 import { Time } from "../../components/time.tsx";
+import { EventRow, QueryError, Section } from "./components.tsx";
 import {
   ballotStatus,
   beliefText,
@@ -26,22 +32,21 @@ import {
   voteText,
   waitText,
 } from "./descriptions.ts";
-import { EventRow, Section, Trouble } from "./parts.tsx";
 
 const hoursAgo = { now: 0, hour: 1, sixHours: 6, day: 24, week: 7 * 24 };
 type Moment = keyof typeof hoursAgo;
 
 interface BeliefsProps {
   readonly name: string;
-  /** Undefined if only events tell of it. */
+  /** Undefined if the nara is not a neighbour and is known only from events. */
   readonly neighbour: NeighbourView | undefined;
 }
 
 export const Beliefs = (props: BeliefsProps) => {
   const texts = useTexts("opinions");
   const [moment, setMoment] = createSignal<Moment>("now");
-  const answer = askNara("explainBeliefs", () => [props.name, hoursAgo[moment()] * 3_600_000], {
-    again() {
+  const query = createQuery("explainBeliefs", () => [props.name, hoursAgo[moment()] * 3_600_000], {
+    refetchOn() {
       const { online, restarts, firstSeenAtMs, lastRestartAtMs } = props.neighbour ?? {};
       return [online, restarts, firstSeenAtMs, lastRestartAtMs];
     },
@@ -49,17 +54,17 @@ export const Beliefs = (props: BeliefsProps) => {
   });
   return (
     <Section title={texts.title}>
-      <Trouble why={answer.trouble()} />
+      <QueryError error={query.error()} />
       <div class="group">
         <Select
           label={texts.moment}
           values={Object.keys(hoursAgo) as Moment[]}
-          labelOf={(one) => texts.moments[one]}
+          labelOf={(option) => texts.moments[option]}
           chosen={moment()}
           onChoose={setMoment}
         />
-        <For each={answer.value()}>
-          {(belief) => <Belief belief={belief} all={answer.value() ?? []} />}
+        <For each={query.value()}>
+          {(belief) => <Belief belief={belief} all={query.value() ?? []} />}
         </For>
       </div>
     </Section>
@@ -119,13 +124,13 @@ const Belief = (props: { readonly belief: BeliefView; readonly all: readonly Bel
 export const Checkpoints = (props: { readonly name: string }) => {
   const { client, now, catalogue } = usePage();
   const { checkpoints: texts, common, dates } = catalogue;
-  const answer = askNara("listCheckpoints", () => [props.name], {
-    again() {
+  const query = createQuery("listCheckpoints", () => [props.name], {
+    refetchOn() {
       const held = client.view.memory.kinds.find(({ kind }) => kind === "checkpoint")?.held;
       return [held, client.view.checkpoints.ballot?.outcome];
     },
   });
-  const chain = (): readonly CheckpointView[] => answer.value() ?? [];
+  const chain = (): readonly CheckpointView[] => query.value() ?? [];
   const Signer = (voter: VoterView) => (
     <li>
       ✓ <bdi translate="no">{voter.name || texts.unknownSigner}</bdi>{" "}
@@ -135,12 +140,12 @@ export const Checkpoints = (props: { readonly name: string }) => {
   );
   return (
     <Section title={texts.title} help={texts.introduction}>
-      <Trouble why={answer.trouble()} />
+      <QueryError error={query.error()} />
       <Show when={props.name === client.view.me.name}>
         <Ballot chain={chain()} />
       </Show>
-      <For each={client.view.checkpoints.answers.filter(({ subject }) => subject === props.name)}>
-        {(given) => <p>{ownVoteText(texts, given, common.timeAgo(now(), given.atMs))}.</p>}
+      <For each={client.view.checkpoints.castVotes.filter(({ subject }) => subject === props.name)}>
+        {(castVote) => <p>{ownVoteText(texts, castVote, common.timeAgo(now(), castVote.atMs))}.</p>}
       </For>
       <Show when={chain().length > 0} fallback={<p>{texts.noCheckpoints}</p>}>
         <ul class="group" aria-label={texts.chainList}>
@@ -151,7 +156,7 @@ export const Checkpoints = (props: { readonly name: string }) => {
                   title={
                     <span>
                       <Time atMs={checkpoint.asOfMs}>{dates.dateAndTime(checkpoint.asOfMs)}</Time>
-                      <small>{texts.figures(checkpoint.figures)}</small>
+                      <small>{texts.stats(checkpoint.stats)}</small>
                     </span>
                   }
                 >
@@ -172,36 +177,43 @@ export const Checkpoints = (props: { readonly name: string }) => {
   );
 };
 
-/** The vote about my nara. @param props.chain its checkpoints, the latest first */
+/**
+ * Shows the checkpoint vote about the user's nara, and a button to start one.
+ *
+ * @param props.chain the nara's checkpoints, newest first.
+ */
 const Ballot = (props: { readonly chain: readonly CheckpointView[] }) => {
   const { client, now } = usePage();
   const texts = useTexts("checkpoints");
-  const answer = createAnswer();
+  const feedback = createFeedback();
   const ballot = () => client.view.checkpoints.ballot;
   const isOpen = (): boolean => ballot()?.outcome === null;
   const minutesLeft = (atMs: number): number => minutesUntil(atMs, { now, client });
-  /** After the first vote, the page no longer shows the wait that follows a start. */
+  /**
+   * Returns when the nara started, from which `waitText` estimates the wait until the first vote.
+   * Returns 0 once a vote has been held, which hides that estimate.
+   */
   const startAtMs = (): number => (ballot() === null ? client.view.me.lastStartAtMs : 0);
   return (
     <>
       <div class="buttons">
         <button
           type="button"
-          disabled={answer.busy() || isOpen() || minutesLeft(nextVoteAtMs(props.chain)) > 0}
-          onClick={() => answer.ask("proposeCheckpoint", [])}
+          disabled={feedback.busy() || isOpen() || minutesLeft(nextVoteAtMs(props.chain)) > 0}
+          onClick={() => feedback.request("proposeCheckpoint", [])}
         >
-          {texts.ask}
+          {texts.request}
         </button>
         <span class="help">
           {isOpen() || waitText(texts, props.chain, startAtMs(), minutesLeft)}
         </span>
-        <Answer answer={answer} />
+        <Feedback feedback={feedback} />
       </div>
       <Show when={ballot()}>
         {(open) => (
           <>
             <p>
-              {texts.proposed(texts.figures(open().proposed))}{" "}
+              {texts.proposed(texts.stats(open().proposed))}{" "}
               <strong role="status">{ballotStatus(texts, open())}</strong>{" "}
               {timeLeft(texts, open(), now())}
             </p>

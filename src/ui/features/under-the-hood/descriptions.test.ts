@@ -20,7 +20,7 @@ import {
   awakeDays,
   ballotStatus,
   beliefText,
-  importRefusals,
+  countImportRejections,
   isInFavour,
   legendOf,
   ownVoteText,
@@ -35,20 +35,25 @@ import {
   webApiUrl,
 } from "./descriptions.ts";
 
-const event = (parts: Partial<EventView>): EventView => ({
+const event = (overrides: Partial<EventView>): EventView => ({
   ...sampleEntry(0, "bob", 1e12),
-  ...{ signed: true, author: "bob", vouchers: [], arrival: undefined, effects: [], source: "{}" },
-  ...parts,
+  signed: true,
+  author: "bob",
+  vouchers: [],
+  arrival: undefined,
+  effects: [],
+  source: "{}",
+  ...overrides,
 });
 
-test("an event says who stands behind it", () => {
+test("names the signer of an event, or the peers that vouch for it", () => {
   expect(proofText(eventTexts, event({}))).toBe("Signed by bob and verified.");
   expect(proofText(eventTexts, event({ author: "" }))).toMatch(/Signed by several naras/);
   const hearsay = event({ signed: false, author: "", vouchers: ["ann", "eve"] });
   expect(proofText(eventTexts, hearsay)).toBe("Unsigned, relayed by ann and eve.");
 });
 
-test("an event says how it came", () => {
+test("describes how an event arrived", () => {
   expect(arrivalText(eventTexts, { path: "zine", from: "ann" })).toBe(
     "Received in a zine from ann.",
   );
@@ -56,7 +61,7 @@ test("an event says how it came", () => {
   expect(arrivalText(eventTexts, undefined)).toMatch(/Source unknown/);
 });
 
-test("fetching memories shows its progress, and afterwards its result", () => {
+test("shows the progress of fetching missed events, and then the result", () => {
   const lastRecovery = { eventCount: 12, sources: ["fox"] };
   const recoveryProgress = lastRecovery;
   const never = { recoveryProgress: null, lastRecovery: null };
@@ -77,16 +82,16 @@ test("an address without a port gets the port of the mesh", () => {
   expect(webApiUrl("10.9.0.7")).toBe("http://10.9.0.7:7433/narae.json");
 });
 
-test("invalid lines and refused events are counted together, the most frequent reason first", () => {
-  const told = importRefusals({
+test("counts invalid lines and rejected events together, the most frequent reason first", () => {
+  const counts = countImportRejections({
     lines: 20,
     events: 17,
     bad: { malformed: 1, unknown_kind: 2 },
     firstBad: [{ line: 3, reason: "malformed" }],
-    remembered: 4,
-    refused: { duplicate: 12, malformed: 1 },
+    stored: 4,
+    dropped: { duplicate: 12, malformed: 1 },
   });
-  expect(told.map(({ reason, count }) => [reason, count])).toEqual([
+  expect(counts.map(({ reason, count }) => [reason, count])).toEqual([
     ["duplicate", 12],
     ["malformed", 2],
     ["unknown_kind", 2],
@@ -100,7 +105,7 @@ test("digits of large numbers are in groups of three", () => {
   expect([7, 4211, 320_000].map(common.count)).toEqual(["7", "4\u202f211", "320\u202f000"]);
 });
 
-test("each opinion has a value in its own unit", () => {
+test("formats each belief in its own unit", () => {
   expect(valueText(opinions, common, "restarts", 7, nowMs)).toBe("7");
   expect(valueText(opinions, common, "start-time", nowS - 7200, nowMs)).toBe("2 h ago");
   expect(valueText(opinions, common, "last-restart", 0, nowMs)).toBe("unknown");
@@ -111,14 +116,19 @@ test("each opinion has a value in its own unit", () => {
 });
 
 const believed = (belief: Belief, value: number): BeliefView => ({
-  ...{ belief, value, online: "MISSING", summary: undefined, reasons: [], total: 0 },
+  belief,
+  value,
+  online: "MISSING",
+  summary: undefined,
+  reasons: [],
+  total: 0,
 });
 
 test("the value of the online status is a word", () => {
   expect(beliefText(opinions, common, believed("online", 0), [], nowMs)).toBe("missing");
 });
 
-test("the last restart is never only if the life of the nara is known", () => {
+test("shows the last restart as never only if the start time is known and there are no restarts", () => {
   const lastRestartOf = (startS: number, restarts: number) => {
     const all = [believed("start-time", startS), believed("restarts", restarts)];
     return beliefText(opinions, common, believed("last-restart", 0), all, nowMs);
@@ -128,23 +138,31 @@ test("the last restart is never only if the life of the nara is known", () => {
   expect(lastRestartOf(1, 2)).toBe("unknown");
 });
 
-const figures = { restarts: 7, uptimeS: 1_893_600, firstSeenAtMs: nowMs };
+const stats = { restarts: 7, uptimeS: 1_893_600, firstSeenAtMs: nowMs };
 const vote = (name: string, restarts = 7) => ({
-  ...{ name, agrees: restarts === 7 },
-  signed: { ...figures, restarts },
+  name,
+  agrees: restarts === 7,
+  signed: { ...stats, restarts },
 });
 const ballot: BallotView = {
-  ...{ round: 1, proposed: figures, endsAtMs: nowMs + 60_000, expected: 7 },
-  ...{ votes: [vote("bob"), vote("carol"), vote("dave", 9)], outcome: null },
+  round: 1,
+  proposed: stats,
+  endsAtMs: nowMs + 60_000,
+  expected: 7,
+  votes: [vote("bob"), vote("carol"), vote("dave", 9)],
+  outcome: null,
 };
 const checkpoint: CheckpointView = {
-  ...{ id: "b", asOfMs: nowMs, figures, previousId: "a" },
+  id: "b",
+  asOfMs: nowMs,
+  stats,
+  previousId: "a",
   voters: [{ name: "bob", id: "bob-id", isSubject: false }],
 };
 
-test("figures are shown in words, unknown ones as unknown", () => {
-  expect(texts.figures(figures)).toBe("7 restarts, 21 days of uptime, first seen on 4 March 2026");
-  expect(texts.figures({ restarts: 1, uptimeS: 0, firstSeenAtMs: 0 })).toBe(
+test("formats the statistics of a checkpoint, including unknown values", () => {
+  expect(texts.stats(stats)).toBe("7 restarts, 21 days of uptime, first seen on 4 March 2026");
+  expect(texts.stats({ restarts: 1, uptimeS: 0, firstSeenAtMs: 0 })).toBe(
     "1 restart, uptime unknown, first-seen date unknown",
   );
 });
@@ -157,19 +175,21 @@ test("an open vote shows the time left, and names the second round", () => {
 });
 
 test("a finished vote shows its result", () => {
-  const agreed = { ...ballot, outcome: { is: "agreed", id: "b" } } as const;
+  const agreed = { ...ballot, outcome: { status: "agreed", id: "b" } } as const;
   expect(ballotStatus(texts, agreed)).toBe("2 naras agreed.");
   expect(timeLeft(texts, agreed, nowMs)).toBe("");
-  const failed = { ...ballot, outcome: { is: "failed", why: "nobody voted" } } as const;
+  const failed = { ...ballot, outcome: { status: "failed", reason: "nobody voted" } } as const;
   expect(ballotStatus(texts, failed)).toBe("Checkpoint failed: nobody voted.");
 });
 
-test("votes of neighbours and my own votes are shown", () => {
+test("describes the votes of neighbours and of the user's nara", () => {
   expect(voteText(texts, vote("bob"))).toBe("agrees");
   expect(voteText(texts, vote("dave", 9))).toMatch(/^disagrees: 9 restarts/);
-  const answer = { subject: "bob", atMs: nowMs - 60_000, round: 1, agreed: true, signed: figures };
-  expect(ownVoteText(texts, answer, "1 min ago")).toMatch(/^1 min ago, round 1: your nara agreed/);
-  expect(ownVoteText(texts, { ...answer, agreed: false }, "1 min ago")).toContain(
+  const castVote = { subject: "bob", atMs: nowMs - 60_000, round: 1, agreed: true, signed: stats };
+  expect(ownVoteText(texts, castVote, "1 min ago")).toMatch(
+    /^1 min ago, round 1: your nara agreed/,
+  );
+  expect(ownVoteText(texts, { ...castVote, agreed: false }, "1 min ago")).toContain(
     "your nara disagreed",
   );
 });
@@ -186,25 +206,25 @@ test("a checkpoint shows who signed it and which one came before", () => {
   expect(previousText(texts, first, [checkpoint, first])).toBe("First checkpoint");
 });
 
-test("a vote without a first day is not shown as agreement, because it does not count", () => {
-  const empty = { ...vote("bob"), signed: { ...figures, firstSeenAtMs: 0 } };
+test("a vote without a first-seen date is not counted as agreement", () => {
+  const empty = { ...vote("bob"), signed: { ...stats, firstSeenAtMs: 0 } };
   expect([empty, vote("bob")].map(isInFavour)).toEqual([false, true]);
   expect(voteText(texts, empty)).toBe("not counted: no first-seen date");
 });
 
-test("the result says so if the voters agreed on figures that were not proposed", () => {
+test("reports when the voters agreed on values other than those proposed", () => {
   const votes = [vote("bob", 9), vote("carol", 9)];
-  expect(ballotStatus(texts, { ...ballot, votes, outcome: { is: "agreed", id: "b" } })).toBe(
+  expect(ballotStatus(texts, { ...ballot, votes, outcome: { status: "agreed", id: "b" } })).toBe(
     "2 naras agreed on different figures from your nara's.",
   );
 });
 
-test("the page says how long the person must wait after a start and after a checkpoint", () => {
+test("says how long the user must wait after a start and after a checkpoint", () => {
   const minuteMs = 60_000;
   const waitAt = (minute: number, ...checkpointMinutes: readonly number[]): string =>
     waitText(
       texts,
-      checkpointMinutes.map((at) => ({ asOfMs: at * minuteMs })),
+      checkpointMinutes.map((checkpointMinute) => ({ asOfMs: checkpointMinute * minuteMs })),
       0,
       (atMs) => Math.ceil(atMs / minuteMs - minute),
     );
@@ -218,7 +238,7 @@ test("the page says how long the person must wait after a start and after a chec
 const hour = 3_600_000;
 const at = (day: number, hours: number): number => new Date(2026, 5, day, hours).getTime();
 
-test("a night is divided between two days, and the present goes on until now", () => {
+test("splits an online period at midnight, and extends an open period to the current time", () => {
   const days = awakeDays(
     [
       { fromMs: at(9, 18), toMs: at(10, 6) },
@@ -261,7 +281,7 @@ test("each emoji of a flair is explained once, in order", () => {
   ]);
 });
 
-test("emojis made of several characters stay whole, and a name that does not fit the soul is explained", () => {
+test("keeps multi-codepoint emojis whole, and explains a name that is not bonded to the soul", () => {
   expect(meaningsIn("👤🧑‍🚀❄️")).toEqual([
     "👤 its soul is bonded to another name",
     "🧑‍🚀 named after its machine",
@@ -293,12 +313,12 @@ test("the badge for the most restarts needs a restart", () => {
   expect(shownFlair({ flair: "🐚🔁", restarts: 1 })).toBe("🐚🔁");
 });
 
-test("a nara that has left has no badges about the present", () => {
+test("an offline nara has no badges that apply only while online", () => {
   expect(shownFlair({ flair: "🐚🐤👶📡", restarts: 0, online: "OFFLINE" })).toBe("🐚👶");
   expect(shownFlair({ flair: "🐚🐤👶📡", restarts: 0, online: "ONLINE" })).toBe("🐚🐤👶📡");
 });
 
-test("a nara whose age is known does not wonder about it", () => {
+test("hides the unknown-age badge once the age is known", () => {
   expect(shownFlair({ flair: "🐚🤔", restarts: 0, firstSeenAtMs: 1 })).toBe("🐚");
   expect(shownFlair({ flair: "🐚🤔", restarts: 0, firstSeenAtMs: 0 })).toBe("🐚🤔");
 });

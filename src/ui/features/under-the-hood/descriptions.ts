@@ -1,6 +1,7 @@
 /**
- * The sentences and figures of the inspector: the origin of events, the mesh, beliefs, votes and checkpoints,
- * uptime by day, and flair.
+ * Pure functions that produce the texts and values of the inspector ("Under the hood"): the origin
+ * of events, the state of the mesh, beliefs (values that a nara derives from events), votes and
+ * checkpoints, uptime per day, and the legend of a flair (the emoji badges that a nara publishes).
  */
 
 import type { Catalogue } from "../../../locales/catalogue.ts";
@@ -9,11 +10,11 @@ import type { DropReason } from "../../../nara/base/drops.ts";
 import { charactersOf } from "../../../nara/codec/written-text.ts";
 import type { RestoreReport } from "../../../nara/sync/dump.ts";
 import type {
-  AnswerView,
   BallotView,
   BallotVoteView,
   Belief,
   BeliefView,
+  CastVoteView,
   CheckpointView,
   DropCount,
   EventView,
@@ -24,16 +25,19 @@ import type {
 } from "../../../nara/view/view.ts";
 import { maxWaitForFirstReportMs, minCheckpointIntervalS } from "../../../worker/protocol.ts";
 
-/** Names the author of the event or the naras that passed it on, and says whether it is signed. */
+/**
+ * Describes how an event is authenticated: by its signers, or, if it is unsigned, by the peers that
+ * vouch for it.
+ */
 export const proofText = (
   texts: Catalogue["event"],
   { signed, author, vouchers }: EventView,
 ): string => {
   if (signed) return author === "" ? texts.signedBySeveral : texts.signedBy(author);
-  return vouchers.length === 0 ? texts.notSigned : texts.toldBy(vouchers);
+  return vouchers.length === 0 ? texts.notSigned : texts.relayedBy(vouchers);
 };
 
-/** How the event came to my nara. */
+/** Describes how an event reached the user's nara. */
 export const arrivalText = (
   texts: Catalogue["event"],
   arrival: ShownArrival | undefined,
@@ -44,7 +48,10 @@ export const arrivalText = (
     : texts.arrival[arrival.path];
 };
 
-/** The progress of fetching missed events, or its last result; "" before the first time. */
+/**
+ * Describes the progress of fetching missed events, or the last result. Returns "" if no fetch has
+ * run yet.
+ */
 export function recoveryText(
   texts: Catalogue["recovery"],
   { recoveryProgress, lastRecovery }: Pick<MeshView, "recoveryProgress" | "lastRecovery">,
@@ -55,25 +62,40 @@ export function recoveryText(
   return sources.length === 0 ? texts.nothingMissed : texts.fetched(eventCount, sources.length);
 }
 
-/** Port of addresses without a port (docs/reference/protocol/mesh-runtime-checkpoints.md §1). */
+/** The default port of a mesh address (docs/reference/protocol/mesh-runtime-checkpoints.md §1). */
 const meshPort = 7433;
 
-/** The URL that dashboards read first (docs/reference/server.md, Web API). @param address the mesh address. */
+/**
+ * Returns the entry URL of a nara's web API, which dashboards read (docs/reference/server.md, Web
+ * API).
+ *
+ * @param address the nara's mesh address, with or without a port.
+ */
 export const webApiUrl = (address: string): string =>
   `http://${address.includes(":") ? address : `${address}:${meshPort}`}/narae.json`;
 
-/** The most frequent reason first. Includes lines that are not events. */
-export function importRefusals({ bad, refused }: RestoreReport): readonly DropCount[] {
+/**
+ * Counts the invalid lines and rejected events of an import by reason, the most frequent reason
+ * first.
+ */
+export function countImportRejections({ bad, dropped }: RestoreReport): readonly DropCount[] {
   const counts = new Map<DropReason, number>();
-  for (const [reason, count] of [...Object.entries(bad), ...Object.entries(refused)]) {
+  for (const [reason, count] of [...Object.entries(bad), ...Object.entries(dropped)]) {
     counts.set(reason as DropReason, (counts.get(reason as DropReason) ?? 0) + count);
   }
   return [...counts]
     .map(([reason, count]) => ({ reason, count }))
-    .sort((one, other) => other.count - one.count || (one.reason < other.reason ? -1 : 1));
+    .sort((a, b) => b.count - a.count || (a.reason < b.reason ? -1 : 1));
 }
 
-/** @param value undefined for an event that a summary contains */
+/**
+ * Formats a value as a status, time, duration or number, depending on `belief`.
+ *
+ * @param belief the property of a nara that the value describes, such as its uptime or clout
+ * @param value what one event says about that property. Times and durations are in seconds, and 0
+ *   means unknown. Undefined if the event is not counted separately, for example because a
+ *   checkpoint already covers it.
+ */
 export const valueText = (
   texts: Catalogue["opinions"],
   common: Catalogue["common"],
@@ -97,7 +119,12 @@ export const valueText = (
   }
 };
 
-/** The value of a belief. @param all the beliefs about the same nara */
+/**
+ * Formats the current value of a belief.
+ *
+ * @param all all beliefs about the same nara, which are needed to tell "never restarted" from
+ *   "unknown".
+ */
 export function beliefText(
   texts: Catalogue["opinions"],
   common: Catalogue["common"],
@@ -107,7 +134,7 @@ export function beliefText(
 ): string {
   if (belief === "online") return texts.statuses[online];
   const isKnown = (wanted: Belief): boolean =>
-    all.some((one) => one.belief === wanted && one.value > 0);
+    all.some((candidate) => candidate.belief === wanted && candidate.value > 0);
   const hasNeverRestarted = isKnown("start-time") && !isKnown("restarts");
   return belief === "last-restart" && hasNeverRestarted
     ? texts.never
@@ -116,18 +143,20 @@ export function beliefText(
 
 type CheckpointTexts = Catalogue["checkpoints"];
 
-/** The progress or the result of a vote. */
+/** Describes the progress or the result of a checkpoint vote. */
 export const ballotStatus = (texts: CheckpointTexts, ballot: BallotView): string => {
   const { votes, expected, outcome, round } = ballot;
-  if (outcome?.is === "agreed") {
+  if (outcome?.status === "agreed") {
     const group = largestGroup(ballot);
     return (group.every(isInFavour) ? texts.agreed : texts.agreedOtherwise)(group.length);
   }
-  if (outcome !== null) return texts.failed(outcome.why);
+  if (outcome !== null) return texts.failed(outcome.reason);
   return (round === 1 ? texts.firstRound : texts.secondRound)(votes.length, expected);
 };
 
-/** "42 s left"; "" after the vote. */
+/**
+ * Formats the remaining time of a vote, such as "42 s left". Returns "" once the vote has ended.
+ */
 export const timeLeft = (
   texts: CheckpointTexts,
   { endsAtMs, outcome }: BallotView,
@@ -135,11 +164,19 @@ export const timeLeft = (
 ): string =>
   outcome === null ? texts.secondsLeft(Math.max(0, Math.ceil((endsAtMs - nowMs) / 1000))) : "";
 
-/** When my nara may ask for the next checkpoint. @param chain its checkpoints, the latest first */
+/**
+ * Returns the earliest time at which the user's nara may propose its next checkpoint, or 0 if it
+ * has none yet.
+ *
+ * @param chain the nara's checkpoints, newest first.
+ */
 export const nextVoteAtMs = ([latest]: readonly Pick<CheckpointView, "asOfMs">[]): number =>
   latest === undefined ? 0 : latest.asOfMs + minCheckpointIntervalS * 1000;
 
-/** How long the person must wait before asking for a checkpoint; "" if the page knows no such time. */
+/**
+ * Describes how long the user must wait before proposing a checkpoint. Returns "" if no wait is
+ * known.
+ */
 export const waitText = (
   texts: CheckpointTexts,
   chain: readonly Pick<CheckpointView, "asOfMs">[],
@@ -148,30 +185,34 @@ export const waitText = (
 ): string => {
   const afterCheckpoint = minutesUntil(nextVoteAtMs(chain));
   if (afterCheckpoint > 0) return texts.nextVoteIn(afterCheckpoint);
-  // The page does not know whether the neighbours have reported the start already.
+  // The first vote requires that neighbours have reported the nara's start. The page cannot tell
+  // whether they have, so show the upper bound.
   const afterStart = minutesUntil(lastStartAtMs + maxWaitForFirstReportMs);
   return afterStart > 0 && chain.length === 0 ? texts.firstVoteWithin(afterStart) : "";
 };
 
-/** A vote without a start time does not count, even if the proposal has none either. */
+/**
+ * Returns true if a vote includes the start time of the nara that it is about. A vote without a
+ * start time is never counted, even if it agrees with the proposal.
+ */
 const hasStartTime = ({ signed }: BallotVoteView): boolean => signed.firstSeenAtMs > 0;
 
 export const isInFavour = (vote: BallotVoteView): boolean => vote.agrees && hasStartTime(vote);
 
-/** How a neighbour voted. */
+/** Describes a neighbour's vote. */
 export const voteText = (texts: CheckpointTexts, vote: BallotVoteView): string => {
   if (!hasStartTime(vote)) return texts.doesNotCount;
-  return vote.agrees ? texts.agrees : texts.disagrees(texts.figures(vote.signed));
+  return vote.agrees ? texts.agrees : texts.disagrees(texts.stats(vote.signed));
 };
 
-/** How my nara voted about another one. */
+/** Describes the vote that the user's nara cast on another nara's checkpoint. */
 export const ownVoteText = (
   texts: CheckpointTexts,
-  { round, agreed, signed }: AnswerView,
+  { round, agreed, signed }: CastVoteView,
   ago: string,
-): string => (agreed ? texts.ownVoteFor : texts.ownVoteAgainst)(ago, round, texts.figures(signed));
+): string => (agreed ? texts.ownVoteFor : texts.ownVoteAgainst)(ago, round, texts.stats(signed));
 
-/** Names the checkpoint before this one. */
+/** Describes the checkpoint that precedes the given checkpoint in the nara's chain. */
 export const previousText = (
   texts: CheckpointTexts,
   { previousId }: CheckpointView,
@@ -182,7 +223,7 @@ export const previousText = (
   return previous === undefined ? texts.previousUnknown : texts.previous(previous.asOfMs);
 };
 
-/** The votes for the result that got the most votes. */
+/** Returns the largest group of votes that signed identical values. */
 const largestGroup = ({ votes }: BallotView): readonly BallotVoteView[] => {
   const groups = new Map<string, BallotVoteView[]>();
   for (const vote of votes.filter(hasStartTime)) {
@@ -193,22 +234,25 @@ const largestGroup = ({ votes }: BallotView): readonly BallotVoteView[] => {
 };
 
 export interface AwakeDay {
-  /** The beginning of the day in this time zone. */
+  /** The start of the day, in the local time zone. */
   readonly startMs: number;
   readonly awakeMs: number;
-  /** Parts of the day, from 0 to 1. */
+  /** The online periods, as fractions of the day from 0 to 1. */
   readonly spans: readonly { readonly from: number; readonly to: number }[];
 }
 
 const shownDays = 7;
 
-/** The last week, today last. Days before the first period are left out. */
+/**
+ * Splits online periods into the last seven days, oldest first. Leading days without any online
+ * period are omitted.
+ */
 export const awakeDays = (periods: readonly OnlinePeriod[], nowMs: number): readonly AwakeDay[] => {
   const today = new Date(nowMs);
   const startOf = (daysAgo: number): number =>
     new Date(today.getFullYear(), today.getMonth(), today.getDate() - daysAgo).getTime();
-  const days = Array.from({ length: shownDays }, (_, at) => {
-    const daysAgo = shownDays - 1 - at;
+  const days = Array.from({ length: shownDays }, (_, index) => {
+    const daysAgo = shownDays - 1 - index;
     return awakeOn(periods, startOf(daysAgo), startOf(daysAgo - 1), nowMs);
   });
   const first = days.findIndex(({ spans }) => spans.length > 0);
@@ -227,11 +271,11 @@ const awakeOn = (
       to: Math.min(toMs ?? nowMs, endMs),
     }))
     .filter(({ from, to }) => to > from);
-  const part = (atMs: number): number => (atMs - startMs) / (endMs - startMs);
+  const fractionOfDay = (atMs: number): number => (atMs - startMs) / (endMs - startMs);
   return {
     startMs,
     awakeMs: onThisDay.reduce((sum, { from, to }) => sum + to - from, 0),
-    spans: onThisDay.map(({ from, to }) => ({ from: part(from), to: part(to) })),
+    spans: onThisDay.map(({ from, to }) => ({ from: fractionOfDay(from), to: fractionOfDay(to) })),
   };
 };
 
@@ -240,13 +284,17 @@ export interface FlairMark {
   readonly meaning: string;
 }
 
-/** The most emojis that are explained. The reference makes flairs of about twenty. */
+/**
+ * The maximum number of emojis that are explained. The reference implementation produces flairs of
+ * about twenty.
+ */
 const maxMarks = 32;
 
 /**
- * Finds the meaning of each emoji in a flair (docs/reference/protocol/identity.md §4;
- * docs/reference/differences.md).
- * The emojis in order, each once. All that the nara likes share one line.
+ * Returns the legend of a flair (docs/reference/protocol/identity.md §4;
+ * docs/reference/differences.md). It lists each emoji once, in order of appearance. A flair also
+ * contains decorative emojis that are derived from the nara's name. The legend presents them as
+ * things that the nara likes ("likings"), in a single entry.
  */
 export function legendOf(
   texts: Catalogue["flair"],
@@ -260,34 +308,41 @@ export function legendOf(
 ): readonly FlairMark[] {
   const meanings = new Map(Object.entries(texts.marks));
   const marks = firstMarks(nara.flair, maxMarks);
-  const legend = marks.map((mark, at) => ({ mark, meaning: meaningOf(mark, at) }));
-  const distinct = legend.filter(({ mark }, at) => marks.indexOf(mark) === at);
+  const legend = marks.map((mark, index) => ({ mark, meaning: meaningOf(mark, index) }));
+  const distinct = legend.filter(({ mark }, index) => marks.indexOf(mark) === index);
   const likings = distinct.filter(({ meaning }) => meaning === texts.liking);
   const allLikings = { mark: likings.map(({ mark }) => mark).join(""), meaning: texts.liking };
   return distinct
     .filter((line) => likings.indexOf(line) < 1)
     .map((line) => (line === likings[0] ? allLikings : line));
 
-  function meaningOf(mark: string, at: number): string {
+  function meaningOf(mark: string, index: number): string {
     const known = meanings.get(mark);
     if (known !== undefined) return known;
-    if (at === 0) return texts.gemstone;
+    if (index === 0) return texts.gemstone;
     if (nara.trend !== "" && mark === nara.trendEmoji) return common.trend(nara.trend, nara.name);
     return texts.liking;
   }
 }
 
-/** A nara without rivals gets both badges of a pair, the oldest and the youngest. */
+/**
+ * Pairs of opposite badges, for the oldest and the youngest nara. A nara awards itself each badge
+ * unless an online peer outranks it. With no online peer to compare with, it gets both badges of a
+ * pair. That is meaningless, so both are hidden.
+ */
 const opposites = [
   ["🧓", "🐤"],
   ["👑", "🐦"],
 ] as const;
-/** All naras get it as long as none has restarted. */
+/** The badge for the most restarts. As long as no nara has restarted, all naras tie and get it. */
 const mostRestarts = "🔁";
-/** It may stay in a flair for minutes after the age has become known. */
+/**
+ * The badge for an unknown age. It may remain in a flair for minutes after the age has become
+ * known.
+ */
 const unknownAge = "🤔";
 
-/** These are only true while a nara is online. */
+/** The badges that apply only while a nara is online. */
 const marksWhileOnline = [unknownAge, "🧓", "👑", "🐤", "🐦", "💬", "📈", "🆒", "📡", "🌙"];
 
 interface NaraWithFlair {
@@ -295,11 +350,11 @@ interface NaraWithFlair {
   readonly restarts: number;
   /** Undefined or 0 if the age of the nara is unknown. */
   readonly firstSeenAtMs?: number;
-  /** Undefined for the nara of this page. */
+  /** Undefined for the user's own nara. */
   readonly online?: OnlineState;
 }
 
-/** The flair without the marks that mean nothing, or are out of date. */
+/** Returns the flair without its meaningless or outdated badges. */
 export const shownFlair = (nara: NaraWithFlair): string =>
   [
     ...(nara.online === "OFFLINE" || nara.online === "MISSING" ? marksWhileOnline : []),
@@ -308,6 +363,6 @@ export const shownFlair = (nara: NaraWithFlair): string =>
     ...(nara.restarts > 0 ? [] : [mostRestarts]),
   ].reduce((flair, mark) => flair.replaceAll(mark, ""), nara.flair);
 
-/** The first emojis of a flair. */
+/** Returns the first `count` emojis of a flair. */
 const firstMarks = (flair: string, count: number): readonly string[] =>
   charactersOf(flair).slice(0, count);

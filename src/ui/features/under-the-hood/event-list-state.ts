@@ -1,24 +1,28 @@
 /**
- * The state of the event list: search results that load page by page, filters that the browser history
- * restores, and the rows that must be rendered.
+ * The state behind the inspector's list of events: paginated search results, filters that are
+ * persisted in the browser history, and the row calculations of the virtualised list.
  */
 import { batch, createSignal, type Signal } from "solid-js";
 import type { Catalogue } from "../../../locales/catalogue.ts";
-import type { Outcome } from "../../../nara/base/outcome.ts";
+import type { Result } from "../../../nara/base/result.ts";
 import { hasWords } from "../../../nara/codec/written-text.ts";
 import type { MemoryPage, MemoryQuery, TimelineEntry } from "../../../nara/view/view.ts";
 import { keyedJokes } from "../../base/spoken-lines.ts";
 
-export type MemoryFilter = Pick<MemoryQuery, "kinds" | "name" | "words">;
+export type EventListFilter = Pick<MemoryQuery, "kinds" | "name" | "words">;
 
-/** The most events that a host sends in one answer (src/nara/services/recall/recall.ts). */
+/** The maximum number of events in one response (see src/nara/services/recall/recall.ts). */
 const pageLength = 500;
 
-export const createMemorySearch = (askForPage: AskForPage, filter: MemoryFilter) => {
+/**
+ * Creates a search over the nara's ledger that loads its results on demand, page by page, newest
+ * first.
+ */
+export const createEventSearch = (fetchPage: FetchPage, filter: EventListFilter) => {
   const entries: TimelineEntry[] = [];
   const [loaded, setLoaded] = createSignal(0);
   const [total, setTotal] = createSignal<number>();
-  const [trouble, setTrouble] = createSignal<string>();
+  const [error, setError] = createSignal<string>();
   let cursor = "";
   let isComplete = false;
   let lastWanted = -1;
@@ -26,9 +30,9 @@ export const createMemorySearch = (askForPage: AskForPage, filter: MemoryFilter)
 
   const loadPage = async (): Promise<boolean> => {
     const query = { ...filter, cursor, limit: pageLength };
-    const result = await askForPage(query);
+    const result = await fetchPage(query);
     if (!result.ok) {
-      setTrouble(result.refusal);
+      setError(result.error);
       return false;
     }
     const page = result.value;
@@ -36,7 +40,7 @@ export const createMemorySearch = (askForPage: AskForPage, filter: MemoryFilter)
     cursor = page.cursor;
     isComplete = cursor === "";
     batch(() => {
-      setTrouble(undefined);
+      setError(undefined);
       setLoaded(entries.length);
       setTotal(isComplete ? entries.length : Math.max(entries.length + 1, page.total));
     });
@@ -44,15 +48,18 @@ export const createMemorySearch = (askForPage: AskForPage, filter: MemoryFilter)
   };
 
   return {
-    /** Number of events that match the filter; undefined until the first answer. */
+    /** The number of events that match the filter, or undefined until the first response. */
     total,
-    /** Number of events loaded so far, from the newest on. */
+    /** The number of events loaded so far. */
     loaded,
-    /** Why loading failed. The next call of `loadTo` tries again. */
-    trouble,
-    /** Undefined if it is not loaded yet. */
+    /** The error of the last request, if it failed. The next call of `loadTo` retries. */
+    error,
+    /** Returns the event at an index, or undefined if it is not loaded yet. */
     at: (index: number) => (index < loaded() ? entries[index] : undefined),
-    /** Loads all events down to this index. */
+    /**
+     * Loads pages until the event at `index` is loaded. Concurrent calls share one sequence of
+     * requests.
+     */
     async loadTo(index: number): Promise<void> {
       lastWanted = Math.max(lastWanted, index);
       if (isLoading) return;
@@ -63,72 +70,85 @@ export const createMemorySearch = (askForPage: AskForPage, filter: MemoryFilter)
   };
 };
 
-/** The nara only knows the key of a joke. The joke that people read is a text of the page. */
+export type FetchPage = (query: MemoryQuery) => Promise<Result<MemoryPage>>;
 
-export type AskForPage = (query: MemoryQuery) => Promise<Outcome<MemoryPage>>;
-
-/** Adds the keys of the jokes that contain the words to each query for words. */
-export const askWithJokes =
-  (jokes: Catalogue["jokes"], ask: AskForPage): AskForPage =>
+/**
+ * Wraps `fetchPage` so that a text search also matches the jokes of teases. A tease event contains
+ * only the key of its joke, and the text that users read is in the page's translation catalogue.
+ * The wrapper therefore searches the catalogue, and adds the matching keys to the query.
+ */
+export const withJokeSearch =
+  (jokes: Catalogue["jokes"], fetchPage: FetchPage): FetchPage =>
   (query) => {
-    if (query.words === "") return ask(query);
+    if (query.words === "") return fetchPage(query);
     const jokeKeys = keyedJokes(jokes)
       .filter(([, joke]) => hasWords(joke, query.words))
       .map(([key]) => key);
-    return ask({ ...query, jokeKeys });
+    return fetchPage({ ...query, jokeKeys });
   };
 
 type AnyHistory = Pick<History, "state" | "replaceState">;
 
 /**
- * A signal whose value is stored in the present entry of the history.
+ * Creates a signal whose value is stored in the current history entry, so that Back and Forward
+ * restore it.
  *
- * @param name unique among all views. @param initial for a view that is opened anew
+ * @param name the key in `history.state`, which must be unique across all views.
+ * @param initial the value to use if the entry has none.
  */
-export const keptInHistory = <Value>(
+export const createHistorySignal = <Value>(
   history: AnyHistory,
   name: string,
   initial: Value,
 ): Signal<Value> => {
-  const kept = (history.state as { readonly [name: string]: Value } | null)?.[name];
-  const [value, setValue] = createSignal(kept ?? initial);
-  const setAndKeep = (next: never): void => {
+  const stored = (history.state as { readonly [name: string]: Value } | null)?.[name];
+  const [value, setValue] = createSignal(stored ?? initial);
+  const setAndStore = (next: never): void => {
     setValue(next);
     history.replaceState({ ...history.state, [name]: value() }, "");
   };
-  return [value, setAndKeep as Signal<Value>[1]];
+  return [value, setAndStore as Signal<Value>[1]];
 };
 
 export interface Viewport {
-  /** Scroll position, px. */
+  /** The scroll position. */
   readonly topPx: number;
-  /** Height of the visible part, px. */
+  /** The height of the visible area. */
   readonly heightPx: number;
-  /** Height of each row, px. */
+  /** The height of each row. */
   readonly rowPx: number;
   readonly total: number;
-  /** The row that has the focus stays rendered; -1 for none. */
+  /**
+   * The index of the focused row, which stays rendered even when scrolled out of view, or -1 if no
+   * row has the focus.
+   */
   readonly focused: number;
 }
 
-/** Rendered rows above and below the visible ones, so that a short scroll shows no gap. */
+/**
+ * The overscan: rows that are rendered above and below the visible ones, so that a short scroll
+ * shows no blank area.
+ */
 const extraRows = 8;
 
-/** Browsers cannot lay out much higher elements; the limit of Firefox is 17 895 697 px. */
+/**
+ * The maximum height of the list. Browsers cannot lay out much taller elements: Firefox's limit is
+ * 17 895 697 px.
+ */
 const maxHeightPx = 15_000_000;
 
-/** Ascending indexes. */
-export const visibleRows = (sight: Viewport): readonly number[] => {
-  const { topPx, heightPx, rowPx, focused } = sight;
-  const total = possibleRows(sight.total, rowPx);
+/** Returns the indexes of the rows to render, in ascending order. */
+export const visibleRows = (viewport: Viewport): readonly number[] => {
+  const { topPx, heightPx, rowPx, focused } = viewport;
+  const total = possibleRows(viewport.total, rowPx);
   if (rowPx <= 0 || total === 0) return [];
   const first = Math.min(Math.max(0, Math.floor(topPx / rowPx) - extraRows), total - 1);
   const last = Math.min(total - 1, Math.ceil((topPx + heightPx) / rowPx) + extraRows);
-  const rows = Array.from({ length: last - first + 1 }, (_, at) => first + at);
+  const rows = Array.from({ length: last - first + 1 }, (_, offset) => first + offset);
   if (focused >= 0 && focused < first) return [focused, ...rows];
   return focused > last && focused < total ? [...rows, focused] : rows;
 };
 
-/** The number of rows that a list can show. */
+/** Returns how many of `total` rows fit within the maximum height of the list. */
 export const possibleRows = (total: number, rowPx: number): number =>
   rowPx <= 0 ? total : Math.min(total, Math.floor(maxHeightPx / rowPx));

@@ -1,4 +1,7 @@
-/** The list of remembered events, and the sheet about one of them. */
+/**
+ * The inspector's list of the events in the nara's ledger, and the dialog with the details of one
+ * event.
+ */
 import {
   createEffect,
   createMemo,
@@ -12,57 +15,61 @@ import {
   untrack,
 } from "solid-js";
 import type { EventView } from "../../../nara/view/view.ts";
-import { askNara } from "../../base/ask-nara.ts";
 import { isNotableOwnIdea } from "../../base/names.ts";
 import { Link, LinkButton } from "../../base/navigation.tsx";
 import { usePage, useTexts } from "../../base/page-context.ts";
+import { createQuery } from "../../base/query.ts";
 import { withJoke } from "../../base/spoken-lines.ts";
+import { Boundary } from "../../components/boundary.tsx";
 import { Fold } from "../../components/controls.tsx";
 import { Face } from "../../components/creature.tsx";
 import { Dialog } from "../../components/layout.tsx";
 import { NamesIn, PlainNamesIn } from "../../components/nara-name.tsx";
-import { Part } from "../../components/part.tsx";
 import { Time } from "../../components/time.tsx";
+import { EventRow, QueryError } from "./components.tsx";
 import { arrivalText, proofText, valueText } from "./descriptions.ts";
 import {
-  askWithJokes,
-  createMemorySearch,
-  keptInHistory,
+  createEventSearch,
+  createHistorySignal,
   possibleRows,
   visibleRows,
+  withJokeSearch,
 } from "./event-list-state.ts";
-import { EventRow, Trouble } from "./parts.tsx";
 
-/** The search starts when nothing was typed for this long. */
-const typingPauseMs = 250;
-/** Rows to load below the last visible one. */
+/** The debounce delay of the search field. */
+const searchDebounceMs = 250;
+/** The number of rows to prefetch below the last visible row. */
 const rowsAhead = 250;
 
 /**
- * All remembered events, the newest first. They can be filtered by kind, and searched.
+ * Lists all events in the ledger, newest first, with a search field and a filter by kind.
  *
- * @param props.name the name to search for at first; "" for all events
+ * @param props.name the name of a nara to search for initially, or "" to show all events.
  */
 export const EventList = (props: { readonly name: string }) => {
   const { client, catalogue } = usePage();
   const { eventList: texts, common, kindNames, jokes } = catalogue;
   const { memory, neighbours } = client.view;
-  const askForPage = askWithJokes(jokes, (query) => client.ask("recallEvents", [query]));
-  const [kinds, setKinds] = keptInHistory<readonly string[]>(history, "memoryKinds", []);
-  const [text, setText] = keptInHistory(history, "memoryText", props.name);
+  const fetchPage = withJokeSearch(jokes, (query) => client.request("recallEvents", [query]));
+  const [kinds, setKinds] = createHistorySignal<readonly string[]>(history, "memoryKinds", []);
+  const [text, setText] = createHistorySignal(history, "memoryText", props.name);
   const [searchedAgain, searchAgain] = createSignal(undefined, { equals: false });
-  let typing: number | undefined;
-  onCleanup(() => clearTimeout(typing));
+  let debounceTimer: number | undefined;
+  onCleanup(() => clearTimeout(debounceTimer));
 
-  const names = createMemo(() => neighbours.map((one) => one.name).sort());
+  const names = createMemo(() => neighbours.map((neighbour) => neighbour.name).sort());
   const newest = createMemo(() => client.view.timeline.findLast(({ isEvent }) => isEvent)?.id);
-  /** Events that arrive after the search are not added to its results; a button shows them. */
+  /**
+   * The current search. Its results are a snapshot: events that arrive later appear only when the
+   * user refreshes.
+   */
   const search = createMemo(
     on([kinds, text, searchedAgain], ([kinds, typed]) => {
-      // A name is found faster than other words. It also finds events whose text does not contain it.
+      // Prefer a search by name to a text search. It is faster, and also finds events whose text
+      // does not contain the name.
       const isName = typed === props.name || names().includes(typed);
       const filter = { kinds, name: isName ? typed : "", words: isName ? "" : typed };
-      return { ...createMemorySearch(askForPage, filter), newest: newest() };
+      return { ...createEventSearch(fetchPage, filter), newest: newest() };
     }),
   );
   const isFiltered = (): boolean => kinds().length > 0 || text() !== "";
@@ -73,11 +80,13 @@ export const EventList = (props: { readonly name: string }) => {
     ),
   );
   const onType = (typed: string): void => {
-    clearTimeout(typing);
-    typing = window.setTimeout(() => setText(typed.trim()), typingPauseMs);
+    clearTimeout(debounceTimer);
+    debounceTimer = window.setTimeout(() => setText(typed.trim()), searchDebounceMs);
   };
   const toggle = (kind: string) =>
-    setKinds(kinds().includes(kind) ? kinds().filter((one) => one !== kind) : [...kinds(), kind]);
+    setKinds(
+      kinds().includes(kind) ? kinds().filter((selected) => selected !== kind) : [...kinds(), kind],
+    );
   const status = (): string => {
     const total = search().total();
     if (total === undefined) return texts.loading;
@@ -101,20 +110,20 @@ export const EventList = (props: { readonly name: string }) => {
           onInput={({ currentTarget }) => onType(currentTarget.value)}
         />
         <datalist id="memory-names">
-          <For each={names()}>{(one) => <option value={one} />}</For>
+          <For each={names()}>{(name) => <option value={name} />}</For>
         </datalist>
         <fieldset class="kind-filter" aria-label={texts.kinds}>
           <For each={memory.kinds.map(({ kind }) => kind)}>
-            {(kind, at) => (
+            {(kind, index) => (
               <button type="button" aria-pressed={kinds().includes(kind)} onClick={[toggle, kind]}>
-                {kindNames[kind]} <data>{common.count(memory.kinds[at()]?.held ?? 0)}</data>
+                {kindNames[kind]} <data>{common.count(memory.kinds[index()]?.held ?? 0)}</data>
               </button>
             )}
           </For>
         </fieldset>
         <p class="help">
-          <span role="status">{search().trouble() ?? status()}</span>{" "}
-          <Show when={newest() !== search().newest || search().trouble()}>
+          <span role="status">{search().error() ?? status()}</span>{" "}
+          <Show when={newest() !== search().newest || search().error()}>
             <LinkButton onClick={searchAgain}>{texts.refresh}</LinkButton>
           </Show>
         </p>
@@ -138,17 +147,17 @@ export const EventList = (props: { readonly name: string }) => {
 };
 
 /**
- * A sheet that says what happened. Where the event comes from and what follows from it is folded.
+ * A dialog that describes one event. Its origin and its effects are in a collapsed section.
  *
- * @param props.id any text, because it comes from the address.
+ * @param props.id the event's id. It comes from the URL, so it can be any text.
  */
 export const Event = (props: { readonly id: string }) => {
   const texts = useTexts("event");
-  // The nara may have learned something.
-  const event = askNara("explainEvent", () => [props.id], { everyMs: 5000 });
+  // Poll, because the nara may receive the event, or learn more about it, while the dialog is open.
+  const event = createQuery("explainEvent", () => [props.id], { pollIntervalMs: 5000 });
   return (
     <Dialog id="event" title={texts.title}>
-      <Trouble why={event.trouble()} />
+      <QueryError error={event.error()} />
       <Show when={event.value() === null}>
         <p class="empty">{texts.notFound}</p>
       </Show>
@@ -160,7 +169,7 @@ export const Event = (props: { readonly id: string }) => {
 const EventContent = (props: { readonly event: EventView }) => {
   const { now, catalogue, names } = usePage();
   const { event: texts, common, dates, jokes, opinions, titles } = catalogue;
-  /** The nara that the event is about, and the one to which that nara did something. */
+  /** Returns the names of the event's subject and, for a social event, its target. */
   const naras = (): readonly string[] => {
     const { kind, about, target = "" } = props.event;
     return [...new Set([about, kind === "social" ? target : ""])].filter((name) => name !== "");
@@ -231,8 +240,8 @@ interface VirtualListProps {
 }
 
 /**
- * A list of any length that renders only the visible rows. All rows have the height `--row` (hood.css), so the
- * position of each row is known without measuring it.
+ * A virtualised list, which renders only the visible rows. All rows have the height `--row`
+ * (hood.css), so a row's position follows from its index.
  */
 const VirtualList = (props: VirtualListProps) => {
   const texts = useTexts("eventList");
@@ -305,7 +314,7 @@ const VirtualList = (props: VirtualListProps) => {
               aria-setsize={props.total}
               style={{ transform: `translateY(${index * rowPx()}px)` }}
             >
-              <Part>{props.children(index)}</Part>
+              <Boundary>{props.children(index)}</Boundary>
             </li>
           )}
         </For>

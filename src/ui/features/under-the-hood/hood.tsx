@@ -1,4 +1,7 @@
-/** The inspector: all that a nara knows, and its technical settings. Everyday views need none of it. */
+/**
+ * The inspector ("Under the hood"): a dialog with tabs that show everything the user's nara knows,
+ * and its technical settings. The rest of the UI does not depend on the inspector.
+ */
 import { useSearchParams } from "@solidjs/router";
 import { type Component, createSignal, For, Show } from "solid-js";
 import { Dynamic } from "solid-js/web";
@@ -6,7 +9,6 @@ import { transportChoices } from "../../../worker/protocol.ts";
 import { offlineText } from "../../base/connection-status.ts";
 import { type HoodTab, nameSearch, useViews } from "../../base/navigation.tsx";
 import { usePage, useTexts } from "../../base/page-context.ts";
-import { Answer } from "../../components/answer.tsx";
 import {
   createSettingChanges,
   Segments,
@@ -14,16 +16,20 @@ import {
   TextField,
   Toggle,
 } from "../../components/controls.tsx";
+import { Feedback } from "../../components/feedback.tsx";
 import { Dialog } from "../../components/layout.tsx";
+import { DropTable, Fact, Section } from "./components.tsx";
 import { recoveryText, webApiUrl } from "./descriptions.ts";
 import { EventList } from "./events.tsx";
 import { Memory } from "./memory.tsx";
-import { NeighbourMap, NeighbourTable, OneNara } from "./naras.tsx";
-import { DropTable, Fact, Section } from "./parts.tsx";
+import { NaraInspector, NeighbourMap, NeighbourTable } from "./naras.tsx";
 
-/** `name` is the nara that the address names; "" for none. It can be any text. */
+/**
+ * The component of each tab. `name` is the name of the selected nara, or "" if there is none. The
+ * name comes from the URL, so it can be any text.
+ */
 const tabs: Readonly<Record<HoodTab, Component<{ readonly name: string }>>> = {
-  nara: OneNara,
+  nara: NaraInspector,
   events: EventList,
   table: NeighbourTable,
   map: NeighbourMap,
@@ -31,7 +37,11 @@ const tabs: Readonly<Record<HoodTab, Component<{ readonly name: string }>>> = {
   memory: Memory,
 };
 
-/** @param props.tab the first tab is shown if no tab has this name */
+/**
+ * Renders the inspector.
+ *
+ * @param props.tab the name of the tab to show. An unknown name selects the first tab.
+ */
 export const Hood = (props: { readonly tab: string }) => {
   const { replace } = useViews();
   const texts = useTexts("hood");
@@ -39,7 +49,7 @@ export const Hood = (props: { readonly tab: string }) => {
   const [search] = useSearchParams();
   const name = (): string => String(search.name ?? "");
   const tabNames = Object.keys(tabs) as HoodTab[];
-  const tab = (): HoodTab => tabNames.find((one) => one === props.tab) ?? "nara";
+  const tab = (): HoodTab => tabNames.find((tabName) => tabName === props.tab) ?? "nara";
   return (
     <Dialog id="hood" class="hood" title={title}>
       <Segments
@@ -53,7 +63,10 @@ export const Hood = (props: { readonly tab: string }) => {
   );
 };
 
-/** How the nara is connected, what it tells others, and which messages it has rejected. */
+/**
+ * The connection tab: the state of the plaza and the mesh, the privacy settings, and the counts of
+ * dropped messages.
+ */
 export const Connection = () => {
   const { client } = usePage();
   const texts = useTexts("drops");
@@ -71,11 +84,14 @@ export const Connection = () => {
   );
 };
 
-/** A nara forgets its memories on another plaza, so this setting waits for a button. */
+/**
+ * Shows the plaza connection, and a form to change the plaza. The change needs an explicit submit,
+ * because switching to another plaza discards the nara's events.
+ */
 const Plaza = () => {
   const { client, now, catalogue } = usePage();
   const { plaza: texts, common, notices } = catalogue;
-  const { answer, change } = createSettingChanges();
+  const { feedback, change } = createSettingChanges();
   const [url, setUrl] = createSignal(client.settings().plazaUrl);
   const state = (): string => {
     const { plaza } = client.view;
@@ -102,7 +118,7 @@ const Plaza = () => {
         <Show when={url().trim() !== client.settings().plazaUrl}>
           <p>{texts.warning}</p>
         </Show>
-        <Answer answer={answer} />
+        <Feedback feedback={feedback} />
       </form>
     </Section>
   );
@@ -111,14 +127,14 @@ const Plaza = () => {
 const Mesh = () => {
   const { client, now, catalogue } = usePage();
   const { mesh: texts, common, recovery } = catalogue;
-  const { answer, change } = createSettingChanges();
+  const { feedback, change } = createSettingChanges();
   const { mesh } = client.view;
   const last = (atMs: number) => atMs > 0 && <small>{common.timeAgo(now(), atMs)}</small>;
   return (
     <Section title={texts.title} help={texts.introduction}>
       <dl class="facts">
         <Fact name={texts.address}>
-          <code translate="no">{mesh.address || "–"}</code> <small>{mesh.trouble}</small>
+          <code translate="no">{mesh.address || "–"}</code> <small>{mesh.error}</small>
         </Fact>
         <Fact name={texts.peers}>{common.count(mesh.peers)}</Fact>
         <Fact name={texts.zinesSent}>
@@ -143,7 +159,7 @@ const Mesh = () => {
           onChoose={(value) => change({ setting: "transport", value })}
         />
       </div>
-      <Answer answer={answer} />
+      <Feedback feedback={feedback} />
     </Section>
   );
 };
@@ -151,17 +167,17 @@ const Mesh = () => {
 const Privacy = () => {
   const { client } = usePage();
   const texts = useTexts("privacy");
-  const { answer, change, setPreferences } = createSettingChanges();
+  const { feedback, change, setPreferences } = createSettingChanges();
   const { mesh } = client.view;
   return (
     <Section title={texts.title}>
       <div class="group">
         <For each={["readOnly", "stealth"] as const}>
-          {(manner) => (
+          {(preference) => (
             <Toggle
-              {...texts[manner]}
-              isOn={client.view.preferences[manner]}
-              onChange={(isOn) => setPreferences({ [manner]: isOn })}
+              {...texts[preference]}
+              isOn={client.view.preferences[preference]}
+              onChange={(isOn) => setPreferences({ [preference]: isOn })}
             />
           )}
         </For>
@@ -178,7 +194,7 @@ const Privacy = () => {
             : texts.notOpenYet}
         </p>
       </Show>
-      <Answer answer={answer} />
+      <Feedback feedback={feedback} />
     </Section>
   );
 };

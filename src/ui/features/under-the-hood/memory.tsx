@@ -1,4 +1,8 @@
-/** How full the memory is, what was forgotten and why, a link to the notebook, and memories as a file. */
+/**
+ * The memory tab of the inspector dialog ("Under the hood"). It shows how full the ledger is, and
+ * which events were removed and why. It also links to the notebook (the user's private note), and
+ * exports or imports the events as a file.
+ */
 import { createSignal, Show } from "solid-js";
 import type { LossReason, MemoryOfKind } from "../../../nara/view/view.ts";
 import {
@@ -10,18 +14,18 @@ import {
 import { downloadFile } from "../../base/downloads.ts";
 import { Link } from "../../base/navigation.tsx";
 import { usePage, useTexts } from "../../base/page-context.ts";
-import { Answer, createAnswer } from "../../components/answer.tsx";
 import { Bar, createSettingChanges, Select } from "../../components/controls.tsx";
-import { importRefusals } from "./descriptions.ts";
-import { DropTable, Section, Table } from "./parts.tsx";
+import { createFeedback, Feedback } from "../../components/feedback.tsx";
+import { DropTable, Section, Table } from "./components.tsx";
+import { countImportRejections } from "./descriptions.ts";
 
 export const Memory = () => {
   const { client, catalogue } = usePage();
   const { memory: texts, common, kindNames, notebook } = catalogue;
   const { memory } = client.view;
-  const { answer, change } = createSettingChanges();
-  const choose = (some: Partial<MemoryChoice>) =>
-    change({ setting: "memory", value: { ...client.settings().memory, ...some } });
+  const { feedback, change } = createSettingChanges();
+  const choose = (changes: Partial<MemoryChoice>) =>
+    change({ setting: "memory", value: { ...client.settings().memory, ...changes } });
   const forgottenOf = ({ forgotten }: MemoryOfKind) =>
     Object.entries(forgotten).map(([reason, count]) => (
       <p>{`${common.count(count)}: ${texts.reasons[reason as LossReason]}`}</p>
@@ -55,14 +59,14 @@ export const Memory = () => {
             </label>
           </Show>
         </div>
-        <Answer answer={answer} />
+        <Feedback feedback={feedback} />
         <Table
           label={texts.title}
           items={memory.kinds}
           columns={[
             [texts.kindColumn, ({ kind }) => kindNames[kind]],
-            [texts.keptColumn, ({ held }) => common.count(held)],
-            [texts.forgottenColumn, forgottenOf],
+            [texts.storedColumn, ({ held }) => common.count(held)],
+            [texts.evictedColumn, forgottenOf],
           ]}
         />
       </Section>
@@ -82,33 +86,35 @@ const MemoryFile = () => {
   const { client } = usePage();
   const texts = useTexts("memory").file;
   const [imported, setImported] = createSignal<CommandResults["importEvents"]>();
-  const answer = createAnswer();
+  const feedback = createFeedback();
   const exportFile = async (): Promise<void> => {
-    const result = await answer.ask("exportEvents", []);
+    const result = await feedback.request("exportEvents", []);
     if (!result.ok) return;
     const name = `${client.view.me.name}.memories.jsonl`;
     downloadFile(name, result.value.dump);
-    answer.show(texts.exported(result.value.events, name));
+    feedback.show(texts.exported(result.value.events, name));
   };
   const importFile = async (input: HTMLInputElement): Promise<void> => {
     const dump = input.files?.[0];
     if (dump === undefined) return;
     setImported(undefined);
-    const result = await answer.ask("importEvents", [dump], texts.importing);
+    const result = await feedback.request("importEvents", [dump], texts.importing);
     input.value = "";
     if (!result.ok) return;
-    const { remembered, refused } = setImported(result.value);
-    const rejected = refusals().reduce((sum, { count }) => sum + count, 0);
-    answer.show(texts.imported(remembered, refused.duplicate ?? 0, rejected));
+    const { stored, dropped } = setImported(result.value);
+    const rejected = rejections().reduce((sum, { count }) => sum + count, 0);
+    feedback.show(texts.imported(stored, dropped.duplicate ?? 0, rejected));
   };
-  const refusals = () => {
+  const rejections = () => {
     const report = imported();
-    return report ? importRefusals(report).filter(({ reason }) => reason !== "duplicate") : [];
+    return report
+      ? countImportRejections(report).filter(({ reason }) => reason !== "duplicate")
+      : [];
   };
   return (
     <Section title={texts.title} help={texts.introduction}>
       <div class="buttons">
-        <button type="button" disabled={answer.busy()} onClick={exportFile}>
+        <button type="button" disabled={feedback.busy()} onClick={exportFile}>
           {texts.export}
         </button>
         <label class="button file-button">
@@ -117,13 +123,13 @@ const MemoryFile = () => {
             type="file"
             class="hidden"
             accept=".jsonl,.ndjson,.json,.txt"
-            disabled={answer.busy()}
+            disabled={feedback.busy()}
             onChange={({ currentTarget }) => void importFile(currentTarget)}
           />
         </label>
-        <Answer answer={answer} />
+        <Feedback feedback={feedback} />
       </div>
-      <DropTable drops={refusals()} />
+      <DropTable drops={rejections()} />
       <Show when={imported()?.firstBad[0]}>{(bad) => <p>{texts.firstBadLine(bad().line)}</p>}</Show>
     </Section>
   );

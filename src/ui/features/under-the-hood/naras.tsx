@@ -1,32 +1,40 @@
-/** All that my nara knows about one nara, which may be itself; and all neighbours as a table. */
+/**
+ * The inspector's tabs about naras: the details of a single nara, the table of all neighbours, and
+ * the map of their round-trip times.
+ */
 
 import { createMemo, createSignal, For, Index, Show } from "solid-js";
 import { buzzLevel } from "../../../locales/formats.ts";
 import type { Barrio, DistanceView, MeView, NeighbourView } from "../../../nara/view/view.ts";
-import { askNara } from "../../base/ask-nara.ts";
 import { shownOnline } from "../../base/connection-status.ts";
 import { HoodLink, LinkButton, nameSearch, useViews } from "../../base/navigation.tsx";
 import { usePage, useTexts } from "../../base/page-context.ts";
-import { Answer, createAnswer } from "../../components/answer.tsx";
+import { createQuery } from "../../base/query.ts";
 import { Bar, Select } from "../../components/controls.tsx";
 import { Face } from "../../components/creature.tsx";
+import { createFeedback, Feedback } from "../../components/feedback.tsx";
 import { NaraName } from "../../components/nara-name.tsx";
 import { CopyButton } from "../../components/share.tsx";
 import { Beliefs, Checkpoints } from "./beliefs.tsx";
+import { Fact, QueryError, Section, Table } from "./components.tsx";
 import { type AwakeDay, awakeDays, legendOf, shownFlair } from "./descriptions.ts";
-import { arrowsAlong, circlesMs, mapPlaces, middle, radiusOf } from "./map-places.ts";
-import { Fact, Section, Table, Trouble } from "./parts.tsx";
+import { arrowsAlong, circlesMs, mapPositions, middle, radiusOf } from "./map-layout.ts";
 
-/** @param props.name "" for my own nara. Events can also tell of a nara that is no neighbour. */
-export const OneNara = (props: { readonly name: string }) => {
+/**
+ * Shows everything that the user's nara knows about one nara.
+ *
+ * @param props.name the nara's name, or "" for the user's own nara. It need not be a neighbour,
+ *   because events can mention other naras too.
+ */
+export const NaraInspector = (props: { readonly name: string }) => {
   const { me, neighbours } = usePage().client.view;
   const { peopleFirst, nicknameOf } = usePage().names;
   const { replace } = useViews();
   const texts = useTexts("hood");
   const name = (): string => props.name || me.name;
-  const neighbour = () => neighbours.find((one) => one.name === name());
+  const neighbour = () => neighbours.find((nara) => nara.name === name());
   const names = () => [
-    ...new Set([me.name, ...peopleFirst(neighbours.map((one) => one.name).sort()), name()]),
+    ...new Set([me.name, ...peopleFirst(neighbours.map((nara) => nara.name).sort()), name()]),
   ];
   return (
     <>
@@ -36,7 +44,9 @@ export const OneNara = (props: { readonly name: string }) => {
           label={texts.inspected}
           values={names()}
           translate="no"
-          labelOf={(one) => (nicknameOf(one) ? `${nicknameOf(one)} (${one})` : one)}
+          labelOf={(naraName) =>
+            nicknameOf(naraName) ? `${nicknameOf(naraName)} (${naraName})` : naraName
+          }
           chosen={name()}
           onChoose={(chosen) => replace("hood", "nara", nameSearch(chosen))}
         />
@@ -59,7 +69,7 @@ export const OneNara = (props: { readonly name: string }) => {
 
 const formatBarrio = ({ emoji, name }: Barrio): string => `${emoji} ${name}`;
 
-/** What a nara tells about itself. */
+/** Shows what a nara publishes about itself, and its keys. */
 const Details = (props: { readonly nara: MeView | NeighbourView }) => {
   const texts = useTexts("hood");
   const flair = useTexts("flair");
@@ -69,7 +79,10 @@ const Details = (props: { readonly nara: MeView | NeighbourView }) => {
   const badges = () => legendOf(flair, common, { ...props.nara, flair: shownFlair(props.nara) });
   return (
     <>
-      {/* The flair comes with the same messages as the character. */}
+      {/*
+       * The personality arrives in the same messages as the flair (the emoji badges of a nara), so
+       * an empty flair means that both are unknown.
+       */}
       <Show when={props.nara.flair !== ""}>
         <Section title={texts.character}>
           <dl class="facts">
@@ -100,11 +113,11 @@ const Details = (props: { readonly nara: MeView | NeighbourView }) => {
             <code translate="no">{props.nara.id || texts.unknown}</code>
           </Fact>
           <Show when={neighbour()} fallback={<Soul />}>
-            {(one) => (
+            {(known) => (
               <>
-                <Fact name={texts.version}>{one().version || texts.unknown}</Fact>
-                <Fact name={texts.tabs.memory}>{one().memoryMode || texts.unknown}</Fact>
-                <Fact name={texts.keyConflicts}>{one().keyConflicts}</Fact>
+                <Fact name={texts.version}>{known().version || texts.unknown}</Fact>
+                <Fact name={texts.tabs.memory}>{known().memoryMode || texts.unknown}</Fact>
+                <Fact name={texts.keyConflicts}>{known().keyConflicts}</Fact>
               </>
             )}
           </Show>
@@ -114,13 +127,16 @@ const Details = (props: { readonly nara: MeView | NeighbourView }) => {
   );
 };
 
-/** The secret key of my nara. It is fetched only when the person wants to see it. */
+/**
+ * Shows the soul, which is the secret key of the user's nara. It is fetched only when the user
+ * chooses to reveal it.
+ */
 const Soul = () => {
   const texts = useTexts("hood");
   const [soul, setSoul] = createSignal("");
-  const answer = createAnswer();
+  const feedback = createFeedback();
   const toggle = async (): Promise<void> => {
-    const result = soul() ? undefined : await answer.ask("exportSoul", []);
+    const result = soul() ? undefined : await feedback.request("exportSoul", []);
     setSoul(result?.ok ? result.value.soul : "");
   };
   return (
@@ -133,29 +149,30 @@ const Soul = () => {
         <CopyButton text={soul()} />
         <small>{texts.soulWarning}</small>
       </Show>
-      <Answer answer={answer} />
+      <Feedback feedback={feedback} />
     </Fact>
   );
 };
 
-/** A nara in a table, as a link to all that is known about it. */
-export const Named = (props: { readonly name: string }) => (
+/** Renders a nara's face and name as a link to its details. */
+export const NaraLink = (props: { readonly name: string }) => (
   <HoodLink name={props.name} class="face-and-name">
     <Face name={props.name} size={28} />
     <NaraName name={props.name} withRealName />
   </HoodLink>
 );
 
-/** People first, and then by name, so that no row moves while somebody reads it. */
+/**
+ * Lists all neighbours, sorted by name, with the naras that belong to humans first. This order is
+ * stable, so rows do not move while the user reads.
+ */
 export const NeighbourTable = () => {
   const { client, now, names } = usePage();
   const { columns, statuses, table, unknown, noNeighbours } = useTexts("hood");
   const common = useTexts("common");
   const ago = (atMs: number): string => (atMs > 0 ? common.timeAgo(now(), atMs) : unknown);
   const sorted = createMemo(() =>
-    names.peopleFirst(
-      client.view.neighbours.toSorted((one, other) => (one.name < other.name ? -1 : 1)),
-    ),
+    names.peopleFirst(client.view.neighbours.toSorted((a, b) => (a.name < b.name ? -1 : 1))),
   );
   return (
     <Show when={sorted().length > 0} fallback={<p class="empty">{noNeighbours}</p>}>
@@ -163,12 +180,12 @@ export const NeighbourTable = () => {
         label={table}
         items={sorted()}
         columns={[
-          [columns.name, ({ name }) => <Named name={name} />],
-          [columns.status, (one) => statuses[shownOnline(one, client.view)]],
-          [columns.lastSeen, (one) => ago(one.lastSeenAtMs)],
-          [columns.firstSeen, (one) => ago(one.firstSeenAtMs)],
-          [columns.restarts, (one) => one.restarts],
-          [columns.mood, (one) => common.buzz[buzzLevel(one.buzz)]],
+          [columns.name, ({ name }) => <NaraLink name={name} />],
+          [columns.status, (nara) => statuses[shownOnline(nara, client.view)]],
+          [columns.lastSeen, (nara) => ago(nara.lastSeenAtMs)],
+          [columns.firstSeen, (nara) => ago(nara.firstSeenAtMs)],
+          [columns.restarts, (nara) => nara.restarts],
+          [columns.mood, (nara) => common.buzz[buzzLevel(nara.buzz)]],
           [columns.barrio, ({ barrio }) => formatBarrio(barrio)],
         ]}
       />
@@ -178,11 +195,11 @@ export const NeighbourTable = () => {
 
 const pollIntervalMs = 15_000;
 
-/** One bar for each of the last days, which shows when a nara was online. */
+/** Shows when a nara was online, as one bar for each of the last seven days. */
 export const Uptime = (props: { readonly name: string }) => {
   const { now } = usePage();
   const texts = useTexts("hood");
-  const life = askNara("describeLife", () => [props.name], { everyMs: pollIntervalMs }).value;
+  const life = createQuery("describeLife", () => [props.name], { pollIntervalMs }).value;
   const days = () => awakeDays(life()?.online ?? [], now());
   return (
     <Show when={days().length > 0}>
@@ -217,28 +234,37 @@ const Day = (props: { readonly day: AwakeDay }) => {
   );
 };
 
-/** More would cover each other. The table below the map has all. */
+/**
+ * The maximum number of neighbours on the map, because more would overlap. The table below the map
+ * lists them all.
+ */
 const maxNaras = 12;
 
-/** A map by round-trip time, with my nara in the middle, and the way of the last postcard. */
+/**
+ * Shows the neighbours around the user's nara by round-trip time, and the route of the latest
+ * returned postcard.
+ */
 export const NeighbourMap = () => {
   const { me, postcards } = usePage().client.view;
   const texts = useTexts("map");
-  const distances = askNara("listDistances", () => [], { everyMs: 5000, key: "name" });
+  const distances = createQuery("listDistances", () => [], { pollIntervalMs: 5000, key: "name" });
   const all = () => distances.value() ?? [];
-  const places = createMemo(
-    () => new Map([[me.name, middle], ...mapPlaces(all().slice(0, maxNaras))]),
+  const positions = createMemo(
+    () => new Map([[me.name, middle], ...mapPositions(all().slice(0, maxNaras))]),
   );
-  /** The places of the last postcard's carriers. Those that are not on the map are left out. */
-  const way = () =>
+  /**
+   * Returns the positions along the route of the latest postcard, skipping naras that are not on
+   * the map.
+   */
+  const route = () =>
     [me.name, ...(postcards.home[0]?.hops.map(({ nara }) => nara) ?? [])].flatMap(
-      (name) => places().get(name) ?? [],
+      (name) => positions().get(name) ?? [],
     );
   const roundTrip = ({ isEstimated, rttMs }: DistanceView): string =>
     `${isEstimated ? "≈ " : ""}${rttMs < 10 ? Math.max(0.1, rttMs).toFixed(1) : Math.round(rttMs)} ms`;
   return (
     <>
-      <Trouble why={distances.trouble()} />
+      <QueryError error={distances.error()} />
       <Show when={all().length > 0} fallback={<p class="empty">{texts.measuring}</p>}>
         <div class="neighbour-map" aria-hidden="true">
           <svg viewBox="0 0 100 100" aria-hidden="true">
@@ -248,8 +274,8 @@ export const NeighbourMap = () => {
                 <text x="50" y={49.2 - radiusOf(ms)}>{`${ms} ms`}</text>
               </>
             ))}
-            <polyline points={String(way().flatMap(({ x, y }) => [x, y]))} />
-            <For each={arrowsAlong(way())}>
+            <polyline points={String(route().flatMap(({ x, y }) => [x, y]))} />
+            <For each={arrowsAlong(route())}>
               {({ x, y, degrees }) => (
                 <path
                   d="M1.8 0-1.6 1.6-.8 0-1.6-1.6Z"
@@ -258,11 +284,11 @@ export const NeighbourMap = () => {
               )}
             </For>
           </svg>
-          <For each={[...places().keys()]}>
+          <For each={[...positions().keys()]}>
             {(name) => (
               <span
                 title={name}
-                style={{ "--x": places().get(name)?.x, "--y": places().get(name)?.y }}
+                style={{ "--x": positions().get(name)?.x, "--y": positions().get(name)?.y }}
               >
                 <Face name={name} size={name === me.name ? 72 : 40} />
                 <small>
@@ -273,13 +299,13 @@ export const NeighbourMap = () => {
           </For>
         </div>
         <p class="help">
-          {texts.help} {way().length > 1 && texts.arrows}
+          {texts.help} {route().length > 1 && texts.arrows}
         </p>
         <Table
           label={texts.list}
           items={all()}
           columns={[
-            [texts.neighbour, ({ name }) => <Named name={name} />],
+            [texts.neighbour, ({ name }) => <NaraLink name={name} />],
             [texts.roundTrip, roundTrip],
           ]}
         />

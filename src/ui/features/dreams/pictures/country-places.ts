@@ -1,4 +1,4 @@
-/** Places in the open country. */
+/** SVG pictures of the dreams that are set in the countryside. */
 import {
   at,
   bird,
@@ -168,7 +168,7 @@ export const tandem: DrawPlace = (stage) => {
   ];
 };
 
-/** Stands on (0, 0). */
+/** A cactus with its base at (0, 0). */
 const cactus: Markup = [
   tube("#6cc090", 9, "M0-24h-11q-7 0-7-8v-10M0-32h11q7 0 7-8v-10"),
   outlined(shape("#6cc090", "M-10 0v-56a10 10 0 0 1 20 0V0z")),

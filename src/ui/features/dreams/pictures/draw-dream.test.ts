@@ -3,27 +3,27 @@ import { describe, expect, test } from "vitest";
 import * as english from "../../../../locales/en/dreams.ts";
 import * as spanish from "../../../../locales/es/dreams.ts";
 import { type Place, placeNames } from "../../../../nara/services/dreams/places.ts";
-import { type CreatureLooks, unknownLooks } from "../../../../shared/creature/drawing.ts";
-import { sampleLooks } from "../../../testing/sample-view.ts";
+import { type CreatureAppearance, unknownAppearance } from "../../../../shared/creature/drawing.ts";
+import { sampleAppearance } from "../../../testing/sample-view.ts";
 import { drawDream } from "./draw-dream.ts";
 
-const [ana, ben, pim] = [sampleLooks(1), sampleLooks(2), sampleLooks(3)];
+const [ana, ben, pim] = [sampleAppearance(1), sampleAppearance(2), sampleAppearance(3)];
 
-const draw = (place: Place, ...companions: CreatureLooks[]): string =>
+const draw = (place: Place, ...companions: CreatureAppearance[]): string =>
   drawDream(place, { dreamer: ana, companions }, { idPrefix: "dream" });
 
 const capturesOf = (svg: string, pattern: RegExp): string[] =>
   [...svg.matchAll(pattern)].map((match) => match[1]!);
 
-/** Rejects if the SVG is not well-formed. */
+/** Renders an SVG to pixels. Rejects if the SVG is not well-formed. */
 async function rasterise(svg: string): Promise<Uint32Array> {
   const context = createCanvas(320, 240).getContext("2d");
   context.drawImage(await loadImage(Buffer.from(svg)), 0, 0);
   return new Uint32Array(context.getImageData(0, 0, 320, 240).data.buffer);
 }
 
-/** How many pixels depend on the colour of a creature. */
-async function visibleArea(drawWith: (looks: CreatureLooks) => string): Promise<number> {
+/** Measures the visible area of a creature by counting the pixels that change with its colour. */
+async function visibleArea(drawWith: (appearance: CreatureAppearance) => string): Promise<number> {
   const coloured = (primary: string) =>
     rasterise(drawWith({ ...ben, aura: { primary, secondary: primary } }));
   const [red, blue] = [await coloured("#CC3344"), await coloured("#3366CC")];
@@ -32,7 +32,7 @@ async function visibleArea(drawWith: (looks: CreatureLooks) => string): Promise<
 
 describe.each(placeNames)("the picture of %s", (place) => {
   test("is self-contained SVG with any cast, and its ids are unique and prefixed", async () => {
-    for (const svg of [draw(place), draw(place, unknownLooks), draw(place, ben, pim)]) {
+    for (const svg of [draw(place), draw(place, unknownAppearance), draw(place, ben, pim)]) {
       await rasterise(svg);
       expect(svg).not.toMatch(/NaN|undefined|<text|style|filter|href|<animate/);
       const ids = capturesOf(svg, / id="([^"]*)"/g);
@@ -42,15 +42,15 @@ describe.each(placeNames)("the picture of %s", (place) => {
   });
 
   test("shows the dreamer and both companions, not hidden by scenery", async () => {
-    const asDreamer = (dreamer: CreatureLooks) =>
+    const asDreamer = (dreamer: CreatureAppearance) =>
       drawDream(place, { dreamer, companions: [ana, pim] }, { idPrefix: "dream" });
     expect(await visibleArea(asDreamer)).toBeGreaterThan(700);
-    expect(await visibleArea((looks) => draw(place, looks, pim))).toBeGreaterThan(700);
-    expect(await visibleArea((looks) => draw(place, pim, looks))).toBeGreaterThan(300);
+    expect(await visibleArea((appearance) => draw(place, appearance, pim))).toBeGreaterThan(700);
+    expect(await visibleArea((appearance) => draw(place, pim, appearance))).toBeGreaterThan(300);
   });
 });
 
-test("each place and cast has its own picture, which is the same every time", () => {
+test("each place and cast produces a distinct, deterministic picture", () => {
   const drawAll = () =>
     placeNames.flatMap((place) => [draw(place), draw(place, ben), draw(place, ben, pim)]);
   const pictures = drawAll();

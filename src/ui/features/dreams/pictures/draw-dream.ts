@@ -1,7 +1,9 @@
 /**
- * Draws the picture of a dream as a standalone SVG file. Pure. Like a creature, it has no text,
- * styles or filters, and no string that came from outside. Load this module on demand only.
- * `/dreams` in `npm run dev` shows all pictures.
+ * Draws the picture of a dream as a standalone SVG document. Drawing is pure, and the output
+ * contains no text, styles, filters or untrusted strings.
+ *
+ * Import this module only lazily, because the pictures are large. To preview all of them, run `npm
+ * run dev` and open `/dreams`.
  */
 import type { Place } from "../../../../nara/services/dreams/places.ts";
 import { desertDoor, mountain, snailRace, tandem } from "./country-places.ts";
@@ -49,6 +51,7 @@ const pictures: Readonly<Record<Place, DrawPlace>> = {
   "upside-down-house": upsideDownHouse,
 };
 
+/** Returns the SVG source that shows the creatures of `cast` in `place`, the dream's setting. */
 export function drawDream(place: Place, cast: DreamCast, options: DreamOptions): string {
   const stage = createStage(cast, options);
   return element(
@@ -61,7 +64,8 @@ export function drawDream(place: Place, cast: DreamCast, options: DreamOptions):
       "stroke-linecap": "round",
       "stroke-linejoin": "round",
     },
-    // Scenery extends beyond the view box, and would show in a container with another aspect ratio.
+    // Clip the scenery, which extends beyond the view box and would otherwise be visible in a
+    // container with a different aspect ratio.
     stage.clip(box(white, 0, 0, pictureWidth, pictureHeight), pictures[place](stage)),
   );
 }

@@ -1,4 +1,4 @@
-/** Places in and around a house. */
+/** SVG pictures of the dreams that are set in or around a house. */
 import {
   at,
   bird,
@@ -274,7 +274,7 @@ export const upsideDownHouse: DrawPlace = (stage) => {
     box(red, -15, -7, 30, 7),
     box("#6d5a9c", -26, 0, 52, 6, 3),
   );
-  // The room is drawn the right way up, with the middle of its floor at (0, 0).
+  // The room is drawn upright, with the centre of its floor at (0, 0), and is rotated below.
   const room = [
     outlined(box("#fae0b8", -88, -104, 176, 110), box("#fff6dc", -80, -100, 160, 100)),
     faded(

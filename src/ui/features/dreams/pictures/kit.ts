@@ -1,10 +1,11 @@
 /**
- * SVG primitives for the pictures of dreams. A picture is 320 wide and 240 high, with (0, 0) at the
- * top left. Shapes are flat unless they are inside {@link outlined}: by convention the subject has
- * outlines, and the background has none.
+ * SVG primitives and shared scenery for the pictures of dreams. A picture is 320 by 240 units, with
+ * (0, 0) at the top left. A "creature" is the drawing of a nara. Shapes have no outline unless they
+ * are wrapped in {@link outlined}. By convention, the foreground has outlines and the background
+ * has none.
  */
 import {
-  type CreatureLooks,
+  type CreatureAppearance,
   drawCreature,
   measureCreature,
 } from "../../../../shared/creature/drawing.ts";
@@ -19,7 +20,7 @@ export interface Placement {
   readonly y: number;
   /** Scale factor, 1 by default. */
   readonly size?: number;
-  /** Degrees, clockwise around (x, y). */
+  /** The clockwise rotation around (x, y), in degrees. */
   readonly turn?: number;
   readonly mirrored?: boolean;
 }
@@ -27,7 +28,7 @@ export interface Placement {
 export const pictureWidth = 320;
 export const pictureHeight = 240;
 
-/** The colours that all places share. Each place adds those of its own landscape. */
+/** The palette that all pictures share. Each picture adds its own colours for its landscape. */
 export const ink = "#4a3568";
 export const white = "#ffffff";
 export const cream = "#fff6e0";
@@ -42,16 +43,16 @@ export const wood = "#c98f5e";
 const serialise = (markup: Markup): string =>
   typeof markup === "object" ? markup.map(serialise).join("") : (markup ?? "");
 
-/** Attribute values are not escaped, so they must never come from outside. */
+/** Serialises an SVG element. Attribute values are not escaped, so never pass untrusted input. */
 export function element(
   name: string,
   attributes: Readonly<Record<string, string | number | undefined>>,
   ...children: Markup[]
 ): string {
-  const written = Object.entries(attributes)
+  const serialised = Object.entries(attributes)
     .filter(([, value]) => value !== undefined)
     .map(([key, value]) => ` ${key}="${typeof value === "number" ? round(value) : value}"`);
-  return `<${name}${written.join("")}>${serialise(children)}</${name}>`;
+  return `<${name}${serialised.join("")}>${serialise(children)}</${name}>`;
 }
 
 export const shape = (fill: string, d: string): string => element("path", { d, fill });
@@ -74,7 +75,7 @@ export const box = (
 export const line = (stroke: string, width: number, d: string, dashes?: string): string =>
   element("path", { d, fill: "none", stroke, "stroke-width": width, "stroke-dasharray": dashes });
 
-/** A thick line with an outline, such as a handle or a pipe. */
+/** Draws a thick line with an outline, such as a handle or a pipe. */
 export const tube = (colour: string, width: number, d: string): Markup => [
   line(ink, width + 3, d),
   line(colour, width, d),
@@ -86,7 +87,7 @@ export const outlined = (...parts: Markup[]): string =>
 export const faded = (opacity: number, ...parts: Markup[]): string =>
   element("g", { opacity }, parts);
 
-/** Moves parts that are drawn around (0, 0). */
+/** Positions, rotates and scales parts that are drawn around (0, 0). */
 export function at(placement: Placement, ...parts: Markup[]): string {
   const { x, y, size = 1, turn = 0, mirrored = false } = placement;
   const scale = `${round(mirrored ? -size : size)} ${round(size)}`;
@@ -94,7 +95,7 @@ export function at(placement: Placement, ...parts: Markup[]): string {
   return element("g", { transform }, parts);
 }
 
-/** The parts, and their mirror image across x = 0. */
+/** Draws the parts and their mirror image across x = 0. */
 export const symmetric = (...parts: Markup[]): Markup => [
   parts,
   at({ x: 0, y: 0, mirrored: true }, parts),
@@ -103,17 +104,18 @@ export const symmetric = (...parts: Markup[]): Markup => [
 export const repeat = (count: number, draw: (index: number) => Markup): Markup =>
   Array.from({ length: count }, (_, index) => draw(index));
 
-/** Copies of a part, turned evenly around (0, 0). */
+/** Draws `count` copies of a part, rotated evenly around (0, 0). */
 export const radial = (count: number, part: Markup): Markup =>
   repeat(count, (index) => at({ x: 0, y: 0, turn: (360 * index) / count }, part));
 
-/** The item at an index that wraps around. */
+/** Returns the item at `index` modulo the length of the list. */
 export const cycle = <Item>(items: readonly [Item, ...Item[]], index: number): Item =>
   items[index % items.length] ?? items[0];
 
 /**
- * Spreads copies over a rectangle, one in each cell of a jittered grid, so that they neither line up
- * nor clump. Their sizes vary from 0.6 to 1.2, and they turn by up to 45°. Deterministic.
+ * Distributes copies over a rectangle, one in each cell of a jittered grid, so that they neither
+ * line up nor cluster. Each copy is scaled by 0.6 to 1.2 and rotated by up to 45°. The result is
+ * deterministic, because the arguments seed the random generator.
  */
 export function scatter(
   [left, top, width, height]: readonly [number, number, number, number],
@@ -131,50 +133,65 @@ export function scatter(
 
 const round = (value: number): number => Math.round(value * 100) / 100;
 
-// What a place is drawn with, besides the kit: its creatures, and everything that needs an id.
+// The stage is the object through which a picture draws its creatures and all elements that need a
+// unique id (gradients and clip paths).
 
+/** The creatures in a dream: the nara that dreams, and the other naras that appear with it. */
 export interface DreamCast {
-  readonly dreamer: CreatureLooks;
-  /** The first two are drawn. */
-  readonly companions: readonly CreatureLooks[];
+  readonly dreamer: CreatureAppearance;
+  /** Only the first two companions are drawn. */
+  readonly companions: readonly CreatureAppearance[];
 }
 
 export interface DreamOptions {
-  /** Begins all ids. It must be unique if a document has several pictures. */
+  /**
+   * The prefix of all element ids. Pictures that are inlined in the same document need different
+   * prefixes.
+   */
   readonly idPrefix: string;
   readonly withoutEyes?: boolean;
 }
 
 /**
- * At size 1, a creature is 60 to 92 wide and 50 to 96 high. Scenery may hide its lowest 10 without
- * covering the face. What it holds starts behind its middle, and so fits every shape.
+ * How a creature is placed in a picture. At size 1, a creature is 60 to 92 units wide and 50 to 96
+ * high. Scenery may cover its lowest 10 units without hiding the face. Start a held object behind
+ * the centre of the body, so that it fits every body shape.
  */
 export interface CreaturePose extends Placement {
   readonly mood: Mood;
   /** The point of the body that is at (x, y); `foot` by default. */
   readonly anchor?: "foot" | "middle" | "head";
-  /** Drawn with the top of the head at (0, 0). It replaces the hat of a trend. */
+  /**
+   * A hat, drawn with the top of the head at (0, 0). It replaces any accessory that the creature
+   * normally wears.
+   */
   readonly hat?: Markup;
-  /** Drawn behind the creature, with its anchor at (0, 0): a shadow, or something that it holds. */
+  /**
+   * Drawn behind the creature, with the creature's anchor at (0, 0). Use it for a shadow or a held
+   * object.
+   */
   readonly behind?: Markup;
 }
 
 export interface DreamStage {
   readonly hasCompanion: boolean;
   dreamer(pose: CreaturePose): string;
-  /** The companion that captions name. Undefined if there is none, so `??` can add a stand-in. */
+  /**
+   * Draws the first companion, whom the caption may name. Returns undefined if there is none, so
+   * that callers can draw a substitute with `??`.
+   */
   companion(pose: CreaturePose): string | undefined;
-  /** The second companion, if there is one. */
+  /** Draws the second companion. Returns undefined if there is none. */
   extra(pose: CreaturePose): string | undefined;
   /** Fills the picture with a vertical gradient. */
   backdrop(...colours: string[]): Markup;
-  /** A light that fades towards its edge. */
+  /** Draws a radial light that fades towards its edge. */
   glow(colour: string, x: number, y: number, radius: number): Markup;
-  /** Shows only what is inside the outline, which is a single shape. */
+  /** Clips the parts to `outline`, which must be a single shape. */
   clip(outline: string, ...parts: Markup[]): Markup;
 }
 
-/** Draws one place. */
+/** Draws the picture of one place (the setting of a dream). */
 export type DrawPlace = (stage: DreamStage) => Markup;
 
 export function createStage(
@@ -184,11 +201,11 @@ export function createStage(
   let idCount = 0;
   const nextId = (): string => `${idPrefix}-${idCount++}`;
 
-  function drawPosed(looks: CreatureLooks, pose: CreaturePose): string {
+  function drawPosed(appearance: CreatureAppearance, pose: CreaturePose): string {
     const { mood, anchor = "foot", hat, behind } = pose;
-    const dressed = hat === undefined ? looks : { ...looks, trendEmoji: "" };
+    const dressed = hat === undefined ? appearance : { ...appearance, trendEmoji: "" };
     const { body } = drawCreature(dressed, { mood, withoutEyes, idPrefix: nextId() });
-    const { head, foot } = measureCreature(looks, mood);
+    const { head, foot } = measureCreature(appearance, mood);
     const anchorY = { foot, middle: (head + foot) / 2, head }[anchor];
     return at(pose, behind, at({ x: 0, y: -anchorY }, body, at({ x: 0, y: head }, hat)));
   }
@@ -224,14 +241,15 @@ export function createStage(
 const stop = (offset: number, colour: string, opacity: number): string =>
   element("stop", { offset, "stop-color": colour, "stop-opacity": opacity });
 
-// Props that appear in several places. Those without coordinates are drawn around (0, 0).
+// Scenery that appears in several pictures. A function without coordinate parameters draws around
+// the origin.
 
 export const starlight = "#fff3c4";
 
 export const sparkle = (colour: string): Markup =>
   shape(colour, "M0-5q1 4 5 5q-4 1-5 5q-1-4-5-5q4-1 5-5z");
 
-/** Stars from the top of the picture down to `bottom`. */
+/** Draws stars from the top of the picture down to `bottom`. */
 export const starfield = (bottom: number): Markup => [
   faded(
     0.7,
@@ -245,7 +263,7 @@ export const starfield = (bottom: number): Markup => [
 export const cloud = (colour: string): Markup =>
   shape(colour, "M-30 12a12 12 0 0 1-1-24a19 19 0 0 1 35-7a14 14 0 0 1 24 9a11 11 0 0 1 3 22z");
 
-/** Clouds across the whole picture, from about `y` down. */
+/** Draws clouds across the full width, from about `y` to the bottom. */
 export const cloudBank = (colour: string, y: number, shift = 0): Markup => [
   repeat(9, (index) =>
     disc(
@@ -258,21 +276,24 @@ export const cloudBank = (colour: string, y: number, shift = 0): Markup => [
   box(colour, 0, y + 34, pictureWidth, pictureHeight),
 ];
 
-/** Water across the whole picture, from `y` down. */
+/** Draws water across the full width, from `y` to the bottom. */
 export const waves = (colour: string, y: number, shift = 0, height = 11): Markup =>
   shape(colour, `M${-shift} ${y}q20 ${-height} 40 0${"t40 0".repeat(9)}V240H${-shift}z`);
 
-/** Rolling ground across the whole picture, from about `y` down. A negative `rise` begins with a dip. */
+/**
+ * Draws hills across the full width, from about `y` to the bottom. With a negative `rise`, the left
+ * side is a valley.
+ */
 export const hills = (colour: string, y: number, rise: number): Markup =>
   shape(colour, `M0 ${y}q80 ${-rise} 165 0t155 ${-rise / 3}V240H0z`);
 
 export const shadow = (x: number, y: number, radius: number): Markup =>
   faded(0.16, oval("#1c1430", x, y, radius, 2 + radius / 14));
 
-/** For the `behind` of a creature that stands on the ground. */
+/** The shadow of a creature that stands on the ground. Pass it as {@link CreaturePose.behind}. */
 export const creatureShadow = shadow(0, 0, 32);
 
-/** Like the creatures, animals and things show their mood with eyes and cheeks. */
+/** Draws eyes and cheeks for an animal or an object, in the style of the creatures. */
 export const face = (eyes: "open" | "closed" | "smiling", spacing: number): Markup =>
   symmetric(
     at(
@@ -286,13 +307,13 @@ export const face = (eyes: "open" | "closed" | "smiling", spacing: number): Mark
     ),
   );
 
-/** Swims to the left. */
+/** Draws a fish that faces left. */
 export const fish = (colour: string): Markup => [
   outlined(shape(colour, "M-12 0q10-12 22-1l8-6v14l-8-6q-12 11-22-1z")),
   disc(ink, -5, -1, 1.3),
 ];
 
-/** Sits, and looks to the left. Its feet are at (0, 0). */
+/** Draws a sitting bird that faces left, with its feet at (0, 0). */
 export const bird = (colour: string, isAsleep = false): Markup => [
   outlined(
     line(ink, 1.2, "M-2-4v4M2-4v4"),
@@ -312,18 +333,18 @@ export const flower = (colour: string): Markup => [
 
 export const grass = (colour: string): Markup => line(colour, 1.6, "M-3 0l-2-5M0 0v-7M3 0l2-5");
 
-/** Stands on (0, 0). */
+/** Draws a pine with its base at (0, 0). */
 export const pine = (colour: string): Markup =>
   shape(colour, "M0-40l10 15h-5l10 13h-6l10 12H-19l10-12h-6l10-13h-5z");
 
-/** Stands on (0, 0). */
+/** Draws a tree with its base at (0, 0). */
 export const tree = (leaves: string, trunk: string): Markup => [
   disc(leaves, 0, -34, 15),
   symmetric(disc(leaves, 10, -23, 11)),
   line(trunk, 3, "M0 0v-28M0-15l7-7"),
 ];
 
-/** Stands on (0, 0). */
+/** Draws a cottage with its base at (0, 0). */
 export const cottage = (wall: string, roof: string, light: string): Markup => [
   box(roof, 5, -33, 5, 12),
   box(wall, -13, -20, 26, 22),
@@ -331,7 +352,7 @@ export const cottage = (wall: string, roof: string, light: string): Markup => [
   symmetric(box(light, 2.5, -13, 6, 7, 1)),
 ];
 
-/** Stands on (0, 0). */
+/** Draws a tent with its base at (0, 0). */
 export const tent = (colour: string): Markup =>
   outlined(shape(colour, "M-20 0L0-29L20 0z"), shape(ink, "M-5 0l5-14L5 0z"));
 
@@ -345,7 +366,7 @@ export const musicNote = (colour: string): Markup => [
 
 export const snore = (colour: string): Markup => line(colour, 1.8, "M0 0h5l-5 6h5M9-13h8l-8 9h8");
 
-/** A tie or the ribbon of a present, with its knot at (0, 0). */
+/** Draws a bow tie or a gift ribbon, with its knot at (0, 0). */
 export const bow = (colour: string): Markup =>
   outlined(symmetric(shape(colour, "M0 0C8-20 24-16 20-3Q17 4 0 0z")), disc(colour, 0, -1, 4.5));
 

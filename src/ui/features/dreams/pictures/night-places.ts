@@ -1,4 +1,4 @@
-/** Places after dark. */
+/** SVG pictures of the dreams that are set at night. */
 import {
   at,
   blue,
@@ -257,7 +257,7 @@ export const mushroomForest: DrawPlace = (stage) => {
     ),
     scatter([104, 106, 108, 20], [4, 1], () => oval(cream, 0, 0, 9, 7)),
     scatter([126, 88, 62, 14], [2, 1], () => oval(cream, 0, 0, 8, 6)),
-    // The owner is in.
+    // A mouse looks out of the window.
     at(
       { x: 176, y: 176 },
       outlined(

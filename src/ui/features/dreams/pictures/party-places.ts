@@ -1,4 +1,4 @@
-/** Places of games and celebrations. */
+/** SVG pictures of the dreams about games and celebrations. */
 import {
   at,
   blue,
@@ -115,7 +115,7 @@ export const giantHands: DrawPlace = (stage) => {
 };
 
 export const giftBox: DrawPlace = (stage) => {
-  /** An open box, with the middle of its front rim at (0, 0). */
+  /** Draws an open box, with the centre of its front rim at (0, 0). */
   const openBox = (
     width: number,
     [paper, lining, ribbon]: readonly [string, string, string],
@@ -196,7 +196,10 @@ export const giftBox: DrawPlace = (stage) => {
 };
 
 export const cakeSummit: DrawPlace = (stage) => {
-  /** One tier, with the middle of its top at (160, y). Each drip of icing is 20 wide. */
+  /**
+   * Draws one tier of the cake, with the centre of its top at (160, y). Each drip of icing is 20
+   * units wide.
+   */
   const tier = (y: number, drips: number, sponge: string): Markup => {
     const half = drips * 10;
     const icing = Array.from({ length: drips }, (_, index) =>
@@ -255,7 +258,8 @@ export const cakeSummit: DrawPlace = (stage) => {
       at({ x: 86, y: 140 }, cherry),
     at({ x: 226, y: 134 }, cherry),
     stage.extra({ x: 260, y: 181, size: 0.42, mood: "asleep" }),
-    // A caption says that the companion has eaten the base camp.
+    // The tent is the climbers' base camp. Omit it if there is a companion, because one of this
+    // dream's captions says that the companion has eaten the base camp.
     stage.hasCompanion ? undefined : at({ x: 260, y: 180, size: 0.85 }, tent("#ffb454")),
     at(
       { x: 190, y: 180, turn: 8 },

@@ -1,4 +1,4 @@
-/** Places in the air, and the weather. */
+/** SVG pictures of the dreams about flying and the weather. */
 import {
   at,
   bird,

@@ -1,4 +1,4 @@
-/** Places on and under water, and one with a whale that does without. */
+/** SVG pictures of the dreams that are set on or under water, and of the flying whale. */
 import {
   at,
   bird,

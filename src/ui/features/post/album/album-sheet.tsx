@@ -1,4 +1,8 @@
-/** The album: dreams, presents, postcards and other keepsakes, with empty slots that give hints. */
+/**
+ * The album dialog. It shows what the user has collected: dreams (pictures that the nara composes
+ * daily), presents from residents, postcards and other items. Empty slots give hints on how to get
+ * more.
+ */
 
 import {
   createEffect,
@@ -11,31 +15,36 @@ import {
   Show,
 } from "solid-js";
 import { isPlace, placeNames, places } from "../../../../nara/services/dreams/places.ts";
-import { askNara } from "../../../base/ask-nara.ts";
 import { shareImage } from "../../../base/downloads.ts";
 import { Link } from "../../../base/navigation.tsx";
 import { usePage, useTexts } from "../../../base/page-context.ts";
+import { createQuery } from "../../../base/query.ts";
+import { Rows } from "../../../components/boundary.tsx";
 import { Dialog } from "../../../components/layout.tsx";
 import { PlainNamesIn } from "../../../components/nara-name.tsx";
-import { Rows } from "../../../components/part.tsx";
 import type { DreamViews } from "../../dreams/dream-views.tsx";
 import { WithDreamViews } from "../../dreams/load-dreams.tsx";
 import { WithPresentViews } from "../../residents/residents.tsx";
-import { keepSouvenirs, postcardOf, type Souvenir, useAlbum } from "../souvenir.ts";
-import { type CardWords, type DrawingStyle, drawSouvenir, wordsOf } from "./draw-souvenir.ts";
+import { type AlbumItem, collectAlbumItems, postcardOf, useAlbum } from "../album-items.ts";
+import {
+  type CardTexts,
+  type DrawingStyle,
+  describeAlbumItem,
+  drawAlbumItem,
+} from "./draw-album-item.ts";
 import "./album.css";
 
 const perPage = 11;
 
-const isPostcard = ({ kind }: Souvenir): boolean =>
+const isPostcard = ({ kind }: AlbumItem): boolean =>
   kind === "postcard" || kind === "resident-postcard";
 
 export const AlbumSheet = () => {
   const texts = useTexts("album");
   const album = useAlbum();
-  const error = keepSouvenirs();
-  const postcards = () => album.souvenirs().filter(isPostcard);
-  const keepsakes = () => album.souvenirs().filter((souvenir) => !isPostcard(souvenir));
+  const error = collectAlbumItems();
+  const postcards = () => album.items().filter(isPostcard);
+  const keepsakes = () => album.items().filter((item) => !isPostcard(item));
 
   return (
     <Dialog id="album" class="album" title={texts.title}>
@@ -44,31 +53,33 @@ export const AlbumSheet = () => {
       </Show>
       <WithDreamViews>{(views) => <DreamsSection views={views} />}</WithDreamViews>
       <WithPresentViews>{(views) => <views.PresentSlots texts={views.texts} />}</WithPresentViews>
-      <Souvenirs title={texts.postcards} souvenirs={postcards()}>
+      <ItemSection title={texts.postcards} items={postcards()}>
         <Link view="post">{texts.postcardHint}</Link>
-      </Souvenirs>
-      <Souvenirs title={texts.keepsakes} souvenirs={keepsakes()}>
+      </ItemSection>
+      <ItemSection title={texts.keepsakes} items={keepsakes()}>
         <Link view="neighbours">{texts.keepsakeHint}</Link>
-      </Souvenirs>
+      </ItemSection>
     </Dialog>
   );
 };
 
-/** @param props.children the hint in the empty slot at the end */
-const Souvenirs = (
-  props: ParentProps<{ readonly title: string; readonly souvenirs: readonly Souvenir[] }>,
+/**
+ * Renders a paginated section of the album.
+ *
+ * @param props.children the hint for the empty slot at the end of the section.
+ */
+const ItemSection = (
+  props: ParentProps<{ readonly title: string; readonly items: readonly AlbumItem[] }>,
 ) => {
   const texts = useTexts("album");
   const [shown, setShown] = createSignal(perPage);
   return (
-    <AlbumSection title={props.title} count={String(props.souvenirs.length)}>
+    <AlbumSection title={props.title} count={String(props.items.length)}>
       <ul class="slots">
-        <Rows each={props.souvenirs.slice(0, shown())}>
-          {(souvenir) => <SouvenirSlot souvenir={souvenir} />}
-        </Rows>
+        <Rows each={props.items.slice(0, shown())}>{(item) => <ItemSlot item={item} />}</Rows>
         <EmptySlot>{props.children}</EmptySlot>
       </ul>
-      <Show when={props.souvenirs.length > shown()}>
+      <Show when={props.items.length > shown()}>
         <button type="button" class="more" onClick={() => setShown(shown() + perPage)}>
           {texts.showMore}
         </button>
@@ -77,10 +88,10 @@ const Souvenirs = (
   );
 };
 
-const SouvenirSlot = (props: { readonly souvenir: Souvenir }) => {
+const ItemSlot = (props: { readonly item: AlbumItem }) => {
   const { catalogue, names } = usePage();
-  const words = createMemo(() => wordsOf(catalogue, props.souvenir, names.shownName));
-  const isCard = isPostcard(props.souvenir);
+  const words = createMemo(() => describeAlbumItem(catalogue, props.item, names.shownName));
+  const isCard = isPostcard(props.item);
   return (
     <Slot
       title={
@@ -91,9 +102,7 @@ const SouvenirSlot = (props: { readonly souvenir: Souvenir }) => {
       thumbnail={
         <span class="souvenir-thumbnail" classList={{ "postcard-thumbnail": isCard }}>
           <Show when={!isCard}>
-            <span aria-hidden="true">
-              {props.souvenir.marks.slice(0, 2).map(({ stamp }) => stamp)}
-            </span>
+            <span aria-hidden="true">{props.item.marks.slice(0, 2).map(({ stamp }) => stamp)}</span>
           </Show>
           <span dir="auto">
             <PlainNamesIn text={isCard ? words().text : words().title} />
@@ -101,22 +110,23 @@ const SouvenirSlot = (props: { readonly souvenir: Souvenir }) => {
         </span>
       }
     >
-      <Card souvenir={props.souvenir} words={words()} />
+      <Card item={props.item} words={words()} />
     </Slot>
   );
 };
 
-const Card = (props: { readonly souvenir: Souvenir; readonly words: CardWords }) => {
+const Card = (props: { readonly item: AlbumItem; readonly words: CardTexts }) => {
   const { names } = usePage();
   const texts = useTexts("album");
-  const marks = () => props.souvenir.marks.map(({ nara }) => names.shownName(nara));
+  const marks = () => props.item.marks.map(({ nara }) => names.shownName(nara));
   const draw = (target: HTMLCanvasElement) =>
-    drawSouvenir(target, props.souvenir, props.words, currentStyle(), 2);
+    drawAlbumItem(target, props.item, props.words, currentStyle(), 2);
   let canvas!: HTMLCanvasElement;
-  // The drawing reads the names only after it has waited for the creature.
+  // List the dependencies explicitly. `drawAlbumItem` reads the names only after an `await`, where
+  // Solid no longer tracks them.
   createEffect(on([() => props.words, marks], () => draw(canvas)));
   const share = async (): Promise<void> => {
-    const { nara, kind } = props.souvenir;
+    const { nara, kind } = props.item;
     await draw(canvas);
     await shareImage(canvas, `${nara.name}-${kind}.png`);
   };
@@ -124,7 +134,7 @@ const Card = (props: { readonly souvenir: Souvenir; readonly words: CardWords })
     <div class="souvenir">
       <canvas ref={canvas} role="img" aria-label={texts.description(props.words.text, marks())} />
       <div class="buttons">
-        <Show when={postcardOf(props.souvenir)}>
+        <Show when={postcardOf(props.item)}>
           {(card) => (
             <Link view="postcard" subject={card().id} class="button">
               {texts.showJourney}
@@ -139,7 +149,7 @@ const Card = (props: { readonly souvenir: Souvenir; readonly words: CardWords })
   );
 };
 
-/** The card looks like the page. */
+/** Returns the page's current theme, so that the card is drawn to match it. */
 const currentStyle = (): DrawingStyle => {
   const page = getComputedStyle(document.documentElement);
   return {
@@ -151,12 +161,15 @@ const currentStyle = (): DrawingStyle => {
 
 const maxEmptySlots = 9;
 
-/** The places that were dreamed of, in the order of their discovery, followed by hints about some others. */
+/**
+ * Shows the places in which the nara's dreams have been set, in order of discovery, followed by
+ * hints about some undiscovered places.
+ */
 const DreamsSection = ({ views }: { readonly views: DreamViews }) => {
   const { client, catalogue } = usePage();
   const { texts, DreamImage, DreamPrint } = views;
-  const { value: dreams } = askNara("listDreams", (): [] => [], {
-    again: () => [client.view.me.id, client.view.dreams.count],
+  const { value: dreams } = createQuery("listDreams", (): [] => [], {
+    refetchOn: () => [client.view.me.id, client.view.dreams.count],
   });
   const found = createMemo(() => [...new Set(dreams()?.map(({ place }) => place))].filter(isPlace));
   const newestAt = (place: string) =>
@@ -210,7 +223,7 @@ const AlbumSection = (props: ParentProps<{ readonly title: string; readonly coun
   </section>
 );
 
-/** A thumbnail that expands to a whole row. Its children are rendered only while it is open. */
+/** A thumbnail that expands to a full row. Its children are rendered only while it is expanded. */
 export const Slot = (
   props: ParentProps<{ readonly title: JSX.Element; readonly thumbnail: JSX.Element }>,
 ) => {

@@ -1,4 +1,7 @@
-/** The sheet for writing to one friend: who it is, the letters and games so far, and the composer. */
+/**
+ * The dialog for a conversation with one friend: a heading, the history of letters and games, and
+ * the composer.
+ */
 
 import { createMemo, createSignal, Show } from "solid-js";
 import {
@@ -13,14 +16,18 @@ import { findFriend, relationTo, useFriendName, useNameOf } from "../../../base/
 import { Link } from "../../../base/navigation.tsx";
 import { usePage, useTexts } from "../../../base/page-context.ts";
 import { daysBetween } from "../../../base/time.ts";
-import { createAnswer } from "../../../components/answer.tsx";
 import { Creature } from "../../../components/creature.tsx";
+import { createFeedback } from "../../../components/feedback.tsx";
 import { Dialog } from "../../../components/layout.tsx";
 import { UnreachableNotice } from "../../moderation/moderation.tsx";
 import { History } from "./history.tsx";
 import "./conversation.css";
 
-/** @param props.subject from the address: a friend's key or name, or any other text. */
+/**
+ * Renders the conversation dialog.
+ *
+ * @param props.subject a friend's key or name. It comes from the URL, so it can be any text.
+ */
 export const Conversation = (props: { readonly subject: string }) => {
   const { client, names } = usePage();
   const texts = useTexts("letters");
@@ -62,7 +69,7 @@ const FriendHeading = (props: { readonly friend: FriendView }) => {
   };
   return (
     <>
-      <Creature looks={props.friend} asleep={!isAwake()} />
+      <Creature appearance={props.friend} asleep={!isAwake()} />
       <span>
         <bdi translate="no">{friendName(props.friend)}</bdi>{" "}
         <small>
@@ -75,12 +82,15 @@ const FriendHeading = (props: { readonly friend: FriendView }) => {
 
 const Exchange = (props: { readonly friend: FriendView }) => {
   const { view } = usePage().client;
-  const { troubles } = useTexts("friendship");
+  const { mailErrors } = useTexts("friendship");
   const friendName = useFriendName();
   let scroller!: HTMLElement;
   return (
     <>
-      {/* It is a reversed flex column, so its scroll position 0 is the end of the conversation. */}
+      {/*
+       * The scroller is a reversed flex column, so scroll position 0 is the end of the
+       * conversation.
+       */}
       <section
         class="conversation-scroller"
         aria-label={useTexts("letters").conversation}
@@ -89,9 +99,9 @@ const Exchange = (props: { readonly friend: FriendView }) => {
       >
         <History friend={props.friend} />
       </section>
-      <Show when={view.friends.postOffice === "full"}>
+      <Show when={view.friends.mailbox === "full"}>
         <p class="notice" role="status">
-          {troubles.serverFull(friendName(props.friend))}
+          {mailErrors.serverFull(friendName(props.friend))}
         </p>
       </Show>
       <Show
@@ -105,7 +115,7 @@ const Exchange = (props: { readonly friend: FriendView }) => {
 };
 
 interface ComposerProps {
-  /** Is read once; another friend needs another composer. */
+  /** The recipient. This prop is not reactive, so create a new composer when the friend changes. */
   readonly friend: FriendView;
   readonly onSent: () => void;
 }
@@ -113,7 +123,10 @@ interface ComposerProps {
 /** The counter appears when fewer characters than this are left. */
 const counterThreshold = 100;
 
-/** The field for the next letter. Its draft stays in this browser until the nara has stored the letter. */
+/**
+ * The form for writing a letter. The draft is persisted in the browser until the nara has stored
+ * the letter.
+ */
 const Composer = (props: ComposerProps) => {
   const { client, values } = usePage();
   const texts = useTexts("letters");
@@ -129,29 +142,32 @@ const Composer = (props: ComposerProps) => {
   const letter = createMemo(() => cleanText(draft()));
   const excess = createMemo(() => excessCharacters(letter(), letterLimit));
   const remaining = createMemo(() => letterLimit.characters - charactersOf(letter()).length);
-  const answer = createAnswer();
+  const feedback = createFeedback();
   let field!: HTMLTextAreaElement;
 
   const send = async (event: Event): Promise<void> => {
     event.preventDefault();
     if (letter() === "" || excess() > 0) return field.focus();
-    if (answer.busy()) return;
-    const written = draft();
-    const result = await answer.ask("writeLetter", [key, written]);
+    if (feedback.busy()) return;
+    const submitted = draft();
+    const result = await feedback.request("writeLetter", [key, submitted]);
     if (!result.ok) return;
-    if (draft() === written) saveDraft("");
+    if (draft() === submitted) saveDraft("");
     props.onSent();
   };
 
   return (
     <form class="composer" onSubmit={send} novalidate>
       <p id="letter-error" class="help trouble" aria-live="polite">
-        {excess() > 0 ? tooLong(excess()) : answer.text()}
+        {excess() > 0 ? tooLong(excess()) : feedback.text()}
       </p>
       <Show when={excess() === 0 && remaining() < counterThreshold}>
         <p class="help">{texts.remaining(remaining())}</p>
       </Show>
-      {/* An invisible copy of the draft sets the height, because `field-sizing` is not in all browsers. */}
+      {/*
+       * An invisible copy of the draft sets the height of the field, because not all browsers
+       * support `field-sizing`.
+       */}
       <div class="composer-field" data-draft={draft()}>
         <textarea
           ref={field}
@@ -173,8 +189,8 @@ const Composer = (props: ComposerProps) => {
         type="submit"
         class="primary"
         aria-label={texts.sendLetter}
-        aria-disabled={answer.busy()}
-        // The field keeps the focus, and with it the phone's keyboard.
+        aria-disabled={feedback.busy()}
+        // Keep the focus in the field, so that the on-screen keyboard stays open.
         onMouseDown={(event) => event.preventDefault()}
       >
         {texts.send}

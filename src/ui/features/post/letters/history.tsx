@@ -1,44 +1,51 @@
 /**
- * The letters and games with one friend, oldest first. All unread letters are in one envelope, at the
- * position of the newest. They count as read when the user opens it, and not before.
+ * The history of letters and games with one friend, oldest first. All unread letters are collapsed
+ * into one envelope, at the position of the newest. They are marked as read only when the user
+ * opens the envelope.
  */
 
 import { createMemo, createSignal, For, Match, Show, Switch } from "solid-js";
 import type {
   ConversationEntry,
+  FriendMessageView,
   FriendView,
   GameEntry,
-  MomentView,
 } from "../../../../nara/view/view.ts";
 import { describeHands } from "../../../base/action-results.ts";
-import { askNara } from "../../../base/ask-nara.ts";
 import { isFriendAwake } from "../../../base/connection-status.ts";
 import { subjectOf, useFriendName } from "../../../base/friend-names.ts";
 import { Link } from "../../../base/navigation.tsx";
 import { usePage, useTexts } from "../../../base/page-context.ts";
+import { createQuery } from "../../../base/query.ts";
 import { daysBetween } from "../../../base/time.ts";
+import { Rows } from "../../../components/boundary.tsx";
 import { Creature } from "../../../components/creature.tsx";
-import { Rows } from "../../../components/part.tsx";
 import { WithDreamViews } from "../../dreams/load-dreams.tsx";
 import { FlagLink } from "../../moderation/moderation.tsx";
 import { describeDelivery, findLinks, isDeliveryError } from "./letter-display.ts";
 
 const pageSize = 30;
 
-/** @param props.friend its key is read once. */
+/**
+ * Renders the paginated history.
+ *
+ * @param props.friend is not tracked for a change of identity, so create a new component to show a
+ *   different friend.
+ */
 export const History = (props: { readonly friend: FriendView }) => {
   const { client, now } = usePage();
   const texts = useTexts("letters");
   const friendName = useFriendName();
   const { key } = props.friend;
   const [count, setCount] = createSignal(pageSize);
-  const conversation = askNara("conversationWith", (): [string, number] => [key, count()], {
-    again: () => props.friend.revision,
+  const conversation = createQuery("conversationWith", (): [string, number] => [key, count()], {
+    refetchOn: () => props.friend.revision,
   });
   const entries = () => conversation.value()?.entries ?? [];
   const letters = createMemo(() => entries().filter((entry) => entry.type !== "game"));
 
-  // Also tracked here, so that a letter can be read even if the device cannot store its new state.
+  // Track opened letters locally too, so that the user can read a letter even if persisting its
+  // read state fails.
   const [openedIds, setOpenedIds] = createSignal<ReadonlySet<string>>(new Set());
   const sealed = createMemo(() =>
     letters().filter(({ id, state }) => state === "unread" && !openedIds().has(id)),
@@ -51,10 +58,11 @@ export const History = (props: { readonly friend: FriendView }) => {
 
   const openEnvelope = (): void => {
     const opened = sealed();
-    // The nara adds unread letters beyond the requested count. They must stay once they are read.
+    // The query returns unread letters even beyond the requested count. Raise the count, so that
+    // those letters do not disappear once they are read.
     setCount(Math.max(count(), entries().length));
     setOpenedIds(new Set([...openedIds(), ...opened.map(({ id }) => id)]));
-    void client.ask("markRead", [key, "letters"]);
+    void client.request("markRead", [key, "letters"]);
     const firstPaper = opened[0] && document.getElementById(paperId(opened[0]));
     if (!isTyping()) firstPaper?.focus({ preventScroll: true });
     firstPaper?.scrollIntoView({ block: "start" });
@@ -94,7 +102,7 @@ export const History = (props: { readonly friend: FriendView }) => {
 
   return (
     <div class="conversation-history">
-      <Show when={conversation.trouble()}>{(error) => <p class="notice">{error()}</p>}</Show>
+      <Show when={conversation.error()}>{(error) => <p class="notice">{error()}</p>}</Show>
       <Show when={conversation.value()?.hasEarlier}>
         <button type="button" onClick={() => setCount(entries().length + pageSize)}>
           {texts.showEarlier}
@@ -103,7 +111,10 @@ export const History = (props: { readonly friend: FriendView }) => {
       <Show when={props.friend.lastLetter === null}>
         <p class="story-line">{texts.noLetters(friendName(props.friend))}</p>
       </Show>
-      {/* A live region announces only later additions, so it is created with its first content. */}
+      {/*
+       * Create the live region only once the history has loaded, so that screen readers announce
+       * new entries but not the initial ones.
+       */}
       <Show when={conversation.value()}>
         <div role="log">
           <ul aria-label={texts.title}>
@@ -116,7 +127,7 @@ export const History = (props: { readonly friend: FriendView }) => {
 };
 
 interface LetterProps {
-  readonly letter: MomentView;
+  readonly letter: FriendMessageView;
   readonly friend: FriendView;
   readonly showsStatus: boolean;
 }
@@ -129,7 +140,7 @@ const Letter = (props: LetterProps) => {
     describeDelivery(texts, props.letter.state, {
       friendName: friendName(props.friend),
       isFriendAwake: isFriendAwake(view, props.friend),
-      postOffice: view.friends.postOffice,
+      mailbox: view.friends.mailbox,
     });
   return (
     <div class="letter" classList={{ mine: props.letter.isMine }}>
@@ -155,29 +166,29 @@ const GameLine = (props: { readonly entry: GameEntry; readonly friend: FriendVie
   const text = (): string => {
     const { game, score } = props.entry;
     const name = friendName(props.friend);
-    return game.is === "over"
+    return game.state === "over"
       ? `${describeHands(texts, name, game.mine, game.theirs)} ${texts.standing(name, score)}`
-      : texts.turns[game.is](name);
+      : texts.turns[game.state](name);
   };
   const isPlayable = (): boolean =>
-    props.entry.game.id === props.friend.game?.id && props.entry.game.is !== "their turn";
+    props.entry.game.id === props.friend.game?.id && props.entry.game.state !== "their turn";
   return (
     <p class="quiet-line">
       {text()}{" "}
       <Show when={isPlayable()}>
         <Link view="game" subject={subjectOf(props.friend)}>
-          {props.entry.game.is === "over" ? texts.playAgain : texts.play}
+          {props.entry.game.state === "over" ? texts.playAgain : texts.play}
         </Link>
       </Show>
     </p>
   );
 };
 
-/** The corners of a longer letter would stick out of the conversation. */
+/** Longer letters are not tilted, because their corners would overflow the conversation. */
 const maxTiltedLength = 200;
 
-/** A letter as it is shown in a conversation: on its paper, or still in its envelope. */
-export const Paper = (props: { readonly letter: MomentView; readonly author: string }) => {
+/** Renders an opened letter as a sheet of paper. */
+export const Paper = (props: { readonly letter: FriendMessageView; readonly author: string }) => {
   const { now } = usePage();
   const dates = useTexts("dates");
   return (
@@ -203,9 +214,12 @@ export const Paper = (props: { readonly letter: MomentView; readonly author: str
   );
 };
 
-const paperId = ({ id }: Pick<MomentView, "id">): string => `letter-${id}`;
+const paperId = ({ id }: Pick<FriendMessageView, "id">): string => `letter-${id}`;
 
-/** It is excluded from translation, because a browser that translates sends the text to a server. */
+/**
+ * Renders the text of a letter. It opts out of the browser's translation, which would send the
+ * private text to a server.
+ */
 const LetterText = (props: { readonly text: string }) => (
   <div class="letter-text" translate="no">
     <For each={props.text.split(/\n(?:\s*\n)+/)}>
@@ -248,7 +262,7 @@ export const Envelope = (props: EnvelopeProps) => {
   const open = async (): Promise<void> => {
     if (isOpening()) return;
     setOpening(true);
-    // With reduced motion, there is no animation to wait for.
+    // With reduced motion there are no animations, so this resolves immediately.
     await Promise.allSettled(flap.getAnimations().map(({ finished }) => finished));
     props.onOpen();
   };
@@ -257,7 +271,8 @@ export const Envelope = (props: EnvelopeProps) => {
       type="button"
       class="letter-envelope"
       classList={{ opening: isOpening() }}
-      // A user who is typing keeps the focus, and with it the phone's keyboard.
+      // If the user is typing, keep the focus in the field, so that the on-screen keyboard stays
+      // open.
       onMouseDown={(event) => isTyping() && event.preventDefault()}
       onClick={open}
     >
@@ -266,7 +281,7 @@ export const Envelope = (props: EnvelopeProps) => {
         <path ref={flap} d="M6 6L115 64L224 6" />
       </svg>
       <span class="letter-seal">
-        <Creature looks={props.friend} />
+        <Creature appearance={props.friend} />
       </span>
       <span class="hidden">{texts.from(friendName(props.friend), props.count)}. </span>
       <i>{texts.tapToOpen(props.count)}</i>

@@ -10,15 +10,18 @@ test.each([
   ["delivered", "unreachable", /^Delivered$/],
   ["full", "open", /Ana's mailbox is full/],
   ["rejected", "open", /Ana isn't accepting your letters/],
-] as const)("a letter is %s while the post office is %s", (state, office, text) => {
-  expect(
-    describeDelivery(letters, state, {
-      friendName: "Ana",
-      isFriendAwake: false,
-      postOffice: office,
-    }),
-  ).toMatch(text);
-});
+] as const)(
+  "describes a letter that is %s while the mailbox is %s",
+  (state, mailboxState, text) => {
+    expect(
+      describeDelivery(letters, state, {
+        friendName: "Ana",
+        isFriendAwake: false,
+        mailbox: mailboxState,
+      }),
+    ).toMatch(text);
+  },
+);
 
 test.each([
   ["See https://example.org/a?b=1#c.", ["https://example.org/a?b=1#c"]],

@@ -1,21 +1,21 @@
-/** How a letter is displayed: its delivery status, and the web addresses in its text. */
+/** Helpers to display a letter: its delivery status, and the links in its text. */
 import type { Catalogue } from "../../../../locales/catalogue.ts";
-import type { MailState, PostOfficeState } from "../../../../nara/view/view.ts";
+import type { MailboxState, MailState } from "../../../../nara/view/view.ts";
 
 interface DeliveryContext {
   readonly friendName: string;
   readonly isFriendAwake: boolean;
-  readonly postOffice: PostOfficeState;
+  readonly mailbox: MailboxState;
 }
 
-/** Undefined for a letter from the friend. */
+/** Returns the delivery status of a sent letter, or undefined for a received letter. */
 export function describeDelivery(
   { status }: Catalogue["letters"],
   state: MailState,
-  { friendName, isFriendAwake, postOffice }: DeliveryContext,
+  { friendName, isFriendAwake, mailbox }: DeliveryContext,
 ): string | undefined {
   if (state === "unread" || state === "read") return undefined;
-  if (state === "pending" && postOffice === "unreachable") return status.offline(friendName);
+  if (state === "pending" && mailbox === "unreachable") return status.offline(friendName);
   return status[state === "sent" && !isFriendAwake ? "waiting" : state](friendName);
 }
 
@@ -28,29 +28,35 @@ export interface TextRun {
   readonly href?: string;
 }
 
-/** An address ends at a space, a quotation mark, an invisible character or CJK punctuation. */
-const address = /(?<![\w@./-])(?:https?:\/\/|www\.)[^\s<>"“”«»\p{Cf}、。，！？（）「」]+/giu;
+/**
+ * Matches a URL, which ends at whitespace, a quotation mark, an invisible character or CJK
+ * punctuation.
+ */
+const urlPattern = /(?<![\w@./-])(?:https?:\/\/|www\.)[^\s<>"“”«»\p{Cf}、。，！？（）「」]+/giu;
 const sentencePunctuation = /[.,:;!?…'’*،؟]/u;
 const openingBrackets: Readonly<Record<string, string>> = { ")": "(", "]": "[", "}": "{" };
 
 /**
- * Finds web addresses in text that another person wrote.
- * The texts of the runs add up to the input, so a link always shows its own address.
+ * Splits untrusted text into segments (`TextRun`) of plain text and links. The segments concatenate
+ * to the input, so the label of a link is always its URL and cannot disguise the target.
  */
 export function findLinks(text: string): readonly TextRun[] {
   const runs: TextRun[] = [];
   let end = 0;
-  for (const { 0: match, index } of text.matchAll(address)) {
-    const written = trimPunctuation(match);
-    const href = toHref(written);
+  for (const { 0: match, index } of text.matchAll(urlPattern)) {
+    const urlText = trimPunctuation(match);
+    const href = toHref(urlText);
     if (href === undefined) continue;
-    runs.push({ text: text.slice(end, index) }, { text: written, href });
-    end = index + written.length;
+    runs.push({ text: text.slice(end, index) }, { text: urlText, href });
+    end = index + urlText.length;
   }
   return [...runs, { text: text.slice(end) }].filter((run) => run.text !== "");
 }
 
-/** Removes what belongs to the sentence. A bracket stays if the address itself has opened it. */
+/**
+ * Removes trailing punctuation from a URL. A closing bracket is retained if the URL contains the
+ * matching opening bracket.
+ */
 function trimPunctuation(match: string): string {
   const last = match.slice(-1);
   const opening = openingBrackets[last];
@@ -60,9 +66,12 @@ function trimPunctuation(match: string): string {
     : match;
 }
 
-/** Rejects credentials, which disguise the host: `https://bank.example@evil.example`. */
-function toHref(written: string): string | undefined {
-  const absolute = written.replace(/^www\./i, "https://$&");
+/**
+ * Returns the absolute URL, or undefined if it is invalid or contains credentials. Credentials can
+ * disguise the host, as in `https://bank.example@evil.example`.
+ */
+function toHref(urlText: string): string | undefined {
+  const absolute = urlText.replace(/^www\./i, "https://$&");
   if (!URL.canParse(absolute)) return undefined;
   const { href, username, password } = new URL(absolute);
   return username || password ? undefined : href;

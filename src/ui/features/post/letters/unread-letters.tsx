@@ -1,4 +1,4 @@
-/** Shows that letters are unread: as a count, on the icon of the app, and as a card on Home. */
+/** Indicators for unread letters: a count, a badge on the app icon, and a card on the Home page. */
 import { createEffect, onCleanup, Show } from "solid-js";
 import type { FriendsView, FriendView } from "../../../../nara/view/view.ts";
 import { hasNamesake, subjectOf, useFriendName } from "../../../base/friend-names.ts";
@@ -18,20 +18,29 @@ export const UnreadCount = (props: { readonly count: number }) => {
   );
 };
 
-/** Many browsers have no badges, or refuse them to an app that is not installed. */
+/**
+ * Shows the count as a badge on the app icon. Errors are ignored, because many browsers lack the
+ * Badging API or allow it only for installed apps.
+ */
 export function showOnAppIcon(count: () => number): void {
   const show = (shown: number) => void navigator.setAppBadge?.(shown).catch(() => {});
   createEffect(() => show(count()));
   onCleanup(() => show(0));
 }
 
-/** The one who has written last comes first. */
+/**
+ * Sorts friends by the time of the latest letter, newest first. Without letters, the start of the
+ * friendship is used.
+ */
 export const byLatestLetter = (friends: readonly FriendView[]): readonly FriendView[] => {
   const latestMs = ({ lastLetter, sinceMs }: FriendView): number => lastLetter?.atMs ?? sinceMs;
-  return friends.toSorted((one, other) => latestMs(other) - latestMs(one));
+  return friends.toSorted((a, b) => latestMs(b) - latestMs(a));
 };
 
-/** The friend whose unread letter is on the card. The diary tells of the others. */
+/**
+ * Returns the friend whose unread letters the card on the Home page announces. Unread letters from
+ * other friends are listed in the diary.
+ */
 export const writerOnCard = ({ all }: FriendsView): FriendView | undefined =>
   byLatestLetter(all).find(({ unreadLetters, isBlocked }) => unreadLetters > 0 && !isBlocked);
 

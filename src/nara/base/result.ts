@@ -1,0 +1,18 @@
+/** The return type of a function that reports expected failures as values instead of throwing. */
+export type Result<Value, Failure = string> =
+  | { readonly ok: true; readonly value: Value }
+  | { readonly ok: false; readonly error: Failure };
+
+export const ok = <Value>(value: Value): { readonly ok: true; readonly value: Value } => ({
+  ok: true,
+  value,
+});
+
+export const err = <Failure>(error: Failure): { readonly ok: false; readonly error: Failure } => ({
+  ok: false,
+  error,
+});
+
+/** Returns the message of a caught value, which is not necessarily an `Error`. */
+export const errorMessage = (error: unknown): string =>
+  error instanceof Error ? error.message : String(error);

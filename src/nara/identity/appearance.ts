@@ -1,0 +1,60 @@
+/**
+ * The publicly visible attributes of a nara. This file has no imports, so that the UI can use it
+ * without bundling the rest of the nara.
+ */
+
+export interface Aura {
+  /** Upper-case `#RRGGBB`, or "" if unknown. */
+  readonly primary: string;
+  readonly secondary: string;
+}
+
+/**
+ * Each trait ranges from 0 to 99 (docs/reference/protocol/identity.md §3). Peers may also send 100.
+ */
+export interface Personality {
+  readonly agreeableness: number;
+  readonly sociability: number;
+  readonly chill: number;
+}
+
+export interface Barrio {
+  readonly name: string;
+  readonly emoji: string;
+}
+
+/** The online state of a nara; "" means unknown. */
+export type OnlineState = "ONLINE" | "OFFLINE" | "MISSING" | "";
+
+/**
+ * The seven fictional characters that the residents of a village play
+ * (docs/explanation/residents.md). A resident's character is determined by its position in the
+ * village's list of residents, so it is never sent on the wire and does not depend on the
+ * resident's soul.
+ */
+export const characters = ["pim", "oda", "bram", "fen", "ivo", "lumi", "zuzu"] as const;
+
+export type CharacterId = (typeof characters)[number];
+
+/** Returns the character's display name, which is the same in all languages. */
+export const characterName = (character: CharacterId): string =>
+  character.charAt(0).toUpperCase() + character.slice(1);
+
+/**
+ * Returns the character that the named nara plays, or undefined if it is not among the first seven
+ * residents.
+ *
+ * @param residents all residents of one village, in the server's order
+ */
+export const findCharacter = (
+  residents: readonly { readonly name: string }[],
+  name: string,
+): CharacterId | undefined => characters[residents.findIndex((resident) => resident.name === name)];
+
+/**
+ * Returns the name of the trend (a fashion that other naras can join) that `founder` started
+ * (docs/reference/protocol/tables/trends.json).
+ */
+export const trendNameOf = (founder: string): string => `${founder}-style`;
+
+export const founderOf = (trend: string): string => trend.replace(/-style$/, "");

@@ -1,0 +1,155 @@
+/**
+ * Tracks this nara's offline intervals: the time before it started, and the periods in which its
+ * machine was suspended or its plaza connection was closed. Other naras may have left, returned or
+ * restarted unnoticed in such a period (see the section "Traps" of
+ * docs/reference/protocol/presence-and-life.md).
+ *
+ * Overload is a special case. An overloaded nara loses messages, so it cannot conclude that a
+ * silent neighbour has left. However, the nara still receives some messages, and must keep pinging
+ * silent neighbours. Periods of overload therefore appear only in `intervals`, and the other
+ * methods ignore them.
+ *
+ * Times are Unix milliseconds. `fromMs` is -Infinity for an open start, and `toMs` is Infinity for
+ * an interval that has not ended.
+ */
+import { msOf } from "../base/nanoseconds.ts";
+import type { Clock } from "../base/ports.ts";
+import { livenessTtlMs, type OfflineInterval } from "./fold.ts";
+
+export type OfflineTracker = ReturnType<typeof createOfflineTracker>;
+
+/**
+ * The tracker is polled every second. If a poll is more than 10 s late, so that more than 11 s have
+ * passed since the previous poll, the machine is assumed to have been suspended.
+ */
+const suspendThresholdMs = 11_000;
+/**
+ * A dead connection takes time to detect. If the connection closes within this time after an
+ * offline interval, it is assumed to have died during that interval, which is then extended.
+ */
+const lossDetectionMs = 60_000;
+/**
+ * Maximum number of stored intervals. Older intervals are merged into the first interval. Their
+ * details are no longer needed, because the uptime of other naras during that period has already
+ * been computed.
+ */
+const maxIntervals = 10;
+/** An occasional lost message is normal. A second loss within this window indicates overload. */
+const overloadWindowMs = livenessTtlMs;
+/**
+ * Lost messages within this window count as a single loss, because each change to the intervals
+ * invalidates cached results for all known naras.
+ */
+const lossCoalesceMs = 5_000;
+
+/**
+ * An empty sentinel interval. `withInterval` extends the first interval of a list back to
+ * -Infinity, so the sentinel goes first to protect the real intervals from that.
+ */
+const never: OfflineInterval = { fromMs: -Infinity, toMs: -Infinity };
+const beforeStart: OfflineInterval = { fromMs: -Infinity, toMs: Infinity };
+
+/**
+ * Creates the tracker.
+ *
+ * @param canReceive Returns whether this nara is currently able to receive messages.
+ */
+export function createOfflineTracker(
+  clock: Pick<Clock, "nowNs" | "monotonicMs">,
+  canReceive: () => boolean,
+) {
+  let earlier: readonly OfflineInterval[] = [];
+  let last = beforeStart;
+  let intervals: readonly OfflineInterval[] = [last];
+  let overloads: readonly OfflineInterval[] = [never];
+  let lostAtMs = -Infinity;
+  let checkedAtMs = msOf(clock.nowNs());
+  let checkedAtMonotonicMs = clock.monotonicMs();
+
+  const allIntervals = (): readonly OfflineInterval[] =>
+    [...earlier, last, ...overloads.filter(({ toMs }) => toMs > -Infinity)].sort(
+      (a, b) => Number(a.fromMs > b.fromMs) - Number(a.fromMs < b.fromMs),
+    );
+
+  const check = (): void => {
+    const [nowMs, monotonicMs] = [msOf(clock.nowNs()), clock.monotonicMs()];
+    // Use both clocks, because some browsers stop the monotonic clock while the machine is
+    // suspended.
+    const elapsedMs = Math.max(nowMs - checkedAtMs, monotonicMs - checkedAtMonotonicMs);
+    const isReceiving = canReceive();
+    const before = last;
+    if (last.toMs !== Infinity && (elapsedMs > suspendThresholdMs || !isReceiving)) {
+      const extendsLast = !isReceiving && earlier.length > 0 && nowMs - last.toMs < lossDetectionMs;
+      if (!extendsLast) earlier = withInterval(earlier, last);
+      last = { fromMs: extendsLast ? last.fromMs : nowMs - elapsedMs, toMs: Infinity };
+    }
+    if (last.toMs === Infinity && isReceiving) last = { ...last, toMs: nowMs };
+    if (last !== before) intervals = allIntervals();
+    [checkedAtMs, checkedAtMonotonicMs] = [nowMs, monotonicMs];
+  };
+
+  return {
+    /**
+     * Returns all offline intervals, oldest first. The first has an open start, and the last has an
+     * open end while this nara is offline. The result is the same array until the intervals change.
+     *
+     * Call this at least once a second, because a long time between calls is interpreted as a
+     * suspension.
+     */
+    intervals(): readonly OfflineInterval[] {
+      check();
+      return intervals;
+    },
+    /** Returns the latest interval in which this nara could not receive anything. */
+    lastInterval(): OfflineInterval {
+      check();
+      return last;
+    },
+    /**
+     * Returns the time since the latest offline interval ended, or 0 while this nara is offline.
+     */
+    connectedForMs(): number {
+      check();
+      return Math.max(0, checkedAtMs - last.toMs);
+    },
+    /**
+     * Returns whether this nara was offline at any time in the last `ms` milliseconds. The time
+     * before its start does not count.
+     */
+    wasOfflineWithin(ms: number): boolean {
+      check();
+      return earlier.length > 0 && last.toMs > checkedAtMs - ms;
+    },
+    /**
+     * Records that a message was dropped unread, or that an expected message did not arrive in
+     * time.
+     */
+    recordLoss(): void {
+      const nowMs = msOf(clock.nowNs());
+      const sinceLastMs = Math.abs(nowMs - lostAtMs);
+      if (sinceLastMs < lossCoalesceMs) return;
+      lostAtMs = nowMs;
+      if (sinceLastMs > overloadWindowMs) return;
+      overloads = withInterval(overloads, { fromMs: nowMs, toMs: nowMs });
+      intervals = allIntervals();
+    },
+  };
+}
+
+/**
+ * Appends an interval, and keeps at most `maxIntervals`.
+ *
+ * A silent peer times out only after this nara has been connected for at least `livenessTtlMs`
+ * without a break. A shorter connection cannot cause a timeout, so the intervals before and after
+ * it are merged.
+ */
+function withInterval(
+  intervals: readonly OfflineInterval[],
+  added: OfflineInterval,
+): readonly OfflineInterval[] {
+  const previous = intervals.at(-1);
+  if (previous !== undefined && added.fromMs - previous.toMs < livenessTtlMs)
+    return [...intervals.slice(0, -1), { ...previous, toMs: added.toMs }];
+  const [first = added, ...others] = [...intervals, added].slice(-maxIntervals);
+  return [{ ...first, fromMs: -Infinity }, ...others];
+}

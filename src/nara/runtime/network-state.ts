@@ -1,0 +1,203 @@
+/**
+ * Assembles a nara's in-memory state about the network: keys, addresses, events, and what is
+ * derived from them. That includes each nara's trust tier (its level of trust) and life (its online
+ * state, restarts and uptime). The receiver and the emitter write this state. Services and the UI's
+ * views read it.
+ */
+import { BoundedMap } from "../base/bounded-map.ts";
+import { createDropCounters } from "../base/drops.ts";
+import { createListeners, type ErrorLog } from "../base/listeners.ts";
+import type { Cancel, Ports } from "../base/ports.ts";
+import type { TierOf } from "../base/tiers.ts";
+import { namesIn, type SyncEvent } from "../events/sync-event.ts";
+import { createLedger, trimInSteps } from "../ledger/ledger.ts";
+import { heartbeatPeriodMs, livenessTtlMs } from "../life/fold.ts";
+import { createLives } from "../life/lives.ts";
+import { createOfflineTracker } from "../life/offline-tracker.ts";
+import { createPeerRegistry } from "../mesh/peers.ts";
+import { canReach, type Neighbour } from "../neighbours/neighbour.ts";
+import type { CloutGiver } from "../projections/clout.ts";
+import { createProjections } from "../projections/projections.ts";
+import { createIgnoredTeases } from "../trust/ingestion.ts";
+import { createKeyring } from "../trust/keyring.ts";
+import { createTrust, type Trust } from "../trust/trust.ts";
+import type { Self } from "./behaviour.ts";
+import type { NaraSettings } from "./settings.ts";
+
+export interface NetworkStateDeps {
+  readonly me: Self;
+  readonly ports: Pick<Ports, "clock" | "mesh" | "erasures">;
+  /**
+   * The soul and personality of this nara, which determine the clout that it assigns and the events
+   * that it stores.
+   */
+  readonly identity: CloutGiver;
+  readonly settings: Pick<NaraSettings, "memory" | "onMemoryChange" | "transport">;
+}
+
+/** How long a peer may be silent before it is considered MISSING. */
+const silenceTimeoutMs = {
+  /**
+   * For a peer with a mesh address. A peer that runs the reference may publish nothing for five
+   * minutes, and pinging its address may fail.
+   */
+  reachable: livenessTtlMs + 30_000,
+  /** For a peer that cannot be pinged. Allows for the loss of two consecutive heartbeats. */
+  unreachable: livenessTtlMs + 60_000 + heartbeatPeriodMs,
+  /**
+   * Applies if this nara or the peer is in gossip mode, which does not use the plaza. Events then
+   * arrive only in zines, with a long delay (presence-and-life.md §5, Threshold).
+   */
+  gossipOnly: 3_600_000,
+};
+
+export type NetworkState = ReturnType<typeof createNetworkState>;
+
+export function createNetworkState(
+  { me, ports, identity, settings }: NetworkStateDeps,
+  log: ErrorLog,
+) {
+  const { clock, erasures } = ports;
+  const bootstrapPeers = ports.mesh.bootstrapPeers ?? (() => []);
+  // Late-bound to break a cycle: `trust` derives tiers from `keyring` and `lives`, which in turn
+  // use tiers to decide what to evict.
+  const tierOf: TierOf = (name) => trust.tierOf(name);
+  const keyring = createKeyring(me, clock.monotonicMs, { tierOf, erasures, log });
+  const ledger = createLedger({
+    capacity: settings.memory.maxEvents,
+    isKnown: (name) => keyring.keyOf(name) !== undefined,
+    tierOf,
+    log,
+  });
+  settings.onMemoryChange(({ maxEvents }) => {
+    ledger.setCapacity(maxEvents);
+    trimInSteps(ledger, clock);
+  });
+  const peers = createPeerRegistry(tierOf);
+  const neighbourStore = createNeighbourStore();
+
+  const timeoutMsFor = (name: string): number => {
+    if (ports.mesh.address() === "") return silenceTimeoutMs.unreachable;
+    const modes = [settings.transport.mode(), neighbourStore.get(name)?.status.transportMode];
+    if (modes.includes("gossip")) return silenceTimeoutMs.gossipOnly;
+    return canReach({ keyring, mesh: { peers } }, name)
+      ? silenceTimeoutMs.reachable
+      : silenceTimeoutMs.unreachable;
+  };
+
+  let isConnected = false;
+  const offlineTracker = createOfflineTracker(clock, () => isConnected);
+  const lives = createLives({
+    me: me.name,
+    clock,
+    ledger,
+    offlineTracker,
+    tierOf,
+    reconstructsLives: () => trust.policy().reconstructsLives,
+    canFetchReports: () => ports.mesh.address() !== "",
+    timeoutMsFor,
+  });
+  const trust: Trust = createTrust({ ...lives, me: me.name, clock, keyring, bootstrapPeers });
+  const eventListeners = createListeners<SyncEvent>(log);
+  const ignoredTeases = createIgnoredTeases(me.name, eventListeners.notify);
+  const erasureListeners = createListeners<string>(log);
+  // When a name passes to another key, the new owner must not inherit the previous owner's life,
+  // addresses or observations.
+  keyring.onKeyForgotten(lives.forget);
+  keyring.onKeyForgotten(peers.forget);
+  keyring.onKeyPinned(({ name, publicKey }) => ledger.purgeOnNewKey(name, publicKey));
+
+  const forgetErased = (): void => {
+    const known = new Set([...keyring.names(), ...ledger.events().flatMap(namesIn)]);
+    const names = [...known].filter((name) => erasures?.has(name, keyring.keyOf(name)));
+    ledger.removeNaras(names);
+    for (const name of names) {
+      keyring.forget(name);
+      ignoredTeases.forget(name);
+      erasureListeners.notify(name);
+    }
+  };
+
+  return {
+    keyring,
+    peers,
+    neighbourStore,
+    ledger,
+    offlineTracker,
+    lives,
+    trust,
+    ignoredTeases,
+    eventListeners,
+    projections: createProjections(ledger, identity),
+    drops: createDropCounters(log),
+    clockSkew: createClockSkew(),
+    /**
+     * Sets whether this nara can currently receive messages. While it cannot, the silence of a peer
+     * does not count towards a timeout.
+     */
+    setConnected(canReceive: boolean): void {
+      isConnected = canReceive;
+    },
+    /**
+     * Deletes all data about the naras that the server's operator has erased, now and after each
+     * later erasure.
+     */
+    followErasures(): Cancel | undefined {
+      // Apply past erasures too, because the state may come from a backup that predates them.
+      if (erasures !== undefined) forgetErased();
+      return erasures?.onChange(forgetErased);
+    },
+    onErased: erasureListeners.add,
+  };
+}
+
+export type NeighbourStore = ReturnType<typeof createNeighbourStore>;
+
+/** Creates the store of neighbour records. Only the presence service writes to it. */
+function createNeighbourStore() {
+  const byName = new Map<string, Neighbour>();
+  /** Caches the result of `all()`, which is read more often than a neighbour changes. */
+  let all: readonly Neighbour[] | undefined;
+  return {
+    get: (name: string) => byName.get(name),
+    /** Returns all neighbours, in the order in which they became known. */
+    all(): readonly Neighbour[] {
+      all ??= [...byName.values()];
+      return all;
+    },
+    size: () => byName.size,
+    /** Stores a record, or deletes it if `neighbour` is undefined. */
+    set(name: string, neighbour: Neighbour | undefined): void {
+      if (neighbour === undefined) byName.delete(name);
+      else byName.set(name, neighbour);
+      all = undefined;
+    },
+  };
+}
+
+/** The number of most recent authors whose skew is tracked. */
+const maxSkewAuthors = 50;
+
+/**
+ * Creates an estimator for the skew between the local clock and the neighbours' clocks. The
+ * estimate is the median over the last verified message of each author, so that one wrong clock
+ * cannot dominate it.
+ */
+export function createClockSkew() {
+  const aheadMsByAuthor = new BoundedMap<string, number>(maxSkewAuthors);
+  return {
+    /**
+     * Records a sample.
+     * @param aheadMs the local time of arrival minus the author's timestamp
+     */
+    note: (author: string, aheadMs: number): void => void aheadMsByAuthor.set(author, aheadMs),
+    /**
+     * Returns how far the local clock is ahead, including network latency; null if there are no
+     * samples.
+     */
+    medianMs(): number | null {
+      const sorted = [...aheadMsByAuthor.values()].sort((a, b) => a - b);
+      return sorted[Math.floor(sorted.length / 2)] ?? null;
+    },
+  };
+}

@@ -1,0 +1,196 @@
+/**
+ * Queries this nara's bootstrap peers: the residents of its own server, which it trusts by
+ * configuration (docs/explanation/trust-and-life.md). For each nara that they know, they return its
+ * key, its life (online state, start time, restarts and uptime), and whether they trust it.
+ *
+ * Most of those naras left long ago, and their lives no longer change. The full list is therefore
+ * fetched only once, from one bootstrap peer. All other requests cover only recently seen naras.
+ */
+
+import { msOf } from "../../base/nanoseconds.ts";
+import type { BootstrapPeer } from "../../base/ports.ts";
+import { shuffled } from "../../base/random.ts";
+import { acquaintancesResponse } from "../../mesh/endpoints/resident-endpoints.ts";
+import type { ServiceContext } from "../../runtime/service.ts";
+import { type Acquaintance, medianEntries, pinAcquaintance } from "../../trust/acquaintances.ts";
+
+/**
+ * The number of bootstrap peers to query. With three, the median is correct even if one of them has
+ * missed something.
+ */
+const peersPerQuery = 3;
+/**
+ * A request can name naras that the response should list first. This is the maximum number of such
+ * names, which keeps the query string within its size limit (mesh/wire/protocol.ts).
+ */
+const maxPriorityNames = 10;
+/**
+ * How far requests reach back before the previous sync. The overlap is needed because a life
+ * changes for some minutes after the nara was last seen, and because clocks differ.
+ */
+const syncOverlapMs = 1_800_000;
+/**
+ * Start times that differ by less than this are considered equal, because observers meet a nara at
+ * slightly different times.
+ */
+const sameStartWithinMs = 60_000;
+
+export function createBootstrapClient(nara: ServiceContext) {
+  const { me, keyring, lives, mesh, trust } = nara;
+  const others = (): readonly BootstrapPeer[] =>
+    mesh.bootstrapPeers().filter(({ name }) => name !== me.name);
+
+  /**
+   * Caches the addresses from the relay (the part of the server that forwards mesh requests),
+   * because the relay rate-limits lookups.
+   */
+  const addresses = new Map<string, string>();
+
+  /**
+   * Looks up a bootstrap peer's address at the relay. The lookup is skipped if the mesh still uses
+   * the cached address, which a howdy or an old hey_there may have replaced.
+   */
+  const resolveAddress = async ({ name, publicKey }: BootstrapPeer): Promise<void> => {
+    if (addresses.has(name) && addresses.get(name) === mesh.peers.addressesOf(name)[0]) return;
+    const hint = (await mesh.hints(name)).find(
+      (candidate) => candidate.name === name && candidate.publicKey === publicKey,
+    );
+    if (hint === undefined) return;
+    addresses.set(name, hint.meshIp);
+    mesh.peers.setProven(name, hint.meshIp);
+  };
+
+  const pinAll = (): void => {
+    for (const peer of others()) {
+      keyring.pinFromServer(peer);
+      void resolveAddress(peer);
+    }
+  };
+
+  /** The names in the latest responses, or undefined before the first response. */
+  let listed: ReadonlySet<string> | undefined;
+
+  /**
+   * When the last successful sync was requested, in Unix milliseconds. Undefined until the full
+   * list has been fetched.
+   */
+  let syncedAtMs: number | undefined;
+
+  /**
+   * Returns a query parameter that names some online naras for the next response to list first, or
+   * "" if there are none. Only naras that were missing from the latest responses are named.
+   */
+  const queryForUnlisted = (): string => {
+    const isUnlisted = (name: string): boolean =>
+      listed?.has(name) === false && lives.lifeOf(name).online === "ONLINE";
+    const names = shuffled(lives.names().filter(isUnlisted), nara.random);
+    const first = names.slice(0, maxPriorityNames).map(encodeURIComponent).join();
+    return first && `first=${first}`;
+  };
+
+  const request = async (peer: BootstrapPeer, query: string): Promise<readonly Acquaintance[]> => {
+    await resolveAddress(peer);
+    const response = await mesh.client.queryBootstrapPeer(
+      peer.name,
+      "/acquaintances",
+      acquaintancesResponse,
+      query,
+    );
+    const naras = (response.ok && response.value.naras) || [];
+    // The signature of a response does not cover the request, so the response to another query
+    // could be replayed here. Only a response to this endpoint lists the bootstrap peer itself.
+    return naras.some(({ publicKey }) => publicKey === peer.publicKey) ? naras : [];
+  };
+
+  /**
+   * Returns whether to use a life from a response. Most naras use every life. A nara that is itself
+   * a bootstrap peer uses a life only if its start time is earlier than the start time already
+   * known.
+   */
+  const shouldAdopt = ({ name, publicKey, life: { startMs } }: Acquaintance): boolean => {
+    if (trust.policy().adoptsAllLives) return true;
+    const ownStartMs = lives.lifeOf(name).startTimeS * 1000 || Infinity;
+    const isSameNara = (keyring.keyOf(name) ?? publicKey) === publicKey;
+    return isSameNara && startMs > 0 && startMs < ownStartMs - sameStartWithinMs;
+  };
+
+  const fetchAcquaintances = async (): Promise<void> => {
+    const peers = shuffled(others(), nara.random).slice(0, peersPerQuery);
+    const query = queryForUnlisted();
+    const nowMs = msOf(nara.clock.nowNs());
+    const since = `since=${Math.min(syncedAtMs ?? nowMs, nowMs) - syncOverlapMs}`;
+    const recentQuery = query === "" ? since : `${query}&${since}`;
+    const responses = await Promise.all(
+      peers.map((peer, index) =>
+        request(peer, index === 0 && syncedAtMs === undefined ? query : recentQuery),
+      ),
+    );
+    if (responses[0]?.length) syncedAtMs = nowMs;
+    const entries = medianEntries(responses.flat());
+    if (entries.length === 0) return;
+    listed = new Set(entries.map(({ name }) => name));
+    trust.setRecommended(entries.filter(({ isTrusted }) => isTrusted));
+    for (const entry of entries.filter(shouldAdopt)) {
+      if (pinAcquaintance(keyring, entry)) lives.adoptFromBootstrapPeers(entry.name, entry.life);
+    }
+  };
+
+  let unchecked: ReadonlySet<string> | undefined;
+  return {
+    /** Pins the bootstrap peers' keys as listed by the relay, and looks up their addresses. */
+    pinAll,
+    fetchAcquaintances,
+    startCheckingNames(): void {
+      unchecked = checkNewNames(nara, (name) => listed?.has(name) === true);
+    },
+    /** Returns false while the relay has yet to confirm which key owns the name. */
+    isChecked: (name: string) => !unchecked?.has(name),
+  };
+}
+
+/**
+ * The maximum number of names that the relay resolves per request (docs/reference/tunnel.md §5).
+ */
+const namesPerRequest = 16;
+/** The `batch` delay collects the names from one burst of howdys into a single request. */
+const checkDelayMs = { batch: 500, afterFailure: 5000 };
+
+/**
+ * Checks each newly met name with the relay. A name belongs to one key across the whole server, but
+ * a nara sees only its own village, where an impostor could claim the name first. If the relay
+ * returns a different key, that key is pinned, which discards the impostor.
+ *
+ * @param isListed Returns whether the bootstrap peers list a name, in which case they have already
+ *   checked it.
+ * @returns A live set of the names that are not checked yet.
+ */
+function checkNewNames(
+  nara: ServiceContext,
+  isListed: (name: string) => boolean,
+): ReadonlySet<string> {
+  const { keyring, mesh } = nara;
+  const { findOwners } = mesh;
+  const unchecked = new Set<string>();
+  if (findOwners === undefined) return unchecked;
+  let isChecking = false;
+
+  const checkBatch = async (): Promise<void> => {
+    const names = [...unchecked].slice(0, namesPerRequest);
+    const owners = names.length === 0 ? [] : await findOwners(names);
+    if (owners === undefined)
+      return void nara.after(checkDelayMs.afterFailure, () => void checkBatch());
+    for (const owner of owners) if (names.includes(owner.name)) keyring.pinFromServer(owner);
+    for (const name of names) unchecked.delete(name);
+    isChecking = unchecked.size > 0;
+    if (isChecking) nara.after(0, () => void checkBatch());
+  };
+
+  keyring.onKeyForgotten((name) => unchecked.delete(name));
+  keyring.onKeyPinned(({ name }) => {
+    if (isListed(name)) return;
+    unchecked.add(name);
+    if (!isChecking) nara.after(checkDelayMs.batch, () => void checkBatch());
+    isChecking = true;
+  });
+  return unchecked;
+}

@@ -1,0 +1,483 @@
+/**
+ * Ingestion: the only path by which events from other naras reach the ledger, whatever their
+ * transport. Each event passes these steps in order:
+ *
+ * 1. The personality filter, which drops events that this nara is not interested in.
+ * 2. The verifier (event-verifier.ts). An event is "proven" if its author has signed it, and a
+ *    checkpoint if enough trusted voters have. An unsigned event is "vouched" if a peer has signed
+ *    the list that contains it.
+ * 3. The keyring, which pins the author's key on first use.
+ * 4. Rate limits.
+ * 5. The ledger.
+ *
+ * Admission never depends on this nara's current view of a peer's life (online state, restarts and
+ * uptime). Long lists are processed in pipelined slices: the next slice is prepared while the
+ * signatures of the previous slice are being verified.
+ */
+import { BoundedMap } from "../base/bounded-map.ts";
+import type { DropError, DropReason } from "../base/drops.ts";
+import { maxBatchEvents } from "../base/limits.ts";
+import { secondsOf } from "../base/nanoseconds.ts";
+import { type Clock, type ErasedNaras, noSharing, type Sharing } from "../base/ports.ts";
+import { isTrustedTier, type TierOf } from "../base/tiers.ts";
+import {
+  type EventKindName,
+  embedsKey,
+  kindOf,
+  mentionsOf,
+  namesIn,
+  type SyncEvent,
+  type SyncEventOf,
+} from "../events/sync-event.ts";
+import type { Personality } from "../identity/appearance.ts";
+import type { AddError, AddOptions, Ledger } from "../ledger/ledger.ts";
+import { latestCheckpointOf, provenOnly } from "../ledger/queries.ts";
+import type { Lives } from "../life/lives.ts";
+import type { EventOrigin, EventVerifier, VerificationResult } from "./event-verifier.ts";
+import type { Keyring } from "./keyring.ts";
+import { storesEvent } from "./personality-filter.ts";
+
+export interface IngestionDeps {
+  readonly verifier: EventVerifier;
+  readonly ledger: Ledger;
+  readonly sharing?: Sharing;
+  readonly erasures?: Pick<ErasedNaras, "has"> | undefined;
+  /** The name of this nara. */
+  readonly me: string;
+  readonly keyring: Pick<Keyring, "keyOf" | "claimId" | "confirm" | "pin">;
+  readonly personality: Personality;
+  /**
+   * Collects the teases that involve this nara but that the personality filter drops, so that the
+   * user still sees them. If omitted, these teases are discarded.
+   */
+  readonly ignoredTeases?: IgnoredTeases;
+  readonly tierOf: TierOf;
+  /** Used to yield to the event loop during a long list. If omitted, ingestion does not yield. */
+  readonly clock?: Pick<Clock, "nowNs" | "yieldToEventLoop">;
+  /** Receives each event that its author has signed, even if the ledger does not store it. */
+  readonly lives?: Pick<Lives, "recordEvent">;
+  /** Called for each dropped event. */
+  countDrop(reason: DropReason): void;
+  /** Called for each event that was added to the ledger. */
+  onIngested?(ingested: IngestedEvent): void;
+}
+
+export interface IngestedEvent {
+  readonly event: SyncEvent;
+  readonly source: EventOrigin;
+  /** The unsigned nara id that the author of a hey_there or chau claims; "" if there is none. */
+  readonly claimedId: string;
+}
+
+export interface IngestionResult {
+  readonly added: number;
+  readonly dropped: ReadonlyMap<DropReason, number>;
+}
+
+export type Ingestion = ReturnType<typeof createIngestion>;
+
+/**
+ * The number of events that are verified as one batch. It is large enough for efficient
+ * verification, and small enough not to block the event loop.
+ */
+const sliceLength = 256;
+/**
+ * The number of events that are stored between yields to the event loop. The handlers of services
+ * may take a millisecond per event.
+ */
+const addedAtOnce = 32;
+/**
+ * The capacity of the set of second-hand events, which were received from a nara other than their
+ * author. Zines omit such events, so the set must cover a zine's five minutes of traffic
+ * (events-and-ledger.md §7).
+ */
+const maxSecondHand = 12_000;
+/**
+ * The number of recent events whose source is recorded, so that the UI can show how an event
+ * arrived.
+ */
+const maxArrivals = 6000;
+
+export function createIngestion(deps: IngestionDeps) {
+  const {
+    verifier,
+    ledger,
+    keyring,
+    personality,
+    ignoredTeases,
+    clock,
+    countDrop,
+    erasures,
+    sharing = noSharing,
+  } = deps;
+  const limiter = createSubjectLimiter(observationLimits);
+  const checkpointLimiter = createSubjectLimiter(observationLimits);
+  const secondHand = new BoundedMap<string, true>(maxSecondHand);
+  const arrivals = new BoundedMap<string, EventOrigin>(maxArrivals);
+  const rules = new Map<string, (event: never, source: EventOrigin) => DropReason | undefined>();
+  const isTrusted = (name: string): boolean => isTrustedTier(deps.tierOf(name));
+
+  /**
+   * Returns whether a new copy of an observation may replace the stored copy. That requires that
+   * every nara that signed or vouched for the stored copy is untrusted, and differs from the signer
+   * of the new copy.
+   */
+  const mayReplaceReport = ({ id, kind, emitter }: SyncEvent): boolean =>
+    kind === "observation" &&
+    ledger.reportersOf(id).every((name) => name !== emitter && !isTrusted(name));
+
+  const isAboutErased = (event: SyncEvent): boolean =>
+    erasures !== undefined && namesIn(event).some((name) => erasures.has(name));
+
+  const unwantedReason = (event: SyncEvent): DropReason | undefined => {
+    if (isAboutErased(event)) return "unknown_subject";
+    if (ledger.trustOf(event.id)?.proof === "proven" && !mayReplaceReport(event))
+      return "duplicate";
+    if (ignoredTeases?.get(event.id) !== undefined) return "duplicate";
+    if (repeatsCheckpoint({ event })) return "repeated_checkpoint";
+    const isWanted = storesEvent(personality, event) || ignoredTeases?.isWanted(event) === true;
+    return isWanted ? undefined : "filtered";
+  };
+
+  /**
+   * Records the nara id that a duplicate hey_there or chau claims for its author. The stored copy
+   * may lack the id, which is needed to verify the author's checkpoint votes.
+   */
+  const noteClaimedId = (event: SyncEvent): void =>
+    keyring.claimId(kindOf(event).claimedId?.(event.payload) ?? "", event.emitter);
+
+  /**
+   * Records in the keyring what the verification has proved. Returns a drop reason if the author's
+   * name is pinned to another key.
+   */
+  const pinProven = (verified: ProvenEvent): DropReason | undefined => {
+    const { event, signedWith, claimedId, votes } = verified;
+    const { emitter } = event;
+    if (votes !== undefined) {
+      for (const { voterId, voter } of votes) {
+        if (keyring.keyOf(voter.name) === voter.publicKey)
+          keyring.pin(voter.name, voterId, voter.publicKey, false);
+      }
+      return undefined;
+    }
+    if (!embedsKey(event)) return keyring.confirm(emitter, signedWith) ? undefined : "key_conflict";
+    // The signature does not cover the id, so pin only the key, and record the id as a claim.
+    const pinResult = keyring.pin(emitter, "", signedWith);
+    if (pinResult !== "pinned" && pinResult !== "known") return pinResult;
+    keyring.claimId(claimedId, emitter);
+    return undefined;
+  };
+
+  /**
+   * Returns whether an event comes from an untrusted nara and mentions a nara whose key is unknown.
+   * Such events are dropped, because a single attacker could otherwise fill the ledger with made-up
+   * names.
+   */
+  const mayBeSybil = ({ event }: AcceptedEvent, source: EventOrigin): boolean => {
+    if (event.kind === "checkpoint") return false;
+    if (mentionsOf(event).every((name) => keyring.keyOf(name) !== undefined)) return false;
+    const sender = "from" in source ? source.from : event.emitter;
+    return ![sender, event.emitter].some(isTrusted);
+  };
+
+  const exceedsLimits = (verified: AcceptedEvent, source: EventOrigin): boolean => {
+    const { event } = verified;
+    if (event.kind !== "observation" || !isLive(source) || ledger.has(event.id)) return false;
+    if (isTrusted(reporterOf(verified))) return false;
+    return !limiter.allow(event.payload.subject, secondsOf(event.tsNs));
+  };
+
+  /**
+   * Returns whether the ledger already has the same proven checkpoint under another timestamp.
+   * Voters do not sign the event's timestamp, so anybody could change it to create a copy with a
+   * new id.
+   */
+  const repeatsCheckpoint = ({ event }: { readonly event: SyncEvent }): boolean =>
+    event.kind === "checkpoint" &&
+    provenOnly(ledger)
+      .targeting("checkpoint", event.payload.subject)
+      .some(
+        ({ id, payload }) =>
+          id !== event.id &&
+          payload.subject_id === event.payload.subject_id &&
+          payload.as_of_time === event.payload.as_of_time,
+      );
+
+  /**
+   * Stores a rejected checkpoint as unproven if the reference would accept it. The nara needs such
+   * checkpoints to predict what the reference concludes from the ledger (life/reports.ts). The
+   * checkpoint still counts as dropped: no service is notified, and the checkpoint is verified
+   * again when more voters are known.
+   */
+  const storeHearsay = ({ hearsay }: RejectedEvent, source: EventOrigin): void => {
+    if (hearsay?.kind !== "checkpoint" || isAboutErased(hearsay)) return;
+    const { subject, as_of_time } = hearsay.payload;
+    if (as_of_time <= (latestCheckpointOf(ledger, subject)?.payload.as_of_time ?? 0n)) return;
+    // Rate limit these checkpoints, because this nara may react to each with a signed observation
+    // (life/reports.ts).
+    const nowS = secondsOf(clock?.nowNs() ?? hearsay.tsNs);
+    if (isLive(source) && !checkpointLimiter.allow(subject, nowS)) return;
+    ledger.add(sharing.internEvent(hearsay), { proof: "vouched" });
+  };
+
+  /**
+   * Stores a verified event, or returns the reason for dropping it.
+   * @param senderKey the key that verified the list containing the event; undefined if the event
+   *   arrived on its own
+   */
+  const addToLedger = (
+    verified: VerificationResult,
+    source: EventOrigin,
+    senderKey?: string,
+  ): DropReason | undefined => {
+    if ("reason" in verified) {
+      storeHearsay(verified, source);
+      return verified.reason;
+    }
+    // Check again, because the operator may have erased the nara during verification.
+    if (isAboutErased(verified.event)) return "unknown_subject";
+    // The ledger records a voucher only by name, so make sure that the name still belongs to the
+    // key that signed the list.
+    if (verified.proof === "vouched" && senderKey !== keyring.keyOf(verified.voucher))
+      return "key_conflict";
+    const error =
+      (verified.proof === "proven" ? pinProven(verified) : undefined) ??
+      // The cast is safe, because rules are looked up by the event's kind.
+      rules.get(verified.event.kind)?.(verified.event as never, source);
+    if (error !== undefined) return error;
+    // Skip this nara's own events. They date from before its last restart, and the nara takes its
+    // history for that time from the observations of peers.
+    if (verified.proof === "proven" && verified.event.emitter !== deps.me)
+      deps.lives?.recordEvent(verified.event);
+    if (!storesEvent(personality, verified.event)) {
+      if (verified.proof === "proven") {
+        ignoredTeases?.add(verified.event);
+        arrivals.set(verified.event.id, source);
+      }
+      return "filtered";
+    }
+    if (repeatsCheckpoint(verified)) return "repeated_checkpoint";
+    if (mayBeSybil(verified, source)) return "unknown_subject";
+    if (exceedsLimits(verified, source)) return "rate_limited";
+    const options: AddOptions =
+      verified.proof === "vouched" ? { proof: "vouched", voucher: verified.voucher } : proven;
+    const event = sharing.internEvent(verified.event);
+    const added = ledger.add(event, options);
+    if (!added.ok) return added.error satisfies AddError;
+    arrivals.set(event.id, source);
+    if ("from" in source && source.from !== event.emitter) secondHand.set(event.id, true);
+    // Use the unsigned id only if the event came from the plaza, because a peer that forwards an
+    // event could have changed the id.
+    const claimedId =
+      verified.proof === "proven" && source.path === "plaza" ? verified.claimedId : "";
+    deps.onIngested?.({ event, source, claimedId });
+    return undefined;
+  };
+
+  return {
+    /**
+     * Returns the reason to drop an event regardless of its signature, for example that it is a
+     * duplicate. Returns undefined if there is no such reason.
+     */
+    unwantedReason,
+    /**
+     * Sets an additional validation rule for verified events of one kind. The rule returns a drop
+     * reason if this nara knows the event to be false.
+     */
+    setValidator<Kind extends EventKindName>(
+      { kind }: { readonly kind: Kind },
+      rule: (event: SyncEventOf<Kind>, source: EventOrigin) => DropReason | undefined,
+    ): void {
+      rules.set(kind, rule);
+    },
+    /**
+     * Returns how an event arrived; undefined for this nara's own events, and for events that are
+     * no longer tracked.
+     */
+    arrivalOf: (id: string) => arrivals.get(id),
+    /** Returns whether a recent event was received from a nara other than its author. */
+    isSecondHand: (id: string) => secondHand.has(id),
+    /**
+     * Starts verifying a single queued event ahead of its turn. If the author's key is unknown,
+     * verification is deferred until the returned function is called.
+     *
+     * @param validate an additional check that runs after successful verification, and returns a
+     *   drop reason or undefined
+     * @returns a function that stores the event. It resolves with an error if the event is dropped
+     */
+    begin(event: SyncEvent, source: EventOrigin, validate: () => DropReason | undefined) {
+      // An earlier event in the queue may still provide a missing key. Checkpoints have no author,
+      // so they need no author's key.
+      const lacksKey =
+        event.kind !== "checkpoint" &&
+        !embedsKey(event) &&
+        keyring.keyOf(event.emitter) === undefined;
+      const pending = lacksKey ? undefined : verifier.verify([event], source);
+      return async (): Promise<DropError | undefined> => {
+        const [verified = { reason: "invalid" }] = await (pending ??
+          verifier.verify([event], source));
+        if ("reason" in verified) {
+          storeHearsay(verified, source);
+          return verified;
+        }
+        const reason = unwantedReason(event) ?? validate() ?? addToLedger(verified, source);
+        return reason === undefined ? undefined : { reason };
+      };
+    },
+    /**
+     * Verifies and stores a list of events. Events beyond `maxBatchEvents` are dropped. Never
+     * rejects.
+     *
+     * @param measure wraps the storing of each event, so that its CPU time can be charged to the
+     *   sender's rate limit
+     */
+    async ingest(
+      events: readonly SyncEvent[],
+      source: EventOrigin,
+      measure = <Output>(work: () => Output): Output => work(),
+    ): Promise<IngestionResult> {
+      const dropped = new Map<DropReason, number>();
+      const senderKey = "from" in source ? keyring.keyOf(source.from) : undefined;
+      let added = 0;
+      const drop = (reason: DropReason): void => {
+        dropped.set(reason, (dropped.get(reason) ?? 0) + 1);
+        countDrop(reason);
+      };
+      /**
+       * Drops unwanted events just before their slice is verified, so that events that have been
+       * stored in the meantime are not verified again.
+       */
+      const withoutUnwanted = (list: readonly SyncEvent[]): readonly SyncEvent[] =>
+        list.filter((event) => {
+          const reason = unwantedReason(event);
+          if (reason !== undefined) drop(reason);
+          if (reason === "duplicate") noteClaimedId(event);
+          return reason === undefined;
+        });
+      const ingestInSlices = async (wanted: readonly SyncEvent[]): Promise<void> => {
+        let pending: Promise<readonly VerificationResult[]> | undefined;
+        const finish = async (): Promise<void> => {
+          for (const [index, verified] of ((await pending) ?? []).entries()) {
+            if ((index + 1) % addedAtOnce === 0) await clock?.yieldToEventLoop();
+            const reason = measure(() => addToLedger(verified, source, senderKey));
+            if (reason === undefined) added++;
+            else drop(reason);
+          }
+        };
+        for (let start = 0; start < wanted.length; start += sliceLength) {
+          await clock?.yieldToEventLoop();
+          const next = verifier.verify(
+            withoutUnwanted(wanted.slice(start, start + sliceLength)),
+            source,
+          );
+          await finish();
+          pending = next;
+        }
+        await finish();
+      };
+
+      const keyEvents: SyncEvent[] = [];
+      const others: SyncEvent[] = [];
+      let count = 0;
+      for (const event of events) {
+        if (count++ >= maxBatchEvents) drop("too_many_entries");
+        else (embedsKey(event) ? keyEvents : others).push(event);
+      }
+      // Ingest hey_theres and chaus first, because they contain the keys that are needed to verify
+      // the other events.
+      await ingestInSlices(keyEvents);
+      await ingestInSlices(others);
+      return { added, dropped };
+    },
+  };
+}
+
+const proven: AddOptions = { proof: "proven" };
+
+type AcceptedEvent = Exclude<VerificationResult, DropError>;
+type RejectedEvent = Extract<VerificationResult, DropError>;
+type ProvenEvent = Extract<VerificationResult, { proof: "proven" }>;
+
+const reporterOf = (verified: AcceptedEvent): string =>
+  verified.proof === "vouched" ? verified.voucher : verified.event.emitter;
+
+/**
+ * Returns whether a source delivers current events. Syncs and imports deliver history in any order,
+ * so they are bounded only by the ledger's capacity, not by a rate limit.
+ */
+const isLive = ({ path }: EventOrigin): boolean => path !== "sync" && path !== "import";
+
+interface SubjectLimits {
+  readonly events: number;
+  readonly windowS: number;
+  /**
+   * The number of subjects that are tracked. Beyond that, the least recently used subject is
+   * evicted.
+   */
+  readonly subjects: number;
+}
+
+/**
+ * The rate limit on observations about one nara. The reference defines this limit, but never
+ * applies it. The reference also has no bound on `subjects`.
+ */
+export const observationLimits: SubjectLimits = { events: 10, windowS: 300, subjects: 2000 };
+
+/**
+ * Creates a sliding-window rate limiter for the events about one nara, from all senders together.
+ * The window is based on event timestamps, not on arrival times
+ * (docs/reference/protocol/events-and-ledger.md §5, rate limit).
+ *
+ * @param counted stores the timestamps of the counted events, by subject
+ */
+export function createSubjectLimiter(
+  { events, windowS, subjects }: SubjectLimits,
+  counted: Map<string, readonly number[]> = new BoundedMap(subjects),
+) {
+  return {
+    /**
+     * Counts an event about `subject` with the timestamp `tS`, in Unix seconds. If the limit is
+     * reached, returns false and does not count the event.
+     */
+    allow(subject: string, tS: number): boolean {
+      // Count events with later timestamps too, so that a sender cannot evade the limit by
+      // backdating.
+      const within = (counted.get(subject) ?? []).filter((earlierS) => earlierS >= tS - windowS);
+      if (within.length >= events) return false;
+      counted.set(subject, [...within, tS]);
+      return true;
+    },
+  };
+}
+
+/**
+ * Holds the teases from or to this nara that its personality has filtered out
+ * (personality-filter.ts). They are not in the ledger or in zines, and do not affect clout. They
+ * are stored separately so that the user can still see them.
+ */
+export type IgnoredTeases = ReturnType<typeof createIgnoredTeases>;
+
+const maxTeases = 200;
+
+export function createIgnoredTeases(me: string, onAdd: (tease: SyncEvent) => void = () => {}) {
+  const teases = new BoundedMap<string, SyncEvent>(maxTeases);
+  return {
+    /** Returns whether an event is a tease from or to this nara. */
+    isWanted: ({ kind, payload }: SyncEvent): boolean =>
+      kind === "social" &&
+      payload.type === "tease" &&
+      (payload.target === me || payload.actor === me),
+    /** Stores a tease. The event must be verified, and must pass `isWanted`. */
+    add(event: SyncEvent): void {
+      teases.set(event.id, event);
+      onAdd(event);
+    },
+    get: (id: string): SyncEvent | undefined => teases.get(id),
+    /** Deletes all teases that involve the nara `name`. */
+    forget(name: string): void {
+      for (const [id, tease] of teases) if (namesIn(tease).includes(name)) teases.delete(id);
+    },
+    /** Returns all teases, in order of arrival. */
+    all: (): readonly SyncEvent[] => [...teases.values()],
+  };
+}

@@ -1,0 +1,403 @@
+/**
+ * Persists the state of the residents, the naras that the server runs itself
+ * (`--persist-residents`). The state consists of their events and of one summary per known nara,
+ * with its public key and its life (online state, start time, restarts and uptime). A nara normally
+ * recovers this from its neighbours, but all residents restart together.
+ *
+ * Invariants:
+ * - Each village has one stored state, which holds each event once and one summary per nara.
+ * - The summaries are never older than the events, so a restored event is not counted twice.
+ * - Stored data is never overwritten before it has been restored.
+ */
+
+import { createHash } from "node:crypto";
+import pLimit from "p-limit";
+import { msOf } from "../../nara/base/nanoseconds.ts";
+import type { BootstrapPeer, Clock, Log } from "../../nara/base/ports.ts";
+import type { Result } from "../../nara/base/result.ts";
+import { decodeGo, encodeGo } from "../../nara/codec/go-types.ts";
+import { fromUtf8, utf8 } from "../../nara/codec/utf8.ts";
+import {
+  decodeSyncEvent,
+  embedsKey,
+  encodeSyncEvent,
+  mentionsOf,
+  type SyncEvent,
+} from "../../nara/events/sync-event.ts";
+import { type LifeSummary, livenessTtlMs } from "../../nara/life/fold.ts";
+import type { Nara } from "../../nara/nara.ts";
+import {
+  type Acquaintance,
+  acquaintanceType,
+  listAcquaintances,
+  medianEntries,
+  pinAcquaintance,
+} from "../../nara/trust/acquaintances.ts";
+import { firstVillage } from "../../tunnel/handshake.ts";
+import { dayMs } from "../base/limits.ts";
+import { type Store, type Table, tables } from "../store/store.ts";
+
+type SavedResident = Pick<Nara, "name" | "runtime" | "dumpEvents" | "restoreEvents">;
+
+export interface ResidentStateDeps {
+  /**
+   * If true, residents that were online moments ago are treated as failing over from another
+   * server. That does not count as a restart.
+   */
+  readonly isInCluster?: boolean;
+  readonly store: Store;
+  /** Defaults to the first village. */
+  readonly village?: number;
+  readonly clock: Pick<Clock, "nowNs" | "after" | "yieldToEventLoop">;
+  readonly log: Log;
+  /** The names and keys of all residents that will be restored. */
+  readonly residents: readonly BootstrapPeer[];
+}
+
+export type ResidentState = ReturnType<typeof openResidentState>;
+
+/**
+ * How long a resident's start waits for its events to be restored. It is short, so that users do
+ * not find an empty plaza.
+ */
+const maxRestoreWaitMs = 2000;
+const eventsPerBatch = 2000;
+
+/**
+ * Opens the stored state of a village. Returns immediately, and reads the state in the background.
+ */
+export function openResidentState(deps: ResidentStateDeps) {
+  const { village = firstVillage, clock, residents: keys } = deps;
+  const log = (level: "info" | "warn" | "error", text: string): void =>
+    deps.log({ level, service: "persistence", text });
+  // The first village has its own table, so that an attacker who creates many villages cannot use
+  // up its capacity. Both tables are always opened, because a NATS cluster cannot create a table
+  // later while one of its nodes is down.
+  const firstVillageTable = deps.store.table(tables.backup);
+  const otherVillagesTable = deps.store.table(tables.villageBackups);
+  const [villageTable, prefix] =
+    village === firstVillage ? [firstVillageTable, "main"] : [otherVillagesTable, `${village}`];
+  let isAbandoned = false;
+  const table: Table = {
+    ...villageTable,
+    put: async (key, value) => (isAbandoned ? "failed" : villageTable.put(key, value)),
+    delete: async (key) => !isAbandoned && villageTable.delete(key),
+  };
+  const summaryList = createChunkedList<Acquaintance>({
+    table,
+    clock,
+    prefix: `${prefix}/summaries`,
+    timeOf: ({ life }) => life.lastSeenMs,
+    versionOf: encodeSummary,
+    encode: encodeSummary,
+    decode: (line) => valueIn(decodeGo(acquaintanceType, line)),
+  });
+  const eventList = createChunkedList<SyncEvent>({
+    table,
+    clock,
+    prefix: `${prefix}/events`,
+    timeOf: ({ tsNs }) => msOf(tsNs),
+    // The id of a checkpoint does not cover its votes, so include the voters in `versionOf`, which
+    // detects changed items.
+    versionOf: (event) =>
+      event.kind === "checkpoint" ? `${event.id} ${event.payload.voter_ids}` : event.id,
+    encode: encodeSyncEvent,
+    decode: (line) => valueIn(decodeSyncEvent(line)),
+  });
+
+  const isResident = (name: string): boolean => keys.some((key) => key.name === name);
+  /**
+   * The names of residents whose key differs from the stored one. They do not inherit the life or
+   * the events of the previous key.
+   */
+  const rekeyed = new Set<string>();
+
+  const hasStopped = ({ name, life }: Acquaintance, nowMs: number): boolean =>
+    isResident(name) &&
+    !(deps.isInCluster && life.online === "ONLINE" && nowMs - life.lastSeenMs <= livenessTtlMs);
+
+  const readSummaries = async () => {
+    const { items, damaged } = await summaryList.read();
+    if (damaged > 0) log("warn", `ignored corrupt summaries (${damaged})`);
+    const entries = medianEntries(items);
+    for (const { name, publicKey } of entries)
+      if (keys.some((key) => key.name === name && key.publicKey !== publicKey)) rekeyed.add(name);
+    const nowMs = msOf(clock.nowNs());
+    return entries
+      .filter(({ name }) => !rekeyed.has(name))
+      .map((entry) => ({
+        ...entry,
+        life: afterDowntime(entry.life, nowMs),
+        stoppedByMs: hasStopped(entry, nowMs) ? nowMs : undefined,
+      }));
+  };
+
+  const readEvents = async (): Promise<readonly SyncEvent[]> => {
+    const { items, damaged } = await eventList.read();
+    if (damaged > 0) log("warn", `ignored corrupt events (${damaged})`);
+    // Restore the newest events first, because a user who reconnects immediately needs those.
+    // Events that carry a public key go before all others.
+    const newestFirst = items
+      .filter((event) => !mentionsOf(event).some((name) => rekeyed.has(name)))
+      .reverse();
+    return [...newestFirst.filter(embedsKey), ...newestFirst.filter((event) => !embedsKey(event))];
+  };
+
+  const summaries = readSummaries();
+  /** Set to undefined when all residents are restored, to free the memory. */
+  let events: Promise<readonly SyncEvent[]> | undefined = summaries.then(readEvents);
+  let notRestored = keys.length;
+  const writeMutex = pLimit(1);
+
+  const restoreEvents = async (resident: SavedResident): Promise<void> => {
+    const all = (await events) ?? [];
+    for (let from = 0; from < all.length; from += eventsPerBatch)
+      await resident.restoreEvents(all.slice(from, from + eventsPerBatch));
+    notRestored -= 1;
+    if (notRestored > 0) return;
+    events = undefined;
+    log("info", `restored ${(await summaries).length} summaries and ${all.length} events`);
+  };
+
+  /**
+   * Returns the events to persist, without duplicates. It omits events that the ledger does not
+   * share with peers, such as unsigned events and observations by untrusted naras. After a restore,
+   * those events would count as vouched for by the residents.
+   */
+  const sharedEvents = async (residents: readonly SavedResident[]): Promise<SyncEvent[]> => {
+    const byId = new Map<string, SyncEvent>();
+    for (const { dumpEvents, runtime } of residents) {
+      for (const event of dumpEvents())
+        if (!byId.has(event.id) && runtime.ledger.mayShare(event)) byId.set(event.id, event);
+      await clock.yieldToEventLoop();
+    }
+    const isKnown = (id: string): boolean =>
+      residents.some(({ runtime }) => runtime.keyring.ownersOfId(id).length > 0);
+    return [...byId.values()].map((event) => withKnownVotes(event, isKnown));
+  };
+
+  /**
+   * Merges the summaries of all residents. The summary about a resident is taken only from that
+   * resident itself, because residents that started later may have missed its hey_there.
+   */
+  const mergedSummaries = async (residents: readonly SavedResident[]) => {
+    const started = new Set(residents.map(({ name }) => name));
+    const entries: Acquaintance[] = [];
+    for (const resident of residents) {
+      const known = listAcquaintances(resident.runtime);
+      entries.push(...known.filter(({ name }) => name === resident.name || !started.has(name)));
+      await clock.yieldToEventLoop();
+    }
+    return medianEntries(entries);
+  };
+
+  const write = async (residents: readonly SavedResident[]): Promise<void> => {
+    if (residents.length === 0) return;
+    const isComplete = notRestored === 0 && residents.length === keys.length;
+    const shared = isComplete ? await sharedEvents(residents) : undefined;
+    const isWritten =
+      (await summaryList.write(await mergedSummaries(residents))) &&
+      (shared === undefined || (await eventList.write(shared)));
+    if (!isWritten) log("error", "the residents' state cannot be written");
+  };
+
+  return {
+    /**
+     * Restores a resident. Await it before the resident starts: all keys and lives are restored by
+     * then. A large set of events continues to load in the background.
+     */
+    async restore(resident: SavedResident): Promise<void> {
+      const { keyring, lives } = resident.runtime;
+      for (const entry of await summaries)
+        if (pinAcquaintance(keyring, entry))
+          lives.restore(entry.name, entry.life, entry.stoppedByMs);
+      await new Promise<void>((resolve) => {
+        const cancel = clock.after(maxRestoreWaitMs, resolve);
+        void restoreEvents(resident).then(cancel).then(resolve);
+      });
+    },
+    /**
+     * Writes the changes, after all earlier writes have ended. Failures are logged.
+     *
+     * @param residents the residents that have started
+     */
+    write(residents: readonly SavedResident[]): Promise<void> {
+      return writeMutex(() => write([...residents]));
+    },
+    /**
+     * Stops all writes, including one in progress. Call it when another server has taken over the
+     * village.
+     */
+    abandon() {
+      isAbandoned = true;
+    },
+  };
+}
+
+/**
+ * Resets the online state to unknown ("") if the server was down for so long that the nara's last
+ * activity no longer shows that it is online.
+ */
+const afterDowntime = (life: LifeSummary, nowMs: number): LifeSummary =>
+  life.online === "ONLINE" && nowMs - life.lastSeenMs > livenessTtlMs
+    ? { ...life, online: "" }
+    : life;
+
+/**
+ * Removes the votes of unknown naras from a checkpoint. A vote contains its voter's id, which must
+ * not be stored after that nara is erased or forgotten, and such a vote could not be verified
+ * anyway.
+ */
+function withKnownVotes(event: SyncEvent, isKnown: (id: string) => boolean): SyncEvent {
+  if (event.kind !== "checkpoint") return event;
+  const { voter_ids: ids, signatures } = event.payload;
+  if (!ids || !signatures || ids.every(isKnown)) return event;
+  const payload = {
+    ...event.payload,
+    voter_ids: ids.filter(isKnown),
+    signatures: signatures.filter((_, index) => isKnown(ids[index] ?? "")),
+  };
+  return { ...event, payload };
+}
+
+const encodeSummary = (entry: Acquaintance): string => encodeGo(acquaintanceType, entry);
+
+const valueIn = <Value>(decoded: Result<Value, unknown>): Value | undefined =>
+  decoded.ok ? decoded.value : undefined;
+
+export interface ChunkedListDeps<Item> {
+  readonly table: Table;
+  readonly prefix: string;
+  readonly clock: Pick<Clock, "nowNs">;
+  /** Returns the item's timestamp in Unix milliseconds, which selects its chunk. */
+  timeOf(item: Item): number;
+  /** Returns a short string that changes whenever the item changes. */
+  versionOf(item: Item): string;
+  /** Encodes an item as one line, without a line feed. */
+  encode(item: Item): string;
+  /** Decodes a line. Returns undefined if the line is corrupt. */
+  decode(line: string): Item | undefined;
+}
+
+/**
+ * A chunk ends once it reaches this size. Even with the last line, it stays below the 1 MiB limit
+ * for a value in NATS.
+ */
+const chunkBytes = 500_000;
+
+/**
+ * Stores a long list in a table as lines of text, in chunks that are partitioned by time. Old items
+ * rarely change, so a write skips most chunks. Keys have the form `PREFIX/PERIOD/INDEX`, such as
+ * `main/events/2026-05-17/0`.
+ */
+export function createChunkedList<Item>(deps: ChunkedListDeps<Item>) {
+  const { table, prefix, clock, timeOf, versionOf, encode, decode } = deps;
+  /** The digest of the stored items of each period. "" marks a period as dirty. */
+  const stored = new Map<string, string>();
+  /**
+   * The keys that could not be read. They are never overwritten or deleted, so that the next
+   * startup can retry them.
+   */
+  const unread = new Set<string>();
+  const periodIn = (key: string): string => key.slice(prefix.length + 1, key.lastIndexOf("/"));
+  const digestOf = (items: readonly Item[]): string =>
+    createHash("sha256").update(items.map(versionOf).sort().join()).digest("base64");
+
+  const writePeriod = async (period: string, items: readonly Item[]): Promise<boolean> => {
+    const start = `${prefix}/${period}/`;
+    const surplus = new Set((await table.list(start)).filter((key) => !unread.has(key)));
+    let part = 0;
+    for (const text of joinIntoChunks(
+      items.toSorted((a, b) => timeOf(a) - timeOf(b)),
+      encode,
+    )) {
+      while (unread.has(`${start}${part}`)) part += 1;
+      const key = `${start}${part++}`;
+      if ((await table.put(key, utf8(text))) !== "stored") return false;
+      surplus.delete(key);
+    }
+    for (const key of surplus) await table.delete(key);
+    return true;
+  };
+
+  return {
+    /**
+     * Reads all items, oldest chunk first, and counts corrupt lines and unreadable chunks. After a
+     * crash, an item may appear twice. Call it once, before `write`.
+     */
+    async read(): Promise<{ readonly items: readonly Item[]; readonly damaged: number }> {
+      const periods = new Map<string, Item[]>();
+      let damaged = 0;
+      for (const key of (await table.list(`${prefix}/`)).toSorted()) {
+        const bytes = await table.get(key);
+        if (bytes === undefined) unread.add(key);
+        const items = listAt(periods, periodIn(key));
+        for (const line of fromUtf8(bytes ?? new Uint8Array()).split("\n")) {
+          const item = line === "" ? undefined : decode(line);
+          if (item !== undefined) items.push(item);
+          else if (line !== "") damaged += 1;
+        }
+      }
+      for (const [period, items] of periods) stored.set(period, damaged ? "" : digestOf(items));
+      return { items: [...periods.values()].flat(), damaged: damaged + unread.size };
+    },
+    /**
+     * Replaces the list. Must not be called concurrently. Returns false if a chunk could not be
+     * stored.
+     */
+    async write(items: readonly Item[]): Promise<boolean> {
+      const periodOf = periodsAt(msOf(clock.nowNs()));
+      const periods = new Map<string, Item[]>();
+      for (const item of items) listAt(periods, periodOf(timeOf(item))).push(item);
+      // For crash safety, an item that moves to another period is written there before it is
+      // removed from its old period. So later periods are written first, and emptied periods last.
+      const emptied = [...stored.keys()].filter((period) => !periods.has(period));
+      for (const period of [...[...periods.keys()].sort().reverse(), ...emptied]) {
+        const inPeriod = periods.get(period) ?? [];
+        const digest = digestOf(inPeriod);
+        if (stored.get(period) === digest) continue;
+        stored.set(period, "");
+        if (!(await writePeriod(period, inPeriod))) return false;
+        if (inPeriod.length === 0) stored.delete(period);
+        else stored.set(period, digest);
+      }
+      return true;
+    },
+  };
+}
+
+/**
+ * Returns a function that maps a timestamp to the name of its period. A period is ten minutes long
+ * for timestamps since yesterday, one day long for the last 90 days, and one year long for anything
+ * older. This keeps the number of periods small for any distribution of timestamps.
+ */
+function periodsAt(nowMs: number): (atMs: number) => string {
+  const todayMs = nowMs - (nowMs % dayMs);
+  return (atMs) => {
+    const ageDays = (todayMs - atMs) / dayMs;
+    const precision = ageDays <= 1 ? "2026-05-17T12:3" : ageDays <= 90 ? "2026-05-17" : "2026";
+    return new Date(atMs).toISOString().slice(0, precision.length);
+  };
+}
+
+function* joinIntoChunks<Item>(
+  items: readonly Item[],
+  encode: (item: Item) => string,
+): Generator<string> {
+  let [text, bytes] = ["", 0];
+  for (const item of items) {
+    const line = `${encode(item)}\n`;
+    text += line;
+    bytes += Buffer.byteLength(line);
+    if (bytes < chunkBytes) continue;
+    yield text;
+    [text, bytes] = ["", 0];
+  }
+  if (text !== "") yield text;
+}
+
+function listAt<Item>(lists: Map<string, Item[]>, key: string): Item[] {
+  const list = lists.get(key) ?? [];
+  lists.set(key, list);
+  return list;
+}

@@ -1,0 +1,292 @@
+/**
+ * Runs the residents of each village. Residents are the naras that the server runs itself. This
+ * file connects them to their persisted state, to the mesh, to the lookups for embeds, and to the
+ * scripts that entertain users.
+ *
+ * A tunnel is the WebSocket over which a nara in a browser sends and receives mesh requests. Go
+ * naras are naras that run the reference implementation.
+ */
+import { LRUCache } from "lru-cache";
+import { createListeners } from "../../nara/base/listeners.ts";
+import {
+  type BootstrapPeer,
+  type Cancel,
+  type ErasedNaras,
+  maxBootstrapPeers,
+  noMesh,
+  type Ports,
+} from "../../nara/base/ports.ts";
+import { ok } from "../../nara/base/result.ts";
+import { encodeBase64 } from "../../nara/codec/base64.ts";
+import { heyThereTopic } from "../../nara/events/presence.ts";
+import { encodeSyncEvent, newestFirst, withKnownId } from "../../nara/events/sync-event.ts";
+import type { MemoryProfile } from "../../nara/identity/host.ts";
+import type { Identity } from "../../nara/identity/identity.ts";
+import { isQuiet } from "../../nara/identity/preferences.ts";
+import type { Ledger } from "../../nara/ledger/ledger.ts";
+import type { Nara } from "../../nara/nara.ts";
+import type { Keyring } from "../../nara/trust/keyring.ts";
+import type { WebApi } from "../../nara/web-api/web-api.ts";
+import { firstVillage } from "../../tunnel/handshake.ts";
+import type { ServerContext } from "../base/context.ts";
+import { limits } from "../base/limits.ts";
+import type { Options } from "../options/options.ts";
+import type { ServerPlaza, VillageId } from "../plaza/plaza.ts";
+import type { VillageAssignments, VillageResidents } from "../plaza/villages.ts";
+import type { Relay } from "../relay/relay.ts";
+import type { Store } from "../store/store.ts";
+import type { EmbeddedNaras } from "./embedded-naras.ts";
+import { createEntertainers, createWelcome, startDailyLife } from "./entertainers.ts";
+import { createEventFiles } from "./event-files.ts";
+import type { GuardedResident } from "./heap-guard.ts";
+import { minuteOfDay } from "./node-host.ts";
+import { openResidentState } from "./resident-state.ts";
+import {
+  type Residents,
+  startResidents,
+  startWebsiteResidents,
+  websiteMemory,
+} from "./residents.ts";
+import { soulsOfVillage } from "./souls.ts";
+
+export interface VillageResidentsDeps extends ServerContext {
+  readonly options: Options;
+  readonly store: Store;
+  /** The identities of the first village's residents. */
+  readonly identities: readonly Identity[];
+  readonly assignments: Pick<VillageAssignments, "storeAssignment">;
+  readonly embeddedNaras: Pick<EmbeddedNaras, "serveVillage">;
+  /** Undefined if the mesh is disabled. */
+  readonly relay: Relay | undefined;
+  readonly erasures: ErasedNaras;
+  createResident(identity: Identity, ports: Ports, memory: MemoryProfile): Nara;
+}
+
+interface Roster {
+  readonly identities: readonly Identity[];
+  readonly keys: readonly BootstrapPeer[];
+}
+
+/**
+ * The first write of the state waits until the residents have connected and sent their hey_there.
+ */
+const firstWriteMs = 20_000;
+/** The interval between writes of the state, and so the most that a crash can lose. */
+const writeIntervalMs = 60_000;
+
+/**
+ * Returns a resident's name and public key, so that clients can use it as a bootstrap peer (a nara
+ * that they trust by configuration).
+ */
+export const bootstrapPeerOf = (
+  crypto: ServerContext["crypto"],
+  { name, soul }: Identity,
+): BootstrapPeer => ({
+  name,
+  publicKey: encodeBase64(crypto.keyPair(soul.seed).publicKey),
+});
+
+/**
+ * Prepares the residents without starting them. Returns an error if the import or export file is
+ * unusable.
+ */
+export async function prepareResidents(deps: VillageResidentsDeps) {
+  const { clock, crypto, log, options, relay } = deps;
+  const residentCount = deps.identities.length;
+  const eventFiles = createEventFiles({ options, log, residentCount });
+  const usable = await eventFiles.checkFiles();
+  if (!usable.ok) return usable;
+  const withKeys = (identities: readonly Identity[]): Roster => ({
+    identities,
+    keys: identities.map((identity) => bootstrapPeerOf(crypto, identity)),
+  });
+  const firstRoster = withKeys(deps.identities);
+
+  const claimName = async (resident: Identity): Promise<boolean> =>
+    (await relay?.names.claim(bootstrapPeerOf(crypto, resident))) !== "taken";
+  const count = Math.min(residentCount, limits.village.residents);
+  /** Caches the list of each village's residents, because every new tunnel needs that list. */
+  const rosterCache = new LRUCache<number, Promise<Roster>>({
+    max: limits.server.cacheEntries,
+    ttl: limits.plaza.idleMs,
+    ttlAutopurge: true,
+    memoMethod: (village) => soulsOfVillage(deps, village, count, { claimName }).then(withKeys),
+  });
+  const rosterOf = async (village: number) =>
+    village === firstVillage ? firstRoster : rosterCache.memo(village);
+
+  const running = new Set<RunningVillage>();
+  /**
+   * The first village, or undefined if it has not run on this server yet. It stays set after the
+   * village stops, for the final export.
+   */
+  let first: RunningVillage | undefined;
+  const joinsInFirst = createListeners<Nara>();
+  joinsInFirst.add((resident) => void eventFiles.restore(resident.name, resident));
+
+  const start = async (village: VillageId, plaza: ServerPlaza): Promise<VillageResidents> => {
+    if (typeof village === "string")
+      return startWebsiteResidents({ ...deps, create: factoryOf(deps, websiteMemory) }, plaza);
+    const isFirst = village === firstVillage;
+    const roster = await rosterOf(village);
+    const run = runVillage(deps, village, plaza, roster, isFirst ? joinsInFirst.notify : undefined);
+    if (isFirst) first = run;
+    running.add(run);
+    return {
+      joined: run.allJoined,
+      stop: (isReplaced) => run.stop(isReplaced).finally(() => running.delete(run)),
+    };
+  };
+
+  const webApiOf = ({ name }: Identity): Promise<WebApi> =>
+    new Promise((resolve) => {
+      joinsInFirst.add((nara) => nara.name === name && nara.webApi && resolve(nara.webApi));
+    });
+
+  return ok({
+    /** Returns the names and keys of a village's residents, even if they run on another server. */
+    bootstrapPeersOf: async (village: number) => (await rosterOf(village)).keys,
+    start,
+    /** Returns the residents of all numbered villages that run on this server. */
+    running: () => [...running].flatMap((run) => run.guarded()),
+    /**
+     * Returns the messages to replay to a TCP client, such as a Go nara, that subscribes to this
+     * topic.
+     */
+    recentMessagesOn: (topic: string) =>
+      recentHeyTheres(topic, first?.joined() ?? [], clock.nowNs()),
+    /**
+     * Returns the web API of each resident of the first village. A promise resolves when its
+     * resident has started, and never if web APIs are disabled.
+     */
+    webApis: () => deps.identities.map(webApiOf),
+    /** Writes the first village's events to the file of `--export-events`, and logs the result. */
+    exportEvents: async () => first && eventFiles.write(first.joined()),
+  });
+}
+
+const factoryOf =
+  ({ createResident, erasures }: VillageResidentsDeps, memory: MemoryProfile) =>
+  (identity: Identity, ports: Ports): Nara =>
+    createResident(identity, { ...ports, erasures }, memory);
+
+type RunningVillage = ReturnType<typeof runVillage>;
+
+function runVillage(
+  deps: VillageResidentsDeps,
+  village: number,
+  plaza: ServerPlaza,
+  { identities, keys }: Roster,
+  onJoined?: (resident: Nara) => void,
+) {
+  const { clock, crypto, random, options, relay } = deps;
+  for (const { name } of keys) void deps.assignments.storeAssignment(name, village);
+  const capped = (memory: MemoryProfile): MemoryProfile =>
+    village === firstVillage
+      ? memory
+      : { ...memory, maxEvents: Math.min(memory.maxEvents, limits.village.events) };
+  const isInCluster = options.nats.length > 0;
+  const usesBuiltInBroker = options.plaza.length === 0;
+  /**
+   * Returns whether a nara is a client of this server. MQTT client ids are not authenticated, so
+   * the nara must also have a tunnel. In a cluster, the nara's MQTT connection may go to another
+   * server.
+   */
+  const usesServer = (name: string): boolean =>
+    (relay?.hasVisitor(name) ?? true) && (isInCluster || plaza.clientNames().includes(name));
+  const entertainers = createEntertainers({
+    clock,
+    random,
+    roster: keys,
+    residents: () => residents.joined(),
+    isQuiet: () => isQuiet(options.preferences, minuteOfDay()),
+    usesServer: (name) => usesBuiltInBroker || usesServer(name),
+    hasTunnel: (name) => relay?.hasVisitor(name) ?? false,
+  });
+  const welcome = createWelcome(entertainers);
+  const lookUps = deps.embeddedNaras.serveVillage(village);
+  const storedState = options.persistResidents
+    ? openResidentState({ ...deps, village, residents: keys, isInCluster })
+    : undefined;
+  const afterChau: Cancel[] = [lookUps.stop];
+  const residents: Residents = startResidents({
+    ...deps,
+    plaza,
+    identities,
+    // An external broker has a history that predates the residents. The residents must learn that
+    // history from the other naras on the broker, so they do not use each other as bootstrap peers.
+    bootstrapPeers: usesBuiltInBroker ? keys.slice(0, maxBootstrapPeers) : [],
+    create: factoryOf(deps, capped(options.memoryMode)),
+    prepare: async (resident) => storedState?.restore(resident),
+    meshOf(identity) {
+      const mesh = relay?.connectResident(
+        { ...bootstrapPeerOf(crypto, identity), village },
+        async () => keys,
+      );
+      if (mesh !== undefined) afterChau.push(mesh.leave);
+      return mesh ?? noMesh;
+    },
+    onJoined(resident) {
+      lookUps.add(resident);
+      welcome.add(resident);
+      onJoined?.(resident);
+    },
+  });
+  const writeState = () => Promise.all([lookUps.write(), storedState?.write(residents.joined())]);
+  const timers = [setTimeout(writeState, firstWriteMs), setInterval(writeState, writeIntervalMs)];
+  const tasks: Cancel[] = [welcome.stop];
+  if (!options.passiveResidents) tasks.push(startDailyLife(entertainers, welcome));
+  return {
+    ...residents,
+    guarded: (): GuardedResident[] =>
+      residents.joined().map(({ runtime, setMemory }) => ({
+        runtime,
+        setMemory: (memory) => setMemory(capped(memory)),
+      })),
+    async stop(isReplaced: boolean) {
+      for (const timer of timers) clearTimeout(timer);
+      for (const stop of tasks) stop();
+      if (isReplaced) storedState?.abandon();
+      await residents.stop(isReplaced);
+      if (!isReplaced) await writeState();
+      for (const stop of afterChau) stop();
+    },
+  };
+}
+
+interface GreetingResident {
+  readonly name: string;
+  readonly runtime: {
+    readonly ledger: Pick<Ledger, "targeting">;
+    readonly keyring: Pick<Keyring, "idOf">;
+  };
+}
+
+/**
+ * How long a hey_there is replayed. Two minutes cover several reconnection attempts of a Go nara,
+ * and are well within the five minutes for which a Go nara accepts an event as proof that its
+ * author is online.
+ */
+const maxAgeNs = 120_000_000_000n;
+
+/**
+ * Returns the latest hey_there of each resident as JSON, if it is recent. Returns an empty list for
+ * any other topic.
+ *
+ * After a restart of the server and its broker, Go naras reconnect up to 34 s later, and have
+ * missed the residents' hey_theres. The last event that a Go nara has from each resident is then a
+ * chau, so it would count every howdy and newspaper as another restart. The plaza therefore replays
+ * these hey_theres on subscription (docs/explanation/trust-and-life.md).
+ */
+export function recentHeyTheres(
+  topic: string,
+  residents: readonly GreetingResident[],
+  nowNs: bigint,
+): readonly string[] {
+  if (topic !== heyThereTopic) return [];
+  return residents.flatMap(({ name, runtime: { ledger, keyring } }) => {
+    const [latest] = newestFirst(ledger.targeting("hey-there", name));
+    const isRecent = latest !== undefined && nowNs - latest.tsNs < maxAgeNs;
+    return isRecent ? encodeSyncEvent(withKnownId(latest, keyring.idOf)) : [];
+  });
+}

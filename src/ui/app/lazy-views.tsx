@@ -1,0 +1,56 @@
+/**
+ * All views that the first screen does not need. They are bundled into one chunk, which views.tsx
+ * loads lazily.
+ */
+import type { Component } from "solid-js";
+import type { ViewName } from "../../shared/addresses.ts";
+import { AmongGuests, MeetGuests } from "../embed/village/among-guests.tsx";
+import { RecoverySheet } from "../features/devices/recovery-options.tsx";
+import { Accept, Invite } from "../features/friends/invitations.tsx";
+import { Game } from "../features/game/game.tsx";
+import { About, Me } from "../features/me/me.tsx";
+import { ReportSheet } from "../features/moderation/moderation.tsx";
+import { Clout } from "../features/neighbours/clout.tsx";
+import { Neighbours } from "../features/neighbours/neighbours.tsx";
+import { Profile } from "../features/neighbours/profile.tsx";
+import { Notebook } from "../features/notebook/notebook.tsx";
+import { AlbumSheet } from "../features/post/album/album-sheet.tsx";
+import { Conversation } from "../features/post/letters/conversation.tsx";
+import { Post, Postcard } from "../features/post/post.tsx";
+import { Settings } from "../features/settings/settings.tsx";
+import { SignInSheet } from "../features/settings/sign-in.tsx";
+import { Event } from "../features/under-the-hood/events.tsx";
+import { Hood } from "../features/under-the-hood/hood.tsx";
+import { WithoutNara } from "./without-nara.tsx";
+
+export { AmongGuests, WithoutNara };
+
+/**
+ * The component for each route, except the routes of the first screen. `subject` is the route's
+ * parameter.
+ */
+export const views: Readonly<
+  Record<Exclude<ViewName, "home" | "aura">, Component<{ readonly subject: string }>>
+> = {
+  neighbours: Neighbours,
+  post: Post,
+  me: Me,
+  nara: Profile,
+  game: Game,
+  report: (props) => <ReportSheet name={props.subject} />,
+  invite: Invite,
+  accept: Accept,
+  clout: Clout,
+  event: (props) => <Event id={props.subject} />,
+  postcard: (props) => <Postcard id={props.subject} />,
+  letters: Conversation,
+  album: AlbumSheet,
+  notebook: Notebook,
+  recovery: RecoverySheet,
+  signIn: SignInSheet,
+  keep: SignInSheet,
+  readers: (props) => <MeetGuests website={props.subject} />,
+  settings: Settings,
+  hood: (props) => <Hood tab={props.subject} />,
+  about: About,
+};

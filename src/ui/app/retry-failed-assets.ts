@@ -1,0 +1,91 @@
+import type { Catalogue } from "../../locales/catalogue.ts";
+import type { Language } from "../../locales/languages.ts";
+
+/**
+ * Retries the document's style sheets and initial scripts, with exponential backoff, if their
+ * download fails or hangs (docs/explanation/loading.md). The build inlines the source of this
+ * function into the HTML, so the function must not reference anything outside its own body.
+ */
+export function retryFailedAssets(textsIn: Readonly<Record<Language, Catalogue["broken"]>>): void {
+  /** A download that takes longer than this is considered stalled. */
+  const timeoutMs = 20_000;
+  let hasStarted = false;
+  let retryDelayMs = 1000;
+  let isRestarting = false;
+  let isOnlySlow = false;
+  const scheduleRetry = (run: () => void): void => {
+    setTimeout(run, retryDelayMs);
+    retryDelayMs = Math.min(1.5 * retryDelayMs, 60_000);
+  };
+
+  const replaceStyles = (link: HTMLLinkElement): void => {
+    const next = link.cloneNode() as HTMLLinkElement;
+    next.href = `${link.href.split("?")[0]}?try=${Date.now()}`;
+    link.replaceWith(next);
+  };
+
+  /** Downloads a script again. `cache: "reload"` also replaces a bad response in the HTTP cache. */
+  const download = async (file: HTMLScriptElement | HTMLLinkElement): Promise<void> => {
+    const signal = AbortSignal.timeout(3 * timeoutMs);
+    const response = await fetch("src" in file ? file.src : file.href, { cache: "reload", signal });
+    await response.blob();
+    if (!response.headers.get("content-type")?.includes("javascript"))
+      throw new Error(response.url);
+  };
+
+  /**
+   * Reloads the page once all scripts could be downloaded. Reloading while offline would show the
+   * browser's error page.
+   */
+  const reloadWhenPossible = (): void => {
+    const files = document.querySelectorAll<HTMLScriptElement | HTMLLinkElement>(
+      "script[src], link[rel=modulepreload]",
+    );
+    Promise.all([...files].map(download)).then(
+      () => (isOnlySlow && hasStarted) || location.reload(),
+      () => scheduleRetry(reloadWhenPossible),
+    );
+  };
+
+  const restart = (): void => {
+    if (isRestarting) return;
+    isRestarting = true;
+    const texts = textsIn[navigator.language.slice(0, 2) as Language] ?? textsIn.en;
+    const notice = document.createElement("p");
+    notice.setAttribute("role", "alert");
+    notice.textContent = texts.notLoaded;
+    const button = document.createElement("button");
+    button.textContent = texts.reload;
+    button.onclick = () => location.reload();
+    document.querySelector(".waking")?.append(notice, button);
+    // If this page load was already a reload, wait longer, to avoid a tight reload loop.
+    const [navigation] = performance.getEntriesByType(
+      "navigation",
+    ) as PerformanceNavigationTiming[];
+    if (navigation?.type === "reload") retryDelayMs = 15_000;
+    scheduleRetry(reloadWhenPossible);
+  };
+
+  const check = ({ target, type }: Event): void => {
+    if (target instanceof HTMLScriptElement && target.type === "module" && type === "error")
+      restart();
+    if (!(target instanceof HTMLLinkElement && target.relList.contains("stylesheet"))) return;
+    if (type === "error" || target.sheet?.cssRules.length === 0)
+      scheduleRetry(() => replaceStyles(target));
+  };
+  document.addEventListener("DOMContentLoaded", () => {
+    hasStarted = true;
+  });
+  setTimeout(() => {
+    if (hasStarted || isRestarting) return;
+    isOnlySlow = true;
+    restart();
+  }, timeoutMs);
+  document.addEventListener("error", check, true);
+  document.addEventListener("load", check, true);
+  // A truncated script fires no `error` event on its element, but throws a `SyntaxError`.
+  addEventListener("error", ({ error, filename }) => {
+    const isOurs = filename.startsWith(`${location.origin}/`);
+    if (error instanceof SyntaxError && isOurs && document.readyState !== "complete") restart();
+  });
+}

@@ -1,0 +1,127 @@
+/**
+ * Protects Solid's rendering against DOM changes by third parties. Browser translation replaces,
+ * merges and reorders nodes, and extensions add and wrap nodes. Solid would then update detached
+ * nodes, or throw.
+ *
+ * Compiled JSX imports this module instead of `solid-js/web` (`moduleName` in vite.config.ts). The
+ * module records the children that Solid gave each element, and restores them just before Solid
+ * updates that element. The translator then sees a complete new sentence and translates it again.
+ * Text that does not change stays translated.
+ */
+import { createRenderEffect, type JSX } from "solid-js";
+import * as solid from "solid-js/web";
+
+export * from "solid-js/web";
+
+/**
+ * The children of each element after Solid's last update, each with its text if it is a text node.
+ */
+const ownChildren = new WeakMap<Node, ReadonlyMap<Node, string | null>>();
+const ownParents = new WeakMap<Node, Node>();
+/**
+ * Nodes that third parties have added and that are left in the DOM, such as a password manager's
+ * button.
+ */
+const foreignNodes = new WeakSet<Node>();
+
+export function template(...source: Parameters<typeof solid.template>): () => Element {
+  const clone = solid.template(...source);
+  return () => {
+    const root = clone();
+    // Empty elements are not recorded, because the app may fill them without Solid, for example
+    // through `innerHTML`.
+    for (const element of [root, ...root.querySelectorAll("*")]) {
+      if (element.hasChildNodes()) remember(element);
+    }
+    return root;
+  };
+}
+
+export function insert(parent: Element, content: unknown, marker?: Node | null): void {
+  let written: unknown;
+  let current: JSX.Element;
+  const write = (value: unknown): void => {
+    const items = Array.isArray(value) ? value.flat(Infinity) : [];
+    if (typeof value === "function") {
+      createRenderEffect(() => write(value()));
+    } else if (items.some((item) => typeof item === "function")) {
+      createRenderEffect(() =>
+        write(items.map((item) => (typeof item === "function" ? item() : item))),
+      );
+    } else if (value !== written || current === undefined || Array.isArray(value)) {
+      if (!parent.isConnected) reattach(parent);
+      restore(parent);
+      current = solid.insert(parent, value, marker, current);
+      written = value;
+      remember(parent);
+    }
+  };
+  write(content);
+}
+
+/**
+ * Replaces Solid's `spread`, which would write the children without going through {@link insert}.
+ */
+export function spread(
+  element: Element,
+  props: { readonly children?: unknown },
+  isSvg?: boolean,
+  skipChildren?: boolean,
+): void {
+  if (!skipChildren) insert(element, () => props.children);
+  solid.spread(element, props, isSvg, true);
+}
+
+function remember(parent: Node): void {
+  const children = new Map<Node, string | null>();
+  for (let child = parent.firstChild; child !== null; child = child.nextSibling) {
+    if (foreignNodes.has(child)) continue;
+    children.set(child, child.nodeValue);
+    ownParents.set(child, parent);
+  }
+  ownChildren.set(parent, children);
+}
+
+const isOwnChild = (parent: Node, child: Node): boolean =>
+  ownParents.get(child) === parent && ownChildren.get(parent)?.has(child) === true;
+
+/**
+ * Puts a detached node back into the document, if a third party has replaced the node or one of its
+ * ancestors with a copy.
+ */
+function reattach(node: Node): void {
+  const root = node.getRootNode();
+  const parent = ownParents.get(root);
+  if (parent === undefined || !isOwnChild(parent, root)) return;
+  if (!parent.isConnected) reattach(parent);
+  restore(parent);
+}
+
+/**
+ * Recursively restores the recorded children of `parent` and their text, and preserves the focus.
+ */
+function restore(parent: Node): void {
+  const own = [...(ownChildren.get(parent) ?? [])].filter(([child]) => isOwnChild(parent, child));
+  const isUntouched =
+    own.every(([child, text], at) => parent.childNodes[at] === child && child.nodeValue === text) &&
+    [...parent.childNodes].slice(own.length).every((child) => foreignNodes.has(child));
+  if (isUntouched || !ownChildren.has(parent)) return;
+
+  const focused = document.activeElement;
+  const added = [...parent.childNodes].filter((child) => !isOwnChild(parent, child));
+  for (const child of added) {
+    // A foreign text node or non-empty element is a replacement for the original nodes, so it is
+    // removed. An empty foreign element is moved to the end, where it does not disturb Solid.
+    if (child instanceof Element && !child.hasChildNodes())
+      foreignNodes.add(parent.appendChild(child));
+    else child.remove();
+  }
+  own.forEach(([child, text], at) => {
+    if (parent.childNodes[at] !== child) parent.insertBefore(child, parent.childNodes[at] ?? null);
+    if (child.nodeValue !== text) child.nodeValue = text;
+    // Restore descendants too, because translation moves words between the elements of a sentence.
+    restore(child);
+  });
+  if (focused instanceof HTMLElement && focused !== document.activeElement)
+    focused.focus({ preventScroll: true });
+}

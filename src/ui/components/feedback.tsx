@@ -1,0 +1,104 @@
+/**
+ * Tracks the state of a command to the nara, and shows its progress, result or error beside the
+ * button that sent it.
+ */
+
+import { createEffect, createSignal, Show } from "solid-js";
+import type { Result } from "../../nara/base/result.ts";
+import type { CommandInputs, CommandName, CommandResults } from "../../worker/protocol.ts";
+import { usePage } from "../base/page-context.ts";
+import { NamesIn } from "./nara-name.tsx";
+
+export type CommandFeedback = ReturnType<typeof createFeedback>;
+
+/** Creates the reactive state that {@link Feedback} renders. */
+export const createFeedback = () => {
+  const { client } = usePage();
+  const [busy, setBusy] = createSignal(false);
+  const [text, setText] = createSignal("");
+  const [hasFailed, setFailed] = createSignal(false);
+  const waitFor = async <Output,>(pending: Promise<Result<Output>>, busyText = "") => {
+    setBusy(true);
+    setText(busyText);
+    setFailed(false);
+    const result = await pending;
+    setBusy(false);
+    setText(result.ok ? "" : result.error);
+    setFailed(!result.ok);
+    return result;
+  };
+  const show = (shown: string): void => {
+    setFailed(false);
+    setText(shown);
+  };
+  /**
+   * Runs a button's action, and shows the text that `textOf` returns for its result. Calls are
+   * ignored while an earlier action is pending, so the button does not need to be disabled, which
+   * would make it lose the focus.
+   *
+   * @returns the result, or undefined if the action failed or was ignored
+   */
+  async function send<Output>(
+    execute: () => Promise<Result<Output>>,
+    textOf: (result: Output) => string,
+  ) {
+    if (busy()) return undefined;
+    const result = await waitFor(execute());
+    if (!result.ok) return undefined;
+    show(textOf(result.value));
+    return result.value;
+  }
+  return {
+    busy,
+    text,
+    hasFailed,
+    /**
+     * Sets `busy` and shows `busyText` until the promise resolves. Then shows the error, if any,
+     * and returns the result.
+     */
+    waitFor,
+    /** Sends a command to the nara, and tracks it with `waitFor`. */
+    request: <Name extends CommandName>(
+      name: Name,
+      input: CommandInputs[Name],
+      busyText?: string,
+    ) => waitFor(client.request(name, input), busyText),
+    send,
+    /** Sends a command to the nara through `send`. */
+    sendCommand: <Name extends CommandName>(
+      name: Name,
+      input: CommandInputs[Name],
+      textOf: (result: CommandResults[Name]) => string,
+    ) => send(() => client.request(name, input), textOf),
+    show,
+  };
+};
+
+/**
+ * Shows the feedback text in a live region.
+ * @param props.about the name of a nara that the text may mention. Mentions are replaced by its
+ *   display name
+ */
+export const Feedback = (props: {
+  readonly feedback: CommandFeedback;
+  readonly about?: string;
+}) => {
+  let line!: HTMLParagraphElement;
+  createEffect(() => {
+    if (props.feedback.text() !== "") line.scrollIntoView({ block: "nearest" });
+  });
+  return (
+    <p class="answer" classList={{ trouble: props.feedback.hasFailed() }} role="status" ref={line}>
+      <Show when={props.about && props.feedback.text()} fallback={props.feedback.text()}>
+        <NamesIn text={props.feedback.text()} among={[props.about]} />
+      </Show>
+    </p>
+  );
+};
+
+/** A {@link Feedback} that is rendered only after a failure, and otherwise takes no space. */
+export const ErrorFeedback = (props: { readonly feedback: CommandFeedback }) => (
+  <Show when={props.feedback.hasFailed()}>
+    <Feedback feedback={props.feedback} />
+  </Show>
+);

@@ -1,0 +1,83 @@
+/**
+ * The screens with which the user takes their own nara to a website village. A website village is a
+ * separate plaza for a website that embeds naras. Each visitor of that website appears there as a
+ * nara, called a guest (docs/explanation/embedding.md).
+ */
+import { onMount } from "solid-js";
+import { homeHref } from "../../base/navigation.tsx";
+import { usePage, useTexts } from "../../base/page-context.ts";
+import { GuardedButton } from "../../components/controls.tsx";
+import { Creature } from "../../components/creature.tsx";
+import { createFeedback, Feedback } from "../../components/feedback.tsx";
+import { Dialog } from "../../components/layout.tsx";
+import { NaraName } from "../../components/nara-name.tsx";
+import { UnsavedText } from "../../features/notebook/data-loss-warnings.tsx";
+import { collectAlbumItems } from "../../features/post/album-items.ts";
+import { StorageNotice } from "../../features/settings/storage-notice.tsx";
+import { Guests } from "./guests.tsx";
+
+/** Replaces the app while the user's nara is visiting a website village. */
+export const AmongGuests = (props: { readonly website: string }) => {
+  const { client } = usePage();
+  const texts = useTexts("village");
+  const feedback = createFeedback();
+  collectAlbumItems();
+  // Reset the URL to Home, so that the dialog that started the visit does not reopen when the nara
+  // returns.
+  onMount(() => history.replaceState({ sheets: 0 }, "", homeHref));
+  return (
+    <main class="among-readers">
+      <h1>
+        {texts.amongGuests(
+          <NaraName name={client.view.me.name} />,
+          <bdi translate="no">{props.website}</bdi>,
+        )}
+      </h1>
+      <p>{texts.keepPageOpen}</p>
+      <Guests
+        feedback={feedback}
+        offer={
+          <button
+            type="button"
+            disabled={feedback.busy()}
+            onClick={() => void feedback.request("goToVillage", [""])}
+          >
+            {texts.goHome}
+          </button>
+        }
+      />
+      <StorageNotice />
+      <UnsavedText />
+    </main>
+  );
+};
+
+/**
+ * A dialog that asks the user to confirm that the nara should visit a website village. The soul
+ * stays in this page, and never enters the website's iframe.
+ *
+ * @param props.website untrusted, because it comes from the URL
+ */
+export const MeetGuests = (props: { readonly website: string }) => {
+  const { client } = usePage();
+  const texts = useTexts("village");
+  const firstScreen = useTexts("firstScreen");
+  const { me } = client.view;
+  const feedback = createFeedback();
+  const go = () => feedback.request("goToVillage", [props.website]);
+  return (
+    <Dialog id="readers" title={texts.meetGuests(<bdi translate="no">{props.website}</bdi>)}>
+      <section class="found" aria-label={firstScreen.yourNara}>
+        <Creature appearance={me} />
+        <p>{texts.meetExplanation(<NaraName name={me.name} withRealName />)}</p>
+        <p>{texts.meetWarning}</p>
+        <p class="buttons">
+          <GuardedButton isBusy={feedback.busy()} onClick={() => void go()}>
+            {texts.goThere}
+          </GuardedButton>
+        </p>
+        <Feedback feedback={feedback} />
+      </section>
+    </Dialog>
+  );
+};

@@ -1,0 +1,297 @@
+/**
+ * Renders a website village, in which the visitors of an embedding website meet. It shows the
+ * user's nara among the naras of the other visitors (guests). Their interactions are played as
+ * short animations (scenes), which a status line describes. The user can select a nara to wave at
+ * it, tease it or play with it.
+ */
+
+import { createEffect, createMemo, createSignal, type JSX, on } from "solid-js";
+import type { NeighbourView } from "../../../nara/view/view.ts";
+import { handIcons, hands } from "../../../worker/protocol.ts";
+import { gameResult, teaseResult } from "../../base/action-results.ts";
+import { listConnectionWarnings } from "../../base/connection-status.ts";
+import { usePage } from "../../base/page-context.ts";
+import { listen, runAfter } from "../../base/scoped.ts";
+import { Rows } from "../../components/boundary.tsx";
+import { Creature } from "../../components/creature.tsx";
+import type { CommandFeedback } from "../../components/feedback.tsx";
+import { PlainNamesIn } from "../../components/nara-name.tsx";
+import { createScenePlayer } from "../../features/scene/scene-player.ts";
+import { isAddressedTo, type News } from "../../features/scene/scenes.ts";
+import { touchReaction } from "../../features/scene/touch-rules.ts";
+import * as shown from "./shown-in-village.ts";
+import "./guests.css";
+
+/** How long the feedback to a click replaces the status line. */
+const feedbackMs = 10_000;
+/**
+ * The maximum number of naras that are drawn, including the user's. Further naras are only counted,
+ * so that a busy village stays legible.
+ */
+const maxDrawn = 12;
+
+interface GuestsProps {
+  /**
+   * The feedback to the user's actions. While it has a text, that text replaces the status line.
+   */
+  readonly feedback: CommandFeedback;
+  /** Whether the user's nara is shown waving. */
+  readonly isWaving?: boolean;
+  readonly areOthersHidden?: boolean;
+  /** A button that is always visible, beside the number of visitors. */
+  readonly offer: JSX.Element;
+  /** Additional buttons, shown while no nara is selected. */
+  readonly children?: JSX.Element;
+}
+
+export const Guests = (props: GuestsProps) => {
+  const { client, catalogue, creatures, names, now } = usePage();
+  const { village: texts, scene, touch, games } = catalogue;
+  const { feedback } = props;
+  const { me } = client.view;
+  const neighbours = createMemo(() => shown.neighboursIn(client.view));
+  const [chosenName, setChosenName] = createSignal("");
+  const isChosenHere = createMemo(() => neighbours().some(({ name }) => name === chosenName()));
+  const [played, setPlayed] = createSignal<readonly News[]>([]);
+  let area!: HTMLDivElement;
+  let things!: HTMLDivElement;
+  const partOf = (name: string, part: string): HTMLElement | undefined =>
+    area.querySelector<HTMLElement>(`[data-nara="${CSS.escape(name)}"] ${part}`) ?? undefined;
+  const sentence = (): string => shown.sentenceIn(texts, scene, played(), me.name);
+
+  /**
+   * Called when a scene starts. While a nara is selected, the status line shows the selection and
+   * not the scene. In that case, a scene that involves the user's nara is described through
+   * `feedback`.
+   */
+  const onScene = (crowd: readonly News[]): void => {
+    setPlayed(crowd);
+    if (!isChosenHere() || feedback.busy()) return;
+    if (
+      crowd.some((news) => isAddressedTo(news, me.name) || (news.isMine && feedback.text() === ""))
+    )
+      feedback.show(sentence());
+  };
+  const startPlayer = () =>
+    createScenePlayer({
+      // Animate only the avatar and its name, so that the buttons do not move away from the
+      // pointer.
+      stage: () => ({ area, things, body: (name) => partOf(name, ".figure") }),
+      places: () => maxDrawn - 1,
+      regulars: () => shown.guestsFirst(neighbours()),
+      waitsForOwnScene: () => false,
+      pinnedName: chosenName,
+      shownPartOf: shown.shownPartOf,
+      isPerson: shown.isGuest,
+      onScene,
+    });
+  const showsOthers = createMemo(() => !props.areOthersHidden);
+  const player = createMemo(on(showsOthers, (shows) => (shows ? startPlayer() : undefined)));
+  const drawn = (): readonly NeighbourView[] =>
+    shown.guestsFirst(
+      (player()?.cast() ?? []).flatMap(({ name }) => player()?.neighbour(name) ?? []),
+    );
+
+  /**
+   * Clears the selection. This removes the action buttons, so the focus is moved to the nara's
+   * button.
+   */
+  const endChoice = (): void => {
+    const button = partOf(isChosenHere() ? chosenName() : me.name, "button");
+    setChosenName("");
+    // Do not steal the focus from the embedding website, where the visitor may be typing.
+    if (document.hasFocus()) button?.focus({ preventScroll: true });
+  };
+  createEffect(() => chosenName() !== "" && !isChosenHere() && endChoice());
+  listen(window, "keydown", ({ key }: KeyboardEvent) => {
+    if (key === "Escape" && isChosenHere()) endChoice();
+  });
+
+  let pats = 0;
+  const tap = (name: string, button: HTMLElement): void => {
+    creatures.in(button)?.pat();
+    if (name !== me.name) {
+      feedback.show("");
+      setChosenName(name === chosenName() ? "" : name);
+    } else feedback.show(touch.withName(name, touchReaction(touch, me.personality, "pat", pats++)));
+  };
+  /**
+   * Waves at the first online nara, and also selects that nara, so that the user discovers the
+   * other actions.
+   */
+  const sayHello = (): void => {
+    const name = drawn().find(({ online }) => online === "ONLINE")?.name;
+    if (name === undefined) return;
+    setChosenName(name);
+    partOf(name, "button")?.focus({ preventScroll: true });
+    void actions.wave();
+  };
+  const actions = createActions(chosenName, feedback);
+
+  /**
+   * Returns the status text that results from the user's last action or selection, or "" if there
+   * is none.
+   */
+  const actionText = (): string => {
+    const name = isChosenHere() ? chosenName() : "";
+    if (name !== "" && feedback.busy()) return texts.waitingFor(name);
+    const game = played().map(shown.gameIn)[0];
+    // While a game is being animated, describe that game, even if `feedback` holds the result of
+    // another game.
+    if (game !== undefined && player()?.isActing(game.name) && !feedback.hasFailed())
+      return game.name === name ? gameResult(games, game) : sentence();
+    if (feedback.text() !== "") return feedback.text();
+    if (name !== "")
+      return shown.isGuest(name) ? texts.guestChosen(name) : texts.residentChosen(name);
+    return showsOthers() ? "" : texts.othersHidden(me.name);
+  };
+  createEffect(() => {
+    if (feedback.text() !== "") runAfter(feedbackMs, () => feedback.show(""));
+  });
+
+  /**
+   * Replaces generated names in a text with their short forms. Nicknames are not used, because an
+   * embed shows no user-written text.
+   */
+  const withPlainNames = (text: string): string =>
+    text.replace(/[a-z]+-[a-z]+(-\d{3})?/g, (word) =>
+      shown.isShownName(word) ? names.plainName(word) : word,
+    );
+
+  const Nara = (naraProps: { readonly appearance: NeighbourView | typeof me }) => {
+    const name = (): string => naraProps.appearance.name;
+    const isMe = name() === me.name;
+    /**
+     * Whether the nara has gone offline. Such a nara remains drawn only until its last scene ends.
+     */
+    const hasLeft = (): boolean =>
+      "online" in naraProps.appearance && naraProps.appearance.online !== "ONLINE";
+    return (
+      <li
+        classList={{ me: isMe, acting: player()?.isActing(name()) }}
+        data-nara={name()}
+        aria-hidden={hasLeft()}
+      >
+        <button
+          type="button"
+          class="link"
+          disabled={hasLeft()}
+          aria-pressed={isMe ? undefined : name() === chosenName()}
+          onClick={({ currentTarget }) => tap(name(), currentTarget)}
+        >
+          <span class="figure" aria-hidden="true">
+            <Creature appearance={naraProps.appearance} />
+            <span
+              class="name"
+              translate={isMe ? "yes" : "no"}
+              classList={{ person: shown.isGuest(name()) }}
+            >
+              {isMe ? `${texts.you}${props.isWaving ? " 👋" : ""}` : names.plainName(name())}
+            </span>
+          </span>
+          <span class="hidden">
+            <PlainNamesIn text={withPlainNames(isMe ? texts.yourNaraNamed(name()) : name())} />
+          </span>
+        </button>
+      </li>
+    );
+  };
+  const Action = (actionProps: {
+    readonly text: string;
+    readonly label?: string;
+    onClick(): unknown;
+  }) => (
+    <button
+      type="button"
+      aria-label={actionProps.label}
+      title={actionProps.label}
+      aria-disabled={feedback.busy()}
+      onClick={() => actionProps.onClick()}
+    >
+      {actionProps.text}
+    </button>
+  );
+
+  return (
+    <div class="readers">
+      <header>
+        <p class="how-many">{shown.hereText(texts, neighbours())}</p>
+        {props.offer}
+      </header>
+      <div class="stage" classList={{ game: played().some(shown.gameIn) }} ref={area}>
+        <ul
+          classList={{ "my-scene": played()[0]?.isMine, crowd: played().length > 1 }}
+          aria-label={catalogue.embed.villageTitle}
+          style={{ "--count": drawn().length + 1 }}
+        >
+          <Nara appearance={client.view.me} />
+          <Rows each={drawn()}>{(neighbour) => <Nara appearance={neighbour} />}</Rows>
+        </ul>
+        <div class="things" aria-hidden="true" ref={things} />
+      </div>
+      <p class="news" role="status">
+        <PlainNamesIn
+          text={
+            listConnectionWarnings(catalogue.notices, client)[0] ??
+            withPlainNames(
+              shown.newsIn(
+                texts,
+                scene,
+                client.view,
+                { played: played(), actionText: actionText() },
+                now(),
+              ),
+            )
+          }
+        />
+      </p>
+      {isChosenHere() ? (
+        <footer>
+          <Action text={texts.wave} onClick={actions.wave} />
+          <Action text={texts.tease} onClick={actions.tease} />
+          {hands.map((hand) => (
+            <Action
+              text={handIcons[hand]}
+              label={texts.play[hand]}
+              onClick={() => actions.play(hand)}
+            />
+          ))}
+          <Action text="×" label={texts.back} onClick={endChoice} />
+        </footer>
+      ) : (
+        <footer>
+          <button
+            type="button"
+            class="primary"
+            hidden={!showsOthers()}
+            disabled={drawn().length === 0}
+            onClick={sayHello}
+          >
+            <span aria-hidden="true">👋</span> {texts.sayHello}
+          </button>
+          {props.children}
+        </footer>
+      )}
+    </div>
+  );
+};
+
+/** Returns the actions that the user's nara can perform on the selected nara. */
+function createActions(chosenName: () => string, feedback: CommandFeedback) {
+  const { scene, interactionResults, jokes, games } = usePage().catalogue;
+  return {
+    wave: (name = chosenName()) =>
+      feedback.sendCommand(
+        "wave",
+        [name],
+        // All naras of a village share one plaza, so a wave is always delivered immediately.
+        () => scene.sentences.wave(null, name),
+      ),
+    tease: (name = chosenName()) =>
+      feedback.sendCommand("tease", [name], (sent) =>
+        teaseResult(interactionResults, jokes, sent, name),
+      ),
+    play: (hand: (typeof hands)[number]) =>
+      feedback.sendCommand("play", [chosenName(), hand], (result) => gameResult(games, result)),
+  };
+}

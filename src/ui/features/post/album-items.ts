@@ -1,0 +1,298 @@
+/**
+ * Creates, reads and stores album items: returned postcards, postcards from residents, stamp
+ * replies (emojis sent in reply to a postcard), games and checkpoints. Every kind has the same
+ * shape, a card with a text and postmarks (`marks`), so one renderer draws them all. Most items are
+ * created from activities, which are typed records of what has happened.
+ *
+ * Apart from the messages of postcards, items store data and no prose, so that they can be shown in
+ * any language. Fields that do not apply to a kind are 0 or "".
+ */
+
+import { type Accessor, createEffect, createMemo, createSignal, on } from "solid-js";
+import type { GameResult } from "../../../nara/services/rock-paper-scissors/rock-paper-scissors.ts";
+import type { AlbumItem } from "../../../nara/services/user-data/album.ts";
+import type {
+  Aura,
+  CarriedPostcard,
+  CheckpointView,
+  NaraAppearance,
+  PostcardHome,
+} from "../../../nara/view/view.ts";
+import type { NaraView } from "../../../nara/view/view-parts.ts";
+import { handIcons } from "../../../worker/protocol.ts";
+import { gameWith, handOf } from "../../base/action-results.ts";
+import {
+  type Activity,
+  type ActivityOf,
+  fromReturnedCard,
+  listActivities,
+} from "../../base/activity.ts";
+import { usePage } from "../../base/page-context.ts";
+import { createQuery } from "../../base/query.ts";
+import { findRepliedCardId, firstCharacter } from "./journey.ts";
+
+export type { AlbumItem };
+
+type Mark = AlbumItem["marks"][number];
+
+/**
+ * Returns the items of one nara. Renaming a nara changes its id, so the album can also contain
+ * items with an earlier id.
+ */
+export const albumItemsOf = (album: readonly AlbumItem[], naraId: string): readonly AlbumItem[] =>
+  album.filter(({ nara }) => nara.id === naraId);
+
+type AlbumNaras = Pick<NaraView, "me" | "neighbours">;
+
+export const createPostcardItem = (card: PostcardHome, view: AlbumNaras): AlbumItem => ({
+  id: postcardPrefix + card.id,
+  kind: "postcard",
+  nara: copyAppearance(view.me),
+  atMs: card.homeAtMs,
+  sentAtMs: card.sentAtMs,
+  text: card.message,
+  marks: card.hops.map((hop) => ({
+    ...markOf(hop.nara, firstCharacter(hop), view),
+    atMs: hop.atMs,
+    signature: hop.signature,
+  })),
+});
+
+/**
+ * Creates the item for a postcard from a resident.
+ *
+ * @param cardId must be the same for all copies of the postcard, so that the album deduplicates
+ *   them.
+ */
+const createResidentPostcardItem = (
+  cardId: string,
+  { from, message, atMs }: CarriedPostcard,
+  view: AlbumNaras,
+): AlbumItem => ({
+  id: `resident-postcard ${cardId}`,
+  kind: "resident-postcard",
+  nara: copyAppearance(view.neighbours.find(({ name }) => name === from.name) ?? view.me),
+  atMs,
+  sentAtMs: 0,
+  text: message,
+  marks: [markOf(from.name, "💌", view)],
+});
+
+/**
+ * Creates the items for the activities that belong in the album: returned postcards, games that the
+ * user played against a neighbour, and stamp replies. Games with friends are left out, because the
+ * conversation with each friend shows them.
+ *
+ * @param ownCards all known postcards of the user's nara.
+ */
+export const albumItemsFromActivities = (
+  activities: readonly Activity[],
+  ownCards: readonly PostcardHome[],
+  view: AlbumNaras,
+): readonly AlbumItem[] =>
+  activities.flatMap((activity) => {
+    const myName = view.me.name;
+    if (activity.type === "postcard-home") return createPostcardItem(activity.card, view);
+    if (activity.type === "game")
+      return activity.isPlayedByUser && !activity.mail ? createGameItem(activity, view) : [];
+    if (activity.type === "postcard-carried") {
+      const { id, atMs, message, from, answer: stamp } = activity.card;
+      const reply = { from: myName, to: from.name, stamp };
+      if (stamp === "") return [];
+      return { ...createStampItem(id, atMs, message, reply, view), authorKey: from.key };
+    }
+    if (activity.type !== "stamp") return [];
+    // Accept only replies from naras that signed the postcard. There is only one item id per
+    // postcard and replying nara, so nobody can flood the album.
+    const cardId = findRepliedCardId(activity, ownCards, myName);
+    const reply = { from: activity.actor, to: myName, stamp: activity.stamp };
+    // A reply carries no postcard id, so the postcard is only a guess. The item therefore does not
+    // quote the postcard's text.
+    return cardId === undefined ? [] : createStampItem(cardId, activity.atMs, "", reply, view);
+  });
+
+/**
+ * Reconstructs activities from the album's games and postcards. The nara loses these activities
+ * when it stops, whereas the album is persistent.
+ */
+export const activitiesFromAlbum = (
+  album: readonly AlbumItem[],
+  myName: string,
+): readonly Activity[] =>
+  album.flatMap((item): Activity | [] => {
+    const [card, game] = [postcardOf(item), playedGameOf(item)];
+    if (card !== undefined) return fromReturnedCard(card, myName);
+    if (game === undefined) return [];
+    const { id, atMs } = item;
+    return { type: "game", id, atMs, actor: game.name, isMine: true, game, isPlayedByUser: true };
+  });
+
+const createStampItem = (
+  cardId: string,
+  atMs: number,
+  text: string,
+  reply: StampExchange,
+  view: AlbumNaras,
+): AlbumItem => ({
+  id: `stamp ${cardId} ${reply.from}`,
+  kind: "stamp",
+  nara: copyAppearance(view.me),
+  atMs,
+  sentAtMs: 0,
+  text,
+  marks: [markOf(reply.to, "💌", view), markOf(reply.from, reply.stamp, view)],
+});
+
+interface StampExchange {
+  readonly from: string;
+  /** The author of the postcard. */
+  readonly to: string;
+  readonly stamp: string;
+}
+
+/** Decodes the stamp reply from an item's postmarks. Returns undefined for other kinds. */
+export const stampExchangeOf = ({
+  kind,
+  marks: [writer, replier],
+}: AlbumItem): StampExchange | undefined =>
+  kind === "stamp" && writer && replier
+    ? { from: replier.nara, to: writer.nara, stamp: replier.stamp }
+    : undefined;
+
+export const createGameItem = (
+  { atMs, game: { name, mine, theirs } }: Pick<ActivityOf<"game">, "atMs" | "game">,
+  view: AlbumNaras,
+): AlbumItem => {
+  return {
+    id: `game ${atMs} ${name}`,
+    kind: "game",
+    nara: copyAppearance(view.me),
+    atMs,
+    sentAtMs: 0,
+    text: "",
+    marks: [
+      markOf(view.me.name, handIcons[mine], view),
+      markOf(name, theirs === undefined ? "–" : handIcons[theirs], view),
+    ],
+  };
+};
+
+export const createCheckpointItem = (checkpoint: CheckpointView, view: AlbumNaras): AlbumItem => ({
+  id: `checkpoint ${checkpoint.id}`,
+  kind: "checkpoint",
+  nara: copyAppearance(view.me),
+  atMs: checkpoint.asOfMs,
+  sentAtMs: 0,
+  text: "",
+  figures: { ...checkpoint.stats },
+  marks: checkpoint.voters.map(({ name }) => markOf(name, "✓", view)),
+});
+
+const postcardPrefix = "postcard ";
+
+/** Converts an item back to a returned postcard. Returns undefined for other kinds. */
+export const postcardOf = (item: AlbumItem): PostcardHome | undefined => {
+  if (item.kind !== "postcard") return undefined;
+  const { text: message, sentAtMs, atMs: homeAtMs, marks: hops } = item;
+  return { id: item.id.slice(postcardPrefix.length), message, sentAtMs, homeAtMs, hops };
+};
+
+/**
+ * Merges the postcards in the album with the returned postcards in the nara's view (`home`),
+ * deduplicated by id.
+ */
+export const returnedCards = (
+  album: readonly AlbumItem[],
+  home: readonly PostcardHome[],
+): readonly PostcardHome[] => {
+  const cards = [...album.flatMap((item) => postcardOf(item) ?? []), ...home];
+  return [...new Map(cards.map((card) => [card.id, card])).values()];
+};
+
+/** Decodes the game from an item's postmarks. Returns undefined for other kinds. */
+export const playedGameOf = ({
+  kind,
+  marks: [own, opponent],
+}: AlbumItem): GameResult | undefined => {
+  if (kind !== "game" || own === undefined || opponent === undefined) return undefined;
+  const mine = handOf(own.stamp);
+  return mine && gameWith(opponent.nara, mine, handOf(opponent.stamp));
+};
+
+const markOf = (name: string, stamp: string, { me, neighbours }: AlbumNaras): Mark => {
+  const known = [me, ...neighbours].find((nara) => nara.name === name)?.aura;
+  return { nara: name, aura: copyAura(known ?? noAura), stamp, atMs: 0, signature: "" };
+};
+const noAura: Aura = { primary: "", secondary: "" };
+
+/**
+ * Copies an aura to a plain object, because the proxies of a Solid store cannot be
+ * structured-cloned.
+ */
+const copyAura = ({ primary, secondary }: Aura): Aura => ({ primary, secondary });
+const copyAppearance = ({ name, id, aura, personality }: NaraAppearance): AlbumItem["nara"] => {
+  const { agreeableness, sociability, chill } = personality;
+  return { name, id, aura: copyAura(aura), personality: { agreeableness, sociability, chill } };
+};
+
+/**
+ * Queries the album items, newest first. Refetches them when another tab or device changes the
+ * album.
+ */
+export function useAlbum() {
+  const { view } = usePage().client;
+  const { value, error } = createQuery("listAlbumItems", (): [] => [], {
+    refetchOn: () => [view.me.id, view.album.revision],
+  });
+  return {
+    items: (): readonly AlbumItem[] => value() ?? [],
+    isLoading: (): boolean => value() === undefined && error() === undefined,
+  };
+}
+
+/**
+ * Stores the current album items, and each new one, until the calling component is unmounted.
+ *
+ * @returns an accessor for the error of the latest save, which is undefined after a success.
+ */
+export const collectAlbumItems = (): Accessor<string | undefined> => {
+  const { client, identifyPostcard } = usePage();
+  const [error, setError] = createSignal<string>();
+  const { view } = client;
+  const activities = createMemo(() => listActivities(view));
+  const fromResidents = () =>
+    view.postcards.carriedCards.flatMap((card) => {
+      const id = identifyPostcard(card);
+      return id === undefined ? [] : createResidentPostcardItem(id, card, view);
+    });
+  /** Returns a fingerprint that changes whenever there may be a new item. */
+  const fingerprint = (): string =>
+    [
+      view.me.id,
+      ...[...albumItemsFromActivities(activities(), [], view), ...fromResidents()].map(
+        ({ id }) => id,
+      ),
+      activities().findLast(({ type, isMine }) => type === "stamp" && isMine)?.id,
+      view.memory.kinds.find(({ kind }) => kind === "checkpoint")?.held,
+    ].join();
+
+  const save = async () => {
+    const album = await client.request("listAlbumItems", []);
+    if (!album.ok) return album;
+    const ownCards = returnedCards(albumItemsOf(album.value, view.me.id), view.postcards.home);
+    const found = [...albumItemsFromActivities(activities(), ownCards, view), ...fromResidents()];
+    const checkpoints = await client.request("listCheckpoints", [view.me.name]);
+    if (checkpoints.ok) {
+      found.push(...checkpoints.value.map((checkpoint) => createCheckpointItem(checkpoint, view)));
+    }
+    return client.request("addAlbumItems", [found]);
+  };
+
+  createEffect(
+    on([createMemo(fingerprint), client.storage], async () => {
+      const saved = await save();
+      setError(saved.ok ? undefined : saved.error);
+    }),
+  );
+  return error;
+};

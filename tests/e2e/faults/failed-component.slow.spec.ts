@@ -1,0 +1,105 @@
+/**
+ * Fault isolation in the page: a chunk that fails to load or a component that throws shows an error
+ * and recovers, while the rest keeps working (docs/explanation/loading.md).
+ */
+import { expect, type Page, test } from "@playwright/test";
+import { faults, type Gateway, startGateway } from "../support/gateway.ts";
+import { naraNameOn, navigateTo, neighbours, openView, visit } from "../support/nara-page.ts";
+import { serverForAllTests } from "../support/shared-server.ts";
+import { startWebsite } from "../support/website.ts";
+
+const server = serverForAllTests("--residents", "1");
+let gateway: Gateway;
+test.beforeEach(async () => {
+  gateway = await startGateway(server.url);
+});
+test.afterEach(() => gateway.stop());
+
+const notice = (page: Page) => page.getByRole("alert").filter({ hasText: /Couldn't (load|show)/ });
+
+for (const fault of ["a lost connection", "a truncated script"] as const) {
+  test(`lazy views recover after ${fault}`, async ({ page }, info) => {
+    await page.setViewportSize({ width: 390, height: 700 });
+    gateway.injectFault(/lazy-views.*js/, faults[fault]);
+    const name = await visit(page, gateway.url);
+    gateway.injectFault(/assets/, faults[fault]);
+    await openView(page, "/about");
+    await expect(page.getByRole("dialog").getByRole("alert")).toBeVisible();
+    await page.screenshot({ path: info.outputPath("sheet.png") });
+    await page.keyboard.press("Escape");
+    expect(await naraNameOn(page)).toBe(name);
+    await page.getByRole("link", { name: "Post", exact: true }).click();
+    await expect(notice(page)).toBeVisible();
+    await page.screenshot({ path: info.outputPath("page.png") });
+    gateway.clearFault();
+    await expect(page.getByLabel("Message")).toBeVisible();
+  });
+
+  test(`the page starts after ${fault} for its entry script`, async ({ page }, info) => {
+    gateway.injectFault(/assets\/index.*js/, faults[fault]);
+    await page.goto(gateway.url);
+    await expect(notice(page)).toBeVisible();
+    await page.screenshot({ path: info.outputPath("start.png") });
+    gateway.clearFault();
+    await naraNameOn(page);
+  });
+}
+
+for (const file of [/nara-worker/, /mqtt.*js/, /assets\/es-/, /index.*css/]) {
+  test(`the page loads fully after a captive portal page for ${file.source}`, async ({ page }) => {
+    await page.addInitScript(() => localStorage.setItem("nara-tab:language", "es"));
+    gateway.injectFault(file, faults["a captive portal page"], 2);
+    await page.goto(gateway.url);
+    await expect(page.locator(".navigation")).toHaveCSS("display", "flex");
+    await navigateTo(page, "Vecinos");
+    await expect(page.locator(".neighbour-cards li").first()).toBeVisible();
+  });
+}
+
+for (const file of [/assets\/index.*js/, /nara-worker/, /mqtt.*js/, /lazy-views.*js/]) {
+  test(`the page loads fully after a download of ${file.source} hangs`, async ({ page }) => {
+    test.slow();
+    gateway.injectFault(file, faults["no response"], 1);
+    await page.goto(`${gateway.url}/neighbours`, { waitUntil: "commit" });
+    await expect(page.locator(".neighbour-cards li").first()).toBeVisible({ timeout: 90_000 });
+  });
+}
+
+for (const file of [/^\/village/, /village.*js/]) {
+  test(`an embedded village loads after a captive portal page for ${file.source}`, async ({
+    page,
+  }) => {
+    const website = await startWebsite();
+    website.html = `<script src="${gateway.url}/embed.js"></script>`;
+    gateway.injectFault(file, faults["a captive portal page"], 1);
+    await page.goto(website.url);
+    await expect(page.locator("iframe")).toHaveCSS("opacity", "1");
+    website.stop();
+  });
+}
+
+for (const [what, selector] of [
+  ["a view", "[aria-labelledby=page-title]"],
+  ["a row", "li"],
+] as const) {
+  test(`${what} that throws shows an error, and can be retried`, async ({ page }) => {
+    await visit(page, gateway.url);
+    await expect(neighbours(page).first()).toBeVisible();
+    await navigateTo(page, "Me");
+    // Solid creates all elements by cloning templates, so a throwing `cloneNode` breaks rendering.
+    await page.evaluate((broken) => {
+      Element.prototype.cloneNode = function (this: Element, deep) {
+        if (this.matches(broken) && !this.matches(".broken")) throw new Error("broken");
+        return Node.prototype.cloneNode.call(this, deep);
+      };
+    }, selector);
+    await page.getByRole("link", { name: "Neighbours", exact: true }).click();
+    // Use the first notice, because visitors from earlier tests are in another list with its own
+    // notice.
+    await expect(notice(page).first()).toBeVisible();
+    await expect(page.locator("#page-title")).toHaveCount(what === "a row" ? 1 : 0);
+    await page.evaluate(() => Reflect.deleteProperty(Element.prototype, "cloneNode"));
+    await page.getByRole("button", { name: "Try again" }).first().click();
+    await expect(page.locator(".neighbour-cards li a").first()).toBeVisible();
+  });
+}

@@ -1,0 +1,94 @@
+import { expect, type Locator, type Page, test } from "@playwright/test";
+import { axeViolationsOf } from "./support/axe.ts";
+import { neighbourNamed, openView, visitAfterBirth } from "./support/nara-page.ts";
+import { startServer, type TestServer } from "./support/server.ts";
+
+/**
+ * A nara's preferences (quiet hours, read-only mode, public web API), and explanations in the page.
+ */
+let server: TestServer;
+
+test.beforeEach(async () => {
+  server = await startServer("--residents", "1");
+});
+
+test.afterEach(async () => {
+  await server.stop();
+});
+
+async function openSheet(page: Page, address: string): Promise<Locator> {
+  await openView(page, address);
+  return page.getByRole("dialog");
+}
+
+test("preferences apply without a restart, and persist across a reload", async ({
+  page,
+  context,
+}) => {
+  const name = await visitAfterBirth(page, server.url);
+  const other = await (await context.browser()?.newContext())?.newPage();
+  if (other === undefined) throw new Error("no second profile");
+  await visitAfterBirth(other, server.url);
+  await openView(other, "/neighbours");
+  const seen = neighbourNamed(other, name);
+  await expect(seen).toBeVisible();
+
+  const panel = await openSheet(page, "/settings");
+  expect(await axeViolationsOf(page)).toEqual([]);
+  await panel.getByRole("checkbox", { name: /^Quiet hours/ }).check();
+  await panel.getByLabel("From").fill("21:30");
+  await panel.getByLabel("To", { exact: true }).fill("21:30");
+  await expect(panel.getByText("Choose different start and end times.")).toBeVisible();
+  await panel.getByLabel("To", { exact: true }).fill("06:00");
+  await openView(page, "/under-the-hood/connection");
+  await panel.getByRole("checkbox", { name: /^Read-only mode/ }).check();
+  await expect(seen).toContainText("asleep");
+
+  await page.reload();
+  const reloadedPanel = await openSheet(page, "/settings");
+  await expect(reloadedPanel.getByLabel("From")).toHaveValue("21:30");
+  await expect(reloadedPanel.getByLabel("To", { exact: true })).toHaveValue("06:00");
+  await openView(page, "/under-the-hood/connection");
+  await expect(reloadedPanel.getByRole("checkbox", { name: /^Read-only mode/ })).toBeChecked();
+  await reloadedPanel.getByRole("checkbox", { name: /^Read-only mode/ }).uncheck();
+  await expect(seen).not.toContainText("asleep");
+  await other.context().close();
+});
+
+test("every emoji of the flair is explained", async ({ page }) => {
+  await visitAfterBirth(page, server.url);
+  const panel = await openSheet(page, "/under-the-hood/nara");
+  const legend = panel.getByRole("region", { name: "Badges" });
+  await expect(legend.getByText("lives in a browser")).toBeVisible();
+  await expect(legend.getByText("its soul is bonded to its name")).toBeVisible();
+  expect(await axeViolationsOf(page)).toEqual([]);
+});
+
+test("a nara's web API responds only while it is enabled", async ({ page, request }) => {
+  const name = await visitAfterBirth(page, server.url);
+  const panel = await openSheet(page, "/under-the-hood/connection");
+  const address = panel.getByRole("region", { name: "Mesh" }).locator("code").first();
+  await expect(address).toHaveText(/^127\.0\.0\.1:\d+$/);
+  const narae = `http://${await address.textContent()}/narae.json`;
+  expect((await request.get(narae)).status()).toBe(404);
+
+  await panel.getByRole("checkbox", { name: /^Public web API/ }).check();
+  await expect(panel.getByText(`Available at http://${await address.textContent()}`)).toBeVisible();
+  expect(await axeViolationsOf(page)).toEqual([]);
+  const response = await request.get(narae);
+  expect(response.status()).toBe(200);
+  expect(await response.text()).toContain(`"${name}"`);
+
+  await panel.getByRole("checkbox", { name: /^Public web API/ }).uncheck();
+  await expect(panel.getByText("Available at")).toBeHidden();
+  expect((await request.get(narae)).status()).toBe(404);
+});
+
+test("without HTTPS, the help explains why the app cannot be installed", async ({ page }) => {
+  await page.addInitScript(() =>
+    Object.defineProperty(window, "isSecureContext", { value: false }),
+  );
+  await visitAfterBirth(page, server.url);
+  const help = await openSheet(page, "/about");
+  await expect(help.getByText("doesn't use https")).toBeVisible();
+});
