@@ -32,7 +32,7 @@ export const Creature = (props: CreatureProps) => {
 
 /** Renders a small avatar for the nara with this name, or an egg if the nara is unknown. */
 export const Face = (props: {
-  readonly name: string;
+  readonly name: string | undefined;
   readonly size: number;
   /** Used instead of the lookup by name, which is ambiguous if two friends share a name. */
   readonly appearance?: CreatureAppearance | undefined;

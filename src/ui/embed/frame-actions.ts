@@ -33,7 +33,7 @@ export const playAction = (
       return;
     case "tease":
       stage.move(body, windUp, { atMs: 300, durationMs: 900 });
-      stage.add("pebble", "", arc(home, { x: stage.width + 10, y: home.y }, stage.scaled(50)), {
+      stage.add("pebble", arc(home, { x: stage.width + 10, y: home.y }, stage.scaled(50)), {
         atMs: 900,
         durationMs: 800,
         easing: "linear",

@@ -77,7 +77,7 @@ export const Guests = (props: GuestsProps) => {
       // Animate only the avatar and its name, so that the buttons do not move away from the
       // pointer.
       stage: () => ({ area, things, body: (name) => partOf(name, ".figure") }),
-      places: () => maxDrawn - 1,
+      slotCount: () => maxDrawn - 1,
       regulars: () => shown.guestsFirst(neighbours()),
       waitsForOwnScene: () => false,
       pinnedName: chosenName,

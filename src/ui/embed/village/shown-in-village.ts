@@ -75,7 +75,7 @@ export const sentenceIn = (
   myName: string,
 ): string => {
   const crowds = { ...scene.crowds, ...texts.crowds };
-  return sentenceOf({ ...scene, crowds }, played, myName);
+  return sentenceOf({ ...scene, crowds }, played, myName) ?? "";
 };
 
 interface VillageStatusInput {

@@ -29,9 +29,9 @@ export const WithDreamViews = onDemand(async (language) => {
 const recordNeighboursIntervalMs = 15_000;
 
 /**
- * Notifies the nara whenever the page becomes visible, and periodically asks the nara to record its
- * neighbours. Runs until the calling component is unmounted. Errors are ignored here, because the
- * page has a general notice for storage failures.
+ * Tells the nara that a visit has begun whenever the page becomes visible, and periodically asks
+ * the nara to record its neighbours. Runs until the calling component is unmounted. Request errors
+ * are ignored, because the page has a general notice for storage failures.
  */
 export function reportVisits(): void {
   const { client, now } = usePage();

@@ -52,8 +52,8 @@ export const Invite = () => {
   // The shown invitation is identified by its expiry time, because its code changes with the
   // nickname.
   const [shownExpiryMs, setShownExpiryMs] = createSignal<number>();
-  // Reuse an invitation only if nobody has accepted it. The new link may be meant for a removed
-  // friend, who cannot accept the same invitation twice.
+  // Reuse an invitation only if nobody has accepted it. Each user can accept an invitation only
+  // once, so a removed friend could not be invited again with the same link.
   const unused = () =>
     links().findLast(
       (invitation) =>
@@ -217,8 +217,8 @@ const Offer = (props: { readonly invitation: InvitationView; readonly link: stri
   const lacksNickname = client.view.preferences.nickname === "";
   const [nickname, setNickname] = createSignal("");
   /**
-   * Accepting requires a connection, because otherwise the user would not learn that the invitation
-   * has been withdrawn.
+   * The user can accept only while connected, because only the server can tell whether the
+   * invitation has been withdrawn.
    */
   const canAccept = (): boolean => isConnected(client.view);
   let isOpen = true;
@@ -266,8 +266,8 @@ const Offer = (props: { readonly invitation: InvitationView; readonly link: stri
         {client.view.friends.mailbox === "none" ? texts.bothOnline : texts.whatFriendsDo}
       </p>
       {/*
-       * A phone may open the invitation in a browser other than the one that holds the user's nara.
-       * A user who is new to this browser can therefore copy the link.
+       * On a phone, the link may open in a different browser from the one in which the user's nara
+       * is stored. So on the first visit, offer to copy the link.
        */}
       <Show when={!flags.has("birth-shown")}>
         <p class="help">

@@ -93,15 +93,15 @@ const WithFriend = (props: { readonly friend: FriendView }) => {
     const { game } = props.friend;
     return game?.state === "over" ? { ...game, name: name() } : undefined;
   };
-  const lastResultText = (): string => {
+  const lastResultText = (): string | undefined => {
     const { lastResult, score } = props.friend;
-    if (lastResult === null) return "";
+    if (lastResult === null) return undefined;
     const { mine, theirs } = lastResult;
     return `${describeHands(texts, name(), mine, theirs)} ${texts.standing(name(), score)}`;
   };
   const stateText = (): string => {
     const is = state();
-    if (is === undefined || is === "over") return lastResultText();
+    if (is === undefined || is === "over") return lastResultText() ?? "";
     const turn = texts.turns[is](name());
     const isAsleep = is === "their turn" && !isFriendAwake(client.view, props.friend);
     return isAsleep ? `${turn} ${texts.resultLater(name())}` : turn;
@@ -132,9 +132,11 @@ const WithFriend = (props: { readonly friend: FriendView }) => {
        * saw how the previous game ended.
        */}
       <Show when={state() !== "over" && lastResultText()}>
-        <p class="help">
-          <NamesIn text={texts.lastGame(lastResultText())} among={[name()]} />
-        </p>
+        {(text) => (
+          <p class="help">
+            <NamesIn text={texts.lastGame(text())} among={[name()]} />
+          </p>
+        )}
       </Show>
     </>
   );
@@ -156,10 +158,10 @@ const Table = (props: GameTableProps) => {
     if (outcome === "drawn" || outcome === "forfeited") return "awake";
     return outcome === winsWith ? "laughing" : "sulking";
   };
-  const theirs = (): string => (props.result ? iconOf(props.result.theirs) || "–" : props.hidden);
+  const theirs = (): string => (props.result ? (iconOf(props.result.theirs) ?? "–") : props.hidden);
   return (
     <div class="game-table" aria-hidden="true">
-      <Player name={view.me.name} hand={iconOf(props.mine) || "?"} mood={moodOf("won")} />
+      <Player name={view.me.name} hand={iconOf(props.mine) ?? "?"} mood={moodOf("won")} />
       <Player name={props.name} hand={theirs()} mood={moodOf("lost")} />
     </div>
   );
@@ -209,4 +211,4 @@ const Player = (props: { readonly name: string; readonly hand: string; readonly 
   );
 };
 
-const iconOf = (hand: Hand | undefined): string => (hand === undefined ? "" : handIcons[hand]);
+const iconOf = (hand: Hand | undefined): string | undefined => hand && handIcons[hand];

@@ -23,10 +23,11 @@ export interface Story {
    * The first line. It contains the naras' real names, which the row replaces with display names.
    */
   readonly text: string;
-  /** The second line, if the app or a nara generated it. */
+  /** The second line. */
   readonly detail: string;
   /**
-   * Replaces `detail` with text that a user may have written, such as the message of a postcard.
+   * Text that a user may have written, such as the message of a postcard. It is shown instead of
+   * `detail`.
    */
   readonly message?: string;
   readonly link: { readonly view: ViewName; readonly subject?: string; readonly search?: string };
@@ -34,8 +35,8 @@ export interface Story {
   /** True if a human caused the story, false if a nara acted autonomously. */
   readonly isByUser: boolean;
   /**
-   * True for news that the user has not seen yet. Applies only to news from friends, and from
-   * visitors of a website that embeds the nara.
+   * True if the user has not seen the story yet. Only activities of friends and pats can be unread.
+   * A pat is a greeting from a visitor of a website that embeds the user's nara.
    */
   readonly isUnread?: boolean;
   /**
@@ -97,10 +98,10 @@ export function buildStories(
 const hourMs = 3_600_000;
 
 /**
- * Sorts stories by importance, highest first. The score is the time of the story plus a bonus. A
- * story that is about the user's nara and was caused by a human gets one day. A story that meets
- * only one of these conditions gets one hour. A returning user therefore sees first what friends
- * have done.
+ * Sorts stories by importance, highest first, so that a returning user first sees what friends have
+ * done. A story's score is its time plus a bonus:
+ * - one day if both `isAboutMe` and `isByUser` are true;
+ * - one hour if only one of them is true.
  */
 export const sortByImportance = (stories: readonly Story[]): readonly Story[] => {
   const weight = ({ atMs, isAboutMe, isByUser }: Story): number =>
@@ -145,7 +146,8 @@ function describeActivity(
       );
       const text = describeAction("tease", activity.target, isOwnIdea);
       if (isOwnIdea) return { text, detail: texts.ownIdea(joke), isByUser: false };
-      // Residents repeat their jokes, so deduplicate autonomous teases by joke and day.
+      // Residents repeat their jokes. If a nara teased without a user's command (`isOwnIdea`), show
+      // each joke only once a day.
       const id = activity.isOwnIdea ? `tease ${joke} ${activity.isMine} ${day}` : activity.id;
       return { id, text, detail: joke };
     }
@@ -165,9 +167,8 @@ function describeActivity(
     }
     case "postcard-carried": {
       const { message, from } = activity.card;
-      // The user's nara also forwards postcards that are meant for others, so check whom the
-      // postcard is for. Keep one story per sender, because the link opens only that sender's
-      // latest postcard.
+      // Keep one story per sender, because the story's link opens only that sender's latest
+      // postcard.
       const mentionsMe = [myName, context.myShownName].some((name) => message.includes(name));
       const isAboutMe = mentionsMe || kindOf(actor) === "person";
       const text = (from.role === "author" ? texts.postcardFrom : texts.postcardPassedOn)(actor);

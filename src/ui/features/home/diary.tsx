@@ -33,10 +33,11 @@ export const Diary = () => {
   const all = useStories();
   const stories = createMemo(() => {
     // Omit the letter that the Home page already announces on a separate card.
-    const onCard = letterStoryId(writerOnCard(view.friends)?.key ?? "");
+    const writer = writerOnCard(view.friends);
+    const onCard = writer && letterStoryId(writer.key);
     return all().filter(({ id }) => id !== onCard);
   });
-  const topCount = () => Math.max(latestCount, stories().filter(({ isFirst }) => isFirst).length);
+  const topCount = () => Math.max(latestCount, stories().filter(({ isPinned }) => isPinned).length);
   markNewsRead();
   return (
     <section class="diary" aria-label={texts.title}>
@@ -104,8 +105,8 @@ export const latestFirst = (stories: readonly Story[]): readonly Story[] =>
 export interface DiaryStory extends Story {
   /** True if the story happened while the user was away. */
   readonly isMissed?: boolean;
-  /** True for news that is unread or needs an action. Such a story is pinned above all others. */
-  readonly isFirst?: boolean;
+  /** True if the story is unread or needs an action. Pinned stories come before all others. */
+  readonly isPinned?: boolean;
 }
 
 /** Returns an accessor for all stories, the most important first. */
@@ -141,10 +142,10 @@ export const useStories = (): Accessor<readonly DiaryStory[]> => {
     );
     const isWhileAway = ({ atMs }: Story) => wasAway && atMs > leftAtMs && atMs < returnedAtMs;
     for (const story of stories) if (story.isUnread) unreadIds.add(story.id);
-    const first = stories.filter((story) => story.isWaiting || unreadIds.has(story.id));
-    const others = stories.filter((story) => !first.includes(story));
+    const pinned = stories.filter((story) => story.isWaiting || unreadIds.has(story.id));
+    const others = stories.filter((story) => !pinned.includes(story));
     return [
-      ...latestFirst(first).map((story) => ({ ...story, isFirst: true })),
+      ...latestFirst(pinned).map((story) => ({ ...story, isPinned: true })),
       ...sortByImportance(others),
     ].map((story) => ({ ...story, isMissed: isWhileAway(story) }));
   });
@@ -154,8 +155,8 @@ interface StoriesProps {
   readonly stories: readonly DiaryStory[];
   readonly label: string;
   /**
-   * The name of the nara whose profile shows the list. Rows that would link to this profile are not
-   * links.
+   * Set if the list is on a nara's profile: the name of that nara. Rows do not link to the profile
+   * that is already open.
    */
   readonly onPageOf?: string;
 }
@@ -205,7 +206,7 @@ const Row = (props: { readonly story: DiaryStory }) => {
   const ageMs = () => roundedAgeMs(now(), atMs());
   return (
     <div class="story">
-      <Face name={naras()[0] ?? ""} size={44} />
+      <Face name={naras()[0]} size={44} />
       <p>
         <span class="story-text">
           <NamesIn text={text()} among={naras()} />

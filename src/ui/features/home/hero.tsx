@@ -13,7 +13,7 @@ import { Scene } from "../scene/scene.tsx";
 
 export const Hero = (props: {
   readonly birth: BirthSteps;
-  /** Overrides the nara's mood while it takes a nap or while the page shows what it has dreamed. */
+  /** Overrides the nara's mood: `asleep` during a nap, and `stirring` while its dream is shown. */
   readonly sleep: "asleep" | "stirring" | undefined;
 }) => {
   const { client, names } = usePage();
@@ -74,9 +74,9 @@ const newbornMoods: Partial<Record<BirthStep, Mood>> = {
 /** Renders the birth animation. The user can skip it with Escape, the mouse wheel or a button. */
 const Birth = (props: { readonly birth: BirthSteps }) => {
   const texts = useTexts("birth");
-  const line = (): string => {
+  const line = (): string | undefined => {
     const step = props.birth.step();
-    return step === "home" ? "" : texts.steps[step];
+    return step === "home" ? undefined : texts.steps[step];
   };
   listen(window, "keydown", ({ key }: KeyboardEvent) => key === "Escape" && props.birth.skip());
   listen(window, "wheel", () => props.birth.skip(), { passive: true });

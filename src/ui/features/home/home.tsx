@@ -135,8 +135,8 @@ const PlazaNotice = () => {
 const undoNoticeDurationMs = 600_000;
 
 /**
- * Offers to restore the previous nara. The notice is shown for a few minutes after the user has
- * replaced that nara.
+ * Shown for a few minutes after the user has switched to a different nara. Offers to restore the
+ * previous nara.
  */
 const UndoNotice = () => {
   const { client, flags, names, now } = usePage();
@@ -144,8 +144,8 @@ const UndoNotice = () => {
   const replaced = fetchReplacedNaras(client);
   const recent = () => {
     const nara = replaced()?.[0];
-    // `isPinned` means that the nara was replaced when the app moved to another domain. Offer no
-    // undo then, because the user has explicitly chosen which nara to keep (see handover.tsx).
+    // A pinned nara was replaced when the app moved to another domain. The user chose explicitly
+    // between the two naras then (see handover.tsx), so offer no undo.
     if (nara === undefined || nara.isPinned || now() - nara.replacedAtMs >= undoNoticeDurationMs)
       return undefined;
     return flags.has(`undo-notice-closed-${nara.replacedAtMs}`) ? undefined : nara;
@@ -177,7 +177,7 @@ const AuraCard = () => {
   const words = useAuraWords();
   return (
     <Link view="aura" class="fact aura-card">
-      <Swatch colours={[me.aura.primary, me.aura.secondary]} />
+      <Swatch from={me.aura.primary} to={me.aura.secondary} />
       <span class="fact-label">{texts.title}</span> <span class="fact-value">{words()}</span>
     </Link>
   );
@@ -196,7 +196,7 @@ export const AuraSheet = () => {
       <For each={["primary", "secondary"] as const}>
         {(part) => (
           <p class="aura-colour">
-            <Swatch colours={[me.aura[part]]} />
+            <Swatch from={me.aura[part]} />
             <span>{texts[part](texts.hues[hueNameOf(me.aura[part])])}</span>
           </p>
         )}
@@ -216,12 +216,12 @@ const useAuraWords = (): (() => string) => {
   };
 };
 
-const Swatch = (props: { readonly colours: readonly string[] }) => (
+const Swatch = (props: { readonly from: string; readonly to?: string }) => (
   <span
     class="swatch"
     style={{
-      "--from": fogOf(props.colours[0] ?? ""),
-      "--to": fogOf(props.colours.at(-1) ?? ""),
+      "--from": fogOf(props.from),
+      "--to": fogOf(props.to ?? props.from),
     }}
   />
 );
@@ -234,12 +234,12 @@ const CloutCard = () => {
   const { view } = usePage().client;
   const texts = useTexts("clout");
   const value = (): string => (view.clout ? withSign(view.clout.points).replace("+", "") : "…");
-  const gain = (): string => {
+  const gain = (): string | undefined => {
     const { gain: latest, points = 0 } = view.clout ?? {};
     // Clout decays, so the latest gain can exceed the total. Hide such a gain, because it would
     // look like a bug.
     const isShown = latest && Math.round(10 * latest.points) <= Math.round(10 * points);
-    return isShown ? `${withSign(latest.points)} ${texts.causes[latest.cause]}` : "";
+    return isShown ? `${withSign(latest.points)} ${texts.causes[latest.cause]}` : undefined;
   };
   return (
     <Link view="clout" class="fact clout-card">

@@ -3,7 +3,7 @@
  * - enabling notifications;
  * - setting up recovery, which restores the nara if the device is lost;
  * - choosing a nickname;
- * - putting the nara down for a nap, after which it shows its first dream (a picture);
+ * - letting the nara take a nap, so that it has its first dream (a generated picture);
  * - installing the app.
  */
 
@@ -119,8 +119,8 @@ export const RecoveryOffer = () => {
 export const SignInLink = () => {
   const { sync } = usePage().client.view;
   const { signIn } = useTexts("devices");
-  // Hide the link while syncing, because a device that has just signed in has no user data until
-  // its first sync completes.
+  // A device that has just signed in also has no user data until its first sync completes, so hide
+  // the link while syncing.
   const isNewborn = (): boolean => !sync.hasUserData && sync.state !== "syncing";
   return (
     <Show when={isNewborn()}>
@@ -186,8 +186,8 @@ export const NamePrompt = () => {
 };
 
 /**
- * The time from the nara's start until the nap is offered. The delay lets neighbours be discovered,
- * so that they can appear in the dream. It is longer while the user is being asked for a nickname.
+ * The time from the nara's start until the nap is offered. Meanwhile, the nara discovers neighbours
+ * that can appear in its dream.
  */
 const napOfferDelayMs = { usual: 30_000, whileAskingName: 90_000 };
 
@@ -236,7 +236,7 @@ const installOfferDurationMs = 60_000;
 
 /**
  * Offers to install the page as an app, two minutes into the first visit or immediately on later
- * visits. The offer is placed in the flow above the diary, so it covers no content.
+ * visits.
  */
 export const InstallOffer = () => {
   const { flags, installer, lastAppearance } = usePage();

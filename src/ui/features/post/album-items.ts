@@ -1,11 +1,10 @@
 /**
- * Creates, reads and stores album items: returned postcards, postcards from residents, stamp
- * replies (emojis sent in reply to a postcard), games and checkpoints. Every kind has the same
- * shape, a card with a text and postmarks (`marks`), so one renderer draws them all. Most items are
- * created from activities, which are typed records of what has happened.
- *
- * Apart from the messages of postcards, items store data and no prose, so that they can be shown in
- * any language. Fields that do not apply to a kind are 0 or "".
+ * Creates, reads and stores the items of the album: postcards, stamp replies (emojis sent in reply
+ * to a postcard), games and checkpoints. Most items are created from activities, which are typed
+ * records of what has happened.
+ * Every item is a card with a text and postmarks (`marks`), so one renderer draws them all. Items
+ * store no generated sentences, so that they can be shown in any language. In the stored format,
+ * fields that do not apply to an item's kind are 0 or "".
  */
 
 import { type Accessor, createEffect, createMemo, createSignal, on } from "solid-js";
@@ -60,9 +59,7 @@ export const createPostcardItem = (card: PostcardHome, view: AlbumNaras): AlbumI
 
 /**
  * Creates the item for a postcard from a resident.
- *
- * @param cardId must be the same for all copies of the postcard, so that the album deduplicates
- *   them.
+ * @param cardId the deduplication key. It must be the same each time that this postcard arrives.
  */
 const createResidentPostcardItem = (
   cardId: string,
@@ -102,18 +99,18 @@ export const albumItemsFromActivities = (
       return { ...createStampItem(id, atMs, message, reply, view), authorKey: from.key };
     }
     if (activity.type !== "stamp") return [];
-    // Accept only replies from naras that signed the postcard. There is only one item id per
-    // postcard and replying nara, so nobody can flood the album.
+    // To prevent flooding of the album, a reply counts only if its sender has signed one of the
+    // user's postcards. The item id allows only one reply per postcard and sender.
     const cardId = findRepliedCardId(activity, ownCards, myName);
     const reply = { from: activity.actor, to: myName, stamp: activity.stamp };
-    // A reply carries no postcard id, so the postcard is only a guess. The item therefore does not
-    // quote the postcard's text.
+    // A reply carries no postcard id, so `cardId` is only a guess. Therefore do not quote the
+    // postcard's text.
     return cardId === undefined ? [] : createStampItem(cardId, activity.atMs, "", reply, view);
   });
 
 /**
- * Reconstructs activities from the album's games and postcards. The nara loses these activities
- * when it stops, whereas the album is persistent.
+ * Reconstructs activities from the album's games and postcards. The original activities are held
+ * only in memory, so they are lost when the nara stops.
  */
 export const activitiesFromAlbum = (
   album: readonly AlbumItem[],

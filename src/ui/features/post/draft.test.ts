@@ -15,8 +15,8 @@ test("rejects an empty or overlong message, ignoring leading and trailing whites
 });
 
 test.each([
-  ["", ""],
-  ["?from=launcher", ""],
+  ["", undefined],
+  ["?from=launcher", undefined],
   ["?text=howdy%20%26%20hello", "howdy & hello"],
   ["?url=https%3A%2F%2Fnara.example%2F", "https://nara.example/"],
   ["?text=%20look+at+this%0A&url=https%3A%2F%2Fnara.example", "look at this https://nara.example"],

@@ -45,13 +45,13 @@ const draftLimit = { characters: 2000, bytes: 4 * postcardLimit.bytes };
  *
  * @param search the query string, `?text=…&url=…`, as declared in the web app manifest. It is
  *   untrusted, because any website can link to it.
- * @returns the draft, or "" if nothing was shared.
+ * @returns the draft, or undefined if nothing was shared.
  */
-export const sharedText = (search: string): string => {
+export const sharedText = (search: string): string | undefined => {
   const query = new URLSearchParams(search);
   const parts = ["text", "url"].map((field) => query.get(field)?.trim() ?? "");
   const text = parts.filter((part) => part !== "").join(" ");
-  return cutText(cleanText(text), draftLimit);
+  return cutText(cleanText(text), draftLimit) || undefined;
 };
 
 const focusDelayMs = 1000;

@@ -51,11 +51,11 @@ test("shows the duration of each hop, unless it is under a second or the timesta
     { atMs: Number.NaN },
   ];
   expect(hops.map((_, index) => sinceLastHop(commonTexts, hops, index))).toEqual([
-    "",
+    undefined,
     "+3 s",
-    "",
-    "",
-    "",
+    undefined,
+    undefined,
+    undefined,
   ]);
 });
 

@@ -34,16 +34,17 @@ export const journeySummary = (
 ): string => texts.journey(hops.length, sentAtMs === 0 ? undefined : homeAtMs - sentAtMs);
 
 /**
- * Formats the time since the previous hop, such as "+3 s". Returns "" for the first hop, and if the
- * difference is under a second or negative because of clock skew.
+ * Formats the time since the previous hop, such as "+3 s". Returns undefined for the first hop, and
+ * for a time under one second. Clock skew can make the time negative.
  */
 export const sinceLastHop = (
   { duration }: Catalogue["common"],
   hops: readonly Pick<PostcardHop, "atMs">[],
   index: number,
-): string => {
+): string | undefined => {
   const [before, hop] = [hops[index - 1], hops[index]];
-  if (before === undefined || hop === undefined || !(hop.atMs >= before.atMs + 1000)) return "";
+  if (before === undefined || hop === undefined || !(hop.atMs >= before.atMs + 1000))
+    return undefined;
   return `+${duration(hop.atMs - before.atMs)}`;
 };
 
@@ -70,9 +71,7 @@ export type StampReply = ActivityOf<"stamp">;
 
 /**
  * Returns the stamp replies that belong to a postcard. A reply carries no postcard id, so it is
- * matched to a postcard by time (see `findRepliedCardId`). The match can be wrong, so the page says
- * only that the reply came after the postcard.
- *
+ * matched by time (see `findRepliedCardId`), and the match can be wrong.
  * @param cards all known postcards of the user's nara.
  */
 export const listStampReplies = (
@@ -86,9 +85,9 @@ export const listStampReplies = (
     .filter((reply) => findRepliedCardId(reply, cards, myName) === cardId);
 
 /**
- * Returns the id of the postcard that a stamp reply refers to: the user's latest postcard that the
- * replying nara had signed before it replied. Clock skew does not matter, because both timestamps
- * come from that nara's clock. Returns undefined if there is no such postcard.
+ * Guesses which postcard a stamp reply refers to, and returns its id. The guess is the last
+ * postcard that the reply's sender signed before replying. Both timestamps come from the sender's
+ * clock, so clock skew does not matter. Returns undefined if there is no such postcard.
  */
 export const findRepliedCardId = (
   { actor, target, atMs }: StampReply,

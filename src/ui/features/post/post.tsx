@@ -28,9 +28,9 @@ import "./post.css";
  */
 const maxAutoScrollJourneyMs = 10_000;
 /**
- * After a postcard has returned, a link to the animation of its journey on the Home page is shown
- * for this long. The Home page discards animations that are a minute old (`outdatedAfterMs`), and
- * this time leaves a margin for other animations that are queued first.
+ * The Home page animates the journey of a returned postcard. A link to that animation is shown for
+ * this long after the return. The time is well below `outdatedAfterMs`, after which the Home page
+ * no longer plays the animation.
  */
 const journeyLinkDurationMs = 30_000;
 
@@ -66,12 +66,11 @@ const Postcards = () => {
   const latestId = createMemo(() => cards().home[0]?.id);
   createEffect(on(latestId, showReturned, { defer: true }));
   const address = useLocation();
-  // A URL with a query refers to a postcard, so scroll to this section. Wait one frame, because the
-  // router first scrolls to the top.
+  // A query string prefills a postcard or selects one to reply to, so scroll to the postcards. Wait
+  // one frame, because the router first scrolls to the top.
   onMount(() => address.search && requestAnimationFrame(() => section.scrollIntoView()));
   /**
-   * The postcard that the user has come to reply to, through `replyLink`. It is shown above the
-   * form.
+   * The postcard that the URL selects for a reply (see `replyLink`). It is shown above the form.
    */
   const cardToReplyTo = createMemo(() => {
     const sender = new URLSearchParams(address.search).get("answer");
@@ -239,8 +238,8 @@ const Traveller = (
 );
 
 /**
- * The maximum length of a preview. It is more than a row can show, but bounded because screen
- * readers read all of it as part of the link.
+ * The maximum length of a letter's preview. CSS already truncates the visible text, but screen
+ * readers would read the whole letter.
  */
 const previewLimit: TextLimit = { characters: 100, bytes: 800 };
 

@@ -36,11 +36,11 @@ interface ReturnedPostcardProps {
   readonly card: PostcardHome;
   readonly id: string;
   /**
-   * All known postcards of the current nara. They are needed to work out which postcard a stamp
+   * All known postcards of the user's nara. They are needed to work out which postcard a stamp
    * reply (an emoji sent back to the author) refers to.
    */
   readonly ownCards: readonly PostcardHome[];
-  /** The appearance of the nara that sent the postcard. Defaults to the current nara. */
+  /** The appearance of the nara that sent the postcard. Defaults to that of the user's nara. */
   readonly sender?: CreatureAppearance | undefined;
 }
 
@@ -288,12 +288,12 @@ export const PostcardForm = () => {
   const address = useLocation();
   const shared = sharedText(address.search);
   const [message, setMessage] = postcardDraft;
-  if (shared !== "") setMessage(shared);
+  if (shared !== undefined) setMessage(shared);
   // Any website can prefill the form through the URL. To prevent clickjacking, disable sending
   // until the user has had time to see the text.
-  const isTooEarly = shared === "" ? () => false : createJustFocused(window);
-  // When the form closes, discard text that was prefilled through the URL, unless the user has
-  // edited it. If kept, the text would return as an ordinary draft, without the clickjacking delay.
+  const isTooEarly = shared === undefined ? () => false : createJustFocused(window);
+  // Discard unedited text from the URL when the form closes. Otherwise the form would show that
+  // text again later as an ordinary draft, without the protection against clickjacking.
   onCleanup(() => message() === shared && setMessage(""));
   const [hasTriedToSend, setHasTriedToSend] = createSignal(false);
   const feedback = createFeedback();

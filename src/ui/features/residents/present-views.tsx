@@ -28,10 +28,7 @@ interface Present {
   readonly part: StoryPart;
 }
 
-/**
- * The profile announces a present as "soon" when at most this many days of meeting the character
- * remain until the present is due.
- */
+/** The profile says that the next present comes "soon" if `dueAtDays - daysMet` is at most this. */
 const soonDays = 3;
 
 /**
@@ -176,8 +173,8 @@ const Parcel = (props: ParcelProps) => {
       .flatMap((giver) => giver.presents.map((present) => ({ giver, ...present })))
       .filter(({ state }) => state === "waiting")
       .sort((a, b) => a.dueAtDays - b.dueAtDays)[0];
-  const residentName = (id: CharacterId): string =>
-    client.view.neighbours.find(({ character }) => character === id)?.name ?? "";
+  const residentName = (id: CharacterId): string | undefined =>
+    client.view.neighbours.find(({ character }) => character === id)?.name;
   const open = async (present: Present): Promise<void> => {
     if (feedback.busy()) return;
     const saved = await feedback.request("openPresent", [present.giver.id]);

@@ -32,9 +32,9 @@ type FlowerColour = (typeof flowerColours)[number];
 const maxFlowers = 3;
 
 /**
- * Records today's visit, and migrates the data of version 0.2. That version stored only the day of
- * the last visit and the number of steps, in local storage. The migration records visits on enough
- * consecutive days to reproduce those steps.
+ * Records today's visit. Also migrates the data of version 0.2, which stored only the day of the
+ * last visit and the number of steps. The migration records one past visit for the seed and one for
+ * each step.
  */
 export async function recordGardenVisit(
   { request }: Pick<NaraClient, "request">,

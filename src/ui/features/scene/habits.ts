@@ -1,7 +1,7 @@
 /**
- * The idle animations ("habits") of the user's nara, and its mood between scenes (animations of
- * recent events). Habits depend on the time of day and never suggest that an event has happened. To
- * save battery, the body moves only briefly, while the speech bubble stays longer.
+ * The idle animations ("habits") of the user's nara, and its mood while it is idle. Habits play
+ * between scenes, which are animations of recent events. To save battery, a habit moves the body
+ * only briefly.
  */
 
 import { clamp } from "../../../shared/clamp.ts";

@@ -31,7 +31,7 @@ export interface PlayContext {
   readonly me: string;
   readonly spoken: Spoken;
   readonly recentLines: RecentLines;
-  /** Returns the localised text of a joke, given the joke as a tease event carries it. */
+  /** Translates the joke of a tease event into the user's language. */
   jokeOf(joke: string): string;
   shownName(name: string): string;
   personalityOf(name: string): Personality | undefined;
@@ -71,7 +71,7 @@ export const playFarAway = (stage: Stage, count: number): void => {
       { opacity: 1, offset: 0.75 },
       { ...moveTo(to), opacity: 0 },
     ];
-    stage.add("far-star", "", frames, {
+    stage.add("far-star", frames, {
       atMs: 400 + star * 450,
       durationMs: 2400,
       easing: "linear",
@@ -95,8 +95,8 @@ const plays: { readonly [Type in News["type"]]: Play<Type> } = {
       bow(stage, greeter, temper, atMs + 900);
       stage.look(greeter, stage.centreOf(mine), atMs);
       const words = { atMs: atMs + 700, durationMs: 2100 };
-      // In a crowd, a neighbour in the foreground stays silent, because its bubble would cover the
-      // neighbours behind it.
+      // In a crowd, a greeter in the foreground stays silent, because its speech bubble would cover
+      // the greeters behind it.
       const isInFront = news.length > 2 && standsInFront(stage, greeter, mine);
       if (index < 3 && !isInFront) react(stage, players, actor, "greeting", words, spot);
     });
@@ -117,7 +117,7 @@ const plays: { readonly [Type in News["type"]]: Play<Type> } = {
       const home = stage.centreOf(body);
       const sky = { x: home.x - stage.scaled(260), y: home.y - stage.scaled(360) };
       const streak = { atMs: 0, durationMs: 1300, easing: "ease-in" };
-      stage.add("star", "", [moveTo(sky), { ...moveTo(home), opacity: 0.2 }], streak);
+      stage.add("star", [moveTo(sky), { ...moveTo(home), opacity: 0.2 }], streak);
       stage.move(body, [{ scale: 0 }, { scale: 0 }, { scale: 1.25 }, { scale: 1 }], {
         atMs: 0,
         durationMs: 2200,
@@ -156,7 +156,7 @@ const plays: { readonly [Type in News["type"]]: Play<Type> } = {
     stage.move(teaser, windUp, { atMs: 300, durationMs: 900 });
     stage.look(teaser, to, 0);
     const flight = { atMs: 900, durationMs: 800, easing: "linear" };
-    stage.add("pebble", "", arc(from, to, stage.scaled(isMine ? 150 : 90)), flight);
+    stage.add("pebble", arc(from, to, stage.scaled(isMine ? 150 : 90)), flight);
     const hitMs = flight.atMs + flight.durationMs;
     const temper = temperIn(players, target);
     stage.move(teased, flinch[temper](from.x < to.x ? 1 : -1), { atMs: hitMs, durationMs: 2600 });
@@ -185,7 +185,7 @@ const plays: { readonly [Type in News["type"]]: Play<Type> } = {
       if (reader === undefined) continue;
       stage.move(reader, hop, { atMs: entranceMs, durationMs: 700 });
       const path = arc(stage.centreOf(reader), stage.centreOf(writer), stage.scaled(110));
-      stage.add("sign", stamp, path, flight);
+      stage.add("sign", path, flight, stamp);
     }
     const arrivalMs = flight.atMs + flight.durationMs;
     stage.move(writer, hop, { atMs: arrivalMs, durationMs: 700 });
@@ -201,7 +201,7 @@ const plays: { readonly [Type in News["type"]]: Play<Type> } = {
     const card = {
       words,
       caption: spoken.writtenBy(shownName(me)),
-      stamp: route.at(-1)?.stamp ?? "",
+      stamp: route.at(-1)?.stamp,
     };
     stage.openPostcard(mine, card, { atMs: homeMs, durationMs: 2300 });
     stage.feel(mine, "happy", { atMs: homeMs, durationMs: 2300 });
@@ -222,7 +222,7 @@ const plays: { readonly [Type in News["type"]]: Play<Type> } = {
       words: words || spoken.foldedPostcard,
       isFolded: words === "",
       caption: spoken[from.role === "author" ? "writtenBy" : "passedOnBy"](shownName(actor)),
-      stamp: route.at(-1)?.stamp ?? "",
+      stamp: route.at(-1)?.stamp,
     };
     stage.openPostcard(mine, card, { atMs: arrivalMs, durationMs: 4300 });
   },
@@ -232,7 +232,7 @@ const plays: { readonly [Type in News["type"]]: Play<Type> } = {
     if (writer === undefined || mine === undefined) return;
     const flight = { atMs: entranceMs, durationMs: 1500 };
     const path = arc(stage.centreOf(writer), stage.centreOf(mine), stage.scaled(110));
-    stage.add("sign", "✉️", path, flight);
+    stage.add("sign", path, flight, "✉️");
     const joy = { atMs: flight.atMs + flight.durationMs, durationMs: 3600 };
     stage.move(mine, hop, { ...joy, durationMs: 700 });
     stage.feel(mine, "happy", joy);
@@ -271,7 +271,7 @@ const plays: { readonly [Type in News["type"]]: Play<Type> } = {
     stage.say(bringer, rumour, { atMs: entranceMs + 600, durationMs: 3900 }, spot);
     const [from, to] = [stage.centreOf(bringer), stage.centreOf(mine)];
     const given = { x: from.x + (to.x - from.x) * 0.5, y: from.y + (to.y - from.y) * 0.5 };
-    stage.add("zine", "", arc(given, to, stage.scaled(40)), {
+    stage.add("zine", arc(given, to, stage.scaled(40)), {
       atMs: entranceMs + 1300,
       durationMs: 1800,
     });
@@ -289,12 +289,12 @@ const plays: { readonly [Type in News["type"]]: Play<Type> } = {
         x: x + Math.cos(angle) * height * 0.7,
         y: y + Math.sin(angle) * height * 0.62,
       };
-      stage.add("light", "", pop(spot), {
+      stage.add("light", pop(spot), {
         atMs: entranceMs + light * 320,
         durationMs: 4600 - light * 320,
       });
     }
-    stage.add("flash", "", [{ opacity: 0 }, { opacity: 0.55 }, { opacity: 0 }], {
+    stage.add("flash", [{ opacity: 0 }, { opacity: 0.55 }, { opacity: 0 }], {
       atMs: 3700,
       durationMs: 500,
     });
@@ -314,14 +314,14 @@ const plays: { readonly [Type in News["type"]]: Play<Type> } = {
     const side = stage.centreOf(other).x < x ? -1 : 1;
     const shown = { atMs: entranceMs + 2000, durationMs: 2500 };
     const height = mine.offsetHeight;
-    stage.add("sign", handIcons[game.mine], pop({ x, y: y - height * 0.25 }), shown);
-    const theirs = game.theirs === undefined ? "" : handIcons[game.theirs];
+    stage.add("sign", pop({ x, y: y - height * 0.25 }), shown, handIcons[game.mine]);
+    const theirs = game.theirs && handIcons[game.theirs];
     const margin = stage.scaled(30);
     const beside = Math.min(
       Math.max(x + side * Math.max(height * 0.7, 34), margin),
       stage.width - margin,
     );
-    stage.add("sign", theirs, pop({ x: beside, y: y - height * 0.2 }), shown);
+    stage.add("sign", pop({ x: beside, y: y - height * 0.2 }), shown, theirs);
     const comment = { atMs: entranceMs + 2500, durationMs: 2300 };
     if (game.outcome === "drawn") stage.say(mine, recentLines.take(spoken.drawn), comment);
     else react(stage, players, me, game.outcome === "lost" ? "lost" : "won", comment);
@@ -330,15 +330,8 @@ const plays: { readonly [Type in News["type"]]: Play<Type> } = {
   "note-kept"(stage, [{ actor, target }]) {
     const [confidant, owner] = [stage.body(actor), stage.body(target)];
     if (confidant === undefined || owner === undefined) return;
-    stage.add(
-      "sign",
-      "🗝️",
-      arc(stage.centreOf(owner), stage.centreOf(confidant), stage.scaled(80)),
-      {
-        atMs: entranceMs,
-        durationMs: 1900,
-      },
-    );
+    const path = arc(stage.centreOf(owner), stage.centreOf(confidant), stage.scaled(80));
+    stage.add("sign", path, { atMs: entranceMs, durationMs: 1900 }, "🗝️");
     stage.move(confidant, hop, { atMs: entranceMs + 1900, durationMs: 800 });
   },
 
@@ -377,7 +370,7 @@ const flyPostcard = (
 ): number => {
   const stops = names.flatMap((name) => {
     const body = stage.body(name);
-    const stamp = route.find(({ nara }) => nara === name)?.stamp ?? "";
+    const stamp = route.find(({ nara }) => nara === name)?.stamp;
     return body === undefined ? [] : [{ body, stamp, ...stage.centreOf(body) }];
   });
   const legMs = durationMs / Math.max(1, stops.length - 1);
@@ -386,11 +379,11 @@ const flyPostcard = (
     if (before === undefined) return;
     const atMs = entranceMs + stop * legMs;
     const flight = { atMs: atMs - legMs, durationMs: legMs };
-    stage.add("postcard", before.stamp, arc(before, { x, y }, stage.scaled(70)), flight);
+    stage.add("postcard", arc(before, { x, y }, stage.scaled(70)), flight, before.stamp);
     for (const watcher of stops) stage.look(watcher.body, { x, y }, flight.atMs);
     stage.move(body, hop, { atMs: atMs - 100, durationMs: 600 });
     const above = { x, y: y - body.offsetHeight * 0.55 };
-    if (stop < stops.length - 1) stage.add("sign", stamp, pop(above), { atMs, durationMs: 1300 });
+    if (stop < stops.length - 1) stage.add("sign", pop(above), { atMs, durationMs: 1300 }, stamp);
   });
   return entranceMs + durationMs;
 };
@@ -413,8 +406,7 @@ type Reaction =
 /**
  * Shows a nara's reaction: a mood and a line of speech. The line is omitted if all suitable lines
  * were used recently.
- *
- * @param position the nara's position at that time. Defaults to the centre of its slot.
+ * @param position where the nara stands while it speaks. Defaults to the centre of its slot.
  */
 const react = (
   stage: Stage,
@@ -450,12 +442,11 @@ const waveHand = (stage: Stage, body: HTMLElement, { x, y }: Point, timing: Timi
   // neighbour.
   const lower = Math.max(0, body.offsetHeight - 150) * 0.45;
   stage.move(body, wave, timing);
-  stage.add("sign", "👋", wavingHand({ x: x + side * reach, y: y + lower }), timing);
+  stage.add("sign", wavingHand({ x: x + side * reach, y: y + lower }), timing, "👋");
 };
 
 /**
- * Moves a nara towards another and back again. It stops early if their bodies would overlap.
- *
+ * Moves `visitor` towards `host` and back again. The visitor stops before the bodies overlap.
  * @param maxFraction how far to move, as a fraction of the distance between the two.
  * @returns the position at which the visitor pauses.
  */
@@ -501,5 +492,5 @@ function carryPostcard(
   const to = owner && owner !== carrier ? stage.centreOf(owner) : sky;
   stage.move(carrier, hop, { atMs: entranceMs, durationMs: 700 });
   const flight = { atMs: entranceMs + 500, durationMs: 2600 };
-  stage.add("postcard", "💌", arc(from, to, stage.scaled(90)), flight);
+  stage.add("postcard", arc(from, to, stage.scaled(90)), flight, "💌");
 }

@@ -19,8 +19,8 @@ export interface Reply {
    */
   readonly friendKey?: string;
   /**
-   * The time from which the user may tease this neighbour again. Set only if a wave is offered
-   * instead of a tease because that time has not come yet.
+   * When the cooldown for teasing this neighbour ends. Set only during the cooldown, when a wave is
+   * offered instead of a tease.
    */
   readonly nextTeaseAtMs?: number;
 }

@@ -1,10 +1,9 @@
 /**
  * Plays the nara's news as a sequence of scenes, and manages the cast. The Home page and the
  * village widget for other websites both use this player (docs/explanation/living-scene.md).
- *
  * - News is an activity, such as a tease or a howdy, that can be animated.
  * - A scene is the animation of news, and the stage is the area in which it plays.
- * - The cast is the set of neighbours on the stage, each in a numbered slot (`place`).
+ * - The cast is the set of neighbours on the stage, each in a numbered slot.
  */
 
 import { createEffect, createMemo, createSignal, onCleanup } from "solid-js";
@@ -37,16 +36,16 @@ export interface ScenePlayerOptions {
   /** Returns the options of the stage. Called before each scene. */
   stage(): Omit<StageOptions, "creatures" | "isReducedMotion">;
   /** Returns the number of slots, which is how many neighbours fit on the stage. */
-  places(): number;
+  slotCount(): number;
   /**
-   * The number of slots, starting at slot 0, into which the naras of the current scene are moved.
-   * Defaults to 0.
+   * The naras that act in the current scene are moved into the first slots. This is the number of
+   * those slots, 0 by default.
    */
-  readonly actingPlaces?: number;
+  readonly actingSlots?: number;
   /** Returns the neighbours that fill free slots even when they take part in no scene. */
   regulars(): readonly NeighbourView[];
   /**
-   * Returns the names of the user's friends, who get slots first, whether they are online or not.
+   * Returns the names of the user's friends. Friends get slots first, even while they are offline.
    */
   friends?(): readonly string[];
   /**
@@ -54,17 +53,16 @@ export interface ScenePlayerOptions {
    * starts.
    */
   waitsForOwnScene(name: string): boolean;
-  /**
-   * Returns the name of a neighbour that is never evicted from the stage, or "" if there is none.
-   */
-  pinnedName?(): string;
+  /** Returns the name of a neighbour that is never evicted from the stage, if there is one. */
+  pinnedName?(): string | undefined;
   /**
    * Filters news before it is queued. Returns the part that may be shown, or undefined to skip it.
    * By default, all news is shown.
    */
   shownPartOf?(news: News): News | undefined;
   /**
-   * Returns true if the neighbour belongs to a human, whose actions are played without throttling.
+   * Returns true if the neighbour belongs to a human. The scenes of such neighbours are not
+   * throttled.
    */
   isPerson(name: string): boolean;
   onScene(news: readonly News[]): void;
@@ -93,12 +91,12 @@ export const createScenePlayer = (options: ScenePlayerOptions) => {
   const jokes = useTexts("jokes");
   const jokeOf = (detail: string): string => withJoke(jokes, { action: "tease", detail });
   const { view } = client;
-  const { places, idleAnimation, shownPartOf = (news) => news } = options;
+  const { slotCount, idleAnimation, shownPartOf = (news) => news } = options;
   const me = view.me.name;
   const queue = createSceneQueue({
     myName: me,
     recentLines,
-    maxCrowd: places,
+    maxCrowd: slotCount,
     isPerson: options.isPerson,
     isFriend: (name) => friends().includes(name),
     visitStartMs: () => absence[0]()?.returnedAtMs ?? client.nowMs() - performance.now(),
@@ -125,7 +123,7 @@ export const createScenePlayer = (options: ScenePlayerOptions) => {
    * first and then with `regulars`.
    */
   const updateCast = (): void => {
-    const first = friends().slice(0, places());
+    const first = friends().slice(0, slotCount());
     const stays = (name: string): boolean =>
       first.includes(name) || isOnline(neighbour(name)) || queue.hasNewsOf(name);
     const here = cast().filter(({ name }) => stays(name) && !isBlocked(name));
@@ -137,10 +135,10 @@ export const createScenePlayer = (options: ScenePlayerOptions) => {
         (name) =>
           options.isPaused?.() || !(options.waitsForOwnScene(name) && queue.hasNewsOf(name)),
       )
-      .slice(0, Math.max(0, places() - present.size));
+      .slice(0, Math.max(0, slotCount() - present.size));
     if (here.length < cast().length) castBefore = cast();
     if (more.length > 0 || present.size > here.length || here.length < cast().length)
-      setCast(withNaras(here, [...first, ...more], places()));
+      setCast(withNaras(here, [...first, ...more], slotCount()));
   };
 
   const end = (): void => {
@@ -161,15 +159,15 @@ export const createScenePlayer = (options: ScenePlayerOptions) => {
 
   const start = (crowd: readonly News[], durationMs: number): void => {
     const hasGreeted = (name: string): boolean => neighbour(name)?.greetedMe === true;
-    const near = crowd.filter((news) => !isFarAway(news, cast(), places(), hasGreeted));
+    const near = crowd.filter((news) => !isFarAway(news, cast(), slotCount(), hasGreeted));
     const pinned = cast().flatMap(({ name }) => (name === options.pinnedName?.() ? name : []));
     const naras = near.flatMap(narasIn).filter((name) => name !== me && neighbour(name));
     // Friends give up their slots only to the naras that act in this scene.
-    const staying = friends().slice(0, places() - (options.actingPlaces ?? 0));
-    const all = withNaras(cast(), [...staying, ...pinned, ...naras, ...friends()], places());
-    setCast(withNarasFirst(all, naras, options.actingPlaces ?? 0));
-    // Notify the listener before the stage is measured, because the sentence that it renders may
-    // change the size of the stage.
+    const staying = friends().slice(0, slotCount() - (options.actingSlots ?? 0));
+    const all = withNaras(cast(), [...staying, ...pinned, ...naras, ...friends()], slotCount());
+    setCast(withNarasFirst(all, naras, options.actingSlots ?? 0));
+    // Call `onScene` before measuring the stage, because the callback renders text that may change
+    // the size of the stage.
     options.onScene(crowd);
     const personalityOf = (name: string) => (name === me ? view.me : neighbour(name))?.personality;
     const opened = openStage(durationMs);
@@ -249,7 +247,7 @@ export const createScenePlayer = (options: ScenePlayerOptions) => {
      * Returns the cast sorted by slot. The order must be stable, because browsers restart the
      * animations of an element that is moved in the DOM.
      */
-    cast: () => [...cast()].sort((a, b) => a.place - b.place),
+    cast: () => [...cast()].sort((a, b) => a.slot - b.slot),
     neighbour,
     /** Returns true if the neighbour takes part in the current scene. */
     isActing: (name: string) => acting().includes(name),
@@ -257,17 +255,17 @@ export const createScenePlayer = (options: ScenePlayerOptions) => {
 };
 
 /**
- * Normally, news from before the player was created is skipped. It is still played if the nara
- * started less than this long ago, because neighbours greet a new nara before the page has created
- * the player.
+ * The nara counts as just started for this long. Its news is then played even if it predates the
+ * player, because neighbours greet a new nara before the page has created the player.
  */
 const justStartedMs = 45_000;
 
 /**
- * Creates a function that returns the news that has arrived since its previous call.
- *
- * The first call skips the backlog, with three exceptions: unread mail, all news of a nara that has
- * just started, and the recent results of actions that the user took on another page.
+ * Creates a function that returns the news that has arrived since its previous call. The first call
+ * returns only:
+ * - unread mail;
+ * - all news, if the nara has just started;
+ * - a postcard or checkpoint of the user's nara that has recently completed.
  */
 export function createNewsReader() {
   let seenIds: ReadonlySet<string> | undefined;
@@ -277,15 +275,15 @@ export function createNewsReader() {
     seenIds = new Set(playable.map(({ id }) => id));
     return playable.flatMap((news) => {
       if (seenBefore?.has(news.id)) return [];
-      // Give mail and zines their time of arrival, so that the queue does not drop them as
-      // outdated. Mail may have waited for days, and zines carry old events.
+      // Mail may have waited for days, and zines carry old events. Set their time to now, so that
+      // the queue does not drop them as outdated.
       if (news.mail !== undefined) return news.mail.isUnread ? { ...news, atMs: nowMs } : [];
       if (news.type === "zine") return seenBefore ? { ...news, atMs: nowMs } : [];
       const isRequested =
         (news.type === "postcard-home" || (news.type === "checkpoint" && news.isMine)) &&
         nowMs - news.atMs < outdatedAfterMs;
       const isNew = seenBefore !== undefined || nowMs - startedAtMs < justStartedMs || isRequested;
-      // Skip events from before the nara started, which neighbours also pass on.
+      // Neighbours also forward events from before the nara started. Skip those.
       return isNew && news.atMs >= startedAtMs ? news : [];
     });
   };
@@ -315,8 +313,8 @@ export function createTrendReader() {
 }
 
 /**
- * Individual news, such as a tease, takes precedence over group news, such as greetings, unless the
- * group news is newer by at least this much.
+ * When `latestNews` selects news, individual news (such as a tease) is preferred to group news
+ * (such as howdys) that is up to this much newer.
  */
 const personalNewsMs = 10_000;
 const sameCrowdMs = 60_000;

@@ -32,8 +32,8 @@ const calmIntervalMs = 30_000;
 /** The minimum pause between two scenes. */
 const sceneGapMs = 1000;
 /**
- * The pause before the next ambient scene after a human has acted on the user's nara. It gives the
- * user time to reply while ambient scenes are not yet throttled.
+ * After a human has acted on the user's nara, ambient scenes wait for this long, so that the user
+ * has time to reply. Applies only while ambient scenes are not throttled.
  */
 const replyDelayMs = 10_000;
 /**
@@ -59,8 +59,8 @@ export function createSceneQueue(deps: SceneQueueDeps) {
   const { myName, recentLines } = deps;
   let queued: readonly QueuedNews[] = [];
   /**
-   * The recently played goodbyes. News that predates a nara's goodbye but arrives after it is
-   * dropped.
+   * The recently played goodbyes. They are used to drop late news about a nara that has already
+   * left.
    */
   let goodbyes: readonly News[] = [];
   let current: { readonly origin: Origin; readonly endMs: number } = {
@@ -68,7 +68,7 @@ export function createSceneQueue(deps: SceneQueueDeps) {
     endMs: 0,
   };
   let ambientAtMs = 0;
-  let greetedAtMs = Number.NEGATIVE_INFINITY;
+  let howdysResumeAtMs = 0;
 
   const startsAtMs = ({ origin }: QueuedNews): number => {
     if (origin === "ambient") return ambientAtMs;
@@ -81,7 +81,7 @@ export function createSceneQueue(deps: SceneQueueDeps) {
     const { type, actor, target, atMs, isMine } = news;
     const isMinor = origin === "ambient" && !isMine && type !== "goodbye";
     if (nowMs - atMs >= (isMinor ? othersOutdatedAfterMs : outdatedAfterMs)) return false;
-    if (type === "howdy" && nowMs - greetedAtMs < greetingCooldownMs) return false;
+    if (type === "howdy" && nowMs < howdysResumeAtMs) return false;
     if (goodbyes.some((chau) => [actor, target].includes(chau.actor) && atMs <= chau.atMs))
       return false;
     const mayRepeat = origin === "user" || (origin !== "ambient" && type !== "postcard-carried");
@@ -89,9 +89,9 @@ export function createSceneQueue(deps: SceneQueueDeps) {
   };
 
   /**
-   * Returns the entry with the highest priority. Within one origin, news about the user's nara
-   * comes first. Goodbyes come next, because the departed nara stays on the stage until its goodbye
-   * is played.
+   * Returns the entry with the highest priority. Entries are ordered by origin. Within one origin,
+   * news about the user's nara comes first. Goodbyes come next, because a nara that has left stays
+   * on the stage until its goodbye is played.
    */
   const peek = (): QueuedNews | undefined => {
     const priority = ({ news, origin }: QueuedNews): number =>
@@ -108,9 +108,8 @@ export function createSceneQueue(deps: SceneQueueDeps) {
   };
 
   /**
-   * Records the news as recently played. If the news is a tease whose joke was shown recently,
-   * returns the tease without the joke. This happens for teases by humans, which are played even if
-   * they repeat.
+   * Records the news as recently played, and removes the joke from a tease if that joke was shown
+   * recently. Only teases by humans are affected, because repeated ambient teases are not played.
    */
   const withoutRepeatedJoke = (news: News): News =>
     recentLines.take([repetitionKeyOf(news)]) === undefined && news.type === "tease"
@@ -145,7 +144,7 @@ export function createSceneQueue(deps: SceneQueueDeps) {
       queued = queued.filter(
         (other) => !isAlike(other) || !played.some(({ actor }) => actor === other.news.actor),
       );
-      if (news.type === "howdy") greetedAtMs = nowMs;
+      if (news.type === "howdy") howdysResumeAtMs = nowMs + greetingCooldownMs;
       if (news.type === "goodbye")
         goodbyes = [...goodbyes.filter(({ atMs }) => nowMs - atMs < outdatedAfterMs), ...played];
       current = { origin, endMs: nowMs + durationMs };

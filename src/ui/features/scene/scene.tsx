@@ -35,7 +35,7 @@ import { type Cue, createVoice, cueOf } from "./voice.ts";
 import "./hill.css";
 
 /** Returns the number of slots for neighbours on the hill. It must match the layout in hill.css. */
-const places = (): number => (window.innerWidth < 768 ? 4 : 6);
+const slotCount = (): number => (window.innerWidth < 768 ? 4 : 6);
 
 /** The nara greets a returning user only within this time after the return. */
 const justReturnedMs = 20_000;
@@ -126,15 +126,16 @@ export const Scene = (props: SceneProps) => {
       body: bodyOf,
       neverCovered: bodyOf(me),
     }),
-    places,
-    actingPlaces: 2,
+    slotCount,
+    actingSlots: 2,
     friends,
     regulars: () =>
       peopleFirst(view.neighbours.filter(({ name, greetedMe }) => greetedMe || isPerson(name))),
     waitsForOwnScene: (name) => !isPerson(name),
     // If the user has no friends, pin one human's nara to the hill, so that residents cannot
     // displace it.
-    pinnedName: (): string => (friends().length === 0 && onHill().find(isPerson)) || "",
+    pinnedName: (): string | undefined =>
+      friends().length === 0 ? onHill().find(isPerson) : undefined,
     isPerson,
     onScene,
     isPaused: () => props.isPaused,
@@ -163,14 +164,10 @@ export const Scene = (props: SceneProps) => {
       </Show>
       <ul class="hill" aria-label={texts.hill} ref={hill}>
         <For each={cast()}>
-          {({ name, place }) => (
+          {({ name, slot }) => (
             <Show when={neighbour(name)}>
               {(appearance) => (
-                <li
-                  data-nara={name}
-                  data-place={place}
-                  classList={{ named: named().includes(name) }}
-                >
+                <li data-nara={name} data-slot={slot} classList={{ named: named().includes(name) }}>
                   <Link view="nara" subject={name} label={texts.onHill(shownName(name))}>
                     <span class="figure">
                       <Creature
@@ -201,10 +198,11 @@ export const Scene = (props: SceneProps) => {
 };
 
 /**
- * How long each hint is shown. The invitation to touch the nara ends early when the user does so.
+ * How long each hint is shown. `invitation` asks the user to touch the nara, and ends at the first
+ * touch.
  */
 const hintDurationsMs = { invitation: 40_000, plant: 20_000, trend: 10_000 };
-/** After this time, the invitation counts as read and is not shown on later visits. */
+/** After this time, the `invitation` hint counts as read and is not shown on later visits. */
 const readAfterMs = 10_000;
 
 interface HintProps {

@@ -30,7 +30,7 @@ test.each(sampleNames)(
   (name) => {
     for (const isMine of [true, false]) {
       for (const sentence of sentences(playedNews(name, view, isMine).news)) {
-        expect(sentence.split(" ").length).toBeLessThanOrEqual(10);
+        expect(sentence?.split(" ").length).toBeLessThanOrEqual(10);
         expect(sentence).not.toContain(me);
       }
     }
@@ -82,24 +82,24 @@ test("a game is attributed to the user only if the user chose the hand", () => {
   expect(sentence(false)).toBe("your nara beats fox at rock-paper-scissors");
 });
 
-const places = (cast: ReturnType<typeof withNaras>) =>
-  Object.fromEntries(cast.map(({ name, place }) => [name, place]));
+const slotsOf = (cast: ReturnType<typeof withNaras>) =>
+  Object.fromEntries(cast.map(({ name, slot }) => [name, slot]));
 
 test("naras retain their slots while others enter and leave", () => {
   const two = withNaras([], ["fox", "owl"], 3);
-  expect(places(two)).toEqual({ fox: 0, owl: 1 });
+  expect(slotsOf(two)).toEqual({ fox: 0, owl: 1 });
   const without = two.filter(({ name }) => name !== "fox");
-  expect(places(withNaras(without, ["bear", "owl"], 3))).toEqual({ bear: 0, owl: 1 });
+  expect(slotsOf(withNaras(without, ["bear", "owl"], 3))).toEqual({ bear: 0, owl: 1 });
 });
 
 test("a full hill evicts the nara that least recently took part in a scene", () => {
   const full = withNaras(withNaras([], ["fox", "owl", "bear"], 3), ["fox"], 3);
-  expect(places(withNaras(full, ["cat"], 3))).toEqual({ fox: 0, bear: 2, cat: 1 });
+  expect(slotsOf(withNaras(full, ["cat"], 3))).toEqual({ fox: 0, bear: 2, cat: 1 });
 });
 
 test("after the window shrinks, all naras are in slots that still exist", () => {
   const wide = withNaras([], ["fox", "owl", "bear", "cat"], 4);
-  expect(places(withNaras(wide, ["cat"], 2))).toEqual({ owl: 1, cat: 0 });
+  expect(slotsOf(withNaras(wide, ["cat"], 2))).toEqual({ owl: 1, cat: 0 });
 });
 
 test("news is far away if it is between strangers and the hill is full", () => {
@@ -112,8 +112,10 @@ test("news is far away if it is between strangers and the hill is full", () => {
     target: "cat",
     isMine: false,
   } as const;
-  const isFar = (change: Partial<Pick<News, "actor" | "target" | "isMine">>, places = 2): boolean =>
-    isFarAway({ ...wave, ...change }, cast, places, (name) => name === "friend");
+  const isFar = (
+    change: Partial<Pick<News, "actor" | "target" | "isMine">>,
+    slotCount = 2,
+  ): boolean => isFarAway({ ...wave, ...change }, cast, slotCount, (name) => name === "friend");
   expect(isFar({})).toBe(true);
   expect(isFar({}, 3)).toBe(false);
   expect(isFar({ target: "owl" })).toBe(false);
@@ -123,11 +125,10 @@ test("news is far away if it is between strangers and the hill is full", () => {
 
 test("acting naras swap into the first slots, unless there are too many of them", () => {
   const cast = withNaras([], ["a", "b", "c", "d"], 4);
-  const placesAfter = (...names: string[]) =>
-    withNarasFirst(cast, names, 2).map(({ place }) => place);
-  expect(placesAfter("a", "d")).toEqual([0, 3, 2, 1]);
-  expect(placesAfter("c", "d")).toEqual([2, 3, 0, 1]);
-  expect(placesAfter("b", "c", "d")).toEqual([0, 1, 2, 3]);
+  const slotsAfter = (...names: string[]) => withNarasFirst(cast, names, 2).map(({ slot }) => slot);
+  expect(slotsAfter("a", "d")).toEqual([0, 3, 2, 1]);
+  expect(slotsAfter("c", "d")).toEqual([2, 3, 0, 1]);
+  expect(slotsAfter("b", "c", "d")).toEqual([0, 1, 2, 3]);
 });
 
 test("only a nara on the hill says goodbye in a scene", () => {

@@ -15,13 +15,13 @@ export type Spoken = SceneTexts["spoken"];
 export interface Scene {
   readonly durationMs: number;
   /**
-   * Set for a scene that builds up to an outcome, such as the winner of a game. For this long from
-   * its start, the scene is described by an opening sentence that does not reveal the outcome.
+   * Set if the scene builds up to an outcome, such as the winner of a game. This is the time until
+   * the outcome is shown. Until then, the scene's sentence must not reveal the outcome.
    */
   readonly openingMs?: number;
   /**
-   * The key of the sentence for several naras that do the same thing. If it is set, their
-   * activities are merged into one scene.
+   * Set if the activities of several naras can be merged into one scene. It is the key of the
+   * sentence that describes the merged scene.
    */
   readonly crowd?: keyof SceneTexts["crowds"];
 }
@@ -84,7 +84,7 @@ export const onePerActor = (all: readonly News[]): readonly News[] => [
 ];
 
 /**
- * Returns the sentence that describes a scene, or "" if there is no news.
+ * Returns the sentence that describes a scene, or undefined if there is no news.
  *
  * @param crowd the activities of the scene, which all have the same type.
  * @param isOpening true while the scene has not yet shown its outcome.
@@ -94,9 +94,9 @@ export function sentenceOf(
   crowd: readonly News[],
   myName: string,
   isOpening = false,
-): string {
+): string | undefined {
   const [news] = crowd;
-  if (news === undefined) return "";
+  if (news === undefined) return undefined;
   const crowdSentence = sceneOf(news).crowd;
   if (crowd.length > 1 && crowdSentence !== undefined) return crowds[crowdSentence](crowd.length);
   const who = (name: string): Who => (name === myName ? null : name);
@@ -129,13 +129,13 @@ export function sentenceOf(
   }
 }
 
-// The cast is the list of neighbours on the hill, each in a numbered slot (`place`). The naras that
-// act in the current scene move to the first slots.
+// The cast is the list of neighbours on the hill, each in a numbered slot. The naras that act in
+// the current scene move to the first slots.
 
 export interface PlacedNara {
   readonly name: string;
   /** The zero-based index of the slot. */
-  readonly place: number;
+  readonly slot: number;
 }
 
 /**
@@ -147,46 +147,46 @@ export interface PlacedNara {
 export const withNaras = (
   cast: readonly PlacedNara[],
   names: readonly string[],
-  places: number,
+  slotCount: number,
 ): readonly PlacedNara[] => {
-  const wanted = [...new Set(names)].slice(0, places);
-  const others = cast.filter(({ name, place }) => !wanted.includes(name) && place < places);
-  const staying = others.slice(Math.max(0, others.length + wanted.length - places));
-  const alreadyHere = cast.filter(({ name, place }) => wanted.includes(name) && place < places);
-  const taken = [...staying, ...alreadyHere].map(({ place }) => place);
-  const free = freePlaces(places, taken);
+  const wanted = [...new Set(names)].slice(0, slotCount);
+  const others = cast.filter(({ name, slot }) => !wanted.includes(name) && slot < slotCount);
+  const staying = others.slice(Math.max(0, others.length + wanted.length - slotCount));
+  const alreadyHere = cast.filter(({ name, slot }) => wanted.includes(name) && slot < slotCount);
+  const taken = [...staying, ...alreadyHere].map(({ slot }) => slot);
+  const free = freeSlots(slotCount, taken);
   const placed = wanted.map(
     (name) =>
-      alreadyHere.find((member) => member.name === name) ?? { name, place: free.shift() ?? 0 },
+      alreadyHere.find((member) => member.name === name) ?? { name, slot: free.shift() ?? 0 },
   );
   return [...staying, ...placed];
 };
 
 /**
- * Returns the cast with the named naras swapped into the first `firstPlaces` slots. Returns it
- * unchanged if they do not all fit there.
+ * Returns the cast with the named naras swapped into the first `firstSlots` slots. Returns the cast
+ * unchanged if the named naras do not all fit there.
  */
 export const withNarasFirst = (
   cast: readonly PlacedNara[],
   names: readonly string[],
-  firstPlaces: number,
+  firstSlots: number,
 ): readonly PlacedNara[] => {
-  const theirPlaces = cast.filter(({ name }) => names.includes(name)).map(({ place }) => place);
-  if (theirPlaces.length > firstPlaces) return cast;
-  const free = freePlaces(firstPlaces, theirPlaces);
+  const theirSlots = cast.filter(({ name }) => names.includes(name)).map(({ slot }) => slot);
+  if (theirSlots.length > firstSlots) return cast;
+  const free = freeSlots(firstSlots, theirSlots);
   const moves = new Map<number, number>();
-  for (const place of theirPlaces.filter((slot) => slot >= firstPlaces)) {
+  for (const slot of theirSlots.filter((theirs) => theirs >= firstSlots)) {
     const first = free.shift() ?? 0;
-    moves.set(place, first).set(first, place);
+    moves.set(slot, first).set(first, slot);
   }
   return cast.map((member) => {
-    const place = moves.get(member.place);
-    return place === undefined ? member : { ...member, place };
+    const slot = moves.get(member.slot);
+    return slot === undefined ? member : { ...member, slot };
   });
 };
 
-const freePlaces = (places: number, taken: readonly number[]): number[] =>
-  Array.from({ length: places }, (_, place) => place).filter((place) => !taken.includes(place));
+const freeSlots = (slotCount: number, taken: readonly number[]): number[] =>
+  Array.from({ length: slotCount }, (_, slot) => slot).filter((slot) => !taken.includes(slot));
 
 /**
  * Returns true if the hill is full and the news involves only strangers, who then stay off the
@@ -195,17 +195,17 @@ const freePlaces = (places: number, taken: readonly number[]): number[] =>
 export const isFarAway = (
   news: News,
   cast: readonly PlacedNara[],
-  places: number,
+  slotCount: number,
   hasGreetedMe: (name: string) => boolean,
 ): boolean => {
   const isNear = (name: string): boolean =>
     hasGreetedMe(name) || cast.some((member) => member.name === name);
-  return !news.isMine && cast.length >= places && !narasIn(news).some(isNear);
+  return !news.isMine && cast.length >= slotCount && !narasIn(news).some(isNear);
 };
 
 /**
- * Returns true for the goodbye of a nara that was not on the hill. It gets no scene, because the
- * user has never seen that nara.
+ * Returns true for the goodbye of a nara that was not on the hill. Such a goodbye gets no scene,
+ * because the user has never seen that nara.
  */
 export const isGoodbyeOfStranger = (
   { type, actor }: News,
@@ -213,8 +213,8 @@ export const isGoodbyeOfStranger = (
 ): boolean => type === "goodbye" && !isOnHill(actor);
 
 /**
- * Returns true if the news says that a friend has gone offline. It gets no scene, because a friend
- * stays on the hill, asleep.
+ * Returns true if the news says that a friend has gone offline. Such news gets no scene, because an
+ * offline friend stays on the hill, asleep.
  */
 export const isDepartureOf = ({ type, actor }: News, friends: readonly string[]): boolean =>
   (type === "goodbye" || type === "missing") && friends.includes(actor);
@@ -223,8 +223,8 @@ export const isDepartureOf = ({ type, actor }: News, friends: readonly string[])
 const maxNames = 2;
 
 /**
- * Returns the naras that show a name tag: the naras that the scene's sentence mentions, or none if
- * it mentions too many.
+ * Returns the naras that show a name tag: the actors and targets of the news. Returns none if there
+ * are more than `maxNames`.
  */
 export const namedOnHill = (
   names: readonly string[],

@@ -43,7 +43,7 @@ export const Sentence = (props: SentenceProps) => {
   const texts = useTexts("scene");
   const common = useTexts("common");
   const [isLongOver, setLongOver] = createSignal(false);
-  /** The activities of the latest scene whose opening has ended. */
+  /** The value of `props.played` at the time when an opening last ended. */
   const [ended, setEnded] = createSignal<readonly News[]>();
   createEffect(
     on(
@@ -57,8 +57,8 @@ export const Sentence = (props: SentenceProps) => {
     ),
   );
   /**
-   * Returns true if the sentence has fallen back to an earlier scene, which screen readers should
-   * not announce again.
+   * Returns true if the sentence has fallen back to an earlier scene. Screen readers should not
+   * announce that sentence again.
    */
   const isRepeated = (): boolean =>
     isLongOver() && props.lastAboutMe.length > 0 && props.lastAboutMe !== props.played;
@@ -83,7 +83,7 @@ export const Sentence = (props: SentenceProps) => {
   const text = (): string =>
     isOffline()
       ? texts.offline
-      : sentenceOf(texts, described(), client.view.me.name, isOpening()) || texts.noNews;
+      : (sentenceOf(texts, described(), client.view.me.name, isOpening()) ?? texts.noNews);
   const isOld = (): boolean => !isOffline() && now() - (news()?.atMs ?? now()) > freshMs;
   const link = () => {
     const latest = news();

@@ -43,7 +43,7 @@ export interface OpenPostcard {
   readonly isFolded?: boolean;
   /** A line that names the sender. */
   readonly caption: string;
-  readonly stamp: string;
+  readonly stamp: string | undefined;
 }
 
 export type Stage = ReturnType<typeof createStage>;
@@ -72,8 +72,8 @@ const popMs = 260;
 /** The minimum length of a speech bubble's tail, in em. */
 const tailEm = 0.65;
 /**
- * The minimum height of the stage on the Home page, in pixels. On a smaller stage, distances are
- * scaled down proportionally.
+ * The Home page's stage is at least this high, in pixels. On a lower stage, distances are scaled
+ * down proportionally.
  */
 const fullHeight = 300;
 
@@ -118,10 +118,10 @@ export const createStage = ({
   };
 
   /** Returns the centre of a body's layout position, ignoring running animations. */
-  const centreOf = ({ parentElement: place }: Element): Point => {
-    if (place === null) return { x: 0, y: 0 };
-    let [x, y] = [place.offsetWidth / 2, place.offsetHeight / 2];
-    let box: Element | null = place;
+  const centreOf = ({ parentElement: slot }: Element): Point => {
+    if (slot === null) return { x: 0, y: 0 };
+    let [x, y] = [slot.offsetWidth / 2, slot.offsetHeight / 2];
+    let box: Element | null = slot;
     for (; box instanceof HTMLElement && box !== area; box = box.offsetParent) {
       x += box.offsetLeft;
       y += box.offsetTop;
@@ -129,12 +129,12 @@ export const createStage = ({
     return { x, y };
   };
 
-  const createThing = (kind: ThingKind | "words" | "open-postcard", text: string): HTMLElement => {
+  const createThing = (kind: ThingKind | "words" | "open-postcard", text?: string): HTMLElement => {
     const thing = document.createElement("span");
     thing.className = "thing";
     thing.dataset.kind = kind;
     thing.dir = "auto";
-    writeWords(thing, text);
+    if (text !== undefined) writeWords(thing, text);
     things.append(thing);
     return thing;
   };
@@ -155,8 +155,8 @@ export const createStage = ({
   };
 
   /**
-   * Returns the lowest y that a bubble between `left` and `right` may reach without covering the
-   * user's nara.
+   * Returns the largest y coordinate that a bubble between `left` and `right` may reach without
+   * covering the user's nara.
    */
   const lowestBottom = (left: number, right: number): number => {
     if (neverCovered === undefined) return area.clientHeight;
@@ -195,9 +195,9 @@ export const createStage = ({
     /** Turns the eyes of the creature in a body element towards a point, from the given time on. */
     look,
     /** Adds an object that is visible only for the duration of its animation. */
-    add(kind: ThingKind, text: string, frames: Keyframe[], timing: Timing) {
+    add(kind: ThingKind, frames: Keyframe[], timing: Timing, text?: string) {
       if (isReducedMotion && kind === "flash") return;
-      // A still picture shows only the last leg of a postcard's route.
+      // With reduced motion, show the postcard only once, on the last leg of its route.
       if (isReducedMotion && kind === "postcard")
         things.querySelector("[data-kind=postcard]")?.remove();
       const thing = createThing(kind, text);
@@ -205,8 +205,8 @@ export const createStage = ({
       // timing.
       animate(thing, [{ visibility: "visible" }, { visibility: "visible" }], timing);
       animate(thing, frames, timing);
-      // Hold the first and last frame. Otherwise the object would jump to the top left corner if a
-      // busy browser hides it late.
+      // A busy browser may hide the object late. Hold the first and last frame, so that the object
+      // does not jump to the top left corner in the meantime.
       animations.at(-1)?.effect?.updateTiming({ fill: "both" });
     },
     /**
@@ -234,11 +234,11 @@ export const createStage = ({
       bubble.style.setProperty("--speaker-x", `${x - left}px`);
       const tail = tailEm * Number.parseFloat(getComputedStyle(bubble).fontSize);
       const bottom = y - speaker.offsetHeight * 0.45 - gap;
-      // Leave space for the header of the Home page. A stage that is embedded in another website
-      // has no such header, and is recognised by having no `neverCovered`.
+      // Leave space for the header of the Home page. Stages in other websites have no header, and
+      // they do not set `neverCovered`.
       const minTop = neverCovered === undefined ? 0 : scaled(70);
       const top = Math.max(Math.min(bottom, lowestBottom(left, left + width)) - height, minTop);
-      // A still picture shows all bubbles at once, so treat them as simultaneous.
+      // With reduced motion, all bubbles are shown at once, so treat them as simultaneous.
       const [startMs, endMs] = isReducedMotion
         ? [0, 1]
         : [timing.atMs, timing.atMs + timing.durationMs];
@@ -251,7 +251,7 @@ export const createStage = ({
     },
     /** Shows a postcard at a readable size, rising from the body of the nara that reads it. */
     openPostcard(reader: HTMLElement, postcard: OpenPostcard, timing: Timing) {
-      const { words, isFolded = false, caption, stamp } = postcard;
+      const { words, isFolded = false, caption, stamp = "" } = postcard;
       const card = createThing("open-postcard", words);
       card.classList.toggle("folded", isFolded);
       Object.assign(card.dataset, { caption, stamp });

@@ -154,8 +154,7 @@ export interface DreamOptions {
 
 /**
  * How a creature is placed in a picture. At size 1, a creature is 60 to 92 units wide and 50 to 96
- * high. Scenery may cover its lowest 10 units without hiding the face. Start a held object behind
- * the centre of the body, so that it fits every body shape.
+ * high. Scenery may cover its lowest 10 units without hiding the face.
  */
 export interface CreaturePose extends Placement {
   readonly mood: Mood;

@@ -27,10 +27,8 @@ import { describeDelivery, findLinks, isDeliveryError } from "./letter-display.t
 const pageSize = 30;
 
 /**
- * Renders the paginated history.
- *
- * @param props.friend is not tracked for a change of identity, so create a new component to show a
- *   different friend.
+ * Renders the paginated history. The friend's key is read only once, so create a new component to
+ * show a different friend.
  */
 export const History = (props: { readonly friend: FriendView }) => {
   const { client, now } = usePage();
@@ -58,8 +56,8 @@ export const History = (props: { readonly friend: FriendView }) => {
 
   const openEnvelope = (): void => {
     const opened = sealed();
-    // The query returns unread letters even beyond the requested count. Raise the count, so that
-    // those letters do not disappear once they are read.
+    // The query returns all unread letters, even if they exceed `count`. Raise `count`, so that the
+    // query still returns those letters after they are marked as read.
     setCount(Math.max(count(), entries().length));
     setOpenedIds(new Set([...openedIds(), ...opened.map(({ id }) => id)]));
     void client.request("markRead", [key, "letters"]);
