@@ -68,10 +68,7 @@ const Screen = () => {
       error={client.hostError()}
     />
   );
-  /**
-   * A third-party website can embed a village that has its own plaza, and the user's nara can visit
-   * that village. Returns the website during such a visit, and "" or undefined otherwise.
-   */
+  /** Returns the third-party website whose embedded village the user's nara is visiting, if any. */
   const website = (): string | undefined => {
     const host = client.host();
     return host.status === "running" ? host.village : undefined;
@@ -181,9 +178,8 @@ function preserveDrafts({ client, ...page }: PageContext): void {
 
 /**
  * Local storage entries that survive signing out, because they do not belong to the user's nara.
- * The language is a setting of the browser. `guest-kept` belongs to the iframe that other websites
- * embed, which runs a separate "guest" nara. It records that the user has started to move that
- * guest into the app.
+ * `language` is a setting of the browser. `guest-kept` belongs to the iframe that other websites
+ * embed (see `PageFlag`).
  */
 const retainedValues = ["language", "guest-kept"];
 

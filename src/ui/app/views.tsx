@@ -215,9 +215,8 @@ const NavigationBar = (props: { readonly page: PageName }) => {
 };
 
 /**
- * Shows short notices beside the navigation bar. This component also starts the page's background
- * tasks, because the component is rendered after the first screen, which those tasks must not
- * delay.
+ * Shows short notices beside the navigation bar, and starts the page's background tasks. They are
+ * started here because this component is rendered late, so they do not delay the first screen.
  */
 export const Announcements = () => {
   const { client, ...page } = usePage();

@@ -66,7 +66,7 @@ const OnOtherDevice = (props: { readonly name: string; readonly isSyncOff: boole
   const feedback = createFeedback();
   return (
     <CardScreen title={texts.title} footer={<UnsavedText />}>
-      <p>{texts.explanation(shortName(props.name))}</p>
+      <p>{texts.explanation(usePage().names.shownName(props.name))}</p>
       <Show when={props.isSyncOff}>
         <p class="notice">{texts.syncOff}</p>
       </Show>
@@ -100,8 +100,8 @@ const Erased = (props: { readonly name: string }) => {
       <p role="status">{texts.explanation}</p>
       <ReplacedNaras />
       {/*
-       * Signing out would also delete the earlier naras that this browser can still restore, so it
-       * is offered only if there are none. Restoring an earlier nara removes only the erased one.
+       * Signing out would also delete the replaced naras that this browser can still restore, so it
+       * is offered only if there are none.
        */}
       <Show when={replaced()?.length === 0}>
         <button
@@ -145,7 +145,7 @@ const SoulUnreadable = (props: { readonly stored: string; readonly reason: strin
         <textarea translate="no" id="stored-soul" readonly rows="3" value={props.stored} />
       </Show>
       <h2>{texts.importTitle}</h2>
-      <ImportSoul currentName="" />
+      <ImportSoul />
       <Fold title={texts.createTitle}>
         <p>{texts.warning}</p>
         <NewNara class="danger">{texts.confirm}</NewNara>

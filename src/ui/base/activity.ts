@@ -39,9 +39,8 @@ interface ActivityBase {
 type ActivityDetails =
   | { readonly type: "howdy" | "arrival" | "goodbye" | "restart" | "missing" }
   /**
-   * `postcard-hop` (a nara forwarded a postcard) and `postcard-end` (the journey ended) concern a
-   * postcard whose text the user's nara has not seen. For these two types, `target` is the
-   * postcard's author.
+   * `postcard-hop` means that a nara forwarded a postcard, and `postcard-end` that the postcard's
+   * journey ended. For both, `target` is the postcard's author, and the text is unknown.
    */
   | {
       readonly type: "wave" | "note-kept" | "postcard-hop" | "postcard-end";
@@ -91,9 +90,8 @@ export type ActivitySources = Pick<
 >;
 
 /**
- * Returns all activities, oldest first. Omits duplicates, and the activities of blocked naras
- * unless they are mail.
- *
+ * Returns all activities, oldest first, without duplicates. Of a blocked nara's activities, only
+ * mail is included.
  * @param earlier timeline entries that were stored during the user's previous visit
  */
 export function listActivities(
@@ -204,12 +202,11 @@ function fromSocialEntry(entry: TimelineEntry): Activity | undefined {
   }
 }
 
-/** A restart that is reported within this time of an arrival refers to the same start. */
+/** A restart that is reported within this time of the same nara's arrival is a duplicate. */
 const sameStartMs = 300_000;
 /**
- * The time tolerance for matching a neighbour's report of a postcard to a postcard that the user's
- * nara has forwarded. Most postcard journeys take less than a second, but the clocks of naras are
- * skewed.
+ * A neighbour's report and a forwarded postcard are taken to be the same journey if they are this
+ * close in time. Most journeys take less than a second. The rest allows for clock skew.
  */
 const sameJourneyMs = 15_000;
 

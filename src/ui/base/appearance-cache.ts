@@ -18,10 +18,9 @@ import { browserBadge } from "./names.ts";
 import { type PageValues, parseJson } from "./page-values.ts";
 
 /**
- * Caches the neighbours that are online, and returns the list with missing appearances filled in.
- * An offline nara is listed only if its appearance is known, or if this browser has seen it online.
- * Otherwise the list would include hundreds of naras that the user has never met, because the
- * server's residents report them.
+ * Caches the online neighbours, and returns the list with missing appearances filled in. Offline
+ * naras are omitted unless their appearance is known or this browser has seen them online. This
+ * hides the hundreds of naras that the user's nara knows only from the reports of residents.
  */
 export type WithCachedAppearance = (
   neighbours: readonly NeighbourView[],
@@ -44,20 +43,17 @@ export const isPersonalityKnown = ({ personality }: Pick<NaraAppearance, "person
 
 export type RememberedNara = CachedAppearance & { readonly name: string };
 
-/**
- * Returns the cached naras that belong to a user or have a character. The user's nara may no longer
- * know them.
- */
+/** Returns the cached naras that belong to a user or have a character. */
 export const rememberedNaras = (values: PageValues): readonly RememberedNara[] =>
   [...parseAppearanceCache(readStored(values))]
     .map(([key, appearance]): RememberedNara => ({ ...JSON.parse(appearance), name: nameIn(key) }))
     .filter(isPersonalityKnown)
     .filter(({ flair, character }) => flair === browserBadge || character !== undefined);
 
-const readStored = (values: PageValues): string => values.read(storageKey) ?? "";
+const readStored = (values: PageValues): string | undefined => values.read(storageKey);
 
 export const createAppearanceCache = (values: PageValues): WithCachedAppearance => {
-  let stored = "";
+  let stored: string | undefined;
   let known = new Map<string, string>();
 
   /** Merges the entries that other tabs have stored. */
@@ -137,7 +133,7 @@ const cacheEntrySchema = v.object({
  * Parses the stored cache, oldest entry first, and skips malformed entries. The values stay JSON
  * strings, because the page's Solid store mutates the objects that it is given.
  */
-const parseAppearanceCache = (text: string): Map<string, string> => {
+const parseAppearanceCache = (text: string | undefined): Map<string, string> => {
   const known = new Map<string, string>();
   const stored = parseJson(text);
   for (const [key, json] of v.is(v.array(v.array(v.string())), stored) ? stored : []) {

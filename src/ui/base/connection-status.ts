@@ -45,13 +45,13 @@ export const isOfflineByChoice = (offline: { readonly nextTryAtMs: number } | un
 type OfflinePlaza = Extract<PlazaView, { state: "offline" }>;
 
 /**
- * Durations are formatted by rounding down to whole seconds. Adding this makes a countdown round
- * up, so that it never shows 0 s.
+ * The formatter rounds durations down to whole seconds. Adding this offset makes a countdown round
+ * up instead, so that it never shows 0 s.
  */
 const roundUpToSecondMs = 999;
 /**
- * Smaller clock skew is harmless, because naras only reject events that are more than 60 s in the
- * future.
+ * Clock skew below this is not shown. It is well within the 60 s by which naras allow an event to
+ * be in the future.
  */
 const minShownSkewMs = 20_000;
 

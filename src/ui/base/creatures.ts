@@ -263,8 +263,8 @@ function createCreature(
       if (!isStill()) body.animate(wobble, { duration: 650, easing: "ease-out" });
     },
     /**
-     * Returns whether to blink in this round. Each creature skips a different round in three, so
-     * that they do not all blink together.
+     * Returns whether to blink in this round. Each creature skips every third round, at its own
+     * offset, so that the creatures do not all blink together.
      */
     wantsToBlink: (round: number) => (round + number) % 3 !== 0,
     setEyesShut: (areShut: boolean) => setOn(".eye", areShut ? "scale(1.1 0.14)" : ""),

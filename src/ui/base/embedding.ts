@@ -52,45 +52,44 @@ const minRetryDelayMs = 5000;
 /**
  * Subscribes to the server-sent events about one nara (src/server/web/embed-routes.ts), and
  * reconnects after errors. Returns a function that unsubscribes.
- *
- * @param onNews called with the nara's state and the server's time. The state is null if no
+ * @param onState called with the nara's state and the server's time. The state is null if no
  *   resident of the server has met the nara
  * @param onLost called when reconnecting has failed
  */
 export function subscribeToNara(
   frameAddress: string,
-  onNews: (nara: EmbeddedNara | null, nowMs: number) => void,
+  onState: (nara: EmbeddedNara | null, nowMs: number) => void,
   onLost: () => void = () => {},
 ): Cancel {
-  let news: EventSource;
+  let stream: EventSource;
   let timer: ReturnType<typeof setTimeout> | undefined;
   let serverMs: number | undefined;
   let errors = 0;
   const open = (): void => {
-    news = new EventSource(`${frameAddress}/news`);
-    news.addEventListener("open", () => {
+    stream = new EventSource(`${frameAddress}/news`);
+    stream.addEventListener("open", () => {
       errors = 0;
     });
-    news.addEventListener("time", ({ data }) => {
+    stream.addEventListener("time", ({ data }) => {
       serverMs = Number(data);
     });
-    news.addEventListener("message", ({ data }) =>
-      onNews(JSON.parse(data), serverMs ?? Date.now()),
+    stream.addEventListener("message", ({ data }) =>
+      onState(JSON.parse(data), serverMs ?? Date.now()),
     );
-    news.addEventListener("error", () => {
+    stream.addEventListener("error", () => {
       // The first error also fires when a stream ends normally, so only a second one in a row means
       // that the connection is lost.
       errors += 1;
       if (errors > 1) onLost();
       // `EventSource` reconnects automatically, except after an HTTP error status such as a proxy's
       // 502.
-      if (news.readyState !== EventSource.CLOSED) return;
+      if (stream.readyState !== EventSource.CLOSED) return;
       timer = setTimeout(open, minRetryDelayMs * (1 + Math.random()));
     });
   };
   open();
   return () => {
     clearTimeout(timer);
-    news.close();
+    stream.close();
   };
 }

@@ -37,10 +37,7 @@ interface Named {
    * copies it.
    */
   readonly character?: NeighbourView["character"];
-  /**
-   * In base64. If the nara's real name equals a character's name, the first four characters of this
-   * key are appended to tell the two apart.
-   */
+  /** In base64. Tells a nara apart from a character that has the same name. */
   readonly publicKey?: string;
 }
 
@@ -51,8 +48,8 @@ interface Named {
 export const browserBadge = "🪟";
 
 /**
- * Returns whether to point out that a nara acted autonomously (`isOwnIdea`). Residents always act
- * autonomously, so this is noted only for other naras.
+ * Returns whether the page should say that a nara acted without its user (`isOwnIdea`). Residents
+ * have no user, so the remark is omitted for them.
  */
 export const isNotableOwnIdea = (
   {
@@ -128,8 +125,8 @@ export const createNames = (
   const rank = (item: string | { readonly name: string }): number =>
     ["me", "person"].includes(kindOf(typeof item === "string" ? item : item.name)) ? 0 : 1;
   /**
-   * The normalised names and nicknames of all known naras. Events may also mention an unknown nara.
-   * If its short name is in this set, its numbered name is shown instead.
+   * The normalised names and nicknames of all known naras. An unknown nara whose short name
+   * collides with one of them is shown with its number.
    */
   const usedWords = createMemo(() => new Set(naras().flatMap(wordsFor)));
   const plainName = (name: string): string =>
@@ -147,10 +144,10 @@ export const createNames = (
      */
     plainName,
     /**
-     * Returns the nickname, or "" if there is none. Nicknames can be spoofed, so always show the
-     * real name beside it.
+     * Returns the nickname, if any. Nicknames can be spoofed, so always show the real name beside
+     * it.
      */
-    nicknameOf: (name: string) => byName().get(name)?.nickname ?? "",
+    nicknameOf: (name: string) => byName().get(name)?.nickname || undefined,
     kindOf,
     /** Returns whether the nara belongs to another user. */
     isPerson: (name: string) => kindOf(name) === "person",

@@ -144,7 +144,8 @@ export const createNaraClient = (
       if (!isHelloSent) connection.hello();
       isHelloSent = true;
     } else if (step.kind === "changed") {
-      if (replica.epoch !== "" && step.replica.epoch !== replica.epoch) failPendingCommands();
+      if (replica.epoch !== undefined && step.replica.epoch !== replica.epoch)
+        failPendingCommands();
       const before = replica.host;
       replica = step.replica;
       if (message.type === "state") setClockOffsetMs(message.clockOffsetMs ?? 0);
@@ -189,8 +190,8 @@ export const createNaraClient = (
       return view as PageView;
     },
     /**
-     * Returns the settings that the user has chosen. The view contains the values that are in
-     * effect.
+     * Returns the settings that the user has chosen. They may differ from the values in effect,
+     * which are in `view`.
      */
     settings: () => {
       const chosen = settings();
@@ -246,8 +247,8 @@ function deepCopy(value: unknown): unknown {
 // Pure functions that maintain the page's replica of the host's state.
 
 export interface HostReplica {
-  /** Identifies one run of the host. "" until the first welcome message. */
-  readonly epoch: string;
+  /** Identifies one run of the host. Undefined until the first welcome message. */
+  readonly epoch?: string;
   /** The sequence number of the last snapshot or delta. */
   readonly seq: number;
   readonly host: HostState;
@@ -259,7 +260,7 @@ export type ApplyResult =
   /** A message was lost, or comes from a different host. The page must request a new snapshot. */
   | { readonly kind: "gap" };
 
-export const emptyReplica: HostReplica = { epoch: "", seq: 0, host: { status: "starting" } };
+export const emptyReplica: HostReplica = { seq: 0, host: { status: "starting" } };
 
 export const applyMessage = (replica: HostReplica, message: ToPage): ApplyResult => {
   switch (message.type) {

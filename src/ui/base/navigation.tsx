@@ -34,13 +34,12 @@ export const linkWithSecret = (view: "signIn" | "keep", secret: string): string 
 const currentAddress = (): string =>
   usesHashRouting ? location.hash.slice(1) : location.pathname.slice(basePath.length);
 
-/** Returns whether the user opened this page to make a website's guest nara their own. */
+/**
+ * Returns whether the user opened this page to make a guest their own nara (see `linkWithSecret`).
+ */
 export const isKeepAddress = (): boolean => currentAddress() === addressOf("keep");
 
-/**
- * Returns whether the user opened this page to sign in to an existing nara, or to make a guest nara
- * their own.
- */
+/** Returns whether the user opened this page to sign in, or to make a guest their own nara. */
 export const isSignInAddress = (): boolean =>
   currentAddress() === addressOf("signIn") || isKeepAddress();
 
@@ -94,8 +93,9 @@ export const LinkButton = (props: ParentProps<{ readonly onClick: () => unknown 
 /** The tabs of the inspector, which users know as "Under the hood". */
 export type HoodTab = "nara" | "events" | "table" | "map" | "connection" | "memory";
 
-/** Returns the query string that selects a nara in the inspector, or "" if the name is empty. */
-export const nameSearch = (name: string): string => name && `?name=${encodeURIComponent(name)}`;
+/** Returns the query string that selects a nara in the inspector. It is empty without a name. */
+export const nameSearch = (name: string | undefined): string =>
+  name ? `?name=${encodeURIComponent(name)}` : "";
 
 interface HoodLinkProps {
   /** Default: `"nara"`, the tab about a single nara. */
@@ -115,7 +115,7 @@ export const HoodLink = (props: HoodLinkProps) => (
   <Link
     view="hood"
     subject={props.tab ?? "nara"}
-    search={nameSearch(props.name ?? "")}
+    search={nameSearch(props.name)}
     class={props.class ?? "hood-link"}
   >
     {props.children ?? useTexts("titles").views.hood()}

@@ -1,12 +1,11 @@
 /**
  * Prepares the list of neighbours for display.
- *
  * Invariants:
- *
  * - Friends are always listed, even if the user's nara has forgotten them or they live in another
  *   village.
- * - Blocked naras have no nickname. Nor do strangers, if the server's policy hides them. A resident
- *   with a character (a persona that the server assigns) always keeps its nickname.
+ * - The nicknames of blocked naras are hidden. If the server sets `hidesStrangers`, so are the
+ *   nicknames of all naras that are not friends.
+ * - A resident with a character (a persona that the server assigns) always keeps its nickname.
  */
 import type { FriendsView, FriendView, NeighbourView } from "../../nara/view/view.ts";
 import { isPersonalityKnown } from "./appearance-cache.ts";
@@ -69,8 +68,8 @@ export function withFriends(
   { all }: Pick<FriendsView, "all">,
 ): readonly NeighbourView[] {
   const byName = new Map(neighbours.map((nara) => [nara.name, nara]));
-  // If several friends share a name, the friend who is a neighbour is inserted last, and so wins
-  // the entry.
+  // If several friends share a name, prefer the one who is a neighbour, by inserting that friend
+  // last.
   const present = new Map(neighbours.map((nara) => [nara.publicKey, nara]));
   for (const friend of all.toSorted(
     (a, b) => Number(present.has(a.key)) - Number(present.has(b.key)),

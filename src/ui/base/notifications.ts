@@ -63,8 +63,8 @@ export function followNotifications(): void {
   const { open } = useViews();
   const hasFocus = trackFocus();
 
-  // The nara's worker combines the focus reports of all tabs, and passes the result to the nara. A
-  // nara forgets the result when it restarts, so a focused tab then reports again.
+  // Each tab reports its focus to the nara's worker. The nara forgets these reports when it
+  // restarts, so a focused tab reports again whenever the view says that no tab is focused.
   const isReportedFocused = createMemo(() => client.view.notifications.isFocused);
   createEffect(
     on([hasFocus, isReportedFocused], ([focused, reported], before) => {
@@ -88,8 +88,8 @@ export function followNotifications(): void {
     }),
   );
   createEffect(() => {
-    // A starting nara appears unsubscribed until it has loaded its data. It fetches the server's
-    // push key only after loading, so the key's presence shows that `isOn` is reliable.
+    // `isOn` is false until a starting nara has loaded its data. The nara fetches `serverKey` after
+    // loading, so `isOn` is reliable once that key is present.
     if (serverKey() !== undefined && !isOn()) void unsubscribeBrowser();
   });
   createEffect(() => {

@@ -49,13 +49,13 @@ export type PageFlag =
   | "install-offer-closed"
   | "notifications-offered"
   /**
-   * The suffix is the time at which the nara was replaced, so that each replacement gets its own
-   * notice.
+   * The user has closed the offer to restore a replaced nara. The suffix is the time of the
+   * replacement.
    */
   | `undo-notice-closed-${number}`
   /**
-   * A website's embed creates a "guest" nara for each visitor. This flag is set when the visitor
-   * starts to move the guest into the app as their own nara. The move may since have completed.
+   * A website's embed creates a "guest" nara for each visitor. This flag is set once the visitor
+   * has started to move the guest into the app as their own nara.
    */
   | "guest-kept"
   /** A website's embedded village shows only the visitor's own nara. */
@@ -101,8 +101,6 @@ export const createPageContext = (
      * rebuilt on each navigation to Home.
      */
     recentLines: createRecentLines(client.nowMs),
-    // On the first visit, rendering may wait until the nara's worker has started. Later visits
-    // render immediately, with the stored colours.
     startQueue: createStartQueue(betweenFrames(window, lastAppearance === undefined)),
     /** The nara's name and aura as stored by the previous visit. Undefined on the first visit. */
     lastAppearance,

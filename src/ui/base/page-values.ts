@@ -12,8 +12,8 @@ export interface PageValues {
    */
   write(name: string, text: string | undefined): boolean;
   /**
-   * Restores the values after the browser has cleared its storage: writes everything that was
-   * stored when this store was created, including later changes by this store.
+   * Restores the values after the browser has cleared its storage. Writes the values that existed
+   * when this object was created, and those that were written through it since.
    */
   storeAgain(): void;
   /** Deletes all values except the named ones, including values that other tabs have written. */

@@ -35,9 +35,9 @@ export const watchHiddenTime = (
 };
 
 /**
- * Waves at one of the server's residents after each absence, as soon as the plaza is connected, so
- * that the residents welcome the user back. They cannot detect the return otherwise, because a nara
- * stays online while its page is hidden (docs/explanation/residents.md).
+ * Waves at one of the server's residents after each absence, so that the residents welcome the user
+ * back. A nara stays online while its page is hidden, so the residents cannot otherwise detect the
+ * return (docs/explanation/residents.md).
  */
 export const waveOnReturn = (
   { view, request }: Pick<NaraClient, "view" | "request">,
@@ -66,8 +66,8 @@ export function createPageVisibility(page: Document): Accessor<boolean> {
 }
 
 /**
- * Time allowed for a resumed nara to reconnect and learn that another device took over while it was
- * frozen.
+ * For this long after an absence, the nara may still be reconnecting, and may yet learn that
+ * another device has taken over.
  */
 const reconnectWindowMs = 60_000;
 

@@ -20,13 +20,13 @@ interface QueryOptions {
 export const createQuery = <Name extends CommandName>(
   name: Name,
   input: () => CommandInputs[Name],
-  { refetchOn, pollIntervalMs = Number.POSITIVE_INFINITY, key = "id" }: QueryOptions = {},
+  { refetchOn, pollIntervalMs, key = "id" }: QueryOptions = {},
 ) => {
   const { client, now } = usePage();
   const [response, setResponse] = createStore<{ value?: CommandResults[Name] }>({});
   const [error, setError] = createSignal<string>();
   const queryKey = createMemo(() =>
-    JSON.stringify([input(), refetchOn?.(), Math.floor(now() / pollIntervalMs)]),
+    JSON.stringify([input(), refetchOn?.(), pollIntervalMs && Math.floor(now() / pollIntervalMs)]),
   );
   let latestRequestId = 0;
   const refetch = async (): Promise<void> => {

@@ -1,12 +1,10 @@
 /**
  * Localises what naras say: jokes, and the postcards of residents. Also tracks recently used lines,
  * to avoid repeats.
- *
- * A tease carries only a key, which the page resolves to a joke in its own language. The key is
- * either a resident's topic, or the number of a generic joke such as `joke-17`. Residents with a
- * character (a named persona) have their own lines. Those are loaded lazily once the nara has met a
- * neighbour, which is a few seconds before the first resident speaks
- * (docs/explanation/residents.md).
+ * A tease carries only a key, which the page resolves to a joke in the page's language. The key is
+ * either the topic of a resident's joke, or the number of a generic joke such as `joke-17`.
+ * Residents with a character (a named persona) have their own lines, which are loaded lazily once
+ * the nara has met a neighbour (docs/explanation/residents.md).
  */
 import { createEffect, createMemo, createSignal, onCleanup } from "solid-js";
 import type { Catalogue } from "../../locales/catalogue.ts";
@@ -33,9 +31,8 @@ const loaders: Readonly<Record<Language, () => Promise<Lines>>> = {
 };
 
 /**
- * Loads the residents' lines when they are first needed. From then on, the view shows the
- * residents' postcards in the page's language, with display names.
- *
+ * Loads the residents' lines when they are first needed, and from then on translates the residents'
+ * postcards in `client.view`.
  * @param knowsCharacters whether the user met a character on an earlier visit. The lines are then
  *   loaded immediately, because the diary shows earlier jokes even while offline
  */
@@ -48,7 +45,8 @@ export function loadResidentLines(
   const [lines, setLines] = createSignal<LinesWithOriginal>();
   const areNeeded = createMemo((wereNeeded) => {
     const host = client.host();
-    // The village of a website's embed has no characters, so the lines are not needed there.
+    // `host.village` is set while the nara visits a village that a third-party website embeds. Such
+    // a village has no characters.
     const isAtHome = host.status === "running" && !host.village;
     return wereNeeded || (isAtHome && (knowsCharacters || client.view.neighbours.length > 0));
   }, false);
@@ -81,7 +79,8 @@ export function loadResidentLines(
     },
     /**
      * Returns a stable id for the template from which a character wrote this postcard. Returns
-     * undefined if the text matches no template, or if it greets another nara.
+     * undefined if the text matches no template, or if the postcard welcomes a nara other than the
+     * user's.
      */
     identifyPostcard({ from, message }: WrittenPostcard): string | undefined {
       const [character, translated] = [characterOf(from), lines()?.[1]];

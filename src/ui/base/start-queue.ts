@@ -65,9 +65,9 @@ const frameTimeoutMs = 100;
 const workerBusyMs = 400;
 
 /**
- * Returns a scheduler that runs each task after the next frame. On the first visit on a device with
- * at most two cores, the first task is delayed until the worker is idle, because page and worker
- * would compete for the CPU.
+ * Returns a scheduler that runs each task after the next frame. On a device with at most two cores,
+ * the page and the starting worker compete for the CPU. On the first visit there, the first task
+ * therefore waits for `workerBusyMs`.
  */
 export const betweenFrames = (page: Window, isFirstVisit: boolean): ((run: () => void) => void) => {
   let waitsForWorker = isFirstVisit && page.navigator.hardwareConcurrency <= 2;

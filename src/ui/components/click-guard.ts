@@ -1,10 +1,9 @@
 /**
  * Protects important buttons against double-clickjacking.
- *
  * A malicious website can open this page in a window, cover the window, and remove the cover
  * between the two clicks of a double-click. A guarded button therefore ignores clicks for a moment
- * after the window gains the focus. The website could also use a game to make the user click
- * repeatedly, so each ignored click restarts the delay.
+ * after the window gains the focus. Each ignored click restarts the delay, because the website
+ * could also trick the user into clicking repeatedly.
  */
 
 /** How long clicks are ignored. Must exceed the interval of a double-click. */

@@ -17,7 +17,7 @@ import { usePage } from "../base/page-context.ts";
 export const NaraName = (props: { readonly name: string; readonly withRealName?: boolean }) => {
   const { shownName, nicknameOf, kindOf } = usePage().names;
   const label = (): string =>
-    props.withRealName ? nicknameOf(props.name) || shortName(props.name) : shownName(props.name);
+    props.withRealName ? (nicknameOf(props.name) ?? shortName(props.name)) : shownName(props.name);
   return (
     <>
       <bdi

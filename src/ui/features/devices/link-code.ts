@@ -19,9 +19,9 @@ import type { CommandResults } from "../../../worker/protocol.ts";
 import type { PageContext } from "../../base/page-context.ts";
 
 /**
- * Returns the URL fragment, and removes it from the address bar and the tab's history. If an app
- * update is about to reload the page, this function waits and leaves the fragment for the reloaded
- * page, because a link code can be redeemed only once.
+ * Returns the URL fragment, and removes it from the address bar and the tab's history. Waits first
+ * if an app update is about to reload the page. A link code works only once, so it must be left for
+ * the reloaded page.
  */
 export async function takeSecretFromAddress(): Promise<string> {
   const secret = location.hash;

@@ -190,8 +190,7 @@ export const AddDevice = () => {
    * the server.
    */
   const send = async (linkCode: string) => {
-    // Sync may not have started yet, for example if the user data consists only of album items.
-    // Adding a recovery key starts it.
+    // Adding a recovery key starts sync, in case sync has not started yet.
     const started = await page.client.request("addCookieKey", []);
     setSynced(started.ok && (await page.client.request("syncNow", [])).ok);
     return sendSoul(page, linkCode);

@@ -26,10 +26,9 @@ import {
 /**
  * Redirects to the handover page if this origin has been retired. Checks now, and again whenever
  * the page becomes visible, because apps and tabs are often resumed without a reload.
- *
- * @param mustWait whether to wait for the result of the check. It matters only for a page from the
- *   service worker's cache, which has to query the server. Set it if starting the app would create
- *   a nara or redeem a one-time sign-in code
+ * @param mustWait whether to await the server's response. Set it if starting the app would create a
+ *   nara or redeem a one-time sign-in code. The server is queried at startup only if a service
+ *   worker controls the page
  * @returns true if the page is redirecting
  */
 export async function leaveRetiredOrigin(mustWait: boolean): Promise<boolean> {
@@ -62,7 +61,7 @@ export async function startHandoverPage(root: HTMLElement, language: Language): 
 
 /**
  * If the user had a different nara at each origin, asks which nara to use before rendering the
- * children. This ensures that a link, such as an invitation, is opened by the chosen nara.
+ * children. An invitation link is thus opened by the chosen nara.
  */
 export const AfterNaraChoice = (props: ParentProps) => {
   const [arrivedId, onDone] = usePendingValue(handoverConflictKey);

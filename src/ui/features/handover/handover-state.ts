@@ -10,9 +10,8 @@ import {
 } from "../../../shared/server-contract.ts";
 
 /**
- * Local storage key at the current origin. Set if the user already had another nara there. The
- * value is the id of the transferred nara, and is deleted once the user has chosen between the two
- * naras.
+ * Local storage key at the current origin. Holds the id of the transferred nara if the user already
+ * had another nara there. Deleted once the user has chosen between the two.
  */
 export const handoverConflictKey = "handover-conflict";
 /**

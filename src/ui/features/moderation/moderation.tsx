@@ -48,10 +48,7 @@ export const BlockButton = (props: ParentProps<{ readonly nara: NamedKey }>) => 
   );
 };
 
-/**
- * If the nara is blocked or deleted, shows a notice that says so, which replaces the controls for
- * messaging the nara. Otherwise renders nothing.
- */
+/** Shows a notice if the nara is blocked or deleted. Otherwise renders nothing. */
 export const UnreachableNotice = (props: { readonly nara: NamedKey }) => {
   const { client, names } = usePage();
   const texts = useTexts("friendship");
@@ -121,8 +118,8 @@ const toSearch = ({ key }: NamedKey, item?: Record<string, string>): string =>
 
 interface ReportableItem {
   readonly selection: ReportSelection;
-  /** The text to quote in the form. If it is undefined or empty, nothing is quoted. */
-  readonly text?: string;
+  /** The text to quote in the form, if any. */
+  readonly text?: string | undefined;
 }
 
 /**
@@ -136,46 +133,51 @@ export const ReportSheet = (props: { readonly name: string }) => {
   const { client, names } = usePage();
   const texts = useTexts("moderation");
   const query = new URLSearchParams(useLocation().search);
-  const nara = { name: props.name, key: query.get("key") ?? "" };
+  const key = query.get("key");
+  const nara = key ? { name: props.name, key } : undefined;
 
-  const findItem = async (): Promise<ReportableItem | undefined> => {
+  const findItem = async ({ key }: NamedKey): Promise<ReportableItem | undefined> => {
     const [letterId, postcardId] = [query.get("letter"), query.get("postcard")];
     if (letterId !== null) {
-      const history = await client.request("historyWith", [nara.key]);
+      const history = await client.request("historyWith", [key]);
       const letter = history.ok ? history.value.find(({ id }) => id === letterId) : undefined;
       return letter && { selection: { type: "letter", id: letter.id }, text: letter.text };
     }
     if (postcardId === null) return { selection: { type: "profile" } };
     const card = client.view.postcards.carriedCards.find(({ id }) => id === postcardId);
     if (card === undefined) return undefined;
-    const text = query.has("folded") ? "" : (card.foldedMessage ?? card.message);
+    const text = query.has("folded") ? undefined : (card.foldedMessage ?? card.message);
     return { selection: { type: "postcard", signedCard: card.signedCard }, text };
   };
-  const [item] = createResource(findItem);
+  const [item] = createResource(() => nara, findItem);
   const isOnlyForwarded = client.view.postcards.carriedCards.some(
     ({ id, from }) => id === query.get("postcard") && from.role === "forwarder",
   );
   // The title is not reactive, because blocking the nara hides its nickname and would change the
   // title.
-  const title = useTexts("titles").views.report(names.shownName(nara.name));
+  const title = useTexts("titles").views.report(names.shownName(props.name));
 
   return (
     <Dialog id="report" title={title}>
-      <Show when={nara.key !== ""} fallback={<p>{texts.gone}</p>}>
-        <Show when={isOnlyForwarded}>
-          <p class="notice">{texts.onlyForwarded}</p>
-        </Show>
-        <Show when={hasServer && item.state === "ready"}>
-          <Show when={item()} fallback={<p>{texts.gone}</p>}>
-            {(found) => <ReportForm nara={nara} item={found()} />}
+      {nara === undefined ? (
+        <p>{texts.gone}</p>
+      ) : (
+        <>
+          <Show when={isOnlyForwarded}>
+            <p class="notice">{texts.onlyForwarded}</p>
           </Show>
-        </Show>
-        <section class="stack">
-          <h3>{useTexts("friendship").block}</h3>
-          <p>{texts.blockHelp}</p>
-          <BlockButton nara={nara} />
-        </section>
-      </Show>
+          <Show when={hasServer && item.state === "ready"}>
+            <Show when={item()} fallback={<p>{texts.gone}</p>}>
+              {(found) => <ReportForm nara={nara} item={found()} />}
+            </Show>
+          </Show>
+          <section class="stack">
+            <h3>{useTexts("friendship").block}</h3>
+            <p>{texts.blockHelp}</p>
+            <BlockButton nara={nara} />
+          </section>
+        </>
+      )}
     </Dialog>
   );
 };

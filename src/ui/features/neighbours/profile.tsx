@@ -81,7 +81,7 @@ export const Profile = (props: { readonly subject: string }) => {
   };
   const pat = () => creatures.in(portrait)?.pat();
   const known = () => (isMe() ? view.me : neighbour());
-  /** Whether the appearance is unknown, because the nara's status message has not arrived yet. */
+  /** Whether the appearance is unknown, because the nara's newspaper has not arrived yet. */
   const lacksAppearance = (): boolean => {
     const nara = known();
     return nara === undefined || !isPersonalityKnown(nara);
@@ -385,8 +385,8 @@ interface FoundNara
 }
 
 /**
- * Looks up a nara whose status message has not arrived: first on the server, and then in the data
- * stored from the user's previous visit.
+ * Looks up a nara whose newspaper has not arrived: first on the server, and then in the data stored
+ * from the user's previous visit.
  */
 const findElsewhere = async (
   name: string,
@@ -408,11 +408,11 @@ const findElsewhere = async (
 const fetchFromServer = (name: string): Promise<EmbeddedNara | null> =>
   new Promise((resolve) => {
     if (!hasServer) return resolve(null);
-    const news = new EventSource(`${iframePathOf(name)}/news`);
+    const stream = new EventSource(`${iframePathOf(name)}/news`);
     const finish = (nara: EmbeddedNara | null): void => {
-      news.close();
+      stream.close();
       resolve(nara);
     };
-    news.addEventListener("message", ({ data }) => finish(JSON.parse(data)));
-    news.addEventListener("error", () => finish(null));
+    stream.addEventListener("message", ({ data }) => finish(JSON.parse(data)));
+    stream.addEventListener("error", () => finish(null));
   });

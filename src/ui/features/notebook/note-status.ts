@@ -31,19 +31,17 @@ export const excessBytes = (text: string, maxBytes: number): number =>
   Math.max(0, new TextEncoder().encode(text).length - maxBytes);
 
 /**
- * Merges the saved note, which has just been read, into the draft. Returns the new draft, or
- * undefined if there are no unsaved changes.
- *
+ * Merges the saved note into the draft. Returns the new draft, or undefined if there are no unsaved
+ * changes.
  * A note can arrive from confidants or from another tab while the user is typing. Such a note is
  * prepended to the draft, because saving would otherwise overwrite text that the user has never
  * seen.
- *
- * @param sentText the text that was last saved from this editor
+ * @param sentText the text that was last saved from this editor, if any
  */
 export function updatedDraft(
   draft: NoteDraft | undefined,
   savedText: string,
-  sentText: string,
+  sentText: string | undefined,
 ): NoteDraft | undefined {
   if (draft === undefined || draft.text === savedText) return undefined;
   const isSeen = ["", draft.basedOn, sentText].includes(savedText);
@@ -77,9 +75,8 @@ export function guardNote(page: NotePage): void {
   const [, setDraft] = page.noteDraft;
 
   // Discard the draft when the nara changes, so that it cannot overwrite the note of the new nara.
-  const ownerId = createMemo<string>(
-    (lastId) => (isRunning(client) ? client.view.me.id : lastId),
-    "",
+  const ownerId = createMemo<string | undefined>((lastId) =>
+    isRunning(client) ? client.view.me.id : lastId,
   );
   createEffect(on(ownerId, () => setDraft(undefined)));
 

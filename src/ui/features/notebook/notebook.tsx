@@ -22,7 +22,7 @@ export const Notebook = () => {
   const [draft, setDraft] = noteDraft;
   const [savedText, setSavedText] = createSignal("");
   const [earlier, setEarlier] = createSignal<string | undefined>();
-  let sentText = "";
+  let sentText: string | undefined;
   let field: HTMLTextAreaElement | undefined;
   const feedback = createFeedback();
   const shownText = (): string => draft()?.text ?? savedText();

@@ -33,7 +33,10 @@ export const soulFileName = (name: string): string => `${name}.soul.txt`;
 
 export interface BackupFile {
   readonly soul: string;
-  /** The nara's name, or "" to use the name that is generated from the soul. */
+  /**
+   * The initial text of the form's name field. If it stays empty, the name is generated from the
+   * soul.
+   */
   readonly name: string;
   readonly userData?: string | undefined;
 }

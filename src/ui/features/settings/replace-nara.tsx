@@ -21,8 +21,8 @@ import {
 import { nameError } from "./settings-input.ts";
 
 interface ImportSoulProps {
-  /** The name of the nara that the import replaces, or "" if there is none. */
-  readonly currentName: string;
+  /** The name of the nara that the import replaces, if any. */
+  readonly currentName?: string | undefined;
   readonly onDone?: () => void;
 }
 
@@ -88,17 +88,21 @@ export const ImportSoul = (props: ImportSoulProps) => {
               {nara().bondValid || texts.brokenBond}
             </p>
             <Show when={!isNothingNew()}>
-              <Show when={props.currentName !== "" && !nara().same}>
-                <p class="notice">{texts.replaces(props.currentName)}</p>
-                <NoteLossWarning />
-                <FriendsStayWarning />
-                <button
-                  type="button"
-                  class="primary"
-                  onClick={() => void saveBackup(page, feedback)}
-                >
-                  {texts.savePresent(props.currentName)}
-                </button>
+              <Show when={!nara().same && props.currentName}>
+                {(currentName) => (
+                  <>
+                    <p class="notice">{texts.replaces(currentName())}</p>
+                    <NoteLossWarning />
+                    <FriendsStayWarning />
+                    <button
+                      type="button"
+                      class="primary"
+                      onClick={() => void saveBackup(page, feedback)}
+                    >
+                      {texts.savePresent(currentName())}
+                    </button>
+                  </>
+                )}
               </Show>
               <button type="button" class="danger" disabled={feedback.busy()} onClick={restore}>
                 {texts.confirm(nara().name)}

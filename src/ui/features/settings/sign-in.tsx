@@ -40,9 +40,8 @@ interface SignInProps {
 }
 
 /**
- * How long to poll the server for the soul after a code was entered. A short time suffices: another
- * device uploads the soul before it shows the code, and an embed uploads the soul while this page
- * opens.
+ * How long to poll the server for the soul after a code was entered. A short time suffices, because
+ * the sender has already uploaded the soul or is uploading it now.
  */
 const codeTimeoutMs = 10_000;
 
@@ -137,7 +136,7 @@ export const SignIn = (props: SignInProps) => {
   };
   const Restore = () => (
     <ImportSoul
-      currentName={page.client.host().status === "running" ? page.client.view.me.name : ""}
+      currentName={page.client.host().status === "running" ? page.client.view.me.name : undefined}
       onDone={onDone}
     />
   );
@@ -277,10 +276,9 @@ const ConfirmNara = ({ nara, isAdoptingGuest, onDone, onCancel }: ConfirmNaraPro
 };
 
 /**
- * Makes the server persist an adopted nara, by subscribing to the nara's state until the server
- * knows its appearance. Across restarts, the server remembers only naras that a client has
- * requested. The website's embed needs this record, because it may check weeks later whether its
- * guest was adopted (embed/village/main.tsx).
+ * Makes the server remember an adopted guest. The website's embed may ask the server weeks later
+ * whether its guest was adopted (embed/village/main.tsx). The server persists only naras that a
+ * client has requested, so this function subscribes to the nara until the server knows its aura.
  */
 function letServerRemember(name: string): void {
   const stop = subscribeToNara(iframePathOf(name), (nara) => {

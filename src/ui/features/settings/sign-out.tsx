@@ -36,8 +36,7 @@ export const SignOut = () => {
     if (!canSync(client) || sync.state === "empty") return "onlyCopy";
     if (!isSynced()) return "unsynced";
     if (recoveryKeys.passkeys > 0) return "none";
-    // A recovery link is created when it is first shown, so its existence does not prove that the
-    // user has saved it.
+    // `hasLink` means only that a recovery link was shown once. The user may not have saved it.
     return recoveryKeys.hasLink ? "onlyLink" : "noWayBack";
   };
   const [link] = createResource(

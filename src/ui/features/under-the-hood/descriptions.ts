@@ -185,8 +185,8 @@ export const waitText = (
 ): string => {
   const afterCheckpoint = minutesUntil(nextVoteAtMs(chain));
   if (afterCheckpoint > 0) return texts.nextVoteIn(afterCheckpoint);
-  // The first vote requires that neighbours have reported the nara's start. The page cannot tell
-  // whether they have, so show the upper bound.
+  // The first vote must wait until neighbours have reported the nara's start. The page cannot see
+  // those reports, so show the longest possible wait.
   const afterStart = minutesUntil(lastStartAtMs + maxWaitForFirstReportMs);
   return afterStart > 0 && chain.length === 0 ? texts.firstVoteWithin(afterStart) : "";
 };
@@ -291,10 +291,9 @@ export interface FlairMark {
 const maxMarks = 32;
 
 /**
- * Returns the legend of a flair (docs/reference/protocol/identity.md §4;
- * docs/reference/differences.md). It lists each emoji once, in order of appearance. A flair also
- * contains decorative emojis that are derived from the nara's name. The legend presents them as
- * things that the nara likes ("likings"), in a single entry.
+ * Returns the legend of a flair (docs/reference/protocol/identity.md §4). The legend lists each
+ * emoji once, in order of appearance. Purely decorative emojis share one entry, which describes
+ * them as things that the nara likes (`texts.liking`).
  */
 export function legendOf(
   texts: Catalogue["flair"],
@@ -326,9 +325,8 @@ export function legendOf(
 }
 
 /**
- * Pairs of opposite badges, for the oldest and the youngest nara. A nara awards itself each badge
- * unless an online peer outranks it. With no online peer to compare with, it gets both badges of a
- * pair. That is meaningless, so both are hidden.
+ * Pairs of badges for the oldest and the youngest nara. A flair can contain both badges of a pair.
+ * That is contradictory, so both are then hidden.
  */
 const opposites = [
   ["🧓", "🐤"],

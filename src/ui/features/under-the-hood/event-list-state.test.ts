@@ -175,7 +175,7 @@ test("restores a value from the history entry, and preserves the entry's other s
   expect(restored()).toBe("umbrella");
 });
 
-const viewport = { topPx: 0, heightPx: 500, rowPx: 100, total: 20_000, focused: -1 };
+const viewport = { topPx: 0, heightPx: 500, rowPx: 100, total: 20_000 };
 const ends = (rows: readonly number[]) => [rows[0], rows.at(-1), rows.length];
 
 test("at the top, renders the visible rows and a few below them", () => {

@@ -25,7 +25,7 @@ export const createEventSearch = (fetchPage: FetchPage, filter: EventListFilter)
   const [error, setError] = createSignal<string>();
   let cursor = "";
   let isComplete = false;
-  let lastWanted = -1;
+  let lastWanted = 0;
   let isLoading = false;
 
   const loadPage = async (): Promise<boolean> => {
@@ -119,10 +119,9 @@ export interface Viewport {
   readonly rowPx: number;
   readonly total: number;
   /**
-   * The index of the focused row, which stays rendered even when scrolled out of view, or -1 if no
-   * row has the focus.
+   * The index of the focused row, if any. That row stays rendered even when scrolled out of view.
    */
-  readonly focused: number;
+  readonly focused?: number | undefined;
 }
 
 /**
@@ -145,7 +144,8 @@ export const visibleRows = (viewport: Viewport): readonly number[] => {
   const first = Math.min(Math.max(0, Math.floor(topPx / rowPx) - extraRows), total - 1);
   const last = Math.min(total - 1, Math.ceil((topPx + heightPx) / rowPx) + extraRows);
   const rows = Array.from({ length: last - first + 1 }, (_, offset) => first + offset);
-  if (focused >= 0 && focused < first) return [focused, ...rows];
+  if (focused === undefined) return rows;
+  if (focused < first) return [focused, ...rows];
   return focused > last && focused < total ? [...rows, focused] : rows;
 };
 

@@ -43,16 +43,15 @@ const rowsAhead = 250;
 
 /**
  * Lists all events in the ledger, newest first, with a search field and a filter by kind.
- *
- * @param props.name the name of a nara to search for initially, or "" to show all events.
+ * @param props.name the name of a nara to search for initially. Without it, all events are shown.
  */
-export const EventList = (props: { readonly name: string }) => {
+export const EventList = (props: { readonly name: string | undefined }) => {
   const { client, catalogue } = usePage();
   const { eventList: texts, common, kindNames, jokes } = catalogue;
   const { memory, neighbours } = client.view;
   const fetchPage = withJokeSearch(jokes, (query) => client.request("recallEvents", [query]));
   const [kinds, setKinds] = createHistorySignal<readonly string[]>(history, "memoryKinds", []);
-  const [text, setText] = createHistorySignal(history, "memoryText", props.name);
+  const [text, setText] = createHistorySignal(history, "memoryText", props.name ?? "");
   const [searchedAgain, searchAgain] = createSignal(undefined, { equals: false });
   let debounceTimer: number | undefined;
   onCleanup(() => clearTimeout(debounceTimer));
@@ -250,7 +249,7 @@ const VirtualList = (props: VirtualListProps) => {
   const [topPx, setTopPx] = createSignal(0);
   const [heightPx, setHeightPx] = createSignal(0);
   const [rowPx, setRowPx] = createSignal(0);
-  const [focused, setFocused] = createSignal(-1);
+  const [focused, setFocused] = createSignal<number>();
 
   onMount(() => {
     const measure = (): void => {
@@ -289,9 +288,9 @@ const VirtualList = (props: VirtualListProps) => {
     ),
   );
 
-  const rowOf = (target: EventTarget | null): number => {
+  const rowOf = (target: EventTarget | null): number | undefined => {
     const row = target instanceof Element ? target.closest<HTMLElement>("[data-row]") : null;
-    return row === null ? -1 : Number(row.dataset.row);
+    return row === null ? undefined : Number(row.dataset.row);
   };
 
   return (
@@ -302,7 +301,7 @@ const VirtualList = (props: VirtualListProps) => {
       ref={scroller}
       onScroll={() => setTopPx(scroller.scrollTop)}
       onFocusIn={({ target }) => setFocused(rowOf(target))}
-      onFocusOut={() => setFocused(-1)}
+      onFocusOut={() => setFocused(undefined)}
     >
       <div aria-hidden="true" ref={sampleRow} />
       <ul style={{ height: `${shown() * rowPx()}px` }}>

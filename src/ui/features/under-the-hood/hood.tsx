@@ -21,20 +21,20 @@ import { Dialog } from "../../components/layout.tsx";
 import { DropTable, Fact, Section } from "./components.tsx";
 import { recoveryText, webApiUrl } from "./descriptions.ts";
 import { EventList } from "./events.tsx";
-import { Memory } from "./memory.tsx";
+import { MemoryTab } from "./memory.tsx";
 import { NaraInspector, NeighbourMap, NeighbourTable } from "./naras.tsx";
 
 /**
- * The component of each tab. `name` is the name of the selected nara, or "" if there is none. The
- * name comes from the URL, so it can be any text.
+ * The component of each tab. `name` is the name of the selected nara, if any. The name comes from
+ * the URL, so it can be any text.
  */
-const tabs: Readonly<Record<HoodTab, Component<{ readonly name: string }>>> = {
+const tabs: Readonly<Record<HoodTab, Component<{ readonly name: string | undefined }>>> = {
   nara: NaraInspector,
   events: EventList,
   table: NeighbourTable,
   map: NeighbourMap,
   connection: () => <Connection />,
-  memory: Memory,
+  memory: MemoryTab,
 };
 
 /**
@@ -47,7 +47,7 @@ export const Hood = (props: { readonly tab: string }) => {
   const texts = useTexts("hood");
   const title = useTexts("titles").views.hood();
   const [search] = useSearchParams();
-  const name = (): string => String(search.name ?? "");
+  const name = (): string | undefined => (search.name ? String(search.name) : undefined);
   const tabNames = Object.keys(tabs) as HoodTab[];
   const tab = (): HoodTab => tabNames.find((tabName) => tabName === props.tab) ?? "nara";
   return (

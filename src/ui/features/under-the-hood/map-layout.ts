@@ -18,8 +18,8 @@ export const middle: MapPosition = { x: 50, y: 50 };
 export const circlesMs = [1, 10, 100] as const;
 
 /**
- * The radius for a round-trip time of 0. On a small server all naras are about this close, so the
- * circle must fit eight naras and their names.
+ * The radius for a round-trip time of 0. On a small server, all round-trip times are near 0, so
+ * this circle must be large enough for eight naras and their names.
  */
 const smallestRadius = 27;
 const largestRadius = 45;

@@ -19,7 +19,7 @@ import { createFeedback, Feedback } from "../../components/feedback.tsx";
 import { DropTable, Section, Table } from "./components.tsx";
 import { countImportRejections } from "./descriptions.ts";
 
-export const Memory = () => {
+export const MemoryTab = () => {
   const { client, catalogue } = usePage();
   const { memory: texts, common, kindNames, notebook } = catalogue;
   const { memory } = client.view;
@@ -77,12 +77,12 @@ export const Memory = () => {
           </Link>
         </div>
       </Section>
-      <MemoryFile />
+      <EventsFile />
     </>
   );
 };
 
-const MemoryFile = () => {
+const EventsFile = () => {
   const { client } = usePage();
   const texts = useTexts("memory").file;
   const [imported, setImported] = createSignal<CommandResults["importEvents"]>();

@@ -22,16 +22,14 @@ import { arrowsAlong, circlesMs, mapPositions, middle, radiusOf } from "./map-la
 
 /**
  * Shows everything that the user's nara knows about one nara.
- *
- * @param props.name the nara's name, or "" for the user's own nara. It need not be a neighbour,
- *   because events can mention other naras too.
+ * @param props.name any nara's name, not necessarily a neighbour's. Default: the user's own nara.
  */
-export const NaraInspector = (props: { readonly name: string }) => {
+export const NaraInspector = (props: { readonly name: string | undefined }) => {
   const { me, neighbours } = usePage().client.view;
   const { peopleFirst, nicknameOf } = usePage().names;
   const { replace } = useViews();
   const texts = useTexts("hood");
-  const name = (): string => props.name || me.name;
+  const name = (): string => props.name ?? me.name;
   const neighbour = () => neighbours.find((nara) => nara.name === name());
   const names = () => [
     ...new Set([me.name, ...peopleFirst(neighbours.map((nara) => nara.name).sort()), name()]),
@@ -133,21 +131,25 @@ const Details = (props: { readonly nara: MeView | NeighbourView }) => {
  */
 const Soul = () => {
   const texts = useTexts("hood");
-  const [soul, setSoul] = createSignal("");
+  const [soul, setSoul] = createSignal<string>();
   const feedback = createFeedback();
   const toggle = async (): Promise<void> => {
     const result = soul() ? undefined : await feedback.request("exportSoul", []);
-    setSoul(result?.ok ? result.value.soul : "");
+    setSoul(result?.ok ? result.value.soul : undefined);
   };
   return (
     <Fact name={texts.soul}>
       <LinkButton onClick={toggle}>{soul() ? texts.hide : texts.show}</LinkButton>{" "}
       <Show when={soul()}>
-        <code translate="no" class="soul">
-          {soul()}
-        </code>{" "}
-        <CopyButton text={soul()} />
-        <small>{texts.soulWarning}</small>
+        {(shown) => (
+          <>
+            <code translate="no" class="soul">
+              {shown()}
+            </code>{" "}
+            <CopyButton text={shown()} />
+            <small>{texts.soulWarning}</small>
+          </>
+        )}
       </Show>
       <Feedback feedback={feedback} />
     </Fact>
@@ -163,8 +165,8 @@ export const NaraLink = (props: { readonly name: string }) => (
 );
 
 /**
- * Lists all neighbours, sorted by name, with the naras that belong to humans first. This order is
- * stable, so rows do not move while the user reads.
+ * Lists all neighbours by name, with the naras of users first. This order is stable, so rows do not
+ * move while the user reads.
  */
 export const NeighbourTable = () => {
   const { client, now, names } = usePage();
