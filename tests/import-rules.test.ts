@@ -40,7 +40,7 @@ test("there are no import cycles between files", () => {
 
 test("a cycle through a dynamic import or a re-export is detected", () => {
   const files = new Map([
-    ["src/ui/app/views.tsx", `const Later = onDemand(() => import("./later.ts"));`],
+    ["src/ui/app/views.tsx", `const Later = createLazyComponent(() => import("./later.ts"));`],
     ["src/ui/app/later.ts", `export {\n  About,\n  Me,\n} from "./me.tsx";`],
     ["src/ui/app/me.tsx", `import type { Views } from "./views.tsx";`],
   ]);

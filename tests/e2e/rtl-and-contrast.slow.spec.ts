@@ -43,7 +43,7 @@ for (const [mode, media] of [
     await visitAfterBirth(page, server.url);
     await expect(page.locator(".latest")).toBeVisible();
     await page.getByRole("button", { name: /^Pat / }).click();
-    await expect(page.locator(".pat-answer span")).toHaveCSS("border-top-style", "solid");
+    await expect(page.locator(".pat-feedback span")).toHaveCSS("border-top-style", "solid");
     await openView(page, "/under-the-hood/nara");
     const chosen = page.getByRole("button", { name: "Nara", pressed: true });
     const other = page.getByRole("button", { name: "Events", pressed: false });

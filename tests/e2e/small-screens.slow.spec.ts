@@ -70,7 +70,7 @@ test("at 200 % text size, a phone shows the name, the navigation and unbroken ti
 
 test("the user's nara can be dragged", async ({ page }) => {
   await visitAfterBirth(page, server.url);
-  await expect(page.locator(".pat-answer")).toBeAttached();
+  await expect(page.locator(".pat-feedback")).toBeAttached();
   await page.locator(".pat").hover();
   await page.mouse.down();
   await page.mouse.move(20, 300);

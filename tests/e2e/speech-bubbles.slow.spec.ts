@@ -13,7 +13,7 @@ const watchBubbles = (page: Page) =>
   page.evaluateHandle(() => {
     const record = { said: new Set<string>(), overlaps: new Set<string>() };
     const check = (): void => {
-      const bubbles = [...document.querySelectorAll(".thing[data-kind=words], .pat-answer span")]
+      const bubbles = [...document.querySelectorAll(".thing[data-kind=words], .pat-feedback span")]
         .filter((bubble) =>
           bubble.checkVisibility({ visibilityProperty: true, opacityProperty: true }),
         )

@@ -9,7 +9,7 @@ import { decodeSyncEvent, mentionsOf } from "../../src/nara/events/sync-event.ts
 import { presenceService } from "../../src/nara/services/presence/presence.ts";
 import { createSimulatedCrypto } from "../../src/nara/testing/simulated-crypto.ts";
 import { createAppearanceCache, isPersonalityKnown } from "../../src/ui/base/appearance-cache.ts";
-import { createMemoryValues } from "../../src/ui/testing/memory-page-values.ts";
+import { createInMemoryPageStorage } from "../../src/ui/testing/in-memory-page-storage.ts";
 import { createNetwork, onlineStates } from "../support/network.ts";
 
 const secondsOf = ({ tsNs }: { readonly tsNs: bigint }): number => Number(tsNs) / 1e9;
@@ -76,7 +76,7 @@ test.for([
     const { clock, broker, join } = createNetwork({ crypto: createSimulatedCrypto() });
     const bob = join("bob");
     await clock.pass({ minutes: 1 });
-    const browser = createMemoryValues();
+    const browser = createInMemoryPageStorage();
     const listedOnNewPage = () => createAppearanceCache(browser)(bob.view().neighbours);
     const lastWills: string[] = [];
     const alice = join("alice", { setLastWill: (event) => void lastWills.push(event) });

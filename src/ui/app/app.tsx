@@ -22,7 +22,7 @@ import {
   usePage,
   useTexts,
 } from "../base/page-context.ts";
-import { createSessionValues } from "../base/page-values.ts";
+import { createSessionStorage } from "../base/page-storage.ts";
 import { createTakeOver } from "../base/page-visibility.ts";
 import { Boundary, Deferred } from "../components/boundary.tsx";
 import { AfterNaraChoice } from "../features/handover/handover-hooks.tsx";
@@ -51,7 +51,7 @@ export const App = (props: AppProps) => {
 };
 
 const Screen = () => {
-  const { client, lastAppearance, startQueue, values } = usePage();
+  const { client, lastAppearance, startQueue, pageStorage } = usePage();
   createEffect(() => {
     const isRunning = client.host().status === "running";
     const { name, aura } = isRunning ? client.view.me : (lastAppearance ?? {});
@@ -60,7 +60,7 @@ const Screen = () => {
     startQueue.add("first", () =>
       setThemeColour(document, applyAura(document.documentElement.style, { primary, secondary })),
     );
-    if (isRunning) writeLastAppearance(values, { name, aura: { primary, secondary } });
+    if (isRunning) writeLastAppearance(pageStorage, { name, aura: { primary, secondary } });
   });
   const startingScreen = (
     <StartingScreen
@@ -117,7 +117,7 @@ interface StartingScreenProps {
 const StartingScreen = (props: StartingScreenProps) => {
   const texts = useTexts("firstScreen");
   return (
-    <main class="waking">
+    <main class="splash">
       <h1>{props.name ?? texts.starting}</h1>
       <p role="status">{props.error ?? (props.name && texts.isStarting)}</p>
     </main>
@@ -157,7 +157,7 @@ function setUpUpdates(page: PageContext): void {
 function preserveDrafts({ client, ...page }: PageContext): void {
   const [note, setNote] = page.noteDraft;
   const [postcard, setPostcard] = page.postcardDraft;
-  const session = createSessionValues();
+  const session = createSessionStorage();
   const keyOf = (name: string): string => `draft:${client.view.me.id}:${name}`;
   const save = (name: string, text: string): boolean => session.write(keyOf(name), text);
   const read = (name: string): string | undefined => session.read(keyOf(name));
@@ -187,12 +187,12 @@ const retainedValues = ["language", "guest-kept"];
  * Clears the page's state and reloads after the user has signed out. Runs in every tab. The host
  * has already cleared its database.
  */
-function clearOnSignOut({ client, values, noteDraft: [, setNoteDraft] }: PageContext): void {
+function clearOnSignOut({ client, pageStorage, noteDraft: [, setNoteDraft] }: PageContext): void {
   createEffect(() => {
     const host = client.host();
     if (host.status !== "signed-out") return;
     setNoteDraft(undefined);
-    values.clearExcept(retainedValues);
+    pageStorage.clearExcept(retainedValues);
     // Pass `isErased` in `history.state`, which survives the reload without leaving anything in
     // storage.
     history.replaceState({ sheets: 0, isErased: host.isErased }, "", linkTo(addressOf("signIn")));

@@ -12,7 +12,7 @@ import { readLastAppearance } from "../base/appearance-cache.ts";
 import { createInstaller, isInAppBrowser, isIosApp } from "../base/installer.ts";
 import { isSignInAddress } from "../base/navigation.tsx";
 import { preferredLanguage, translateDocument } from "../base/page-context.ts";
-import { createPageValues } from "../base/page-values.ts";
+import { createPageStorage } from "../base/page-storage.ts";
 import { leaveRetiredOrigin, startHandoverPage } from "../features/handover/handover-hooks.tsx";
 import { App } from "./app.tsx";
 
@@ -35,7 +35,7 @@ void translateDocument(window, preferredLanguage(window)).then(async (catalogue)
   const { language } = catalogue;
   if (location.pathname === handoverPath) return startHandoverPage(root, language);
   const hasNaraElsewhere = isSignInAddress() || isIosApp(window);
-  const hasNara = readLastAppearance(createPageValues(window)) !== undefined;
+  const hasNara = readLastAppearance(createPageStorage(window)) !== undefined;
   if (await leaveRetiredOrigin(!hasNara || isSignInAddress())) return;
   if (!hasNara && !isIosApp(window) && isInAppBrowser(navigator.userAgent)) {
     // If the module fails to load, skip the suggestion and create the nara in the in-app browser.

@@ -57,7 +57,7 @@ export function retryFailedAssets(textsIn: Readonly<Record<Language, Catalogue["
     const button = document.createElement("button");
     button.textContent = texts.reload;
     button.onclick = () => location.reload();
-    document.querySelector(".waking")?.append(notice, button);
+    document.querySelector(".splash")?.append(notice, button);
     // If this page load was already a reload, wait longer, to avoid a tight reload loop.
     const [navigation] = performance.getEntriesByType(
       "navigation",

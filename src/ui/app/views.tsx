@@ -33,7 +33,7 @@ import { followNotifications } from "../base/notifications.ts";
 import { usePage, useTexts } from "../base/page-context.ts";
 import { watchHiddenTime, waveOnReturn } from "../base/page-visibility.ts";
 import { dayOf } from "../base/time.ts";
-import { Boundary, Deferred, onDemand } from "../components/boundary.tsx";
+import { Boundary, createLazyComponent, Deferred } from "../components/boundary.tsx";
 import { Dialog } from "../components/layout.tsx";
 import { reportVisits } from "../features/dreams/load-dreams.tsx";
 import { AuraSheet, Home } from "../features/home/home.tsx";
@@ -42,7 +42,7 @@ import { showOnAppIcon, UnreadCount } from "../features/post/letters/unread-lett
 import { recordMeetings } from "../features/residents/residents.tsx";
 import { StorageNotice } from "../features/settings/storage-notice.tsx";
 
-export const WithLazyViews = onDemand(() => import("./lazy-views.tsx"));
+export const WithLazyViews = createLazyComponent(() => import("./lazy-views.tsx"));
 
 /**
  * Delay after the first paint before the lazy views are prefetched, so that they later open

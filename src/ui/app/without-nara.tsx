@@ -62,11 +62,12 @@ const NoNara = (props: Pick<Extract<HostState, { status: "no-nara" }>, "reason">
 
 /** Shown while the nara is running on another device. Offers to take it over. */
 const OnOtherDevice = (props: { readonly name: string; readonly isSyncOff: boolean }) => {
+  const { shownName } = usePage().names;
   const { otherDevice: texts, signOut } = useTexts("devices");
   const feedback = createFeedback();
   return (
     <CardScreen title={texts.title} footer={<UnsavedText />}>
-      <p>{texts.explanation(usePage().names.shownName(props.name))}</p>
+      <p>{texts.explanation(shownName(props.name))}</p>
       <Show when={props.isSyncOff}>
         <p class="notice">{texts.syncOff}</p>
       </Show>
@@ -122,7 +123,7 @@ const Erased = (props: { readonly name: string }) => {
 const Elsewhere = (props: { readonly name: string }) => {
   const texts = useTexts("devices");
   return (
-    <main class="waking">
+    <main class="splash">
       <h1>{texts.otherTab.title(shortName(props.name))}</h1>
       <p>{texts.otherTab.explanation}</p>
     </main>

@@ -92,6 +92,7 @@ export type ActivitySources = Pick<
 /**
  * Returns all activities, oldest first, without duplicates. Of a blocked nara's activities, only
  * mail is included.
+ *
  * @param earlier timeline entries that were stored during the user's previous visit
  */
 export function listActivities(

@@ -1,6 +1,9 @@
 import { expect, test } from "vitest";
 import type { NeighbourView } from "../../nara/view/view.ts";
-import { createDeniedValues, createMemoryValues } from "../testing/memory-page-values.ts";
+import {
+  createDeniedPageStorage,
+  createInMemoryPageStorage,
+} from "../testing/in-memory-page-storage.ts";
 import { sampleView } from "../testing/sample-view.ts";
 import {
   createAppearanceCache,
@@ -18,13 +21,13 @@ const beforeNewspaper = (neighbour: NeighbourView): NeighbourView => ({
 });
 
 test("on the next visit, a neighbour has its cached appearance before its newspaper arrives", () => {
-  const browser = createMemoryValues();
+  const browser = createInMemoryPageStorage();
   createAppearanceCache(browser)([fox]);
   expect(createAppearanceCache(browser)([beforeNewspaper(fox)])).toEqual([fox]);
 });
 
 test("an offline nara of another user keeps its latest nickname and its browser badge", () => {
-  const browser = createMemoryValues();
+  const browser = createInMemoryPageStorage();
   const remember = createAppearanceCache(browser);
   for (const nickname of ["Benny", "Ben"]) remember([{ ...fox, nickname, flair: "💎🪟" }]);
   const asleep = { ...beforeNewspaper(fox), flair: "" };
@@ -35,7 +38,7 @@ test("an offline nara of another user keeps its latest nickname and its browser 
 });
 
 test("a nara that this browser has never seen online is listed only if its appearance is known", () => {
-  const withCachedAppearance = createAppearanceCache(createMemoryValues());
+  const withCachedAppearance = createAppearanceCache(createInMemoryPageStorage());
   withCachedAppearance([fox]);
   const absent = (name: string): NeighbourView => ({ ...fox, name, online: "OFFLINE" });
   const shown = withCachedAppearance([
@@ -48,7 +51,7 @@ test("a nara that this browser has never seen online is listed only if its appea
 });
 
 test("a neighbour that leaves before its first newspaper stays listed, also in another tab or after being forgotten", () => {
-  const browser = createMemoryValues();
+  const browser = createInMemoryPageStorage();
   const withCachedAppearance = createAppearanceCache(browser);
   withCachedAppearance([beforeNewspaper(fox)]);
   const offline = beforeNewspaper({ ...fox, online: "OFFLINE" });
@@ -59,14 +62,14 @@ test("a neighbour that leaves before its first newspaper stays listed, also in a
 });
 
 test("a nara with the same name and a different key does not get the cached appearance", () => {
-  const withCachedAppearance = createAppearanceCache(createMemoryValues());
+  const withCachedAppearance = createAppearanceCache(createInMemoryPageStorage());
   withCachedAppearance([fox]);
   const other = beforeNewspaper({ ...fox, publicKey: "other" });
   expect(withCachedAppearance([other])).toEqual([other]);
 });
 
 test("the oldest entries are evicted when the cache is full", () => {
-  const withCachedAppearance = createAppearanceCache(createMemoryValues());
+  const withCachedAppearance = createAppearanceCache(createInMemoryPageStorage());
   withCachedAppearance([fox]);
   withCachedAppearance(
     Array.from({ length: maxCachedAppearances }, (_, at) => ({ ...fox, name: `n${at}` })),
@@ -75,7 +78,7 @@ test("the oldest entries are evicted when the cache is full", () => {
 });
 
 test("if storage is denied, neighbours are returned unchanged", () => {
-  const withCachedAppearance = createAppearanceCache(createDeniedValues());
+  const withCachedAppearance = createAppearanceCache(createDeniedPageStorage());
   expect(withCachedAppearance([fox])).toEqual([fox]);
 });
 
@@ -96,14 +99,14 @@ test("a cache entry overrides only the appearance", () => {
 });
 
 function browserWith(appearanceOfFox: unknown) {
-  const browser = createMemoryValues();
+  const browser = createInMemoryPageStorage();
   const stored = [[`${fox.publicKey} ${fox.name}`, JSON.stringify(appearanceOfFox)]];
   browser.write("known-looks", JSON.stringify(stored));
   return browser;
 }
 
 test("a resident keeps its character until the relay has listed the bootstrap peers", () => {
-  const browser = createMemoryValues();
+  const browser = createInMemoryPageStorage();
   createAppearanceCache(browser)([{ ...fox, character: "pim", nickname: "Pim" }]);
   const unconfirmed = { ...fox, character: undefined, nickname: "" };
   const [known, impostor] = createAppearanceCache(browser)([
@@ -115,7 +118,7 @@ test("a resident keeps its character until the relay has listed the bootstrap pe
   expect(rememberedNaras(browser)).toMatchObject([{ name: fox.name, character: "pim" }]);
 });
 
-const pageThatStores = (text: string) => ({ ...createMemoryValues(), read: () => text });
+const pageThatStores = (text: string) => ({ ...createInMemoryPageStorage(), read: () => text });
 
 test("the stored appearance of the user's nara is read, and ignored if it is corrupt", () => {
   const appearance = { name: "alice", aura: { primary: "#112233", secondary: "#445566" } };

@@ -15,7 +15,7 @@ import * as v from "valibot";
 import { characters } from "../../nara/identity/appearance.ts";
 import type { Aura, NaraAppearance, NeighbourView } from "../../nara/view/view.ts";
 import { browserBadge } from "./names.ts";
-import { type PageValues, parseJson } from "./page-values.ts";
+import { type PageStorage, parseJson } from "./page-storage.ts";
 
 /**
  * Caches the online neighbours, and returns the list with missing appearances filled in. Offline
@@ -44,22 +44,22 @@ export const isPersonalityKnown = ({ personality }: Pick<NaraAppearance, "person
 export type RememberedNara = CachedAppearance & { readonly name: string };
 
 /** Returns the cached naras that belong to a user or have a character. */
-export const rememberedNaras = (values: PageValues): readonly RememberedNara[] =>
-  [...parseAppearanceCache(readStored(values))]
+export const rememberedNaras = (pageStorage: PageStorage): readonly RememberedNara[] =>
+  [...parseAppearanceCache(readStored(pageStorage))]
     .map(([key, appearance]): RememberedNara => ({ ...JSON.parse(appearance), name: nameIn(key) }))
     .filter(isPersonalityKnown)
     .filter(({ flair, character }) => flair === browserBadge || character !== undefined);
 
-const readStored = (values: PageValues): string | undefined => values.read(storageKey);
+const readStored = (pageStorage: PageStorage): string | undefined => pageStorage.read(storageKey);
 
-export const createAppearanceCache = (values: PageValues): WithCachedAppearance => {
+export const createAppearanceCache = (pageStorage: PageStorage): WithCachedAppearance => {
   let stored: string | undefined;
   let known = new Map<string, string>();
 
   /** Merges the entries that other tabs have stored. */
   const mergeStored = (): void => {
-    if (stored === readStored(values)) return;
-    stored = readStored(values);
+    if (stored === readStored(pageStorage)) return;
+    stored = readStored(pageStorage);
     known = new Map([...known, ...parseAppearanceCache(stored)].slice(-maxCachedAppearances));
   };
 
@@ -76,7 +76,7 @@ export const createAppearanceCache = (values: PageValues): WithCachedAppearance 
       .filter(([key, appearance]) => known.get(key) !== appearance);
     if (added.length === 0) return;
     known = new Map([...known, ...added].slice(-maxCachedAppearances));
-    values.write(storageKey, JSON.stringify([...known]));
+    pageStorage.write(storageKey, JSON.stringify([...known]));
   };
 
   const withCharacter = (nara: NeighbourView): NeighbourView => {
@@ -163,11 +163,11 @@ const lastAppearanceSchema = v.object({
  * Returns the stored name and aura. Returns undefined on the first visit, if the entry is corrupt,
  * or if storage is denied.
  */
-export const readLastAppearance = (values: PageValues): LastAppearance | undefined => {
-  const stored = v.safeParse(lastAppearanceSchema, parseJson(values.read(lastAppearanceKey)));
+export const readLastAppearance = (pageStorage: PageStorage): LastAppearance | undefined => {
+  const stored = v.safeParse(lastAppearanceSchema, parseJson(pageStorage.read(lastAppearanceKey)));
   return stored.success ? stored.output : undefined;
 };
 
-export const writeLastAppearance = (values: PageValues, appearance: LastAppearance): void => {
-  values.write(lastAppearanceKey, JSON.stringify(appearance));
+export const writeLastAppearance = (pageStorage: PageStorage, appearance: LastAppearance): void => {
+  pageStorage.write(lastAppearanceKey, JSON.stringify(appearance));
 };

@@ -2,6 +2,7 @@
  * Protects Solid's rendering against DOM changes by third parties. Browser translation replaces,
  * merges and reorders nodes, and extensions add and wrap nodes. Solid would then update detached
  * nodes, or throw.
+ *
  * Compiled JSX imports this module instead of `solid-js/web` (`moduleName` in vite.config.ts). The
  * module records the children that Solid gave each element, and restores them just before Solid
  * updates that element. The browser then translates the updated element again. Other elements stay

@@ -52,6 +52,7 @@ const minRetryDelayMs = 5000;
 /**
  * Subscribes to the server-sent events about one nara (src/server/web/embed-routes.ts), and
  * reconnects after errors. Returns a function that unsubscribes.
+ *
  * @param onState called with the nara's state and the server's time. The state is null if no
  *   resident of the server has met the nara
  * @param onLost called when reconnecting has failed

@@ -3,7 +3,7 @@ import { client as clientTexts } from "../../locales/en/common.ts";
 import type { NeighbourView } from "../../nara/view/view.ts";
 import { buildId, type ToHost, type ToPage } from "../../worker/protocol.ts";
 import { runningState } from "../testing/fake-host.ts";
-import { createMemoryValues } from "../testing/memory-page-values.ts";
+import { createInMemoryPageStorage } from "../testing/in-memory-page-storage.ts";
 import { sampleNeighbour, sampleSettings, sampleView } from "../testing/sample-view.ts";
 import { createAppearanceCache } from "./appearance-cache.ts";
 import { applyMessage, createNaraClient, emptyReplica, type HostReplica } from "./nara-client.ts";
@@ -58,7 +58,11 @@ test("a page sends one hello, and exposes the state that the host sends", () => 
 
 test("a stranger without a known appearance is listed once it has been seen online", () => {
   const host = createQuietHost();
-  const client = createNaraClient(host, clientTexts, createAppearanceCache(createMemoryValues()));
+  const client = createNaraClient(
+    host,
+    clientTexts,
+    createAppearanceCache(createInMemoryPageStorage()),
+  );
   host.say(alive("a"));
   const personality = { agreeableness: 0, sociability: 0, chill: 0 };
   const stranger = { ...sampleNeighbour(8, now), personality };

@@ -1,6 +1,8 @@
 /**
  * Prepares the list of neighbours for display.
+ *
  * Invariants:
+ *
  * - Friends are always listed, even if the user's nara has forgotten them or they live in another
  *   village.
  * - The nicknames of blocked naras are hidden. If the server sets `hidesStrangers`, so are the

@@ -20,7 +20,7 @@ import { createCreatures, createLandscapeMotion } from "./creatures.ts";
 import { createInstaller } from "./installer.ts";
 import { createNames } from "./names.ts";
 import { createNaraClient, type NaraConnection } from "./nara-client.ts";
-import { createPageValues, type PageValues } from "./page-values.ts";
+import { createPageStorage, type PageStorage } from "./page-storage.ts";
 import type { Absence } from "./page-visibility.ts";
 import { listen } from "./scoped.ts";
 import { createRecentLines, loadResidentLines } from "./spoken-lines.ts";
@@ -73,15 +73,15 @@ export const createPageContext = (
   catalogue: Catalogue,
   installer = createInstaller(window),
 ) => {
-  const values = createPageValues(window);
-  const lastAppearance = readLastAppearance(values);
-  const flags = createPageFlags(values);
+  const pageStorage = createPageStorage(window);
+  const lastAppearance = readLastAppearance(pageStorage);
+  const flags = createPageFlags(pageStorage);
   createEffect(() =>
     document.documentElement.toggleAttribute("data-without-eyes", flags.has("without-eyes")),
   );
   const deviceNow = createClock(window);
-  const remembered = rememberedNaras(values);
-  const client = createNaraClient(host, catalogue.client, createAppearanceCache(values));
+  const remembered = rememberedNaras(pageStorage);
+  const client = createNaraClient(host, catalogue.client, createAppearanceCache(pageStorage));
   const names = createNames(client, remembered);
   const { jokes, identifyPostcard } = loadResidentLines(
     client,
@@ -110,7 +110,7 @@ export const createPageContext = (
     reducedMotion: window.matchMedia("(prefers-reduced-motion: reduce)").matches,
     /** Boolean flags that persist between visits. */
     flags,
-    values,
+    pageStorage,
     installer,
     /**
      * The most recent long interval during which the page was hidden. Undefined if there was none.
@@ -149,17 +149,17 @@ const createClock = (page: Window): Accessor<number> => {
 };
 
 /** Creates reactive boolean flags that are persisted in local storage. */
-function createPageFlags(values: PageValues) {
+function createPageFlags(pageStorage: PageStorage) {
   const [changed, setChanged] = createStore<Partial<Record<PageFlag, boolean>>>({});
   return {
-    has: (flag: PageFlag) => changed[flag] ?? values.read(flag) !== undefined,
+    has: (flag: PageFlag) => changed[flag] ?? pageStorage.read(flag) !== undefined,
     /**
      * Sets a flag. Returns false if it could not be persisted, in which case it lasts until the
      * page closes.
      */
     set(flag: PageFlag, yes: boolean): boolean {
       setChanged(flag, yes);
-      return values.write(flag, yes ? "yes" : undefined);
+      return pageStorage.write(flag, yes ? "yes" : undefined);
     },
   };
 }
@@ -173,7 +173,7 @@ const languageKey = "language";
  */
 export const preferredLanguage = (page: Window): Language =>
   firstLanguageIn(languages, [
-    createPageValues(page).read(languageKey) ?? "",
+    createPageStorage(page).read(languageKey) ?? "",
     ...page.navigator.languages,
   ]);
 
@@ -189,5 +189,5 @@ export async function translateDocument(page: Window, language: Language): Promi
 }
 
 /** Stores the language for subsequent page loads. Returns false if storage is denied or full. */
-export const storeLanguage = (values: PageValues, language: Language): boolean =>
-  values.write(languageKey, language);
+export const storeLanguage = (pageStorage: PageStorage, language: Language): boolean =>
+  pageStorage.write(languageKey, language);

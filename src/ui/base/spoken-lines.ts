@@ -1,6 +1,7 @@
 /**
  * Localises what naras say: jokes, and the postcards of residents. Also tracks recently used lines,
  * to avoid repeats.
+ *
  * A tease carries only a key, which the page resolves to a joke in the page's language. The key is
  * either the topic of a resident's joke, or the number of a generic joke such as `joke-17`.
  * Residents with a character (a named persona) have their own lines, which are loaded lazily once
@@ -33,6 +34,7 @@ const loaders: Readonly<Record<Language, () => Promise<Lines>>> = {
 /**
  * Loads the residents' lines when they are first needed, and from then on translates the residents'
  * postcards in `client.view`.
+ *
  * @param knowsCharacters whether the user met a character on an earlier visit. The lines are then
  *   loaded immediately, because the diary shows earlier jokes even while offline
  */

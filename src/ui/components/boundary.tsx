@@ -114,7 +114,7 @@ export const Deferred = (props: DeferredProps) => {
 /** After this time, a chunk that is still loading is reported as failed. The download continues. */
 const timeoutMs = 8000;
 
-interface OnDemandProps<Views> {
+interface LazyComponentProps<Views> {
   /** Wraps the error notice, as for a {@link Boundary}. */
   readonly wrapper?: ParentComponent | undefined;
   readonly children: (views: Views) => JSX.Element;
@@ -127,10 +127,10 @@ interface OnDemandProps<Views> {
  *
  * @param importViews calls `import()`. No other module may import the same file statically.
  * @example
- *     const WithChess = onDemand(() => import("./chess-views.tsx"));
+ *     const WithChess = createLazyComponent(() => import("./chess-views.tsx"));
  *     <WithChess>{({ Board }) => <Board />}</WithChess>
  */
-export function onDemand<Views extends object>(
+export function createLazyComponent<Views extends object>(
   importViews: (language: Language) => Promise<Views>,
 ) {
   // The cache is not keyed by language, because the language never changes during the lifetime of a
@@ -140,7 +140,7 @@ export function onDemand<Views extends object>(
     cached ??= await importViews(language);
     return cached;
   };
-  const Loader = (props: OnDemandProps<Views>) => {
+  const Loader = (props: LazyComponentProps<Views>) => {
     const { language } = usePage().catalogue;
     const [views] = createResource(() => cached ?? loadOrReport(() => load(language)));
     return (
@@ -149,7 +149,7 @@ export function onDemand<Views extends object>(
       </Show>
     );
   };
-  const WithViews = (props: OnDemandProps<Views>) => (
+  const WithViews = (props: LazyComponentProps<Views>) => (
     <Boundary wrapper={props.wrapper}>
       <Loader>{props.children}</Loader>
     </Boundary>

@@ -1,5 +1,6 @@
 /**
  * Protects important buttons against double-clickjacking.
+ *
  * A malicious website can open this page in a window, cover the window, and remove the cover
  * between the two clicks of a double-click. A guarded button therefore ignores clicks for a moment
  * after the window gains the focus. Each ignored click restarts the delay, because the website

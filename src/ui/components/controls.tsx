@@ -119,7 +119,7 @@ export const TextField = (props: TextFieldProps) => {
         />
         {props.children}
       </div>
-      <p id={`${id}-help`} class="help" classList={{ trouble: !!props.error }} aria-live="polite">
+      <p id={`${id}-help`} class="help" classList={{ error: !!props.error }} aria-live="polite">
         {props.error ?? props.hint}
       </p>
     </div>

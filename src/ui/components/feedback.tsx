@@ -88,7 +88,7 @@ export const Feedback = (props: {
     if (props.feedback.text() !== "") line.scrollIntoView({ block: "nearest" });
   });
   return (
-    <p class="answer" classList={{ trouble: props.feedback.hasFailed() }} role="status" ref={line}>
+    <p class="feedback" classList={{ error: props.feedback.hasFailed() }} role="status" ref={line}>
       <Show when={props.about && props.feedback.text()} fallback={props.feedback.text()}>
         <NamesIn text={props.feedback.text()} among={[props.about]} />
       </Show>

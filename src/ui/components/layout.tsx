@@ -145,9 +145,9 @@ export const Page = (props: PageProps) => (
 export const CardScreen = (
   props: ParentProps<{ readonly title: string; readonly footer?: JSX.Element }>,
 ) => (
-  <main class="waking">
+  <main class="splash">
     <h1>{props.title}</h1>
-    <div class="leaf">{props.children}</div>
+    <div class="splash-card">{props.children}</div>
     {props.footer}
   </main>
 );

@@ -8,7 +8,7 @@ import type { Language } from "../../../locales/languages.ts";
 import { usePage } from "../../base/page-context.ts";
 import { createPageVisibility } from "../../base/page-visibility.ts";
 import { dayOf } from "../../base/time.ts";
-import { onDemand } from "../../components/boundary.tsx";
+import { createLazyComponent } from "../../components/boundary.tsx";
 import type { DreamTexts } from "./dream-views.tsx";
 
 const textLoaders: Readonly<Record<Language, () => Promise<DreamTexts>>> = {
@@ -16,7 +16,7 @@ const textLoaders: Readonly<Record<Language, () => Promise<DreamTexts>>> = {
   es: () => import("../../../locales/es/dreams.ts"),
 };
 
-export const WithDreamViews = onDemand(async (language) => {
+export const WithDreamViews = createLazyComponent(async (language) => {
   const [views, texts] = await Promise.all([import("./dream-views.tsx"), textLoaders[language]()]);
   return views.createDreamViews(texts);
 });

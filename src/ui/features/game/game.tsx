@@ -120,7 +120,7 @@ const WithFriend = (props: { readonly friend: FriendView }) => {
         hidden={state() === "my turn" ? "✉️" : "?"}
         result={result()}
       />
-      <p class="answer" role="status">
+      <p class="feedback" role="status">
         <NamesIn text={feedback.text() || stateText()} among={[name()]} />
       </p>
       <Hands isWaiting={feedback.busy() || state() === "their turn"} onChoose={play}>

@@ -14,8 +14,8 @@ import {
 } from "../../../shared/server-contract.ts";
 import { fetchText, hasServer } from "../../../worker/base/own-server.ts";
 import { usePage } from "../../base/page-context.ts";
-import { createSessionValues } from "../../base/page-values.ts";
-import { onDemand } from "../../components/boundary.tsx";
+import { createSessionStorage } from "../../base/page-storage.ts";
+import { createLazyComponent } from "../../components/boundary.tsx";
 import {
   handoverConflictKey,
   handoverNoticeKey,
@@ -26,13 +26,14 @@ import {
 /**
  * Redirects to the handover page if this origin has been retired. Checks now, and again whenever
  * the page becomes visible, because apps and tabs are often resumed without a reload.
+ *
  * @param mustWait whether to await the server's response. Set it if starting the app would create a
  *   nara or redeem a one-time sign-in code. The server is queried at startup only if a service
  *   worker controls the page
  * @returns true if the page is redirecting
  */
 export async function leaveRetiredOrigin(mustWait: boolean): Promise<boolean> {
-  if (!hasServer || createSessionValues().read(handoverPostponedKey) !== undefined) return false;
+  if (!hasServer || createSessionStorage().read(handoverPostponedKey) !== undefined) return false;
   const leave = (change: DomainChange | undefined, path: string): boolean => {
     if (!change?.retired.includes(location.origin)) return false;
     location.replace(handoverUrl(location.origin, { path }));
@@ -52,7 +53,7 @@ export async function leaveRetiredOrigin(mustWait: boolean): Promise<boolean> {
 }
 
 const loadHandover = () => import("./handover.tsx");
-const WithHandoverViews = onDemand(loadHandover);
+const WithHandoverViews = createLazyComponent(loadHandover);
 
 export async function startHandoverPage(root: HTMLElement, language: Language): Promise<void> {
   const loaded = await retryDownload(loadHandover, new AbortController().signal);
@@ -87,7 +88,7 @@ export const MovedNoticeSlot = () => {
 
 /** Returns a signal with a value from local storage, and a function that deletes the value. */
 function usePendingValue(name: string) {
-  const { values } = usePage();
-  const [value, setValue] = createSignal(values.read(name));
-  return [value, () => void values.write(name, setValue(undefined))] as const;
+  const { pageStorage } = usePage();
+  const [value, setValue] = createSignal(pageStorage.read(name));
+  return [value, () => void pageStorage.write(name, setValue(undefined))] as const;
 }

@@ -17,7 +17,11 @@ import { isIosApp } from "../../base/installer.ts";
 import { LinkButton } from "../../base/navigation.tsx";
 import { unsubscribeBrowser } from "../../base/notifications.ts";
 import { type PageFlag, usePage } from "../../base/page-context.ts";
-import { createPageValues, createSessionValues, type PageValues } from "../../base/page-values.ts";
+import {
+  createPageStorage,
+  createSessionStorage,
+  type PageStorage,
+} from "../../base/page-storage.ts";
 import { Creature } from "../../components/creature.tsx";
 import { createFeedback, Feedback } from "../../components/feedback.tsx";
 import { CardScreen } from "../../components/layout.tsx";
@@ -47,7 +51,7 @@ export async function runHandoverPage(root: HTMLElement, language: Language): Pr
   const change = readDomainChange();
   const { path, from, failed } = parseHandoverFragment(location.hash);
   if (change === undefined) return location.replace(location.origin + path);
-  const [values, session] = [createPageValues(window), createSessionValues()];
+  const [pageStorage, session] = [createPageStorage(window), createSessionStorage()];
   const { host } = new URL(change.current);
   const isRetired = change.retired.includes(location.origin);
   let dispose: (() => void) | undefined;
@@ -95,10 +99,10 @@ export async function runHandoverPage(root: HTMLElement, language: Language): Pr
     origin: location.origin,
     fragment: location.hash,
     secret: session.read(handoverSecretKey),
-    pageValues: values.readAll(),
+    pageValues: pageStorage.readAll(),
   });
   if (step.ok) {
-    await applyEffect(step.value, values, session);
+    await applyEffect(step.value, pageStorage, session);
     return location.replace(step.value.url);
   }
   console.error(`handover: ${step.error}`);
@@ -113,21 +117,21 @@ export async function runHandoverPage(root: HTMLElement, language: Language): Pr
 
 async function applyEffect(
   step: HandoverStep,
-  values: PageValues,
-  session: PageValues,
+  pageStorage: PageStorage,
+  session: PageStorage,
 ): Promise<void> {
   if (step.effect === "store-secret") session.write(handoverSecretKey, step.secret);
   if (step.effect === "received") {
     session.write(handoverSecretKey, undefined);
     const skipsBirth = { "birth-shown": "yes" } satisfies Partial<Record<PageFlag, string>>;
     for (const [name, text] of Object.entries({ ...step.pageValues, ...skipsBirth })) {
-      if (!originFlags.includes(name)) values.write(name, values.read(name) ?? text);
+      if (!originFlags.includes(name)) pageStorage.write(name, pageStorage.read(name) ?? text);
     }
-    values.write(handoverConflictKey, step.conflictId);
-    values.write(handoverNoticeKey, "yes");
+    pageStorage.write(handoverConflictKey, step.conflictId);
+    pageStorage.write(handoverNoticeKey, "yes");
   }
   if (step.effect === "cleared") {
-    values.clearExcept(["language", "guest-kept"]);
+    pageStorage.clearExcept(["language", "guest-kept"]);
     await unsubscribeBrowser();
   }
 }

@@ -51,7 +51,7 @@ export const NeighbourActions = (props: NeighbourActionsProps) => {
     if (sent?.isStored) props.onReceived();
   };
   return (
-    <div class="deeds">
+    <div class="profile-actions">
       <Show when={props.isOnline}>
         <button type="button" class="primary" aria-disabled={feedback.busy()} onClick={wave}>
           <span>{texts.wave(names.shownName(props.name), hiddenWords)}</span>
@@ -114,7 +114,7 @@ export const FriendActions = (props: FriendActionsProps) => {
 
   return (
     <>
-      <div class="deeds with-friend">
+      <div class="profile-actions with-friend">
         <Link view="letters" subject={subjectOf(props.friend)} class="button primary">
           {texts.writeLetter}
           <Show when={props.friend.unreadLetters > 0}>
@@ -166,7 +166,7 @@ export const BlockAndRemove = (props: {
     </button>
   );
   return (
-    <div class="stack parting" ref={section}>
+    <div class="stack block-and-remove" ref={section}>
       <Show
         when={relationTo(client.view, nara().key) !== "deleted"}
         fallback={
@@ -249,7 +249,7 @@ export const StrangerActions = (props: StrangerActionsProps) => {
   };
 
   return (
-    <div class="deeds">
+    <div class="profile-actions">
       <Show when={!props.isHere && hasServer}>
         <button type="button" class="primary" aria-disabled={feedback.busy()} onClick={pat}>
           {texts.pat}

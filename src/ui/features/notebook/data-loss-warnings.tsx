@@ -47,7 +47,7 @@ export const UnsavedText = () => {
   return (
     <Show when={draft()?.text}>
       {(text) => (
-        <div class="leaf">
+        <div class="splash-card">
           <label for="unsaved-text">{texts.unsavedText}</label>
           <textarea translate="no" id="unsaved-text" readonly rows="4" dir="auto" value={text()} />
         </div>

@@ -33,9 +33,11 @@ export const excessBytes = (text: string, maxBytes: number): number =>
 /**
  * Merges the saved note into the draft. Returns the new draft, or undefined if there are no unsaved
  * changes.
+ *
  * A note can arrive from confidants or from another tab while the user is typing. Such a note is
  * prepended to the draft, because saving would otherwise overwrite text that the user has never
  * seen.
+ *
  * @param sentText the text that was last saved from this editor, if any
  */
 export function updatedDraft(

@@ -90,7 +90,7 @@ export const Notebook = () => {
           <p
             id="note-safety"
             class="help"
-            classList={{ trouble: !feedback.busy() && isNoteInDanger(client) }}
+            classList={{ error: !feedback.busy() && isNoteInDanger(client) }}
             aria-live="polite"
           >
             <Show when={excess() === 0} fallback={texts.tooLong(excess())}>

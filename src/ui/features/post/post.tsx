@@ -301,7 +301,7 @@ const InboxRow = (props: { readonly friend: FriendView }) => {
           <b translate="no">{friendName(props.friend)}</b>{" "}
           <Show
             when={note() === undefined && props.friend.lastLetter}
-            fallback={<i classList={{ trouble: note() === error() }}>{note()}</i>}
+            fallback={<i classList={{ error: note() === error() }}>{note()}</i>}
           >
             {(letter) => (
               <span class="preview">

@@ -354,7 +354,7 @@ export const PostcardForm = () => {
         <p
           id="postcard-help"
           class="help"
-          classList={{ trouble: validationError() !== undefined }}
+          classList={{ error: validationError() !== undefined }}
           aria-live="polite"
         >
           {validationError() ?? hint()}

@@ -8,7 +8,7 @@ import type { Language } from "../../../locales/languages.ts";
 import { shownOnline } from "../../base/connection-status.ts";
 import { usePage } from "../../base/page-context.ts";
 import { createPageVisibility } from "../../base/page-visibility.ts";
-import { onDemand } from "../../components/boundary.tsx";
+import { createLazyComponent } from "../../components/boundary.tsx";
 import type { StoryTexts } from "./present-views.tsx";
 
 const storyLoaders: Readonly<Record<Language, () => Promise<StoryTexts>>> = {
@@ -16,7 +16,7 @@ const storyLoaders: Readonly<Record<Language, () => Promise<StoryTexts>>> = {
   es: () => import("../../../locales/es/resident-stories.ts"),
 };
 
-export const WithPresentViews = onDemand(async (language) => {
+export const WithPresentViews = createLazyComponent(async (language) => {
   const [views, texts] = await Promise.all([
     import("./present-views.tsx"),
     storyLoaders[language](),

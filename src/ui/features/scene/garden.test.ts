@@ -1,6 +1,6 @@
 import { expect, test, vi } from "vitest";
 import { dayOf } from "../../base/time.ts";
-import { createMemoryValues } from "../../testing/memory-page-values.ts";
+import { createInMemoryPageStorage } from "../../testing/in-memory-page-storage.ts";
 import { gardenOf, recordGardenVisit } from "./garden.ts";
 
 test("the plant flowers every third step, and the garden shows the last three flowers", () => {
@@ -11,17 +11,17 @@ test("the plant flowers every third step, and the garden shows the last three fl
 });
 
 test("deletes the legacy plant of version 0.2 only after it has been migrated for the nara that owns it", async () => {
-  const values = createMemoryValues();
-  values.write("garden", '{"naraId":"fox","day":10,"steps":2}');
+  const pageStorage = createInMemoryPageStorage();
+  pageStorage.write("garden", '{"naraId":"fox","day":10,"steps":2}');
   const daysSentBy = async (naraId: string, ok: boolean) => {
     const request = vi.fn().mockResolvedValue({ ok });
-    await recordGardenVisit({ request }, values, naraId, 20);
+    await recordGardenVisit({ request }, pageStorage, naraId, 20);
     return request.mock.lastCall?.[1][0];
   };
   expect(await daysSentBy("owl", true)).toEqual([20]);
   await daysSentBy("fox", false);
   expect(await daysSentBy("fox", true)).toEqual([10, 9, 8, 20]);
-  expect(values.read("garden")).toBeUndefined();
+  expect(pageStorage.read("garden")).toBeUndefined();
 });
 
 test("a new day begins at local midnight", () => {

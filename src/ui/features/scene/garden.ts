@@ -6,7 +6,7 @@
 import * as v from "valibot";
 import { disc, outlined, shape } from "../../../shared/creature/accessories.ts";
 import type { NaraClient } from "../../base/nara-client.ts";
-import { type PageValues, parseJson } from "../../base/page-values.ts";
+import { type PageStorage, parseJson } from "../../base/page-storage.ts";
 
 export type PlantStage = "seed" | "sprout" | "leaves" | "flower";
 
@@ -38,18 +38,18 @@ const maxFlowers = 3;
  */
 export async function recordGardenVisit(
   { request }: Pick<NaraClient, "request">,
-  values: PageValues,
+  pageStorage: PageStorage,
   naraId: string,
   today: number,
 ): Promise<void> {
-  const legacy = parseJson(values.read(legacyKey));
+  const legacy = parseJson(pageStorage.read(legacyKey));
   const isMine = v.is(legacyGrowthSchema, legacy) && legacy.naraId === naraId;
   const earlier = isMine
     ? Array.from({ length: legacy.steps + 1 }, (_, ago) => legacy.day - ago)
     : [];
   // Errors are ignored here, because the page has a general notice for storage failures.
   const saved = await request("growPlant", [[...earlier, today]]);
-  if (saved.ok && isMine) values.write(legacyKey, undefined);
+  if (saved.ok && isMine) pageStorage.write(legacyKey, undefined);
 }
 
 export const gardenOf = (naraId: string, steps: number): Garden => {

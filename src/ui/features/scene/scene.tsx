@@ -218,12 +218,12 @@ interface HintProps {
  * the plant will do tomorrow. The third explains trends, and is shown only once.
  */
 const Hint = (props: HintProps) => {
-  const { client, flags, now, values } = usePage();
+  const { client, flags, now, pageStorage } = usePage();
   const texts = useTexts("scene");
   const day = createMemo(() => dayOf(now()));
   const isStored = (): boolean => client.storage() === "working";
   createEffect(() => {
-    if (isStored()) void recordGardenVisit(client, values, client.view.me.id, day());
+    if (isStored()) void recordGardenVisit(client, pageStorage, client.view.me.id, day());
   });
   const garden = createMemo(() => gardenOf(client.view.me.id, client.view.plant.steps));
   const [past, setPast] = createSignal<readonly string[]>([]);

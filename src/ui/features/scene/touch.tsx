@@ -149,7 +149,7 @@ export const Touch = (props: TouchProps) => {
   listen(button, "click", onClick);
 
   return (
-    <p class="pat-answer" role="status">
+    <p class="pat-feedback" role="status">
       <Show when={reaction()} keyed>
         {({ text }) => <span>{texts.withoutName(text)}</span>}
       </Show>

@@ -184,7 +184,7 @@ const Preferences = () => {
 
 /** The settings that are stored only in this browser, and are not synced. */
 const ThisDevice = () => {
-  const { flags, catalogue, values } = usePage();
+  const { flags, catalogue, pageStorage } = usePage();
   const texts = useTexts("settings");
   const feedback = createFeedback();
   const offered = (["without-eyes", "sound", "vibration"] as const).filter(
@@ -195,7 +195,7 @@ const ThisDevice = () => {
    * (docs/explanation/texts.md).
    */
   const chooseLanguage = (chosen: Language): void => {
-    if (storeLanguage(values, chosen)) location.reload();
+    if (storeLanguage(pageStorage, chosen)) location.reload();
     else feedback.show(texts.languageNotStored);
   };
   return (
@@ -287,7 +287,7 @@ const SyncSettings = () => {
         />
       </Show>
       <div class="stack">
-        <p class="help" classList={{ trouble: client.view.sync.state === "quota" }}>
+        <p class="help" classList={{ error: client.view.sync.state === "quota" }}>
           {status()}
         </p>
         <Show when={isConfirming()}>

@@ -20,7 +20,7 @@ export const StorageNotice = () => {
     return state === "working" || state === dismissed() ? undefined : state;
   };
   const storeAgain = async (): Promise<void> => {
-    page.values.storeAgain();
+    page.pageStorage.storeAgain();
     await feedback.request("storeAgain", []);
   };
   return (

@@ -116,5 +116,5 @@ export const EventRow = (props: ParentProps<{ readonly entry: TimelineEntry }>) 
 
 /** Shows the error of a failed query, if there is one. */
 export const QueryError = (props: { readonly error: string | undefined }) => (
-  <Show when={props.error}>{(message) => <p class="help trouble">{message()}</p>}</Show>
+  <Show when={props.error}>{(message) => <p class="help error">{message()}</p>}</Show>
 );

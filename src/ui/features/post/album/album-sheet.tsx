@@ -49,7 +49,7 @@ export const AlbumSheet = () => {
   return (
     <Dialog id="album" class="album" title={texts.title}>
       <Show when={error()}>
-        <p class="help trouble">{error()}</p>
+        <p class="help error">{error()}</p>
       </Show>
       <WithDreamViews>{(views) => <DreamsSection views={views} />}</WithDreamViews>
       <WithPresentViews>{(views) => <views.PresentSlots texts={views.texts} />}</WithPresentViews>
@@ -100,7 +100,7 @@ const ItemSlot = (props: { readonly item: AlbumItem }) => {
         </span>
       }
       thumbnail={
-        <span class="souvenir-thumbnail" classList={{ "postcard-thumbnail": isCard }}>
+        <span class="album-item-thumbnail" classList={{ "postcard-thumbnail": isCard }}>
           <Show when={!isCard}>
             <span aria-hidden="true">{props.item.marks.slice(0, 2).map(({ stamp }) => stamp)}</span>
           </Show>
@@ -131,7 +131,7 @@ const Card = (props: { readonly item: AlbumItem; readonly words: CardTexts }) =>
     await shareImage(canvas, `${nara.name}-${kind}.png`);
   };
   return (
-    <div class="souvenir">
+    <div class="album-item">
       <canvas ref={canvas} role="img" aria-label={texts.description(props.words.text, marks())} />
       <div class="buttons">
         <Show when={postcardOf(props.item)}>

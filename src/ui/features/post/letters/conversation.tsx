@@ -128,16 +128,16 @@ const counterThreshold = 100;
  * the letter.
  */
 const Composer = (props: ComposerProps) => {
-  const { client, values } = usePage();
+  const { client, pageStorage } = usePage();
   const texts = useTexts("letters");
   const { tooLong } = useTexts("postcards");
   const friendName = useFriendName();
   const { key } = props.friend;
   const draftName = `letter-draft:${client.view.me.id}:${key}`;
-  const [draft, setDraft] = createSignal(values.read(draftName) ?? "");
+  const [draft, setDraft] = createSignal(pageStorage.read(draftName) ?? "");
   const saveDraft = (text: string): void => {
     setDraft(text);
-    values.write(draftName, text || undefined);
+    pageStorage.write(draftName, text || undefined);
   };
   const letter = createMemo(() => cleanText(draft()));
   const excess = createMemo(() => excessCharacters(letter(), letterLimit));
@@ -158,7 +158,7 @@ const Composer = (props: ComposerProps) => {
 
   return (
     <form class="composer" onSubmit={send} novalidate>
-      <p id="letter-error" class="help trouble" aria-live="polite">
+      <p id="letter-error" class="help error" aria-live="polite">
         {excess() > 0 ? tooLong(excess()) : feedback.text()}
       </p>
       <Show when={excess() === 0 && remaining() < counterThreshold}>

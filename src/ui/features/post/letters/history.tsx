@@ -150,7 +150,7 @@ const Letter = (props: LetterProps) => {
         <FlagLink nara={props.friend} item={{ letter: props.letter.id }} />
       </Show>
       <Show when={props.showsStatus}>
-        <p class="quiet-line" classList={{ trouble: isDeliveryError(props.letter.state) }}>
+        <p class="quiet-line" classList={{ error: isDeliveryError(props.letter.state) }}>
           {status()}
         </p>
       </Show>

@@ -3,7 +3,7 @@
  * the browser denies access to storage.
  */
 
-export interface PageValues {
+export interface PageStorage {
   read(name: string): string | undefined;
   readAll(): Readonly<Record<string, string>>;
   /**
@@ -22,10 +22,10 @@ export interface PageValues {
 
 const prefix = "nara-tab:";
 
-export function createPageValues(page: {
+export function createPageStorage(page: {
   readonly localStorage: Pick<Storage, "getItem" | "setItem" | "removeItem">;
-}): PageValues {
-  const readAll: PageValues["readAll"] = () => {
+}): PageStorage {
+  const readAll: PageStorage["readAll"] = () => {
     try {
       const own = Object.entries(page.localStorage).filter(([key]) => key.startsWith(prefix));
       return Object.fromEntries(own.map(([key, text]) => [key.slice(prefix.length), String(text)]));
@@ -35,7 +35,7 @@ export function createPageValues(page: {
     }
   };
   const seen = new Map<string, string | undefined>(Object.entries(readAll()));
-  const write: PageValues["write"] = (name, text) => {
+  const write: PageStorage["write"] = (name, text) => {
     seen.set(name, text);
     try {
       if (text === undefined) page.localStorage.removeItem(prefix + name);
@@ -77,8 +77,8 @@ export function parseJson(text: string | undefined): unknown {
 /**
  * Creates a store that is backed by `sessionStorage`, so its values last only as long as the tab.
  */
-export const createSessionValues = () =>
-  createPageValues({
+export const createSessionStorage = () =>
+  createPageStorage({
     get localStorage() {
       return sessionStorage;
     },

@@ -1,12 +1,12 @@
 /**
- * Test doubles for `PageValues`: one that stores in memory, and one for a browser that denies
+ * Test doubles for `PageStorage`: one that stores in memory, and one for a browser that denies
  * access to storage.
  */
-import { createPageValues, type PageValues } from "../base/page-values.ts";
+import { createPageStorage, type PageStorage } from "../base/page-storage.ts";
 
-export function createMemoryValues(): PageValues {
+export function createInMemoryPageStorage(): PageStorage {
   const stored = new Map<string, string>();
-  return createPageValues({
+  return createPageStorage({
     localStorage: {
       getItem: (key) => stored.get(key) ?? null,
       setItem: (key, text) => void stored.set(key, text),
@@ -15,8 +15,8 @@ export function createMemoryValues(): PageValues {
   });
 }
 
-export const createDeniedValues = (): PageValues =>
-  createPageValues({
+export const createDeniedPageStorage = (): PageStorage =>
+  createPageStorage({
     get localStorage(): Storage {
       throw new Error("forbidden");
     },
