@@ -63,8 +63,8 @@ await run(
           transport: options.transport,
           preferences: options.preferences,
           memory,
-          // Only a soul imported with `--souls` can have an existing stash to recover. A soul that
-          // the server generated has none.
+          // A resident can have a stash with its confidants only if its soul was imported with
+          // `--souls`.
           mayHaveNote: typeof options.souls === "string" && !identity.isNewborn,
           ...(options.api !== undefined && { webApi: createNaraWebApi }),
         }),

@@ -274,9 +274,11 @@ async function startComponents(
   };
 }
 
-const describeOutages = (reasons: Readonly<Record<string, string>>): readonly string[] =>
+const describeOutages = (
+  reasons: Readonly<Record<string, string | undefined>>,
+): readonly string[] =>
   Object.entries(reasons).flatMap(([component, reason]) =>
-    reason === "" ? [] : `the ${component} is unavailable`,
+    reason === undefined ? [] : `the ${component} is unavailable`,
   );
 
 class StartupError extends Error {}

@@ -206,7 +206,7 @@ test.for([
     const restarted = await open(url);
     expect(await restarted.leases.take("village")).toBeDefined();
     await table.delete("0");
-    expect([await table.create("new", hello), store.outage()]).toEqual(["stored", ""]);
+    expect([await table.create("new", hello), store.outage()]).toEqual(["stored", undefined]);
   },
 );
 

@@ -44,7 +44,7 @@ async function expectReconnect(here: Joined, there: Joined, change: () => unknow
   // once this one is.
   await there.bus.subscribe("other", () => undefined).ready;
   expect(await here.bus.request("echo", hello, neverMs)).toEqual(ok(hello));
-  expect(here.bus.outage()).toBe("");
+  expect(here.bus.outage()).toBeUndefined();
 }
 
 busAcceptance("NATS", async () => {
@@ -99,7 +99,7 @@ test("without NATS, the bus still delivers locally and store operations wait; th
   expect(await pending).toEqual(err("lost"));
   const waiting = Promise.all([table.get("alice"), table.list("a"), table.create("bob", hello)]);
   expect(await there.bus.request("echo", hello, neverMs)).toEqual(ok(hello));
-  expect([here.bus.outage(), here.store.outage()]).toEqual(["", ""]);
+  expect([here.bus.outage(), here.store.outage()]).toEqual([undefined, undefined]);
   const reason = await new Promise(here.bus.onLost);
   expect(reason).toBe(`NATS cannot be reached at ${node.url}`);
   expect([here.bus.outage(), here.store.outage()]).toEqual([reason, reason]);

@@ -63,8 +63,8 @@ export function parseCommandLine(args: readonly string[]): Result<CommandLine> {
   const [name = "", ...operands] = positionals;
   const command = Object.hasOwn(adminCommands, name) ? adminCommands[name] : undefined;
   if (command === undefined) {
-    // Only report a leading word. A later one may be the value of a mistyped option, which the
-    // option parser reports.
+    // Report an unknown command only if it is the first argument. A later word may be the value of
+    // a mistyped option, and the option parser reports that mistake.
     const isMistyped = tokens[0]?.kind === "positional";
     if (isMistyped) return err(`unknown command ${quoted(name)} (see --help)`);
     return ok({ invocation: undefined, optionArgs: args });
@@ -126,7 +126,8 @@ export async function runCommand(
   let watchdog: NodeJS.Timeout | undefined;
   const outage = new Promise<Result<void>>((resolve) => {
     watchdog = setInterval(() => {
-      if (store.outage() !== "") resolve(err(`${name} did not finish: ${store.outage()}`));
+      const reason = store.outage();
+      if (reason !== undefined) resolve(err(`${name} did not finish: ${reason}`));
     }, 250);
   });
   try {
@@ -137,8 +138,8 @@ export async function runCommand(
 }
 
 /**
- * Checks that the command can use the data's format. The data is not migrated, so that the release
- * that wrote it can still use it. Only the server and `import` migrate.
+ * Checks that the command can use the data's format. Commands other than `import` never migrate the
+ * data, so that an older release of the server can still use it.
  */
 async function validateData(
   { isReadOnly }: AdminCommand<ProcessDeps>,

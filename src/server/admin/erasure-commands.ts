@@ -46,8 +46,8 @@ export const eraseCommand: AdminCommand<ProcessDeps> = {
       const reason = written === "full" ? "is full" : "cannot be written";
       return err(`the table ${tables.erasures.name} ${reason}, so nothing was erased`);
     }
-    // Purge here too, because no server may be running, and so that the command ends only when the
-    // data is gone.
+    // Running servers purge the data when they see the tombstones. Purge it here too, because no
+    // server may be running, and because the data must be gone when the command ends.
     const tombstones = new Set(await deps.store.table(tables.erasures).list(""));
     if (!(await purge(deps.store, createErasedSet(tombstones), deps)))
       return err("some entries could not be deleted; run the command again");

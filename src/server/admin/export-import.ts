@@ -80,12 +80,10 @@ export async function readPendingSouls(deps: ProcessDeps) {
 
 /**
  * The order in which tables are exported, so that data that moves between tables is not missed.
- *
- * Moving data is written to its destination before it is deleted from its origin, and a scan
- * includes concurrent writes to its own table. It is therefore enough to scan each table before its
- * destinations. Clients move received mail into segments (the chunks of synced user data), so
- * segments come last. Segments also move in both directions between their main table and its
- * overflow table, the reserve, so the reserve is scanned twice.
+ * Data is written to its destination table before it is deleted from its origin table, so each
+ * origin is scanned before its destination. Clients move received mail into `segments` (the chunks
+ * of synced user data). Segments move in both directions between `segments` and its overflow table,
+ * `reserveSegments`, so the overflow table is scanned twice.
  */
 const scanOrder = [
   ...exportedTables.filter((spec) => spec !== tables.segments && spec !== tables.reserveSegments),
@@ -127,7 +125,7 @@ export const exportCommand: AdminCommand<ProcessDeps> = {
 
 async function* readEntries(deps: ProcessDeps, nowMs: number): AsyncIterable<ExportedEntry> {
   const { store, options } = deps;
-  // The second scan of the reserve table adds only what has changed since the first.
+  // The overflow table is scanned twice. Its second scan skips the entries in this set.
   const exportedReserve = new Set<string>();
   for (const spec of scanOrder)
     for await (const entry of store.table(spec).scan()) {
@@ -174,7 +172,7 @@ async function writeSecretFile(file: string, content: AsyncIterable<Uint8Array>)
 }
 
 interface ExportedEntry extends StoredEntry {
-  /** The name of a table in the catalogue. */
+  /** The `name` of one of the `tables`. */
   readonly table: string;
 }
 

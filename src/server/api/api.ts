@@ -34,8 +34,8 @@ export interface ApiDeps
   /** If false, sync and recovery are unavailable, and their stored data is deleted. */
   readonly isSyncEnabled: boolean;
   /**
-   * Returns and resets the number of pats (clicks on its embed) that the nara with this key has
-   * received.
+   * Returns and resets the number of pats that the nara with this key has received. A pat is a
+   * click on the nara where a website embeds it.
    */
   takePats(key: string): Promise<number>;
   /** Undefined if push notifications are disabled. */
@@ -74,7 +74,7 @@ export function createApi(deps: ApiDeps) {
     if (!parsed.success) return err("invalid");
     // Fail fast during an outage of the store: requests would pile up, and entries could appear to
     // be missing.
-    if (store.outage() !== "") return err("unavailable");
+    if (store.outage() !== undefined) return err("unavailable");
     return handler(parsed.output as never, caller);
   };
 
@@ -96,7 +96,8 @@ type RemotePresence = ApiResult<"directory.presence">[number];
 
 interface LookUpDeps extends Pick<MailDeps, "ownerOf"> {
   /**
-   * Returns what the residents know about a nara. An undefined `village` means the first village.
+   * Returns what the residents know about a nara. If the result has no `village`, the nara is in
+   * the first village.
    */
   lookUp(
     name: string,

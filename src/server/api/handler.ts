@@ -52,8 +52,8 @@ export const toWriteResponse = (result: WriteResult): Result<Record<string, neve
   result === "stored" ? ok({}) : err(result === "full" ? "quota" : "unavailable");
 
 /**
- * Returns the number of the current 30-day period. Including it in an entry makes otherwise
- * identical updates differ once a month, which renews the entry's TTL.
+ * Returns the number of the current 30-day period. Unchanged entries are not rewritten, so an entry
+ * includes this number to force a monthly write, which renews its TTL.
  */
 export const currentMonth = (clock: Pick<Clock, "nowNs">): number =>
   Math.floor(msOf(clock.nowNs()) / limits.api.renewalMs);

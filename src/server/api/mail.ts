@@ -49,17 +49,14 @@ import {
 export interface UnseenMail {
   readonly to: VerifiedNara;
   /**
-   * The key is omitted for ticket holders. Notifications are throttled per sender, and ticket
-   * holders could be Sybil identities, so they all count as one sender.
+   * `key` is omitted if the sender is not a friend yet. Notifications are throttled per key, and
+   * such senders could be Sybil identities, so they all count as one sender.
    */
   readonly from: { readonly name: string; readonly key?: string };
   readonly notice: Notice;
   /** The rate limit of the sender's client IP. */
   readonly mayRequest: ApiCaller["mayRequest"];
-  /**
-   * The unvalidated push subscription that release 0.2 stored in the mailbox, until the mailbox is
-   * next updated.
-   */
+  /** A push subscription that release 0.2 stored in the mailbox. It has not been validated. */
   readonly legacyPush?: string | undefined;
 }
 
@@ -164,8 +161,9 @@ export function createMailHandlers(
   const deleteMail = async ({ quota }: ApiCaller, key: string): Promise<boolean> => {
     const stored = await mails.get(key);
     if (!(await mails.delete(key))) return stored === undefined;
-    // Refund the daily write quota to the recipient's IP, although the sender's IP was charged.
-    // This evens out, because every letter causes a receipt in the opposite direction.
+    // Refund the daily write quota. The refund goes to the recipient's IP, although the sender's IP
+    // was charged. This evens out, because the recipient answers every letter with a receipt, whose
+    // deletion refunds the sender's IP.
     const mail = decodeJson(mailSchema, stored);
     if (stored && mail && dayOf(mail.left_ms) === dayOf(msOf(clock.nowNs())))
       quota.refund("mail", growthOf(undefined, stored));
@@ -286,8 +284,8 @@ type MailNotifications = ReturnType<typeof createMailNotifications>;
 
 const timeoutMs = 5000;
 /**
- * During a bus failover, a connected nara appears to be offline, so every failed new-mail
- * notification is retried.
+ * Every failed new-mail notification is retried, because a connected nara appears to be offline
+ * during a bus failover.
  */
 const backoff = { firstMs: 1000, maxRetries: 6 };
 const subjectOf = (key: string): string => `mail for ${key}`;

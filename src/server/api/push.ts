@@ -173,9 +173,9 @@ export type PushTarget = v.InferOutput<typeof targetSchema>;
 const endpointOf = ({ subscription }: PushDevice): string => subscription.endpoint;
 
 /**
- * Stores each user's push subscriptions in one entry, in LRU order. A subscription that the push
- * service reports as gone remains as a tombstone until its device replaces it, because browsers
- * keep offering the dead subscription.
+ * Stores each user's push subscriptions in one entry, in LRU order. If the push service reports a
+ * subscription as gone, the subscription is kept as a tombstone, because the browser would
+ * otherwise register it again.
  */
 function createPushSubscriptions(store: Store, clock: Pick<Clock, "nowNs">) {
   const table = store.table(tables.pushSubscriptions);
@@ -238,7 +238,7 @@ function createPushSubscriptions(store: Store, clock: Pick<Clock, "nowNs">) {
 
     /**
      * Migrates a subscription from release 0.2, unless the user already has an entry. No quota
-     * applies, because no new legacy subscriptions can be created.
+     * applies, because clients can no longer create subscriptions in the old format.
      */
     async migrate(key: string, legacyJson: string): Promise<void> {
       const legacy = parseJsonAs(targetSchema, legacyJson);
@@ -339,8 +339,8 @@ function classifyResponse({ status, retryAfter = "" }: PushResponse, nowMs: numb
 }
 
 /**
- * Returns a notification's TTL. It ends when the user's quiet hours begin, so that a phone that is
- * offline now does not ring when it reconnects during them.
+ * Returns a notification's TTL. The notification expires when the user's quiet hours begin, so that
+ * a phone that reconnects during the quiet hours does not ring.
  *
  * @throws if the time zone is unknown
  */

@@ -46,8 +46,8 @@ export function createRegistrar({ store, clock, villageOf }: RegistrarDeps): Reg
     const growth = growthOf(stored, value);
     const result = await quota.write("registrations", growth, () => table.put(name, value));
     if (result !== "stored") return undefined;
-    // A quota may have delayed the first registration until after data was synced. Renew that data
-    // now, so that it does not expire before the registration.
+    // The nara may have synced data long before this first registration, if a quota rejected
+    // earlier attempts. Renew that data now, so that it does not expire before the registration.
     if (previous === undefined) await renewSegments(store, key);
     return nowMs;
   };

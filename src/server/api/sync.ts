@@ -71,9 +71,9 @@ export function createSyncHandlers({ store, register, metrics }: SyncDeps): Sync
       if (stored !== "stored") return stored;
       const deleted = await Promise.all(replaced.map(({ table, key }) => table.delete(key)));
       if (deleted.every(Boolean)) return "stored";
-      // The quota was charged only for the net growth, but none of the replaced segments could be
-      // deleted. Roll back, or concurrent appends on several servers could add segments without
-      // being charged.
+      // The quota assumes that the replaced segments are deleted. If none of them was, delete the
+      // new segment again. Otherwise concurrent appends on several servers could add segments for
+      // free.
       if (!isRetry && !deleted.some(Boolean))
         await Promise.all([main.delete(newKey), reserve.delete(newKey)]);
       return "failed";

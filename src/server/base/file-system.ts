@@ -221,8 +221,8 @@ function listenAt(
     onConnection(connection);
   }).unref();
   const release = (): void => {
-    // Node unlinks the socket by the path that it listened on. A path that is too long was
-    // shortened with a temporary symlink, which no longer exists, so remove the socket here.
+    // Node removes the socket file by the path on which it listened. For a long path, Node listened
+    // through a temporary symlink that no longer exists, so remove the file here.
     if (server.listening && isTooLong(socket)) rmSync(socket, { force: true });
     server.close();
     for (const connection of connections) connection.destroy();

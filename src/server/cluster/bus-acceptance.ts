@@ -28,7 +28,7 @@ export function busAcceptance(name: string, start: () => Promise<readonly [Bus, 
       expect(received.flatMap(({ messages }) => messages)).toEqual([]);
       await here.request("echo", one, neverMs);
       expect(received.map(({ messages }) => messages)).toEqual([sent, sent, sent]);
-      expect(here.outage()).toBe("");
+      expect(here.outage()).toBeUndefined();
     });
 
     test("subjects can be any string, and are compared exactly", async () => {

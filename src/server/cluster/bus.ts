@@ -41,10 +41,10 @@ export interface Bus {
   /** Sends a request to all subscribers, and resolves with the first response. */
   request(subject: string, message: Uint8Array, timeoutMs: number): Promise<BusResponse>;
   /**
-   * Describes the current outage for /readyz, or returns "" if the bus is available. Subscribers on
-   * the same server are reachable even during an outage.
+   * Describes the current outage for /readyz, or returns undefined if the bus is available.
+   * Subscribers on the same server are reachable even during an outage.
    */
-  outage(): string;
+  outage(): string | undefined;
   /** Calls the listener when an outage begins. A brief failover to another node does not count. */
   onLost(listener: (reason: string) => void): Cancel;
   /** Flushes published messages, and fails pending requests with "lost". */
@@ -87,7 +87,7 @@ export function createMemoryBus(): Bus {
         void Promise.all(calls).then(() => requests.end(id, err("no answer")));
       });
     },
-    outage: () => "",
+    outage: () => undefined,
     onLost: () => () => {},
     async close() {
       isClosed = true;

@@ -1,7 +1,8 @@
 /**
- * RPC that lets an admin command use the key-value store and the message bus of a running server
- * that owns a data folder. The transport is the socket of the folder's lock, so file permissions
- * provide the access control. Each message is one line: a V8 structured clone in base64.
+ * RPC that lets an admin command use the key-value store and the message bus of a running server.
+ * The server locks its data folder by listening on a Unix socket. That socket also carries the RPC,
+ * so file permissions provide the access control. Each message is one line: a V8 structured clone
+ * in base64.
  */
 import type { Socket } from "node:net";
 import { createInterface } from "node:readline";
@@ -95,7 +96,7 @@ export function connectToServer(connection: Socket): RemoteServer {
     store: {
       table,
       usage: () => call("usage"),
-      outage: () => (connection.destroyed ? "the server has stopped" : ""),
+      outage: () => (connection.destroyed ? "the server has stopped" : undefined),
       // A half-close is enough, because the server handles everything that was sent before it.
       close: () => new Promise((resolve) => connection.end(() => resolve())),
     },

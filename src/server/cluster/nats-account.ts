@@ -41,17 +41,16 @@ const duplicateWindowMs = 120_000;
 /** The default `max_payload` of NATS. The largest stored values need all of it. */
 const requiredPayloadBytes = 1024 * 1024;
 /**
- * Headroom between a table's capacity and the stream's `max_msgs`. At `max_msgs`, a replicated
- * stream in NATS 2.14 even rejects updates of existing entries. So the store enforces the capacity
- * itself, and `max_msgs` is only a backstop.
+ * Headroom between a table's capacity and its stream's `max_msgs`. The store enforces the capacity
+ * itself, because NATS 2.14 even rejects updates of existing entries once a replicated stream
+ * reaches `max_msgs`.
  */
 const spareMessages = 2000;
 const probeTimeoutMs = 500;
 
 /**
- * Tables stop growing at this fraction of a storage limit, because reaching the limit is harmful:
- * NATS then rejects lease renewals too, and version 2.9 deletes the entry that was being replaced,
- * or the oldest entries.
+ * Tables stop growing at this fraction of a storage limit. At the limit itself, NATS rejects all
+ * writes, including the renewal of locks, and NATS 2.9 may even delete entries.
  */
 const usableShare = 0.9;
 
@@ -147,8 +146,8 @@ export async function prepareBucket(
   const { config } = await streams.info(stream).catch((error) => {
     if (!hasCode(error, codes.noStream)) throw error;
     const replicas = node?.cluster !== undefined && account.tierOf(3) !== undefined ? 3 : 1;
-    // Creation can fail on a limit because another server has just created this bucket, so check
-    // again.
+    // If another server has just created this bucket, creation can fail with a limit error. So
+    // check again whether the bucket exists.
     return createBucket(manager, spec, wanted, account, replicas).catch((createError) =>
       streams.info(stream).catch(() => Promise.reject(createError)),
     );
@@ -204,8 +203,8 @@ async function readAccount(manager: JetStreamManager, node: ServerInfo | undefin
       const tier = account.tiers ? account.tiers[replicas === 1 ? "R1" : "R3"] : account;
       if (tier === undefined || tier.limits.max_storage === 0) return undefined;
       const { limits, storage } = tier;
-      // NATS reports usage as the sum over all replicas. It reports the limit in the same way,
-      // except that since NATS 2.10 the limit of a tiered account is per replica.
+      // NATS reports both usage and limit as the sum over all replicas. The exception is an account
+      // with tiers, whose limit is per replica since NATS 2.10.
       const isPerReplica = account.tiers !== undefined && !node?.version.startsWith("2.9.");
       const maxBytes = limits.max_storage / (isPerReplica ? 1 : replicas);
       return {
@@ -262,10 +261,14 @@ async function createBucket(
 /**
  * Returns the `max_bytes` for a new bucket. An account without a storage limit is treated as 10 GB.
  */
-function allotBytes(spec: TableSpec, accountBytes = 10 * 1024 ** 3, maxStreamBytes = -1): number {
+function allotBytes(
+  spec: TableSpec,
+  accountBytes = 10 * 1024 ** 3,
+  maxStreamBytes?: number,
+): number {
   const weightOf = ({ name }: TableSpec): number => weights.get(name) ?? 1;
   const total = Object.values(tables).reduce((sum, table) => sum + weightOf(table), spareWeight);
-  const cap = maxStreamBytes > 0 ? maxStreamBytes : accountBytes;
+  const cap = maxStreamBytes !== undefined && maxStreamBytes > 0 ? maxStreamBytes : accountBytes;
   if (accountBytes < total * minBucketBytes || cap < minBucketBytes) {
     throw new AccountLimitError(
       `the NATS account has max_bytes_required, so the server needs a max_file of ${total} MB for each replica, and a disk_max_stream_bytes of 1 MB or more`,

@@ -45,9 +45,9 @@ export interface NatsLink {
   onChange(listener: () => void): Cancel;
   /**
    * Describes the outage if NATS has been unreachable for longer than a failover takes. Otherwise
-   * returns "".
+   * returns undefined.
    */
-  outage(): string;
+  outage(): string | undefined;
   /** Calls the listener when an outage begins. */
   onLost(listener: (reason: string) => void): Cancel;
   close(): Promise<void>;
@@ -91,7 +91,7 @@ export async function openNatsLink({
   const warn = (text: string): void => log({ level: "warn", service: "nats", text });
   const warnRarely = createWarn(log, () => performance.now());
   let node = first.value;
-  let outage = "";
+  let outage: string | undefined;
   let isClosed = false;
 
   async function failOver(): Promise<void> {
@@ -108,12 +108,12 @@ export async function openNatsLink({
       const next = await connectToFirst([...others, lost], credentials);
       if (next.ok) node = next.value;
       else {
-        if (outage !== "") warnRarely("nats", next.error);
+        if (outage !== undefined) warnRarely("nats", next.error);
         await sleep(checkEveryMs, undefined, { ref: false });
       }
     }
     clearTimeout(timer);
-    outage = "";
+    outage = undefined;
     if (isClosed) return node.connection.close();
     changes.notify();
     warn(`reconnected to NATS at ${nameOf(node.address)}`);
@@ -122,7 +122,8 @@ export async function openNatsLink({
   /** Logs the errors that NATS reports asynchronously, such as exceeding the subscription limit. */
   async function logErrors(connection: NatsConnection): Promise<void> {
     for await (const status of connection.status()) {
-      // Skip permission errors: the probe at startup provokes them, and reports them itself.
+      // Skip permission errors. `validateConnection` provokes them at startup, and reports them
+      // itself.
       if (status.type === "error" && !(status.error instanceof PermissionViolationError))
         warnRarely("nats", `NATS reports: ${status.error.message}`);
     }
@@ -170,7 +171,7 @@ async function connectToFirst(
     const { url } = address;
     try {
       const probeError = await greeting;
-      if (probeError !== "") throw new Error(probeError);
+      if (probeError !== undefined) throw new Error(probeError);
       // Without `host`, Node would verify the certificate of an IP address against "localhost".
       const tlsOptions = { ...tls, host: hostOfUrl(url) };
       const connection = await connect({
@@ -206,22 +207,22 @@ function explainError(error: unknown): string {
 }
 
 /**
- * Checks that a node sends its greeting on a new socket. Resolves with "" on success, otherwise
- * with an error message. The probe is needed because the NATS client can leak its socket to a
- * silent node.
+ * Checks that a node sends its greeting on a new socket. Resolves with an error message, or with
+ * undefined on success. The probe is needed because the NATS client can leak its socket if a node
+ * never responds.
  */
-function probeNode(url: URL, tls: NatsCredentials["tls"]): Promise<string> {
+function probeNode(url: URL, tls: NatsCredentials["tls"]): Promise<string | undefined> {
   const target = { host: hostOfUrl(url), port: Number(url.port || defaultPort) };
   const servername = isIP(target.host) ? "" : target.host;
   const socket = tls?.handshakeFirst
     ? connectTls({ ...target, ...tls, servername })
     : createConnection(target);
-  return new Promise<string>((resolve) => {
+  return new Promise<string | undefined>((resolve) => {
     socket.setTimeout(connectTimeoutMs, () => {
       const mayAwaitTls = !socket.connecting && !tls?.handshakeFirst;
       resolve(mayAwaitTls ? "timeout. If it has handshake_first, add --nats-tlsfirst" : "timeout");
     });
-    socket.on("data", () => resolve(""));
+    socket.on("data", () => resolve(undefined));
     socket.on("error", (error) => resolve(errorMessage(error) || "connection failed"));
     socket.on("close", () => resolve("connection closed"));
   }).finally(() => socket.destroy());
@@ -233,8 +234,8 @@ function probeNode(url: URL, tls: NatsCredentials["tls"]): Promise<string> {
  */
 export function respondsToPing(connection: NatsConnection): Promise<boolean> {
   return new Promise((resolve) => {
-    // If the event loop was blocked, the reply may be waiting in the socket. `setImmediate` lets it
-    // be read before the timeout counts.
+    // If the event loop was blocked, the reply may already be waiting in the socket. `setImmediate`
+    // lets Node read the socket before the ping is declared failed.
     const timer = setTimeout(() => setImmediate(resolve, false), pingTimeoutMs);
     void Promise.allSettled([connection.flush()]).then(([{ status }]) => {
       clearTimeout(timer);

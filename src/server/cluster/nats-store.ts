@@ -59,8 +59,8 @@ const retryDelayMs = 250;
 const outageAfterMs = 20_000;
 const maxConcurrentOperations = 32;
 /**
- * Counting a table's entries costs a request. So after each count, a server may fill this share of
- * the free slots, but at most `max`, before it counts again.
+ * Counting a table's entries costs a request, so not every write is preceded by a count. Between
+ * two counts, a server may fill `share` of the free slots, but at most `max` slots.
  */
 const uncountedWrites = { share: 1 / 16, max: 100 };
 
@@ -89,8 +89,9 @@ export function createNatsStore(link: NatsLink, log: Log) {
       const error =
         (nats && (await validateConnection(nats))) ?? (await table(catalogue.meta).prepared);
       if (error !== undefined) return error;
-      // Do not touch the buckets of a newer release, because this release's limits could delete
-      // entries. The caller checks the format again, and reports the error.
+      // The data may be from a newer release. Do not apply this release's limits to its buckets,
+      // because that could delete entries. The caller checks the format again, and reports the
+      // error.
       if (!(await readUsableFormat({ table })).ok) return undefined;
       const errors = await Promise.all(
         Object.values(catalogue).map((spec) => table(spec).prepared),
@@ -107,7 +108,7 @@ export function createNatsStore(link: NatsLink, log: Log) {
         counts.flatMap((count) => (count.status === "fulfilled" ? [count.value] : [])),
       );
     },
-    outage: () => [link, ...tables.values()].map((part) => part.outage()).find(Boolean) ?? "",
+    outage: () => [link, ...tables.values()].map((part) => part.outage()).find(Boolean),
     async close() {
       isClosed = true;
       await Promise.all([...tables.values()].map((table) => table.settled()));
@@ -144,7 +145,7 @@ function openTable(
   let bucket: Promise<Bucket> | undefined;
   let onAccountLimit: (error: string) => void = () => {};
   let failingSinceMs: number | undefined;
-  let outage = "";
+  let outage: string | undefined;
 
   async function attempt<Output>(operation: Operation<Output>) {
     const nats = link.connection();
@@ -159,9 +160,9 @@ function openTable(
     bucket = undefined;
     if (error instanceof AccountLimitError) onAccountLimit(error.message);
     failingSinceMs ??= performance.now();
-    if (outage !== "" || performance.now() - failingSinceMs < outageAfterMs) return;
+    if (outage !== undefined || performance.now() - failingSinceMs < outageAfterMs) return;
     outage = `the table ${spec.name} is unavailable in NATS: ${errorMessage(error)}`;
-    if (link.outage() === "") log({ level: "warn", service: "store", text: outage });
+    if (link.outage() === undefined) log({ level: "warn", service: "store", text: outage });
   }
 
   /**
@@ -173,13 +174,14 @@ function openTable(
       do {
         try {
           const result = await attempt(operation);
-          if (outage !== "")
+          if (outage !== undefined)
             log({
               level: "warn",
               service: "store",
               text: `the table ${spec.name} is available again`,
             });
-          [failingSinceMs, outage] = [undefined, ""];
+          failingSinceMs = undefined;
+          outage = undefined;
           return result;
         } catch (error) {
           noteFailure(error);
@@ -217,11 +219,12 @@ function openTable(
     const expect = lastSubjectSequence === undefined ? {} : { lastSubjectSequence };
     const msgID = randomUUID();
     const result = await withSlot(async (hasSlot) => {
-      // Capacity is checked outside the retry loop, because a retried write may already be stored.
+      // Check the capacity only once. During a retry, the first attempt may already have filled the
+      // last slot.
       const hasBytes = await hasCapacityFor(value);
       if (!hasSlot || !hasBytes) {
-        // A full table still allows updating an existing entry, unless the entry grows while
-        // storage is exhausted.
+        // A full table still allows updating an existing entry. If the storage is exhausted, the
+        // entry must not grow.
         const entry = await read(key);
         if (entry && lastSubjectSequence === 0) return "exists";
         if (!entry || (!hasBytes && value.length > entry.data.length)) return "full";
@@ -239,8 +242,8 @@ function openTable(
   }
 
   /**
-   * The leases table is exempt from the storage check. Residents stop if their server cannot renew
-   * its lease, and they should keep running when storage is low.
+   * Leases (expiring locks) are exempt from the storage check. A server stops its residents if it
+   * cannot renew their lease, and low storage must not cause that.
    */
   const hasCapacityFor = async ({ length }: Uint8Array): Promise<boolean> =>
     spec.name === catalogue.leases.name ||
@@ -270,7 +273,8 @@ function openTable(
       if (entry === undefined) return "failed";
       if (entry === null || Buffer.compare(entry.data, expected) !== 0) return "exists";
       const result = await publish(key, value, entry.seq);
-      // On a conflict, compare again: another server may have rewritten the same value.
+      // The entry was written since it was read. Its value may still be the expected one, so
+      // compare again.
       if (result !== "exists") return result;
     }
   }
@@ -335,8 +339,8 @@ function openTable(
     return (await onKey(key, copy.length, () => store(copy))) ?? "failed";
   }
 
-  // Create the bucket eagerly, because one with three replicas can only be created while three
-  // nodes are up.
+  // Create the bucket now rather than on first use, because a bucket with three replicas can only
+  // be created while three nodes are up.
   const prepared = new Promise<string | undefined>((resolve) => {
     onAccountLimit = resolve;
     if (!isClosed()) void withRetries(async () => undefined).then(resolve);

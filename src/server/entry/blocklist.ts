@@ -75,7 +75,7 @@ export async function openBlocklist(
   /** Loads are serialised, so that an older list cannot replace a newer one. */
   const loadTable = () => mutex(async () => update("table", [...(await table.list(""))].sort()));
   const subscription = bus.subscribe(blocksChangedSubject, () => void loadTable());
-  const polling = setInterval(() => store.outage() === "" && loadTable(), pollIntervalMs);
+  const polling = setInterval(() => store.outage() === undefined && loadTable(), pollIntervalMs);
   await subscription.ready;
   await loadTable();
 

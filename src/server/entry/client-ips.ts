@@ -51,8 +51,8 @@ export interface ClientIp {
    */
   chargeCpuTime(ms: number): void;
   /**
-   * Returns whether most of the CPU budget is left. While it is, an overestimated charge cannot
-   * cause a ban.
+   * Returns whether most of the CPU budget is left. If so, a cheap but imprecise measurement of CPU
+   * time cannot cause a ban.
    */
   hasSpareCpuTime(): boolean;
   /** Returns whether the IP is banned. A ban lasts until the CPU budget has refilled. */
@@ -224,8 +224,8 @@ export interface ClientIpsDeps extends Pick<ServerContext, "clock" | "warn" | "m
  */
 const maxChunkMs = 100;
 /**
- * Below this duration, wall time is used as CPU time: preemption is unlikely, and the system call
- * to read CPU time would be a large overhead.
+ * Below this duration, wall time is used as CPU time. Preemption is unlikely in such a short time,
+ * and reading the real CPU time needs a comparatively slow system call.
  */
 const shortChunkMs = 0.5;
 
@@ -285,7 +285,8 @@ export function createClientIps(deps: ClientIpsDeps) {
     if (known === undefined) idle.set(network, clientIp);
     return clientIp;
   };
-  const forAddress = (address: string): ClientIp => getOrCreate(networkOf(address));
+  const forAddress = (address: string | undefined): ClientIp =>
+    getOrCreate(address === undefined ? "closed connections" : networkOf(address));
   const release = (socket: Socket): void => {
     const clientIp = clients.get(socket)?.clientIp;
     clients.delete(socket);
@@ -313,8 +314,8 @@ export function createClientIps(deps: ClientIpsDeps) {
 
   const startStopwatch = createStopwatch();
   /**
-   * The chunk that is being processed. Its measurement ends when all of its listeners have run, or
-   * when the next chunk arrives.
+   * The chunk of incoming data whose CPU time is being measured. The measurement ends when all
+   * `data` listeners have run, or when the next chunk arrives.
    */
   let chunk: { readonly clientIp: ClientIp; readonly elapsedMs: () => number } | undefined;
   const endChunk = (): void => {
@@ -340,6 +341,7 @@ export function createClientIps(deps: ClientIpsDeps) {
       { cost = 1, outgoing, mayBeProxy = false }: AdmitOptions = {},
     ): ClientIp | undefined {
       const address = outgoing?.address ?? peerOf(socket);
+      if (address === undefined) return void socket.on("error", ignore).destroy();
       const isProxy = mayBeProxy && isInRanges(address, trustedProxies);
       const clientIp = assign(
         socket,
@@ -353,7 +355,7 @@ export function createClientIps(deps: ClientIpsDeps) {
       }
       const withSpares = connections + clientIpLimits.spareConnections;
       const isCrowded = clientIp.sockets.size > withSpares && !clientIp.isWithinConnectionLimit();
-      const isAllowed = address !== "" && !checkBlocked(address) && !isFull && !isCrowded;
+      const isAllowed = !checkBlocked(address) && !isFull && !isCrowded;
       if (isAllowed && !clientIp.isBanned() && clientIp.mayRequest(cost)) return clientIp;
       release(socket.destroy());
       return undefined;
@@ -386,8 +388,9 @@ export function createClientIps(deps: ClientIpsDeps) {
     forRequest({ socket, headers }: IncomingMessage): ClientIp | undefined {
       const peer = peerOf(socket);
       const forwardedFor = headers["x-forwarded-for"];
-      if (!isInRanges(peer, trustedProxies)) {
-        if (forwardedFor !== undefined && !isPublic(peer)) warn("web", suggestProxy(peer));
+      if (peer === undefined || !isInRanges(peer, trustedProxies)) {
+        if (forwardedFor !== undefined && peer !== undefined && !isPublic(peer))
+          warn("web", suggestProxy(peer));
         return clients.get(socket)?.clientIp ?? forAddress(peer);
       }
       const address = findForwardedClient(peer, String(forwardedFor ?? ""), trustedProxies);
@@ -426,10 +429,11 @@ function createStopwatch() {
 }
 
 /**
- * Returns the remote address without IPv4 mapping or zone, or "" if the socket is already closed.
+ * Returns the remote address without IPv4 mapping or zone, or undefined if the socket is already
+ * closed.
  */
-const peerOf = ({ remoteAddress = "" }: Socket): string =>
-  remoteAddress.replace(/^::ffff:(?=.*\.)|%.*$/g, "");
+const peerOf = ({ remoteAddress }: Socket): string | undefined =>
+  remoteAddress?.replace(/^::ffff:(?=.*\.)|%.*$/g, "");
 
 const suggestProxy = (address: string): string =>
   `Requests from ${address} carry X-Forwarded-For. If that is your proxy, start the server with --trust-proxy ${address}.`;

@@ -33,12 +33,12 @@ export interface Connection {
   /**
    * An optional hook that returns a last message to send before the server closes the connection.
    */
-  finalMessage?(code: number, reason: string): Uint8Array | undefined;
+  finalMessage?(code: number, reason: string | undefined): Uint8Array | undefined;
   /**
-   * Calls `listener` once, with the reason if the server closed the connection, and otherwise with
-   * "".
+   * Calls `listener` once when the connection closes. It receives a reason only if the server
+   * closed the connection and gave one.
    */
-  onClose(listener: (reason: string) => void): void;
+  onClose(listener: (reason: string | undefined) => void): void;
   isOpen(): boolean;
   /** Sends data. Writes within one iteration of the event loop are batched. */
   send(data: Uint8Array | string): void;
@@ -58,13 +58,13 @@ export interface Connection {
    * Closes the connection. `reason` is human-readable, and is truncated to fit a WebSocket close
    * frame.
    */
-  close(code: number, reason: string): void;
+  close(code: number, reason?: string): void;
 }
 
 /** The operations that differ between the kinds of connection. */
 interface Transport {
   write(data: Uint8Array | string, onWritten: () => void): void;
-  end(code: number, reason: string): void;
+  end(code: number, reason: string | undefined): void;
   /** Sends a ping. Returns false if the previous ping got no pong. */
   ping?(): boolean;
 }
@@ -81,9 +81,11 @@ export function createWebSocketConnection(
 ): Connection {
   let hasPong = true;
   let partialBytes = 0;
+  let isMessageComplete = false;
   const { connection, receive, countPartial, finish } = openConnection(socket, clientIp, {
     write: (data, onWritten) => ws.send(data, onWritten),
     end: (code, reason) => {
+      if (reason === undefined) return ws.close(code);
       const truncated = Buffer.from(reason).toString("utf8", 0, maxReasonBytes);
       ws.close(code, truncated.replace(/\ufffd$/, ""));
     },
@@ -98,13 +100,14 @@ export function createWebSocketConnection(
   // `ws` buffers chunks until a message is complete, but does not expose their size, so count them
   // here.
   socket.on("data", ({ length }: Buffer) => {
-    partialBytes = partialBytes < 0 ? 0 : partialBytes + length + chunkOverheadBytes;
+    partialBytes = isMessageComplete ? 0 : partialBytes + length + chunkOverheadBytes;
+    isMessageComplete = false;
     countPartial(partialBytes);
   });
   ws.on("message", (bytes: Buffer, isBinary) => {
-    // Sentinel: the `data` listener above runs after this one for the same chunk, and resets the
-    // count to 0.
-    partialBytes = -1;
+    // The chunk that completed this message must not be counted. The `data` listener above receives
+    // that chunk after this listener has run.
+    isMessageComplete = true;
     receive(bytes, isBinary);
   });
   ws.on("pong", () => {
@@ -122,7 +125,7 @@ export function createTcpConnection(socket: Socket, clientIp: ClientIp): Connect
     end: () => socket.end(),
   });
   socket.on("data", (bytes: Buffer) => receive(bytes, true));
-  socket.on("end", () => connection.close(closeCode.normal, ""));
+  socket.on("end", () => connection.close(closeCode.normal));
   socket.on("close", finish);
   return connection;
 }
@@ -145,7 +148,7 @@ function openConnection(socket: Socket, clientIp: ClientIp, transport: Transport
   const { queueBytes, heartbeatMs } = limits.connection;
   const hold = clientIp.hold();
   const buffered = { unsent: 0, partial: 0, retained: 0 };
-  let closeListeners = createListeners<string>();
+  let closeListeners = createListeners<string | undefined>();
   let state: "open" | "closing" | "closed" = "open";
   let hasProgressed = true;
   let deadline: NodeJS.Timeout | undefined;
@@ -166,16 +169,17 @@ function openConnection(socket: Socket, clientIp: ClientIp, transport: Transport
     if (!isAlive) close(closeCode.policy, "slow consumer");
   }, heartbeatMs);
 
-  const stopServing = (next: typeof state, reason: string): void => {
+  const stopServing = (next: typeof state, reason?: string): void => {
     state = next;
     clearInterval(heartbeat);
     clearTimeout(deadline);
-    // This runs for both "closing" and "closed", but each listener is called only once.
+    // `stopServing` runs for both "closing" and "closed". Replace the listeners, so that each is
+    // called only once.
     const pending = closeListeners;
     closeListeners = createListeners();
     pending.notify(reason);
   };
-  const close = (code: number, reason: string): void => {
+  const close = (code: number, reason?: string): void => {
     if (state !== "open") return;
     const finalMessage = connection.finalMessage?.(code, reason);
     if (finalMessage !== undefined) transport.write(finalMessage, () => {});
@@ -206,7 +210,7 @@ function openConnection(socket: Socket, clientIp: ClientIp, transport: Transport
     hasCapacity: () =>
       buffered.unsent === 0 || (buffered.unsent < queueBytes / 2 && clientIp.hasSpareMemory()),
     setRetainedBytes: (bytes) => count("retained", bytes),
-    setDeadline(ms, reason = "") {
+    setDeadline(ms, reason) {
       if (state !== "open") return;
       clearTimeout(deadline);
       deadline = ms === 0 ? undefined : setTimeout(close, ms, closeCode.policy, reason);
@@ -220,7 +224,7 @@ function openConnection(socket: Socket, clientIp: ClientIp, transport: Transport
     },
     countPartial: (bytes: number): void => count("partial", bytes),
     finish(): void {
-      stopServing("closed", "");
+      stopServing("closed");
       hold(0);
     },
   };

@@ -61,8 +61,8 @@ export function createHttpServer(deps: HttpServerDeps): Server {
     tls === undefined
       ? createServer(options)
       : createHttpsServer({ ...options, ...tls, handshakeTimeout: deadlineMs });
-  // The idle timeout is slightly longer than a mesh request's own timeout, so that the mesh request
-  // times out first.
+  // Requests between naras time out after `heartbeatMs`. The idle timeout is longer, so that such a
+  // request ends before its socket does.
   server.timeout = heartbeatMs + deadlineMs;
   // Disable the limit, because Node silently drops excess headers, including those that a proxy
   // appends.
@@ -219,8 +219,9 @@ export function listenOn(server: NetServer, options: ListenOptions): Promise<Res
 }
 
 /**
- * Formats `host:port` for a URL. A wildcard address becomes 127.0.0.1, the default host. Browsers
- * store a user's nara per origin, so a URL with another host name would open a different nara.
+ * Formats `host:port` for a URL. A wildcard address becomes 127.0.0.1, the default of `--host`.
+ * Browsers store data per origin, so the URL must stay the same for a user to find their nara
+ * again.
  */
 export function hostAndPort(host: string, port: number): string {
   const isAnyAddress = host === "0.0.0.0" || host === "::";

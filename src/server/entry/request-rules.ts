@@ -142,21 +142,22 @@ export function createRequestRules(deps: RequestRulesDeps) {
      */
     validateCrossSite: (headers: IncomingHttpHeaders) => counted(validateCrossSite(headers)),
     /**
-     * Returns the `host:port` that a nara has connected to, which becomes part of the challenge
-     * that authenticates its tunnel (its WebSocket for mesh requests). If the server knows its own
-     * names and addresses, the requested host must be among them. Otherwise a malicious server
-     * could relay the challenge to its own clients. Errors are not counted in the metrics.
+     * Returns the `host:port` that a nara has connected to. The nara signs this value to
+     * authenticate its WebSocket. The host must belong to this server, unless the server does not
+     * know its own address. Otherwise a malicious server could obtain a signature from one of its
+     * clients, and present it here. Errors are not counted in the metrics.
      */
     requestedHost: ({
       host = "",
       origin = "",
     }: IncomingHttpHeaders): Result<string, AccessError> => {
-      // Prefer `Origin`, because a proxy may have rewritten `Host`, and a page always opens its
-      // tunnel to the server that served it.
+      // Prefer `Origin`, because a proxy may have rewritten `Host`, and a page always connects to
+      // the server that served the page.
       const isListed = publicOrigins.has(normaliseOrigin(origin));
       const requested =
         isListed || isOwnPage(origin, host) ? new URL(origin).host : host.toLowerCase();
-      return deps.isAddressUnknown || ownHosts.has(parseHost(requested)?.host ?? "")
+      const parsed = parseHost(requested);
+      return deps.isAddressUnknown || (parsed !== undefined && ownHosts.has(parsed.host))
         ? ok(requested)
         : err(unknownHost(requested));
     },
@@ -236,8 +237,9 @@ export function createOwnHosts(named: readonly string[], machine: MachineNames =
       }
       // On a LAN, mDNS also makes the machine reachable as `name.local` (RFC 6762 §3).
       const name = normaliseHost(machine.name());
+      if (name === undefined) return false;
       const first = name.split(".")[0] ?? name;
-      return host !== "" && [name, first, `${first}.local`].includes(host);
+      return [name, first, `${first}.local`].includes(host);
     },
   };
 }
@@ -251,8 +253,8 @@ const thisMachine: MachineNames = {
 export const interfaceAddresses = (): readonly NetworkInterfaceInfo[] =>
   Object.values(networkInterfaces()).flatMap((addresses) => addresses ?? []);
 
-const normaliseHost = (host: string): string =>
-  parseHost(isIP(host) === 6 ? `[${host}]` : host)?.host ?? "";
+const normaliseHost = (host: string): string | undefined =>
+  parseHost(isIP(host) === 6 ? `[${host}]` : host)?.host;
 
 export interface HostAndPort {
   /** Lower case, without brackets or a trailing dot. IP addresses are in canonical notation. */
@@ -269,6 +271,7 @@ export function parseHost(
   scheme: "http:" | "https:" = "http:",
 ): HostAndPort | undefined {
   const authority = parseAuthority(text, scheme);
-  const host = authority?.host.replace(/\.$/, "") ?? "";
-  return authority === undefined || host === "" ? undefined : { host, port: authority.port };
+  if (authority === undefined) return undefined;
+  const host = authority.host.replace(/\.$/, "");
+  return host === "" ? undefined : { host, port: authority.port };
 }

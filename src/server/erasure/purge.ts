@@ -143,9 +143,8 @@ const appearanceSchema = v.looseObject({
 });
 
 /**
- * Deletes an erased nara's appearance (the data needed to draw it). A trend is a fashion that naras
- * follow, and is named after its founder, so this also clears the erased nara's trend from its
- * followers.
+ * Deletes an erased nara's appearance (the data needed to draw it). Other naras may follow a trend
+ * (a fashion) that is named after the erased nara. That trend is cleared from their appearances.
  */
 function redactAppearance(value: Uint8Array, naras: NaraSet): Uint8Array | undefined {
   const appearance = decodeJson(appearanceSchema, value);
@@ -247,8 +246,7 @@ async function purgeEntry(table: Table, rule: ErasureRule, key: string, naras: N
 
 /**
  * Wraps a store so that writes about erased naras are redacted or silently discarded. Writers
- * therefore need not know about erasure, and neither an in-flight request nor a friend's device
- * that still lists the key can bring data back.
+ * therefore need not know about erasure, and a late write cannot bring erased data back.
  *
  * @param naras returns the erased naras, or undefined while there are none
  */

@@ -37,8 +37,8 @@ export interface OptionRow {
    */
   readonly platformDefault?: string;
   /**
-   * The default with `--nats`. Extra ports are off in a cluster, because clients cannot know which
-   * server has a nara.
+   * The default with `--nats`. It disables the extra ports, because a client of a cluster cannot
+   * know which server to connect to.
    */
   readonly clusterDefault?: string;
   /** An option that must be given together with this one. */
@@ -53,8 +53,8 @@ export interface OptionRow {
   readonly deprecatedName?: string;
   readonly help: string;
   /**
-   * Parses the value. An error message such as "must be a host name" is printed between the
-   * option's name and the given value. An error from `parsedBy` is printed without the value.
+   * Parses the value. An error is printed as `--host must be a host name, not "VALUE"`. Errors from
+   * `parsedBy` are printed without the value.
    */
   readonly schema: v.GenericSchema<string, unknown>;
 }
@@ -92,8 +92,8 @@ const off = v.pipe(
 /** Relative to the working directory. */
 export const defaultDataDir = ".nara";
 /**
- * A checkpoint needs the votes of six neighbours, so seven is the smallest group in which every
- * resident can get a checkpoint.
+ * A checkpoint about a nara needs the votes of six other naras, so seven is the smallest group in
+ * which every resident can get a checkpoint.
  */
 export const defaultResidents = 7;
 
@@ -187,8 +187,8 @@ const quietHours = v.pipe(
 const domain = v.pipe(
   v.string(),
   v.regex(/^(?!-)[a-z0-9-]+(\.[a-z0-9-]+)*$/, "must be a domain such as relay.example"),
-  // A host name has at most 253 characters (RFC 1035 §2.3.4), and must also fit a nara's name of up
-  // to 63 characters and a dot.
+  // A host name has at most 253 characters (RFC 1035 §2.3.4). The domain must leave space for a
+  // nara's name (up to 63 characters) and a dot.
   v.maxLength(180, "must be a domain such as relay.example"),
 );
 

@@ -127,8 +127,8 @@ function* warningsAbout(given: GivenOptions): Generator<string> {
 /** Returns the options section of `--help`. */
 function helpText(): string {
   const width = Math.max(...optionRows.map(([name]) => usage(name).length));
-  const lines = optionRows.map(([name, { defaultValue = "", help }]) => {
-    return `  ${usage(name).padEnd(width)}  ${help}${defaultValue === "" ? "" : ` (default: ${defaultValue})`}`;
+  const lines = optionRows.map(([name, { defaultValue, help }]) => {
+    return `  ${usage(name).padEnd(width)}  ${help}${defaultValue ? ` (default: ${defaultValue})` : ""}`;
   });
   return [
     "Usage: nara-tab [options]",
@@ -172,7 +172,7 @@ function formatValueError(
   given: string,
 ): string {
   // A value with "@" may be a misplaced URL with credentials, so it must not be echoed. The three
-  // options listed here may legitimately contain "@", and their own errors never echo the value.
+  // options listed here are exempt, because they accept "@" and their errors never echo the value.
   if (given.includes("@") && !["plaza", "nats", "contact"].includes(name))
     return " has an invalid value, which is not shown because it may contain a password";
   if (type === "raw_transform") return `: ${message}`;
@@ -254,9 +254,9 @@ function addressingFrom(values: Values): Addressing | undefined {
   const { meshPort: port, meshDomain: domain, meshPorts: range } = values;
   if (domain !== undefined) return { mode: "hosts", domain, port };
   if (range !== undefined) return { mode: "ports", range };
-  // Disable the mesh if Go naras (which run the reference implementation) can connect but there are
-  // no mesh ports. Addresses are then unreachable from outside, and a Go nara abandons a postcard
-  // at the first address that it cannot reach.
+  // Without mesh ports, mesh addresses are unreachable from outside. A Go nara (the reference
+  // implementation) abandons a postcard at the first unreachable address. So disable the mesh if Go
+  // naras can join the plaza.
   const mayMeetGoNaras = values.plaza.length > 0 || values.plazaTcp !== undefined;
   return mayMeetGoNaras ? undefined : { mode: "inside" };
 }

@@ -64,7 +64,7 @@ export function createBroker(clock: Pick<Clock, "monotonicMs">) {
   const queue: PlazaMessage[] = [];
   let queuedBytes = 0;
   let cancelSlice: Cancel | undefined;
-  let lastSliceMs = Number.NEGATIVE_INFINITY;
+  let batchUntilMs = clock.monotonicMs();
 
   const scheduleSlice = (delayMs: number): Cancel => {
     if (delayMs > 0) return after(delayMs, deliverSlice);
@@ -84,7 +84,7 @@ export function createBroker(clock: Pick<Clock, "monotonicMs">) {
       ]);
       for (const recipient of new Set(recipients)) recipient.deliver(message);
     }
-    lastSliceMs = clock.monotonicMs();
+    batchUntilMs = clock.monotonicMs() + batchDelayMs;
     cancelSlice?.();
     cancelSlice = queue.length > 0 ? scheduleSlice(0) : undefined;
   };
@@ -127,7 +127,7 @@ export function createBroker(clock: Pick<Clock, "monotonicMs">) {
       const message = createPlazaMessage(topic, payload);
       queuedBytes += sizeOf(message);
       queue.push(message);
-      cancelSlice ??= scheduleSlice(lastSliceMs + batchDelayMs - clock.monotonicMs());
+      cancelSlice ??= scheduleSlice(batchUntilMs - clock.monotonicMs());
       return true;
     },
     /** Delivers all queued messages synchronously. */
@@ -161,9 +161,8 @@ const sizeOf = ({ packet }: PlazaMessage): number => packet.length + chunkOverhe
 const anyName = "any-name";
 
 /**
- * Returns the topics to which naras publish, each split into its levels. Each feature of a nara
- * declares its own topics, so this function reads them from a nara that it creates but never
- * starts. The list therefore cannot get out of date.
+ * Returns the topics to which naras publish, each split into its levels. The topics are read from a
+ * dummy nara that is never started, so that the list cannot get out of date.
  */
 function declaredTopics(): readonly (readonly string[])[] {
   const nara = createNara({

@@ -45,13 +45,13 @@ import {
 
 /** The operations that a session needs from its plaza. */
 export interface SessionHost extends Pick<Broker, "join"> {
-  /** Returns why the plaza is unavailable, or "" if it is available. */
-  outageReason(): string;
+  /** Returns why the plaza is unavailable, or undefined if it is available. */
+  outageReason(): string | undefined;
   /**
    * Called on CONNECT.
-   * @param name the client id if it is a valid nara name, otherwise ""
+   * @param name the client id if it is a valid nara name, otherwise undefined
    */
-  onConnected(name: string): void;
+  onConnected(name: string | undefined): void;
   /** Publishes a message. Returns an error if the message was dropped. */
   publish(topic: string, payload: Buffer, qos: PlazaQos): MqttError | undefined;
   setLastWill(chau: Buffer): void;
@@ -82,7 +82,7 @@ export function startClientSession(connection: Connection, host: SessionHost): v
   /** Undefined until the CONNECT is accepted. */
   let session: { readonly membership: Membership; readonly idleTimeoutMs: number } | undefined;
   let isMqtt5 = false;
-  /** The Maximum Packet Size that an MQTT 5 client has requested; Infinity if there is none. */
+  /** The Maximum Packet Size that an MQTT 5 client has requested. By default, there is no limit. */
   let maxPacketBytes = Number.POSITIVE_INFINITY;
   let fatalError: MqttError | undefined;
 
@@ -99,7 +99,7 @@ export function startClientSession(connection: Connection, host: SessionHost): v
   };
 
   connection.finalMessage = (code, reasonString) => {
-    if (!isMqtt5 || reasonString === "") return undefined;
+    if (!isMqtt5 || reasonString === undefined) return undefined;
     const error = reasonCode[fatalError?.code ?? reasonByCloseCode[code] ?? "unspecifiedError"];
     const cmd = session === undefined ? "connack" : "disconnect";
     const packet = encode({
@@ -114,12 +114,13 @@ export function startClientSession(connection: Connection, host: SessionHost): v
   const connect = (packet: IConnectPacket) => {
     const { clientId, keepalive = 0 } = packet;
     const connack = { cmd: "connack", sessionPresent: false } as const;
-    if (host.outageReason() !== "") {
+    const outageReason = host.outageReason();
+    if (outageReason !== undefined) {
       if (!isMqtt5) send({ ...connack, returnCode: mqtt3Code.unavailable });
       host.onRejected("a connection", "the plaza is unavailable");
-      return connection.close(noBrokerCode, host.outageReason());
+      return connection.close(noBrokerCode, outageReason);
     }
-    host.onConnected(isValidPeerName(clientId) ? clientId : "");
+    host.onConnected(isValidPeerName(clientId) ? clientId : undefined);
     if (!connection.isOpen()) return;
     const membership = host.join({
       // Backpressure: skip the message if the client's send queue is filling up. Otherwise a flood
@@ -207,7 +208,7 @@ export function startClientSession(connection: Connection, host: SessionHost): v
       case "pingreq":
         return send({ cmd: "pingresp" });
       case "disconnect":
-        return connection.close(closeCode.normal, "");
+        return connection.close(closeCode.normal);
       default:
         return disconnect({
           code: "protocolError",
@@ -251,8 +252,8 @@ function addSubscription(
       code: "sharedSubscriptionsNotSupported",
       reason: "shared subscriptions are not supported",
     };
-  // No Local cannot be supported, because a message that comes back from the cluster or an external
-  // broker does not identify its publisher.
+  // The No Local option (do not echo a client's own messages) cannot be supported. Messages may
+  // travel through the cluster or an external broker, and then no longer identify their publisher.
   if (nl) return { code: "implementationSpecificError", reason: "No Local is not supported" };
   if (!maySubscribe(topic))
     return {

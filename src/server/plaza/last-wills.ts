@@ -37,8 +37,9 @@ interface PendingWill {
 }
 
 /**
- * The grace period before the last will of a disconnected MQTT client is published. A nara
- * reconnects within 34 s, and sends a new last will within another 5 s.
+ * The grace period before the last will of a disconnected MQTT client is published. It covers a
+ * nara's longest reconnection delay (34 s) plus the time until the nara sends a new last will (5
+ * s).
  */
 export const reconnectGraceMs = 45_000;
 

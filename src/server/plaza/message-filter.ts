@@ -41,10 +41,10 @@ import { ledgerRequestTopic, readLedgerRequest } from "../../nara/sync/legacy-le
 const minIdBytes = 8;
 
 /**
- * The largest allowed network coordinate. Much larger values overflow Go's distance calculation. A
- * Go nara moves its own coordinates towards those of its peers, so an attacker can pull them up to
- * this bound. They cannot exceed it, because at this magnitude any further step is lost in
- * floating-point rounding.
+ * The largest allowed network coordinate (naras estimate latency as the distance between their
+ * coordinates). Much larger values overflow Go's distance calculation. An attacker can pull an
+ * honest Go nara's coordinates up to this bound, but not beyond it, because any further step is
+ * lost in floating-point rounding.
  */
 const maxDistanceMs = 1e50;
 const isSafeCoordinate = ({ x, y, height, error }: Coordinate): boolean =>
@@ -79,8 +79,9 @@ const neighboursOnce: typeof neighbours = {
 };
 
 /**
- * Returns whether a decoding error would occur in Go too, which makes the message harmless. Any
- * other error means that the message exceeds our own decoding limits, and cannot be inspected.
+ * Returns whether Go would fail to decode the message too, in which case the message is harmless.
+ * Any other error means that the message exceeds this server's decoding limits, and cannot be
+ * inspected.
  */
 const isUnreadable = (error: string): boolean => error === "malformed" || error === "mistyped";
 
@@ -108,8 +109,8 @@ const isHarmfulHowdy = createCheck(
 );
 const isHarmfulStatus = createCheck(struct(statusNumbers), areInRange);
 /**
- * Go decodes a newspaper's `Status` field in a second pass, and uses only the last value if the key
- * is repeated.
+ * Go decodes a newspaper's `Status` field separately. If the field is repeated, Go uses only its
+ * last value.
  */
 const isHarmfulNewspaper = createCheck(
   struct({ Status: raw }),

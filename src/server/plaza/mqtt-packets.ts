@@ -108,9 +108,7 @@ export const reasonCode = {
   subscriptionIdentifiersNotSupported: 0xa1,
 } as const;
 
-/**
- * The reason why a packet is rejected. MQTT 3 clients get the closest equivalent in their version.
- */
+/** The reason why a packet is rejected. */
 export interface MqttError {
   readonly code: keyof typeof reasonCode;
   /**

@@ -56,12 +56,12 @@ export interface PlazaDeps extends ServerContext {
 
 /** What an MQTT client has claimed about itself. Nothing here is verified. */
 interface PlazaClient {
-  /** The client id, or "" if it is not a valid nara name. */
-  name: string;
+  /** The client id. Undefined if it is not a valid nara name. */
+  name: string | undefined;
   /** The names and public keys in the client's latest hey_there, chau or newspaper. */
   senders: readonly string[];
-  /** The chau to publish if the client disappears, as JSON; "" if there is none. */
-  lastWill: string;
+  /** The chau to publish if the client disappears, as JSON. */
+  lastWill: string | undefined;
 }
 
 const goingAwayText = "the plaza's server is going away";
@@ -77,7 +77,8 @@ export function createPlaza(deps: PlazaDeps, village: VillageId, uplink?: Uplink
   });
   let isStopped = false;
 
-  const outageReason = (): string => (isStopped ? goingAwayText : (uplink?.outageReason() ?? ""));
+  const outageReason = (): string | undefined =>
+    isStopped ? goingAwayText : uplink?.outageReason();
   const publish: Uplink["publish"] = (topic, payload, qos, network) =>
     uplink?.publish(topic, payload, qos, network) ?? broker.publish(topic, payload);
   const lastWills = createLastWills({
@@ -87,10 +88,9 @@ export function createPlaza(deps: PlazaDeps, village: VillageId, uplink?: Uplink
   });
 
   /**
-   * Returns whether a message uses the name or key of a nara whose data has been erased. Such
-   * messages are dropped, except for a chau: without it, other naras would keep routing postcards
-   * through the erased nara. A sender that ends in base64 padding is a key, and any other sender is
-   * a name.
+   * Returns whether a message must be dropped because its sender's data has been erased. A chau is
+   * still allowed, so that other naras stop routing postcards through the erased nara. Each sender
+   * is a name or a public key, and only keys end in "=".
    */
   const isFromErased = (topic: string, senders: readonly string[]): boolean =>
     topic !== chauTopic &&
@@ -111,7 +111,8 @@ export function createPlaza(deps: PlazaDeps, village: VillageId, uplink?: Uplink
   });
 
   const closeIfBlocked = (connection: Connection, { name, senders }: PlazaClient): void => {
-    if (blocklist.hasNara(name, ...senders)) connection.close(closeCode.policy, blocklist.reason);
+    const claimed = name === undefined ? senders : [name, ...senders];
+    if (blocklist.hasNara(...claimed)) connection.close(closeCode.policy, blocklist.reason);
   };
   const stopBlocking = blocklist.onChange(() => {
     for (const [connection, client] of clients) closeIfBlocked(connection, client);
@@ -136,21 +137,21 @@ export function createPlaza(deps: PlazaDeps, village: VillageId, uplink?: Uplink
     }
     const releaseSlot = clientIp.acquireSlot(villageLabel, villageLimits.clients);
     if (releaseSlot === undefined) return connection.close(closeCode.tryLater, limitMessages.slots);
-    const client: PlazaClient = { name: "", senders: [], lastWill: "" };
-    const label = (): string => client.name || clientIp.network;
+    const client: PlazaClient = { name: undefined, senders: [], lastWill: undefined };
+    const label = (): string => client.name ?? clientIp.network;
     /**
      * Describes the client in warnings. It includes the client IP, which the operator may want to
      * block.
      */
-    const offender = (): string => `${client.name || "a client"} at ${clientIp.network}`;
+    const offender = (): string => `${client.name ?? "a client"} at ${clientIp.network}`;
     clients.set(connection, client);
     connection.onClose((reason) => {
       clients.delete(connection);
       releaseSlot();
-      if (reason !== "" && outageReason() === "")
+      if (reason !== undefined && outageReason() === undefined)
         warn("plaza", `disconnected ${offender()}: ${reason}`);
       else log({ level: "info", service: "plaza", text: `${label()} disconnected` });
-      if (client.lastWill !== "" && clientIp.mayRequest(limits.cost.proof))
+      if (client.lastWill !== undefined && clientIp.mayRequest(limits.cost.proof))
         void lastWills.publishAfter(reconnectGraceMs, client.lastWill);
     });
     startClientSession(connection, {
@@ -195,14 +196,16 @@ export function createPlaza(deps: PlazaDeps, village: VillageId, uplink?: Uplink
         return { code: "quotaExceeded", reason: "the plaza's queue is full" };
       },
       setLastWill(chau) {
-        client.lastWill = chau.length > maxPresenceEventBytes ? "" : chau.toString();
+        // An empty or oversized message withdraws the last will.
+        const text = chau.length > maxPresenceEventBytes ? "" : chau.toString();
+        client.lastWill = text || undefined;
         const mayVerify = (): boolean => clientIp.mayRequest(limits.cost.proof);
-        // Guests of a website village never authenticate, so a new last will is the only evidence
-        // that a guest has reconnected. In a cluster, broadcast the new last will, because the
-        // pending last will may be on another server.
+        // A new last will cancels the pending one from the nara's previous connection. For the
+        // guests of a website village, nothing else shows that they have reconnected. Their pending
+        // last will may be on another server of the cluster, so the new one is broadcast.
         if (!isWebsiteVillage || uplink === undefined)
-          void lastWills.cancelIfSuperseded(client.lastWill, mayVerify);
-        else if (mayVerify()) publish(lastWillTopic, utf8(client.lastWill), 0, clientIp.network);
+          void lastWills.cancelIfSuperseded(text, mayVerify);
+        else if (mayVerify()) publish(lastWillTopic, utf8(text), 0, clientIp.network);
       },
     });
   };
@@ -221,9 +224,11 @@ export function createPlaza(deps: PlazaDeps, village: VillageId, uplink?: Uplink
         isOpen && attempt.onFrame({ topic, payload, retained: false }),
       close: (_code, reason) => close(reason),
     });
-    queueMicrotask(() =>
-      outageReason() === "" ? isOpen && attempt.onOpen() : close(outageReason()),
-    );
+    queueMicrotask(() => {
+      const reason = outageReason();
+      if (reason !== undefined) close(reason);
+      else if (isOpen) attempt.onOpen();
+    });
     return {
       subscribe: async (filter) => membership.subscribe(filter),
       publish: (...message) => isOpen && publish(...message),
@@ -243,9 +248,9 @@ export function createPlaza(deps: PlazaDeps, village: VillageId, uplink?: Uplink
     connect,
     admit,
     lastWills,
-    /** Returns the names that the connected clients claim. They are not authenticated. */
+    /** Returns the unauthenticated name of each client, or undefined for a client without one. */
     clientNames: () => [...clients.values()].map(({ name }) => name),
-    /** Returns why the plaza is unavailable, or "" if it is available. */
+    /** Returns why the plaza is unavailable, or undefined if it is available. */
     outageReason,
     /** Delivers all queued messages and pending last wills. Call it before a shutdown. */
     flush,

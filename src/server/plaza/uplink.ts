@@ -37,8 +37,8 @@ export interface Uplink {
   publish(topic: string, payload: Uint8Array, qos: PlazaQos, network?: string): boolean;
   onFrame(listener: (frame: PlazaFrame) => void): Cancel;
   onOutage(listener: (reason: string) => void): Cancel;
-  /** Returns why the uplink is down, or "" if it is not. */
-  outageReason(): string;
+  /** Returns why the uplink is down, or undefined if it is not down. */
+  outageReason(): string | undefined;
   /** Sends the queued messages, and disconnects. */
   stop(): Promise<void>;
 }
@@ -79,7 +79,7 @@ export async function openUplink(
   let state: UplinkState = { status: "failover" };
   const isIn = (wanted: UplinkState["status"]): boolean => state.status === wanted;
   let attempts = 0;
-  const latestAddress = (): string => urls[(attempts - 1) % urls.length]?.address ?? "";
+  const latestAddress = () => urls[(attempts - 1) % urls.length]?.address;
 
   const connect = ({ address, query, user, password }: PlazaUrl): Promise<Result<OpenLink>> =>
     new Promise((resolve) => {
@@ -166,7 +166,7 @@ export async function openUplink(
     publish: (...message) => state.status === "open" && state.sender.publish(...message),
     onFrame: frames.add,
     onOutage: outages.add,
-    outageReason: () => (state.status === "down" ? state.reason : ""),
+    outageReason: () => (state.status === "down" ? state.reason : undefined),
     async stop() {
       const last = state;
       state = { status: "stopped" };
@@ -204,9 +204,10 @@ export function createSendQueue(link: Pick<PlazaLink, "publish" | "whenRead">) {
     if (total === 0) queuedBytesByNetwork.delete(network);
     else queuedBytesByNetwork.set(network, total);
   };
-  const isFullFor = (network = ""): boolean =>
+  const isFullFor = (network: string | undefined): boolean =>
     queuedBytes > limits.plaza.queueBytes ||
-    (queuedBytesByNetwork.get(network) ?? 0) > limits.clientIp.uplinkBytes;
+    (network !== undefined &&
+      (queuedBytesByNetwork.get(network) ?? 0) > limits.clientIp.uplinkBytes);
 
   const sendUpTo = (maxBytes: number): void => {
     while (unconfirmedBytes < maxBytes) {
@@ -271,7 +272,7 @@ export function openBridge(bus: Bus, villageLabel: string): Uplink {
     },
     onFrame: frames.add,
     onOutage: outages.add,
-    outageReason: () => (bus.outage() === "" ? "" : busOutageText),
+    outageReason: () => (bus.outage() === undefined ? undefined : busOutageText),
     async stop() {
       subscription.cancel();
       stopWatching();

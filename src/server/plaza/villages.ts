@@ -96,17 +96,16 @@ interface Village {
   /** When `refCount` was last above zero, on the monotonic clock. */
   usedAtMs: number;
   /**
-   * When the village last had a seat on any server, on the monotonic clock. -Infinity if it never
-   * had a seat, or to force its eviction.
+   * When a nara last had a seat in the village on any server, on the monotonic clock. Undefined if
+   * that has never happened, or if the residents are to be evicted.
    */
-  occupiedAtMs: number;
+  occupiedAtMs: number | undefined;
 }
 
 const reconcileIntervalMs = 2000;
 /**
- * The occupancy label of naras that do not support villages, and so always join the first village.
- * They are counted separately, because otherwise they could fill the first village and keep all
- * browser users out of it. MQTT clients without a tunnel are not counted at all.
+ * Naras that do not support villages always join the first village, and are counted under this
+ * separate label. Otherwise they could fill the first village and keep all browser users out of it.
  */
 const unassignedLabel = "unassigned";
 const atCapacityText = "this server has no room for another village";
@@ -127,7 +126,8 @@ export function createVillages(deps: VillagesDeps) {
   const poolOf = (id: VillageId) => (typeof id === "number" ? numberedPool : websitePool);
   const sizeOf = (id: VillageId): number => occupancy.count(labelOf(id));
   const isOccupied = (id: VillageId): boolean => id === firstVillage || sizeOf(id) > 0;
-  const isRecent = (atMs: number): boolean => clock.monotonicMs() - atMs < limits.plaza.idleMs;
+  const isRecent = (atMs: number | undefined): boolean =>
+    atMs !== undefined && clock.monotonicMs() - atMs < limits.plaza.idleMs;
   const hasCapacityFor = (village: Village): boolean => {
     const { hosted, capacity } = poolOf(village.id);
     const rank = hosted.has(village) ? [...hosted].indexOf(village) : hosted.size;
@@ -191,14 +191,14 @@ export function createVillages(deps: VillagesDeps) {
 
   const add = (id: VillageId): Village => {
     const plaza = createPlaza(deps, id, deps.uplinkOf(id));
-    const times = { usedAtMs: clock.monotonicMs(), occupiedAtMs: Number.NEGATIVE_INFINITY };
     const village: Village = {
       id,
       plaza,
       releaseSlot() {},
       state: { status: "standby" },
       refCount: 0,
-      ...times,
+      usedAtMs: clock.monotonicMs(),
+      occupiedAtMs: undefined,
     };
     villages.set(id, village);
     return village;
@@ -229,7 +229,7 @@ export function createVillages(deps: VillagesDeps) {
       warn("plaza", `reached the limit of ${hosted.size} hosted villages. ${advice}`);
       return false;
     }
-    empty.occupiedAtMs = Number.NEGATIVE_INFINITY;
+    empty.occupiedAtMs = undefined;
     reconcile(empty);
     return true;
   };
@@ -387,7 +387,7 @@ export function createVillageAssignments({ store, villages, villageSize }: Villa
 
   /**
    * Chooses the village of a nara without an assignment. `claimed` is the village that the nara
-   * says it is in, or 0.
+   * says it is in. It is 0 if the nara has not joined a village yet.
    */
   const chooseVillage = (
     size: number,

@@ -216,7 +216,7 @@ export function createRoutes(deps: RoutesDeps) {
     const forwarded = fields.filter(([field]) => isForwarded(field) && field !== clientIpHeader);
     forwarded.push([clientIpHeader, clientIp.code]);
     const head = { method, authority, target, fields: forwarded };
-    const here = deps.connected.byName.get(name ?? "");
+    const here = name === undefined ? undefined : deps.connected.byName.get(name);
     if (here?.village === village) return here.send(head, body, token);
     const meshIp = deps.addressesIn(village).onBus(authority);
     inFlight.onBus += 1;
@@ -247,7 +247,7 @@ export function createRoutes(deps: RoutesDeps) {
 
   return {
     /** The number of requests in flight, in total and on the bus. */
-    open: inFlight,
+    inFlight,
     /**
      * Routes an external request to the nara with this name. Resolves with undefined if it is not
      * connected.

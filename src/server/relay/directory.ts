@@ -67,7 +67,7 @@ export function directoryFor(deps: DirectoryDeps, requester: NaraInVillage): Dir
 
   const find: Directory["find"] = async (name) => {
     const nara = (await connected.find(village, name)) ?? announced?.firstNamed(name);
-    return nara?.meshIp ? [nara] : [];
+    return hasAddress(nara) ? [nara] : [];
   };
 
   const atOtherRelays = async (): Promise<readonly MeshHint[]> => {
@@ -75,7 +75,7 @@ export function directoryFor(deps: DirectoryDeps, requester: NaraInVillage): Dir
     for (const { name } of announced?.all() ?? []) {
       if (found.size >= maxAnnounced) break;
       const owner = connected.byName.has(name) ? undefined : announced?.firstNamed(name);
-      if (owner?.meshIp) found.set(name, owner);
+      if (hasAddress(owner)) found.set(name, owner);
     }
     for (const { name } of await deps.bootstrapPeersOf(village))
       for (const peer of connected.byName.has(name) ? [] : await find(name)) found.set(name, peer);
@@ -83,9 +83,9 @@ export function directoryFor(deps: DirectoryDeps, requester: NaraInVillage): Dir
   };
 
   const findOwner = async (name: string): Promise<readonly MeshHint[]> => {
-    // If the nara is in the requester's own village, return only a key that has reserved the name.
-    // A key that the residents there have merely seen is not independent evidence, because they may
-    // have learnt it from this same lookup.
+    // For a nara in the requester's own village, return only a key that has reserved the name. A
+    // key that the residents have merely seen is not evidence, because those residents may have
+    // learnt the key through `findOwners` themselves.
     const isInSameVillage = async () =>
       ((await deps.assignments.assignedVillageOf(name)) ?? firstVillage) === village;
     const publicKey =
@@ -131,8 +131,8 @@ export interface Announcements {
   isAt(address: string, nara: NaraKey): boolean;
   /** Records that the nara has responded at its announced address. */
   confirm(nara: NaraKey): void;
-  /** Returns the first nara that announced this name. Its `meshIp` is "" if it has no address. */
-  firstNamed(name: string): MeshHint | undefined;
+  /** Returns the first nara that announced this name, even if that nara has no address. */
+  firstNamed(name: string): Announcement | undefined;
   /**
    * Yields all naras that have an address: confirmed ones first, and the most recent first within
    * each group.
@@ -145,9 +145,12 @@ export interface Announcements {
 }
 
 interface Announcement extends NaraKey {
-  meshIp: string;
+  meshIp: string | undefined;
   tsNs: bigint;
 }
+
+const hasAddress = (nara: Announcement | MeshHint | undefined): nara is MeshHint =>
+  nara?.meshIp !== undefined;
 
 /**
  * Subscribes to the hey_theres on a plaza, and records their addresses.
@@ -163,7 +166,7 @@ export function watchAnnouncements(
   const byAddress = createIndex();
   const unindex = (entry: Announcement): void => {
     byName.remove(entry.name, entry);
-    byAddress.remove(entry.meshIp, entry);
+    if (entry.meshIp !== undefined) byAddress.remove(entry.meshIp, entry);
   };
   const createCache = () =>
     new LRUCache<string, Announcement>({
@@ -178,16 +181,16 @@ export function watchAnnouncements(
   const verifications = new TokenBucket(limits.server.heyTheres, clock);
 
   /**
-   * Stores an announcement. A nara without an address (`meshIp` is "") is stored too, because it
-   * still owns its name.
+   * Stores an announcement. A nara without an address is stored too, because it still owns its
+   * name.
    */
-  const record = (nara: NaraKey, meshIp: string, tsNs: bigint) => {
+  const record = (nara: NaraKey, meshIp: string | undefined, tsNs: bigint) => {
     const cache = confirmed.has(idOf(nara)) ? confirmed : unconfirmed;
-    const entry = find(nara) ?? { ...nara, meshIp: "", tsNs };
-    byAddress.remove(entry.meshIp, entry);
+    const entry = find(nara) ?? { ...nara, meshIp: undefined, tsNs };
+    if (entry.meshIp !== undefined) byAddress.remove(entry.meshIp, entry);
     cache.set(idOf(nara), Object.assign(entry, { meshIp, tsNs }));
     byName.add(entry.name, entry);
-    if (meshIp !== "") byAddress.add(meshIp, entry);
+    if (meshIp !== undefined) byAddress.add(meshIp, entry);
   };
 
   const onFrame = async ({ payload }: PlazaFrame): Promise<void> => {
@@ -200,7 +203,7 @@ export function watchAnnouncements(
     const [isValid] = await crypto.verify([claim()]);
     // A newer hey_there may have been verified in the meantime.
     if (isValid !== true || !isNewer()) return;
-    record(author, authorityOfMeshIp(event.payload.MeshIP)?.text ?? "", event.tsNs);
+    record(author, authorityOfMeshIp(event.payload.MeshIP)?.text, event.tsNs);
     onHeyThere(author);
   };
 
@@ -227,7 +230,7 @@ export function watchAnnouncements(
     firstNamed: (name) => byName.get(name).values().next().value,
     *all() {
       for (const cache of [confirmed, unconfirmed])
-        for (const entry of cache.values()) if (entry.meshIp !== "") yield entry;
+        for (const entry of cache.values()) if (hasAddress(entry)) yield entry;
     },
     forget(erased) {
       for (const cache of [confirmed, unconfirmed]) {

@@ -156,7 +156,7 @@ export const publicAddressFilterOf = (
  * each nara has its own subdomain, one sample subdomain stands for the wildcard DNS record.
  */
 export function publicHostsOf({
-  meshHost = "",
+  meshHost,
   publicUrl = [],
   addressing,
 }: {
@@ -164,7 +164,7 @@ export function publicHostsOf({
   readonly publicUrl?: readonly string[] | undefined;
   readonly addressing: Addressing;
 }): readonly string[] {
-  const authority = parseAuthority(meshHost);
+  const authority = meshHost === undefined ? undefined : parseAuthority(meshHost);
   return [
     ...(authority === undefined ? [] : [authority.host]),
     ...publicUrl.map((url) => new URL(url).hostname.replace(/^\[(.*)\]$/, "$1")),
@@ -176,8 +176,8 @@ const readInterfaceNetworks = (): readonly string[] =>
   interfaceAddresses().flatMap(({ cidr }) => (cidr === null ? [] : [cidr]));
 
 /**
- * Called for each denied target. Only IP literals produce a hint in the log, because an attacker
- * controls what a host name resolves to.
+ * Called for each denied target. It may log a hint to allow the target, but only if the target is
+ * an IP address, because an attacker controls what a host name resolves to.
  */
 export type EgressHint = (target: Authority) => void;
 
@@ -196,8 +196,8 @@ export function createEgressHint(log: Log, addressing: Addressing): EgressHint {
     const isLoopback = isInRanges(host, loopbackRanges);
     // Never suggest a link-local address, because that is where cloud metadata services listen.
     const isPrivate = isInRanges(host, privateRanges) && !host.startsWith("169.254.");
-    // A port in this server's own range probably belongs to a disconnected nara, so the option
-    // would not help.
+    // A port in this server's own range probably belongs to one of its naras that has disconnected.
+    // `--allow-egress` would not help then.
     if (isLogged || !(isLoopback || isPrivate) || mayBeOurs(target)) return;
     isLogged = true;
     log({

@@ -96,8 +96,8 @@ export function createEgress(deps: EgressDeps): Egress {
     if (head.method === "GET" && body.length > 0) return reject("GET with a body", "failed");
     if (isListed(target, target.host)) return ok(target);
     if (!announced.has(target.text)) {
-      // A legitimate nara may have sent its hey_there before this server started, so hint at the
-      // allowlist.
+      // The target may be a legitimate nara that sent its hey_there before this server started, so
+      // suggest `--allow-egress` in the log.
       deps.hint(target);
       return reject("target not announced", "forbidden");
     }
@@ -174,8 +174,8 @@ export function createEgress(deps: EgressDeps): Egress {
     if (!address.ok) return address;
     const pinged = await checkNara(target.value, address.value, clientIp);
     if (!pinged.ok) return pinged;
-    // If the caller wants a ping, reuse the response just received. A second ping would double the
-    // round-trip time from which the nara computes its network coordinates.
+    // If the caller's request is itself a ping, return the response to the server's ping. Naras
+    // measure latency with pings, and sending a second ping would double the measured time.
     const response =
       pinged.value !== undefined && head.target === "/ping"
         ? ok(jsonResponse(pinged.value))
@@ -245,9 +245,10 @@ export function createPushEgress(deps: PushEgressDeps): PushEgress {
       isIP(host) === 0 ? await resolve(host, allowed.authorities.includes(text)) : [host];
     const [address] = addresses;
     if (address === undefined) return reject("unknown host", { isTransient: true });
-    const isOpen = await publicAddressFilter();
+    const isPublicAddress = await publicAddressFilter();
     const isAllowed = (candidate: string): boolean =>
-      isOnList(allowed, authority, candidate) || (usesTls && port === 443 && isOpen(candidate));
+      isOnList(allowed, authority, candidate) ||
+      (usesTls && port === 443 && isPublicAddress(candidate));
     if (!addresses.every(isAllowed)) return reject("forbidden address");
     const response = await requestOverHttp(clientIps, {
       authority,
@@ -331,9 +332,9 @@ const requestOverHttp = (
     const received = createByteQueue();
     const sender = clientIps.forAddress(address);
     const hold = sender.hold();
-    // The response is charged to the responder's IP, but anybody can request large responses. Use
-    // only the first half of that IP's memory quota, so that an attacker cannot get the responder's
-    // own connections to this server closed.
+    // The response is charged to the responder's IP, which may also have client connections to this
+    // server. Anybody can request a large response, so use at most half of that IP's memory quota.
+    // Otherwise an attacker could get those connections closed.
     const charge = (bytes: number): boolean =>
       hold(bytes) && sender.hasSpareMemory() && outgoing.onProgress?.(bytes) !== false;
     let lossReason: CancelReason = "unreachable";

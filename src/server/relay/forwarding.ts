@@ -36,10 +36,10 @@ export type Egress = (
 const bytesPerRequest = 32 * 1024;
 
 /**
- * The fraction of a partly received response that is charged to the caller, in addition to the full
- * charge to the responder. Without it, one caller could exhaust the server's memory through many
- * honest responders. The fraction is below 1, so that a malicious responder reaches its own limit
- * before its callers reach theirs.
+ * A partly received response is charged in full to the responder, and at this fraction to the
+ * caller. Without the caller's charge, one caller could exhaust the server's memory through many
+ * honest responders. The fraction is below 1, so that a malicious responder reaches its limit
+ * before its callers do.
  */
 const callersShare = 0.5;
 

@@ -55,9 +55,9 @@ interface NameOwnersDeps {
    */
   observedKeyOf(name: string): Promise<string | undefined>;
   /**
-   * Returns the key that is stored with a nara's appearance (the data needed to draw it). That key
-   * may never have signed the name, so it does not count as the owner. It only prevents other keys
-   * from claiming the name.
+   * Returns the key that is stored with a nara's appearance (the data needed to draw it). No
+   * signature links that key to the name, so the key does not count as the owner. It only prevents
+   * other keys from claiming the name.
    */
   unprovenKeyOf(name: string): Promise<string | undefined>;
 }

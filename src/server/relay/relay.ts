@@ -147,7 +147,7 @@ export function createRelay(deps: RelayDeps, settings: RelaySettings) {
       (api: Api, bootstrapPeersOf: BootstrapPeersOf) => (connection: Connection, host: string) => {
         // Use a fixed label, because the close reason may contain a name or other client input.
         connection.onClose(
-          (reason) => reason !== "" && metrics.countRejection("tunnel closed by the server"),
+          (reason) => reason !== undefined && metrics.countRejection("tunnel closed by the server"),
         );
         if (isStopping) connection.close(closeCode.goingAway, goingAwayText);
         else
@@ -194,19 +194,19 @@ export function createRelay(deps: RelayDeps, settings: RelaySettings) {
     gauges: (): MetricsSample["gauges"] => ({
       tunnels: tunnelledNaras().length,
       residents: connected.byName.size - tunnelledNaras().length,
-      mesh_requests_in_flight: routes.open.total,
+      mesh_requests_in_flight: routes.inFlight.total,
       buffered_bytes: clientIps.heldBytes(),
       addresses: addresses.count(),
       announcements: announced.count(),
       plaza_connected: announced.isConnected() ? 1 : 0,
-      bus_requests_in_flight: routes.open.onBus,
+      bus_requests_in_flight: routes.inFlight.onBus,
     }),
     /** Drains the requests in flight, and then closes all tunnels. */
     async stop() {
       isStopping = true;
       clearInterval(renewal);
       addresses.stop();
-      await waitUntil(clock, drainMs, () => routes.open.total === 0);
+      await waitUntil(clock, drainMs, () => routes.inFlight.total === 0);
       for (const { dismiss } of tunnelledNaras()) dismiss(closeCode.goingAway, goingAwayText);
       await announced.stop();
     },

@@ -92,8 +92,8 @@ export function createResidentMesh(deps: ResidentMeshDeps) {
       });
     } finally {
       isActive = false;
-      // Wait for one turn of the event loop. By then, the resident has started verifying the events
-      // and has updated `verified`.
+      // The resident verifies the decoded events in the background, and the permit must be held
+      // until then. Wait for one turn of the event loop, so that `verified` includes that work.
       setImmediate(async () => {
         await verified;
         hold(0);

@@ -150,7 +150,7 @@ async function serveNara(
   const routeToOthers = deps.routes.fromNara(nara, clientIp);
   const directory = deps.directoryFor(nara);
   const { sessionKey, serve } = openApiSession(deps.api, nara, clientIp);
-  let lastWill = "";
+  let lastWill: string | undefined;
 
   /**
    * Routes a request from the nara. The relay itself serves the server API, the last will and the
@@ -182,7 +182,7 @@ async function serveNara(
     clientIp,
     dismiss(code, reason) {
       // The relay closes this tunnel deliberately, so the nara's last will must not be published.
-      lastWill = "";
+      lastWill = undefined;
       connection.close(code, reason);
     },
     welcome(address, leave) {
@@ -197,12 +197,15 @@ async function serveNara(
       connection.onClose((reason) => {
         leave();
         newMail.cancel();
-        // Read the last will in a scheduled task, because the client IP's task queue may still
-        // contain a request that withdraws the last will.
-        clientIp.schedule(() => void lastWills.publishAfter(addressReservationMs, lastWill, nara));
+        // The nara may have withdrawn its last will in a request that is still queued. Read
+        // `lastWill` from the same queue, so that the withdrawal is handled first.
+        clientIp.schedule(() => {
+          if (lastWill !== undefined)
+            void lastWills.publishAfter(addressReservationMs, lastWill, nara);
+        });
         if (deps.erasures.has(name, nara.publicKey)) return;
         deps.names.renew(nara, clientIp.quota);
-        log({ level: "info", service: "mesh", text: `${name}'s tunnel closed. ${reason}` });
+        log({ level: "info", service: "mesh", text: `${name}'s tunnel closed. ${reason ?? ""}` });
       });
       return send;
     },
@@ -227,15 +230,15 @@ async function authenticate(
   const challenge: Challenge = { nonce: random.bytes(32), host, timeMs: msOf(clock.nowNs()) };
   connection.send(encodeChallenge(challenge));
   connection.setDeadline(handshakeTimeoutMs, "no answer to the challenge in time");
-  const text = await new Promise<string>((resolve) => {
-    connection.onClose(() => resolve(""));
+  const text = await new Promise<string | undefined>((resolve) => {
+    connection.onClose(() => resolve(undefined));
     connection.onMessage = (bytes, isBinary) => {
       connection.onMessage = () => reject("frames before the welcome");
-      resolve(isBinary || bytes.length > maxHandshakeBytes ? "" : bytes.toString());
+      resolve(isBinary || bytes.length > maxHandshakeBytes ? undefined : bytes.toString());
     };
   });
   connection.setDeadline(0);
-  if (text === "") return reject("not an answer");
+  if (!text) return reject("not an answer");
   const response = parseChallengeResponse(text, challenge, msOf(clock.nowNs()));
   if (!response.ok) return reject(response.error);
   const { name, publicKey, claim, villagePreference } = response.value;
@@ -272,8 +275,8 @@ function openTunnel(
       unsentBytes: connection.unsentBytes,
       close: (reason) => connection.close(closeCode.policy, reason),
     },
-    // A nara's responses are charged to its client IP, but anybody can request large responses. Use
-    // only the first half of that IP's memory quota, so that an attacker cannot get the nara's
+    // A nara's responses are charged to its client IP. Anybody can request a large response, so use
+    // at most half of that IP's memory quota. Otherwise an attacker could get the nara's
     // connections closed.
     charge(bytes) {
       retainedBytes += bytes;

@@ -1,8 +1,7 @@
 /**
  * Looks up a nara for embeds and preview images on other websites. The data comes from the
- * residents of its village, which are the naras that the server runs itself. A nara's appearance
- * (its aura, its personality, the emoji next to its name, and the fashion trend that it follows) is
- * also persisted, so that the nara can be drawn while it is offline.
+ * residents of the nara's village. A nara's appearance (the data needed to draw it) is also
+ * persisted, so that the nara can be drawn while it is offline.
  */
 
 import { LRUCache } from "lru-cache";
@@ -144,7 +143,8 @@ function queryResidents(
       describeNeighbour(resident, neighbour, lastActionOf),
     );
   if (latest !== undefined) return others.reduce(withEarlierAppearance, latest);
-  // A lone resident is nobody's neighbour, so it describes itself.
+  // No resident has this nara as a neighbour. If the nara is itself a resident, it describes
+  // itself.
   for (const [resident, lastActionOf] of residents) {
     if (resident.name === name) return describeResident(resident, lastActionOf);
   }
@@ -175,8 +175,8 @@ function openAppearanceTable(table: Table) {
 
 /**
  * Fills in the appearance and id of `known` from an earlier record with the same key. After a
- * restart, residents may have only a nara's hey_there, which has no appearance. The id is needed
- * because it determines the shape in which the nara is drawn.
+ * restart, the residents may know a nara only from its hey_there, which has no appearance. The id
+ * determines the shape in which the nara is drawn.
  */
 function withEarlierAppearance(known: KnownNara, earlier: KnownNara): KnownNara {
   if (known.publicKey !== earlier.publicKey) return known;

@@ -77,8 +77,8 @@ export function createEntertainers(deps: EntertainersDeps) {
 
   const available = () => (deps.isQuiet() ? [] : shuffled(deps.residents(), random));
   /**
-   * Recognises a browser nara by the browser emoji in the status that it publishes on the plaza.
-   * Residents that run without a plaza receive no status, and check for a tunnel instead.
+   * Returns whether a nara is a visitor. A browser nara has a browser emoji in the status that it
+   * publishes on the plaza. If no status has arrived, a tunnel counts as evidence instead.
    */
   const isVisitor = (nara: Neighbour): boolean =>
     (hasSentStatus(nara) ? nara.status.flair.includes(browserBadge) : hasTunnel(nara.name)) &&
@@ -89,8 +89,9 @@ export function createEntertainers(deps: EntertainersDeps) {
       .map(({ name }) => name);
 
   /**
-   * Sends the least recently used line that no listener has received recently. If `send` fails, for
-   * example because of the cooldown between teases, the next speaker is tried.
+   * Makes a resident say the least recently used line that no listener has received recently. If
+   * `send` fails, for example because that resident has teased too recently, another resident is
+   * tried.
    */
   const say = async <Line extends string>(
     linesOf: (character: CharacterId) => readonly Line[],

@@ -34,7 +34,7 @@ export interface HeapGuardDeps {
  * garbage collector.
  */
 const highWatermark = 0.7;
-/** The low watermark. Below it, the heap can hold twice as many events. */
+/** Below this heap usage, the guard raises the limits again. */
 const lowWatermark = 0.45;
 /**
  * The cooldown after a change. Evicting events takes several seconds, and heap usage shows the
@@ -52,7 +52,7 @@ export function createHeapGuard(deps: HeapGuardDeps): (usedShare: number) => voi
   let maxVillages = limits.village.hosted;
   /** The event limit last applied to each resident. Newly started residents have no entry yet. */
   const appliedLimits = new WeakMap<object, number>();
-  let changedAtMs = Number.NEGATIVE_INFINITY;
+  let changedAtMs: number | undefined;
 
   const wantedEvents = (usedShare: number): number => {
     if (usedShare < lowWatermark) return Math.min(memory.maxEvents, 2 * maxEvents);
@@ -78,7 +78,7 @@ export function createHeapGuard(deps: HeapGuardDeps): (usedShare: number) => voi
   };
 
   return (usedShare) => {
-    const isTooSoon = clock.monotonicMs() - changedAtMs < cooldownMs;
+    const isTooSoon = changedAtMs !== undefined && clock.monotonicMs() - changedAtMs < cooldownMs;
     if (isTooSoon || deps.residents().length === 0) return;
     limitVillages(wantedVillages(usedShare));
     const wanted = wantedEvents(usedShare);

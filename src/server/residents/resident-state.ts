@@ -41,8 +41,8 @@ type SavedResident = Pick<Nara, "name" | "runtime" | "dumpEvents" | "restoreEven
 
 export interface ResidentStateDeps {
   /**
-   * If true, residents that were online moments ago are treated as failing over from another
-   * server. That does not count as a restart.
+   * If true, a resident that was online moments ago is assumed to have moved here from another
+   * server. Such a move does not count as a restart of the resident.
    */
   readonly isInCluster?: boolean;
   readonly store: Store;
@@ -97,8 +97,8 @@ export function openResidentState(deps: ResidentStateDeps) {
     clock,
     prefix: `${prefix}/events`,
     timeOf: ({ tsNs }) => msOf(tsNs),
-    // The id of a checkpoint does not cover its votes, so include the voters in `versionOf`, which
-    // detects changed items.
+    // The id of a checkpoint stays the same when votes are added, so its version also includes the
+    // voters.
     versionOf: (event) =>
       event.kind === "checkpoint" ? `${event.id} ${event.payload.voter_ids}` : event.id,
     encode: encodeSyncEvent,
@@ -107,8 +107,8 @@ export function openResidentState(deps: ResidentStateDeps) {
 
   const isResident = (name: string): boolean => keys.some((key) => key.name === name);
   /**
-   * The names of residents whose key differs from the stored one. They do not inherit the life or
-   * the events of the previous key.
+   * The names of residents whose public key differs from the stored key. The stored summary and
+   * events for such a name are not restored.
    */
   const rekeyed = new Set<string>();
 
@@ -160,9 +160,9 @@ export function openResidentState(deps: ResidentStateDeps) {
   };
 
   /**
-   * Returns the events to persist, without duplicates. It omits events that the ledger does not
-   * share with peers, such as unsigned events and observations by untrusted naras. After a restore,
-   * those events would count as vouched for by the residents.
+   * Returns the events to persist, without duplicates. The residents trust every restored event, so
+   * this omits events that they would not share with peers, such as unsigned events and
+   * observations by untrusted naras.
    */
   const sharedEvents = async (residents: readonly SavedResident[]): Promise<SyncEvent[]> => {
     const byId = new Map<string, SyncEvent>();
@@ -177,8 +177,8 @@ export function openResidentState(deps: ResidentStateDeps) {
   };
 
   /**
-   * Merges the summaries of all residents. The summary about a resident is taken only from that
-   * resident itself, because residents that started later may have missed its hey_there.
+   * Merges the summaries of all residents. For a nara that is itself a resident, only its own
+   * summary of itself is used, because the other residents may have missed its hey_there.
    */
   const mergedSummaries = async (residents: readonly SavedResident[]) => {
     const started = new Set(residents.map(({ name }) => name));
@@ -235,8 +235,8 @@ export function openResidentState(deps: ResidentStateDeps) {
 }
 
 /**
- * Resets the online state to unknown ("") if the server was down for so long that the nara's last
- * activity no longer shows that it is online.
+ * Resets a nara's online state to unknown if the nara was last seen so long ago that it may have
+ * left while the server was down.
  */
 const afterDowntime = (life: LifeSummary, nowMs: number): LifeSummary =>
   life.online === "ONLINE" && nowMs - life.lastSeenMs > livenessTtlMs
@@ -244,9 +244,8 @@ const afterDowntime = (life: LifeSummary, nowMs: number): LifeSummary =>
     : life;
 
 /**
- * Removes the votes of unknown naras from a checkpoint. A vote contains its voter's id, which must
- * not be stored after that nara is erased or forgotten, and such a vote could not be verified
- * anyway.
+ * Removes the votes of unknown naras from a checkpoint. Such a vote cannot be verified. It also
+ * contains the voter's id, which must not stay in the store if the voter's data has been erased.
  */
 function withKnownVotes(event: SyncEvent, isKnown: (id: string) => boolean): SyncEvent {
   if (event.kind !== "checkpoint") return event;
@@ -292,8 +291,10 @@ const chunkBytes = 500_000;
  */
 export function createChunkedList<Item>(deps: ChunkedListDeps<Item>) {
   const { table, prefix, clock, timeOf, versionOf, encode, decode } = deps;
-  /** The digest of the stored items of each period. "" marks a period as dirty. */
-  const stored = new Map<string, string>();
+  /**
+   * The digest of the stored items of each period. A period without a digest must be written again.
+   */
+  const stored = new Map<string, string | undefined>();
   /**
    * The keys that could not be read. They are never overwritten or deleted, so that the next
    * startup can retry them.
@@ -338,7 +339,8 @@ export function createChunkedList<Item>(deps: ChunkedListDeps<Item>) {
           else if (line !== "") damaged += 1;
         }
       }
-      for (const [period, items] of periods) stored.set(period, damaged ? "" : digestOf(items));
+      for (const [period, items] of periods)
+        stored.set(period, damaged ? undefined : digestOf(items));
       return { items: [...periods.values()].flat(), damaged: damaged + unread.size };
     },
     /**
@@ -356,7 +358,7 @@ export function createChunkedList<Item>(deps: ChunkedListDeps<Item>) {
         const inPeriod = periods.get(period) ?? [];
         const digest = digestOf(inPeriod);
         if (stored.get(period) === digest) continue;
-        stored.set(period, "");
+        stored.set(period, undefined);
         if (!(await writePeriod(period, inPeriod))) return false;
         if (inPeriod.length === 0) stored.delete(period);
         else stored.set(period, digest);

@@ -169,8 +169,8 @@ export function startWebsiteResidents(
   current = start();
   return {
     joined: current.allJoined,
-    // These residents say chau even when another server takes over the village, because that server
-    // creates different identities.
+    // Always say chau, even if another server takes over the village. That server creates its own
+    // residents, so these ones are really leaving.
     async stop() {
       const last = current;
       current = undefined;

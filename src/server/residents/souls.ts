@@ -28,9 +28,8 @@ export interface SoulsDeps {
 export interface FirstResidents {
   readonly identities: readonly Identity[];
   /**
-   * Stores the souls. Call it only when startup can no longer fail. Otherwise the next startup
-   * would find stored souls that have never run, and would wrongly assume that they have an earlier
-   * history.
+   * Stores the souls. Call it only when startup can no longer fail, because the next startup
+   * assumes that every stored soul has run before.
    */
   save?(): Promise<void>;
   /** Releases the lock on the souls file. Call it when the residents have stopped. */
@@ -51,8 +50,8 @@ export async function chooseResidents(
   if (!read.ok) return read;
   const given = read.value;
   const countFor = (known: readonly Identity[]) => wanted ?? (known.length || defaultResidents);
-  // In a cluster, other servers may already run the stored souls, so the file only seeds an empty
-  // store.
+  // In a cluster, other servers may already run the stored souls. The file is therefore used only
+  // if the store has no souls.
   if (nats.length > 0)
     return ok({
       identities: await soulsOfVillage(deps, firstVillage, countFor(given), { given }),
@@ -74,8 +73,8 @@ export async function chooseResidents(
     ...mintResidents(Math.max(0, countFor(known) - known.length), random, known),
   ];
   const save = async (): Promise<void> => {
-    // Write only a superset, because the store may hold the only copy of a soul that is not in the
-    // file.
+    // Overwrite the stored souls only if `all` includes every one of them, because the store may
+    // hold the only copy of a soul.
     const isSuperset = (entry.souls ?? []).every((stored) =>
       all.some(({ soulText }) => soulText === stored.soulText),
     );
@@ -174,7 +173,7 @@ export function mintResidents(
   return chosen;
 }
 
-/** The sentinel distance of a candidate that must never be chosen. */
+/** The lowest distance, for a candidate that must never be chosen. */
 const unusable = Number.NEGATIVE_INFINITY;
 
 /**

@@ -118,7 +118,7 @@ export async function prepareResidents(deps: VillageResidentsDeps) {
   const running = new Set<RunningVillage>();
   /**
    * The first village, or undefined if it has not run on this server yet. It stays set after the
-   * village stops, for the final export.
+   * village stops, because `exportEvents` runs at shutdown.
    */
   let first: RunningVillage | undefined;
   const joinsInFirst = createListeners<Nara>();
@@ -188,9 +188,9 @@ function runVillage(
   const isInCluster = options.nats.length > 0;
   const usesBuiltInBroker = options.plaza.length === 0;
   /**
-   * Returns whether a nara is a client of this server. MQTT client ids are not authenticated, so
-   * the nara must also have a tunnel. In a cluster, the nara's MQTT connection may go to another
-   * server.
+   * Returns whether a nara is a client of this server. The nara must have a tunnel, which is
+   * authenticated. On a single server, it must also have an MQTT connection. In a cluster, that
+   * connection may go to another server, and is not checked.
    */
   const usesServer = (name: string): boolean =>
     (relay?.hasVisitor(name) ?? true) && (isInCluster || plaza.clientNames().includes(name));
@@ -263,9 +263,9 @@ interface GreetingResident {
 }
 
 /**
- * How long a hey_there is replayed. Two minutes cover several reconnection attempts of a Go nara,
- * and are well within the five minutes for which a Go nara accepts an event as proof that its
- * author is online.
+ * How long a hey_there is replayed. Two minutes cover several reconnection attempts of a Go nara.
+ * The limit must stay below five minutes, after which a Go nara no longer treats an event as
+ * evidence that its author is online.
  */
 const maxAgeNs = 120_000_000_000n;
 

@@ -34,11 +34,9 @@ interface QuotaOptions {
 
 /**
  * Creates the quota that limits how much one client IP adds to each table per day (UTC).
- *
- * Each table's capacity exceeds the daily quota multiplied by the TTL in days, so entries expire
- * before a single IP can fill the table. In-memory tables have too few bytes for that guarantee, so
- * each IP is also limited to a share of an in-memory table's size. The counters are in memory, and
- * not shared between servers.
+ * The quotas are so low that an IP's entries expire before that IP can fill a table. In-memory
+ * tables are smaller, so each IP is also limited to a share of their size. The counters are in
+ * memory, and are not shared between servers.
  */
 export function createDailyQuota(
   clock: Pick<Clock, "nowNs">,

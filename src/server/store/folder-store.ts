@@ -28,7 +28,10 @@ import { openVillageSouls, readFirstSouls } from "./records.ts";
 import { decodeJson, type Store } from "./store.ts";
 
 type FolderDeps = Pick<ServerContext, "clock" | "log">;
-/** Serves an admin command (such as `nara-tab status`) that has connected to the folder's lock. */
+/**
+ * Serves an admin command (such as `nara-tab status`) that has connected to the socket with which
+ * the server locks its data folder.
+ */
 export type ServeCommand = (connection: Socket, store: Store) => void;
 
 export type FolderAccess =
@@ -168,10 +171,10 @@ const logFailureEveryMs = 60_000;
  * operations wait until that is done.
  */
 export function createFolderStore({ folder, clock, log }: FolderStoreDeps): Store {
-  let quietUntilMs = Number.NEGATIVE_INFINITY;
+  let quietUntilMs: number | undefined;
 
   function logFailure(text: string): void {
-    if (clock.monotonicMs() < quietUntilMs) return;
+    if (quietUntilMs !== undefined && clock.monotonicMs() < quietUntilMs) return;
     quietUntilMs = clock.monotonicMs() + logFailureEveryMs;
     log({
       level: "error",

@@ -1,11 +1,9 @@
 /**
  * Versioning and migration of the stored data.
- *
  * Any change that an older server would misread needs a migration, which increments the format
- * version, and an entry in the changelog. Servers with the same version may share a cluster, so an
- * incompatible change to the messages between servers also needs a new version, with an empty
- * migration if no data changes. Data from release 0.2 has no stored version, and counts as version
- * 0.
+ * version, and an entry in the changelog. The version also decides which servers may share a
+ * cluster. So an incompatible change to the messages between servers needs a migration too, even an
+ * empty one. Data from release 0.2 has no stored version, and counts as version 0.
  */
 import { readFile, rm } from "node:fs/promises";
 import { dirname, join } from "node:path";
@@ -24,8 +22,8 @@ import { encodeJson, type Store, type TableSpec, tables } from "./store.ts";
  * they run again after a crash, and several servers may run them concurrently.
  */
 const migrations: readonly ((store: Store, soulsFile?: string) => Promise<void>)[] = [
-  // Delete the table `parcels`, which `rendezvous` has replaced. In NATS its entries expire by
-  // themselves, but in a folder they only expire while the table is open.
+  // Delete the obsolete table `parcels`. NATS expires its entries, but a folder store only expires
+  // the entries of tables that are open.
   async ({ folder }) => {
     if (folder !== undefined) await rm(join(folder, "parcels"), { recursive: true, force: true });
   },
@@ -99,9 +97,9 @@ export async function upgradeFormat(store: Store, soulsFile?: string): Promise<R
 }
 
 /**
- * Migrates the residents' files of release 0.2 into the store: the data folder's souls file, and
- * the files `.embedded` (the data needed to draw naras) and `.visitors` (known naras) next to the
- * souls file in use. It neither changes the files nor overwrites entries in the store.
+ * Migrates three files of release 0.2 into the store: the residents' souls, `SOULS.embedded` (the
+ * data needed to draw naras) and `SOULS.visitors` (known naras). `SOULS` is the path of the souls
+ * file in use. The migration neither changes the files nor overwrites entries in the store.
  */
 async function importResidentFiles(store: Store, namedFile?: string): Promise<void> {
   const ownFile = store.folder && legacySoulsFile(dirname(store.folder));

@@ -54,7 +54,7 @@ export function createLocalStore(clock: Clock, mediumOf: (name: string) => Table
       return table;
     },
     usage: async () => new Map([...tables].map(([name, table]) => [name, table.usage()])),
-    outage: () => "",
+    outage: () => undefined,
     async close() {
       isClosed = true;
       await Promise.all([...tables.values()].map((table) => table.close()));
@@ -76,8 +76,10 @@ function openTable(
   let cancelSweep: Cancel = () => {};
 
   const nowMs = (): number => msOf(clock.nowNs());
-  const has = (key: string, atMs = nowMs()): boolean =>
-    atMs < (times.get(key) ?? Number.NEGATIVE_INFINITY) + ttlMs;
+  const has = (key: string, atMs = nowMs()): boolean => {
+    const writtenMs = times.get(key);
+    return writtenMs !== undefined && atMs < writtenMs + ttlMs;
+  };
 
   function addToIndex(key: string, writtenMs: number): void {
     times.delete(key);

@@ -137,9 +137,8 @@ function parseResident(words: readonly string[]): Result<Identity> {
 }
 
 /**
- * Reads the souls of a village's residents, and returns them with a function, `write`, that
- * replaces them. `write` is a compare-and-swap, so it cannot overwrite an entry that merely failed
- * to load.
+ * Reads the souls of a village's residents. The returned `write` replaces them by compare-and-swap,
+ * so it cannot overwrite an entry that exists but could not be read.
  */
 export async function openVillageSouls(store: Store, village: number) {
   const table = store.table(tables.souls);

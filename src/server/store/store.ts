@@ -86,10 +86,10 @@ export interface Store {
   /** Returns the approximate usage of each open table, by name. Unreachable tables are omitted. */
   usage(): Promise<ReadonlyMap<string, TableUsage>>;
   /**
-   * Describes the current outage for /readyz, or returns "" if the store is available. Operations
-   * block during an outage.
+   * Describes the current outage for /readyz, or returns undefined if the store is available.
+   * Operations block during an outage.
    */
-  outage(): string;
+  outage(): string | undefined;
   /** Waits for all pending writes. Later writes fail. */
   close(): Promise<void>;
 }
