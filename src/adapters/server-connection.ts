@@ -36,8 +36,8 @@ export interface ServerConnectionOptions extends Pick<Ports, "clock" | "random">
   readonly texts?: CurrentTexts;
   /** The broker's `ws://` or `wss://` URL. */
   readonly plazaUrl: string;
-  /** `ws://…/tunnel` or `wss://…/tunnel`, or "" to connect without a relay. */
-  readonly relayUrl: string;
+  /** `ws://…/tunnel` or `wss://…/tunnel`, or undefined to connect without a relay. */
+  readonly relayUrl?: string | undefined;
   /** True if `plazaUrl` points to a website village. `relayUrl` is then ignored. */
   readonly isOnWebsite?: boolean;
   /**
@@ -75,7 +75,7 @@ export function connectToServer(options: ServerConnectionOptions): ServerConnect
     new (options.WebSocket ?? WebSocket)(url, protocols);
   const plazaAt = (url: string) => createWebSocketPlaza({ url, texts: options.texts, openSocket });
   if (options.isOnWebsite) return connectOnWebsite(plazaAt(plazaUrl));
-  if (relayUrl === "") return { plaza: withNewClientIds(plazaAt(plazaUrl)), mesh: noRelay };
+  if (relayUrl === undefined) return { plaza: withNewClientIds(plazaAt(plazaUrl)), mesh: noRelay };
   const isPlazaOfServer = new URL("/", plazaUrl).href === new URL("/", relayUrl).href;
   const { server, ...mesh } = createTunnelClient({
     clock,

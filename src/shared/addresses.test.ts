@@ -12,7 +12,7 @@ import {
 
 test("every view's address resolves back to that view", () => {
   for (const name of Object.keys(addresses) as ViewName[]) {
-    const subject = addresses[name].includes(":subject") ? "río, 50 % / <b> $& ?#" : "";
+    const subject = addresses[name].includes(":subject") ? "río, 50 % / <b> $& ?#" : undefined;
     expect(viewAt(addressOf(name, subject))).toEqual({ name, subject });
   }
 });
@@ -81,7 +81,7 @@ describe.each(Object.entries(codes))("a link with a %s code", (_, code) => {
 });
 
 test("an address with an encoded hash opens the invitation", () => {
-  expect(viewAt(`/accept%23${codes.short}`)).toEqual({ name: "accept", subject: "" });
+  expect(viewAt(`/accept%23${codes.short}`)).toEqual({ name: "accept" });
   expect(withDecodedHash("https://nara.example/accept%2523a.b")).toBe(
     "https://nara.example/accept#a.b",
   );

@@ -44,10 +44,8 @@ export const isPage = (name: ViewName): name is PageName =>
 
 export interface View {
   readonly name: ViewName;
-  /**
-   * The value of the `:subject` parameter (a name, an id or a tab), or "" if the route has none.
-   */
-  readonly subject: string;
+  /** The value of the `:subject` parameter, if the route has one: a name, an id or a tab. */
+  readonly subject?: string | undefined;
 }
 
 export const addressOf = (name: ViewName, subject = ""): string =>
@@ -55,13 +53,13 @@ export const addressOf = (name: ViewName, subject = ""): string =>
 
 /** Returns the view whose route matches the path, or undefined if there is none. */
 export const viewAt = (path: string): View | undefined => {
-  // Some messengers percent-encode the `#` of an invitation link. Serve the page anyway, which then
-  // restores the `#`.
-  if (withDecodedHash(path) !== path) return { name: "accept", subject: "" };
+  // Some messengers percent-encode the `#` of an invitation link. Accept such a path. The page
+  // restores the `#` when it loads.
+  if (withDecodedHash(path) !== path) return { name: "accept" };
   for (const name of Object.keys(addresses) as ViewName[]) {
     const pattern = new RegExp(`^${addresses[name].replace(":subject", "([^/]+)")}$`);
     const match = pattern.exec(path);
-    if (match !== null) return { name, subject: decodeSubject(match[1] ?? "") };
+    if (match !== null) return { name, subject: match[1] && decodeSubject(match[1]) };
   }
   return undefined;
 };

@@ -42,9 +42,8 @@ export type StrangerPolicy = (typeof strangerPolicies)[number];
 export const defaultStrangerPolicy: StrangerPolicy = "folded";
 
 /**
- * The response header of `/healthz` that carries the stranger policy. No extra request is needed,
- * because a nara in a browser already fetches that path for the server's time, before it subscribes
- * to the plaza and after each reconnect.
+ * The response header of `/healthz` that carries the stranger policy. Pages already fetch that path
+ * for the server's time, so the policy needs no extra request.
  */
 export const strangerPolicyHeader = "nara-strangers";
 
@@ -78,10 +77,10 @@ export interface DomainChange {
 }
 
 /**
- * The path of the handover page, which transfers a nara from a retired origin to the current
- * origin. The transfer takes several steps, in which the tab navigates back and forth between the
- * origins. The path is deliberately not a route of the app, so that the service worker never serves
- * a cached copy, and both origins run the same version.
+ * The path of the handover page, which transfers a nara from a retired origin to the current origin
+ * by navigating back and forth between them.
+ * Both origins must run the same version of this page. The path is therefore not a route of the
+ * app, because the service worker serves those routes from its cache.
  */
 export const handoverPath = "/handover";
 /**

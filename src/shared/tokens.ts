@@ -147,10 +147,7 @@ const darkTokens = (primary: Oklch, secondary: Oklch): Tokens => {
 };
 
 const plumHue = 330;
-/**
- * The OKLCH hue at which the warm hues end (yellow-green). The warm range starts at plum, and
- * includes red at about 30°.
- */
+/** The OKLCH hue of yellow-green, at which the warm hues (red, orange and yellow) end. */
 const lastWarmHue = 135;
 
 /**

@@ -28,7 +28,6 @@ export type { StorageState } from "./storage/storage.ts";
 
 const defaultTimeoutMs = 20_000;
 const timeoutsMs: { readonly [Name in CommandName]?: number } = {
-  // A generous limit: even a file with 320,000 events takes much less time.
   exportEvents: 600_000,
   importEvents: 600_000,
   importSoul: 600_000,

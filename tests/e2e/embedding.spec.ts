@@ -73,6 +73,19 @@ test("the website's scripts receive the ready and news events, and can make the 
   await expect(page).not.toHaveTitle("A blog");
 });
 
+test("the iframe returns when the `nara` attribute is emptied and then restored", async ({
+  page,
+}) => {
+  const setNara = (value: string) =>
+    page.locator("nara-embed").evaluate((embed, nara) => embed.setAttribute("nara", nara), value);
+  await page.goto(website.url);
+  await expect(iframeOn(page).getByText(shortName(name))).toBeVisible();
+  await setNara("");
+  await expect(page.locator("nara-embed iframe")).toHaveCount(0);
+  await setNara(name);
+  await expect(iframeOn(page).getByText(shortName(name))).toBeVisible();
+});
+
 test("the nara animates a new tease, and shows it in the website's language", async ({ page }) => {
   await stubNews(page, {
     lastAction: {

@@ -292,7 +292,6 @@ function startGuest(server: string): Nara {
     random,
     keyPair: crypto.keyPair(identity.soul.seed),
     plazaUrl: socketUrl("mqtt/blog.example", server),
-    relayUrl: "",
     isOnWebsite: true,
     WebSocket: Socket as unknown as typeof WebSocket,
   });

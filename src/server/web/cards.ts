@@ -160,8 +160,8 @@ const caption = { y: 438, size: 28, smallest: 26, weight: 400, colour: "ink-soft
 const maxTextWidth = width - 80;
 
 /**
- * Websites may replace the picture with a live iframe, so the layout matches that iframe
- * (public/embed.css).
+ * The layout matches the iframe of an embedded nara (public/embed.css), because that iframe
+ * replaces the picture once it has loaded.
  */
 const sceneryHeight = 348;
 const creatureSide = 354;

@@ -1,6 +1,7 @@
 /**
- * Supports moving a server to a new domain. It determines which `--public-url` values are retired
- * domains, and tells the pages. The browser then hands the user's nara over to the new domain.
+ * Supports moving a server to a new domain. Determines which `--public-url` values are retired
+ * domains, and announces them to the pages. A page on a retired domain then transfers the user's
+ * nara to the new domain. This transfer is called the handover.
  */
 import { isIP } from "node:net";
 import { Hono } from "hono";
@@ -42,8 +43,8 @@ export function withDomainChange(page: string, change: DomainChange | undefined)
 
 export function createDomainChangeRoutes(change: DomainChange | undefined): WebRoutes {
   const routes: WebRoutes = new Hono();
-  // Ignore cookie writes from a retired origin, because the handover deletes the recovery cookie
-  // there, and a tab that is still open could otherwise restore it.
+  // The handover deletes the cookie with which a retired origin could recover the nara. Ignore
+  // writes to that cookie, so that a tab that is still open cannot set it again.
   routes.put("/recovery/cookie/*", async ({ req, body }, next) =>
     change?.retired.includes(req.header("origin") ?? "") ? body(null, 204) : next(),
   );
@@ -53,9 +54,11 @@ export function createDomainChangeRoutes(change: DomainChange | undefined): WebR
 }
 
 /**
- * Returns whether `url` is an alias, which means that its users are not moved to `current`. That is
- * the case if they might be unable to reach `current`, if they would lose HTTPS, or if the URLs
- * differ only by `www.`.
+ * Returns whether `url` is an alias of `current`. The users of an alias are not moved. A URL is an
+ * alias in any of these cases:
+ * - Its users might be unable to reach `current`.
+ * - Its users would lose HTTPS.
+ * - The two URLs differ only by `www.`.
  */
 function isAlias(url: string, current: string): boolean {
   const [from, to] = [new URL(url), new URL(current)];

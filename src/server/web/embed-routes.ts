@@ -139,8 +139,9 @@ export function openPatCounter({ clock, random, store }: PatCounterDeps) {
 
 /**
  * Creates the route `POST /embed/NAME/pat`, which responds with 204, or with 404 if no resident has
- * met the nara. It responds before the pat is counted, because the timing would otherwise tell a
- * website which naras its visitor has patted elsewhere.
+ * met the nara.
+ * The response does not wait for the pat to be counted. A repeated pat is handled faster, so the
+ * response time would tell a website which naras its visitor has already patted.
  */
 export function createPatRoute({ findNara }: EmbedDeps, pats: PatCounter): WebRoutes {
   // The sandboxed iframe has an opaque origin, so CORS must allow all origins.
@@ -149,7 +150,7 @@ export function createPatRoute({ findNara }: EmbedDeps, pats: PatCounter): WebRo
   return routes.post("/embed/:name/pat", async ({ req, env: { clientIp }, body }) => {
     const key = (await findNara(req.param("name")))?.publicKey;
     if (!key) return body(null, 404, headers);
-    // Bound the pending writes per client IP. With a pool size of 0, the limit is
+    // Bound the pending writes. Passing 0 gives each client IP the minimum number of slots,
     // `limits.clientIp.minSlots`.
     const releaseSlot = clientIp.acquireSlot("pats", 0);
     if (releaseSlot === undefined) return body(null, 429, headers);

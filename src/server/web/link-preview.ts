@@ -28,7 +28,7 @@ const defaultPicture: PreviewPicture = {
  */
 export const viewInPreview = ({ name, subject }: View): View => ({
   name,
-  subject: isValidPeerName(subject) ? subject : "",
+  subject: subject !== undefined && isValidPeerName(subject) ? subject : undefined,
 });
 
 /**
@@ -40,10 +40,10 @@ export const viewInPreview = ({ name, subject }: View): View => ({
  */
 export function withLinkPreview(page: string, view: View, origin: string): string {
   const { name, subject } = viewInPreview(view);
-  const title = titlesTexts.views[name](shortName(subject) || "nara");
+  const title = titlesTexts.views[name](shortName(subject ?? "nara"));
   const path = addressOf(name, subject);
   const address = origin + path;
-  const isNara = name === "nara" && subject !== "";
+  const isNara = name === "nara" && subject !== undefined;
   const picture = isNara ? cardOf(subject) : defaultPicture;
   const property = (name: string, content: string): string =>
     `<meta property="og:${name}" content="${escapeHtml(content)}" />`;
@@ -125,8 +125,7 @@ function nameAt(address: string, origin: string): string | undefined {
   const [, host] = /^https?:\/\/([^/]*)\//i.exec(address) ?? [];
   if (host?.toLowerCase() !== new URL(origin).host || !URL.canParse(address)) return undefined;
   const view = viewAt(new URL(address).pathname);
-  if (view?.name !== "nara") return undefined;
-  return isValidPeerName(view.subject) ? view.subject : undefined;
+  return view?.name === "nara" ? viewInPreview(view).subject : undefined;
 }
 
 const atMost = (limit: string | null, wanted: number): number =>

@@ -30,8 +30,7 @@ interface StaticFile {
 
 /** Returns whether a path belongs to embedded naras, which any website may load. */
 export const isForEmbeds = (path: string): boolean =>
-  // The second check resolves `..` as the router does, so that path traversal cannot pass as an
-  // embed.
+  // The second check resolves `..`, so that a path such as `/embed/../settings` does not match.
   path.startsWith("/embed") && new URL(path, "http://localhost").pathname.startsWith("/embed");
 
 const kindAt = (path: string): PageKind =>

@@ -132,8 +132,8 @@ function createRoutes(deps: WebServerDeps): WebRoutes {
       : text(`${lines.join("\n")}\n`, 503, noStore);
   });
   routes.get("/metrics", async ({ env, body }, next) => {
-    // Require the exact path, because other spellings of it bypass the stricter validation of
-    // `/metrics`.
+    // `validateRequest` applies its stricter rules only to the exact path `/metrics`, so do not
+    // serve other spellings, such as percent-encoded ones.
     if (metricsText === undefined || pathOf(env.request) !== "/metrics") return next();
     const type = "text/plain; version=0.0.4; charset=utf-8";
     return body(await metricsText(), 200, { "content-type": type });

@@ -23,10 +23,7 @@ export interface Silhouette {
    * hole. 0 for other shapes.
    */
   readonly hole: number;
-  /**
-   * A random offset from −1 to 1 that shifts the eyes. The reference implementation shifts the
-   * whole body instead.
-   */
+  /** A random offset from −1 to 1 that shifts the eyes. */
   readonly bias: number;
 }
 
@@ -75,10 +72,7 @@ export function silhouetteOf(seed: string): Silhouette {
   };
 }
 
-/**
- * Returns the relative radius of a rippled outline at an angle. The ripples are shallower than in
- * the reference implementation, which blurs its edge.
- */
+/** Returns the relative radius of a rippled outline at an angle. */
 function rippled(angle: number, wobble: number, phase: number): number {
   const ripples = 3 + wobble * 8;
   const whole = Math.floor(ripples);

@@ -92,7 +92,7 @@ const PageWithSheet = (props: RouteSectionProps) => {
   const texts = useTexts("firstScreen");
   const titles = useTexts("titles");
   const view = useView();
-  const subjectName = useNameOf(() => view().subject);
+  const subjectName = useNameOf(() => view().subject ?? "");
   const page = createMemo<PageName>((before) => {
     const { name } = view();
     return isPage(name) ? name : before;

@@ -195,7 +195,6 @@ const snapshot: ToPage = {
     status: "running",
     view: sampleView(3, now),
     settings: sampleSettings,
-    village: "",
     storage: "working",
   },
 };

@@ -125,7 +125,7 @@ export const HoodLink = (props: HoodLinkProps) => (
 /** Returns an accessor for the view at the current URL. An unknown URL maps to the home page. */
 export const useView = (): Accessor<View> => {
   const location = useLocation();
-  return () => viewAt(location.pathname.slice(basePath.length)) ?? { name: "home", subject: "" };
+  return () => viewAt(location.pathname.slice(basePath.length)) ?? { name: "home" };
 };
 
 export const useViews = () => {

@@ -27,7 +27,7 @@ test("an absence is reported if the page was hidden for five minutes or more", (
 });
 
 type Host = ReturnType<NaraClient["host"]>;
-const running: Host = { status: "running", village: "" };
+const running: Host = { status: "running" };
 const replaced: Host = { status: "on-other-device", name: "alice", isSyncOff: false };
 
 function openPage(first: Host) {

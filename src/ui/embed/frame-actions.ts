@@ -1,8 +1,6 @@
 /**
  * The animation and the speech bubble for the last action of a nara that is embedded in another
- * website. Only this nara is animated, because the iframe shows no other naras. In this file, the
- * stage is the area in which animations are drawn.
- *
+ * website. In this file, the stage is the area in which animations are drawn.
  * Only the iframe's entry point (frame.ts) may import this module, because the module bundles the
  * nara's texts in all languages.
  */
@@ -45,9 +43,9 @@ export const playAction = (
     case "chau": {
       const away = moveTo({ x: stage.width - home.x + body.offsetWidth / 2, y: 0 });
       stage.move(body, wave, { atMs: 300, durationMs: 1600 });
-      // This animation lasts longer than `actionDurationMs`, so that the nara does not reappear
-      // before the stage is cleared. If the user prefers reduced motion, the stage shows a single
-      // frame, in which the nara has only begun to leave.
+      // The stage is cleared after `actionDurationMs`. The animation lasts longer, so that the nara
+      // does not reappear first. With reduced motion, the stage shows only one frame, in which the
+      // nara must still be visible, so the first half of the animation is slow.
       const steps = [{ translate: "0 0" }, { translate: "15% 0", offset: 0.5 }];
       stage.move(body, [...steps, { ...away, offset: 0.75 }, away], {
         atMs: 0,

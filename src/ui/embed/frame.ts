@@ -79,14 +79,14 @@ function createPlayer() {
   let reactionTimer: number | undefined;
   let touches = 0;
   let isPatReported = false;
-  /** The status text that was last posted to the embedding page, or "" if none was posted yet. */
-  let postedNews = "";
+  /** The status text that was last posted to the embedding page. */
+  let postedNews: string | undefined;
   let minHeight = 0;
   observeMinHeight(main, main.children, (height) => {
     minHeight = height;
     // The first message makes the embedding page replace its fallback image with this iframe, so
     // post nothing before there is content.
-    if (postedNews !== "") postToHostPage(postedNews, minHeight);
+    if (postedNews !== undefined) postToHostPage(postedNews, minHeight);
   });
 
   /**
@@ -175,7 +175,7 @@ function createPlayer() {
     },
     showLost(): void {
       isConnected = false;
-      if (postedNews !== "") showLatest();
+      if (postedNews !== undefined) showLatest();
     },
     show(nara: EmbeddedNara | null, nowMs: number): void {
       receivedAtMs = nowMs;

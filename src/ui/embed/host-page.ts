@@ -73,7 +73,7 @@ export const observeMinHeight = (
   onHeight: (height: number) => void,
 ): ResizeObserver => {
   let height = 0;
-  let measuredFor = "";
+  let measuredFor: string | undefined;
   const observer = new ResizeObserver(() => {
     const layout = `${innerWidth} ${getComputedStyle(content).fontSize}`;
     const before = layout === measuredFor ? height : 0;

@@ -48,8 +48,8 @@ class NaraEmbed extends HTMLElement implements NaraEmbedElement {
   static readonly observedAttributes = ["nara", "village", "count", "lang"];
   readonly #content = document.createElement("slot");
   readonly #frame = document.createElement("iframe");
-  #address = "";
-  #frameOrigin = "";
+  #address: string | undefined;
+  #frameOrigin: string | undefined;
   #news = "";
   #timeoutMs = initialTimeoutMs;
   #hasReceivedMessage = false;
@@ -98,6 +98,7 @@ class NaraEmbed extends HTMLElement implements NaraEmbedElement {
     const language = languageForFrame(window, tag);
     const { href, origin } = new URL(withLanguage(path, language), script.src);
     if (this.#address === href) return;
+    this.#address = href;
     this.#setVisible(false);
     this.#content.name = "";
     this.#frame.remove();
@@ -112,7 +113,6 @@ class NaraEmbed extends HTMLElement implements NaraEmbedElement {
       "sandbox",
       `allow-scripts allow-popups allow-popups-to-escape-sandbox${nara === null ? " allow-same-origin" : ""}`,
     );
-    this.#address = href;
     this.#frame.src = href;
     this.#content.after(this.#frame);
   }
@@ -128,7 +128,7 @@ class NaraEmbed extends HTMLElement implements NaraEmbedElement {
       this.#timeoutMs *= 2;
       // Add a cache-busting parameter, because the browser may have cached a bad response for the
       // previous URL.
-      const next = new URL(this.#address);
+      const next = new URL(this.#frame.src);
       next.searchParams.set("try", String(Date.now()));
       this.#frame.remove();
       this.#frame.src = next.href;
@@ -166,9 +166,9 @@ class NaraEmbed extends HTMLElement implements NaraEmbedElement {
   };
 
   /**
-   * Shows the text directly in the embedding page, so that the text uses the website's font. Once
-   * the slot has a name, the element's children are no longer assigned to it, and it displays its
-   * own text instead.
+   * Replaces the fallback content with the text. The text is outside the iframe, so it uses the
+   * website's font. Naming the slot unassigns the element's children, so the slot displays its own
+   * content.
    */
   #showText(text: string): void {
     if (text === "") return;

@@ -99,7 +99,7 @@ export const createFakeHost = (first: HostState): FakeHost => {
           },
           {
             ...inspectedNara("brave-otter-7"),
-            nickname: "",
+            nickname: undefined,
             friendCount: 0,
             replacedAtMs: Date.now() - 40_000_000,
           },
@@ -160,7 +160,6 @@ export const runningState = (count: number, nowMs: number, mine?: number): HostS
     storage: "working",
     view: { ...view, outbox: outbox.map((card) => ({ ...card, id: card.message })) },
     settings: sampleSettings,
-    village: "",
   };
 };
 
@@ -174,7 +173,6 @@ export const newbornState = (nowMs: number, mine?: number): HostState => {
     status: "running",
     storage: "working",
     settings: sampleSettings,
-    village: "",
     view: { ...view, me: { ...view.me, lastStartAtMs: nowMs, booting: true }, drops: [] },
   };
 };

@@ -57,9 +57,8 @@ export function createWebLocks(manager: LockManager): Locks {
 }
 
 /**
- * Returns locks that can always be acquired, for browsers without Web Locks, such as on pages
- * without HTTPS. A SharedWorker still ensures one nara per profile. With dedicated workers, each
- * tab runs its own nara.
+ * Returns locks that can always be acquired. They are the fallback where Web Locks are unavailable,
+ * such as on pages without HTTPS.
  */
 export function createNoopLocks(): Locks {
   return {

@@ -1,10 +1,8 @@
 /**
  * Defines the names of the workers that host naras.
- *
- * A worker's name also namespaces its database, locks and channels. This isolates the user's own
- * nara from guests: the separate naras that run for visitors of a website which embeds a village.
- * The isolation holds even if that website and the app share a server
- * (docs/explanation/embedding.md).
+ * A website can embed a village, in which each visitor gets a separate nara, called a guest
+ * (docs/explanation/embedding.md). A worker's name namespaces its database, locks and channels,
+ * which isolates guests from the user's own nara.
  */
 
 /** The name of the worker that hosts the user's own nara. */
@@ -17,6 +15,6 @@ const guestPrefix = "guest in ";
 
 export const guestWorkerName = (village: string): string => guestPrefix + village;
 
-/** Returns the website village of a guest's worker, or "" for the worker of the user's own nara. */
-export const villageOf = (workerName: string): string =>
-  workerName.startsWith(guestPrefix) ? workerName.slice(guestPrefix.length) : "";
+/** Returns the village of a guest's worker, or undefined for any other worker. */
+export const villageOf = (workerName: string): string | undefined =>
+  workerName.startsWith(guestPrefix) ? workerName.slice(guestPrefix.length) : undefined;

@@ -227,8 +227,8 @@ export interface Snapshot {
   /** Sorted by key. */
   readonly entries: readonly DatabaseEntry[];
   /**
-   * A hash of the soul, the keys and the user data. It ignores the values of caches, which a
-   * running nara rewrites constantly.
+   * A hash of the soul, the entries' keys, and the values that are strings (the user data). Other
+   * values are ignored, because they include caches that a running nara rewrites constantly.
    */
   readonly digest: string;
 }
@@ -244,14 +244,11 @@ export type OriginData = ReturnType<typeof createOriginData>;
 /**
  * Provides the operations of a handover on one origin's database. Methods reject if the database
  * fails.
- *
- * The database is accessed directly, because starting a nara could create a new one, or displace
- * the user's nara on another device. Entries are copied verbatim. Those of older versions are
- * migrated later, when the nara starts at the current origin.
+ * The operations do not start the stored nara, because that would disconnect the same nara on
+ * another device. Entries are copied verbatim, without migration.
  */
 export function createOriginData({ database, cookie, nowMs }: OriginDataDeps) {
-  // Read the soul through `HostStorage`, which distinguishes denied storage (there is no nara) from
-  // a damaged database.
+  // `HostStorage` treats denied storage as empty, but rejects if the database is damaged.
   const storage = createHostStorage(database);
 
   const findSoul = async (): Promise<Result<NamedSoul | undefined>> => {
@@ -288,9 +285,10 @@ export function createOriginData({ database, cookie, nowMs }: OriginDataDeps) {
     },
 
     /**
-     * Stores the soul as this origin's nara. If a different nara is already stored, that nara stays
-     * active. Both naras are then added, without expiry, to the list of naras that the user can
-     * restore. In that case, returns the id of the incoming nara, so that the user can choose.
+     * Stores the soul as this origin's nara, and returns undefined.
+     * If a different nara is already stored, that nara stays active, and the result is the id of
+     * the incoming nara. Both souls are archived without expiry, so that the user can choose
+     * between them.
      */
     async adopt(soul: NamedSoul): Promise<Result<string | undefined>> {
       const [identity, found] = [identityOf(soul), await findSoul()];

@@ -65,8 +65,7 @@ export interface InspectedSoul
 }
 
 export interface ReplacedNara extends InspectedSoul {
-  /** "" if the nara has no nickname. */
-  readonly nickname: string;
+  readonly nickname: string | undefined;
   readonly friendCount: number;
   readonly replacedAtMs: number;
   /** True if the entry never expires. */
@@ -97,8 +96,7 @@ export function createDispatcher(runner: NaraRunner, deps: CommandDeps) {
   );
 
   /**
-   * Runs a command that sends to other naras. When offline, it returns a connection error, instead
-   * of appearing to succeed or blaming the neighbour.
+   * Runs a command that sends to other naras. Returns a connection error if this nara is offline.
    */
   const whileConnected = async (nara: HostedNara, run: () => MaybeAsync<unknown>) => {
     const notConnected = err(texts().commandErrors.notConnected);
@@ -200,9 +198,8 @@ export function createHostCommands(runner: NaraRunner, deps: CommandDeps) {
       const copied = await copyForRename(deps, current.value, next.value);
       const changed = copied.ok ? await runner.changeIdentity(next.value) : copied;
       const nara = runner.nara();
-      // Once the user has chosen a name, the nara is worth backing up. Adding a recovery key turns
-      // on the sync of user data with the server. A failed write is reported through the storage
-      // state.
+      // A nara that the user has named is worth backing up. `addCookieKey` turns on the backup to
+      // the server. `storage.state()` reports any failure.
       if (changed.ok && nara.ok) await nara.value.addCookieKey();
       return changed;
     }),
@@ -275,7 +272,7 @@ export function createHostCommands(runner: NaraRunner, deps: CommandDeps) {
     useHere: queued([], runner.useHere),
     signOut: queued([], () => runner.signOut()),
     erase: queued([], runner.erase),
-    goToVillage: queued([shortText], runner.goToVillage),
+    goToVillage: queued([v.optional(shortText)], runner.goToVillage),
     changeSetting: queued([settingChange], runner.changeSetting),
 
     /**

@@ -73,7 +73,7 @@ const messageSchema = v.union([
     type: v.literal("hello"),
     protocol: wholeNumber(),
     loadedAtMs: wholeNumber(),
-    pageLock: shortText,
+    pageLock: v.optional(shortText),
     outlivesPages: v.boolean(),
     origin: v.pipe(
       shortText,
@@ -82,7 +82,7 @@ const messageSchema = v.union([
     bringsNara: v.boolean(),
     // The code comes from the page's URL and may be too long. Ignore it in that case, instead of
     // dropping the hello.
-    invitation: v.optional(v.fallback(shortText, "")),
+    invitation: v.fallback(v.optional(shortText), undefined),
     language: v.picklist(Object.keys(textsByLanguage) as Language[]),
     copy: v.optional(
       v.object({
@@ -234,8 +234,8 @@ export function createHost(deps: HostDeps) {
    * Detects when a page closes or crashes. The page holds its lock for its whole lifetime, so
    * acquiring the lock means that the page is gone.
    */
-  const watchPage = (page: ConnectedPage, pageLock: string): Cancel => {
-    if (pageLock === "") return () => {};
+  const watchPage = (page: ConnectedPage, pageLock: string | undefined): Cancel => {
+    if (pageLock === undefined) return () => {};
     return locks.acquire(pageLock, (release) => {
       release();
       removePage(page);
@@ -243,8 +243,8 @@ export function createHost(deps: HostDeps) {
   };
 
   /**
-   * Shuts down in favour of another build. Pages that have said hello are told to reload, and all
-   * others to open a new worker.
+   * Shuts down in favour of another build. Pages that have completed the handshake are told to
+   * reload. The other pages are told to open a new worker.
    */
   const yieldToBuild = (protocol: number): void => {
     for (const page of pages) {
@@ -267,9 +267,9 @@ export function createHost(deps: HostDeps) {
         ? setFocus(page, input[0] === true)
         : dispatch(name, input));
       const nara = runner.nara();
-      // Flush the view first, so that the page sees a command's effects before its result. Skip
-      // this for read-only commands: pages repeat them whenever the view changes, so flushing would
-      // defeat the view's throttling.
+      // Send pending view changes first, so that the page sees a command's effects before its
+      // result. Read-only commands skip this step. Pages repeat them on every view change, so they
+      // would defeat the throttling of view changes.
       if (nara.ok && !nara.value.commands.get(name)?.onlyReads) {
         nara.value.flushView();
         sendFrame();
@@ -313,8 +313,8 @@ export function createHost(deps: HostDeps) {
 /** The minimum interval between the copies of the nara's state that `createNaraCopies` sends. */
 const minCopyIntervalMs = 60_000;
 /**
- * The interval is at least this multiple of the time that the last copy took, so that copying a
- * large ledger uses at most 0.5 % of the time.
+ * The interval is at least this multiple of the last copy's duration, so that copying takes at most
+ * 0.5 % of the worker's time.
  */
 const idleRatio = 200;
 

@@ -433,18 +433,18 @@ test("a nara can visit a website village, and gets its ledger back when it retur
   const page = await openPage(host);
   const { memories } = host.naras.first();
   memories.push(newSyncEvent("social", 1n, { type: "tease", actor: "alice" }));
-  const goTo = (village: string) => runCommandAndWait(host, page, "goToVillage", [village]);
+  const goTo = (village?: string) => runCommandAndWait(host, page, "goToVillage", [village]);
   expect(await goTo("blog.example")).toEqual(okResult);
   expect(stateOf(page)).toMatchObject({ status: "running", village: "blog.example" });
   const [visiting] = host.naras.running();
   expect(visiting?.settings()).toMatchObject({
     plazaUrl: "wss://plaza.example/mqtt/blog.example",
-    relayUrl: "",
+    relayUrl: undefined,
   });
   expect(visiting?.memories).toEqual([]);
 
-  expect(await goTo("")).toEqual(okResult);
-  expect(stateOf(page)).toMatchObject({ status: "running", village: "" });
+  expect(await goTo(undefined)).toEqual(okResult);
+  expect(stateOf(page)).toMatchObject({ status: "running", village: undefined });
   const [back] = host.naras.running();
   await expect.poll(() => back?.memories).toEqual(memories);
   expect(host.naras.all.map(({ calls }) => calls)).toEqual([

@@ -131,8 +131,8 @@ type Running = Extract<Phase, { status: "running" }>;
 /** Timeout for a nara to say chau and disconnect. */
 const stopTimeoutMs = 3000;
 /**
- * Timeout for uploading the last changes when another device takes over. It allows for reconnecting
- * to the server first.
+ * Timeout for uploading unsynced user data when another device takes over the nara. It includes the
+ * time to reconnect to the server.
  */
 const finalSyncTimeoutMs = 10_000;
 const restoreBackoff = { firstMs: 1000, maxMs: 15_000 };
@@ -159,8 +159,8 @@ export function createNaraRunner(deps: NaraRunnerDeps, { onState, onDelta }: Run
    */
   let invitedBy: string | undefined;
   /**
-   * Reset only from within the queue, so that tasks which were interrupted by a stop still see
-   * `true` after a quick restart.
+   * Set by `stop`, and reset only by a queued task. A task that was running during the stop
+   * therefore still sees `true`, even if `start` is called immediately afterwards.
    */
   let isStopped = true;
   /** The id of the nara that was restored from the recovery cookie, if any. */
@@ -181,8 +181,8 @@ export function createNaraRunner(deps: NaraRunnerDeps, { onState, onDelta }: Run
 
   /**
    * Runs the stored nara. If none is stored, restores the nara from the recovery cookie, which
-   * holds the key to a backup on the server. While the server is unreachable, retries with backoff.
-   * Creating a new nara instead would overwrite the cookie.
+   * holds the key to a backup on the server. While the server is unreachable, retries with backoff,
+   * and does not create a nara: a new nara would overwrite the cookie.
    */
   const restoreAndRun = async (hello: StartingHello, retries = 0): Promise<void> => {
     if ((await store.read()).status !== "none") return runStored(hello.copy);
@@ -315,9 +315,9 @@ export function createNaraRunner(deps: NaraRunnerDeps, { onState, onDelta }: Run
   };
 
   /**
-   * Stops a nara that the server reports as erased. Local data is kept until the user signs out,
-   * for two reasons. The erasure may have been the operator's decision, not the user's. Clearing
-   * the storage would also delete the earlier naras that the user can still restore.
+   * Stops a nara that the server reports as erased. The operator may have erased it without the
+   * user's consent, so local data is kept until the user signs out. That data also includes the
+   * user's archived naras.
    */
   const handleErasure = async (nara: HostedNara): Promise<void> => {
     const old = phase;
@@ -362,8 +362,8 @@ export function createNaraRunner(deps: NaraRunnerDeps, { onState, onDelta }: Run
   const signOut = async (isErased = phase.status === "erased"): Promise<Result<void>> => {
     const old = phase;
     if (!("unlock" in old)) return err(noNaraError(old, texts()));
-    // Only the server can delete the HttpOnly cookie. Abort if that fails, because the cookie would
-    // sign in the next user of this browser.
+    // Only the server can delete the HttpOnly cookie. Abort if the request fails, because the
+    // cookie would sign in the next user of this browser.
     const isCookieHarmless = (await cookie.remove()) || old.status === "erased";
     if (!isCookieHarmless) return err(texts().host.signOutOffline);
     if (old.status === "running") {
@@ -384,19 +384,19 @@ export function createNaraRunner(deps: NaraRunnerDeps, { onState, onDelta }: Run
   };
 
   /**
-   * Moves the nara to a website village, or back to its usual plaza if `village` is "". On return,
-   * the nara's earlier ledger is restored, and the events from the village are discarded.
+   * Moves the nara to a website village, or back to its usual plaza if `village` is undefined. On
+   * return, the nara's earlier ledger is restored, and the events from the village are discarded.
    */
-  const goToVillage = async (old: Running, village: string): Promise<Result<void>> => {
-    if (village === (old.villageVisit?.village ?? "")) return ok(undefined);
-    if (village !== "" && !isGeneratedName(old.identity.name)) {
+  const goToVillage = async (old: Running, village: string | undefined): Promise<Result<void>> => {
+    if (village === old.villageVisit?.village) return ok(undefined);
+    if (village !== undefined && !isGeneratedName(old.identity.name)) {
       return err(texts().host.hiddenName(old.identity.name));
     }
     const { memories } = await copyOf(old);
     if (isStopped) return err(noNaraError(phase, texts()));
     await stopNara(old);
     const [continuation, villageVisit] =
-      village === "" ? [{ memories }, undefined] : [{}, { village, memories }];
+      village === undefined ? [{ memories }, undefined] : [{}, { village, memories }];
     await run(old.identity, old.unlock, continuation, villageVisit);
     return ok(undefined);
   };
@@ -457,8 +457,8 @@ export function createNaraRunner(deps: NaraRunnerDeps, { onState, onDelta }: Run
     // cookie when it first syncs its user data with the server.
     if (replaced !== undefined || (old.status === "no-nara" && old.reason === "not-found"))
       void cookie.remove();
-    // The server assigns villages by name. Pass the old name as the inviter, so that a renamed nara
-    // stays in its village.
+    // The server assigns villages by name, and puts a new name into its inviter's village. Pass the
+    // old name as the inviter, so that a renamed nara stays in its village.
     invitedBy = replaced?.name ?? invitedBy;
     await run(next, unlock, continuation);
     return ok(undefined);
@@ -527,7 +527,7 @@ export function createNaraRunner(deps: NaraRunnerDeps, { onState, onDelta }: Run
         settings: phase.settings,
         storage: deps.storage.state(),
         isRestored: id === restoredId,
-        village: phase.villageVisit?.village ?? "",
+        village: phase.villageVisit?.village,
       };
     },
 

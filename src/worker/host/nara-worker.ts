@@ -50,9 +50,8 @@ function hostForAllTabs(scope: SharedWorkerGlobalScope): void {
 function hostForOneTab(scope: DedicatedWorkerGlobalScope): void {
   const host = createBrowserHost(scope, {
     ...chooseLocks(scope.navigator),
-    // Skip the nara's own lock. The lock of the leader election already ensures exclusivity.
-    // Another tab can steal that lock from a frozen leader, but the frozen worker would never
-    // release the nara's lock.
+    // Skip the lock that stops two workers from running the same nara, because only the leader has
+    // a worker. A frozen leader would never release that lock, and would block the next leader.
     tryAcquire: createNoopLocks().tryAcquire,
   });
   host.connect({
@@ -103,9 +102,8 @@ function createBrowserHost(scope: WorkerScope, locks: Locks): Host {
     storage,
     store: createSoulStore(storage, texts),
     locks,
-    // Only the app's own worker uses the recovery cookie, which restores the user's nara. The
-    // browser would also send the cookie from an embed on the same site, but an embed must run a
-    // separate nara.
+    // The recovery cookie restores the user's nara, so only the app's worker may use it. An embed
+    // must run a separate nara, even where the browser would send the cookie.
     cookie:
       hasServer && scope.name === mainWorkerName
         ? createRecoveryCookie({

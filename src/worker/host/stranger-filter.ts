@@ -83,10 +83,7 @@ function filterParts(parts: WholeParts, strangers: Rules): WholeParts {
 
 type Filter<Value> = (value: Value, strangers: Rules) => Value;
 
-/**
- * View parts that need no filter: they contain no free text from strangers, or their service
- * already omits it.
- */
+/** View parts that need no filter, because they never contain free text from strangers. */
 type UnfilteredPart =
   | "acquaintances"
   | "album"
@@ -116,8 +113,8 @@ const partFilters: {
 };
 
 /**
- * Commands whose results need no filter: they are exports, or concern only the user's own naras,
- * friends, or a nara that the user has asked about by name.
+ * Commands whose results need no filter. Each result is an export, or concerns only the user's own
+ * naras, the user's friends, or a nara that the user has selected.
  */
 type UnfilteredCommand =
   | "acceptInvitation"
@@ -308,8 +305,8 @@ const nameProperty =
   /^(name|nara|subject|from|author|about|takenBy|seenBy|vouchers|confidants|sources)$/;
 
 /**
- * Recursively replaces hidden names with "?". Used where dropping an entry would falsify a count,
- * such as the hops of a postcard.
+ * Recursively replaces hidden names with "?". Used for lists whose length matters, such as the hops
+ * of a postcard.
  */
 function maskNames<Value>(value: Value, strangers: Rules): Value {
   const mask = (member: unknown, property: string): unknown => {

@@ -66,7 +66,7 @@ export async function createNaraFactory(
       const keyPair = crypto.keyPair(identity.soul.seed);
       const { relayUrl, invitedBy } = settings;
       const plazaUrl = settings.plazaUrl || configuredPlaza;
-      const isOnWebsite = settings.village !== "";
+      const isOnWebsite = settings.village !== undefined;
       const connection = connectToServer({
         identity,
         keyPair,
@@ -77,8 +77,8 @@ export async function createNaraFactory(
         texts,
         ...shared,
       });
-      // Publish nothing until the clock is verified. Go naras would treat a future-dated hey_there
-      // as the nara's latest state until its timestamp has passed.
+      // Publish nothing until the clock is verified. If a hey_there is dated in the future, the
+      // reference implementation ignores the sender's status changes until that time.
       const timedPlaza = delaySubscriptions(connection.plaza, () =>
         waitAtMost(shared.clock, maxPublishDelayMs, time.known),
       );
@@ -108,9 +108,9 @@ export async function createNaraFactory(
         ],
       }) as DeviceNara;
       nara.runtime.apiOf(visits).record(nara);
-      // The server allows one mesh connection per nara, so two devices with the same soul displace
-      // each other until one device stops. They decide on the plaza which device stops, so
-      // reconnect to the plaza immediately.
+      // The server allows one mesh connection per nara, so two devices with the same soul keep
+      // disconnecting each other. They use the plaza to agree which device stops, so connect to the
+      // plaza without delay.
       connection.mesh.onChange(() => {
         if (connection.mesh.isDisplaced()) nara.runtime.reconnectPlazaNow();
         if (connection.mesh.isErased()) onErased?.();

@@ -16,7 +16,7 @@ import { dumpLines, restoreDump } from "../../nara/sync/dump.ts";
  */
 const fileType = "application/x-ndjson";
 /**
- * The number of events to serialise before yielding to the event loop, which takes a few
+ * The number of events to serialise before yielding to the event loop. One chunk takes a few
  * milliseconds.
  */
 const eventsPerChunk = 500;
@@ -31,8 +31,8 @@ export const eventFileSchema = v.pipe(
 
 /**
  * Creates the service.
- * @param isGuest true if the nara is in the village of a third-party website, which restricts its
- *   exports
+ * @param isGuest true if the nara is in the village of a third-party website. Such a nara exports
+ *   only `eventsAboutItself`
  */
 export const eventFilesService = (clock: Pick<Clock, "yieldToEventLoop">, isGuest: boolean) =>
   builtInService({

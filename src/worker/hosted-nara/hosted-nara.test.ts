@@ -44,5 +44,5 @@ test("the plaza defaults to the page's server", () => {
 
 test("in a website village, the nara uses the page's server and has no relay", () => {
   const plazaUrl = "wss://nara.example/mqtt/blog.example%2Fa";
-  expect(villageAddresses("blog.example/a", secure)).toEqual({ plazaUrl, relayUrl: "" });
+  expect(villageAddresses("blog.example/a", secure)).toEqual({ plazaUrl, relayUrl: undefined });
 });

@@ -74,8 +74,8 @@ export interface NaraFactory {
 /** The stored settings, resolved for this device and for the page's server. */
 export interface StartSettings extends Omit<Settings, "memory" | "plazaUrl">, NaraAddresses {
   readonly memory: MemoryProfile;
-  /** The website village that the nara joins, or "" for its usual plaza. */
-  readonly village: string;
+  /** The website village that the nara joins, or undefined for its usual plaza. */
+  readonly village: string | undefined;
   /** The name of the inviting nara, whose village a new nara asks to join. */
   readonly invitedBy?: string | undefined;
 }
@@ -85,17 +85,17 @@ export interface StartSettings extends Omit<Settings, "memory" | "plazaUrl">, Na
  *
  * @param pageOrigin the origin of the pages
  * @param deviceGib the device's RAM in GiB, or undefined if the browser does not report it
- * @param village a website village, or "" for the usual plaza
+ * @param village a website village, or undefined for the usual plaza
  */
 export function startSettings(
   settings: Settings,
   pageOrigin: string,
   deviceGib: number | undefined,
-  village: string,
+  village: string | undefined,
 ): StartSettings {
   return {
     ...settings,
-    ...(village === ""
+    ...(village === undefined
       ? plazaAddresses(settings.plazaUrl, pageOrigin)
       : villageAddresses(village, pageOrigin)),
     memory: resolveMemoryProfile(settings.memory, deviceGib),
@@ -142,27 +142,27 @@ export function validatePlazaUrl(input: string, pageOrigin: string, texts: Texts
 
 /** The URLs to which a nara connects. */
 export interface NaraAddresses {
-  /** "" on a static host means the broker that is named in `config.json`. */
-  readonly plazaUrl: string;
   /**
-   * The relay of the page's server (docs/reference/tunnel.md §1), or "" if there is none, as on a
-   * static host.
+   * On a static host, this is "" unless the user has set a broker. `config.json` then names the
+   * broker.
    */
-  readonly relayUrl: string;
+  readonly plazaUrl: string;
+  /** The relay of the page's server (docs/reference/tunnel.md §1). A static host has none. */
+  readonly relayUrl: string | undefined;
 }
 
 export const plazaAddresses = (plazaUrl: string, pageOrigin: string): NaraAddresses => ({
   plazaUrl: plazaUrl || (hasServer ? socketUrl(plazaPath, pageOrigin) : ""),
-  relayUrl: hasServer ? socketUrl(relayPath, pageOrigin) : "",
+  relayUrl: hasServer ? socketUrl(relayPath, pageOrigin) : undefined,
 });
 
 /**
- * Returns the addresses for a website village. It has no relay, so that its events cannot spread
- * over the mesh.
+ * Returns the addresses for a website village. The nara gets no relay, so that the village's events
+ * cannot spread over the mesh.
  */
 export const villageAddresses = (village: string, pageOrigin: string): NaraAddresses => ({
   plazaUrl: socketUrl(`${plazaPath}/${encodeURIComponent(village)}`, pageOrigin),
-  relayUrl: "",
+  relayUrl: undefined,
 });
 
 /** Returns whether browsers trust the host without TLS (W3C Secure Contexts §3.1). */

@@ -34,8 +34,8 @@ export interface QueuedPostcard {
 const maxQueued = 10;
 const offlineDelayMs = 3000;
 /**
- * How long to wait after the plaza opens. The nara announces itself with hey_there within five
- * seconds. Before that, the last nara on a postcard's route could not return the postcard.
+ * How long to wait after the plaza opens before sending. A postcard can return only after the
+ * sender has announced itself with hey_there, which takes up to five seconds.
  */
 const introductionMs = 6000;
 /**

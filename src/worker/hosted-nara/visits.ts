@@ -1,7 +1,8 @@
 /**
  * The service that persists a bounded summary of the user's last visit to the app: the neighbours,
- * and the latest interactions. The page displays the summary while offline, and the nara uses its
- * end time to catch up on missed events. The service also caches the nara's clout.
+ * and the latest interactions. The page displays the summary while offline. On start, the nara
+ * requests the events that it has missed since that visit. The service also caches the nara's
+ * clout.
  */
 
 import * as v from "valibot";
@@ -141,8 +142,7 @@ export const visitsService = (values: KeyValueStore) =>
   });
 
 function summarise({ neighbours, timeline }: NaraView, earlierNews: LastVisit["news"]) {
-  // Skip offline naras without a known appearance. The user's nara has never met them, and only
-  // knows them from reports by the server's residents.
+  // Skip offline naras without a known appearance, because the user's nara has never met them.
   const met = neighbours.filter(({ online, aura }) => online === "ONLINE" || aura.primary !== "");
   const known = met.map(({ name, id, aura, personality, online }) => ({
     name,

@@ -54,10 +54,10 @@ export type ToHost =
       /** When the page was loaded, in Unix milliseconds of the uncorrected device clock. */
       readonly loadedAtMs: number;
       /**
-       * The name of the Web Lock that the page holds while it is open, or "" if Web Locks are
+       * The name of the Web Lock that the page holds while it is open. Undefined if Web Locks are
        * unavailable.
        */
-      readonly pageLock: string;
+      readonly pageLock?: string | undefined;
       /**
        * True if the worker keeps running for a while after its last page has closed
        * (`extendedLifetime`).
@@ -157,8 +157,8 @@ export type HostState =
       readonly view: PageView;
       readonly settings: Settings;
       readonly storage: StorageState;
-      /** The village of a third-party website that the nara is visiting, or "" if there is none. */
-      readonly village: string;
+      /** The village of a third-party website that the nara is visiting, if any. */
+      readonly village?: string | undefined;
       /**
        * True if the browser had lost the nara, and this host has restored it from the server with
        * the recovery cookie.
@@ -184,9 +184,9 @@ export type HostState =
   | { readonly status: "on-other-device"; readonly name: string; readonly isSyncOff: boolean };
 
 /**
- * Returns whether a nara can be discarded without loss. That requires that it has no user data,
- * locally or on the server, and that the user has visited on only one day. The nara's plant counts
- * those days.
+ * Returns whether a nara can be discarded without loss: it has no user data, locally or on the
+ * server, and the user has opened it on only one day. `plant.steps` counts the days on which the
+ * user has returned.
  */
 export const isEmptyNewborn = ({ sync, plant }: NaraView): boolean =>
   !sync.hasUserData &&

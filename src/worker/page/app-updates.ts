@@ -68,8 +68,8 @@ export interface UpdateDeps {
 export async function followUpdates(deps: UpdateDeps): Promise<void> {
   const serviceWorkers = container();
   if (serviceWorkers === undefined) return;
-  // Transfer the ledger during the install. After activation it would be too late, because the
-  // first tab that reloads stops the nara.
+  // Transfer the ledger while the new service worker installs. Its activation reloads the pages,
+  // which stops the nara.
   void serviceWorkers.ready.then((registration) =>
     registration.addEventListener("updatefound", async () => {
       const next = registration.installing;

@@ -48,13 +48,17 @@ export function connectToHost(
     bringsNara,
     invitation,
     language,
-    // The prefix must not be "page ", because service-worker.ts recognises pages of legacy builds
-    // by that prefix.
+    // The prefix must not be "page ". Legacy builds use that prefix, and service-worker.ts reloads
+    // their pages by force.
     pageLock: `tab ${[...crypto.getRandomValues(new Uint32Array(4))].join("-")}`,
     // Only a visible page may treat the worker as unresponsive, because timers in hidden pages are
     // throttled and unreliable.
-    openWorker: (isLastSilent, mayHang) =>
-      openWorker(workerName, isLastSilent && document.visibilityState === "visible", mayHang),
+    openWorker: (wasUnresponsive, mayBeStalled) =>
+      openWorker(
+        workerName,
+        wasUnresponsive && document.visibilityState === "visible",
+        mayBeStalled,
+      ),
   });
 
   window.addEventListener("pagehide", () => link.leave());
@@ -84,9 +88,7 @@ function reloadOutdatedPage(): void {
 
 /**
  * Requests persistent storage, so that the browser does not evict the soul when disk space is low.
- * Some browsers show a prompt, so this waits for user activation. This function is called for
- * commands, but a command does not prove user activation, because the page also sends commands
- * automatically.
+ * Some browsers show a prompt, so this does nothing until the user has interacted with the page.
  */
 function requestPersistentStorage(): void {
   if (!navigator.userActivation?.hasBeenActive) return;
@@ -101,17 +103,17 @@ function requestPersistentStorage(): void {
  * (docs/explanation/hosts.md).
  *
  * @param workerName pages with the same name share a worker (worker-names.ts)
- * @param isLastSilent true if the previous worker was unresponsive, possibly because its tab is
+ * @param wasUnresponsive true if the previous worker was unresponsive, possibly because its tab is
  *   frozen
- * @param mayHang true if the download of the script may have stalled. A cache-busting query then
+ * @param mayBeStalled true if the download of the script may have stalled. A cache-busting query then
  *   forces a new request.
  */
 export function openWorker(
   workerName: string,
-  isLastSilent: boolean,
-  mayHang: boolean,
+  wasUnresponsive: boolean,
+  mayBeStalled: boolean,
 ): WorkerPort {
-  const url = mayHang ? `${workerUrl}?again` : workerUrl;
+  const url = mayBeStalled ? `${workerUrl}?again` : workerUrl;
   const openOwn = (): WorkerPort => openDedicated(url, workerName);
   if (isStorageForbidden()) return openOwn();
   const shared = openShared(url, workerName);
@@ -120,7 +122,7 @@ export function openWorker(
   if (locks === undefined) return openOwn();
   return openLeadingTabWorker({
     workerName,
-    takesLead: isLastSilent,
+    takesLead: wasUnresponsive,
     locks,
     openWorker: openOwn,
     connectToOtherTab: () =>

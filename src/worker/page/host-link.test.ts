@@ -37,7 +37,7 @@ test("without Web Locks the hello has no lock", async () => {
   const page = setUp({ hasLocks: false });
   page.link.hello();
   await page.clock.settle();
-  expect(page.workers[0]?.sent).toMatchObject([{ type: "hello", pageLock: "" }]);
+  expect(page.workers[0]?.sent).toMatchObject([{ type: "hello", pageLock: undefined }]);
 });
 
 test("a page does not say hello again before the welcome", async () => {

@@ -44,11 +44,11 @@ export interface HostLinkDeps {
   /**
    * Opens a worker.
    *
-   * @param isLastSilent true if the previous worker did not respond, and may be frozen
-   * @param mayHang true if several workers have neither responded nor failed, so the download of
+   * @param wasUnresponsive true if the previous worker did not respond, and may be frozen
+   * @param mayBeStalled true if several workers have neither responded nor failed, so the download of
    *   their script may have stalled
    */
-  openWorker(isLastSilent: boolean, mayHang: boolean): WorkerPort;
+  openWorker(wasUnresponsive: boolean, mayBeStalled: boolean): WorkerPort;
   /** Called when the host has another build and the page is outdated. */
   reload(): void;
 }
@@ -164,7 +164,7 @@ export function createHostLink(deps: HostLinkDeps) {
     isPageOpen = true;
     worker ??= openWorker();
     cancelTimeout = deps.clock.after(timeoutMs(), onTimeout);
-    if (deps.locks === undefined) sendHello("");
+    if (deps.locks === undefined) sendHello();
     else if (lock === undefined) acquirePageLock(deps.locks);
     else if (lock.held) sendHello(deps.pageLock);
   };
@@ -186,7 +186,7 @@ export function createHostLink(deps: HostLinkDeps) {
     lock = waiting;
   };
 
-  const sendHello = (pageLock: string): void => {
+  const sendHello = (pageLock?: string): void => {
     if (worker === undefined) return;
     const { outlivesPages } = worker;
     const { origin, loadedAtMs, bringsNara, invitation, language } = deps;

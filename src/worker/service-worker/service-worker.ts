@@ -48,9 +48,8 @@ addPlugins([
     async handlerDidError({ request, event }) {
       // Bypass the HTTP cache, which also replaces a bad response in it.
       const fresh = await fetch(request, { cache: "reload" });
-      // During an install, fail, so that the page retries. Otherwise the file was evicted from the
-      // precache: serve the network's version, whose hash may differ because it is newer or
-      // contains link preview tags.
+      // During an install, fail, so that the page retries the install. At other times, the file has
+      // been evicted from the precache, so serve the server's version even if its hash differs.
       return event.type === "install" ? undefined : fresh;
     },
   },
@@ -135,9 +134,9 @@ self.addEventListener("message", (event) => {
  */
 const legacyLockPrefix = "page ";
 /**
- * The delays after activation at which remaining legacy pages are reloaded by force. The first
- * delay lets most pages reload by themselves, which preserves their current URL. The second catches
- * pages that were still loading.
+ * When to reload the remaining legacy pages by force, measured from the activation. The first delay
+ * gives pages time to reload by themselves, which preserves their current URL. The second reload
+ * catches pages that were still loading.
  */
 const reloadDelaysMs = [3000, 15_000];
 /**

@@ -33,9 +33,8 @@ export type StorageState = "working" | "denied" | "full" | "damaged" | "cleared"
 
 /**
  * The worker's storage for the soul, the settings and the user data, with health monitoring.
- *
- * The inherited `get` rejects only when the soul cannot be read. A damaged database may still
- * contain a soul, and if `get` resolved with undefined, the worker would create a new nara.
+ * `get` rejects only if the database is damaged and the key is `soulKey`. Resolving with undefined
+ * would make the worker create a new nara, although the old soul may still be stored.
  */
 export interface HostStorage extends KeyValueStore, DeviceStore {
   state(): StorageState;

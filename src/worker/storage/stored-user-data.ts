@@ -60,7 +60,7 @@ export async function summariseUserData(deps: StoredUserDataDeps, identity: Iden
   const userData = await openUserData(deps, identity);
   await userData.load();
   return {
-    nickname: userData.get(preferences, "nickname")?.nickname ?? "",
+    nickname: userData.get(preferences, "nickname")?.nickname || undefined,
     friendCount: userData.ids(friendships).length,
   };
 }
@@ -115,8 +115,7 @@ export async function migrateDevice(deps: StoredUserDataDeps, current: Identity)
 
 /**
  * Writes one nara's migrated records. They get timestamp 0, so that any later change wins. Default
- * values are skipped, because the first stored record makes the nara start syncing its user data to
- * the server.
+ * values are skipped, because storing any record turns on the sync with the server.
  */
 async function migrateNara(
   deps: StoredUserDataDeps,

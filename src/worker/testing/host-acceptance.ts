@@ -279,8 +279,8 @@ function entry(id: string): TimelineEntry {
   return { id, kind: "hey-there", atMs: 1, isEvent: true, isMine: false, ...content };
 }
 
-function epochOf(message: ToPage | undefined): string {
-  return message !== undefined && "epoch" in message ? message.epoch : "";
+function epochOf(message: ToPage | undefined): string | undefined {
+  return message !== undefined && "epoch" in message ? message.epoch : undefined;
 }
 
 function seqOf(message: ToPage | undefined): number {

@@ -122,7 +122,6 @@ export const hello = {
   type: "hello",
   protocol: buildId,
   loadedAtMs: 1000,
-  pageLock: "",
   outlivesPages: false,
   origin: "https://plaza.example",
   bringsNara: false,

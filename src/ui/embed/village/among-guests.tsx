@@ -40,7 +40,7 @@ export const AmongGuests = (props: { readonly website: string }) => {
           <button
             type="button"
             disabled={feedback.busy()}
-            onClick={() => void feedback.request("goToVillage", [""])}
+            onClick={() => void feedback.request("goToVillage", [undefined])}
           >
             {texts.goHome}
           </button>

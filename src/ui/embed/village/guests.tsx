@@ -5,7 +5,7 @@
  * it, tease it or play with it.
  */
 
-import { createEffect, createMemo, createSignal, type JSX, on } from "solid-js";
+import { createEffect, createMemo, createSignal, type JSX, on, Show } from "solid-js";
 import type { NeighbourView } from "../../../nara/view/view.ts";
 import { handIcons, hands } from "../../../worker/protocol.ts";
 import { gameResult, teaseResult } from "../../base/action-results.ts";
@@ -50,8 +50,9 @@ export const Guests = (props: GuestsProps) => {
   const { feedback } = props;
   const { me } = client.view;
   const neighbours = createMemo(() => shown.neighboursIn(client.view));
-  const [chosenName, setChosenName] = createSignal("");
-  const isChosenHere = createMemo(() => neighbours().some(({ name }) => name === chosenName()));
+  const [chosenName, setChosenName] = createSignal<string>();
+  /** The name of the selected nara, while that nara is online. */
+  const chosenHere = createMemo(() => neighbours().find(({ name }) => name === chosenName())?.name);
   const [played, setPlayed] = createSignal<readonly News[]>([]);
   let area!: HTMLDivElement;
   let things!: HTMLDivElement;
@@ -60,13 +61,12 @@ export const Guests = (props: GuestsProps) => {
   const sentence = (): string => shown.sentenceIn(texts, scene, played(), me.name);
 
   /**
-   * Called when a scene starts. While a nara is selected, the status line shows the selection and
-   * not the scene. In that case, a scene that involves the user's nara is described through
-   * `feedback`.
+   * Called when a scene starts. While a nara is selected, the status line does not describe scenes.
+   * A scene that involves the user's nara is then shown as feedback instead.
    */
   const onScene = (crowd: readonly News[]): void => {
     setPlayed(crowd);
-    if (!isChosenHere() || feedback.busy()) return;
+    if (!chosenHere() || feedback.busy()) return;
     if (
       crowd.some((news) => isAddressedTo(news, me.name) || (news.isMine && feedback.text() === ""))
     )
@@ -97,14 +97,14 @@ export const Guests = (props: GuestsProps) => {
    * button.
    */
   const endChoice = (): void => {
-    const button = partOf(isChosenHere() ? chosenName() : me.name, "button");
-    setChosenName("");
+    const button = partOf(chosenHere() ?? me.name, "button");
+    setChosenName(undefined);
     // Do not steal the focus from the embedding website, where the visitor may be typing.
     if (document.hasFocus()) button?.focus({ preventScroll: true });
   };
-  createEffect(() => chosenName() !== "" && !isChosenHere() && endChoice());
+  createEffect(() => chosenName() !== undefined && !chosenHere() && endChoice());
   listen(window, "keydown", ({ key }: KeyboardEvent) => {
-    if (key === "Escape" && isChosenHere()) endChoice();
+    if (key === "Escape" && chosenHere()) endChoice();
   });
 
   let pats = 0;
@@ -112,7 +112,7 @@ export const Guests = (props: GuestsProps) => {
     creatures.in(button)?.pat();
     if (name !== me.name) {
       feedback.show("");
-      setChosenName(name === chosenName() ? "" : name);
+      setChosenName(name === chosenName() ? undefined : name);
     } else feedback.show(touch.withName(name, touchReaction(touch, me.personality, "pat", pats++)));
   };
   /**
@@ -124,26 +124,23 @@ export const Guests = (props: GuestsProps) => {
     if (name === undefined) return;
     setChosenName(name);
     partOf(name, "button")?.focus({ preventScroll: true });
-    void actions.wave();
+    void actions.wave(name);
   };
-  const actions = createActions(chosenName, feedback);
+  const actions = createActions(feedback);
 
-  /**
-   * Returns the status text that results from the user's last action or selection, or "" if there
-   * is none.
-   */
-  const actionText = (): string => {
-    const name = isChosenHere() ? chosenName() : "";
-    if (name !== "" && feedback.busy()) return texts.waitingFor(name);
+  /** Returns the status text for the user's last action or selection, if there is one. */
+  const actionText = (): string | undefined => {
+    const name = chosenHere();
+    if (name !== undefined && feedback.busy()) return texts.waitingFor(name);
     const game = played().map(shown.gameIn)[0];
     // While a game is being animated, describe that game, even if `feedback` holds the result of
     // another game.
     if (game !== undefined && player()?.isActing(game.name) && !feedback.hasFailed())
       return game.name === name ? gameResult(games, game) : sentence();
     if (feedback.text() !== "") return feedback.text();
-    if (name !== "")
+    if (name !== undefined)
       return shown.isGuest(name) ? texts.guestChosen(name) : texts.residentChosen(name);
-    return showsOthers() ? "" : texts.othersHidden(me.name);
+    return showsOthers() ? undefined : texts.othersHidden(me.name);
   };
   createEffect(() => {
     if (feedback.text() !== "") runAfter(feedbackMs, () => feedback.show(""));
@@ -245,53 +242,58 @@ export const Guests = (props: GuestsProps) => {
           }
         />
       </p>
-      {isChosenHere() ? (
-        <footer>
-          <Action text={texts.wave} onClick={actions.wave} />
-          <Action text={texts.tease} onClick={actions.tease} />
-          {hands.map((hand) => (
-            <Action
-              text={handIcons[hand]}
-              label={texts.play[hand]}
-              onClick={() => actions.play(hand)}
-            />
-          ))}
-          <Action text="×" label={texts.back} onClick={endChoice} />
-        </footer>
-      ) : (
-        <footer>
-          <button
-            type="button"
-            class="primary"
-            hidden={!showsOthers()}
-            disabled={drawn().length === 0}
-            onClick={sayHello}
-          >
-            <span aria-hidden="true">👋</span> {texts.sayHello}
-          </button>
-          {props.children}
-        </footer>
-      )}
+      <Show
+        when={chosenHere()}
+        fallback={
+          <footer>
+            <button
+              type="button"
+              class="primary"
+              hidden={!showsOthers()}
+              disabled={drawn().length === 0}
+              onClick={sayHello}
+            >
+              <span aria-hidden="true">👋</span> {texts.sayHello}
+            </button>
+            {props.children}
+          </footer>
+        }
+      >
+        {(name) => (
+          <footer>
+            <Action text={texts.wave} onClick={() => actions.wave(name())} />
+            <Action text={texts.tease} onClick={() => actions.tease(name())} />
+            {hands.map((hand) => (
+              <Action
+                text={handIcons[hand]}
+                label={texts.play[hand]}
+                onClick={() => actions.play(name(), hand)}
+              />
+            ))}
+            <Action text="×" label={texts.back} onClick={endChoice} />
+          </footer>
+        )}
+      </Show>
     </div>
   );
 };
 
-/** Returns the actions that the user's nara can perform on the selected nara. */
-function createActions(chosenName: () => string, feedback: CommandFeedback) {
+/** Returns the actions that the user's nara can perform on another nara. */
+function createActions(feedback: CommandFeedback) {
   const { scene, interactionResults, jokes, games } = usePage().catalogue;
   return {
-    wave: (name = chosenName()) =>
+    wave: (name: string) =>
       feedback.sendCommand(
         "wave",
         [name],
         // All naras of a village share one plaza, so a wave is always delivered immediately.
         () => scene.sentences.wave(null, name),
       ),
-    tease: (name = chosenName()) =>
+    tease: (name: string) =>
       feedback.sendCommand("tease", [name], (sent) =>
         teaseResult(interactionResults, jokes, sent, name),
       ),
-    play: (hand: (typeof hands)[number]) =>
-      feedback.sendCommand("play", [chosenName(), hand], (result) => gameResult(games, result)),
+    play: (name: string, hand: (typeof hands)[number]) =>
+      feedback.sendCommand("play", [name, hand], (result) => gameResult(games, result)),
   };
 }

@@ -144,15 +144,14 @@ const Village = (props: { readonly name: string; readonly isCount: boolean }) =>
 /**
  * Lets the visitor adopt the guest as their nara in the app ("Keep this nara"). Must be called in a
  * component.
- *
- * 1. `keep` encrypts the soul with a link code (a one-time secret), and uploads it. It also opens
- *    the app in a new window, which the website cannot overlay. The visitor confirms there.
+ * 1. `keep` encrypts the soul with a one-time code, and uploads it. It opens the app in a new
+ *    window, where the visitor confirms. A separate window prevents clickjacking by the website.
  * 2. The guest keeps running in the iframe, because the visitor may close that window without
  *    confirming.
- * 3. While the iframe is visible, it watches whether the server's residents have met the guest on
- *    the app's plaza. If they have, the adoption is complete.
- * 4. The iframe then creates a new guest. Otherwise anybody could see when the owner of the adopted
- *    nara visits the website.
+ * 3. The iframe waits until the server reports the guest on the app's plaza. The adoption is then
+ *    complete.
+ * 4. The iframe creates a new guest. Reusing the adopted nara would let anybody see when its owner
+ *    visits the website.
  */
 function createGuestAdoption(
   page: Pick<PageContext, "client" | "flags" | "catalogue">,

@@ -52,7 +52,7 @@ test("a village plays no trends, postcards or other scenes with user-written tex
   ]);
 });
 
-const afterHowdy = { played: [howdy], actionText: "" };
+const afterHowdy = { played: [howdy] };
 const fox = { ...sampleNeighbour(0, nowMs), name: "calm-fox-042", online: "ONLINE" } as const;
 
 test("visitors are sorted before residents", () => {

@@ -81,8 +81,8 @@ export const sentenceIn = (
 interface VillageStatusInput {
   /** The activities of the last animation. */
   readonly played: readonly News[];
-  /** The text that results from the user's last action, or "" if there is none. */
-  readonly actionText: string;
+  /** The text that results from the user's last action, if any. */
+  readonly actionText?: string | undefined;
 }
 
 /**
@@ -99,7 +99,7 @@ export const newsIn = (
   { played, actionText }: VillageStatusInput,
   nowMs: number,
 ): string => {
-  if (actionText !== "") return actionText;
+  if (actionText !== undefined) return actionText;
   if (played.some(({ atMs }) => nowMs - atMs < outdatedAfterMs))
     return sentenceIn(texts, scene, played, me.name);
   return neighboursIn({ neighbours }).length === 0 ? texts.nobodyMet : texts.chooseNara;
