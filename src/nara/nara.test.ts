@@ -309,7 +309,7 @@ test("old imported events are stored, but do not appear in the timeline", async 
   await receive(alice, [old, fresh]);
   const ids = alice.view().timeline.map(({ id }) => id);
   expect([ids.includes(old.id), ids.includes(fresh.id)]).toEqual([false, true]);
-  const query = { kinds: ["chau"], name: "ann", words: "", cursor: "", limit: 9 };
+  const query = { kinds: ["chau"], name: "ann", words: "", limit: 9 };
   expect((await unwrap(alice.recallEvents(query))).entries.map(({ id }) => id)).toEqual([
     fresh.id,
     old.id,
@@ -388,7 +388,7 @@ test("after a change of language, the existing timeline, the search and errors u
   alice.setTransport("gossip");
   const before = alice.view().timeline;
   const found = async (words: string) =>
-    (await unwrap(alice.recallEvents({ kinds: [], name: "", words, cursor: "", limit: 9 }))).total;
+    (await unwrap(alice.recallEvents({ kinds: [], name: "", words, limit: 9 }))).total;
 
   texts = spanish;
   const { timeline, plaza, mesh } = alice.view();

@@ -89,7 +89,7 @@ export interface Nara extends EventArchive, ServiceCommands {
   neighbours(): readonly Neighbour[];
   /**
    * Publishes a chau synchronously, and then disconnects from the plaza. Once the promise resolves,
-   * all timers are cancelled. Pending and new commands then fail, except for read-only commands.
+   * all timers are cancelled. Pending and new commands then fail, unless they only read data.
    */
   stop(): Promise<void>;
   /**

@@ -161,7 +161,7 @@ test("a teased visitor can find the tease by searching its events for the words 
       visitor.recallEvents(query),
     );
     const words = about.soup.slice(-20);
-    expect(await search({ kinds: [], name: "", words, cursor: "", limit: 10 })).toMatchObject({
+    expect(await search({ kinds: [], name: "", words, limit: 10 })).toMatchObject({
       value: { entries: [{ action: "tease", target: visitor.name }] },
     });
   }

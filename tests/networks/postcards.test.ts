@@ -111,7 +111,7 @@ test("a postcard travels through four naras and returns with signed and stamped 
   expect(card?.homeAtMs).toBeGreaterThanOrEqual(card?.sentAtMs ?? 0);
 
   const published = network.broker.traffic.find(({ topic }) => topic === noticeTopic);
-  const notice = parseNotice(fromUtf8(published?.payload ?? new Uint8Array()), "");
+  const notice = parseNotice(fromUtf8(published?.payload ?? new Uint8Array()));
   if (notice === undefined) throw new Error("no notice was published");
   const { journey_id: id, message, originator, hops } = notice;
   const carried = { id, message, originator, hops };
@@ -350,7 +350,7 @@ test("a postcard whose first carrier stops responding is shown as in transit, an
   network.mesh.cut("100.64.0.1");
   expect(await sendPostcard(network, of("alice"), "hello")).toMatchObject({ ok: true });
   expect(of("alice").view().postcards.underWay).toMatchObject([
-    { message: "hello", takenBy: "", isLost: false },
+    { message: "hello", takenBy: undefined, isLost: false },
   ]);
   await network.clock.advance(300_000);
   expect(of("alice").view().postcards).toMatchObject({

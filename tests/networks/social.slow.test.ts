@@ -415,7 +415,7 @@ test("a nara that has carried a postcard can reply to it with a stamp", async ()
   expect(card).toMatchObject({
     from: { name: "ana" },
     message: "who has my umbrella?",
-    answer: "",
+    answer: undefined,
   });
   expect((await waitFor(clock, bob.answerPostcard(card?.id ?? "", "🌸"))).ok).toBe(true);
   expect(bob.view().postcards.carriedCards).toMatchObject([{ answer: "🌸" }]);

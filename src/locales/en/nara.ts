@@ -134,8 +134,9 @@ export const quips = {
   ],
 } satisfies Readonly<Record<string, Four>>;
 
-/** Names a trend after its founder. `founder` is "" if the user's nara started the trend. */
-const styleOf = (founder: string): string => (founder ? `${founder}'s style` : "your own style");
+/** Names a trend after its founder. `founder` is undefined if the user's nara started the trend. */
+const styleOf = (founder: string | undefined): string =>
+  founder ? `${founder}'s style` : "your own style";
 
 /** Timeline entries that do not correspond to an event in the ledger. */
 export const timeline = {
@@ -153,12 +154,12 @@ export const timeline = {
     detail: "its key doesn't match, so your nara ignores it",
   }),
   trend: {
-    join: (founder: string) => ({
+    join: (founder: string | undefined) => ({
       text: `you copy ${styleOf(founder)}`,
       detail: "it's all the rage",
     }),
     start: () => ({ text: "you start a style of your own", detail: "someone has to go first" }),
-    leave: (founder: string) => ({
+    leave: (founder: string | undefined) => ({
       text: `you give up ${styleOf(founder)}`,
       detail: "fun while it lasted",
     }),

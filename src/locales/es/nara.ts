@@ -107,7 +107,7 @@ export const quips: typeof english.quips = {
   ],
 };
 
-const styleOf = (founder: string): string =>
+const styleOf = (founder: string | undefined): string =>
   founder ? `el estilo de ${founder}` : "tu propio estilo";
 
 export const timeline: typeof english.timeline = {

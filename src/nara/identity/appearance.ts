@@ -28,9 +28,8 @@ export type OnlineState = "ONLINE" | "OFFLINE" | "MISSING" | "";
 
 /**
  * The seven fictional characters that the residents of a village play
- * (docs/explanation/residents.md). A resident's character is determined by its position in the
- * village's list of residents, so it is never sent on the wire and does not depend on the
- * resident's soul.
+ * (docs/explanation/residents.md). The first resident in the village's list plays the first
+ * character, and so on.
  */
 export const characters = ["pim", "oda", "bram", "fen", "ivo", "lumi", "zuzu"] as const;
 

@@ -1,7 +1,6 @@
 /**
- * Computes the flair: a string of emoji badges that show a nara's platform, tastes, rank and mood,
- * in a fixed order. Each nara computes its own flair, and peers display it unchanged.
- *
+ * Computes the flair: a string of emoji badges that show a nara's platform, personality, rank and
+ * mood, in a fixed order. Each nara computes its own flair, and peers display it unchanged.
  * "§4" refers to docs/reference/protocol/identity.md.
  */
 
@@ -142,12 +141,11 @@ function moodFlair({ chattiness, loadAvg = Number.NaN, quiet, self }: FlairInput
 }
 
 /**
- * Returns whether a peer outranks this nara (§4.3). A positive `lead` means that the peer is ahead.
- * In a tie, the peer wins if `smaller` sorts before `larger`. So pass the peer's name as `smaller`
- * if the first name in sort order wins ties, and as `larger` if the last name wins.
+ * Returns whether the rival outranks this nara (§4.3). `lead` is the rival's advantage. In a tie,
+ * the rival wins if the name `first` sorts before the name `second`.
  */
-const leads = (lead: number, smaller: string, larger: string): boolean =>
-  lead > 0 || (lead === 0 && compareUtf8(smaller, larger) < 0);
+const leads = (lead: number, first: string, second: string): boolean =>
+  lead > 0 || (lead === 0 && compareUtf8(first, second) < 0);
 
 /** The badge of a nara that runs in a browser, which implies that it belongs to a user. */
 export const browserBadge = "🪟";

@@ -19,8 +19,8 @@ export interface HostMetrics {
  * (docs/reference/protocol/identity.md §4.1). `browser` and `phone` are extensions of the protocol.
  */
 export interface HostBadges {
-  /** The full host name, or "" if there is none. */
-  readonly hostname: string;
+  /** The full host name. Absent in a browser. */
+  readonly hostname?: string;
   readonly raspberryPi: boolean;
   readonly nixOs: boolean;
   readonly kubernetes: boolean;
@@ -39,7 +39,6 @@ export interface HostInfo {
 }
 
 export const noBadges: HostBadges = {
-  hostname: "",
   raspberryPi: false,
   nixOs: false,
   kubernetes: false,

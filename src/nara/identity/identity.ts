@@ -107,8 +107,7 @@ export function identityOf(
 /**
  * Returns the identity that a nara gets when it is renamed, or a localised error if the name is not
  * allowed.
- *
- * The seed changes, so that the old and the new nara do not share a key. It is XORed with the
+ * The seed changes, so that the old and the new nara do not share a key. The seed is XORed with the
  * hashes of both names, so returning to an earlier name restores the earlier key.
  */
 export function renamedIdentity(current: Identity, name: string, texts: Texts): Result<Identity> {

@@ -47,9 +47,9 @@ export function isGeneratedName(name: string): boolean {
 }
 
 /**
- * Returns a generated name without its number, for a resident of a village that is embedded in a
- * website. Visitors of that website get naras whose generated names include the number, so clients
- * can tell residents from visitors by name alone.
+ * Removes the number from a generated name. In a village that is embedded in a website, residents
+ * have names without a number, and visitors have names with one. Clients can therefore tell them
+ * apart by name alone.
  */
 export const villageResidentName = (generatedName: string): string =>
   generatedName.slice(0, -"-000".length);

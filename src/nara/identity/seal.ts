@@ -176,10 +176,9 @@ const cipherOf = (key: string, random: Random) =>
 
 /**
  * Encrypts a soul and its name, and returns base64. `key` is a recovery key, or the one-time code
- * that links a new device. It must have high entropy, because no key stretching is applied.
- *
- * The server stores the result under the SHA-256 of `key`, from which it cannot derive the cipher
- * key (docs/explanation/devices.md).
+ * that links a new device. The key must have high entropy, because no key stretching is applied.
+ * The server stores the result under the SHA-256 hash of `key`. That hash does not reveal the
+ * cipher key (docs/explanation/devices.md).
  */
 export const wrapSoul = ({ soulText, name }: Identity, key: string, random: Random): string =>
   cipherOf(key, random).encrypt(JSON.stringify({ soul: soulText, name }));

@@ -52,7 +52,7 @@ export interface Addressee {
 
 export interface EmitOptions {
   readonly to?: Addressee;
-  readonly inReplyTo?: string;
+  readonly inReplyTo?: string | undefined;
 }
 
 export interface EmitEventOptions {
@@ -103,8 +103,8 @@ export interface EventArrival {
 /** An entry in the user's timeline that does not come from an event in the ledger. */
 export interface TimelineNote {
   readonly kind: "howdy" | "howdy-sent" | "met" | "trend" | "game" | "checkpoint";
-  /** The name of the nara that the entry is about; "" if there is none. */
-  readonly about: string;
+  /** The name of the nara that the entry is about, if any. */
+  readonly about: string | undefined;
   readonly icon: string;
   /** Selects the localised text of the entry (src/locales/en/nara.ts). */
   readonly words: Wording<Words>;

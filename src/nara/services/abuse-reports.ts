@@ -18,7 +18,7 @@ const { reported: reportedSchema, comment: commentSchema } =
 
 const selectionSchema = v.variant("type", [
   v.object({ type: v.literal("letter"), id: tokenSchema }),
-  /** `signedCard` is the value of `CarriedPostcard.signedCard`. */
+  /** `signedCard` is the postcard's JSON, including its signature. */
   v.object({ type: v.literal("postcard"), signedCard: v.string() }),
   v.object({ type: v.literal("profile") }),
 ]);

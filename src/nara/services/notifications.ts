@@ -40,9 +40,9 @@ export const notificationsService = builtInService({
     const storedDevice = () => parseJsonAs(pushDeviceSchema, userData.local.get(deviceKey));
     const storedEndpoint = () => storedDevice()?.subscription.endpoint;
     /**
-     * Endpoints to remove from the server. The set need not be persisted: the browser also
-     * unsubscribes, so the next push to such an endpoint fails with HTTP 410, and the server then
-     * removes it.
+     * Endpoints to remove from the server. Losing this set is harmless: the browser has
+     * unsubscribed too, so the next push fails with HTTP 410, and the server then removes the
+     * endpoint.
      */
     const obsoleteEndpoints = new Set<string>();
     let error: NotificationsView["error"];
@@ -55,8 +55,8 @@ export const notificationsService = builtInService({
       if (!(await userData.load()).ok) return false;
       const subscribe = storedDevice();
       const unsubscribe = [...obsoleteEndpoints].slice(-apiLimits.pushDevices);
-      // Undefined leaves the server's value unchanged, which matters on a new device that has not
-      // synced yet.
+      // On a new device that has not synced yet, the quiet hours are undefined. The server then
+      // keeps its stored value.
       const quietHours = userData.get(preferences, "quietHours")?.quietHours;
       const response = await server.request("push.update", { subscribe, unsubscribe, quietHours });
       if (!response.ok) return response.error !== "unavailable";

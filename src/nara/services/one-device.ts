@@ -31,9 +31,8 @@ import { notRetained, once, signed, toPlaza, verified } from "../runtime/stages.
 /** The announcement is repeated at this interval, because messages can be lost. */
 const repeatEveryMs = 120_000;
 /**
- * The tolerance for comparing ages. A received age is too small by the message's transit time, and
- * the tolerance ensures that the later device still recognises the other opening as earlier.
- *
+ * The tolerance for comparing ages. An age is measured when the message is sent, so it is too small
+ * by the time it arrives. The tolerance is added to each received age.
  * If two devices opened the soul within the tolerance, each may order the other to stop. The
  * greater opening id then wins. Ids start with a timestamp, so that is usually the later opening.
  */
@@ -56,11 +55,11 @@ export const oneDeviceService = builtInService({
      */
     const ageMs = (): number =>
       Math.round(Math.max(clock.monotonicMs() - openedMs, msOf(clock.nowNs() - openedNs)));
-    /** The id of the last opening that this device ordered to stop, or "". */
-    let replaced = "";
+    /** The id of the last opening that this device ordered to stop. */
+    let replaced: string | undefined;
 
-    const announce = (replaces: string, inReplyTo: string): void => {
-      nara.emit(message, { opening, ageMs: ageMs(), replaces }, { inReplyTo });
+    const announce = (inReplyTo?: string, replaces?: string): void => {
+      nara.emit(message, { opening, ageMs: ageMs(), replaces: replaces ?? "" }, { inReplyTo });
     };
 
     nara.on(message, ({ payload: other }) => {
@@ -73,14 +72,14 @@ export const oneDeviceService = builtInService({
         if (!winsTie || hasOrderedStop) return;
       }
       if (isEarlier) replaced = other.opening;
-      announce(isEarlier ? other.opening : "", other.opening);
+      announce(other.opening, isEarlier ? other.opening : undefined);
     });
-    nara.plaza.onOpen(() => announce("", ""));
+    nara.plaza.onOpen(() => announce());
     return {
       start() {
         nara.every(
           () => repeatEveryMs,
-          () => announce("", ""),
+          () => announce(),
         );
       },
     };

@@ -33,8 +33,8 @@ import { recoveryKeysService } from "./user-data/recovery-keys.ts";
 import { syncService } from "./user-data/sync.ts";
 
 /**
- * Connects the stash to the presence service. This is a separate service because the nara
- * protocol's specification requires that the stash depend on no other service.
+ * Connects the stash to the presence service. The stash service cannot do that itself, because the
+ * protocol requires that it depend on no other service.
  */
 const stashStatusService = builtInService({
   name: "stash-status",

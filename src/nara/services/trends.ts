@@ -146,7 +146,7 @@ export const trendNote = (
   { name, emoji }: Trend,
   myName: string,
 ): TimelineNote => {
-  const founder = name === trendNameOf(myName) ? "" : founderOf(name);
+  const founder = name === trendNameOf(myName) ? undefined : founderOf(name);
   return {
     kind: "trend",
     about: founder,

@@ -157,10 +157,12 @@ export function createReplication(deps: ReplicationDeps) {
   };
 
   /**
-   * Plans the next upload with size-tiered compaction, as in an LSM tree. The upload absorbs each
-   * segment that is not much larger than the upload, or in which a quarter of the content is no
-   * longer live. The amortised cost of a change is therefore constant. Absorbed segments take
-   * precedence over pending records, so that a user who has reached the storage quota can still
+   * Plans the next upload with size-tiered compaction, as in an LSM tree, so that the amortised
+   * cost of a change is constant. The upload replaces two kinds of segments, and includes their
+   * live records:
+   * - segments that are at most twice as large as the upload so far;
+   * - segments in which more than a quarter of the content is no longer live.
+   * Pending records are added last. A user who has reached the storage quota can therefore still
    * free space by deleting data.
    */
   const planUpload = (): { keys: Set<string>; replaces: string[] } => {

@@ -36,8 +36,8 @@ import {
  */
 export interface Transaction {
   /**
-   * Sets a record. The latest write wins, so pass an old `timestampMs` for migrated data, which
-   * must not overwrite newer changes. Otherwise omit `timestampMs`.
+   * Sets a record. `timestampMs` defaults to now, and the latest timestamp wins. Pass an old
+   * timestamp for migrated data, which must not overwrite newer changes.
    */
   set<Value>(
     collection: Collection<Value>,

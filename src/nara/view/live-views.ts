@@ -19,7 +19,7 @@ export const liveViewsService = builtInService({
     const { identity, keyring, trust, mesh, drops } = nara;
     const { own } = presence;
     const patchView: (createPatch: () => NaraViewDelta | undefined) => void = nara.patchView;
-    let sentMe = "";
+    let sentMe: string | undefined;
     let sentSkewMs: number | null = null;
     let knownPeers = mesh.bootstrapPeers();
 
@@ -108,9 +108,8 @@ export const liveViewsService = builtInService({
     keyring.onConflict(({ name }) => sendNeighbour(name));
     mesh.onChange(() => {
       if (mesh.bootstrapPeers() === knownPeers) return;
-      // Resend both the old and the new bootstrap peers (the server's residents), because a
-      // restarted server may have new residents. The list of residents determines which story
-      // character, and therefore which nickname, each resident has.
+      // A restarted server may have a new list of bootstrap peers (its residents). A resident's
+      // nickname depends on its position in that list, so resend both the old and the new ones.
       for (const { name } of [...knownPeers, ...mesh.bootstrapPeers()]) sendNeighbour(name);
       knownPeers = mesh.bootstrapPeers();
     });

@@ -101,7 +101,7 @@ export const timelineService = builtInService({
     };
 
     const addPlazaLine = ({ state }: PlazaView): void => {
-      const line = { kind: "plaza", about: "", isMine: true } as const;
+      const line = { kind: "plaza", about: undefined, isMine: true } as const;
       if (state === "open")
         addLine({ ...line, icon: "⛲", words: (texts) => texts.timeline.plazaOpen });
       else if (wasPlazaOpen)

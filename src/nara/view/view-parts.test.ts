@@ -121,7 +121,7 @@ function neighbour(name: string, buzz: number): NeighbourView {
 }
 
 function entry(id: string): TimelineEntry {
-  const fields = { icon: "👋", text: "", detail: "", about: "", signed: true };
+  const fields = { icon: "👋", text: "", detail: "", about: undefined, signed: true };
   return { id, kind: "howdy", atMs: 0, isEvent: false, isMine: true, ...fields };
 }
 

@@ -54,7 +54,7 @@ export type NaraViewDelta = Partial<UnpatchedView> & {
 };
 
 interface ViewPart<Value, Change> {
-  /** The field that identifies list items, either in this part or in lists nested within it. */
+  /** The name of the field that identifies an item in any list of this part. */
   readonly key: string;
   /** Combines one or more consecutive changes into one. */
   merge(changes: readonly Change[]): Change;
@@ -143,6 +143,11 @@ export const isPersonal = ({
   isMine,
   isChallenger,
   kind,
-  action = "",
+  action,
 }: Pick<TimelineEntry, "isMine" | "isChallenger" | "kind" | "action">): boolean =>
-  isMine && (isChallenger || kind === "checkpoint" || ["tease", "wave", "stamp"].includes(action));
+  isMine &&
+  (isChallenger ||
+    kind === "checkpoint" ||
+    action === "tease" ||
+    action === "wave" ||
+    action === "stamp");

@@ -146,8 +146,8 @@ export interface NeighbourView extends NaraAppearance {
 }
 
 /**
- * The public profile of a nara. The server provides it to websites that embed the nara, and to the
- * pages of users whose own nara has not met this nara.
+ * The public profile of a nara, which the server provides. It is used by websites that embed the
+ * nara, and by the app to show a nara that is not a neighbour.
  */
 export interface EmbeddedNara extends Omit<NaraAppearance, "barrio" | "chattiness"> {
   /** The public key in base64. Unlike the name and the id, it cannot be claimed by an impostor. */
@@ -160,10 +160,8 @@ export interface EmbeddedNara extends Omit<NaraAppearance, "barrio" | "chattines
 }
 
 /**
- * A nara's latest action, as structured data. The iframe on an embedding website animates the
- * action, and describes it in the iframe's language. The `target` of a tease is included only if
- * that name was generated, and is otherwise "". So no text that a user has chosen reaches other
- * websites.
+ * A nara's latest action, which websites that embed the nara animate and describe. User-chosen text
+ * must not reach those websites, so the `target` of a tease is "" unless it is a generated name.
  */
 export type LastAction = { readonly atMs: number } & (
   | { readonly action: "hey-there" | "chau" | "wave" }

@@ -80,8 +80,8 @@ type ActivityDetails =
   | { readonly type: "pats"; readonly count: number; readonly isUnread: boolean };
 
 interface TrendWords extends Pick<TimelineEntry, "text" | "detail"> {
-  /** The nara that started the trend. */
-  readonly founder: string;
+  /** The nara that started the trend. Undefined if it was the user's nara. */
+  readonly founder: string | undefined;
 }
 
 export type ActivitySources = Pick<
@@ -146,6 +146,12 @@ const fromCarriedCard = (card: CarriedPostcard): Activity => ({
  */
 function fromEntry(entry: TimelineEntry, myName: string): Activity | undefined {
   const { id, atMs, isMine, about, action } = entry;
+  if (entry.kind === "social") return fromSocialEntry(entry);
+  if (entry.kind === "trend") {
+    const words = { text: entry.text, detail: entry.detail, founder: about };
+    return { id, atMs, isMine, type: "trend", actor: myName, isJoined: action !== "leave", words };
+  }
+  if (about === undefined) return undefined;
   const base = { id, atMs, isMine, actor: about };
   switch (entry.kind) {
     case "howdy":
@@ -160,13 +166,12 @@ function fromEntry(entry: TimelineEntry, myName: string): Activity | undefined {
     case "checkpoint":
       return { ...base, type: "checkpoint", uptimeS: entry.uptimeS ?? 0 };
     case "game":
-      return { ...base, type: "game", game: gameOf(entry), isPlayedByUser: !!entry.isChallenger };
-    case "trend": {
-      const words = { text: entry.text, detail: entry.detail, founder: about };
-      return { ...base, type: "trend", actor: myName, isJoined: action !== "leave", words };
-    }
-    case "social":
-      return fromSocialEntry(entry);
+      return {
+        ...base,
+        type: "game",
+        game: gameOf(about, entry),
+        isPlayedByUser: !!entry.isChallenger,
+      };
     default:
       return undefined;
   }
@@ -176,7 +181,7 @@ function fromEntry(entry: TimelineEntry, myName: string): Activity | undefined {
  * Reconstructs a game from its timeline entry. The entry holds only the rock-paper-scissors hand of
  * the user's nara and the outcome, so the opponent's hand is inferred from them.
  */
-function gameOf({ about: name, icon, action }: TimelineEntry): GameResult {
+function gameOf(name: string, { icon, action }: TimelineEntry): GameResult {
   const mine = handOf(icon) ?? "rock";
   const theirs = hands.find((hand) => compareHands(mine, hand) === action);
   return gameWith(name, mine, theirs);

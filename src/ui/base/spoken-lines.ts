@@ -134,7 +134,7 @@ export const keyedJokes = ({ about = {}, plain }: Catalogue["jokes"]): readonly 
  */
 export const withJoke = (
   jokes: Catalogue["jokes"],
-  { action, detail }: { readonly action?: string; readonly detail: string },
+  { action, detail }: { readonly action?: string | undefined; readonly detail: string },
 ): string =>
   (action === "tease" && keyedJokes(jokes).find(([key]) => key === detail)?.[1]) || detail;
 

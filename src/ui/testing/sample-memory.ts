@@ -40,13 +40,16 @@ export const memoryHandlers = (view: NaraView) =>
 
 const sampleEvent = (entry: TimelineEntry): EventView => ({
   ...entry,
-  author: entry.signed ? entry.about : "",
+  author: entry.signed ? entry.about : undefined,
   vouchers: entry.signed ? [] : ["velvet-fern-386", "brave-panda-238"],
   arrival: { path: "zine", from: "velvet-fern-386" },
-  effects: [
-    { about: entry.about, belief: "online", value: 1 },
-    { about: entry.about, belief: "restarts", value: undefined },
-  ],
+  effects:
+    entry.about === undefined
+      ? []
+      : [
+          { about: entry.about, belief: "online", value: 1 },
+          { about: entry.about, belief: "restarts", value: undefined },
+        ],
   source:
     '{"id":"0f2ab94c1de83b6f5a7c9e2d4b6f8a01","ts":1795000000123456789,"svc":"social","emitter":"velvet-fern-386","sig":"r8uXyMiSrvEVD/ZQYBG8lbNOzwk9FQ+5X9emkjTVRCQ=","social":{"type":"tease","reason":"comeback"}}',
 });
@@ -61,7 +64,7 @@ const samplePage = (query: MemoryQuery, view: NaraView): MemoryPage => {
     const [kind, actor] = isAll ? ["", ""] : sampleAt(at, names);
     return isAll || ((kinds.length === 0 || kinds.includes(kind)) && actor.includes(name));
   });
-  const from = Number(cursor || 0);
+  const from = Number(cursor ?? 0);
   const entries = all.slice(from, from + limit).map((at) => {
     const [kind, about, icon, text, detail] = sampleAt(at, names);
     const atMs = newestAtMs - at * 31_000;
@@ -69,7 +72,7 @@ const samplePage = (query: MemoryQuery, view: NaraView): MemoryPage => {
     return { ...line, signed: at % 9 !== 4, isEvent: true, isMine: false };
   });
   const next = from + limit;
-  return { entries, cursor: next < all.length ? String(next) : "", total: all.length };
+  return { entries, cursor: next < all.length ? String(next) : undefined, total: all.length };
 };
 
 const sampleAt = (at: number, names: readonly string[]) => {

@@ -84,7 +84,7 @@ export const sampleNews = (
         ? { home: [{ ...card, sentAtMs: nowMs - 9000, homeAtMs: nowMs }, ...home] }
         : {
             carriedCards: [
-              { ...card, from, signedCard: "", answer: "", atMs: nowMs },
+              { ...card, from, signedCard: "", answer: undefined, atMs: nowMs },
               ...carriedCards,
             ],
           };
@@ -106,7 +106,7 @@ export const sampleNews = (
     detail: quip("random", `${target}${played}`),
     kind: kind as NaraView["timeline"][number]["kind"],
     action,
-    about: kind === "trend" ? "" : isReport ? target : first.name,
+    about: kind === "trend" ? undefined : isReport ? target : first.name,
     ...(isNote ? {} : { actor: kind === "checkpoint" ? "" : first.name }),
     ...(isNote ? {} : { target }),
     ...(kind === "checkpoint" && { uptimeS: 7500 }),

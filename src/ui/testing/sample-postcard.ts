@@ -11,7 +11,7 @@ export const samplePostcard = (
   message,
   signedCard: "",
   atMs: 0,
-  answer: "",
+  answer: undefined,
   hops: [],
   ...changes,
 });

@@ -164,7 +164,8 @@ const resultFilters: {
   explainEvent(event, strangers) {
     const [shown] = event ? filterEntries([event], strangers) : [];
     if (shown === undefined) return null;
-    const source = strangers.isStrangerName(shown.author) ? "" : shown.source;
+    const { author } = shown;
+    const source = author === undefined || strangers.isStrangerName(author) ? "" : shown.source;
     return maskNames({ ...shown, source }, strangers);
   },
   explainBeliefs: (beliefs, strangers) =>
@@ -203,7 +204,7 @@ function filterPostcards(postcards: PostcardsView, strangers: Rules): PostcardsV
     if (card.from.role === "author" && !strangers.isStrangerKey(card.from.key)) return card;
     if (hidesStrangers) return [];
     // Do not fold a card that the user has replied to, and has therefore already read.
-    return card.answer === "" ? { ...card, message: "", foldedMessage: card.message } : card;
+    return card.answer === undefined ? { ...card, message: "", foldedMessage: card.message } : card;
   };
   return {
     ...postcards,
@@ -257,7 +258,7 @@ function filterEntries<Entry extends TimelineEntry>(
 ): Entry[] {
   return entries.flatMap((entry) => {
     const { id, kind, action, signed, about, actor = "", target = "" } = entry;
-    if ([about, actor, target].some((name) => isHidden(name, strangers))) return [];
+    if ([about, actor, target].some((name) => name && isHidden(name, strangers))) return [];
     if (signed && !strangers.isStrangerName(actor)) return entry;
     if (action === "tease") return { ...entry, detail: jokeKeyOfReason("random", id) ?? "" };
     return action === "other" || kind === "seen" ? { ...entry, detail: "" } : entry;

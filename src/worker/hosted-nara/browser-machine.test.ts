@@ -23,7 +23,8 @@ test("heap statistics are reported only if the browser provides them", () => {
   let nowMs = 0;
   const withoutMemory = createBrowserMachine({ ...scope, performance: { now: () => nowMs } });
   expect(withoutMemory.metrics()).toEqual({});
-  expect(withoutMemory.badges).toMatchObject({ browser: true, phone: true, hostname: "" });
+  expect(withoutMemory.badges).toMatchObject({ browser: true, phone: true });
+  expect(withoutMemory.badges.hostname).toBeUndefined();
   nowMs = 5250;
   ticks[0]?.();
   expect(withoutMemory.load()).toBe(0.25);

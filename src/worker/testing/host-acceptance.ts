@@ -275,7 +275,7 @@ export function hostAcceptance(kind: HostKind, createTestHost: () => TestHost): 
 }
 
 function entry(id: string): TimelineEntry {
-  const content = { icon: "👋", text: id, detail: "", about: "", signed: true };
+  const content = { icon: "👋", text: id, detail: "", about: undefined, signed: true };
   return { id, kind: "hey-there", atMs: 1, isEvent: true, isMine: false, ...content };
 }
 

@@ -2,9 +2,8 @@
  * Tracks on how many days the user has met each character, and which presents the user has earned
  * that way (docs/explanation/residents.md). A character is one of the seven residents with a story.
  * Each gives three presents, one for each part of the story.
- *
  * Meetings and opened presents are grow-only sets (a CRDT). Meetings on different devices therefore
- * merge without conflict, each day counts once, and an absence loses no progress.
+ * merge without conflict, and each day counts once.
  */
 
 import * as v from "valibot";
@@ -44,8 +43,8 @@ const storyParts = [0, 1, 2] as const;
 export type StoryPart = (typeof storyParts)[number];
 
 /**
- * The days on which each character's presents are due. All values are distinct, so a user who meets
- * every character daily gets at most one present a day.
+ * The number of days with a meeting that each present requires. All values are distinct, so a user
+ * who meets every character daily gets at most one present a day.
  */
 const dueAtDays: Readonly<Record<CharacterId, readonly [number, number, number]>> = {
   pim: [2, 7, 21],

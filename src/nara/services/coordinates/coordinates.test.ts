@@ -13,7 +13,7 @@ import {
 
 const random = createSeededRandom("map");
 const half = { fraction: () => 0.5 };
-const target = (name: string, triedAtS: number, error?: number): PingTarget => ({
+const target = (name: string, triedAtS?: number, error?: number): PingTarget => ({
   name,
   triedAtS,
   error,
@@ -65,7 +65,7 @@ test("a new round-trip time has a weight of 0.3 in the moving average", () => {
 
 test("ping priority favours naras that were never pinged, then the least recently pinged, with a bonus for a high error", () => {
   expect(chooseNextPing([], 5000, half)).toBeUndefined();
-  expect(chooseNextPing([target("bob", 4900), target("carol", 0)], 5000, half)).toBe("carol");
+  expect(chooseNextPing([target("bob", 4900), target("carol")], 5000, half)).toBe("carol");
   expect(chooseNextPing([target("bob", 4900), target("carol", 4950)], 5000, half)).toBe("bob");
   expect(chooseNextPing([target("bob", 4900), target("carol", 4950, 2)], 5000, half)).toBe("carol");
   expect(chooseNextPing([target("bob", 4900), target("carol", 4950, 0.5)], 5000, half)).toBe("bob");

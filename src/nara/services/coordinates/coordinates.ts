@@ -34,7 +34,7 @@ export const coordinatesService = builtInService({
       const name = chooseNextPing(
         reachable.map((neighbour) => ({
           name: neighbour.name,
-          triedAtS: triedAtS.get(neighbour.name) ?? 0,
+          triedAtS: triedAtS.get(neighbour.name),
           error: neighbour.status.coordinates?.error,
         })),
         nowS,
@@ -127,11 +127,10 @@ const inaccuracyFactor = 100;
 export interface PingTarget {
   readonly name: string;
   /**
-   * The time of the last ping attempt in Unix seconds, or 0 if there was none. Failed attempts
-   * count too. Otherwise an unreachable neighbour would keep the highest priority and starve all
-   * other targets, as happens in the Go reference implementation.
+   * The time of the last ping attempt in Unix seconds, if any. Failed attempts count too, so that
+   * an unreachable neighbour cannot keep the highest priority and starve all other targets.
    */
-  readonly triedAtS: number;
+  readonly triedAtS: number | undefined;
   /** The estimated error of the neighbour's coordinate, if known. */
   readonly error: number | undefined;
 }
@@ -151,7 +150,7 @@ export function chooseNextPing(
 }
 
 function priorityOf({ triedAtS, error = 0 }: PingTarget, nowS: number): number {
-  if (triedAtS === 0) return neverPingedPriority;
+  if (triedAtS === undefined) return neverPingedPriority;
   return nowS - triedAtS + (error > inaccurateError ? error * inaccuracyFactor : 0);
 }
 

@@ -3,9 +3,8 @@
  * (docs/explanation/dreams.md). A dream is a picture of the nara at a place, with companions and a
  * caption. Some places are unlocked by an occasion, such as a first game or a Sunday. Days are
  * counted from 1970-01-01 in the user's time zone.
- *
- * An absent user misses nothing: a Sunday, full moon or birthday that passes without a visit still
- * unlocks its place for one dream.
+ * A visit is a day on which the user opens the app. If a Sunday, full moon or birthday passes
+ * without a visit, its place is still unlocked for one later dream.
  */
 
 import * as v from "valibot";
@@ -83,8 +82,9 @@ export function composeDream(sources: DreamSources): Dream {
     );
   };
   /**
-   * Ranks unseen places first: those with an occasion today, then those with any occasion, then the
-   * rest. Seen places follow, least recently seen first.
+   * Ranks the places that the nara has never dreamt of first: those with an occasion today, then
+   * those with any occasion, then the rest. The other places follow, starting with the one that was
+   * dreamt of longest ago.
    */
   const rankOf = (place: Place): number => {
     const occasion = places[place];
@@ -102,8 +102,8 @@ export function composeDream(sources: DreamSources): Dream {
     .filter(({ id }, index) => candidates.findIndex((other) => other.id === id) === index)
     .slice(0, maxCompanions);
 
-  // The user can send a dream's caption as a letter, so the caption must not contain a name that a
-  // stranger chose freely.
+  // The user can send the caption in a letter. A caption therefore never contains a stranger's
+  // custom name, which could be offensive.
   const [first] = companions;
   const mayBeNamed =
     first !== undefined &&

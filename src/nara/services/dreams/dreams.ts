@@ -1,7 +1,8 @@
 /**
  * Creates one dream (a picture with a caption) on each day on which the user opens the app, and
- * stores it for the album (docs/explanation/dreams.md). Pages report these visits, because only a
- * page knows the user's time zone and whether it is visible. Days are counted from 1970-01-01.
+ * stores it for the album (docs/explanation/dreams.md). The page reports each such visit, because
+ * only the page knows the user's time zone and its own visibility. Days are counted from
+ * 1970-01-01.
  */
 
 import * as v from "valibot";
@@ -38,7 +39,7 @@ export interface DreamsView {
   readonly count: number;
   /** The number of distinct places in all dreams. */
   readonly placeCount: number;
-  /** What the Home screen offers today. `nap` offers a first dream to a user who has none yet. */
+  /** What the Home screen shows today. `nap` is a button that creates a first dream immediately. */
   readonly today:
     | { readonly state: "nothing" | "nap" }
     | { readonly state: "dream"; readonly dream: Dream; readonly isNewPlace: boolean };
@@ -143,8 +144,8 @@ export const dreamsService = builtInService({
     };
 
     /**
-     * Creates a command that runs for the day on which the visit began, even after midnight. Before
-     * `beginVisit`, the command does nothing.
+     * Creates a command that passes `run` the day on which the current visit began, even after
+     * midnight. Before `beginVisit`, the command does nothing.
      */
     const duringVisit = (run: (day: number) => Promise<Result<void>>) =>
       command({

@@ -58,8 +58,8 @@ export function befriendingCommands(nara: ServiceContext, deps: BefriendingDeps)
   const hasMaxFriends = (): boolean => listFriends(userData).length >= maxFriends;
 
   /**
-   * Withdraws an invitation by making it expire now. The record is not deleted, because an earlier
-   * acceptance may still be waiting in the mailbox.
+   * Withdraws an invitation by making it expire now. The record stays, because someone may already
+   * have accepted the invitation with a mail that this nara has not fetched yet.
    */
   const withdraw = (transaction: Transaction, secret: string): void => {
     const invitation = userData.get(invitations, secret);
@@ -73,7 +73,7 @@ export function befriendingCommands(nara: ServiceContext, deps: BefriendingDeps)
 
   /**
    * Creates an invitation and registers it with the server. Fails if the registration fails,
-   * because the invitee would otherwise be told that the invitation was withdrawn.
+   * because the server reports an unregistered invitation as withdrawn.
    */
   const createInvitation = async (
     ttlMs: number,
@@ -167,8 +167,8 @@ export function befriendingCommands(nara: ServiceContext, deps: BefriendingDeps)
     const acceptance = await userData.transact((transaction) => {
       const known = findFriend(userData, key);
       if (!known && hasMaxFriends()) return err(texts().tooManyFriends(maxFriends));
-      // Store the invitation's secret even for an existing friend. A friend who sends a new
-      // invitation may have lost this contact, and then accepts only mail that carries the secret.
+      // Store the invitation's secret even for an existing friend. The friend may have lost its
+      // contact list. In that case, the friend rejects all mail that lacks the secret.
       transaction.set(friendships, key, { card, sinceMs: nowMs(), ...known, secret });
       transaction.delete(profiles, key);
       deleteRequestFrom(userData, transaction, key);

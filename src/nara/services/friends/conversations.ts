@@ -52,9 +52,9 @@ export type MailState = (typeof storedStates)[number] | "pending" | "unread";
 export const messages = collection("messages", messageSchema);
 export const messageStates = collection("message-states", v.picklist(storedStates));
 /**
- * A lower bound for each conversation's Lamport clock, by the friend's public key. If this nara has
- * deleted or lost its history, the bound ensures that its new messages still sort last for the
- * friend.
+ * A lower bound for each conversation's Lamport clock, by the friend's public key. This nara may
+ * have deleted or lost a conversation that the friend still has. The bound makes new messages sort
+ * after the old ones in the friend's copy.
  */
 export const sequenceFloors = collection("sequence-floors", sequenceSchema);
 
@@ -195,9 +195,8 @@ const emptyConversation = (revision: number): Conversation => ({
 
 /**
  * A game of rock-paper-scissors between two friends, which can take days. A game consists of one
- * move from each player, and is derived from the conversation alone. Friends trust each other, so a
- * move carries its hand without a commitment scheme. The view hides the friend's hand until the
- * user has chosen.
+ * move from each player, and is derived from the conversation alone. Friends trust each other, so
+ * the chosen hand is sent openly. The view hides the friend's hand until the user has chosen.
  */
 export type FriendGame = { readonly id: string; readonly atMs: number } & (
   | { readonly state: "my turn" }
@@ -233,7 +232,7 @@ export function listGames({ mine, theirs }: Conversation): readonly GameRecord[]
     const { game: id = move.id, hand = move.hidden?.hand } = move.content;
     const side = move.isMine ? "mine" : "theirs";
     const earlier = games.get(id);
-    // Two offline devices of one user can each make a move. Both friends count only the first.
+    // A user can make two moves in one game, on two offline devices. Only the first move counts.
     if (earlier?.[side] !== undefined) continue;
     games.delete(id);
     games.set(id, { ...earlier, [side]: hand, lastMove: move });

@@ -46,8 +46,8 @@ export interface FriendMessageView {
   readonly isMine: boolean;
   readonly state: MailState;
   /**
-   * Depends on `type`: the text of a letter, the translation key of a tease's joke
-   * (events/gestures.ts), or the game id of a move. Otherwise "".
+   * For a letter, its text. For a tease, the translation key of its joke. For a move in a game, the
+   * game's id. Empty for other types.
    */
   readonly text: string;
   /** The dream picture attached to a letter. `text` is then its caption. */
@@ -116,8 +116,8 @@ export interface InvitationView {
 
 export interface BlockedView extends Pick<NaraCard, "key" | "name"> {
   /**
-   * The nara's profile at the time of blocking. Undefined if the profile was unknown. Also
-   * undefined for a nara that is not a friend, while `FriendsView.hidesStrangers` is true.
+   * The nara's profile at the time of blocking, if it was known. While `FriendsView.hidesStrangers`
+   * is true, only friends have a profile here.
    */
   readonly card?: NaraCard | undefined;
 }

@@ -113,8 +113,8 @@ export const friendsService = builtInService({
 
     const poll = (): void => {
       mailbox.invalidate();
-      // Fetch before sending, to avoid resending messages whose receipts are waiting in the
-      // mailbox.
+      // Fetch before sending. The mailbox may hold delivery receipts, which make it unnecessary to
+      // resend those messages.
       void inbox.fetch().then(outbox.flush).then(takePats);
     };
     const onConnectionChange = (): void => {

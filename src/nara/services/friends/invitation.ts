@@ -77,7 +77,8 @@ export function parseFullCode(code: string): Invitation | undefined {
 }
 
 /** Returns the inviter's name, or undefined if the code is missing or malformed. */
-export const inviterIn = (code = ""): string | undefined => parseCode(code)?.name;
+export const inviterIn = (code: string | undefined): string | undefined =>
+  code === undefined ? undefined : parseCode(code)?.name;
 
 /**
  * Encrypts an invitation for storage on the server, and returns base64. Encryption is

@@ -88,8 +88,8 @@ export type Mail = v.InferOutput<typeof mailSchema> & { readonly sequence: numbe
 
 /**
  * Converts content to its wire form. The second move of a game is sent with the legacy type
- * `answer`, because the friend may still run a cached version 0.2 of the app. That version would
- * discard a `move`, and both friends would wait for each other forever.
+ * `answer`, because the friend may still run version 0.2 of the app. That version discards the type
+ * `move`, so the game would never finish.
  */
 export const toWireContent = (content: Mail["content"]) =>
   content.type === "move" && content.game !== undefined ? { ...content, type: "answer" } : content;

@@ -54,7 +54,7 @@ export type Mailbox = ReturnType<typeof createMailbox>;
 /**
  * Keeps the server's allowlist up to date: the keys of friends, and the tickets (hashed secrets) of
  * open invitations. Each update replaces the whole list, so the device pulls the synced user data
- * first. Otherwise it would lock out a friend who was added on another device.
+ * first. A stale list would lock out a friend who was added on another device.
  */
 export function createMailbox(nara: ServiceContext, sync: Sync, myCard: () => NaraCard) {
   const { userData, server } = nara;
@@ -78,8 +78,8 @@ export function createMailbox(nara: ServiceContext, sync: Sync, myCard: () => Na
             ? encryptInvitation({ from: myCard(), secret, expiresAtMs })
             : undefined,
       }))
-      // Omit an invitation if its list of revoked senders (removed friends who had redeemed it)
-      // exceeds the server's limit.
+      // `revoked` lists the removed friends who had redeemed the invitation. Omit an invitation if
+      // that list exceeds the server's limit.
       .filter(({ revoked }) => revoked.length <= apiLimits.revokedPerTicket)
       .slice(-apiLimits.tickets);
     return { senders, tickets, muted: senders.filter((key) => isBlocked(userData, key)) };
@@ -141,10 +141,9 @@ interface StoredMail {
 
 /**
  * Receives mail from the server's mailbox, or directly from an online friend.
- *
  * Invariant: a message is acknowledged (to the server, and with a receipt to its sender) only after
- * it is durable. That means uploaded by sync, or persisted on this device if sync is off. The user
- * can see the message earlier.
+ * it is durable. A message is durable once sync has uploaded it or, if sync is off, once this
+ * device has persisted it. The user can see the message earlier.
  */
 export function createInbox(nara: ServiceContext, deps: InboxDeps) {
   const { userData, server } = nara;
@@ -207,7 +206,8 @@ export function createInbox(nara: ServiceContext, deps: InboxDeps) {
   });
 
   const fetchAll = async (): Promise<boolean> => {
-    // The update also pulls the synced user data, which may contain the sender or the invitation.
+    // `update` also pulls the synced user data. A sender may be a friend that was added on another
+    // device.
     const state = await mailbox.update();
     if (state === "unreachable") return false;
     if (state === "none") return true;

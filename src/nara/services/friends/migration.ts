@@ -1,10 +1,9 @@
 /**
- * Migrates the single JSON document in which version 0.2 stored friends and letters to user data
- * records.
- *
+ * Migrates friends and letters from version 0.2, which stored them in a single JSON document, to
+ * user data records.
  * A user may have several such documents, on different devices and in backup files. Records merge
- * by last-writer-wins, so the migration assigns artificial timestamps: among the documents, the
- * most advanced state wins, and any change made after the migration wins over all of them.
+ * by last-writer-wins, so the migration assigns artificial timestamps. They let the most recent
+ * state among the documents win, and they are older than any change made after the migration.
  */
 import * as v from "valibot";
 import { keySchema, parseJsonAs, timeSchema, tokenSchema } from "../../base/schemas.ts";
@@ -68,8 +67,8 @@ export const migrateFriends: Migration = (json, { set, setLocal, delete: remove 
     }
   }
   for (const { secret, expiresAtMs, askedKey, usedBy } of old.invitations) {
-    // Withdrawing an invitation shortened its lifetime, so the record with the earlier expiry must
-    // win.
+    // Version 0.2 withdrew an invitation by shortening its lifetime. An earlier expiry therefore
+    // gets a later timestamp.
     const invitation = { expiresAtMs, askedKey: askedKey || undefined };
     set(contacts.invitations, secret, invitation, 2 ** 32 - seconds(expiresAtMs));
     for (const key of usedBy) set(contacts.redemptions, `${secret} ${key}`, true, 0);

@@ -93,9 +93,9 @@ export function createOutbox(nara: ServiceContext, deps: OutboxDeps) {
   };
 
   /**
-   * Returns whether mail can be sent directly. If the friend has not yet confirmed the friendship,
-   * the friend must also be running in a browser. Anyone can forge an invitation in the name of a
-   * Go nara (the reference implementation), which would log a warning for each mail.
+   * Returns whether mail can be sent directly. A friend who has not yet confirmed the friendship
+   * must be running in a browser. Otherwise a forged invitation could direct mail to a nara of the
+   * Go reference implementation, which logs a warning for each mail.
    */
   const acceptsDirectMail = ({ card, secret }: Friend): boolean =>
     isOnlineHere(nara, card) && (secret === undefined || isInBrowser(card));

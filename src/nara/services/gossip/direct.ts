@@ -25,8 +25,7 @@ export interface Delivery {
   readonly route: DeliveryRoute;
   /**
    * Whether the target stored the event in its ledger. Always false unless `route` is "direct".
-   * Depending on its personality, a target may discard a social event. Its user sees a tease even
-   * then (trust/ingestion.ts).
+   * Depending on its personality, a target may discard a social event.
    */
   readonly isStored: boolean;
 }

@@ -16,8 +16,8 @@ import { canReach, isOnline } from "../../neighbours/neighbour.ts";
 import type { ServiceContext } from "../../runtime/service.ts";
 
 /**
- * The delay before the first search. By then this nara has emitted its hey_there, so that its zine
- * includes it (presence-and-life.md §3).
+ * The delay before the first search. By then this nara has emitted its hey_there, so its zines
+ * include that event (presence-and-life.md §3).
  */
 const firstSearchMs = 6_000;
 /**
@@ -38,8 +38,9 @@ const maxContacts = 16;
 const retryDelayMs = 10_000;
 const unauthorisedStatus = 401;
 /**
- * A peer that has signed no event for this long appears offline to others, so its discovery is
- * announced with a `seen` event (docs/reference/protocol/presence-and-life.md §5, Seen event).
+ * A peer that has signed no event for this long appears offline to other naras. On discovering such
+ * a peer, this nara emits a `seen` event (docs/reference/protocol/presence-and-life.md §5, Seen
+ * event).
  */
 const quietAfterNs = 300_000_000_000n;
 

@@ -2,15 +2,14 @@
  * The gossip service. Every 30 s to 5 min, depending on its chattiness, a nara sends a zine with
  * the events of the last five minutes to a few online neighbours, and receives their zines in
  * response. Half of the receivers are trusted naras. When a nara stops, it sends a final zine with
- * its chau and without events by others. A nara that does not use the plaza also searches for peers
- * (discovery.ts). See docs/reference/protocol/events-and-ledger.md §7.
- *
+ * only its own events, including its chau. A nara that does not use the plaza also searches for
+ * peers (discovery.ts). See docs/reference/protocol/events-and-ledger.md §7.
  * The contents of a zine depend on the receiver:
- * - A nara in a browser learns who is online from the plaza and from its bootstrap peers (trusted
- *   residents of its server). Zines from or to such a nara therefore carry only the sender's own
- *   events and interactions, such as teases.
- * - Go naras, which run the reference implementation, receive every event that they cannot mistake
- *   for a restart.
+ * - A nara in a browser learns who is online from the plaza and from its server's residents. Zines
+ *   from or to such a nara therefore carry only the sender's own events, and interactions such as
+ *   teases.
+ * - Go naras run the reference implementation, which can mistake some events for a restart. Those
+ *   events are omitted (`selectSafeForGo`).
  */
 
 import { createListeners } from "../../base/listeners.ts";
@@ -32,15 +31,15 @@ import { presenceService } from "../presence/presence.ts";
 import { createDiscovery } from "./discovery.ts";
 
 /**
- * Zine statistics since this nara started, for the page. Times are Unix milliseconds, and 0 means
- * never.
+ * Zine statistics since this nara started, for the page. Times are Unix milliseconds, and are
+ * absent until the first zine.
  */
 export interface ZineCounts {
   /** The number of zines sent, counting each receiver separately. */
   readonly sent: number;
   readonly received: number;
-  readonly lastSentAtMs: number;
-  readonly lastReceivedAtMs: number;
+  readonly lastSentAtMs?: number;
+  readonly lastReceivedAtMs?: number;
   /** The latest tease that first arrived in a zine, and the sender of that zine. */
   readonly lastTease?: { readonly eventId: string; readonly from: string };
 }
@@ -68,12 +67,7 @@ export const gossipService = builtInService({
     const mode = (): TransportMode =>
       settings.preferences.readOnly ? "mqtt" : settings.transport.mode();
     const countChanges = createListeners<void>(nara.log);
-    let counts: ZineCounts = {
-      sent: 0,
-      received: 0,
-      lastSentAtMs: 0,
-      lastReceivedAtMs: 0,
-    };
+    let counts: ZineCounts = { sent: 0, received: 0 };
 
     /** Records an exchange of zines, regardless of which side initiated it. */
     const countExchange = ({ received, sent }: ZineExchange): void => {
@@ -164,17 +158,17 @@ export const gossipService = builtInService({
     let pushedIds = new Set<string>();
 
     /**
-     * Sends this nara's new observations directly to Go naras. An observation is often backdated,
-     * and Go naras forward only the events of the last five minutes. Gossip alone would therefore
-     * reach only some Go naras, and their uptime counts would differ until the next checkpoint.
-     * While the plaza is down, heartbeats are pushed in the same way.
+     * Sends this nara's new observations directly to Go naras. Go naras forward only the events of
+     * the last five minutes, and an observation often has an older timestamp. Gossip alone would
+     * therefore reach only some Go naras, and they would disagree about uptimes. While the plaza is
+     * down, heartbeats are pushed in the same way.
      */
     const pushToGoNaras = (): void => {
       const goNaras = new Set(nara.lives.runningGoNaras());
       const isPlazaDown = presence.canGossipHeartbeat();
       if (goNaras.size === 0 || mode() === "mqtt") return;
       if (presence.hasJustReturned() && !isPlazaDown) return;
-      // A report is withheld from Go naras until a heartbeat follows it (see `selectSafeForGo`).
+      // `selectSafeForGo` withholds an observation until its author has sent a later heartbeat.
       if (presence.recentReports().some(({ id }) => !pushedIds.has(id))) presence.sendHeartbeat();
       const contents = contentsForGoAt(nara.clock.nowNs());
       const ids = contents
@@ -197,8 +191,7 @@ export const gossipService = builtInService({
       countExchange,
       start() {
         discovery.start();
-        // No notification is needed here, because `countExchange` notifies the listeners
-        // afterwards.
+        // `countExchange` notifies the listeners of this change, once the zine is ingested.
         nara.on(social, ({ id, payload }, { source }) => {
           if (source.path === "zine" && payload.type === "tease")
             counts = { ...counts, lastTease: { eventId: id, from: source.from } };
@@ -208,9 +201,8 @@ export const gossipService = builtInService({
           nara.every(
             () => gossipIntervalMs(presence.own.chattiness()),
             () => {
-              // After being offline, wait until the neighbours have received a heartbeat. A
-              // neighbour that considers this nara absent would otherwise count the zine as a
-              // restart.
+              // After this nara was offline, wait until its neighbours have received a heartbeat.
+              // Until then, a neighbour would mistake the zine for a restart of this nara.
               if (!presence.hasJustReturned()) void sendZines();
             },
           );
@@ -236,12 +228,10 @@ const isHeartbeatEvent = ({ kind, payload }: SyncEvent): boolean =>
  * Filters events for a Go nara. A Go nara counts a restart if a zine contains any event by a nara
  * that it considers absent (docs/reference/protocol/events-and-ledger.md §4, Batch order). Two
  * kinds of events are therefore omitted:
- *
- * - Pings and observations that are newer than their author's last heartbeat. If the author has
- *   crashed, these events would still circulate when the receiver marks the author as absent.
+ * - Pings and observations that are newer than their author's last heartbeat. The author may have
+ *   crashed since, and the receiver would then count a false restart.
  * - The chau of a nara that is online again. A receiver that missed the later hey_there would mark
  *   that nara as absent.
- *
  * @param events Sorted oldest first.
  */
 function selectSafeForGo(events: readonly SyncEvent[], lives: Lives): SyncEvent[] {

@@ -1,9 +1,9 @@
 /**
  * Queries this nara's bootstrap peers: the residents of its own server, which it trusts by
- * configuration (docs/explanation/trust-and-life.md). For each nara that they know, they return its
- * key, its life (online state, start time, restarts and uptime), and whether they trust it.
- *
- * Most of those naras left long ago, and their lives no longer change. The full list is therefore
+ * configuration (docs/explanation/trust-and-life.md). A bootstrap peer lists every nara that it
+ * knows. Each entry has that nara's key, its life (online state, start time, restarts and uptime),
+ * and whether the bootstrap peer trusts it.
+ * Most listed naras left long ago, and their lives no longer change. The full list is therefore
  * fetched only once, from one bootstrap peer. All other requests cover only recently seen naras.
  */
 
@@ -47,8 +47,8 @@ export function createBootstrapClient(nara: ServiceContext) {
   const addresses = new Map<string, string>();
 
   /**
-   * Looks up a bootstrap peer's address at the relay. The lookup is skipped if the mesh still uses
-   * the cached address, which a howdy or an old hey_there may have replaced.
+   * Looks up a bootstrap peer's address at the relay, unless the mesh still uses the cached
+   * address. A howdy or an old hey_there can overwrite the address that the mesh uses.
    */
   const resolveAddress = async ({ name, publicKey }: BootstrapPeer): Promise<void> => {
     if (addresses.has(name) && addresses.get(name) === mesh.peers.addressesOf(name)[0]) return;
@@ -77,18 +77,21 @@ export function createBootstrapClient(nara: ServiceContext) {
   let syncedAtMs: number | undefined;
 
   /**
-   * Returns a query parameter that names some online naras for the next response to list first, or
-   * "" if there are none. Only naras that were missing from the latest responses are named.
+   * Returns a query parameter that asks for online naras that were missing from the latest
+   * responses. Returns undefined if there are no such naras.
    */
-  const queryForUnlisted = (): string => {
+  const queryForUnlisted = (): string | undefined => {
     const isUnlisted = (name: string): boolean =>
       listed?.has(name) === false && lives.lifeOf(name).online === "ONLINE";
     const names = shuffled(lives.names().filter(isUnlisted), nara.random);
-    const first = names.slice(0, maxPriorityNames).map(encodeURIComponent).join();
-    return first && `first=${first}`;
+    const first = names.slice(0, maxPriorityNames).map(encodeURIComponent);
+    return first.length === 0 ? undefined : `first=${first.join()}`;
   };
 
-  const request = async (peer: BootstrapPeer, query: string): Promise<readonly Acquaintance[]> => {
+  const request = async (
+    peer: BootstrapPeer,
+    query: string | undefined,
+  ): Promise<readonly Acquaintance[]> => {
     await resolveAddress(peer);
     const response = await mesh.client.queryBootstrapPeer(
       peer.name,
@@ -97,21 +100,21 @@ export function createBootstrapClient(nara: ServiceContext) {
       query,
     );
     const naras = (response.ok && response.value.naras) || [];
-    // The signature of a response does not cover the request, so the response to another query
-    // could be replayed here. Only a response to this endpoint lists the bootstrap peer itself.
+    // The signature of a response does not cover the request, so an attacker could replay a
+    // response from another endpoint. A genuine response always lists the bootstrap peer itself.
     return naras.some(({ publicKey }) => publicKey === peer.publicKey) ? naras : [];
   };
 
   /**
    * Returns whether to use a life from a response. Most naras use every life. A nara that is itself
-   * a bootstrap peer uses a life only if its start time is earlier than the start time already
-   * known.
+   * a bootstrap peer uses a life only if it has an earlier start time than the known life.
    */
   const shouldAdopt = ({ name, publicKey, life: { startMs } }: Acquaintance): boolean => {
     if (trust.policy().adoptsAllLives) return true;
-    const ownStartMs = lives.lifeOf(name).startTimeS * 1000 || Infinity;
+    const { startTimeS } = lives.lifeOf(name);
+    const isEarlier = startTimeS === 0 || startMs < startTimeS * 1000 - sameStartWithinMs;
     const isSameNara = (keyring.keyOf(name) ?? publicKey) === publicKey;
-    return isSameNara && startMs > 0 && startMs < ownStartMs - sameStartWithinMs;
+    return isSameNara && startMs > 0 && isEarlier;
   };
 
   const fetchAcquaintances = async (): Promise<void> => {
@@ -119,7 +122,7 @@ export function createBootstrapClient(nara: ServiceContext) {
     const query = queryForUnlisted();
     const nowMs = msOf(nara.clock.nowNs());
     const since = `since=${Math.min(syncedAtMs ?? nowMs, nowMs) - syncOverlapMs}`;
-    const recentQuery = query === "" ? since : `${query}&${since}`;
+    const recentQuery = query === undefined ? since : `${query}&${since}`;
     const responses = await Promise.all(
       peers.map((peer, index) =>
         request(peer, index === 0 && syncedAtMs === undefined ? query : recentQuery),

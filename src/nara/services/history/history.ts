@@ -63,14 +63,13 @@ const backoffs = {
   search: { firstMs: 30_000, maxMs: 30_000 },
   /** Polls after a connection loss until a neighbour is reachable again. */
   reconnect: { firstMs: 500, maxMs: 15_000 },
-  /** Retries a job to which no peer responded. One delay is long enough for a relay to restart. */
+  /**
+   * Retries a job to which no peer responded. The delay is long enough for the server to restart.
+   */
   job: { firstMs: 30_000, maxMs: 30_000, maxRetries: 2 },
   /** Fetches checkpoints again while the ids of some voters are unknown. */
   checkpoints: { firstMs: minuteMs, maxRetries: 5 },
-  /**
-   * Retries fetching observations from Go naras, which may still have to reconnect or publish a
-   * newspaper.
-   */
+  /** Retries fetching observations from Go naras, which may not have reconnected yet. */
   goReports: { firstMs: 15_000, maxRetries: 5 },
   /** Retries until a neighbour has responded. */
   ownClout: { firstMs: 5000, maxMs: minuteMs },
@@ -81,8 +80,8 @@ const backoffs = {
   bootstrapPeers: { firstMs: 30_000, maxMs: 10 * minuteMs },
 };
 /**
- * The delay before the first query, so that the bootstrap peers have received this nara's key in
- * its hey_there.
+ * The delay before the first query. The bootstrap peers must first learn this nara's key from its
+ * hey_there.
  */
 const firstBootstrapQueryMs = 8_000;
 /** The background sync runs every 25 to 35 minutes, and covers the last 24 hours (§3). */
@@ -116,8 +115,8 @@ export const historyService = builtInService({
     const { onlineNames, reachableNames, rankPeers } = createPeerSelection(nara, presence);
     const needsWholeHistory = (): boolean => nara.trust.policy().fetchesWholeHistory;
     /**
-     * Adapts a job that fetches events about other naras. If this nara relies on bootstrap peers,
-     * the job is reduced to the latest events from one peer.
+     * Adapts a job that fetches events about other naras. A nara that relies on bootstrap peers
+     * needs no full history, so it fetches only the latest events from one peer.
      */
     const forOthers = (job: PullJob): PullJob =>
       needsWholeHistory() ? job : latestFromOnePeer(job);
@@ -187,7 +186,7 @@ export const historyService = builtInService({
 
     /**
      * Fetches checkpoints, and returns whether all of them could be verified. Verification needs
-     * the voters' ids, which arrive in newspapers and from the bootstrap peers.
+     * the id of each nara that voted for a checkpoint, and this nara may not know all ids yet.
      */
     const fetchCheckpoints = async (): Promise<boolean> => {
       let knowsAllIds = true;
@@ -207,8 +206,8 @@ export const historyService = builtInService({
     };
 
     /**
-     * Fetches observations directly from Go naras, which kept observing while this nara was
-     * offline. Their observations are unsigned, so naras of this implementation do not forward
+     * Fetches the observations that Go naras made while this nara was offline. Only Go naras can
+     * supply these observations: they are unsigned, so naras of this implementation do not forward
      * them. Returns false if a retry is needed.
      */
     const fetchGoReports = async (): Promise<boolean> => {
@@ -290,8 +289,8 @@ export const historyService = builtInService({
     bootstrapClient.pinAll();
 
     /**
-     * Selects the events that affect any nara's clout. If they mention unknown naras, their keys
-     * are first fetched from the same peer, so that the events can be verified.
+     * Selects the events that affect any nara's clout. To verify events that mention unknown naras,
+     * first fetches the keys of those naras from the same peer.
      */
     const cloutHooks: PullHooks = {
       async select(events, peer) {
@@ -324,8 +323,8 @@ export const historyService = builtInService({
     };
 
     /**
-     * Fetches clout events, first about this nara and then about all. Returns whether any neighbour
-     * responded about this nara.
+     * Fetches the events that affect this nara's clout, and then those that affect any nara's
+     * clout. Returns whether any neighbour responded to the first request.
      */
     const fetchClout = async (): Promise<boolean> => {
       const peers = rankPeers();
@@ -355,8 +354,8 @@ export const historyService = builtInService({
       /** Fetches the events that this nara has missed since `sinceNs` (Unix nanoseconds). */
       catchUp: (sinceNs: bigint) => void catchUp(sinceNs),
       /**
-       * Fetches all events that affect this nara's clout, and the latest that affect others'.
-       * Retries until a peer responds.
+       * Fetches all events that affect this nara's clout, and the latest events that affect the
+       * clout of other naras. Retries until a peer responds.
        */
       fetchOwnClout: () => retry(fetchClout, { ...backoffs.ownClout, clock: nara }),
       /**

@@ -46,7 +46,7 @@ export function createPlazaExchange(nara: ServiceContext) {
   const response = nara.register(messages.response);
   /** The pending request to each neighbour, with the monotonic time at which it was sent. */
   const pending = new Map<string, { readonly atMs: number; onResponse(): void }>();
-  let lastRequestAtMs = Number.NEGATIVE_INFINITY;
+  let lastRequestAtMs: number | undefined;
 
   /**
    * Partitions the subjects (names of naras) among the neighbours, and asks each neighbour for the
@@ -83,7 +83,8 @@ export function createPlazaExchange(nara: ServiceContext) {
   // request was sent recently.
   nara.preview(response, {
     onArrival: () => {},
-    isRedundant: () => clock.monotonicMs() - lastRequestAtMs > responseTimeoutMs,
+    isRedundant: () =>
+      lastRequestAtMs === undefined || clock.monotonicMs() - lastRequestAtMs > responseTimeoutMs,
   });
   nara.on(request, ({ payload }) => {
     const text = writeLedgerResponse(payload, provenOnly(ledger).ofKind("social"), me);

@@ -62,8 +62,8 @@ export const jobs = {
     budget: { peers, spares: 10, responses: Math.floor(wanted / size), parallel },
   }),
   /**
-   * Pages through the full history. This follows the samples, which are not enough: a peer puts its
-   * important events into every sample, where they can crowd out all other events.
+   * Pages through the full history, after the samples. Samples alone are not enough, because a peer
+   * includes its important events in every sample, which can leave no space for other events.
    */
   history: ({ wanted, size }: BootSizes) => ({
     query: { mode: "page", size },
@@ -75,7 +75,7 @@ export const jobs = {
     budget: { peers: 5, spares: 10, responses: 100, parallel: 1 },
   }),
 
-  /** Fetches the events missed while offline. A chau or an observation is never published again. */
+  /** Fetches the chaus, observations and checkpoints that this nara missed while offline. */
   missed: ({ wanted, size }: BootSizes, sinceNs: bigint) => ({
     query: { mode: "page", size, kinds: kindsFetchedAfterSleep, sinceNs },
     budget: { peers: 2, spares: 10, responses: 2 * Math.ceil(wanted / size), parallel: 2 },
@@ -105,8 +105,8 @@ export const jobs = {
     budget: sequential(3),
   }),
   /**
-   * Fetches hey_theres and chaus for the keys in them. They are the only source for the key of a
-   * nara that has left.
+   * Fetches the hey_theres and chaus of the given naras. These events contain their author's key,
+   * and are the only source for the key of a nara that has left.
    */
   greetings: (subjects: readonly string[]) => ({
     query: { mode: "latest", size: 1000, kinds: ["hey-there", "chau"], subjects },

@@ -187,8 +187,8 @@ function stepAfter(
   if (forged >= minForged && forged > added) return { outcome: "failed" };
   const cursorNs = mode === "page" ? cursorAfter(response, request.cursorNs) : undefined;
   if (cursorNs !== undefined) return { outcome: "partial", next: { ...request, cursorNs } };
-  // A sample with a cursor counts as full, because the cursor means that the peer reached its byte
-  // limit.
+  // A sample with fewer than `size` events is still full if the peer truncated it at its byte
+  // limit. The peer signals that with a cursor.
   const isFullSample =
     mode === "sample" && (response.ids.length === size || response.nextCursor !== "");
   if (!isFullSample) return { outcome: "complete" };

@@ -160,12 +160,10 @@ export function createOpinionFetcher(nara: ServiceContext) {
 }
 
 /**
- * Estimates the clout that a neighbour with the given personality gives this nara, from this nara's
- * own ledger.
- *
- * A nara's personality determines which social events it stores. Returns undefined if this nara
- * discards postcard events or ordinary teases (reason "random"), because the estimate would then be
- * far too low.
+ * Estimates the clout that a neighbour with the given personality gives this nara. The estimate
+ * uses the events in this nara's own ledger.
+ * Depending on its personality, this nara may discard postcard events or ordinary teases (reason
+ * "random"). The estimate would then be far too low, so undefined is returned.
  */
 export function estimateOpinion(neighbour: Personality, nara: LadderDeps): number | undefined {
   const { me, clock, ledger, personality } = nara;

@@ -1,17 +1,14 @@
 /**
  * Provides the `clout` view: the clout that this nara gives itself, and its rank among the other
  * naras (docs/explanation/layout.md, Clout).
- *
- * The clout projection counts only the events currently in the ledger. The ledger is empty after a
- * start, and the events about one postcard arrive over several minutes. To avoid showing a wrong
- * value, the view follows the projection only after the missed events have been fetched from a
- * neighbour (services/history).
- *
+ * The clout projection counts only the events currently in the ledger, which is empty after a
+ * start. To avoid showing too low a value, the view follows the projection only after the missed
+ * events have been fetched from a neighbour (services/history).
  * | state | the view contains | ends when |
  * |---|---|---|
- * | off | nothing | the host calls `follow`. Residents have no user, and stay in this state |
- * | alone | the stored value, marked as stale | a neighbour is online |
- * | fetching | the stored value, marked as stale | a neighbour has responded |
+ * | off | nothing | `follow` is called. Residents have no user, and stay in this state |
+ * | alone | the value from the previous run, marked as stale | a neighbour is online |
+ * | fetching | the value from the previous run, marked as stale | a neighbour has responded |
  * | following | the current value | never. A newly created nara starts here |
  */
 
@@ -40,13 +37,13 @@ import {
  */
 const maxOffers = 4;
 /**
- * After emitting such an event, this nara fetches the neighbours' clout events from this far back.
- * The span covers a postcard's whole journey.
+ * After emitting an event that affects its clout, this nara fetches related events from its
+ * neighbours. This is how far back it looks: long enough for a postcard's whole journey.
  */
 const lookBackNs = 600_000_000_000n;
 /**
- * The delay before that fetch. The naras that forwarded a postcard need this long to learn of its
- * return and to emit their events.
+ * The delay before fetching related events. When a postcard returns, the naras that forwarded it
+ * need this long to emit their own events about it.
  */
 const reportsReadyMs = 1500;
 /** The timeout for fetching related events. Late responses still count when they arrive. */
@@ -122,9 +119,8 @@ export const ownCloutService = builtInService({
     };
 
     /**
-     * Fetches the neighbours' events about something that this nara has just done. Then sends this
-     * nara's own event to a neighbour, because the user may close the page before the next zine
-     * goes out.
+     * Fetches the neighbours' events that relate to `ownEvent`. Then sends `ownEvent` to a
+     * neighbour, because the user may close the page before the next zine goes out.
      */
     const exchangeEvents = async (ownEvent: SyncEvent): Promise<void> => {
       await history.fetchCloutNews(ownEvent.tsNs - lookBackNs);
@@ -178,9 +174,8 @@ export const ownCloutService = builtInService({
 
     return {
       /**
-       * Starts updating the view. Called by the host: the worker that runs a user's nara.
-       *
-       * @param last The view that the host stored before the nara last stopped, if any.
+       * Starts updating the view. Called by the worker that runs a user's nara.
+       * @param last The view from the previous run, if the worker stored one.
        */
       follow(last: OwnCloutView | undefined): void {
         state = "alone";
@@ -205,8 +200,8 @@ export const ownCloutService = builtInService({
       /** Returns the clout ranking of all naras, using the view's points for this nara. */
       order,
       /**
-       * Returns the clout that the nara `name` gives this nara: as reported by it, or else
-       * estimated, or else 0.
+       * Returns the clout that the nara `name` gives this nara. Uses the value that `name` reports
+       * if there is one, and otherwise an estimate, or 0.
        */
       async opinionOf(name: string): Promise<number> {
         const opinions = await fetchOpinions([name]);
@@ -222,8 +217,8 @@ export const ownCloutService = builtInService({
 });
 
 /**
- * The causes of a gain. `news` covers all other kinds of events, and old events that have only just
- * arrived.
+ * The causes of a gain in clout. `kept-note` is a stored stash. `news` covers all other kinds of
+ * events, and old events that have only just arrived.
  */
 const cloutCauses = ["postcard", "tease", "kept-note", "news"] as const;
 type CloutCause = (typeof cloutCauses)[number];
@@ -237,7 +232,7 @@ const cloutGain = v.object({
 type CloutGain = v.InferOutput<typeof cloutGain>;
 
 /**
- * The schema of the view. The host persists the view, and passes it to `follow` after the next
+ * The schema of the view. The worker persists the view, and passes it to `follow` after the next
  * start.
  */
 export const ownCloutView = v.object({

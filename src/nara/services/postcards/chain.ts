@@ -1,15 +1,13 @@
 /**
  * The signature chain of a postcard (docs/reference/protocol/mesh-runtime-checkpoints.md §2;
  * docs/reference/protocol/identity.md §11, 2).
- *
  * Each nara that carries a postcard appends a hop, which signs the message and all earlier hops. A
- * hop's own stamp and timestamp are signed only by the next hop, so those of the last hop are
- * unauthenticated.
- *
- * The protocol has no originator signature, so anyone can put any name on a postcard. This
- * implementation therefore appends an author signature to the postcard's id. Go naras treat the id
- * as opaque and forward it unchanged, whereas they would drop an extra JSON field
- * (docs/reference/differences.md, Postcards and places).
+ * hop also has a stamp (an emoji) and a timestamp. Only the next hop signs these two fields, so
+ * they are unauthenticated in the last hop.
+ * In the protocol, the originator (the author) does not sign a new postcard, so anyone can forge
+ * one. This implementation therefore appends the author's signature to the postcard's id. Naras of
+ * the Go reference implementation forward the id unchanged, whereas they would drop an extra JSON
+ * field (docs/reference/differences.md, Postcards and places).
  */
 import { createGrowingHash, sha256 } from "#sha256";
 import type { Crypto, KeyPair, SignatureClaim } from "../../base/ports.ts";
@@ -161,11 +159,9 @@ export interface AuthorshipDeps {
 /**
  * Returns the verified author of a postcard, or else the signer of its first hop, or else
  * undefined.
- *
- * Go naras add no author signature, so for them a mesh request signed by the originator counts as
- * proof. That proof is too weak to accept from other naras: a request's signature does not cover
- * its body, so any recipient can replay the headers with another postcard.
- *
+ * Go naras add no author signature, so a Go nara counts as the author if it signed the HTTP request
+ * that delivered the postcard. This weak proof is accepted only for Go naras: a request's signature
+ * does not cover its body, so any recipient can replay the headers with another postcard.
  * @param card The postcard as received. Its hops must be verified before the result is used.
  * @param caller The nara that signed the request, or undefined if the headers were replayed.
  */

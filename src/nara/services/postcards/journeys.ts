@@ -55,10 +55,7 @@ export interface PendingJourney {
   readonly id: string;
   /** The originator's name, or undefined if it is unverified. */
   readonly author: string | undefined;
-  /**
-   * When this nara forwarded the postcard, in monotonic milliseconds. Own journeys use Unix
-   * milliseconds instead.
-   */
+  /** When this nara forwarded the postcard, in monotonic milliseconds. */
   readonly sinceMs: number;
 }
 
@@ -86,7 +83,7 @@ export function createJourneys(me: string) {
      * registered.
      */
     start: ({ id, message }: Postcard, sentAtMs: number) =>
-      started.set(id, { id, message, sentAtMs, takenBy: "", seenBy: [], isLost: false }),
+      started.set(id, { id, message, sentAtMs, takenBy: undefined, seenBy: [], isLost: false }),
     markTaken: (id: string, takenBy: string) => update(id, { takenBy }),
     /**
      * Records that the nara `by` has reported forwarding a postcard of this nara. Such a report
@@ -117,7 +114,7 @@ export function createJourneys(me: string) {
       if (home.some(({ card }) => card.id === id)) return "home";
       const journey = started.get(id);
       if (journey === undefined || journey.isLost) return "lost";
-      return journey.takenBy !== "" || journey.seenBy.length > 0 ? "travelling" : "lost";
+      return journey.takenBy !== undefined || journey.seenBy.length > 0 ? "travelling" : "lost";
     },
     /** Removes an own postcard that no carrier accepted. */
     forget: (id: string) => void started.delete(id),
@@ -133,9 +130,9 @@ export function createJourneys(me: string) {
       if ((hopsOf(card).at(-1)?.nara ?? card.originator) !== sender) {
         return `${sender} is not the last signer`;
       }
-      // Reject a postcard that already has a hop (a signed forwarding entry) from its originator. A
-      // Go nara signs any postcard that names it as the originator, so such a hop could be used to
-      // fake authorship.
+      // Reject a postcard that already has a hop (a signed forwarding entry) from its originator.
+      // Such a hop is no proof of authorship, because a Go nara adds one to any postcard that names
+      // it as the originator.
       if (hasVisited(card, card.originator)) return "this postcard has come home already";
       if (card.originator === me) return validateOwn(card);
       if (pending.has(card.id) || hasVisited(card, me)) return "this postcard came by before";
@@ -150,8 +147,8 @@ export function createJourneys(me: string) {
       home = [{ card, sentAtMs, homeAtMs }, ...home].slice(0, maxReturned);
     },
     /**
-     * Ends the pending journey that a completion notice refers to. Returns its author, or undefined
-     * if the author is unverified or the journey is unknown.
+     * Ends a pending journey, after its originator has announced the postcard's return. Returns the
+     * postcard's author, or undefined if the author is unverified or the journey is unknown.
      */
     endPending({ journey_id }: JourneyNotice): string | undefined {
       const journey = pending.get(journey_id);

@@ -2,10 +2,9 @@
  * The completion notice, which announces on the plaza that a postcard has returned to its
  * originator (docs/reference/protocol/mesh-runtime-checkpoints.md §2, Hearing it; Weaknesses 6). A
  * nara accepts a notice only for a postcard that it has forwarded.
- *
- * The notice has no signature of its own. Each nara that receives a postcard appends a signed entry
- * (a hop), and the last hop, which is the originator's, covers the notice's content. That hop is
- * verified if the originator's key is known.
+ * Each nara that receives a postcard appends a signed entry (a hop). The originator's hop comes
+ * last. It signs the same content as the notice, so the notice needs no signature of its own. That
+ * hop is verified if the originator's key is known.
  */
 import { err, ok } from "../../base/result.ts";
 import {
@@ -52,13 +51,12 @@ export const noticeOf = (card: Postcard, reportedBy: string): JourneyNotice => (
 });
 
 /** Parses a notice. Returns undefined if it is malformed, or was reported by `myName`. */
-export function parseNotice(source: string, myName: string): JourneyNotice | undefined {
+export function parseNotice(source: string, myName?: string): JourneyNotice | undefined {
   const decoded = decodeGo(journeyNotice, source);
   if (!decoded.ok) return undefined;
   const { journey_id, originator, reported_by } = decoded.value;
-  return journey_id === "" || originator === "" || reported_by === myName
-    ? undefined
-    : decoded.value;
+  const isComplete = journey_id !== "" && originator !== "" && reported_by !== "";
+  return isComplete && reported_by !== myName ? decoded.value : undefined;
 }
 
 /**
@@ -80,7 +78,7 @@ const envelope: Envelope<JourneyNotice> = {
   signedBytes: ({ payload }) => lastHopDigest(payload),
   encode: ({ payload }) => encodeGo(journeyNotice, payload),
   decode(text, { atNs }) {
-    const payload = parseNotice(text, "");
+    const payload = parseNotice(text);
     if (payload === undefined) return err("malformed");
     const message = {
       ...onlyInRuntimeMessages,

@@ -27,18 +27,15 @@ export interface PostcardsView {
 export interface CarriedPostcard {
   readonly id: string;
   readonly from: Accountable;
-  /** The text, or "" if it is hidden in `foldedMessage`. */
+  /** The text. Empty if the text is in `foldedMessage` instead. */
   readonly message: string;
   /** The text of a stranger's postcard, which the page hides until the user chooses to read it. */
   readonly foldedMessage?: string;
-  /**
-   * The postcard's JSON up to its first hop, as proof for an abuse report. `isSignedBy` verifies
-   * it.
-   */
+  /** The postcard's JSON up to its first hop, as proof for an abuse report. */
   readonly signedCard: string;
   readonly atMs: number;
-  /** The stamp that the user sent in reply, or "" for none. */
-  readonly answer: string;
+  /** The stamp that the user sent in reply, if any. */
+  readonly answer: string | undefined;
   /** All hops in order, with verified signatures. The last hop is this nara's. */
   readonly hops: readonly PostcardHop[];
 }
@@ -48,8 +45,8 @@ export interface PostcardUnderWay {
   readonly id: string;
   readonly message: string;
   readonly sentAtMs: number;
-  /** The first carrier, or "" until one has accepted the postcard. */
-  readonly takenBy: string;
+  /** The first carrier. Undefined until a carrier has accepted the postcard. */
+  readonly takenBy: string | undefined;
   /** The naras that have reported forwarding a postcard of this nara since `sentAtMs`. */
   readonly seenBy: readonly string[];
   /** Whether the postcard has been in transit for more than 300 s. It may still return. */
@@ -92,7 +89,7 @@ export function withCarried(
     (listed) => listed.id !== id && (listed.from.key !== from.key || listed.message !== message),
   );
   const signedCard = encodeGo(postcard, { ...card, hops: hopsOf(card).slice(0, 1) });
-  const carried = { id, from, message, signedCard, atMs, answer: "", hops: shownHops(card) };
+  const carried = { id, from, message, signedCard, atMs, answer: undefined, hops: shownHops(card) };
   return [carried, ...others].slice(0, maxCarried);
 }
 

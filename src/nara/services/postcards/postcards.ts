@@ -64,9 +64,9 @@ import {
  */
 const maxPostcardsPerSenderPerMinute = 30;
 /**
- * The rate limit shared by all senders in a trust tier. It bounds the server's load: a postcard
- * visits every resident, which can take a tenth of a second. The tiers are defined in
- * base/tiers.ts.
+ * The rate limit shared by all senders in a trust tier (base/tiers.ts). It bounds the server's
+ * load, because every resident on the server handles each postcard, which takes up to 0.1 s in
+ * total.
  */
 const maxPostcardsPerTierPerMinute = { bootstrap: 120, trusted: 120, stayed: 30, new: 30 };
 /** The maximum number of senders that the rate limiter tracks. */
@@ -86,8 +86,8 @@ export const postcardsService = builtInService({
     const notice = nara.register(journeyComplete(journeys.isPending));
 
     /**
-     * Emits a journey event, but only for a verified author, because the event names the author and
-     * changes its clout.
+     * Emits an event about a postcard's journey. The event changes the author's clout, so it is
+     * emitted only if the author is verified.
      */
     const emitJourneyEvent = (author: string | undefined, reason: JourneyReason): void => {
       if (author !== undefined) nara.emit(social, journeyPayload(me, author, reason));
@@ -172,8 +172,8 @@ export const postcardsService = builtInService({
       // have forged the postcard.
       const firstSigner = hopsOf(card)[0]?.nara ?? sender;
       const tier = lowestTier(nara.trust.tierOf, [card.originator, firstSigner, sender]);
-      // Limit each sender per tier, so that postcards of Sybil identities cannot exhaust the quota
-      // of an honest carrier.
+      // A sender has a separate quota for each tier. An honest carrier that forwards many postcards
+      // of Sybil identities can therefore still forward trusted ones.
       const payerName = isReplay ? "" : sender;
       if (!isWithinRate(`${tier} ${payerName}`, maxPostcardsPerSenderPerMinute)) return false;
       return card.originator === me || isWithinTierRate(tier, maxPostcardsPerTierPerMinute[tier]);
@@ -273,8 +273,8 @@ export const postcardsService = builtInService({
       },
       commands: {
         /**
-         * Sends a postcard, and returns its id. Pages do not call this directly, but queue
-         * postcards in the outbox of the worker that runs the nara.
+         * Sends a postcard, and returns its id. Pages do not call this command directly. They queue
+         * postcards in an outbox, which calls it.
          */
         sendPostcard: command({ takes: [v.string()], sends: true, run: sendForUser }),
         /** Sends a stamp to the author of a postcard that this nara has carried. */
@@ -292,8 +292,8 @@ export const postcardsService = builtInService({
           () => journeySweepMs,
           () => {
             for (const { author } of journeys.removeExpired(clock.monotonicMs())) {
-              // A timeout event lowers the author's clout. Spare browser naras, because a postcard
-              // cannot return to a closed page.
+              // A timeout event lowers the author's clout. Emit none for an author that runs in a
+              // browser, because its user may simply have closed the page.
               const writer = nara.neighbours().find(({ name }) => name === author);
               if (isExpectedToStayOnline(writer)) emitJourneyEvent(author, "journey-timeout");
             }

@@ -28,9 +28,8 @@ export interface RouteStart {
  * Returns the names of the best next carriers, in the order in which to try them, or an empty list
  * if there is none. The first name is the one that the Go reference implementation would choose.
  * Ties are broken by name.
- *
- * The originator comes last, so the postcard returns if no other nara is left, if all others reject
- * it, or if it has reached the hop limit.
+ * The originator comes last, so that the postcard returns when no other nara accepts it. At the hop
+ * limit, the originator is the only choice.
  */
 export function rankNextCarriers(
   me: RouteStart,

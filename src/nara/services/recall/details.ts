@@ -26,7 +26,8 @@ export function describeAcquaintance(
   const teases = shared.flatMap((event) =>
     event.kind === "social" && event.payload.type === "tease" ? [event.payload] : [],
   );
-  // Exclude observations: they are backdated, possibly to before their author existed.
+  // Exclude observations. Their timestamp is that of the observed fact, which can be long before
+  // the two naras met.
   const meetings = shared.filter(({ kind }) => kind !== "observation");
   const earliestNs = meetings.reduce<bigint | undefined>(
     (earliest, { tsNs }) => (earliest === undefined || tsNs < earliest ? tsNs : earliest),

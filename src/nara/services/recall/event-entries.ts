@@ -24,16 +24,16 @@ export interface TimelineEntry {
   readonly icon: string;
   readonly text: string;
   readonly detail: string;
-  /** The name of the nara that the entry is about, for its link and colour, or "" for none. */
-  readonly about: string;
-  /** False for hearsay: an event that its author did not sign, and that a peer vouches for. */
+  /** The name of the nara that the entry is about, if any, for its link and colour. */
+  readonly about: string | undefined;
+  /** False if the event lacks its author's signature, and is known only from a peer's report. */
   readonly signed: boolean;
   /** Whether the entry represents an event. Other entries are local, and never in the ledger. */
   readonly isEvent: boolean;
   /** Whether this nara is the entry's subject or target. */
   readonly isMine: boolean;
   /** The subtype, for kinds that have one. Examples: "tease", "restart", "MISSING". */
-  readonly action?: string;
+  readonly action?: string | undefined;
   /** The nara that acted or observed. Only for events. */
   readonly actor?: string;
   /** The nara that was acted on or observed. Only for events. */
@@ -98,10 +98,10 @@ export function entryFieldsOf(
   };
 }
 
-/** Returns the subtype of an event, or "" if its kind has none. */
-function actionOf({ kind, payload }: SyncEvent): string {
+/** Returns the subtype of an event, or undefined if its kind has none. */
+function actionOf({ kind, payload }: SyncEvent): string | undefined {
   if (kind === "social") return socialAction(payload);
-  if (kind !== "observation") return "";
+  if (kind !== "observation") return undefined;
   if (payload.is_backfill) return "backfill";
   return payload.type === "status-change" ? payload.online_state : payload.type;
 }

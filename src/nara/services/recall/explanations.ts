@@ -1,8 +1,8 @@
 /**
- * Traces beliefs to events and back, for the page's inspector. A belief is a value that this nara
- * derives from events about a nara: its clout, or a part of its life (online state, start time,
- * restarts and uptime). A life is computed from a summary of the past, plus the events after that
- * summary.
+ * Explains which events a belief rests on, and which beliefs an event affects, for the page's
+ * inspector. A belief is a value that this nara derives from events about any nara: that nara's
+ * clout, or a part of its life (online state, start time, restarts and uptime). A life is computed
+ * from a summary of older events, such as a checkpoint, plus all later events.
  */
 import { msOf, nsOfMs, secondsOf } from "../../base/nanoseconds.ts";
 import {
@@ -33,8 +33,8 @@ export type Belief = "online" | "start-time" | "restarts" | "last-restart" | "up
 interface Explained {
   readonly belief: Belief;
   /**
-   * The value in the belief's unit: Unix seconds for times, seconds for uptime, points for clout,
-   * and a count for restarts. 0 means unknown. For the belief "online", 1 means online.
+   * Unix seconds for a time, seconds for uptime, points for clout, and a count for restarts. For
+   * the belief "online", 1 means online. 0 means unknown.
    */
   readonly value: number;
   /** The online state for the belief "online", and "" for all other beliefs. */
@@ -97,9 +97,9 @@ export function explainEvent(id: string, nara: ExplanationDeps) {
   if (event === undefined) return undefined;
   return {
     ...entryOf(event, nara),
-    /** The nara that signed the event, or "" for an unsigned event or a checkpoint. */
-    author: isSigned(event) ? event.emitter : "",
-    /** The naras that vouch for an unsigned event. */
+    /** The nara that signed the event. Undefined for an unsigned event or a checkpoint. */
+    author: isSigned(event) ? event.emitter : undefined,
+    /** For an unsigned event, the naras that relayed it and vouch for it. */
     vouchers: nara.ledger.trustOf(id)?.vouchers ?? [],
     /** How the event arrived. Undefined if that is no longer recorded. */
     arrival:

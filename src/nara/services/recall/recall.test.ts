@@ -14,7 +14,7 @@ import { explainBeliefs, explainEvent, maxReasonsShown } from "./explanations.ts
 import { type MemoryQuery, memoryPage, memoryView } from "./recall.ts";
 
 const s = 1_000_000_000n;
-const everything: MemoryQuery = { kinds: [], name: "", words: "", cursor: "", limit: 10 };
+const everything: MemoryQuery = { kinds: [], name: "", words: "", limit: 10 };
 const giver = { soulText: "s", personality: { agreeableness: 50, sociability: 50, chill: 50 } };
 
 /**
@@ -60,10 +60,11 @@ const chau = (atS: number, name: string): SyncEvent =>
 /** Reads all pages of a query. */
 function readAllPages(recall: ReturnType<typeof memoryOf>["recall"], query: MemoryQuery) {
   const entries: TimelineEntry[] = [];
-  for (let cursor = "", pages = 0; pages < 100; pages++) {
+  let cursor: string | undefined;
+  for (let pages = 0; pages < 100; pages++) {
     const page = recall.page({ ...query, cursor });
     entries.push(...page.entries);
-    if (page.cursor === "") break;
+    if (page.cursor === undefined) break;
     cursor = page.cursor;
   }
   return entries;
@@ -122,7 +123,7 @@ test("new events between two requests neither repeat nor hide older ones", () =>
   addEvent(ledger, tease(9, "late", "comer"));
   const second = recall.page({ ...everything, limit: 2, cursor: first.cursor });
   expect(second.entries.map(({ atMs }) => atMs)).toEqual([2000, 1000]);
-  expect(second.cursor).toBe("");
+  expect(second.cursor).toBeUndefined();
 });
 
 test("only events of the requested kinds and naras are returned and counted", () => {
@@ -258,14 +259,17 @@ test("text search is case-insensitive", () => {
   const texts = readAllPages(recall, { ...everything, words: "TEASES" }).map(({ text }) => text);
   expect(texts).toEqual(["eve teases x", "ann teases bob"]);
   expect(recall.page({ ...everything, words: "teases", name: "bob" }).total).toBe(1);
-  expect(recall.page({ ...everything, words: "umbrella" })).toMatchObject({ total: 0, cursor: "" });
+  expect(recall.page({ ...everything, words: "umbrella" })).toMatchObject({
+    total: 0,
+    cursor: undefined,
+  });
 });
 
 test("an event's explanation includes its arrival path and its effects on beliefs", () => {
   const event = tease(1000, "ann", "bob");
   const { recall } = memoryOf([event]);
   const found = recall.event(event.id);
-  expect(found).toMatchObject({ author: "", arrival: { path: "zine", from: "bob" } });
+  expect(found).toMatchObject({ author: undefined, arrival: { path: "zine", from: "bob" } });
   expect(found?.effects).toMatchObject([{ about: "ann", belief: "clout" }]);
   expect(JSON.parse(found?.source ?? "")).toMatchObject({ id: event.id, svc: "social" });
 });

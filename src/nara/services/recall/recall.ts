@@ -38,8 +38,8 @@ const memoryQuery = v.object({
    * only the page has the joke texts.
    */
   jokeKeys: v.optional(textList(256)),
-  /** The cursor returned with the previous page, or "" for the first page. */
-  cursor: shortText,
+  /** The cursor returned with the previous page. Absent for the first page. */
+  cursor: v.optional(shortText),
   /** The maximum number of entries to return. */
   limit: wholeNumber(1),
 });
@@ -85,15 +85,18 @@ export const memoryView = (ledger: Ledger, mode: MemoryMode) => ({
   /** The maximum number of events. */
   capacity: ledger.capacity,
   held: ledger.count(),
-  /** The number of events that their author did not sign, and that a peer vouches for. */
+  /**
+   * The number of events that lack their author's signature, and are known only from peers'
+   * reports.
+   */
   hearsay: ledger.vouchedCount(),
   /** The counts for each kind with stored or evicted events, in alphabetical order. */
   kinds: kindsIn(ledger),
 });
 
 /**
- * The eviction reasons that lose information. Excludes events that a newer or better verified event
- * has superseded.
+ * The reasons for evicting an event that lose information. The excluded reasons mean that a newer
+ * or better verified event has replaced it.
  */
 export type LossReason = Exclude<RemovalReason, "ping_retention" | "replaced">;
 
@@ -130,7 +133,7 @@ export function memoryPage(
   nara: ReaderDeps<"ledger" | "texts">,
 ) {
   const { ledger, texts } = nara;
-  const start = parseCursor(cursor);
+  const start = cursor === undefined ? undefined : parseCursor(cursor);
   const found = words === "" ? undefined : idsWith(words, jokeKeys, ledger, texts());
   const matches = (event: SyncEvent): boolean =>
     (kinds.length === 0 || kinds.includes(event.kind)) &&
@@ -148,8 +151,8 @@ export function memoryPage(
   return {
     /** The entries, newest first by event timestamp. */
     entries: sent.map((event) => entryOf(event, nara)),
-    /** The cursor for the next page, or "" if this is the last page. */
-    cursor: rest.length > pageSize ? cursorAfter(sent, start) : "",
+    /** The cursor for the next page. Undefined on the last page. */
+    cursor: rest.length > pageSize ? cursorAfter(sent, start) : undefined,
     /** The number of matching events across all pages. */
     total,
   };

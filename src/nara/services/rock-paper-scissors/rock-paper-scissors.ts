@@ -46,10 +46,7 @@ export type ShownHand = ValueOf<typeof shownHand>;
 /** The rate limit per opponent. Even a fast player needs six seconds for a game. */
 export const gamesPerMinute = 10;
 
-/**
- * The messages may also travel over the plaza, because guests (the naras of visitors to an
- * embedding website) have no mesh address.
- */
+/** The messages may also travel over the plaza, because some naras have no mesh address. */
 const options = { perMinute: gamesPerMinute, maxAgeMs: 60_000, alsoOverPlaza: true };
 
 // Commit phase. An opponent declines by sending an empty commitment.
@@ -77,8 +74,8 @@ export const rockPaperScissorsService = builtInService({
     const { me, clock, random } = nara;
     const score = { won: 0, lost: 0, drawn: 0 };
     /**
-     * The names of the naras that this nara is challenging. They are not in `openGames`, so they
-     * cannot obtain this nara's hand by sending a reveal.
+     * The names of the opponents that this nara is challenging. These games are not in `openGames`,
+     * so an opponent cannot learn this nara's hand early by sending an `rps:reveal` request.
      */
     const challenged = new Set<string>();
     /** The games that other naras have started, by the challenger's name. */

@@ -2,11 +2,10 @@
  * Sends teases, waves and postcard stamps to neighbours
  * (docs/reference/protocol/presence-and-life.md §7). The reasons for teasing are in teases.ts, and
  * the texts in events/quips.ts.
- *
- * When this nara sees a neighbour and has a reason to tease it, it waits briefly, and then teases
- * unless another nara already has. The user can also send a tease. Automatic teases and the user's
- * teases have separate five-minute cooldowns per neighbour. A browser nara is never teased about
- * restarts or absence.
+ * When this nara has a reason to tease a neighbour, it waits briefly, and then teases unless
+ * another nara already has. The user can also send a tease. Automatic teases and the user's teases
+ * have separate five-minute cooldowns per neighbour. A nara that runs in a browser is never teased
+ * about restarts or absence.
  */
 
 import * as v from "valibot";
@@ -90,12 +89,12 @@ export const socialService = builtInService({
     const cooldown = createTeaseCooldown(nowS);
     const teaseBudget = new TokenBucket(perMinute(teasesPerMinute), clock);
     const mayWaveOrStamp = createRateLimit(clock, maxReceivers);
-    let lastTeaseMs = Number.NEGATIVE_INFINITY;
+    let lastTeaseMs: number | undefined;
     /** The names of the neighbours for which a tease is scheduled or in flight. */
     const teasing = new Set<string>();
     /**
-     * The reason and restart count of the last tease about each neighbour's restarts, so that this
-     * nara does not tease twice about the same count.
+     * For each neighbour, the reason and the restart count of the last tease about its restarts.
+     * Prevents a second tease about the same count.
      */
     const remarks = new BoundedMap<string, string>(maxRemarks);
 
@@ -178,8 +177,8 @@ export const socialService = builtInService({
       const target = after.name;
       if (before === undefined || target === me.name) return;
       const nowMs = clock.monotonicMs();
-      if (nowMs - lastTeaseMs < minAutoTeaseIntervalMs || !mayTease(target) || !mayTeaseNow())
-        return;
+      if (lastTeaseMs !== undefined && nowMs - lastTeaseMs < minAutoTeaseIntervalMs) return;
+      if (!mayTease(target) || !mayTeaseNow()) return;
       // Browser naras are exempt from teases about uptime, and only the target's newspaper shows
       // whether it runs in a browser. Such a tease therefore waits for the first newspaper.
       const isIdentified = hasSentStatus(after);
@@ -262,8 +261,8 @@ export const socialService = builtInService({
 });
 
 /**
- * Returns the fraction of online naras that follow `trend`. `seen` replaces that neighbour's stale
- * record in `all`.
+ * Returns the fraction of online naras that follow `trend`. `seen` is the latest record of one
+ * neighbour, and is used instead of that neighbour's record in `all`.
  */
 function shareOf(trend: string, seen: Neighbour, all: readonly Neighbour[]): number {
   if (trend === "") return 0;

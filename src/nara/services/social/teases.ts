@@ -15,7 +15,9 @@ interface TeaseOccasion {
   readonly target: string;
   readonly nowS: number;
   readonly restarts: number;
-  /** 0 if unknown, which makes the neighbour count as known since 1970. */
+  /**
+   * The neighbour's first start. If it is unknown (0), the neighbour counts as running since 1970.
+   */
   readonly startTimeS: number;
   readonly online: OnlineState;
   readonly onlineBefore: OnlineState;
@@ -181,14 +183,19 @@ export function createTeaseCooldown(nowS: () => number) {
   const teasedAtS = new Map<string, number>();
   /** The key is unambiguous, because names cannot contain spaces. */
   const keyOf = (actor: string, target: string): string => `${actor} ${target}`;
-  const leftS = (actor: string, target: string): number =>
-    (teasedAtS.get(keyOf(actor, target)) ?? Number.NEGATIVE_INFINITY) + teaseCooldownS - nowS();
+  const leftS = (actor: string, target: string): number | undefined => {
+    const atS = teasedAtS.get(keyOf(actor, target));
+    return atS === undefined ? undefined : atS + teaseCooldownS - nowS();
+  };
 
   return {
-    mayTease: (actor: string, target: string): boolean => leftS(actor, target) < 0,
+    mayTease(actor: string, target: string): boolean {
+      const left = leftS(actor, target);
+      return left === undefined || left < 0;
+    },
     /** Returns the minutes until the next tease is allowed, rounded up to at least 1. */
     minutesLeft: (actor: string, target: string): number =>
-      Math.max(1, Math.ceil(leftS(actor, target) / 60)),
+      Math.max(1, Math.ceil((leftS(actor, target) ?? 0) / 60)),
     record: (actor: string, target: string): void =>
       void teasedAtS.set(keyOf(actor, target), nowS()),
     /** Removes expired entries. */

@@ -54,14 +54,13 @@ export type NoteStore = ReturnType<typeof createNoteStore>;
 
 /**
  * Creates the store for other naras' notes. A few Sybil identities could fill the store, so a new
- * owner may evict a less trusted owner. The evicted owner is the most recently added in the lowest
- * trust tier (level of trust).
- *
+ * owner may evict a less trusted owner. Among the least trusted owners, the one that was added last
+ * is evicted.
  * @param limit Returns the maximum number of owners. If the limit decreases, existing notes stay,
  *   and their owners may still update them.
  */
 export function createNoteStore(limit: () => number, tierOf: TierOf = () => "new") {
-  /** The notes by owner name. A name is pinned to a key, whereas anyone can claim an id. */
+  /** The notes by owner name. Ids are not used as keys, because only names are authenticated. */
   const notes = new Map<string, StoredNote>();
 
   /** Returns the name of the owner to evict in favour of `owner`, or undefined if there is none. */
@@ -167,8 +166,8 @@ export function createNoteReturns(
     /** Sends the note to its owner after a short delay, unless a push is already in progress. */
     push,
     /**
-     * Like `push`, but if a push is in progress, schedules another one after it, because the owner
-     * may have restarted and lost the note again.
+     * Like `push`, for an owner that has restarted. If a push is in progress, schedules a second
+     * push, because the restart may have erased the note that the first push delivered.
      */
     pushAfterRestart(ownerName: string): void {
       if (openReturns.has(ownerName)) restartedAgain.add(ownerName);

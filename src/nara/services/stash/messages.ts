@@ -138,7 +138,7 @@ export const createStashRefresh = (hasNoteOf: (ownerName: string) => boolean) =>
   ephemeral("stash-refresh", stashPayloads["stash-refresh"], {
     topic: refreshTopic,
     perMinute: perMinute.refresh,
-    // An older refresh has already been handled, so it can only be a replay.
+    // Drop older messages, which can only be replays.
     maxAgeMs: 60_000,
     first: {
       name: "kept",

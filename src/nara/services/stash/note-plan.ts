@@ -1,14 +1,12 @@
 /**
- * Decides which neighbours should be the confidants of this nara's note, and which requests to send
- * to them. All functions are pure. The state is in own-note.ts.
- *
+ * Decides which neighbours should be the confidants of this nara's note (the text that it stashes),
+ * and which requests to send to them. All functions are pure. The state is in own-note.ts.
  * The Go reference implementation prefers the neighbours that report the longest uptime
  * (docs/reference/protocol/mesh-runtime-checkpoints.md §4). This implementation ignores
  * self-reported uptime. It ranks neighbours by how long this nara and its server's residents have
  * observed them online (docs/explanation/trust-and-life.md).
- *
- * Invariant: read before write. Another device may have stored a newer note, so a neighbour is sent
- * the note only after it has reported which version it holds.
+ * Invariant: read before write. Another device of the same user may have stored a newer note with a
+ * neighbour. So a neighbour is sent the note only after it has reported which version it holds.
  */
 
 /** The replication factor: the number of confidants that should store the note (§4). */
@@ -30,7 +28,7 @@ export interface RankedCandidate extends Candidate {
 const byReliability = (a: RankedCandidate, b: RankedCandidate): number =>
   b.onlineMinutes - a.onlineMinutes || a.tieBreaker - b.tieBreaker;
 
-/** Prevents churn in a young network, where a difference of a few minutes is insignificant. */
+/** The minimum lead in time online for replacing a confidant. Prevents churn in a new network. */
 const marginMinutes = 10;
 
 const isMuchMoreReliable = (candidate: Candidate, other: Candidate): boolean =>
@@ -166,8 +164,8 @@ export function hasSearchQuorum({ peers }: NoteSituation): boolean {
 function selectHolders({ phase, version, peers }: NoteSituation, nowMs: number) {
   if (version === undefined) return [];
   const confidants = confidantsAmong(peers);
-  // Do not recruit until the search is complete. Go naras never delete a note, so each redundant
-  // confidant would lose a storage slot for good.
+  // Choose no new confidants while the existing ones are still being located. Go naras never delete
+  // a note, so each redundant confidant would lose a storage slot for good.
   if (phase === "recovering" && !peers.every(({ state }) => hasResponded(state))) return confidants;
   // Neighbours that failed before come last, so that unresponsive ones cannot starve the others.
   const others = rankByReliability(peers)

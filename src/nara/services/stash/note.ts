@@ -1,8 +1,7 @@
 /**
  * The versions of the user's note (the text that a nara stashes with its confidants), their
- * encoding, and conflict resolution. The encrypted form includes the owner's id, so that another
- * nara with the same key seed does not adopt the note.
- *
+ * encoding, and conflict resolution. The encrypted form includes the owner's id, because two naras
+ * with different names can share an encryption key.
  * Conflicts are resolved by last-writer-wins. If the winning version was written without knowledge
  * of the losing one, the losing version is offered to the user as the earlier note.
  */
@@ -51,7 +50,7 @@ const maxReplaced = 32;
  */
 export function withText({ note, earlier }: OwnNotes, text: string, nowMs: number): OwnNotes {
   const versionsOf = (version: Note) => [...(version.replaces ?? []), version.savedAtMs];
-  // A first note supersedes only the sentinel time 0, so that every older note counts as unseen.
+  // A first note lists the time 0, so that no older version counts as seen (see `Note.replaces`).
   const seen = [...(note ? versionsOf(note) : [0]), ...(earlier ? versionsOf(earlier) : [])];
   const replaces = [...new Set(seen)].sort((a, b) => a - b).slice(-maxReplaced);
   return { note: { text, savedAtMs: Math.max(nowMs, Math.max(...seen) + 1), replaces } };
@@ -95,17 +94,17 @@ export const notePlaintext = (note: Note, ownerId: string): Uint8Array =>
 const latestUnprovenTimeMs = 2 ** 32;
 
 /**
- * Converts the time at which a confidant stored a copy to a version time. The confidant could lie,
- * so its seconds are read as milliseconds, which gives a date in 1970. Such copies keep their
- * relative order, but never win against a note whose time is inside the ciphertext.
+ * Returns a `savedAtMs` for a note that contains no time of its own. The only known time is the
+ * confidant's, which could be false. Its seconds are therefore read as milliseconds, which gives a
+ * date in 1970. Such notes keep their relative order, but lose to every note with its own time.
  */
 const unprovenTimeMs = (storedAtS: number): number =>
   Math.min(Math.max(1, storedAtS), latestUnprovenTimeMs);
 
 /**
- * Parses a decrypted note. Rejects another nara's note, and the probe that Go naras send to test
- * who would store a note. A Go nara may stash arbitrary JSON, which then becomes the note's text.
- *
+ * Parses a decrypted note. Rejects another nara's note. Also rejects a probe: a dummy note that a
+ * nara of the Go reference implementation stashes to find willing confidants. Any other content
+ * that a Go nara has stashed becomes the note's text.
  * @param storedAtS When the confidant stored the note. For a Go nara's stash, this is the only
  *   known time.
  */

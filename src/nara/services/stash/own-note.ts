@@ -1,11 +1,9 @@
 /**
- * The owner's side of the stash: replicates this nara's note to the device and to three confidants,
- * and recovers it after a restart.
- *
+ * The owner's side of the stash. Stores this nara's note (a text that the user writes) on the
+ * device and with three confidants, and recovers the note after a restart.
  * This module holds the state: the note, the recovery phase, and what each neighbour holds. It
  * works as a reconciliation loop: after each state change, `step` sends the requests that
  * `planRequests` (note-plan.ts) returns.
- *
  * Invariant: the newest version wins. Every copy is merged by `withCopy` (note.ts), whatever its
  * source.
  */
@@ -66,9 +64,8 @@ export type OwnNote = ReturnType<typeof createOwnNote>;
 type MeshLink = "lost" | "new" | "ready";
 
 /**
- * The time from connecting until other naras know this nara, with a margin. Normally, the hey_there
- * is sent within 5 s and howdys follow within 3 s. After a change of address, the hey_there is sent
- * after 6 s.
+ * The time from connecting until other naras know this nara. The hey_there is sent within 5 s, and
+ * the howdys follow within 3 s. The remaining 0.5 s is a margin.
  */
 const knownAfterMs = 8500;
 /**
@@ -104,7 +101,7 @@ export function createOwnNote(deps: OwnNoteDeps) {
    * When all peer states were last invalidated. A hey_there from before this time has no effect.
    */
   let invalidatedAtMs = clock.monotonicMs();
-  /** False while this nara has written every known version of the note itself, since it started. */
+  /** Whether a version of the note may come from an earlier run or from another device. */
   let hasOtherWriters = deps.mayHaveNote;
   const recipients = new BoundedMap<string, true>(maxRecipients);
   let onReplicated = (): void => {};
@@ -163,8 +160,8 @@ export function createOwnNote(deps: OwnNoteDeps) {
       ...candidate,
     }));
     peers = new Map(online.map((peer) => [peer.name, peer]));
-    // Treat the copies of all other neighbours as absent. Anyone who has seen the encrypted note
-    // can replay it, and must not become a confidant that way.
+    // Ignore the copies that non-confidants hold. Anyone who has seen the encrypted note can send
+    // it back, and must not become a confidant that way.
     const confidants = confidantsAmong(online);
     for (const peer of online) {
       if (peer.state.status === "holding" && !confidants.includes(peer))
@@ -195,8 +192,8 @@ export function createOwnNote(deps: OwnNoteDeps) {
   };
 
   const fetchCopy = async (to: Candidate): Promise<PeerState> => {
-    // Skip a request that is known to fail, because a Go nara logs a warning when asked for a stash
-    // that it does not have.
+    // Skip the request if the neighbour cannot have a copy and runs the Go reference
+    // implementation, which would log a warning.
     const mayHaveCopy = hasOtherWriters || recipients.has(to.name);
     if (!mayHaveCopy && nara.lives.isGoNara(to.name))
       return { status: "empty", atMs: clock.monotonicMs() };
@@ -310,8 +307,8 @@ export function createOwnNote(deps: OwnNoteDeps) {
     },
 
     /**
-     * Handles a hey_there. Its sender may have restarted, in which case it has lost its copy and
-     * may have free capacity again.
+     * Handles a neighbour's hey_there. A neighbour that has restarted has lost its copy of the
+     * note, and may have free capacity again.
      */
     handleHeyThere(name: string, ageMs: number): void {
       if (!hasWork() || clock.monotonicMs() - ageMs < invalidatedAtMs) return;

@@ -31,13 +31,13 @@ export const albumItemSchema = v.object({
   /** When a postcard was sent, or 0 for other kinds. */
   sentAtMs: v.number(),
   /**
-   * The text of a postcard that returned, or that the user replied to. Otherwise "", except that
-   * earlier versions stored an English text for games and checkpoints.
+   * The text of a postcard. Empty for items without one. Games and checkpoints that were stored by
+   * earlier versions of the app have an English description here.
    */
   text: v.string(),
   /**
-   * The verified key of the author of a postcard that the user replied to. Earlier versions stored
-   * an unverified name, so a quote without this key is shown without an author.
+   * For a postcard that the user replied to, the verified key of its author. Absent in items from
+   * earlier versions of the app, whose author is unverified and therefore not shown.
    */
   authorKey: v.optional(v.string()),
   /** A checkpoint's statistics. Absent for other kinds, and in items stored by earlier versions. */
@@ -61,9 +61,9 @@ export type AlbumItem = v.InferOutput<typeof albumItemSchema>;
 
 export const albumItems = collection("souvenirs", albumItemSchema);
 /**
- * Postcards from residents. The user's first write normally enables sync with the server, but these
- * postcards arrive without any user action. They therefore have their own collection, in which
- * `isAutomatic` prevents that.
+ * Postcards from residents. The user's first write to a collection normally turns on sync with the
+ * server. These postcards arrive without any user action, so they have a separate collection that
+ * does not turn on sync (`isAutomatic`).
  */
 const residentPostcards = collection("resident-postcards", albumItemSchema, { isAutomatic: true });
 const collections = [albumItems, residentPostcards];

@@ -2,8 +2,7 @@
  * Manages the recovery keys with which a user can restore the soul: a cookie, a link, and passkeys
  * (docs/explanation/devices.md). Each key wraps (encrypts) a copy of the soul, and the sync service
  * uploads these copies to the server. The cookie key and the link key are derived from the soul
- * with HKDF, so they are the same on all of the user's devices, and each needs only one wrapped
- * copy.
+ * with HKDF, so they are the same on all of the user's devices.
  */
 import { hkdf } from "@noble/hashes/hkdf.js";
 import { sha256 } from "@noble/hashes/sha2.js";
@@ -34,8 +33,8 @@ export const recoveryKeysService = builtInService({
   name: "recovery-keys",
   setup(nara) {
     const { identity, userData } = nara;
-    // The name is part of the derivation, because the wrapped soul contains the name, and the same
-    // soul can be imported under another name.
+    // Include the name in the derivation. One soul can be used under two names, and each name needs
+    // its own wrapped copy.
     const deriveKey = (purpose: string): string =>
       bytesToHex(
         hkdf(

@@ -47,10 +47,7 @@ export interface SyncView {
   readonly state: SyncState;
   /** False if the user has disabled sync, even if the server has not been told yet. */
   readonly isEnabled: boolean;
-  /**
-   * Whether the user has created any data. Unlike the state `empty`, this is also known without a
-   * server.
-   */
+  /** Whether the user has created any data. */
   readonly hasUserData: boolean;
   /** When sync last succeeded, in Unix milliseconds. Undefined if it has not since startup. */
   readonly syncedAtMs: number | undefined;
@@ -128,15 +125,15 @@ export const syncService = builtInService({
       if (!(await task.run())) return "offline";
       if (state === "off" || state === "unsupported")
         return userData.isPersistent ? "durable" : "volatile";
-      // If no changes are pending, the quota error concerned only a recovery key.
+      // If no user data is pending, the quota error came from uploading a wrapped soul.
       return state === "quota" && replication.hasPending() ? "quota" : "durable";
     };
 
     const syncNow = async (): Promise<Result<void>> => {
       const result = await flush();
       const { commandErrors, userData: texts } = nara.texts();
-      // Fail even if only a recovery key hit the quota, because the caller may have just added a
-      // passkey or link.
+      // Fail even if only a wrapped soul exceeded the quota. The caller may have just added a
+      // recovery key, which does not work without its wrapped soul.
       if (result === "durable") return state === "quota" ? err(texts.quota) : ok(undefined);
       const errors = {
         offline: commandErrors.notConnected,

@@ -186,7 +186,11 @@ function describeActivity(
     case "trend": {
       if (activity.words === undefined) return undefined;
       const { founder, ...words } = activity.words;
-      return { ...words, naras: [myName, founder], isAboutMe: false };
+      return {
+        ...words,
+        naras: founder === undefined ? [myName] : [myName, founder],
+        isAboutMe: false,
+      };
     }
     case "letter":
       return {

@@ -94,8 +94,8 @@ export const albumItemsFromActivities = (
       return activity.isPlayedByUser && !activity.mail ? createGameItem(activity, view) : [];
     if (activity.type === "postcard-carried") {
       const { id, atMs, message, from, answer: stamp } = activity.card;
+      if (stamp === undefined) return [];
       const reply = { from: myName, to: from.name, stamp };
-      if (stamp === "") return [];
       return { ...createStampItem(id, atMs, message, reply, view), authorKey: from.key };
     }
     if (activity.type !== "stamp") return [];

@@ -14,7 +14,7 @@ const underWay = {
   id: "1",
   message: "hello",
   sentAtMs: 10_000,
-  takenBy: "",
+  takenBy: undefined,
   seenBy: [],
   isLost: false,
 };

@@ -21,7 +21,7 @@ export const travelStatus = (
 ): string => {
   if (isLost) return texts.perhapsLost(since);
   if (seenBy.length > 0) return texts.seenBy(since, seenBy);
-  return takenBy === "" ? texts.underWay(since) : texts.takenBy(since, takenBy);
+  return takenBy === undefined ? texts.underWay(since) : texts.takenBy(since, takenBy);
 };
 
 /**

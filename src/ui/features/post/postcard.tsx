@@ -250,12 +250,12 @@ export const CarriedPostcard = (props: { readonly card: Card; readonly isOpen?: 
             </button>
           </p>
         </Show>
-        <Show when={props.card.answer !== ""}>
+        <Show when={props.card.answer !== undefined}>
           <p role="status">
             {texts.repliedWith(<span class="given-stamp">{props.card.answer}</span>)}
           </p>
         </Show>
-        <Show when={hasAuthor() && !isFolded() && props.card.answer === ""}>
+        <Show when={hasAuthor() && !isFolded() && props.card.answer === undefined}>
           <details class="stamps" open={props.isOpen}>
             <summary>{texts.replyWithStamp}</summary>
             <fieldset aria-busy={feedback.busy()}>

@@ -54,9 +54,9 @@ export const replyTo = (
   const kind = mustWait ? "wave" : kindOf(news);
   const neighbour = view.neighbours.find((candidate) => candidate.name === actor);
   if (kind === undefined || !isMine || neighbour === undefined) return undefined;
-  const isAnswered =
-    (kind === "post" || kind === "read") &&
-    view.postcards.carriedCards.find(({ from }) => from.name === actor)?.answer !== "";
+  const card = view.postcards.carriedCards.find(({ from }) => from.name === actor);
+  const hasOpenCard = card !== undefined && card.answer === undefined;
+  const isAnswered = (kind === "post" || kind === "read") && !hasOpenCard;
   return shownOnline(neighbour, view) === "ONLINE" && !isAnswered
     ? { kind, name: actor, ...(mustWait && { nextTeaseAtMs }) }
     : undefined;

@@ -78,7 +78,7 @@ export const Sentence = (props: SentenceProps) => {
   const naras = (): readonly string[] =>
     shown().flatMap((news) => [
       ...narasIn(news),
-      ...(news.type === "trend" && news.words ? [news.words.founder] : []),
+      ...(news.type === "trend" && news.words?.founder ? [news.words.founder] : []),
     ]);
   const text = (): string =>
     isOffline()

@@ -48,8 +48,8 @@ const event = (overrides: Partial<EventView>): EventView => ({
 
 test("names the signer of an event, or the peers that vouch for it", () => {
   expect(proofText(eventTexts, event({}))).toBe("Signed by bob and verified.");
-  expect(proofText(eventTexts, event({ author: "" }))).toMatch(/Signed by several naras/);
-  const hearsay = event({ signed: false, author: "", vouchers: ["ann", "eve"] });
+  expect(proofText(eventTexts, event({ author: undefined }))).toMatch(/Signed by several naras/);
+  const hearsay = event({ signed: false, author: undefined, vouchers: ["ann", "eve"] });
   expect(proofText(eventTexts, hearsay)).toBe("Unsigned, relayed by ann and eve.");
 });
 

@@ -33,7 +33,7 @@ export const proofText = (
   texts: Catalogue["event"],
   { signed, author, vouchers }: EventView,
 ): string => {
-  if (signed) return author === "" ? texts.signedBySeveral : texts.signedBy(author);
+  if (signed) return author === undefined ? texts.signedBySeveral : texts.signedBy(author);
   return vouchers.length === 0 ? texts.notSigned : texts.relayedBy(vouchers);
 };
 

@@ -23,7 +23,7 @@ const sampleEntry = (index: number): TimelineEntry => ({
   icon: "🏓",
   text: "",
   detail: "",
-  about: "",
+  about: undefined,
   signed: true,
   isEvent: true,
   isMine: false,
@@ -37,11 +37,11 @@ function naraWith(count: number) {
   const queries: MemoryQuery[] = [];
   const pending: (() => void)[] = [];
   const responseTo = ({ cursor, limit }: MemoryQuery): Result<MemoryPage> => {
-    const from = Number(cursor || 0);
+    const from = Number(cursor ?? 0);
     const entries = Array.from({ length: Math.min(limit, count - from) }, (_, index) =>
       sampleEntry(from + index),
     );
-    const next = from + limit < count ? String(from + limit) : "";
+    const next = from + limit < count ? String(from + limit) : undefined;
     return { ok: true, value: { entries, cursor: next, total: count } };
   };
   return {
@@ -81,7 +81,7 @@ test("a jump to the end loads all events between, one page at a time", async () 
   expect(nara.queries).toHaveLength(1);
   await nara.respondToAll();
   expect(search.at(19_999)?.id).toBe("m19999");
-  expect(nara.queries.map(({ cursor }) => Number(cursor))).toEqual(
+  expect(nara.queries.map(({ cursor }) => Number(cursor ?? 0))).toEqual(
     Array.from({ length: 40 }, (_, page) => page * 500),
   );
 });
@@ -136,7 +136,7 @@ const fetchPage = withJokeSearch(jokeTexts, async (query) =>
 
 /** Searches for words, and returns the results as the user would read them. */
 async function searchLines(words: string): Promise<readonly string[]> {
-  const result = await fetchPage({ kinds: [], name: "", words, cursor: "", limit: 500 });
+  const result = await fetchPage({ kinds: [], name: "", words, limit: 500 });
   if (!result.ok) throw new Error("The search failed.");
   return result.value.entries.map((entry) => `${entry.text} ${withJoke(jokeTexts, entry)}`);
 }
@@ -152,8 +152,8 @@ test("a search does not match the internal keys of jokes", async () => {
 });
 
 test("a query without words gets no joke keys", async () => {
-  const query = { kinds: [], name: "bob", words: "", cursor: "", limit: 1 };
-  const fetchMock = vi.fn(async () => ok({ entries: [], cursor: "", total: 0 }));
+  const query = { kinds: [], name: "bob", words: "", limit: 1 };
+  const fetchMock = vi.fn(async () => ok({ entries: [], cursor: undefined, total: 0 }));
   await withJokeSearch(jokeTexts, fetchMock)(query);
   expect(fetchMock).toHaveBeenCalledWith(query);
 });

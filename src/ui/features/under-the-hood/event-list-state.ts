@@ -23,7 +23,7 @@ export const createEventSearch = (fetchPage: FetchPage, filter: EventListFilter)
   const [loaded, setLoaded] = createSignal(0);
   const [total, setTotal] = createSignal<number>();
   const [error, setError] = createSignal<string>();
-  let cursor = "";
+  let cursor: string | undefined;
   let isComplete = false;
   let lastWanted = 0;
   let isLoading = false;
@@ -38,7 +38,7 @@ export const createEventSearch = (fetchPage: FetchPage, filter: EventListFilter)
     const page = result.value;
     entries.push(...page.entries);
     cursor = page.cursor;
-    isComplete = cursor === "";
+    isComplete = cursor === undefined;
     batch(() => {
       setError(undefined);
       setLoaded(entries.length);

@@ -170,8 +170,10 @@ const EventContent = (props: { readonly event: EventView }) => {
   const { event: texts, common, dates, jokes, opinions, titles } = catalogue;
   /** Returns the names of the event's subject and, for a social event, its target. */
   const naras = (): readonly string[] => {
-    const { kind, about, target = "" } = props.event;
-    return [...new Set([about, kind === "social" ? target : ""])].filter((name) => name !== "");
+    const { kind, about, target } = props.event;
+    return [...new Set(kind === "social" ? [about, target] : [about])].flatMap(
+      (name) => name || [],
+    );
   };
   const detail = (): string => {
     const joke = withJoke(jokes, props.event);

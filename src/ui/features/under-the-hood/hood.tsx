@@ -129,7 +129,8 @@ const Mesh = () => {
   const { mesh: texts, common, recovery } = catalogue;
   const { feedback, change } = createSettingChanges();
   const { mesh } = client.view;
-  const last = (atMs: number) => atMs > 0 && <small>{common.timeAgo(now(), atMs)}</small>;
+  const last = (atMs: number | undefined) =>
+    atMs !== undefined && <small>{common.timeAgo(now(), atMs)}</small>;
   return (
     <Section title={texts.title} help={texts.introduction}>
       <dl class="facts">

@@ -92,7 +92,7 @@ const stampReplyFrom = (actor: string, atMs: number): Activity => ({
   actor,
   target: view.me.name,
 });
-const stampsOf = (received: readonly Activity[], answers: readonly string[] = []) => {
+const stampsOf = (received: readonly Activity[], answers: readonly (string | undefined)[] = []) => {
   const carried = answers.map((answer, index): Activity => {
     const card = samplePostcard("crow", "rain", { id: `card ${index}`, atMs: index, answer });
     return { ...base, type: "postcard-carried", card };
@@ -105,7 +105,7 @@ const titleAndText = (item: AlbumItem) => [
 ];
 
 test("stores the user's stamp reply together with the text of the postcard", () => {
-  expect(stampsOf([], ["", "🌙"]).map(titleAndText)).toEqual([
+  expect(stampsOf([], [undefined, "🌙"]).map(titleAndText)).toEqual([
     ["Stamp for crow", "crow wrote: “rain”\nYou replied with 🌙"],
   ]);
 });
