@@ -161,7 +161,7 @@ const clock = createSystemClock();
 function createMergeRun(port: Crypto, known: readonly MixedNara[]): MergeRun {
   const ledger: Ledger = createLedger({ capacity: Number.POSITIVE_INFINITY });
   const keyring = createKeyring({ name: "me", id: "my-id", publicKey: "" }, () => 0);
-  for (const { name, publicKey } of known) keyring.pin(name, "", encodeBase64(publicKey));
+  for (const { name, publicKey } of known) keyring.pin(name, undefined, encodeBase64(publicKey));
   const tierOf = () => "trusted" as const;
   let rejected = 0;
   const ingestion = createIngestion({

@@ -51,7 +51,8 @@ const publicKeyOf = (name: string): string => encodeBase64(keyPairOf(name).publi
  * mention.
  */
 async function receive(nara: Nara, events: readonly SyncEvent[]): Promise<void> {
-  for (const name of events.flatMap(namesIn)) nara.runtime.keyring.pin(name, "", publicKeyOf(name));
+  for (const name of events.flatMap(namesIn))
+    nara.runtime.keyring.pin(name, undefined, publicKeyOf(name));
   const signed = events.map((event) =>
     signSyncEvent(event, actorOf(event), keyPairOf(actorOf(event))),
   );
@@ -83,7 +84,7 @@ test("a newcomer without a mesh can play as soon as a neighbour has greeted it",
   await clock.pass({ seconds: 7 });
   const bob = join("bob");
   await passUntil(clock, 100, () => bob.view().neighbours[0]?.greetedMe === true);
-  expect(bob.runtime.keyring.idOf("alice")).toBe("");
+  expect(bob.runtime.keyring.idOf("alice")).toBeUndefined();
   const game = bob.play("alice", "rock");
   await clock.pass({ seconds: 1 });
   expect(await game).toMatchObject({ ok: true, value: { name: "alice", mine: "rock" } });

@@ -26,8 +26,8 @@ async function createScene() {
   await clock.pass({ seconds: 5 });
   trust.setRecommended([{ name: "bob", publicKey: bob.publicKey }]);
   for (const name of ["carol", "dave"])
-    keyring.pin(name, "", createScriptedNara(name, crypto).publicKey);
-  keyring.pin("bob", "", impostor.publicKey);
+    keyring.pin(name, undefined, createScriptedNara(name, crypto).publicKey);
+  keyring.pin("bob", undefined, impostor.publicKey);
 
   const lieAbout = (startTimeS: number): SyncEvent =>
     impostor.observation(
@@ -70,7 +70,7 @@ test("hearsay retains its other vouchers when one voucher's name is pinned to an
 test("replayed hey_theres of an offline nara that bootstrap peers know do not purge its reports", async () => {
   const { clock, broker, keyring, ledger, bob, sendAs } = await createScene();
   keyring.forget("bob");
-  keyring.pin("bob", "", bob.publicKey);
+  keyring.pin("bob", undefined, bob.publicKey);
   await clock.pass({ minutes: 5 });
   const fields = { subject: "carol", type: "first-seen", importance: 3n, start_time: 1000n };
   const report = bob.observation(fields, clock.nowNs());
@@ -90,7 +90,7 @@ test.each(["signed", "unsigned"] as const)(
     const unsubscribe = ledger.onAdd(() => {
       unsubscribe();
       keyring.forget("bob");
-      keyring.pin("bob", "", bob.publicKey);
+      keyring.pin("bob", undefined, bob.publicKey);
     });
     await sendAs("bob", lies);
     expect(keyring.keyOf("bob")).toBe(bob.publicKey);

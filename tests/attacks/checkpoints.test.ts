@@ -105,13 +105,13 @@ test("a departed voter is identified by its id and key, and no other key can vot
   const left = ["left-1", "left-2"].map(signingNara);
   const attested = eventOf(checkpointOf(bob, left));
   const nara = createAttackedNara();
-  nara.keyring.pin("mallory-too", "", mallory.publicKey);
+  nara.keyring.pin("mallory-too", undefined, mallory.publicKey);
   for (const { id } of left) nara.keyring.claimId(id, "mallory-too");
   const forged = checkpointOf(bob, [mallory, mallory], { voter_ids: left.map(({ id }) => id) });
   expect((await nara.ingest([eventOf(forged)])).added).toBe(0);
   expect((await nara.ingest([attested])).added).toBe(0);
   for (const { name, id, publicKey } of left) {
-    nara.keyring.pin(name, "", publicKey);
+    nara.keyring.pin(name, undefined, publicKey);
     nara.keyring.claimId(id, name);
   }
   expect((await nara.ingest([attested])).added).toBe(1);
@@ -120,12 +120,12 @@ test("a departed voter is identified by its id and key, and no other key can vot
 test("neither replayed hey_theres with other ids nor Sybil identities evict the key of a departed voter", () => {
   const { keyring } = createAttackedNara({ tierOf: trusting("left", "erin") });
   const left = signingNara("left");
-  keyring.pin("erin", "", "the key of erin");
-  keyring.pin("left", "", left.publicKey);
+  keyring.pin("erin", undefined, "the key of erin");
+  keyring.pin("left", undefined, left.publicKey);
   keyring.claimId(left.id, "left");
   for (let count = 0; count < 20_000; count++) {
     keyring.claimId(`id ${count} in a copy`, "erin");
-    keyring.pin(`invented-${count}`, "", `key ${count}`);
+    keyring.pin(`invented-${count}`, undefined, `key ${count}`);
     for (const id of [left.id, `invented id ${count}`]) keyring.claimId(id, `invented-${count}`);
   }
   expect(keyring.ownersOfId(left.id)[0]).toEqual({ name: "left", publicKey: left.publicKey });

@@ -181,7 +181,7 @@ test("a hey-there cannot claim the id of another nara", async () => {
   });
   expect((await nara.ingest([event])).added).toBe(1);
   expect(nara.keyring.keyOfId(bob.id)).toBe(bob.publicKey);
-  expect(nara.keyring.idOf("stranger")).toBe("");
+  expect(nara.keyring.idOf("stranger")).toBeUndefined();
   expect(nara.ledger.get(event.id)).toMatchObject({ payload: { ID: "", Signature: "" } });
 });
 

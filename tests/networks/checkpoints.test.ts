@@ -115,7 +115,7 @@ test("a newcomer accepts a checkpoint that arrived before the newspapers of its 
   await network.clock.pass({ seconds: 10 });
   const [checkpoint] = chain(alice);
   const voterNames = votersOf(checkpoint);
-  expect(voterNames.some((name) => keyring.idOf(name) === "")).toBe(true);
+  expect(voterNames.some((name) => keyring.idOf(name) === undefined)).toBe(true);
   expect(chain(newcomer)).toHaveLength(0);
   await network.clock.pass({ minutes: 5 });
   expect(chain(newcomer).map(({ id }) => id)).toEqual([checkpoint?.id]);

@@ -101,7 +101,7 @@ test("a crash adds at most five minutes of uptime, and a visitor from before the
   await server.closePage(page);
   await server.clock.pass({ hours: 8 });
   const residents = await server.start();
-  expect(lifeOf(residents[0], "erin").online).toBe("");
+  expect(lifeOf(residents[0], "erin").online).toBeUndefined();
   await server.clock.pass({ minutes: 10 });
   for (const minutes of uptimeMinutesOf(fourNames, residents))
     expect(Math.abs(minutes - 22)).toBeLessThanOrEqual(5);

@@ -149,7 +149,7 @@ test("five restart reports numbered 1 to 5, each from a different observer, give
   for (const number of [1n, 2n, 3n, 4n, 5n]) {
     const name = `observer-${number}`;
     const observer = createScriptedNara(name, crypto);
-    alice.runtime.keyring.pin(name, "", observer.publicKey);
+    alice.runtime.keyring.pin(name, undefined, observer.publicKey);
     const atNs = nowNs - (10n - number) * 600_000_000_000n;
     const restart = { type: "restart", subject: "bob", importance: 3n, restart_num: number };
     const start_time = BigInt(secondsOf(nowNs) - 86_400);

@@ -29,7 +29,7 @@ const evidenceWith = (intervalMs: fc.Arbitrary<number>): fc.Arbitrary<LivenessEv
     let atMs = startMs;
     return [["hey-there", 0] as const, ...steps].map(([kind, interval]) => {
       atMs += interval;
-      return { kind, atMs, timeoutMs, id: "" };
+      return { kind, atMs, timeoutMs };
     });
   });
 const anyEvidence = evidenceWith(anyIntervalMs);

@@ -320,7 +320,7 @@ const actualStateOf = (nara: SimulatedNara): ActualState => ({
 });
 
 interface ObservedState {
-  readonly online: string;
+  readonly online: string | undefined;
   readonly restarts: number;
 }
 

@@ -207,7 +207,7 @@ const withDelayedVerify = (crypto: Crypto, clock: VirtualClock, verifyMs: number
     }),
 });
 
-export const onlineStates = (nara: Nara): Record<string, string> =>
+export const onlineStates = (nara: Nara): Record<string, string | undefined> =>
   Object.fromEntries(nara.view().neighbours.map(({ name, online }) => [name, online]));
 
 const hasTopicPrefix = ({ topic }: PlazaTraffic, prefix: string): boolean =>

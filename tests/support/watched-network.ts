@@ -29,7 +29,7 @@ export interface Device {
 }
 
 export interface TrueLife {
-  readonly online: OnlineState;
+  readonly online: OnlineState | undefined;
   readonly startS: number;
   readonly restarts: number;
   readonly uptimeS: number;

@@ -244,7 +244,7 @@ function checkFlair(vector: FlairVector): void {
     },
     peers: vector.peers.map((peer) => ({
       name: peer.name,
-      life: { online: peer.observation.online ?? "", ...recordOf(peer.observation) },
+      life: { online: peer.observation.online, ...recordOf(peer.observation) },
     })),
     isInMyBarrio: (peer) => barrios.get(peer) === barrioIn(observation),
     chattiness: vector.chattiness,

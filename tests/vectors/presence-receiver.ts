@@ -167,7 +167,7 @@ export async function naraAfterReceiving(
   if (greeter !== undefined && greeter !== name) network.join(greeter);
   await network.clock.pass({ seconds: greetedAgoS - 2 });
   for (const { name, publicKey, life, hasSentStatus } of neighbours) {
-    nara.runtime.keyring.pin(name, "", publicKey);
+    nara.runtime.keyring.pin(name, undefined, publicKey);
     nara.runtime.lives.restore(name, life);
     const signer = hasSentStatus ? testIdentityNamed(name) : undefined;
     if (signer !== undefined) network.broker.inject(newspaperTopic(name), newspaperOf(signer));

@@ -163,7 +163,7 @@ function checkMarkOnline(vector: MarkOnlineCase): void {
   // The reference accepts future timestamps, which this port clamps to the current time.
   const seenAtS = Math.min(now, sentAtS);
   const clamped = (timeS: number): number => (timeS === sentAtS ? seenAtS : timeS);
-  const isNew = before.online === "" && before.lastSeenS === 0;
+  const isNew = before.online === undefined && before.lastSeenS === 0;
   expect(life).toEqual({
     online: "ONLINE",
     lastSeenS: seenAtS,

@@ -230,7 +230,7 @@ async function checkHeyThereIn(vector: ReceivedCase): Promise<void> {
   if (!isHeartbeat(ingested.event)) {
     expect(life).toMatchObject(
       isNew
-        ? { online: "", restarts: 0 }
+        ? { online: undefined, restarts: 0 }
         : { restarts: before.restarts, lastSeenS: before.lastSeenMs / 1000 },
     );
     return;
@@ -259,7 +259,7 @@ async function checkChauIn(vector: ReceivedCase): Promise<void> {
   const record = vector.known?.[0];
   const receiver = createTestReceiver(listenerName);
   const pinned = record && testIdentityNamed(record.name);
-  if (pinned !== undefined) receiver.keyring.pin(pinned.name, "", pinned.publicKey);
+  if (pinned !== undefined) receiver.keyring.pin(pinned.name, undefined, pinned.publicKey);
   const ingested = await receiver.deliverEvent(chau, vector.wire);
   expect(ingested !== undefined).toBe(
     vector.inLedger && !isDroppedByUs(vector.wire, pinned?.publicKey),
@@ -288,7 +288,7 @@ async function checkChauIn(vector: ReceivedCase): Promise<void> {
     startTimeS,
     restarts,
     lastRestartS,
-    online: isLive ? (record ? after.online : "OFFLINE") : record ? online : "",
+    online: isLive ? (record ? after.online : "OFFLINE") : record ? online : undefined,
   });
   const goodbyes = nara.runtime.ledger.targeting("social", name);
   expect(goodbyes.map(({ payload }) => payload.reason)).toEqual(
@@ -310,7 +310,7 @@ async function checkKeyChange(
   const decoded = decodeSyncEvent(vector.wire);
   const receiver = createTestReceiver(listenerName);
   if (decoded.ok && (decoded.value.kind === "hey-there" || decoded.value.kind === "chau")) {
-    receiver.keyring.pin(decoded.value.payload.From, "", keyOfNobody);
+    receiver.keyring.pin(decoded.value.payload.From, undefined, keyOfNobody);
   }
   expect(await receiver.deliverEvent(kind, vector.wire)).toBeUndefined();
 }

@@ -289,7 +289,7 @@ function checkOnline(vector: OnlineVector): void {
     const nowMs = 1 + Number(nowNs - shown.event.tsNs) / 1e6;
     const timeoutMs = (after.per?.[name] ?? after.default) * 1000;
     const summary = { ...unknownLife, online: shown.online, lastSeenMs: 1 };
-    return foldLife(summary, [], { nowMs, offlineIntervals: [], timeoutMs }).summary.online;
+    return foldLife(summary, [], { nowMs, offlineIntervals: [], timeoutMs }).summary.online ?? "";
   };
 
   for (const op of vector.ops) {

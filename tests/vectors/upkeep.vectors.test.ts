@@ -70,7 +70,7 @@ coverSections("presence.json", {
   // witnesses: every nara without a known start, including each ghost, expires after a day.
   ghost: (cases: readonly GhostCase[]) =>
     testCases(cases, ({ now, mine, ghost, deletable }) => {
-      const { online = "", start_time: startTimeS = 0, last_seen: lastSeenS = 0 } = mine;
+      const { online, start_time: startTimeS = 0, last_seen: lastSeenS = 0 } = mine;
       // The reference deletes at exactly one day, and this port one second later.
       const isGone = isLongGone({ online, startTimeS, lastSeenS }, now + 1);
       if (deletable) expect(isGone).toBe(true);

@@ -60,7 +60,7 @@ export const common = {
     OFFLINE: "asleep",
     MISSING: "dozing",
     UNKNOWN: "recently awake",
-    "": "not met yet",
+    NOT_SEEN: "not met yet",
   },
 };
 

@@ -13,7 +13,7 @@ const statuses = {
   OFFLINE: "offline",
   MISSING: "missing",
   UNKNOWN: "was online",
-  "": "not seen yet",
+  NOT_SEEN: "not seen yet",
 };
 
 /** The inspector's tabs, the details of one nara, and the table of neighbours. */

@@ -61,7 +61,7 @@ export const common: typeof english.common = {
     OFFLINE: "dormido",
     MISSING: "dormitando",
     UNKNOWN: "despierto hace poco",
-    "": "aún sin conocer",
+    NOT_SEEN: "aún sin conocer",
   },
 };
 

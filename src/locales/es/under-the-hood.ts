@@ -7,7 +7,7 @@ const statuses = {
   OFFLINE: "desconectado",
   MISSING: "sin respuesta",
   UNKNOWN: "estaba en línea",
-  "": "nunca visto",
+  NOT_SEEN: "nunca visto",
 };
 
 export const hood: typeof english.hood = {

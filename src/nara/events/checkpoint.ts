@@ -55,7 +55,7 @@ export const voterTolerance = { restarts: 5n, totalUptimeS: 60n, startTimeS: 60n
 const toleranceS = maxFutureNs / nsPerS;
 /**
  * Maximum delay between `as_of_time` and the event's timestamp. The voters do not sign the
- * timestamp, so it needs a bound. Voting takes at most 60 s
+ * timestamp, so it needs a bound. The bound is generous: voting takes at most 60 s
  * (docs/reference/protocol/mesh-runtime-checkpoints.md §5).
  */
 const maxDelayS = 600n;

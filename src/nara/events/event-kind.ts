@@ -26,9 +26,8 @@ export interface EventTopic<Payload> {
   readonly filter: string;
   readonly qos: PlazaQos;
   /**
-   * Rate limit per author, in events per minute. The limit is generous, because dropped events are
-   * not resent. For comparison, a Go nara sends a hey_there at most every 5 s
-   * (docs/reference/protocol/presence-and-life.md §1, §2).
+   * Rate limit per author, in events per minute. The limit should be generous, because dropped
+   * events are not resent.
    */
   readonly perMinute: number;
   /**
@@ -108,9 +107,8 @@ export interface EventKind<
    */
   alwaysSampled(payload: Payload): boolean;
   /**
-   * Whether a nara fetches the events of this kind that it missed while its machine was asleep.
-   * True only for the kinds that determine online state, restarts and uptime, because the other
-   * kinds are ten times as numerous.
+   * Whether a nara fetches the events of this kind that it missed while its machine was asleep. To
+   * save traffic, this is true only for the kinds that determine online state, restarts and uptime.
    */
   readonly isFetchedAfterSleep: boolean;
   /** Returns an icon and a localised text (src/locales/en/nara.ts) for the event. */

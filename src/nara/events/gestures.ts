@@ -12,9 +12,8 @@ export const stamps = ["🌟", "🎉", "🚀", "💫", "✨", "🌈", "🎊", "�
 export type Stamp = (typeof stamps)[number];
 
 /**
- * The number of jokes per language for teases with the reason `random`. It is hard-coded, because
- * only the UI bundle contains the jokes. src/ui/base/spoken-lines.test.ts checks that the numbers
- * match.
+ * The number of jokes per language for teases with the reason `random`. This file cannot import the
+ * jokes to count them, so src/ui/base/spoken-lines.test.ts checks the number.
  */
 const plainJokeCount = 40;
 

@@ -123,8 +123,8 @@ function priority(p: ObservationPayload): Priority {
 const stateIcons = { ONLINE: "🟢", OFFLINE: "🔴", MISSING: "❓" };
 
 function describe(p: ObservationPayload, { events }: Texts): EventDescription {
-  // A backfill records the start time and restart count that the observer already knew. It has the
-  // type "restart", but reports no new restart.
+  // A backfill is an observation that records an already known start time and restart count. Its
+  // type is "restart", but it reports no new restart.
   if (p.is_backfill) return { icon: "📜", ...events.backfill(p.subject) };
   if (p.type === "restart") return { icon: "🔄", ...events.restart(p.subject, p.restart_num) };
   if (p.type === "first-seen") return { icon: "✨", ...events.firstSeen(p.subject) };

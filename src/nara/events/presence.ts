@@ -58,7 +58,7 @@ export const heyThere = storedEvent("hey-there", {
 export const heyTherePayload = (
   me: Introducer & {
     /**
-     * The nara's mesh address, or "" unless it responds to pings there
+     * The nara's mesh address. Must be "" if the nara does not respond to pings at that address
      * (docs/reference/protocol/presence-and-life.md, section "Traps").
      */
     readonly meshIp: string;

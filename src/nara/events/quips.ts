@@ -31,8 +31,8 @@ export function quip(
 
 /** Returns the index of the quip that `teaser` uses for `target`. */
 export const chosenQuip = (reason: TeaseReason, target: string, teaser: string): number =>
-  // Swapping the two names changes the result of the comparison. So a nara that teases back never
-  // repeats the quip that it received.
+  // The comparison gives a different result when teaser and target swap roles. A nara that teases
+  // back therefore does not repeat the quip that it received.
   ((quipIndex(reason, target + teaser) ?? 0) + Number(teaser > target)) % quipsPerReason;
 
 export const withTarget = (template: string | undefined, target: string): string =>

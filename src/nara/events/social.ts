@@ -136,9 +136,8 @@ export const isSighting = ({ type, reason }: Pick<SocialPayload, "type" | "reaso
 
 export const social = storedEvent("social", {
   /**
-   * Go naras subscribe to social events on the plaza, but never publish any. This implementation
-   * automatically publishes only heartbeats (docs/explanation/trust-and-life.md). In addition,
-   * services/gossip/direct.ts explicitly publishes teases that it cannot deliver over the mesh.
+   * Only heartbeats are published on the plaza automatically (docs/explanation/trust-and-life.md).
+   * A tease is published only if it cannot be delivered over the mesh (services/gossip/direct.ts).
    */
   plaza: { filter: "nara/plaza/social", qos: 0, perMinute: 60, isPublished: isHeartbeat },
   payloadKey: "social",

@@ -259,8 +259,8 @@ const kindAtStart = /\{"id":"[^"]*","ts":-?\d+,"svc":"([^"]*)"/y;
  */
 function readPlainEvent(reader: JsonReader): WireEvent | undefined {
   kindAtStart.lastIndex = reader.position;
-  const svc = kindAtStart.exec(reader.text)?.[1] ?? "";
-  return plainReaders.get(svc)?.(reader);
+  const svc = kindAtStart.exec(reader.text)?.[1];
+  return svc === undefined ? undefined : plainReaders.get(svc)?.(reader);
 }
 
 const unsigned = { id: "", emitter: "", emitterId: "", sig: "" };
@@ -278,13 +278,16 @@ export const hasIdField = (event: SyncEvent): boolean => kindOf(event).claimedId
 /**
  * Fills in the payload's `ID` field, if it has one and the author's id is known. Receivers need the
  * id to verify the author's checkpoint votes, even after the author has gone offline.
- *
- * @param idOf returns the id of the named nara, or "" if the id is unknown
  */
-export function withKnownId(event: SyncEvent, idOf: (name: string) => string): SyncEvent {
+export function withKnownId(
+  event: SyncEvent,
+  idOf: (name: string) => string | undefined,
+): SyncEvent {
   if (!hasIdField(event)) return event;
   const id = idOf(actorOf(event));
-  return id === "" ? event : ({ ...event, payload: { ...event.payload, ID: id } } as SyncEvent);
+  return id === undefined
+    ? event
+    : ({ ...event, payload: { ...event.payload, ID: id } } as SyncEvent);
 }
 
 /**

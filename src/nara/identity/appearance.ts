@@ -23,8 +23,8 @@ export interface Barrio {
   readonly emoji: string;
 }
 
-/** The online state of a nara; "" means unknown. */
-export type OnlineState = "ONLINE" | "OFFLINE" | "MISSING" | "";
+/** The online state of a nara. */
+export type OnlineState = "ONLINE" | "OFFLINE" | "MISSING";
 
 /**
  * The seven fictional characters that the residents of a village play

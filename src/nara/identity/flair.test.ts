@@ -58,7 +58,7 @@ test("names are compared by UTF-8 bytes", () => {
 
 test("peers that are not online take no rank", () => {
   const older = { startTimeS: 1, restarts: 99 };
-  const gone = (["OFFLINE", "MISSING", ""] as const).map((online) =>
+  const gone = (["OFFLINE", "MISSING", undefined] as const).map((online) =>
     peer(`a${online}`, { ...older, online }),
   );
   expect(among(...gone)).toBe("💎🧓👑🐤🐦🔁");

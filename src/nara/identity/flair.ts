@@ -24,7 +24,7 @@ export interface FlairSelf extends FlairRecord {
 
 export interface FlairPeer {
   readonly name: string;
-  readonly life: FlairRecord & { readonly online: OnlineState };
+  readonly life: FlairRecord & { readonly online: OnlineState | undefined };
 }
 
 export interface FlairInput {

@@ -64,13 +64,13 @@ export function createEventStore(naras: KnownNaras) {
   };
 
   /**
-   * Returns whether an event may be forwarded to peers. Two kinds are withheld: all hearsay, and
+   * Returns whether an event may be forwarded to peers. Hearsay is withheld, and so are
    * observations that an untrusted nara has signed (docs/reference/differences.md, Lists of
    * events).
-   *
-   * A nara signs each event list that it sends, but that signature covers only the event ids. If
-   * the list included an attacker's observation, the attacker could strip the observation's own
-   * signature and replay the list. This nara would then appear to vouch for the observation.
+   * Forwarding such an observation would allow an attack. This nara signs each list of events that
+   * it sends, but the signature covers only the event ids. An attacker could remove the
+   * observation's own signature and replay the list. This nara would then appear to vouch for the
+   * observation.
    */
   const mayShareAt = (slot: number): boolean => {
     const { kind, emitter } = eventAt(slot);
@@ -104,7 +104,7 @@ export function createEventStore(naras: KnownNaras) {
   const queue = createEvictionQueue({ isBefore, eventAt, trustAt, ...naras });
 
   return {
-    /** Returns the slot of the event with this id, or {@link noSlot}. */
+    /** Returns the slot of the event with this id, or undefined if there is no such event. */
     find: ids.find,
     /** Adds an event. The store must not already contain its id. */
     add(event: SyncEvent, trust: EventTrust): void {

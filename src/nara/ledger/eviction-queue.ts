@@ -91,15 +91,14 @@ export function createEvictionQueue(deps: EvictionDeps) {
   );
 
   const sizeOf = (index: number): number => sizes[index] ?? 0;
-  /** Returns the owner of the event in a slot, or "" if it has none. */
-  const ownerAt = (slot: number): string => owners.get(slot) ?? "";
 
   const isNewcomer = (name: string): boolean => !isTrustedTier(tierOf(name));
 
   const isBeforeByOwner = (left: number, right: number): boolean => {
-    const leftOwner = ownerAt(left);
-    const rightOwner = ownerAt(right);
-    return leftOwner === rightOwner ? isBefore(left, right) : leftOwner < rightOwner;
+    const leftOwner = owners.get(left);
+    const rightOwner = owners.get(right);
+    if (leftOwner === rightOwner) return isBefore(left, right);
+    return leftOwner !== undefined && rightOwner !== undefined && leftOwner < rightOwner;
   };
 
   /** The slots of each rank, sorted by owner (if the group has owners) and then by time. */
@@ -107,12 +106,14 @@ export function createEvictionQueue(deps: EvictionDeps) {
     createSlotOrder(hasOwners(groupOfRank(rank)) ? isBeforeByOwner : isBefore),
   );
 
-  /** Computes the rank and the owner of an event; the owner is "" outside the newcomer groups. */
+  /**
+   * Computes the rank and the owner of an event. Only events in the newcomer groups have an owner.
+   */
   const classify = (event: SyncEvent, trust: EventTrust) => {
     const isHearsay = trust.proof === "vouched";
     const names = mentionsOf(event);
-    /** The first newcomer that the event mentions, or "". The author is always mentioned first. */
-    const newcomer = names.find(isNewcomer) ?? "";
+    /** The author comes first in `names`, and so takes precedence. */
+    const newcomer = names.find(isNewcomer);
     let ownGroup: number = others;
     const isCheckpoint = event.kind === "checkpoint";
     // A proven checkpoint has trusted voters, so its subject is a real nara even if its key is
@@ -121,7 +122,7 @@ export function createEvictionQueue(deps: EvictionDeps) {
       ownGroup = isHearsay ? hearsayAboutUnknown : aboutUnknown;
     } else if (isHearsay && !isCheckpoint && !isTrusted(event, trust, tierOf)) {
       ownGroup = untrustedHearsay;
-    } else if (newcomer !== "") {
+    } else if (newcomer !== undefined) {
       ownGroup = tierOf(newcomer) === "stayed" ? aboutStayed : aboutNewcomers;
     }
     const isOfNewcomer = hasOwners(ownGroup);
@@ -132,20 +133,21 @@ export function createEvictionQueue(deps: EvictionDeps) {
     const priority = isHearsay ? Math.max(teasePriority, ownPriority) : ownPriority;
     return {
       rank: ownGroup * ranksPerGroup + ranksPerGroup - 1 - priority,
-      owner: isOfNewcomer ? newcomer : "",
+      owner: isOfNewcomer ? newcomer : undefined,
     };
   };
 
   const count = (slot: number, change: 1 | -1): void => {
     const index = groupOfRank(ranks.at(slot));
     sizes[index] = sizeOf(index) + change;
-    countsByGroup[index]?.count(ownerAt(slot), change);
+    const owner = owners.get(slot);
+    if (owner !== undefined) countsByGroup[index]?.count(owner, change);
   };
 
   const add = (slot: number, event: SyncEvent, trust: EventTrust): void => {
     const { rank, owner } = classify(event, trust);
     ranks.set(slot, rank);
-    if (owner !== "") owners.set(slot, owner);
+    if (owner !== undefined) owners.set(slot, owner);
     orders[rank]?.add(slot);
     count(slot, 1);
   };
@@ -166,26 +168,26 @@ export function createEvictionQueue(deps: EvictionDeps) {
 
   const firstSlot = (): number | undefined => {
     const index = groupOrder().find((group) => sizes[group] !== 0) ?? others;
-    const owner = countsByGroup[index]?.nameWithMost() ?? "";
+    const owner = countsByGroup[index]?.nameWithMost();
     for (let rank = index * ranksPerGroup; groupOfRank(rank) === index; rank++) {
       const first = orders[rank]?.first(
-        owner === "" ? undefined : (slot) => ownerAt(slot) >= owner,
+        owner === undefined ? undefined : (slot) => (owners.get(slot) ?? owner) >= owner,
       );
-      if (first !== undefined && ownerAt(first) === owner) return first;
+      if (first !== undefined && owners.get(first) === owner) return first;
     }
     return undefined;
   };
 
   /**
-   * Returns the slot to evict next. Since an event was added, the naras that it mentions may have
-   * become known or changed tier, and hearsay may have gained vouchers. So each candidate is
-   * reclassified lazily, and requeued if its rank or owner has changed.
+   * Returns the slot to evict next. A stored rank can be outdated, because naras become known or
+   * trusted over time, and hearsay gains vouchers. Each candidate is therefore classified again,
+   * and is requeued if its rank or owner has changed.
    */
   const nextToEvict = (): number | undefined => {
     for (let slot = firstSlot(); slot !== undefined; slot = firstSlot()) {
       const event = eventAt(slot);
       const { rank, owner } = classify(event, trustAt(slot));
-      if (rank === ranks.at(slot) && owner === ownerAt(slot)) return slot;
+      if (rank === ranks.at(slot) && owner === owners.get(slot)) return slot;
       remove(slot);
       add(slot, event, trustAt(slot));
     }
@@ -207,7 +209,7 @@ export function createEvictionQueue(deps: EvictionDeps) {
         order.indexOf(groupOfRank(rank)) - order.indexOf(groupOfRank(firstRank)) ||
         // Within a group, the next event to evict belongs to the owner with the most events. A new
         // event of any other owner always displaces it.
-        (owner === ownerAt(slot) ? rank - firstRank : 1);
+        (owner === owners.get(slot) ? rank - firstRank : 1);
       return difference === 0 ? event.tsNs < eventAt(slot).tsNs : difference < 0;
     },
   };
@@ -218,10 +220,10 @@ const byOthersPriority = 1;
 const teasePriority = 2;
 
 /**
- * Returns the priority of an event among those that a newcomer owns. The newcomer's hey_there and
- * chau events are the most important, followed by observations and checkpoints about it from
- * trusted naras. Its own observations rank lower, because observations by untrusted naras are
- * ignored.
+ * Returns the priority of an event among those that a newcomer owns. From most to least important:
+ * 1. The newcomer's hey_there and chau events.
+ * 2. Checkpoints about the newcomer, and observations about it by trusted naras.
+ * 3. All other events, including the newcomer's own observations.
  */
 function priorityForNewcomer(event: SyncEvent, isByOther: boolean): number {
   if (embedsKey(event)) return keyPriority;

@@ -48,7 +48,7 @@ import {
   type EventWithTrust,
   minRivalsForLimit,
 } from "./retention.ts";
-import { noSlot } from "./slots.ts";
+
 import { createCheckpointLimit, createNameLimit, maxLargeEvents } from "./untrusted-limits.ts";
 
 export type AddOptions =
@@ -269,7 +269,7 @@ export function createLedger({ capacity: initialCapacity, log, ...naras }: Ledge
     const trust = trustFor(options);
     const isUntrusted = !isTrusted(event, trust, tierOf);
     const exceedsLargeLimit = isUntrusted && store.largeSize() >= maxLargeEvents && isLarge(event);
-    if (slot !== noSlot) return addCopy(slot, event, trust, exceedsLargeLimit);
+    if (slot !== undefined) return addCopy(slot, event, trust, exceedsLargeLimit);
     if (exceedsLargeLimit) return err("ledger_full");
     if (isUntrusted) removeAndNotify(countAndPickSurplus(event, capacity), "capacity");
     const admission = store.rivalCount(event) < minRivalsForLimit ? admitted : admit(event, trust);
@@ -277,7 +277,7 @@ export function createLedger({ capacity: initialCapacity, log, ...naras }: Ledge
     const oldCheckpoint = isCheckpointAboutUntrusted(event) && checkpointLimits[trust.proof](event);
     let removed: RemovedEvent | undefined;
     if (oldCheckpoint) {
-      removed = removeSlot(store.find(oldCheckpoint.id), "capacity");
+      removed = readById(oldCheckpoint.id, (oldSlot) => removeSlot(oldSlot, "capacity"));
     } else if (admission.displaced !== undefined) {
       const reason = event.kind === "ping" ? "ping_retention" : "compaction";
       removed = removeSlot(admission.displaced.slot, reason);
@@ -319,7 +319,7 @@ export function createLedger({ capacity: initialCapacity, log, ...naras }: Ledge
    */
   const readById = <Value>(id: string, read: (slot: number) => Value): Value | undefined => {
     const slot = store.find(id);
-    return slot === noSlot ? undefined : read(slot);
+    return slot === undefined ? undefined : read(slot);
   };
   const reportersAt = (slot: number) => reportersOf(store.eventAt(slot), store.trustAt(slot));
   const isTrustedAt = (slot: number) => isTrusted(store.eventAt(slot), store.trustAt(slot), tierOf);
@@ -354,16 +354,16 @@ export function createLedger({ capacity: initialCapacity, log, ...naras }: Ledge
     removeNaras: (names: readonly string[]) =>
       removeAndNotify(slotsNaming(store, names), "removed"),
     /**
-     * Call this when a key is pinned for a name, so that the key's holder does not inherit the
-     * events of a previous holder. Removes:
-     *
-     * - All observations that were signed or vouched for under the name. Hearsay that has other
-     *   vouchers is added back.
-     * - All other events signed under the name, if any of them contains a different key.
+     * Call this when a key is pinned for a name, so that the new key does not inherit the events of
+     * a previous key. Removes:
+     * - All observations that the named nara signed or vouched for. An observation stays if another
+     *   nara also vouches for it.
+     * - All other events that the named nara signed, but only if one of its hey_there or chau
+     *   events contains a different key.
      */
     purgeOnNewKey,
 
-    has: (id: string) => store.find(id) !== noSlot,
+    has: (id: string) => store.find(id) !== undefined,
     get: (id: string) => readById(id, store.eventAt),
     trustOf: (id: string) => readById(id, store.trustAt),
     /**
@@ -374,7 +374,7 @@ export function createLedger({ capacity: initialCapacity, log, ...naras }: Ledge
     /** Returns whether the event is in the ledger and has a trusted signer or voucher. */
     isTrusted: (id: string) => readById(id, isTrustedAt) ?? false,
     /** Returns whether a stored event may be forwarded to peers. */
-    mayShare: ({ id }: SyncEvent) => store.mayShareAt(store.find(id)),
+    mayShare: ({ id }: SyncEvent) => readById(id, store.mayShareAt) ?? false,
     events: store.events,
     /** Returns the events that may be forwarded to peers, as a pool to sample from. */
     sharedSamplePool: store.sharedSamplePool,
@@ -424,8 +424,8 @@ export function createLedger({ capacity: initialCapacity, log, ...naras }: Ledge
     /** Calls `listener` for each added event, until cancelled. */
     onAdd: addListeners.add,
     /**
-     * Calls `listener` for each removed event, until cancelled. If a new event displaced it, this
-     * is called before the `onAdd` listeners.
+     * Calls `listener` for each removed event, until cancelled. If a new event displaces an old
+     * event, the removal is reported before the addition.
      */
     onRemove: removeListeners.add,
   };

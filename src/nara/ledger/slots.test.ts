@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { createIdIndex, createSlotOrder, noSlot } from "./slots.ts";
+import { createIdIndex, createSlotOrder } from "./slots.ts";
 
 /** Creates a slot order that sorts by `keys`, with ties broken by slot number. */
 function orderOf(keys: readonly number[]) {
@@ -74,7 +74,7 @@ test("the id index finds exactly the added ids, even when their hashes collide",
           index.add(id, ids.length - 1);
         }
       }
-      for (const id of toggled) expect(index.find(id)).toBe(expected.get(id) ?? noSlot);
+      for (const id of toggled) expect(index.find(id)).toBe(expected.get(id));
     }),
   );
 });
@@ -86,5 +86,5 @@ test("the id index grows to thousands of ids", () => {
   const index = createIdIndex((slot) => ids[slot] ?? "");
   for (const [slot, id] of ids.entries()) index.add(id, slot);
   expect(ids.every((id, slot) => index.find(id) === slot)).toBe(true);
-  expect(index.find("not an id")).toBe(noSlot);
+  expect(index.find("not an id")).toBeUndefined();
 });

@@ -224,7 +224,7 @@ export function createSlotOrder(isBefore: (left: number, right: number) => boole
 const emptyChunk = (): SlotChunk => ({ slots: new Int32Array(chunkLength), size: 0 });
 
 const slotAt = (chunk: SlotChunk | undefined, position: number): number =>
-  chunk?.slots[position] ?? -1;
+  chunk?.slots[position] ?? noSlot;
 
 const positionIn = (chunk: SlotChunk, isReached: (slot: number) => boolean): number =>
   firstIndex(chunk.size, (position) => isReached(slotAt(chunk, position)));
@@ -293,8 +293,11 @@ export function createIdIndex(idOf: (slot: number) => string) {
   };
 
   return {
-    /** Returns the slot of an id, or {@link noSlot} if the id is unknown. */
-    find: (id: string): number => slots[probe(id, hashOf(id))] ?? noSlot,
+    /** Returns the slot of an id, or undefined if the id is unknown. */
+    find(id: string): number | undefined {
+      const slot = slots[probe(id, hashOf(id))];
+      return slot === noSlot ? undefined : slot;
+    },
     /** Adds an id, which must not be in the index yet. */
     add(id: string, slot: number): void {
       if (++size * 4 > slots.length * 3) grow();

@@ -55,10 +55,7 @@ export function createCheckpointLimit(
   };
 }
 
-/**
- * Returns the maximum number of untrusted events about one name. The result is 1000 for a ledger of
- * the default capacity.
- */
+/** Returns the maximum number of untrusted events about one name. */
 export const maxUntrustedAboutName = (capacity: number): number => Math.max(1000, capacity / 20);
 /**
  * Enforcing the per-name limit reads all events about the name, so it runs only once per this many
@@ -72,22 +69,18 @@ export const eventsPerCheck = 200;
  */
 const maxCountedNames = 100;
 /**
- * When there are too many events about a name, the newest events of some reporters (signers or
- * vouching peers) are protected: they are evicted last. These are the numbers of protected events
- * per reporter:
- *
- * - `ofTheNameItself`: the reporter is the nara that the events are about.
- * - `ofNaraThatStayed`: the reporter is not yet trusted, but has been online for ten minutes.
+ * When there are too many events about a name, some events are protected: they are evicted last. An
+ * event's "reporter" is its signer, or the first peer that vouched for it. This many of a
+ * reporter's newest events are protected:
+ * - `ofTheNameItself`: if the events are about the reporter itself.
+ * - `ofNaraThatStayed`: if the reporter is untrusted, but has been online for ten minutes.
  */
 const protectedCounts = { ofTheNameItself: 500, ofNaraThatStayed: 20 };
 
 /**
- * Creates the limit on untrusted events about one name. An event's reporter is its signer, or the
- * first peer that vouched for it.
- *
- * @returns a function to call before an untrusted event is added. It returns the slots to evict:
- *   the oldest events of the reporters with the most events, so that a flood mostly displaces
- *   itself
+ * Creates the limit on untrusted events about one name.
+ * @returns a function to call before an untrusted event is added. It returns the slots to evict.
+ *   These are the oldest events of the most active reporters, so a flood mostly displaces itself
  */
 export function createNameLimit(
   store: EventStore,

@@ -54,10 +54,10 @@ export interface AdoptionInput {
    */
   readonly reconstructsLives: boolean;
   /**
-   * The start of the observer's offline interval. If -Infinity, the missed period is all time
+   * The start of the observer's offline interval. If undefined, the missed period is all time
    * before the observer first met the subject.
    */
-  readonly offlineFromMs: number;
+  readonly offlineFromMs: number | undefined;
 }
 
 /** A nara that reconnects sends its hey_there within this time after its first heartbeat. */
@@ -76,12 +76,14 @@ export function withAdoptedReports(input: AdoptionInput): readonly Evidence[] {
   const summary = withSignedRestarts({ ...past, online, startMs }, events, after, input);
 
   // The summary must sort after the evidence in `before`, and not after the evidence in `after`.
-  const atMs = Math.min(Math.max(summary.lastSeenMs, input.offlineFromMs + 1), period.untilMs);
+  const { offlineFromMs } = input;
+  const earliestMs = offlineFromMs === undefined ? summary.lastSeenMs : offlineFromMs + 1;
+  const atMs = Math.min(Math.max(summary.lastSeenMs, earliestMs), period.untilMs);
   const adopted: Evidence[] = [{ kind: "reports", atMs, summary }];
 
-  // If nobody has reported the subject's start time yet, the observer will report `startMs`, and Go
-  // naras will count uptime from then. Add a second summary at `startMs`, so that the observer also
-  // reports the subject as ONLINE from that time.
+  // If no report has the subject's start time yet, the observer will report `startMs`. The
+  // reference counts uptime only from a report that the subject is ONLINE. A second summary at
+  // `startMs` makes the observer send that report too.
   const isFirstToReport =
     heyThereStartMs !== undefined &&
     past.startMs === 0 &&
@@ -98,9 +100,14 @@ export function withAdoptedReports(input: AdoptionInput): readonly Evidence[] {
 function splitAtMissedPeriod(input: AdoptionInput) {
   const { name, summary, evidence, context, metAtMs, offlineFromMs } = input;
   const before =
-    metAtMs >= offlineFromMs ? [] : evidence.filter(({ atMs }) => atMs <= offlineFromMs);
+    offlineFromMs === undefined || metAtMs >= offlineFromMs
+      ? []
+      : evidence.filter(({ atMs }) => atMs <= offlineFromMs);
   const after = evidence.slice(before.length).filter(isLivenessEvidence);
-  const known = foldLife(summary, before, { ...context, nowMs: offlineFromMs }).summary;
+  const known =
+    offlineFromMs === undefined
+      ? summary
+      : foldLife(summary, before, { ...context, nowMs: offlineFromMs }).summary;
   const untilMs = after[0]?.atMs ?? context.nowMs;
   // A nara sends a hey_there when it connects. A hey_there at the end of the period therefore shows
   // that the subject had been disconnected, so its run may have ended earlier.
@@ -117,8 +124,8 @@ function isAdmissible(
   { untilMs }: MissedPeriod,
   { me, name, reconstructsLives }: AdoptionInput,
 ): boolean {
-  // The observer's own reports after the period are computed from the adoption's result. Adopting
-  // them would form a feedback loop.
+  // The observer derives its own later reports from the result of this adoption. Adopting those
+  // reports would form a feedback loop.
   if (kind === "observation") return emitter !== me || msOf(tsNs) < untilMs;
   // The subject could backdate its own events to gain uptime. An observer with bootstrap peers
   // learns of real arrivals from those peers, so it ignores the subject's own events. Chaus are the

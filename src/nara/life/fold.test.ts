@@ -23,7 +23,7 @@ function lifeAt(
   offline?: readonly [number, number],
   overrides: Partial<FoldContext> = {},
 ) {
-  const evidence = timeline.map(([at, kind]) => ({ kind, atMs: at * minuteMs, timeoutMs, id: "" }));
+  const evidence = timeline.map(([at, kind]) => ({ kind, atMs: at * minuteMs, timeoutMs }));
   const offlineIntervals: OfflineInterval[] = offline
     ? [{ fromMs: offline[0] * minuteMs, toMs: offline[1] * minuteMs }]
     : [];
@@ -124,7 +124,7 @@ test("a witness summary replaces earlier evidence, and later evidence is applied
     restarts: 7,
     lastSeenMs: 2000,
   } as const;
-  const heyThere = (atMs: number) => ({ kind: "hey-there", atMs, timeoutMs, id: "" }) as const;
+  const heyThere = (atMs: number) => ({ kind: "hey-there", atMs, timeoutMs }) as const;
   const evidence = [
     heyThere(1000),
     { kind: "guides", atMs: 2000, summary } as const,
@@ -141,7 +141,7 @@ test("the grace period counts only once, even if a witness missed the last evide
     lastSeenMs: 10 * minuteMs,
     uptimeMs: 14 * minuteMs,
   } as const;
-  const missed = { kind: "event", atMs: 11 * minuteMs, timeoutMs, id: "" } as const;
+  const missed = { kind: "event", atMs: 11 * minuteMs, timeoutMs } as const;
   const { uptimeMs } = foldLife(witnessed, [missed], {
     nowMs: 60 * minuteMs,
     offlineIntervals: [],

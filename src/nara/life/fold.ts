@@ -25,9 +25,10 @@ import type { OnlineState } from "../identity/appearance.ts";
  */
 export interface LifeSummary {
   /**
-   * The online state, or "" if the last evidence is old and nothing is known about the time since.
+   * Undefined if the state is unknown, for example because the last evidence is old and nothing is
+   * known about the time since.
    */
-  readonly online: OnlineState;
+  readonly online: OnlineState | undefined;
   /** When the nara was first seen by any observer. */
   readonly startMs: number;
   readonly restarts: number;
@@ -38,7 +39,7 @@ export interface LifeSummary {
 }
 
 export const unknownLife: LifeSummary = {
-  online: "",
+  online: undefined,
   startMs: 0,
   restarts: 0,
   lastRestartMs: 0,
@@ -57,8 +58,8 @@ export interface LivenessEvidence {
   readonly atMs: number;
   /** The longest silence before this evidence that still counts as uptime. */
   readonly timeoutMs: number;
-  /** The id of the event, or "" if the evidence does not come from an event. */
-  readonly id: string;
+  /** The id of the event. Absent if the evidence does not come from an event. */
+  readonly id?: string;
   /** How far the event's timestamp was in the future on arrival, which indicates clock skew. */
   readonly aheadMs?: number;
   /**
@@ -87,14 +88,20 @@ export type Evidence = LivenessEvidence | WitnessSummary;
 export const isLivenessEvidence = (evidence: Evidence): evidence is LivenessEvidence =>
   !("summary" in evidence);
 
-/**
- * A period in which the observer could not receive messages, in Unix milliseconds. An open start is
- * -Infinity, and an open end is Infinity.
- */
+/** A period in which the observer could not receive messages, in Unix milliseconds. */
 export interface OfflineInterval {
-  readonly fromMs: number;
-  readonly toMs: number;
+  /** Undefined if the interval includes all earlier time. */
+  readonly fromMs: number | undefined;
+  /** Undefined if the interval has not ended. */
+  readonly toMs: number | undefined;
 }
+
+/** Returns whether an interval overlaps the time from `startMs` to `endMs`, excluding its bounds. */
+const overlaps = ({ fromMs, toMs }: OfflineInterval, startMs: number, endMs: number): boolean =>
+  (fromMs === undefined || fromMs < endMs) && (toMs === undefined || toMs > startMs);
+
+export const isWithin = (interval: OfflineInterval, atMs: number): boolean =>
+  overlaps(interval, atMs, atMs);
 
 export interface FoldContext {
   readonly nowMs: number;
@@ -118,8 +125,10 @@ export interface FoldContext {
 
 /** A transition between online states. */
 export interface LifeChange {
-  /** The new state, or "" if the nara timed out during an offline interval of the observer. */
-  readonly online: OnlineState;
+  /**
+   * The new state, or undefined if the nara timed out during an offline interval of the observer.
+   */
+  readonly online: OnlineState | undefined;
   readonly atMs: number;
   /** The restart number if the transition is a restart, and otherwise 0. */
   readonly restart: number;
@@ -145,9 +154,9 @@ export const livenessTtlMs = 300_000;
  */
 export const heartbeatPeriodMs = 125_000;
 /**
- * A nara that merely reconnects sends heartbeats up to 5 s before its hey_there, whereas a nara
- * that restarts does not. To tell the two cases apart, the observer must have been connected for at
- * least this long.
+ * A hey_there counts as a restart only if the observer has been connected for this long. A nara
+ * that merely reconnects sends a heartbeat up to 5 s before its hey_there. An observer that has
+ * only just connected may have missed that heartbeat.
  */
 const minConnectedForRestartMs = 10_000;
 
@@ -166,7 +175,8 @@ export function foldLife(
   const transitionTo = (next: LifeSummary, restart = 0): void => {
     const { online, lastSeenMs } = next;
     const atMs = online === "MISSING" ? graceEndMs(next, context) : lastSeenMs;
-    if (online !== "" && online !== changes.at(-1)?.online) changes.push({ online, atMs, restart });
+    if (online !== undefined && online !== changes.at(-1)?.online)
+      changes.push({ online, atMs, restart });
     life = next;
   };
 
@@ -177,10 +187,12 @@ export function foldLife(
       continue;
     }
     transitionTo(applySilence(life, item.atMs, { ...context, timeoutMs: item.timeoutMs }));
+    const absenceMs = nextAbsenceMs(life, context);
     const isPresumedOnline =
-      isKnownGoNara(life, context) && nextAbsenceMs(life, context) > item.atMs;
+      isKnownGoNara(life, context) && (absenceMs === undefined || absenceMs > item.atMs);
     const hasTimedOut = isSilent(life, item.atMs, item.timeoutMs) && !isPresumedOnline;
-    if (hasTimedOut) changes.push({ online: "", atMs: graceEndMs(life, context), restart: 0 });
+    if (hasTimedOut)
+      changes.push({ online: undefined, atMs: graceEndMs(life, context), restart: 0 });
     const next = applyEvidence(life, item, hasTimedOut, context);
     transitionTo(next, next.restarts > life.restarts ? next.restarts : 0);
   }
@@ -213,21 +225,20 @@ function applyEvidence(
   hasTimedOut: boolean,
   context: FoldContext,
 ): LifeSummary {
-  // The summary may come from another nara that missed this evidence and so counted the full grace
-  // period. Subtract the part of the grace period after this evidence, so that it is not counted
-  // twice.
+  // A summary from another nara may include the full grace period, because that nara missed this
+  // evidence. Subtract the part of the grace period after this evidence, or it would count twice.
   const overlapMs = life.online === "MISSING" ? Math.max(0, graceEndMs(life, context) - atMs) : 0;
   const countedMs = uptimeUntil(life, hasTimedOut ? graceEndMs(life, context) : atMs) - overlapMs;
   const seen = { ...life, lastSeenMs: atMs, uptimeMs: agreedUptimeMs ?? Math.max(0, countedMs) };
   if (kind === "chau") return { ...seen, online: "OFFLINE" };
   const online = { ...seen, online: "ONLINE" } as const;
-  // A signed event after a chau brings the nara back without a restart, because the chau may be a
-  // last will that the server published when the nara lost its connection. A contact after a chau
-  // is ignored, because it may have been sent before the chau.
+  // A signed event after a chau marks the nara as online again, without a restart. The chau may
+  // have been a last will, which the server publishes when a nara loses its connection. A contact
+  // after a chau is ignored, because the contact may have been sent before the chau.
   if (kind !== "hey-there") return life.online === "OFFLINE" && kind !== "event" ? life : online;
   if (life.lastSeenMs === 0 && !isAbsent(life)) return { ...online, startMs: life.startMs || atMs };
-  const wasConnected = !context.offlineIntervals.some(
-    ({ fromMs, toMs }) => fromMs < atMs && toMs > atMs - minConnectedForRestartMs,
+  const wasConnected = !context.offlineIntervals.some((interval) =>
+    overlaps(interval, atMs - minConnectedForRestartMs, atMs),
   );
   const isRestart =
     life.online === "OFFLINE" || ((life.online === "MISSING" || hasTimedOut) && wasConnected);
@@ -246,18 +257,20 @@ const uptimeUntil = (life: LifeSummary, untilMs: number): number =>
  */
 function graceEndMs(life: LifeSummary, context: FoldContext): number {
   const absenceMs = nextAbsenceMs(life, context);
-  // If a Go nara was reported absent while the observer was offline, it is presumed online until then.
+  if (absenceMs === undefined) return life.lastSeenMs + livenessTtlMs;
+  // A Go nara may be reported absent during an offline interval of the observer. The Go nara is
+  // then presumed online until that report.
   const isPresumedOnline =
     isKnownGoNara(life, context) &&
-    context.offlineIntervals.some(({ fromMs, toMs }) => fromMs < absenceMs && absenceMs < toMs);
+    context.offlineIntervals.some((interval) => isWithin(interval, absenceMs));
   return isPresumedOnline ? absenceMs : Math.min(life.lastSeenMs + livenessTtlMs, absenceMs);
 }
 
-const nextAbsenceMs = ({ lastSeenMs }: LifeSummary, context: FoldContext): number =>
-  context.reportedAbsencesMs?.find((atMs) => atMs > lastSeenMs) ?? Infinity;
+const nextAbsenceMs = ({ lastSeenMs }: LifeSummary, context: FoldContext): number | undefined =>
+  context.reportedAbsencesMs?.find((atMs) => atMs > lastSeenMs);
 
-const isKnownGoNara = ({ lastSeenMs }: LifeSummary, context: FoldContext): boolean =>
-  lastSeenMs >= (context.goNaraSinceMs ?? Infinity);
+const isKnownGoNara = ({ lastSeenMs }: LifeSummary, { goNaraSinceMs }: FoldContext): boolean =>
+  goNaraSinceMs !== undefined && lastSeenMs >= goNaraSinceMs;
 
 /**
  * Returns the longest uninterrupted time between `fromMs` and `toMs` for which the observer was
@@ -271,13 +284,15 @@ function longestConnectedMs(
   let longestMs = 0;
   let sinceMs = fromMs;
   for (const interval of offlineIntervals) {
-    longestMs = Math.max(longestMs, Math.min(interval.fromMs, toMs) - sinceMs);
+    if (interval.fromMs !== undefined)
+      longestMs = Math.max(longestMs, Math.min(interval.fromMs, toMs) - sinceMs);
+    if (interval.toMs === undefined) return longestMs;
     sinceMs = Math.max(sinceMs, interval.toMs);
   }
   return Math.max(longestMs, toMs - sinceMs);
 }
 
-export const isAbsent = ({ online }: { readonly online: OnlineState }): boolean =>
+export const isAbsent = ({ online }: { readonly online: OnlineState | undefined }): boolean =>
   online === "OFFLINE" || online === "MISSING";
 
 /**

@@ -32,6 +32,7 @@ import {
   foldLife,
   isAbsent,
   isLivenessEvidence,
+  isWithin,
   type LifeSummary,
   type LivenessEvidence,
   livenessTtlMs,
@@ -42,7 +43,7 @@ import { absencesIn } from "./reports.ts";
 
 /** A life in the protocol's units. Times are Unix seconds, and 0 means unknown or never. */
 export interface Life {
-  readonly online: OnlineState;
+  readonly online: OnlineState | undefined;
   readonly startTimeS: number;
   readonly restarts: number;
   readonly lastRestartS: number;
@@ -69,21 +70,20 @@ export interface Lives {
   onlineMinutesOf(name: string): number;
   has(name: string): boolean;
   /**
-   * Returns whether a nara is presumed to run the Go implementation. This only means that no
-   * heartbeat from it has been received so far. The result is therefore also true for an unknown
-   * nara, and for a nara of this implementation until its first heartbeat, 35 s after its
-   * hey_there.
+   * Returns whether a nara is presumed to be a Go nara, because no heartbeat from it has arrived so
+   * far. The result is also true for an unknown nara, and for any nara in its first 35 s.
    */
   isGoNara(name: string): boolean;
   /**
-   * Returns the presumed Go naras (see `isGoNara`), except those known to be absent. A minute of
-   * uptime is required, because by then a nara of this implementation has sent its first heartbeat.
+   * Returns the presumed Go naras that are not known to be absent. A nara is listed only after a
+   * minute of uptime, because by then any other nara would have sent a heartbeat.
    */
   runningGoNaras(): readonly string[];
   /** Returns the names of all tracked naras, in the order in which they became known. */
   names(): readonly string[];
   /**
-   * Returns a nara's own events, and the events and checkpoints about it that trusted naras attest.
+   * Returns a nara's own events, and the events about that nara that trusted naras have signed or
+   * vouched for.
    */
   trustedEventsAbout(name: string): readonly SyncEvent[];
   /**
@@ -139,8 +139,8 @@ export interface LivesDeps {
    */
   reconstructsLives(): boolean;
   /**
-   * Returns whether this nara can fetch reports. Only then does a missing start time prove that
-   * another nara is new.
+   * Returns whether this nara can fetch reports. If it can, and no report has a peer's start time,
+   * that peer must be new.
    */
   canFetchReports(): boolean;
   /** Returns how long the named nara may be silent before it times out. */
@@ -268,9 +268,10 @@ export function createLives(deps: LivesDeps): Lives {
     // If the author's clock is ahead, shift all its events by the same amount, so that they keep
     // their order. Chaus are not used to measure the skew, because a last will (a chau that the
     // server publishes on a nara's behalf) is deliberately dated in the future.
-    const clockAheadMs = id === "" ? 0 : Math.max(0, ...liveness.map(({ aheadMs = 0 }) => aheadMs));
+    const clockAheadMs =
+      id === undefined ? 0 : Math.max(0, ...liveness.map(({ aheadMs = 0 }) => aheadMs));
     const atMs = Math.min(datedMs - clockAheadMs, nowMs());
-    const isKnown = id !== "" && liveness.some((item) => item.id === id);
+    const isKnown = id !== undefined && liveness.some((item) => item.id === id);
     if (isKnown || atMs <= entry.summary.lastSeenMs) return;
     if (atMs - entry.folded.lastSeenMs > livenessTtlMs) dirty.add(name);
     const item = { ...dated, atMs, timeoutMs: timeoutMsFor(name) };
@@ -295,14 +296,16 @@ export function createLives(deps: LivesDeps): Lives {
   };
 
   /**
-   * Returns whether this nara is a bootstrap peer that was offline when a Go nara's event happened.
-   * Go naras start and stop even while the plaza is down, so such hey_theres and chaus count as
-   * evidence at any age.
+   * Returns whether this nara is a bootstrap peer, and was offline at the time of a Go nara's
+   * event. Go naras start and stop even while the plaza is down. The hey_theres and chaus from that
+   * time therefore count as evidence, however old they are.
    */
-  const wasMissedAsBootstrapPeer = (name: string, atMs: number): boolean =>
-    deps.tierOf(me) === "bootstrap" &&
-    atMs > (entryOf(name).goNaraSinceMs ?? Infinity) &&
-    offlineTracker.intervals().some(({ fromMs, toMs }) => fromMs < atMs && atMs < toMs);
+  const wasMissedAsBootstrapPeer = (name: string, atMs: number): boolean => {
+    if (deps.tierOf(me) !== "bootstrap") return false;
+    const { goNaraSinceMs } = entryOf(name);
+    if (goNaraSinceMs === undefined || atMs <= goNaraSinceMs) return false;
+    return offlineTracker.intervals().some((interval) => isWithin(interval, atMs));
+  };
 
   const trustedEventsAbout = (name: string): readonly SyncEvent[] =>
     ledger
@@ -316,9 +319,10 @@ export function createLives(deps: LivesDeps): Lives {
       );
 
   /** Returns whether the ten minutes in which reports may change a life are still running. */
-  const isInAdoptionWindow = ({ metAtMs }: TrackedLife, atMs: number): boolean =>
-    atMs - Math.max(metAtMs, deps.reconstructsLives() ? offlineTracker.lastInterval().toMs : 0) <
-    evidenceBufferMs;
+  const isInAdoptionWindow = ({ metAtMs }: TrackedLife, atMs: number): boolean => {
+    const sinceMs = deps.reconstructsLives() ? offlineTracker.lastInterval().toMs : metAtMs;
+    return sinceMs === undefined || atMs - Math.max(metAtMs, sinceMs) < evidenceBufferMs;
+  };
 
   /** Fills the latest offline interval, or the time before the first meeting, from reports. */
   const adoptReports = (name: string, entry: TrackedLife): void => {
@@ -329,7 +333,7 @@ export function createLives(deps: LivesDeps): Lives {
     if (!reconstructsLives && hasSummary) return;
     // A chau without an id was added by `restore`. It means that the other nara was stopped while
     // this nara was stopped, so there is no missed period to fill.
-    if (entry.evidence.some((item) => item.kind === "chau" && item.id === "")) return;
+    if (entry.evidence.some((item) => item.kind === "chau" && item.id === undefined)) return;
     entry.evidence = withAdoptedReports({
       me,
       name,
@@ -341,7 +345,7 @@ export function createLives(deps: LivesDeps): Lives {
       howdyStartMs: entry.howdyStartMs,
       isTrusted: deps.tierOf(name) === "trusted",
       reconstructsLives,
-      offlineFromMs: reconstructsLives ? offlineTracker.lastInterval().fromMs : -Infinity,
+      offlineFromMs: reconstructsLives ? offlineTracker.lastInterval().fromMs : undefined,
     });
     refold(name, entry);
   };
@@ -391,7 +395,7 @@ export function createLives(deps: LivesDeps): Lives {
       refold(name, entry);
     },
     recordContact(name, atMs) {
-      if (isRecent(atMs)) addEvidence(name, { kind: "contact", atMs, id: "" });
+      if (isRecent(atMs)) addEvidence(name, { kind: "contact", atMs });
     },
     adoptFromBootstrapPeers(name, summary) {
       const entry = entryOf(name);
@@ -425,7 +429,7 @@ export function createLives(deps: LivesDeps): Lives {
       tracked.set(name, {
         ...entryOf(name),
         summary,
-        evidence: isStopping ? [{ kind: "chau", atMs, timeoutMs: livenessTtlMs, id: "" }] : [],
+        evidence: isStopping ? [{ kind: "chau", atMs, timeoutMs: livenessTtlMs }] : [],
         folded: summary,
         atLastEvidence: undefined,
         goNaraSinceMs: name === me || stoppedByMs !== undefined ? undefined : summary.lastSeenMs,
@@ -455,7 +459,7 @@ export function createLives(deps: LivesDeps): Lives {
         }
         const { online, lastSeenMs } = entry.folded;
         const isSilent =
-          (online === "ONLINE" || online === "") && atMs - lastSeenMs > livenessTtlMs;
+          (online === "ONLINE" || online === undefined) && atMs - lastSeenMs > livenessTtlMs;
         if (isSilent) refold(name, entry);
       }
       dirty.clear();

@@ -20,7 +20,9 @@ function startTracker() {
     }
   };
   const intervalsS = () =>
-    offlineTracker.intervals().map(({ fromMs, toMs }) => [fromMs / 1000, toMs / 1000]);
+    offlineTracker
+      .intervals()
+      .map(({ fromMs, toMs }) => [fromMs && fromMs / 1000, toMs && toMs / 1000]);
   offlineTracker.intervals();
   return { machine, offlineTracker, run, intervalsS };
 }
@@ -28,7 +30,7 @@ function startTracker() {
 test("the time before the start is an offline interval, but does not count as recently offline", () => {
   const { offlineTracker, run, intervalsS } = startTracker();
   run(60);
-  expect(intervalsS()).toEqual([[-Infinity, 0]]);
+  expect(intervalsS()).toEqual([[undefined, 0]]);
   expect(offlineTracker.connectedForMs()).toBe(60_000);
   expect(offlineTracker.wasOfflineWithin(300_000)).toBe(false);
 });
@@ -38,7 +40,7 @@ test("a closed plaza connection is an offline interval, which stays open until t
   run(600);
   machine.isConnected = false;
   run(30);
-  expect([intervalsS().at(-1), offlineTracker.connectedForMs()]).toEqual([[600, Infinity], 0]);
+  expect([intervalsS().at(-1), offlineTracker.connectedForMs()]).toEqual([[600, undefined], 0]);
   machine.isConnected = true;
   run(11);
   expect(intervalsS().at(-1)).toEqual([600, 631]);
@@ -65,7 +67,7 @@ test("old intervals are merged, so that offline time never counts as connected",
     run(100, 100);
   }
   expect(intervalsS().length).toBeLessThanOrEqual(11);
-  expect(intervalsS()[0]).toEqual([-Infinity, 10_000]);
+  expect(intervalsS()[0]).toEqual([undefined, 10_000]);
   expect(intervalsS().slice(1, 3)).toEqual([
     [10_400, 10_500],
     [10_900, 11_000],

@@ -3,14 +3,11 @@
  * machine was suspended or its plaza connection was closed. Other naras may have left, returned or
  * restarted unnoticed in such a period (see the section "Traps" of
  * docs/reference/protocol/presence-and-life.md).
- *
  * Overload is a special case. An overloaded nara loses messages, so it cannot conclude that a
  * silent neighbour has left. However, the nara still receives some messages, and must keep pinging
  * silent neighbours. Periods of overload therefore appear only in `intervals`, and the other
  * methods ignore them.
- *
- * Times are Unix milliseconds. `fromMs` is -Infinity for an open start, and `toMs` is Infinity for
- * an interval that has not ended.
+ * Times are Unix milliseconds.
  */
 import { msOf } from "../base/nanoseconds.ts";
 import type { Clock } from "../base/ports.ts";
@@ -42,12 +39,7 @@ const overloadWindowMs = livenessTtlMs;
  */
 const lossCoalesceMs = 5_000;
 
-/**
- * An empty sentinel interval. `withInterval` extends the first interval of a list back to
- * -Infinity, so the sentinel goes first to protect the real intervals from that.
- */
-const never: OfflineInterval = { fromMs: -Infinity, toMs: -Infinity };
-const beforeStart: OfflineInterval = { fromMs: -Infinity, toMs: Infinity };
+const beforeStart: OfflineInterval = { fromMs: undefined, toMs: undefined };
 
 /**
  * Creates the tracker.
@@ -61,15 +53,13 @@ export function createOfflineTracker(
   let earlier: readonly OfflineInterval[] = [];
   let last = beforeStart;
   let intervals: readonly OfflineInterval[] = [last];
-  let overloads: readonly OfflineInterval[] = [never];
-  let lostAtMs = -Infinity;
+  let overloads: readonly OfflineInterval[] = [];
+  let lostAtMs: number | undefined;
   let checkedAtMs = msOf(clock.nowNs());
   let checkedAtMonotonicMs = clock.monotonicMs();
 
   const allIntervals = (): readonly OfflineInterval[] =>
-    [...earlier, last, ...overloads.filter(({ toMs }) => toMs > -Infinity)].sort(
-      (a, b) => Number(a.fromMs > b.fromMs) - Number(a.fromMs < b.fromMs),
-    );
+    [...earlier, last, ...overloads].sort((a, b) => (a.fromMs ?? 0) - (b.fromMs ?? 0));
 
   const check = (): void => {
     const [nowMs, monotonicMs] = [msOf(clock.nowNs()), clock.monotonicMs()];
@@ -78,21 +68,20 @@ export function createOfflineTracker(
     const elapsedMs = Math.max(nowMs - checkedAtMs, monotonicMs - checkedAtMonotonicMs);
     const isReceiving = canReceive();
     const before = last;
-    if (last.toMs !== Infinity && (elapsedMs > suspendThresholdMs || !isReceiving)) {
+    if (last.toMs !== undefined && (elapsedMs > suspendThresholdMs || !isReceiving)) {
       const extendsLast = !isReceiving && earlier.length > 0 && nowMs - last.toMs < lossDetectionMs;
       if (!extendsLast) earlier = withInterval(earlier, last);
-      last = { fromMs: extendsLast ? last.fromMs : nowMs - elapsedMs, toMs: Infinity };
+      last = { fromMs: extendsLast ? last.fromMs : nowMs - elapsedMs, toMs: undefined };
     }
-    if (last.toMs === Infinity && isReceiving) last = { ...last, toMs: nowMs };
+    if (last.toMs === undefined && isReceiving) last = { ...last, toMs: nowMs };
     if (last !== before) intervals = allIntervals();
     [checkedAtMs, checkedAtMonotonicMs] = [nowMs, monotonicMs];
   };
 
   return {
     /**
-     * Returns all offline intervals, oldest first. The first has an open start, and the last has an
-     * open end while this nara is offline. The result is the same array until the intervals change.
-     *
+     * Returns all offline intervals, oldest first. The result is the same array until the intervals
+     * change.
      * Call this at least once a second, because a long time between calls is interpreted as a
      * suspension.
      */
@@ -110,7 +99,7 @@ export function createOfflineTracker(
      */
     connectedForMs(): number {
       check();
-      return Math.max(0, checkedAtMs - last.toMs);
+      return last.toMs === undefined ? 0 : Math.max(0, checkedAtMs - last.toMs);
     },
     /**
      * Returns whether this nara was offline at any time in the last `ms` milliseconds. The time
@@ -118,7 +107,7 @@ export function createOfflineTracker(
      */
     wasOfflineWithin(ms: number): boolean {
       check();
-      return earlier.length > 0 && last.toMs > checkedAtMs - ms;
+      return earlier.length > 0 && (last.toMs === undefined || last.toMs > checkedAtMs - ms);
     },
     /**
      * Records that a message was dropped unread, or that an expected message did not arrive in
@@ -126,10 +115,10 @@ export function createOfflineTracker(
      */
     recordLoss(): void {
       const nowMs = msOf(clock.nowNs());
-      const sinceLastMs = Math.abs(nowMs - lostAtMs);
-      if (sinceLastMs < lossCoalesceMs) return;
+      const sinceLastMs = lostAtMs === undefined ? undefined : Math.abs(nowMs - lostAtMs);
+      if (sinceLastMs !== undefined && sinceLastMs < lossCoalesceMs) return;
       lostAtMs = nowMs;
-      if (sinceLastMs > overloadWindowMs) return;
+      if (sinceLastMs === undefined || sinceLastMs > overloadWindowMs) return;
       overloads = withInterval(overloads, { fromMs: nowMs, toMs: nowMs });
       intervals = allIntervals();
     },
@@ -148,8 +137,13 @@ function withInterval(
   added: OfflineInterval,
 ): readonly OfflineInterval[] {
   const previous = intervals.at(-1);
-  if (previous !== undefined && added.fromMs - previous.toMs < livenessTtlMs)
+  if (
+    previous?.toMs !== undefined &&
+    added.fromMs !== undefined &&
+    added.fromMs - previous.toMs < livenessTtlMs
+  )
     return [...intervals.slice(0, -1), { ...previous, toMs: added.toMs }];
   const [first = added, ...others] = [...intervals, added].slice(-maxIntervals);
-  return [{ ...first, fromMs: -Infinity }, ...others];
+  const isFull = others.length + 1 === maxIntervals;
+  return [isFull ? { ...first, fromMs: undefined } : first, ...others];
 }

@@ -50,7 +50,7 @@ test("a hey_there after a chau in an offline interval counts as a restart, even 
 });
 
 test("the state of a nara that was last seen online long ago is unknown", () => {
-  expect(pastOf([saidAt(100, "hey-there")], unknownLife, false).online).toBe("");
+  expect(pastOf([saidAt(100, "hey-there")], unknownLife, false).online).toBeUndefined();
   expect(pastOf([saidAt(100, "chau")], unknownLife, false).online).toBe("OFFLINE");
 });
 

@@ -96,7 +96,7 @@ export function pastFromReports(
   const isStale =
     online === "ONLINE" && known.online !== "ONLINE" && untilMs - lastSeenMs > livenessTtlMs;
   return {
-    online: isStale ? "" : online,
+    online: isStale ? undefined : online,
     startMs: known.startMs || reportedStartS(all) * 1000,
     restarts: Math.max(restarts, known.restarts + restartsMs.length),
     lastRestartMs: Math.max(known.lastRestartMs, lastRestartS * 1000, ...restartsMs.slice(-1)),
@@ -106,9 +106,9 @@ export function pastFromReports(
 }
 
 /**
- * Returns the time of an event, corrected for clock skew. Another nara may date its ONLINE report
- * earlier than the hey_there that caused it, so such a report gets the time of the nearest
- * hey_there within the tolerated skew.
+ * Returns the time of an event, corrected for clock skew. An observer with a slow clock dates its
+ * ONLINE report earlier than the hey_there that caused the report. An ONLINE report therefore gets
+ * the time of the nearest hey_there, if there is one within the tolerated skew.
  */
 function arrivalMsOf(name: string, event: SyncEvent, heyTheresMs: readonly number[]): number {
   const atMs = msOf(event.tsNs);

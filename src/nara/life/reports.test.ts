@@ -16,7 +16,6 @@ const evidenceAt = (atS: number, kind: LivenessEvidence["kind"]): LivenessEviden
   kind,
   atMs: atS * 1000,
   timeoutMs: livenessTtlMs,
-  id: "",
 });
 const context = { nowMs: 1_300_000, offlineIntervals: [], timeoutMs: livenessTtlMs };
 /** Bob starts, says chau, restarts, times out, and then sends another event. */

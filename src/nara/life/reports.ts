@@ -16,11 +16,11 @@ import { oldestFirst, type SyncEvent, type SyncEventOf } from "../events/sync-ev
 import type { OnlineState } from "../identity/appearance.ts";
 import type { Ledger } from "../ledger/ledger.ts";
 import { latestCheckpoint } from "../ledger/queries.ts";
-import type { FoldedLife, OfflineInterval } from "./fold.ts";
+import { type FoldedLife, isWithin, type OfflineInterval } from "./fold.ts";
 
 /** An online state, and the event that shows it. */
 export interface ReportedPresence {
-  readonly online: Exclude<OnlineState, "">;
+  readonly online: OnlineState;
   readonly event: SyncEvent;
 }
 
@@ -35,19 +35,19 @@ export function reportedPresence(
   let latest: ReportedPresence | undefined;
   for (const event of events) {
     const online = presenceIn(name, event);
-    if (online !== "" && (latest === undefined || event.tsNs > latest.event.tsNs))
+    if (online !== undefined && (latest === undefined || event.tsNs > latest.event.tsNs))
       latest = { online, event };
   }
   return latest;
 }
 
-function presenceIn(name: string, { kind, payload }: SyncEvent): OnlineState {
-  const onlineIf = (isShown: boolean): OnlineState => (isShown ? "ONLINE" : "");
+function presenceIn(name: string, { kind, payload }: SyncEvent): OnlineState | undefined {
+  const onlineIf = (isShown: boolean) => (isShown ? "ONLINE" : undefined);
   switch (kind) {
     case "hey-there":
       return onlineIf(payload.From === name);
     case "chau":
-      return payload.From === name ? "OFFLINE" : "";
+      return payload.From === name ? "OFFLINE" : undefined;
     case "seen":
       return onlineIf(payload.subject === name);
     case "social":
@@ -55,16 +55,16 @@ function presenceIn(name: string, { kind, payload }: SyncEvent): OnlineState {
     case "ping":
       return onlineIf(payload.observer === name || payload.target === name);
     case "observation":
-      if (payload.subject !== name) return "";
+      if (payload.subject !== name) return undefined;
       return payload.type === "status-change" ? onlineState(payload.online_state) : "ONLINE";
     default:
-      return "";
+      return undefined;
   }
 }
 
-/** Parses an online state. Returns "" for any unknown text. */
-export const onlineState = (text: string): OnlineState =>
-  text === "ONLINE" || text === "OFFLINE" || text === "MISSING" ? text : "";
+/** Parses an online state. Returns undefined for any other text. */
+export const onlineState = (text: string): OnlineState | undefined =>
+  text === "ONLINE" || text === "OFFLINE" || text === "MISSING" ? text : undefined;
 
 /** The reports about one nara. */
 export interface Reports {
@@ -273,11 +273,10 @@ const certainlyOnlineMs = 60_000;
 /**
  * Returns the oldest status change that the reports lack, or undefined if they match the life. Call
  * this function again once that change is in the ledger.
- *
- * @param isBootstrapPeer Whether this nara is a resident of the server that runs the plaza. Such a
- *   nara is offline only when the plaza is down, so it also reports naras that timed out meanwhile.
- * @param unknownTimes Past offline intervals in which the subject's state is unknown. The result
- *   neither reports nor contradicts an absence within them.
+ * @param isBootstrapPeer Whether this nara is a resident of the server that runs the plaza. A
+ *   resident is offline only when the plaza is down, so it also reports the timeouts in that time.
+ * @param unknownTimes Past intervals in which the state of the reported nara is unknown. A status
+ *   change that falls into such an interval is dated at the end of the interval.
  */
 export function missingChange(
   { summary, changes }: FoldedLife,
@@ -286,13 +285,13 @@ export function missingChange(
   unknownTimes: readonly OfflineInterval[] = [],
 ): MissingReport | undefined {
   const knownFromMs = (atMs: number): number =>
-    unknownTimes.find(({ fromMs, toMs }) => fromMs < atMs && atMs < toMs)?.toMs ?? atMs;
+    unknownTimes.find((interval) => isWithin(interval, atMs))?.toMs ?? atMs;
   const countedFromMs = reportedUptime({ ...reports, backfillStartS: 0, observations: [] }).atMs;
   for (const { online, atMs: changedAtMs } of changes) {
     const atMs = online === "MISSING" ? knownFromMs(changedAtMs) : changedAtMs;
-    if ((online === "" && !isBootstrapPeer) || atMs <= countedFromMs) continue;
+    if ((online === undefined && !isBootstrapPeer) || atMs <= countedFromMs) continue;
     if (reportedUptime(reports, atMs).isUp !== (online === "ONLINE"))
-      return statusChange(online, atMs);
+      return statusChange(online ?? "MISSING", atMs);
   }
   // A checkpoint or a false report of absence stops the uptime count, even if the nara is still
   // running. An ONLINE report resumes the count.
@@ -316,7 +315,7 @@ const nextWholeSecondMs = (ms: number): number => (Math.floor(ms / 1000) + 1) * 
 
 const statusChange = (online: OnlineState, atMs: number): MissingReport => ({
   atNs: nsOfMs(atMs),
-  fields: { type: "status-change", importance: 2n, online_state: online || "MISSING" },
+  fields: { type: "status-change", importance: 2n, online_state: online },
 });
 
 /**

@@ -60,7 +60,7 @@ export function createKeyResolver(deps: KeyResolverDeps): ResolveKey {
     peers.addHint(name, meshIp);
     const response = await client.ping(name);
     if (!response.ok || response.value.publicKey !== publicKey) return false;
-    const pin = keyring.pin(name, "", publicKey, false);
+    const pin = keyring.pin(name, undefined, publicKey, false);
     return pin === "pinned" || pin === "known";
   };
 

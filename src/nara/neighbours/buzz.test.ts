@@ -25,7 +25,10 @@ test("the published value is half of the own buzz, a fifth of the average and th
 });
 
 test("naras that are not online do not count", () => {
-  const away = (["OFFLINE", "MISSING", ""] as const).map((online) => ({ buzz: 182, online }));
+  const away = (["OFFLINE", "MISSING", undefined] as const).map((online) => ({
+    buzz: 182,
+    online,
+  }));
   expect(publishedBuzz(100, 10, away)).toBe(53);
 });
 

@@ -34,7 +34,7 @@ const coolingPerPeriod = 30;
 
 export interface BuzzPeer {
   readonly buzz: number;
-  readonly online: OnlineState;
+  readonly online: OnlineState | undefined;
 }
 
 /** Returns the buzz increased by `by`, capped at the maximum. */

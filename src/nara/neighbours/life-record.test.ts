@@ -21,9 +21,9 @@ test("a life record survives a round trip, and its keys are case-insensitive", (
   });
 });
 
-test("an unknown state becomes an empty one", () => {
+test("an unknown state is decoded as undefined", () => {
   const decoded = decodeLifeRecord('{"online":"ASLEEP"}');
-  expect(decoded.ok && decoded.value.online).toBe("");
+  expect(decoded.ok && decoded.value.online).toBeUndefined();
 });
 
 test("a count with a fraction is rejected", () => {

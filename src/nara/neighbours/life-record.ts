@@ -27,8 +27,8 @@ export interface LifeRecord {
   readonly totalUptimeS: number;
   /** When the nara was first seen by any observer. */
   readonly startTimeS: number;
-  /** "" if the nara has never been seen. */
-  readonly online: OnlineState;
+  /** Undefined if the nara has never been seen. */
+  readonly online: OnlineState | undefined;
   readonly lastSeenS: number;
   readonly lastRestartS: number;
   readonly clusterName: string;
@@ -42,7 +42,7 @@ export const noLife: LifeRecord = {
   restarts: 0,
   totalUptimeS: 0,
   startTimeS: 0,
-  online: "",
+  online: undefined,
   lastSeenS: 0,
   lastRestartS: 0,
   clusterName: "",
@@ -115,7 +115,7 @@ export const lifeRecordType: GoType<LifeRecord> = convertedType(
     restarts: record.restarts,
     total_uptime: record.totalUptimeS,
     start_time: record.startTimeS,
-    online: record.online,
+    online: record.online ?? "",
     last_seen: record.lastSeenS,
     last_restart: record.lastRestartS,
     cluster_name: record.clusterName,

@@ -36,10 +36,10 @@ export const isOnline = ({ life }: Pick<Neighbour, "life">): boolean => life.onl
 export const hasSentStatus = ({ status }: Neighbour): boolean => status.version !== "";
 
 /**
- * Returns whether restarts and downtime should count against a neighbour. They do not count against
- * a nara in a browser, which stops whenever its user closes the page. Such a nara has a browser
- * badge among the emoji in its Status (`flair`). A neighbour without a Status might be in a
- * browser, so it is excused too (docs/reference/differences.md, Social life).
+ * Returns whether a neighbour may be penalised for restarts and downtime. A nara in a browser is
+ * exempt, because it stops whenever its user closes the page. Such a nara is recognised by an emoji
+ * in the `flair` of its Status. A neighbour without a Status might be in a browser, so it is exempt
+ * too (docs/reference/differences.md, Social life).
  */
 export const isExpectedToStayOnline = (neighbour: Neighbour | undefined): boolean =>
   neighbour !== undefined &&

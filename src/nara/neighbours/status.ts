@@ -333,8 +333,7 @@ export function mergeStatus(old: NaraStatus, received: NaraStatus): NaraStatus {
     stashStored: old.stashStored,
     stashBytes: old.stashBytes,
     stashConfidants: old.stashConfidants,
-    // Keep the old nickname, because a nara's nickname is accepted only from that nara's own
-    // newspaper.
+    // The nickname is never merged. Only the handler of newspapers sets it.
     nickname: old.nickname,
   };
 }

@@ -175,7 +175,7 @@ export function createRuntime(deps: RuntimeDeps) {
         contacts.notify(name);
         // Until the neighbour has signed an id, fall back to the unverified id from its howdy or
         // newspaper.
-        const id = keyring.idOf(name) || neighbourStore.get(name)?.status.id;
+        const id = keyring.idOf(name) ?? neighbourStore.get(name)?.status.id;
         return id && id !== me.id ? { name, id } : undefined;
       },
       onContact: contacts.add,

@@ -96,8 +96,8 @@ export type EventHandler<Kind extends EventKindName> = (
 
 export interface EventArrival {
   readonly source: EventOrigin;
-  /** The unsigned nara id in a hey_there or chau; "" if there is none. */
-  readonly claimedId: string;
+  /** The unsigned nara id in a hey_there or chau, if there is one. */
+  readonly claimedId: string | undefined;
 }
 
 /** An entry in the user's timeline that does not come from an event in the ledger. */

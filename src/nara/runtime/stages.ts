@@ -191,7 +191,7 @@ export const pinsId: ReceiveStage = {
     if (fromId === me.id) return drop("id_conflict");
     keyring.pin(from, fromId, keyring.keyOf(from) ?? "", false);
     const id = keyring.idOf(from);
-    const isAllowed = id === "" ? keyring.isProven(from) : id === fromId;
+    const isAllowed = id === undefined ? keyring.isProven(from) : id === fromId;
     return isAllowed ? proceed : drop("id_conflict");
   },
 };

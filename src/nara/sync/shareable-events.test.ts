@@ -75,10 +75,10 @@ test("a zine contains only the chau of a nara that has left, and nothing of one 
   );
   const own = pinged(alice, 20_000);
   const ledger = ledgerWith([pinged(bob, 30_000), own, chau]);
-  const contentsIf = (presence: OnlineState) =>
+  const contentsIf = (presence: OnlineState | undefined) =>
     createZineContents(ledger, { ...author, certainPresenceOf: () => presence })(nowNs);
   expect(contentsIf("OFFLINE")).toEqual([own, chau].map(toPrintedEvent));
-  expect(contentsIf("")).toEqual([own].map(toPrintedEvent));
+  expect(contentsIf(undefined)).toEqual([own].map(toPrintedEvent));
   expect(contentsIf("MISSING")).toEqual([own].map(toPrintedEvent));
 });
 
@@ -90,7 +90,7 @@ test("a zine contains checkpoints, whoever is online, because they have no autho
   });
   const contentsAt = createZineContents(ledgerWith([checkpoint]), {
     ...author,
-    certainPresenceOf: () => "",
+    certainPresenceOf: () => undefined,
   });
   expect(contentsAt(nowNs)).toEqual([checkpoint].map(toPrintedEvent));
 });

@@ -160,7 +160,7 @@ export function printFirstThatFit(
  */
 export function createEventPrinter(
   maxUnits: number,
-  idOf: (name: string) => string,
+  idOf: (name: string) => string | undefined,
   sharing = noSharing,
 ): PrintEvent {
   const print = sharing.once(`printer of ${maxUnits}`, encodeSyncEvent, () =>

@@ -71,8 +71,8 @@ export interface ZineAuthor {
   readonly me: string;
   /** Returns whether an event was received from a nara other than its author. */
   isSecondHand(id: string): boolean;
-  /** Returns the current online state of another nara, or "" if that state is uncertain. */
-  certainPresenceOf(name: string): OnlineState;
+  /** Returns the current online state of another nara, or undefined if that state is uncertain. */
+  certainPresenceOf(name: string): OnlineState | undefined;
   /**
    * Returns the observations that the nara has signed in the last five minutes. An observation can
    * describe a much earlier time, but belongs in the zine regardless of its timestamp.

@@ -14,8 +14,7 @@ import type { IdOwner, Keyring } from "./keyring.ts";
 import type { Trust } from "./trust.ts";
 
 export interface Acquaintance extends IdOwner {
-  /** "" if the nara's id is unknown. */
-  readonly id: string;
+  readonly id: string | undefined;
   readonly isTrusted: boolean;
   readonly life: LifeSummary;
 }
@@ -27,9 +26,8 @@ export interface AcquaintanceSource {
 }
 
 /**
- * Lists the known naras, including this nara, the most trusted first. A nara is omitted until a
- * signature with its key has covered its name. The signature of a newspaper does not cover the
- * name.
+ * Lists the known naras, including this nara, the most trusted first. A nara is listed only if it
+ * has signed a message that includes its name.
  */
 export const listAcquaintances = ({ keyring, lives, trust }: AcquaintanceSource): Acquaintance[] =>
   lives
@@ -52,7 +50,7 @@ export const listAcquaintances = ({ keyring, lives, trust }: AcquaintanceSource)
 export function pinAcquaintance(keyring: Keyring, { name, publicKey, id }: Acquaintance): boolean {
   keyring.pinFromServer({ name, publicKey });
   if (keyring.keyOf(name) !== publicKey) return false;
-  if (keyring.idOf(name) === "") keyring.pin(name, id, publicKey);
+  if (keyring.idOf(name) === undefined) keyring.pin(name, id, publicKey);
   return true;
 }
 
@@ -73,7 +71,7 @@ export const acquaintanceType = convertedType(
   (wire): Acquaintance => ({
     name: wire.name,
     publicKey: wire.public_key,
-    id: wire.id,
+    id: wire.id || undefined,
     isTrusted: wire.trusted,
     life: {
       online: onlineState(wire.online),
@@ -87,9 +85,9 @@ export const acquaintanceType = convertedType(
   ({ name, publicKey, id, isTrusted, life }) => ({
     name,
     public_key: publicKey,
-    id,
+    id: id ?? "",
     trusted: isTrusted,
-    online: life.online,
+    online: life.online ?? "",
     start_ms: life.startMs,
     restarts: life.restarts,
     last_restart_ms: life.lastRestartMs,

@@ -73,7 +73,8 @@ export function votesToVerify(
   deps: CheckpointProofDeps,
 ): Result<CheckpointVotes, DropError> {
   const { keyring, tierOf, keyBytes } = deps;
-  const isTrusted = (name = ""): boolean => isTrustedTier(tierOf(name));
+  const isTrusted = (name: string | undefined): boolean =>
+    name !== undefined && isTrustedTier(tierOf(name));
   if (checkpoint.as_of_time < cutoffS) return err({ reason: "stale" });
   const voterIds = checkpoint.voter_ids ?? [];
   if (voterIds.length < minCheckpointVotes) return err({ reason: "too_few_voters" });
@@ -125,7 +126,10 @@ export const isVerifiedVoter = (
   voterId: string,
   { subject_id }: CheckpointPayload,
   { keyring, tierOf }: { readonly keyring: Pick<Keyring, "nameOfId">; readonly tierOf: TierOf },
-): boolean => voterId === subject_id || isTrustedTier(tierOf(keyring.nameOfId(voterId) ?? ""));
+): boolean => {
+  const name = keyring.nameOfId(voterId);
+  return voterId === subject_id || (name !== undefined && isTrustedTier(tierOf(name)));
+};
 
 /**
  * Returns whether the votes come from enough distinct keys, which is all that the reference
@@ -168,8 +172,8 @@ function validateSubject(
   keyring: CheckpointProofDeps["keyring"],
 ): DropError | undefined {
   const known = keyring.idOf(name);
-  if (id !== "" && known === id) return undefined;
-  const isKnownOtherwise = known !== "" || keyring.nameOfId(id) !== undefined;
+  if (known === id) return undefined;
+  const isKnownOtherwise = known !== undefined || keyring.nameOfId(id) !== undefined;
   return isKnownOtherwise
     ? { reason: "id_conflict" }
     : { reason: "unknown_subject", missingId: id };

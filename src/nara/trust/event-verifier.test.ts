@@ -45,7 +45,7 @@ const hello = signed(
 
 test("results are in the order of the events", async () => {
   const { verifier, keyring } = setUp();
-  keyring.pin("bob", "", key);
+  keyring.pin("bob", undefined, key);
   const results = await verifier.verify([social("carol"), hello, social("a b"), social("dave")], {
     path: "zine",
     from: "carol",
@@ -60,7 +60,7 @@ test("all signatures are verified together, and none without a known key", async
   const events = Array.from({ length: 20 }, (_, index) => social(`nara-${index}`));
   await verifier.verify(events, { path: "direct" });
   expect(batchSizes).toEqual([]);
-  keyring.pin("bob", "", key);
+  keyring.pin("bob", undefined, key);
   await verifier.verify(events, { path: "direct" });
   expect(batchSizes).toEqual([20]);
 });
@@ -93,7 +93,7 @@ test("removing unsigned fields does not change the id", () => {
 
 test("the verifier never throws, whatever an event contains", async () => {
   const { verifier, keyring } = setUp();
-  keyring.pin("bob", "", key);
+  keyring.pin("bob", undefined, key);
   const value = fc.oneof(fc.string(), fc.bigInt(), fc.double(), fc.constant(undefined));
   await fc.assert(
     fc.asyncProperty(

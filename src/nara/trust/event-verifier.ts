@@ -57,10 +57,10 @@ export type VerificationResult =
   | {
       readonly proof: "proven";
       readonly event: CheckedEvent;
-      /** The base64 key with which the event was verified; "" for checkpoints. */
-      readonly signedWith: string;
-      /** The unsigned nara id in a hey_there or chau; "" if there is none. */
-      readonly claimedId: string;
+      /** The base64 key with which the event was verified. Absent for checkpoints. */
+      readonly signedWith?: string | undefined;
+      /** The unsigned nara id in a hey_there or chau, if there is one. */
+      readonly claimedId?: string | undefined;
       /** For a checkpoint: the valid votes of its subject and of trusted naras. */
       readonly votes?: readonly VoteClaim[];
     }
@@ -163,7 +163,7 @@ export function createEventVerifier(deps: EventVerifierDeps) {
       event: withoutUnsignedFields(event),
       claims: [{ publicKey, signature, message }],
       signedWith: key,
-      claimedId: claimedId?.(payload) ?? "",
+      claimedId: claimedId?.(payload) || undefined,
     };
   };
 
@@ -195,7 +195,7 @@ export function createEventVerifier(deps: EventVerifierDeps) {
     if (prepared.voucher !== undefined) {
       return { proof: "vouched", event, voucher: prepared.voucher };
     }
-    const { signedWith = "", claimedId = "", votes } = prepared;
+    const { signedWith, claimedId, votes } = prepared;
     if (votes !== undefined && event.kind === "checkpoint")
       return toCheckpointResult(event, votes, validity);
     if (validity[0] !== true) return { reason: "invalid_signature" };
@@ -253,7 +253,7 @@ function toCheckpointResult(
   const votes = valid.filter(
     ({ isTrusted, voterId }) => isTrusted || voterId === payload.subject_id,
   );
-  return { proof: "proven", event, signedWith: "", claimedId: "", votes };
+  return { proof: "proven", event, votes };
 }
 
 /** The region of the shared buffer that holds the digest and the signature of one event. */
@@ -273,9 +273,9 @@ const signedTextOf = (event: SyncEvent): SignedText => ({
 });
 
 /**
- * Returns whether an event's timestamp is checked after its signature instead of before. That order
- * applies to events from the plaza, so that even a timestamp in the future is verified and can be
- * used to estimate clock skew. Checkpoints are excluded, because their timestamps are not signed.
+ * Returns whether an event's timestamp is checked after its signature instead of before. Events
+ * from the plaza are checked in that order, because their signed timestamps are used to estimate
+ * clock skew, even if they are in the future. Checkpoints have no signed timestamp.
  */
 const isTimeCheckedLast = ({ kind }: SyncEvent, { path }: EventOrigin): boolean =>
   path === "plaza" && kind !== "checkpoint";
@@ -290,7 +290,7 @@ type PreparedEvent =
       readonly votes?: CheckpointVotes;
       /** The author's base64 key, with which the signature is verified. */
       readonly signedWith?: string;
-      readonly claimedId?: string;
+      readonly claimedId?: string | undefined;
       /** The peer that vouches for an unsigned event. */
       readonly voucher?: string;
     };

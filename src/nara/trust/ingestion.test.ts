@@ -167,10 +167,10 @@ test.for([
 test("an event is dropped if its author's key changes during verification", async () => {
   const bob = testIdentityNamed("bob");
   const keyring = createKeyring({ name: "alice", id: "", publicKey: "" }, () => 0);
-  keyring.pin("bob", "", encodeBase64(bob.keyPair.publicKey), false);
+  keyring.pin("bob", undefined, encodeBase64(bob.keyPair.publicKey), false);
   const crypto = {
     async verify() {
-      keyring.pin("bob", "", "the key of the real bob");
+      keyring.pin("bob", undefined, "the key of the real bob");
       return [true];
     },
   };

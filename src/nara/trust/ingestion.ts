@@ -65,8 +65,8 @@ export interface IngestionDeps {
 export interface IngestedEvent {
   readonly event: SyncEvent;
   readonly source: EventOrigin;
-  /** The unsigned nara id that the author of a hey_there or chau claims; "" if there is none. */
-  readonly claimedId: string;
+  /** The unsigned nara id that the author of a hey_there or chau claims, if any. */
+  readonly claimedId: string | undefined;
 }
 
 export interface IngestionResult {
@@ -118,9 +118,8 @@ export function createIngestion(deps: IngestionDeps) {
   const isTrusted = (name: string): boolean => isTrustedTier(deps.tierOf(name));
 
   /**
-   * Returns whether a new copy of an observation may replace the stored copy. That requires that
-   * every nara that signed or vouched for the stored copy is untrusted, and differs from the signer
-   * of the new copy.
+   * Returns whether a new copy of an observation may replace the stored copy. It may not if the
+   * stored copy was signed or vouched for by a trusted nara, or by the signer of the new copy.
    */
   const mayReplaceReport = ({ id, kind, emitter }: SyncEvent): boolean =>
     kind === "observation" &&
@@ -144,16 +143,17 @@ export function createIngestion(deps: IngestionDeps) {
    * may lack the id, which is needed to verify the author's checkpoint votes.
    */
   const noteClaimedId = (event: SyncEvent): void =>
-    keyring.claimId(kindOf(event).claimedId?.(event.payload) ?? "", event.emitter);
+    keyring.claimId(kindOf(event).claimedId?.(event.payload), event.emitter);
 
   /**
    * Records in the keyring what the verification has proved. Returns a drop reason if the author's
    * name is pinned to another key.
    */
   const pinProven = (verified: ProvenEvent): DropReason | undefined => {
-    const { event, signedWith, claimedId, votes } = verified;
+    const { event, signedWith, claimedId, votes = [] } = verified;
     const { emitter } = event;
-    if (votes !== undefined) {
+    // Only a checkpoint has votes instead of a signature.
+    if (signedWith === undefined) {
       for (const { voterId, voter } of votes) {
         if (keyring.keyOf(voter.name) === voter.publicKey)
           keyring.pin(voter.name, voterId, voter.publicKey, false);
@@ -162,7 +162,7 @@ export function createIngestion(deps: IngestionDeps) {
     }
     if (!embedsKey(event)) return keyring.confirm(emitter, signedWith) ? undefined : "key_conflict";
     // The signature does not cover the id, so pin only the key, and record the id as a claim.
-    const pinResult = keyring.pin(emitter, "", signedWith);
+    const pinResult = keyring.pin(emitter, undefined, signedWith);
     if (pinResult !== "pinned" && pinResult !== "known") return pinResult;
     keyring.claimId(claimedId, emitter);
     return undefined;
@@ -269,7 +269,7 @@ export function createIngestion(deps: IngestionDeps) {
     // Use the unsigned id only if the event came from the plaza, because a peer that forwards an
     // event could have changed the id.
     const claimedId =
-      verified.proof === "proven" && source.path === "plaza" ? verified.claimedId : "";
+      verified.proof === "proven" && source.path === "plaza" ? verified.claimedId : undefined;
     deps.onIngested?.({ event, source, claimedId });
     return undefined;
   };

@@ -12,16 +12,16 @@ test("the first key for a name is pinned, and any other is rejected and recorded
   const conflicts: KeyConflict[] = [];
   const keyring = createKeyring(me, () => 0);
   keyring.onConflict((conflict) => void conflicts.push(conflict));
-  expect(keyring.pin("alice", "", "key-a")).toBe("pinned");
-  expect(keyring.pin("alice", "", "key-a")).toBe("known");
-  expect(keyring.pin("alice", "", "key-m")).toBe("key_conflict");
+  expect(keyring.pin("alice", undefined, "key-a")).toBe("pinned");
+  expect(keyring.pin("alice", undefined, "key-a")).toBe("known");
+  expect(keyring.pin("alice", undefined, "key-m")).toBe("key_conflict");
   expect(keyring.keyOf("alice")).toBe("key-a");
   expect(conflicts).toEqual([{ name: "alice", times: 1 }]);
 });
 
 test("an id can be added later, and then belongs to its name and key", () => {
   const keyring = createKeyring(me, () => 0);
-  keyring.pin("alice", "", "key-a");
+  keyring.pin("alice", undefined, "key-a");
   expect(keyring.pin("alice", "id-a", "key-a")).toBe("known");
   expect(keyring.idOf("alice")).toBe("id-a");
   expect(keyring.keyOfId("id-a")).toBe("key-a");
@@ -34,7 +34,7 @@ test("a nara that claims the id of another one is known without an id", () => {
   const keyring = createKeyring(me, () => 0);
   keyring.pin("mallory", "id-a", "key-m");
   expect(keyring.pin("alice", "id-a", "key-a")).toBe("pinned");
-  expect([keyring.keyOf("alice"), keyring.idOf("alice")]).toEqual(["key-a", ""]);
+  expect([keyring.keyOf("alice"), keyring.idOf("alice")]).toEqual(["key-a", undefined]);
   expect(keyring.nameOfId("id-a")).toBe("mallory");
   expect(keyring.conflictsOf("alice")).toBe(1);
 });
@@ -45,13 +45,13 @@ test("an id belongs to a trusted nara, even if others claimed it first", () => {
   keyring.pin("alice", "id-a", "key-a");
   expect(keyring.nameOfId("id-a")).toBe("alice");
   keyring.pin("mallory", "id-a", "key-m");
-  expect([keyring.idOf("alice"), keyring.idOf("mallory")]).toEqual(["id-a", ""]);
+  expect([keyring.idOf("alice"), keyring.idOf("mallory")]).toEqual(["id-a", undefined]);
 });
 
 test("false claims do not push out the trusted owner of an id", () => {
   const keyring = keyringThatTrusts("voter");
   for (const name of ["voter", ...Array.from({ length: 9 }, (_, index) => `free-${index}`)]) {
-    keyring.pin(name, "", `key-${name}`);
+    keyring.pin(name, undefined, `key-${name}`);
     keyring.claimId("id-v", name);
   }
   expect(keyring.ownersOfId("id-v")[0]?.name).toBe("voter");
@@ -61,8 +61,8 @@ test("a key from the server replaces a pinned key, except this nara's own", () =
   const keyring = createKeyring(me, () => 0);
   keyring.pin("resident", "id-g", "key-m");
   keyring.pinFromServer({ name: "resident", publicKey: "key-g" });
-  expect([keyring.keyOf("resident"), keyring.idOf("resident")]).toEqual(["key-g", ""]);
-  expect(keyring.pin("resident", "", "key-m")).toBe("key_conflict");
+  expect([keyring.keyOf("resident"), keyring.idOf("resident")]).toEqual(["key-g", undefined]);
+  expect(keyring.pin("resident", undefined, "key-m")).toBe("key_conflict");
   keyring.pinFromServer({ name: "me", publicKey: "key-g" });
   expect(keyring.keyOf("me")).toBe("my-key");
 });
@@ -78,10 +78,10 @@ test("an id from a newspaper is given up when its key proves another name", () =
   const nameIsSigned = false;
   expect(keyring.pin("echo", "id-a", "key-a", nameIsSigned)).toBe("pinned");
   expect(keyring.pin("another-echo", "id-a", "key-a", nameIsSigned)).toBe("id_conflict");
-  expect(keyring.pin("alice", "", "key-a")).toBe("pinned");
+  expect(keyring.pin("alice", undefined, "key-a")).toBe("pinned");
   expect(keyring.pin("alice", "id-a", "key-a", nameIsSigned)).toBe("known");
   expect(keyring.nameOfId("id-a")).toBe("alice");
-  expect(keyring.idOf("echo")).toBe("");
+  expect(keyring.idOf("echo")).toBeUndefined();
   expect(keyring.pin("echo", "id-a", "key-a", nameIsSigned)).toBe("id_conflict");
   keyring.forget("echo");
   expect(keyring.keyOfId("id-a")).toBe("key-a");
@@ -114,20 +114,20 @@ test("a forgotten name can be pinned to another key", () => {
 
 test("a flood of names evicts no trusted nara, and leaves capacity for a latecomer", () => {
   const keyring = keyringThatTrusts("alice");
-  keyring.pin("alice", "", "key-a");
-  for (let index = 0; index < 2 * maxPins; index++) keyring.pin(`name-${index}`, "", "key");
+  keyring.pin("alice", undefined, "key-a");
+  for (let index = 0; index < 2 * maxPins; index++) keyring.pin(`name-${index}`, undefined, "key");
   expect(keyring.size).toBeLessThanOrEqual(maxPins);
   expect([keyring.keyOf("me"), keyring.keyOf("alice")]).toEqual(["my-key", "key-a"]);
-  expect(keyring.pin("latecomer", "", "key")).toBe("pinned");
+  expect(keyring.pin("latecomer", undefined, "key")).toBe("pinned");
 });
 
 test("the callback is called for every conflict", () => {
   const conflicts: string[] = [];
   const keyring = createKeyring(me, () => 0);
   keyring.onConflict(({ name, times }) => void conflicts.push(`${name} ${times}`));
-  keyring.pin("alice", "", "key-a");
-  keyring.pin("alice", "", "key-m");
-  keyring.pin("alice", "", "key-n");
+  keyring.pin("alice", undefined, "key-a");
+  keyring.pin("alice", undefined, "key-m");
+  keyring.pin("alice", undefined, "key-n");
   expect(conflicts).toEqual(["alice 1", "alice 2"]);
 });
 
@@ -152,22 +152,22 @@ test("a name that nobody has proved is given to the first key that proves it, an
   expect(keyring.pin("bob", "id-b", "key-b")).toBe("pinned");
   expect([keyring.keyOf("bob"), keyring.idOf("bob")]).toEqual(["key-b", "id-b"]);
   expect(keyring.keyOfId("id-x")).toBeUndefined();
-  expect(keyring.pin("bob", "", "key-x", nameIsSigned)).toBe("key_conflict");
-  expect(keyring.pin("bob", "", "key-m")).toBe("key_conflict");
+  expect(keyring.pin("bob", undefined, "key-x", nameIsSigned)).toBe("key_conflict");
+  expect(keyring.pin("bob", undefined, "key-m")).toBe("key_conflict");
   expect(keyring.keyOf("bob")).toBe("key-b");
 });
 
 test("a signature proves a name only with the pinned key", () => {
   const keyring = createKeyring(me, () => 0);
   const nameIsSigned = false;
-  keyring.pin("carol", "", "key-c", nameIsSigned);
+  keyring.pin("carol", undefined, "key-c", nameIsSigned);
   keyring.confirm("carol", "key-m");
   keyring.confirm("nobody", "key-m");
-  expect(keyring.checkPin("carol", "", "key-m")).toBe("pinned");
+  expect(keyring.checkPin("carol", undefined, "key-m")).toBe("pinned");
   expect(keyring.isProven("carol")).toBe(false);
   keyring.confirm("carol", "key-c");
   expect(keyring.isProven("carol")).toBe(true);
-  expect(keyring.pin("carol", "", "key-m")).toBe("key_conflict");
+  expect(keyring.pin("carol", undefined, "key-m")).toBe("key_conflict");
   expect(keyring.keyOf("carol")).toBe("key-c");
 });
 
@@ -183,7 +183,7 @@ const bob = testIdentityNamed("bob");
 /** Starts verifying a list in bob's name, while his key is pinned only provisionally. */
 function beginVerification(signer = bob) {
   const keyring = createKeyring(testIdentityNamed("alice"), () => 0);
-  keyring.pin("bob", "", bob.publicKey, false);
+  keyring.pin("bob", undefined, bob.publicKey, false);
   const signature = signList("bob", [], signer.keyPair);
   const isSigned = verifyListAndConfirmName(
     { keyring, crypto: createNobleCrypto() },
@@ -205,6 +205,6 @@ test("the signature of another key proves nothing", async () => {
 
 test("a list is rejected if the name's key changes during verification", async () => {
   const { keyring, isSigned } = beginVerification();
-  keyring.pin("bob", "", "the key of the real bob");
+  keyring.pin("bob", undefined, "the key of the real bob");
   expect(await isSigned).toBe(false);
 });

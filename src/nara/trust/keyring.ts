@@ -32,8 +32,8 @@ export type PinResult = "pinned" | "known" | Extract<DropReason, "key_conflict" 
 export type Keyring = ReturnType<typeof createKeyring>;
 
 /**
- * The capacity of the keyring. It exceeds the number of naras whose uptime is tracked, so that the
- * key of an established nara is not evicted before its history.
+ * The capacity of the keyring. It exceeds `maxLives` (life/lives.ts), so that a nara's key is not
+ * evicted while its uptime is still tracked.
  */
 export const maxPins = 5_000;
 /**
@@ -47,12 +47,15 @@ const maxIdLength = 100;
  */
 const maxClaimsOfId = 4;
 
+/** Ids come straight from the wire, where a missing id is empty. */
+const isUsableId = (id: string | undefined): id is string =>
+  id !== undefined && id !== "" && id.length <= maxIdLength;
+
 interface PinnedKey {
   readonly publicKey: string;
   /** When the key was pinned, by the monotonic clock. */
   readonly atMs: number;
-  /** "" until an id is pinned. */
-  id: string;
+  id: string | undefined;
   /** Whether a signature with this key has covered the name. */
   isNameProven: boolean;
   conflicts: number;
@@ -84,7 +87,7 @@ export function createKeyring(
   const forgetListeners = createListeners<string>(log);
 
   const onForgotten = (name: string, { id }: PinnedKey): void => {
-    nameOfId.delete(id);
+    if (id !== undefined) nameOfId.delete(id);
     forgetListeners.notify(name);
   };
   const byName = createTieredStore<PinnedKey>({
@@ -95,27 +98,30 @@ export function createKeyring(
   /** The unproven claimants of each id: trusted naras first, then the most recent claims. */
   const claims = createTieredStore<readonly IdOwner[]>({
     max: maxPins,
-    tierOf: (_id, [first]) => tierOf(first?.name ?? ""),
+    tierOf: (_id, [first]) => (first === undefined ? "new" : tierOf(first.name)),
   });
 
   const newPin = (publicKey: string): PinnedKey => ({
     publicKey,
     atMs: nowMs(),
-    id: "",
+    id: undefined,
     isNameProven: false,
     conflicts: 0,
   });
   byName.set(self.name, { ...newPin(self.publicKey), id: self.id, isNameProven: true });
   nameOfId.set(self.id, self.name);
 
-  const ownerOf = (id: string): PinnedKey | undefined => byName.get(nameOfId.get(id) ?? "");
+  const ownerOf = (id: string): PinnedKey | undefined => {
+    const name = nameOfId.get(id);
+    return name === undefined ? undefined : byName.get(name);
+  };
   const isTrusted = (name: string): boolean => isTrustedTier(tierOf(name));
   const hasKey = ({ name, publicKey }: IdOwner): boolean =>
     byName.get(name)?.publicKey === publicKey;
 
   const checkPin = (
     name: string,
-    id: string,
+    id: string | undefined,
     publicKey: string,
     nameIsSigned = true,
   ): PinResult => {
@@ -123,7 +129,7 @@ export function createKeyring(
     const current = byName.get(name);
     const isSameKey = current?.publicKey === publicKey;
     if (current?.isNameProven === true && !isSameKey) return "key_conflict";
-    const owner = ownerOf(id);
+    const owner = id === undefined ? undefined : ownerOf(id);
     if (owner !== undefined && owner !== current && owner.publicKey === publicKey) {
       const isNamed = nameIsSigned || current?.isNameProven === true;
       if (!isNamed || owner.isNameProven) return "id_conflict";
@@ -136,9 +142,9 @@ export function createKeyring(
    * owner has the same key, or if only the claimant is trusted.
    */
   const winsId = (id: string, { name, publicKey }: IdOwner): boolean => {
-    const owner = ownerOf(id);
-    if (owner === undefined || owner.publicKey === publicKey) return true;
-    return isTrusted(name) && !isTrusted(nameOfId.get(id) ?? "");
+    const ownerName = nameOfId.get(id);
+    if (ownerName === undefined || byName.get(ownerName)?.publicKey === publicKey) return true;
+    return isTrusted(name) && !isTrusted(ownerName);
   };
 
   const forget = (name: string): void => {
@@ -194,9 +200,9 @@ export function createKeyring(
      * by id, so the signature of a vote can later show which claim is true. Does nothing if the
      * name has no key, or already has an id.
      */
-    claimId(id: string, name: string): void {
+    claimId(id: string | undefined, name: string): void {
       const pin = byName.get(name);
-      if (pin === undefined || pin.id !== "" || id === "" || id.length > maxIdLength) return;
+      if (pin === undefined || pin.id !== undefined || !isUsableId(id)) return;
       const { publicKey } = pin;
       const others = (claims.get(id) ?? []).filter((claim) => claim.publicKey !== publicKey);
       const owners = [{ name, publicKey }, ...others].sort(
@@ -209,28 +215,29 @@ export function createKeyring(
      * is unknown.
      */
     pinnedAtMs: (name: string) => byName.get(name)?.atMs,
-    /** Returns the id that is pinned for a name; "" if there is none. */
-    idOf: (name: string) => byName.get(name)?.id ?? "",
+    /** Returns the id that is pinned for a name; undefined if there is none. */
+    idOf: (name: string) => byName.get(name)?.id,
     nameOfId: (id: string) => nameOfId.get(id),
     /** A dry run of `pin`: returns the same result without changing or recording anything. */
     checkPin,
     /**
      * Pins a key whose signature has been verified.
-     *
-     * - If the id is empty or too long, only the key is pinned. The id can be added later.
+     * - If the id is missing, empty or too long, only the key is pinned. The id can be added later.
      * - If the id belongs to another key, the id is ignored.
      * - If the id belongs to the same key under another name, the call fails, because that
      *   indicates a newspaper replayed under a different name.
-     *
      * Ignored and rejected claims are recorded as conflicts.
-     *
      * @param nameIsSigned whether the signature covers the author's name. A newspaper's signature
-     *   does not, so anybody can republish a newspaper under another name. If false, the pin is
-     *   provisional, and the next claimant replaces it. The real owner's next heartbeat, which
-     *   comes about every two minutes, makes the pin permanent
+     *   does not. If false, the pin is provisional: another key can replace it until `confirm` is
+     *   called
      */
-    pin(name: string, claimedId: string, publicKey: string, nameIsSigned = true): PinResult {
-      const id = claimedId.length > maxIdLength ? "" : claimedId;
+    pin(
+      name: string,
+      claimedId: string | undefined,
+      publicKey: string,
+      nameIsSigned = true,
+    ): PinResult {
+      const id = isUsableId(claimedId) ? claimedId : undefined;
       const result = checkPin(name, id, publicKey, nameIsSigned);
       if (result !== "pinned" && result !== "known") {
         noteConflict(name);
@@ -238,13 +245,13 @@ export function createKeyring(
       }
       const pin = setKey(name, publicKey);
       if (nameIsSigned) confirm(name, publicKey);
-      if (id === "" || id === pin.id) return result;
-      if (pin.id !== "" || !winsId(id, { name, publicKey })) {
+      if (id === undefined || id === pin.id) return result;
+      if (pin.id !== undefined || !winsId(id, { name, publicKey })) {
         noteConflict(name);
         return result;
       }
       const earlier = ownerOf(id);
-      if (earlier !== undefined) earlier.id = "";
+      if (earlier !== undefined) earlier.id = undefined;
       pin.id = id;
       nameOfId.set(id, name);
       return result;
@@ -298,7 +305,8 @@ export async function verifyListAndConfirmName(
   name: string,
   claimOf: (publicKey: Uint8Array) => SignatureClaim | undefined,
 ): Promise<boolean> {
-  const key = keyring.keyOf(name) ?? "";
+  const key = keyring.keyOf(name);
+  if (key === undefined) return false;
   const publicKey = decodeBase64(key);
   const claim = publicKey && claimOf(publicKey);
   const isValid = claim !== undefined && (await crypto.verify([claim]))[0] === true;

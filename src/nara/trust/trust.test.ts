@@ -18,7 +18,7 @@ function trustWith(bootstrapPeers: readonly BootstrapPeer[]) {
   });
   /** Pins a nara's key, sets its minutes online, and returns its tier. */
   const meet = (name: string, onlineMinutes = 0) => {
-    keyring.pin(name, "", withKey(name).publicKey);
+    keyring.pin(name, undefined, withKey(name).publicKey);
     minutes.set(name, onlineMinutes);
     return trust.tierOf(name);
   };

@@ -35,9 +35,8 @@ export interface BootstrapPolicy {
    */
   readonly fetchesWholeHistory: boolean;
   /**
-   * Whether the nara keeps timing out silent peers while overload makes it lose messages. True for
-   * bootstrap peers, because an attacker could otherwise flood the plaza to hide a crash and
-   * restart.
+   * Whether silent peers still time out while this nara is overloaded and loses messages. True for
+   * bootstrap peers, because an attacker could otherwise flood the plaza to hide its own downtime.
    */
   readonly timesOutPeersUnderLoad: boolean;
   /**
@@ -105,11 +104,13 @@ const initialTrustWindowMs = 600_000;
 
 export function createTrust({ me, clock, keyring, bootstrapPeers, onlineMinutesOf }: TrustDeps) {
   let keysOfRecommended: ReadonlyMap<string, string> = new Map();
-  // The end of the initial trust window. It is Infinity until the first peer's key is pinned.
-  let trustsUntilMs = Infinity;
+  // The end of the initial trust window. Undefined until the first peer's key is pinned.
+  let trustsUntilMs: number | undefined;
   keyring.onKeyPinned(() => {
-    trustsUntilMs = Math.min(trustsUntilMs, clock.monotonicMs() + initialTrustWindowMs);
+    trustsUntilMs ??= clock.monotonicMs() + initialTrustWindowMs;
   });
+  const isInInitialWindow = (atMs: number | undefined): boolean =>
+    atMs !== undefined && (trustsUntilMs === undefined || atMs < trustsUntilMs);
 
   const tierOf: TierOf = (name) => {
     const publicKey = keyring.keyOf(name);
@@ -119,7 +120,7 @@ export function createTrust({ me, clock, keyring, bootstrapPeers, onlineMinutesO
     const isVouchedFor =
       all.length > 0
         ? keysOfRecommended.get(name) === publicKey
-        : (keyring.pinnedAtMs(name) ?? Infinity) < trustsUntilMs;
+        : isInInitialWindow(keyring.pinnedAtMs(name));
     const minutes = onlineMinutesOf(name);
     if (name === me || isVouchedFor || minutes >= minutesToBeTrusted) return "trusted";
     return minutes >= minutesToStay ? "stayed" : "new";
@@ -136,7 +137,7 @@ export function createTrust({ me, clock, keyring, bootstrapPeers, onlineMinutesO
      * met its first peer. A nara without bootstrap peers has no other basis for trust, so it trusts
      * every nara that it meets in this window.
      */
-    trustsEverybody: () => bootstrapPeers().length === 0 && clock.monotonicMs() < trustsUntilMs,
+    trustsEverybody: () => bootstrapPeers().length === 0 && isInInitialWindow(clock.monotonicMs()),
     /**
      * Returns the current policy. Do not cache it, because the bootstrap peers become known only
      * when the connection to the server opens.

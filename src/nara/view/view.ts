@@ -121,7 +121,8 @@ export interface NeighbourView extends NaraAppearance {
    */
   readonly character?: CharacterId | undefined;
   readonly publicKey: string;
-  readonly online: OnlineState;
+  /** Undefined if the state is unknown, for example because the neighbour has never been seen. */
+  readonly online: OnlineState | undefined;
   /** 0 if the neighbour has never been seen. */
   readonly lastSeenAtMs: number;
   readonly firstSeenAtMs: number;

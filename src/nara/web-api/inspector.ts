@@ -284,7 +284,7 @@ const latestEventOf = (name: string, { lives }: WebApiDeps) =>
 function onlineState(name: string, deps: WebApiDeps) {
   const latest = latestEventOf(name, deps);
   return {
-    status: deps.lives.lifeOf(name).online,
+    status: deps.lives.lifeOf(name).online ?? "",
     last_event_time: latest?.tsNs ?? 0n,
     last_event_type: latest?.kind ?? "",
     observer: latest === undefined ? "" : actorOf(latest),

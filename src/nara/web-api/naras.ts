@@ -79,7 +79,7 @@ const cardOf = ({ name, status, life }: ListedNara, clout: number): Json => ({
   Chattiness: status.chattiness,
   LastSeen: life.lastSeenS,
   LastRestart: life.lastRestartS,
-  Online: life.online,
+  Online: life.online ?? "",
   StartTime: life.startTimeS,
   Restarts: life.restarts,
   Uptime: status.hostStats.uptimeS,
@@ -103,7 +103,7 @@ const cardOf = ({ name, status, life }: ListedNara, clout: number): Json => ({
 const fullStatusOf = ({ name, status, life }: ListedNara): Json => ({
   ...JSON.parse(encodeGo(statusType, status)),
   Name: name,
-  Online: life.online,
+  Online: life.online ?? "",
   LastSeen: life.lastSeenS,
   LastRestart: life.lastRestartS,
   StartTime: life.startTimeS,
@@ -139,7 +139,7 @@ function profileOf(nara: ListedNara, deps: WebApiDeps): Json {
     trend: status.trend,
     trend_emoji: status.trendEmoji,
     host_stats: hostStatsOf(status),
-    online: life.online,
+    online: life.online ?? "",
     last_seen: life.lastSeenS,
     last_restart: life.lastRestartS,
     start_time: life.startTimeS,
@@ -217,7 +217,7 @@ function recordsOf({ name, status }: ListedNara, deps: WebApiDeps): Records {
     const before = records.get(subject) ?? recordWithBarrio(subject, deps);
     records.set(subject, {
       ...before,
-      online: onlineState(online_state) || "ONLINE",
+      online: onlineState(online_state) ?? "ONLINE",
       startTimeS: Number(start_time) || before.startTimeS,
       restarts: Number(restart_num) || before.restarts,
       lastRestartS: Number(last_restart) || before.lastRestartS,

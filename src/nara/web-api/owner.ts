@@ -29,7 +29,7 @@ const unauthorised = (reason: string): MeshResponse => {
   return jsonResponse({ success: false, message }, 401);
 };
 
-/** The maximum size of a request body. It exceeds the maximum length of a postcard's text. */
+/** The maximum size of a request body. */
 const maxBodyBytes = 64 * 1024;
 
 const startRequest = struct({ message: text });

@@ -42,9 +42,8 @@ export interface WebApi extends Stream {
 
 /**
  * Creates the web API.
- *
- * @param fallback handles all paths outside the web API. Those paths are the mesh endpoints, which
- *   the reference also serves on its UI port
+ * @param fallback handles all other paths. The reference serves its mesh endpoints on the same port
+ *   as the web API
  */
 export function createWebApi(deps: WebApiDeps, fallback: MeshHandler): WebApi {
   const { workBudget } = deps;

@@ -240,7 +240,7 @@ export function openResidentState(deps: ResidentStateDeps) {
  */
 const afterDowntime = (life: LifeSummary, nowMs: number): LifeSummary =>
   life.online === "ONLINE" && nowMs - life.lastSeenMs > livenessTtlMs
-    ? { ...life, online: "" }
+    ? { ...life, online: undefined }
     : life;
 
 /**

@@ -144,12 +144,14 @@ function parseVisitor(line: string): readonly Acquaintance[] {
   const { kind, emitter: name, payload, tsNs } = decoded.value;
   if (kind !== "hey-there" && kind !== "chau") return [];
   const life = {
-    online: kind === "chau" ? "OFFLINE" : "",
+    online: kind === "chau" ? "OFFLINE" : undefined,
     startMs: Number(startS) * 1000 || msOf(tsNs),
     restarts: Number(restarts),
     lastRestartMs: Number(lastRestartS) * 1000,
     uptimeMs: Number(minutes) * 60_000,
     lastSeenMs: msOf(tsNs),
   } as const;
-  return [{ name, publicKey: payload.PublicKey, id: payload.ID, isTrusted: false, life }];
+  return [
+    { name, publicKey: payload.PublicKey, id: payload.ID || undefined, isTrusted: false, life },
+  ];
 }

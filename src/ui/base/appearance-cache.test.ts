@@ -44,7 +44,7 @@ test("a nara that this browser has never seen online is listed only if its appea
   const shown = withCachedAppearance([
     beforeNewspaper(absent(fox.name)),
     beforeNewspaper(absent("stranger")),
-    beforeNewspaper({ ...absent("rumour"), online: "" }),
+    beforeNewspaper({ ...absent("rumour"), online: undefined }),
     absent("with-status"),
   ]);
   expect(shown.map(({ name }) => name)).toEqual([fox.name, "with-status"]);

@@ -20,12 +20,12 @@ export const isCutOff = ({ plaza, mesh }: Pick<NaraView, "plaza" | "mesh">): boo
  * The displayed online state. `UNKNOWN` means that the neighbour was online when the user's nara
  * lost its connection.
  */
-export type ShownOnline = OnlineState | "UNKNOWN";
+export type ShownOnline = OnlineState | "UNKNOWN" | "NOT_SEEN";
 
 export const shownOnline = (
   { online }: Pick<NeighbourView, "online">,
   view: Parameters<typeof isCutOff>[0],
-): ShownOnline => (online === "ONLINE" && isCutOff(view) ? "UNKNOWN" : online);
+): ShownOnline => (online === "ONLINE" && isCutOff(view) ? "UNKNOWN" : (online ?? "NOT_SEEN"));
 
 /** Returns whether the friend is online, either as a neighbour or in another village. */
 export const isFriendAwake = (

@@ -106,14 +106,19 @@ export const withoutHiddenNicknames = (
  * recent first.
  */
 export const sortNeighbours = (neighbours: readonly NeighbourView[]): NeighbourView[] => {
-  const rank = { ONLINE: 0, MISSING: 1, "": 2, OFFLINE: 3 };
+  const rank = { ONLINE: 0, MISSING: 1, NOT_SEEN: 2, OFFLINE: 3 };
   // The last-seen time is rounded to ten minutes, so that a newspaper does not change the order.
   const seen = ({ online, lastSeenAtMs, firstSeenAtMs }: NeighbourView): number =>
     online === "ONLINE"
       ? -firstSeenAtMs || Number.MIN_SAFE_INTEGER
       : Math.floor(lastSeenAtMs / 600_000);
   return neighbours
-    .map((nara) => ({ nara, rank: rank[nara.online], seen: seen(nara), name: nara.name }))
+    .map((nara) => ({
+      nara,
+      rank: rank[nara.online ?? "NOT_SEEN"],
+      seen: seen(nara),
+      name: nara.name,
+    }))
     .sort((a, b) => a.rank - b.rank || b.seen - a.seen || (a.name < b.name ? -1 : 1))
     .map(({ nara }) => nara);
 };

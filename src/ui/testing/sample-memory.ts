@@ -99,7 +99,7 @@ const sampleBeliefs = (name: string): readonly BeliefView[] => {
       belief === "clout"
         ? undefined
         : { source: "guides", value: values.at(-2) ?? 0, untilMs: 1_800_000_000_000 },
-    online: belief === "online" ? "ONLINE" : "",
+    online: belief === "online" ? "ONLINE" : undefined,
     total: values.length,
     reasons: values.map(
       (value, at): ReasonView => ({

@@ -82,24 +82,24 @@ export const sampleAppearance = (seed: number): NaraAppearance => {
 };
 
 export const sampleNeighbour = (seed: number, nowMs: number): NeighbourView => {
-  const states: readonly OnlineState[] = [
+  const states: readonly (OnlineState | undefined)[] = [
     "ONLINE",
     "ONLINE",
     "ONLINE",
     "OFFLINE",
     "MISSING",
     "ONLINE",
-    "",
+    undefined,
   ];
   const isPerson = [2, 3, 5].includes(seed);
-  const online = states[seed % states.length] ?? "ONLINE";
+  const online = states[seed % states.length];
   return {
     ...sampleAppearance(seed + 1),
     nickname: { 2: "Ben", 3: "Ana" }[seed] ?? "",
     ...(isPerson && { flair: "💎🪟" }),
     publicKey: "b7mpkEBtaCYqdAUUSPhFjVCiYsR6CDcfAzYBdtpV08U=",
     online,
-    lastSeenAtMs: online === "" ? 0 : nowMs - seed * 47_000,
+    lastSeenAtMs: online === undefined ? 0 : nowMs - seed * 47_000,
     firstSeenAtMs: nowMs - 86_400_000 * (seed + 1),
     lastRestartAtMs: nowMs - 7_200_000,
     restarts: seed * 3,
@@ -264,7 +264,7 @@ export const sampleChain = (names: readonly string[], nowMs: number): readonly C
     id: `${day}`.repeat(32),
     asOfMs: nowMs - (day + 1) * 86_400_000,
     stats: { ...sampleStatistics(7 - day, nowMs), uptimeS: 1_893_600 - day * 80_000 },
-    previousId: day === 2 ? "" : `${day + 1}`.repeat(32),
+    previousId: day === 2 ? undefined : `${day + 1}`.repeat(32),
     voters: names.slice(0, 8 - day).map((name, at) => ({
       name: at === 5 ? "" : name,
       id: sampleAppearance(at).id,

@@ -26,7 +26,7 @@ const newNeighbour = (name: string) => ({
    * newspaper adds it.
    */
   isIndexed: false,
-  online: "" as OnlineState,
+  online: undefined as OnlineState | undefined,
   startTimeS: 0,
   restarts: 0,
   lastRestartS: 0,
@@ -75,7 +75,7 @@ export function createGoNeighbourhood(go: GoProcess, isBooting: () => boolean) {
     const isRecent = nowS() - atS < missingAfterS;
     if (name === me.name || !(neighbours.has(name) || isRecent || isBooting())) return;
     const neighbour = meet(name);
-    if (neighbour.online === "" && !isBooting())
+    if (neighbour.online === undefined && !isBooting())
       report(name, { type: "first-seen", start_time: BigInt(atS) });
     if (neighbour.startTimeS === 0) {
       const opinion = ledger.opinionOf(name);

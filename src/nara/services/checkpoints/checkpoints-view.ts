@@ -89,8 +89,8 @@ export const listCheckpointsAbout = (
       id,
       asOfMs: Number(payload.as_of_time) * 1000,
       stats: statsView(payload),
-      /** The id of the previous checkpoint, as signed by the voters, or "" if there is none. */
-      previousId: payload.previous_checkpoint_id,
+      /** The id of the previous checkpoint, as signed by the voters. Undefined if there is none. */
+      previousId: payload.previous_checkpoint_id || undefined,
       /**
        * The signers whose signatures were verified: the subject and the trusted voters, without
        * duplicates.

@@ -98,9 +98,9 @@ export const checkpointsService = builtInService({
       if (mayLoseId && !isTrusted(subject)) return "id_conflict";
       const isTooSoon =
         as_of_time - (latestOf(subject)?.payload.as_of_time ?? 0n) < minCheckpointIntervalS;
-      // A failed vote is repeated in a second round. Anyone can assemble a checkpoint from the
-      // votes of round 1, and that checkpoint must not make round 2 of a trusted subject count as
-      // too soon.
+      // Round 2 of a trusted subject is exempt. The subject starts round 2 if round 1 fails, but
+      // anyone could meanwhile assemble a checkpoint from the votes of round 1. That checkpoint
+      // must not block round 2.
       if (isTooSoon && !(round === 2n && isTrusted(subject))) return "rate_limited";
       return isWithinRate(tierOf(subject), votesPerMinutePerTier) ? undefined : "rate_limited";
     };
@@ -108,8 +108,9 @@ export const checkpointsService = builtInService({
     /**
      * Decides whether to abstain instead of voting against the proposal of a Go nara (the reference
      * implementation). A Go nara closes its round after five votes, and needs all five to agree.
-     * Dissent in round 2, the last round, can therefore only make the proposal fail. Dissent in
-     * round 1 is useful only if Go voters would compute the same uptime as this nara.
+     * Dissent in round 1 changes the values that are proposed in round 2. That helps only if Go
+     * voters compute the same uptime as this nara. Dissent in round 2, the last round, can only
+     * make the proposal fail.
      */
     const shouldAbstainFromDissent = (
       { subject, round }: Proposal,

@@ -228,7 +228,8 @@ const nameMatchesId: ReceiveStage = {
 
 function checkNameAndId(name: string, id: string, keyring: Keyring): DropReason | undefined {
   const known = keyring.nameOfId(id);
-  if (known === undefined) return keyring.idOf(name) === "" ? "unknown_sender" : "id_conflict";
+  if (known === undefined)
+    return keyring.idOf(name) === undefined ? "unknown_sender" : "id_conflict";
   return known === name && keyring.idOf(name) === id ? undefined : "id_conflict";
 }
 

@@ -67,10 +67,10 @@ const intervalS = 86_400;
 /** The retry delay after a failure in round 1 (§5). */
 const retryS = 900;
 /**
- * Timing of the first checkpoint if the `checkpointSchedule` setting is `early`. `spreadS` is
- * jitter, so that a server's residents do not all propose at once. After a failure, the retry delay
- * is a fraction of the time since startup, because the neighbours need time to learn about a new
- * nara.
+ * Timing of the first checkpoint if the `checkpointSchedule` setting is `early`:
+ * - `afterS` is the delay after startup.
+ * - `spreadS` is jitter, so that a server's residents do not all propose at once.
+ * - `retryShareOfAge` is the retry delay, as a fraction of the time since startup.
  */
 const early = { afterS: 300, spreadS: 60, retryShareOfAge: 0.25 };
 /** The maximum interval between checks of the schedule. */
@@ -149,7 +149,7 @@ export function createProposer(nara: ServiceContext, deps: ProposerDeps) {
     if (!sent.ok) return false;
     const expected = deps
       .onlineNeighbours()
-      .filter(({ name }) => nara.keyring.idOf(name) !== "").length;
+      .filter(({ name }) => nara.keyring.idOf(name) !== undefined).length;
     const round = createRound({ ...payload, signature: sent.value.signature }, expected, isTrusted);
     enter({ status, round });
     nara.after(Number(voteWindowS) * 1000, () => {

@@ -116,9 +116,9 @@ export function trimmedMeans(votes: readonly Attestation[]): CheckpointStats {
 }
 
 /**
- * Returns the previous checkpoint id to propose in round 2. Naras of this implementation sign
- * whichever id is proposed, but Go naras sign the latest id that they know. The most frequent id
- * that differs from the proposal is therefore the one on which most voters can agree.
+ * Returns the id of the previous checkpoint to propose in round 2: the most frequent id in the
+ * votes that differs from the proposed id. Such ids come from the reference, which signs the latest
+ * id that it knows. Naras of this implementation sign whichever id is proposed.
  */
 export function previousIdOfVoters(proposal: Proposal, votes: readonly Attestation[]): string {
   const others = votes.filter((vote) => previousIdOf(vote) !== previousIdOf(proposal));

@@ -59,9 +59,9 @@ const addressDebounceMs = 6000;
  */
 const badgeCheckPeriodMs = 30_000;
 /**
- * Throttles the extra newspapers that share a nickname. Every nara with a nickname publishes one
- * when a newcomer arrives, so the interval grows with the number of neighbours, which limits the
- * total to two a second.
+ * Throttles the extra newspapers that share a nickname. Every nara with a nickname publishes an
+ * extra newspaper when a newcomer arrives. The interval grows with the number of neighbours, so
+ * that all naras together publish at most two a second.
  */
 const nicknameIntervalMs = { min: 5000, perNeighbour: 500 };
 
@@ -137,12 +137,10 @@ export function createAnnouncer(nara: ServiceContext, own: OwnState, neighbourho
   };
 
   /**
-   * Sends a heartbeat now and again shortly after, in case the first is lost, and holds other
-   * messages meanwhile.
-   *
-   * If there are Go naras, the first heartbeat is unsigned, which keeps it out of zines. A Go nara
-   * would count a restart if a zine delivered the heartbeat before its next update of online
-   * states.
+   * Sends a heartbeat now, and a second heartbeat shortly after in case the first is lost. Other
+   * messages are held meanwhile.
+   * If there are Go naras, the first heartbeat is unsigned, so that no zine forwards it. A Go nara
+   * would count a restart if the heartbeat reached it too early through a zine.
    */
   const sendHeartbeatsFirst = (): void => {
     if (canSend() && hasGoNeighbours()) {
@@ -166,7 +164,7 @@ export function createAnnouncer(nara: ServiceContext, own: OwnState, neighbourho
 
   const sendHeyThere = (): void => {
     const nowMs = clock.monotonicMs();
-    if (nowMs - (lastHeyThereMs ?? -Infinity) <= minHeyThereIntervalMs) return;
+    if (lastHeyThereMs !== undefined && nowMs - lastHeyThereMs <= minHeyThereIntervalMs) return;
     lastHeyThereMs = nowMs;
     own.noteAnnouncement();
     own.addBuzz(buzzOf.ownHeyThere);
@@ -196,8 +194,8 @@ export function createAnnouncer(nara: ServiceContext, own: OwnState, neighbourho
 
   /**
    * Announces this nara after the plaza has connected. After a restart or a long outage, this nara
-   * first waits until all Go naras have reconnected. An early Go nara would otherwise forward this
-   * nara's events in zines to the later ones, which would count an extra restart
+   * first waits until all Go naras have reconnected. Otherwise, the Go naras that reconnect late
+   * would receive this nara's events through zines, and would count an extra restart
    * (presence-and-life.md §5, Mark online).
    */
   const join = (): void => {
@@ -269,9 +267,9 @@ export function createAnnouncer(nara: ServiceContext, own: OwnState, neighbourho
     sendHeartbeatsFirst();
     return "false_about_me";
   });
-  // A neighbour that this nara contacts needs its key to verify the message, and may have missed
-  // the hey_there. Without a mesh address, this nara cannot be asked for the key, so it publishes a
-  // newspaper that contains it.
+  // A neighbour needs this nara's key to verify a message, but may have missed the hey_there. If
+  // this nara has no mesh address, the neighbour cannot request the key. So this nara publishes a
+  // newspaper, which contains the key.
   nara.onContact((name) => {
     if (nara.settings.preferences.readOnly || nara.mesh.address() !== "") return;
     if (mayPublishKey(name, 1)) publishNewspaper();
@@ -362,10 +360,9 @@ export const heartbeatDelayMs = (fraction: number): number =>
 
 const lastWillRenewalMs = 15_000;
 /**
- * How far in the future a last will is dated. A chau takes effect only if it is later than every
- * other event about its author (presence-and-life.md, section "Traps"). The last will is therefore
- * dated at its next renewal (15 s ahead), plus 10 s for clock skew. That time has normally passed
- * when the server publishes the last will.
+ * How far in the future a last will (see `createLastWill`) is dated. A chau takes effect only if it
+ * is later than every other event about its author (presence-and-life.md, section "Traps"). The
+ * last will is therefore dated at its next renewal (15 s ahead), plus 10 s for clock skew.
  */
 const lastWillAheadNs = 25_000_000_000n;
 

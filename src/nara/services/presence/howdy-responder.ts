@@ -54,14 +54,14 @@ export function createHowdyResponder(
   const budget = new TokenBucket(perMinute(repliesPerMinute(1)), clock);
   let online = { count: 1, recountAtMs: 0 };
   let hasSent = false;
-  /** When this nara sent its first hey_there, in monotonic milliseconds. Infinity before that. */
-  let firstHeyThereMs = Number.POSITIVE_INFINITY;
+  /** When this nara sent its first hey_there, in monotonic milliseconds. */
+  let firstHeyThereMs: number | undefined;
   /** The number of other naras' hey_theres that were sent after this nara's first. */
   let laterHeyTheres = 0;
   /**
-   * The last few hey_theres that were sent before this nara's first hey_there. Becomes undefined
-   * once they are handled. From then on, such an early timestamp only means that the author's clock
-   * is slow.
+   * The last few hey_theres that were sent before this nara's first hey_there. Undefined once they
+   * have been handled. Later arrivals are not collected, because their early timestamps only
+   * indicate a slow clock.
    */
   let earlierGreetings: Greeting[] | undefined = [];
   /** The latency of the last received hey_there, or undefined before the first. */
@@ -100,7 +100,7 @@ export function createHowdyResponder(
     const sent = nara.emit(
       howdy,
       { ...draft, neighbours: neighboursThatFit(draft, introduced) },
-      { to: { name: to, id: nara.keyring.idOf(to) } },
+      { to: { name: to, id: nara.keyring.idOf(to) ?? "" } },
     );
     if (!sent.ok) return;
     hasSent = true;
@@ -116,7 +116,7 @@ export function createHowdyResponder(
     const { target, mentioned } = greeting;
     const seq = coordinator.reply(greeting, clock.monotonicMs());
     if (seq === undefined) return;
-    const met = neighbourhood.all().filter(({ life }) => life.online !== "");
+    const met = neighbourhood.all().filter(({ life }) => life.online !== undefined);
     const shortMemory = nara.settings.memory.mode === "short";
     const choice = { myName: me.name, target, mentioned, shortMemory };
     sendHowdy(target, seq, chooseNeighbours(met, choice));
@@ -204,7 +204,7 @@ export function createHowdyResponder(
      */
     heyThereSent(): void {
       coordinator.startGreeting(me.name, clock.monotonicMs());
-      if (firstHeyThereMs <= clock.monotonicMs()) return;
+      if (firstHeyThereMs !== undefined) return;
       firstHeyThereMs = clock.monotonicMs();
       if (lastAgeMs !== undefined) scheduleEarlierReplies();
     },
@@ -215,9 +215,10 @@ export function createHowdyResponder(
      */
     reply(target: string, ageMs: number): void {
       const nowMs = clock.monotonicMs();
-      if (lastAgeMs === undefined && firstHeyThereMs <= nowMs) scheduleEarlierReplies();
+      if (lastAgeMs === undefined && firstHeyThereMs !== undefined) scheduleEarlierReplies();
       lastAgeMs = ageMs;
-      if (earlierGreetings !== undefined && nowMs - ageMs < firstHeyThereMs) {
+      const isEarlier = firstHeyThereMs === undefined || nowMs - ageMs < firstHeyThereMs;
+      if (earlierGreetings !== undefined && isEarlier) {
         const greeting = coordinator.startGreeting(target, nowMs, tooFewHowdys, ageMs);
         earlierGreetings = [...earlierGreetings, greeting].slice(-maxEarlierReplies);
         return;
@@ -458,8 +459,8 @@ const highLatencyMs = 500;
 /** Replaces `volunteerCount` under high latency. The reserve then has the same expected size. */
 const volunteerCountWhenLate = 6;
 /**
- * The number of volunteers among newly started naras under high latency. A server has seven
- * residents, so all of them can reply when they start together.
+ * The number of volunteers among newly started naras under high latency. It equals the number of
+ * residents on a server, because these start together.
  */
 const newVolunteerCountWhenLate = 7;
 /**

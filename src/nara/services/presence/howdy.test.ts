@@ -13,7 +13,7 @@ const howdy: Howdy = {
   signature: "S",
 };
 
-const acquaintance = (name: string, online: "ONLINE" | "", lastSeenS: number) => ({
+const acquaintance = (name: string, online: "ONLINE" | undefined, lastSeenS: number) => ({
   name,
   life: { ...noLife, online, lastSeenS },
 });
@@ -56,7 +56,7 @@ test("online neighbours that were seen least recently are recommended first, and
     acquaintance("bob", "ONLINE", 1),
     acquaintance("me", "ONLINE", 1),
     acquaintance("mentioned", "ONLINE", 1),
-    acquaintance("away", "", 2),
+    acquaintance("away", undefined, 2),
     acquaintance("lately", "ONLINE", 9),
     acquaintance("longago", "ONLINE", 5),
   ];
@@ -65,7 +65,9 @@ test("online neighbours that were seen least recently are recommended first, and
 });
 
 test("a howdy recommends ten neighbours, or five in short memory mode", () => {
-  const known = Array.from({ length: 12 }, (_, index) => acquaintance(`n${index}`, "", index + 1));
+  const known = Array.from({ length: 12 }, (_, index) =>
+    acquaintance(`n${index}`, undefined, index + 1),
+  );
   expect(chooseNeighbours(known, greeting)).toHaveLength(10);
   expect(chooseNeighbours(known, { ...greeting, shortMemory: true })).toHaveLength(5);
 });

@@ -84,7 +84,7 @@ export function handleMessages(
     // The signature does not cover the id, so it is only used if no id is known.
     updateStatus(from, ({ status }) => ({
       ...status,
-      id: status.id || arrival.claimedId,
+      id: status.id || (arrival.claimedId ?? ""),
       meshIp: meshIp || status.meshIp,
       meshEnabled: meshIp !== "" || status.meshEnabled,
     }));
@@ -116,12 +116,12 @@ export function handleMessages(
     const { from, to } = payload;
     const result = howdys.count(payload);
     const life = lives.lifeOf(from);
-    // This is probably an unsolicited howdy, which only serves to make the sender's id known to
-    // naras of the Go implementation (`introduceMyself`).
+    // This is probably an unsolicited howdy, whose only purpose is to tell the reference the
+    // sender's id (`introduceMyself`).
     if (result === "stale" && life.online === "ONLINE") return "needless";
     if (isAbsent(life)) return "stale";
     if (result !== "counted") return result;
-    if (life.online === "") lives.recordContact(from, nowMs());
+    if (life.online === undefined) lives.recordContact(from, nowMs());
     own.addBuzz(buzzOf.howdy);
     const known = neighbourhood.get(from);
     if (known === undefined || !hasSentStatus(known))
@@ -136,7 +136,6 @@ export function handleMessages(
     const others = neighbours.filter(({ name }) => name !== me.name && name !== from);
     for (const { name, meshIp } of others) peers.addHint(name, meshIp);
     // The start times in a howdy are unsigned, so use them only while this nara trusts every peer.
-    // A nara without a mesh has no other source for its own start time and those of its neighbours.
     const claimed = nara.trust.trustsEverybody() ? [{ name: me.name, life: you }, ...others] : [];
     for (const { name, life } of claimed) {
       if (!lives.has(name) || life.startTimeS <= 0 || life.startTimeS * 1000 > nowMs()) continue;
@@ -157,7 +156,7 @@ export function handleMessages(
    * as evidence of being online only for naras without heartbeats.
    */
   const sendsHeartbeats = (name: string): boolean =>
-    lives.lifeOf(name).online !== "" && !lives.isGoNara(name);
+    lives.lifeOf(name).online !== undefined && !lives.isGoNara(name);
 
   const onNewspaper = ({ payload: { from, status } }: Message<Newspaper>): void => {
     const { uptimeS } = status.hostStats;
@@ -263,10 +262,9 @@ const maxWeightS = 2_592_000;
 const max = { voters: 20, subjects: 200 };
 
 /**
- * Collects the start times in howdys as votes. They are unsigned, so they are used only in the
- * first minutes of a nara without trusted peers, and only if no observation or checkpoint has a
- * start time (docs/reference/protocol/presence-and-life.md §2;
- * docs/reference/protocol/events-and-ledger.md §8, consensus.go).
+ * Collects the start times in howdys as votes (docs/reference/protocol/presence-and-life.md §2;
+ * docs/reference/protocol/events-and-ledger.md §8, consensus.go). The start times are unsigned, so
+ * they are only a fallback for when no observation or checkpoint has a start time.
  */
 export function createStartTimeVotes() {
   const bySubject = new BoundedMap<string, Map<string, StartTimeVote>>(max.subjects);

@@ -50,7 +50,7 @@ export function createNeighbourhood(nara: ServiceContext) {
     // Reuse the record only if the key is unchanged. A newspaper's signature does not cover the
     // author's name, so a name known only from newspapers can later be assigned to another key.
     if (known?.status.publicKey === publicKey) return { ...known, life };
-    const status = { ...zeroStatus, observations: null, publicKey, id: keyring.idOf(name) };
+    const status = { ...zeroStatus, observations: null, publicKey, id: keyring.idOf(name) ?? "" };
     return { name, status, life, greetedMe: false };
   };
 

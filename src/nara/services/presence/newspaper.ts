@@ -161,21 +161,21 @@ export function createReplayDetector() {
   const byAuthor = new Map<string, UptimeHistory>();
   return {
     /**
-     * Records a newspaper, and returns whether it is probably fresh. That is the case if its uptime
-     * is the highest so far, or if it implies the same boot time as a recent newspaper. Without the
-     * second rule, one replay from before a reboot would make all genuine newspapers look old.
-     *
+     * Records a newspaper, and returns whether it is probably fresh. It is fresh if its uptime is
+     * the highest so far, or if it implies the same boot time as a recent newspaper. The second
+     * rule is needed after a reboot, when genuine newspapers have a lower uptime than a replayed
+     * old one.
      * @param nowS The monotonic time in seconds.
      */
     isLatest(from: string, uptimeS: number, nowS: number): boolean {
-      const { longestS, startsS } = byAuthor.get(from) ?? { longestS: -1, startsS: [] };
+      const { longestS, startsS = [] } = byAuthor.get(from) ?? {};
       const startS = nowS - uptimeS;
       byAuthor.set(from, {
-        longestS: Math.max(longestS, uptimeS),
+        longestS: Math.max(longestS ?? 0, uptimeS),
         startsS: [...startsS, startS].slice(-newspapersPerMinute),
       });
       const hasGrown = startsS.some((otherS) => Math.abs(otherS - startS) <= startToleranceS);
-      return uptimeS > longestS || hasGrown;
+      return longestS === undefined || uptimeS > longestS || hasGrown;
     },
     /**
      * Clears an author's history. Call this when the author sends a hey_there, or stops being a

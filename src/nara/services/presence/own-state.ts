@@ -163,8 +163,8 @@ export function createOwnState(nara: ServiceContext, neighbourhood: Neighbourhoo
   };
 
   neighbourhood.onChange(({ before, after }) => {
-    const [was, is] = [before?.life.online ?? "", after.life.online];
-    const isNewRun = was === "" || after.life.restarts !== before?.life.restarts;
+    const [was, is] = [before?.life.online, after.life.online];
+    const isNewRun = was === undefined || after.life.restarts !== before?.life.restarts;
     if (was === "ONLINE" && is === "MISSING") addBuzz(buzzOf.missing);
     if (was !== "ONLINE" && is === "ONLINE" && isNewRun) addBuzz(buzzOf.arrival);
   });
@@ -338,7 +338,7 @@ const dayNs = 86_400_000_000_000n;
  */
 function createBarrioCache(clock: Pick<Clock, "nowNs">, roundTrips: Pick<RoundTrips, "gridMs">) {
   const byName = new BoundedMap<string, CachedBarrio>(maxLives + 1);
-  let day = -1n;
+  let day: bigint | undefined;
   let month = monthAt(clock.nowNs(), 0);
 
   return {

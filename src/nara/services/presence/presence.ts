@@ -75,7 +75,7 @@ export const presenceService = builtInService({
     const reporter = createReporter(nara);
     const checkSilence = createSilenceCheck(nara, neighbourhood, unresponsive.notify);
     let hasLeft = false;
-    let lastOfflineEndMs = Number.NaN;
+    let lastOfflineEndMs: number | undefined;
     /**
      * The start of the earliest offline interval whose events have not been fetched yet, in Unix
      * milliseconds.
@@ -99,11 +99,12 @@ export const presenceService = builtInService({
      */
     const catchUpAfterOffline = (): void => {
       const { fromMs, toMs } = offlineTracker.lastInterval();
-      if (fromMs === -Infinity) return;
-      if (toMs === Infinity || toMs - fromMs >= minOfflineForCatchUpMs) {
-        if (toMs !== lastOfflineEndMs) missedFromMs ??= fromMs;
+      if (fromMs === undefined) return;
+      if (toMs === undefined) missedFromMs ??= fromMs;
+      else if (toMs !== lastOfflineEndMs) {
+        if (toMs - fromMs >= minOfflineForCatchUpMs) missedFromMs ??= fromMs;
+        announcer.resumed();
       }
-      if (toMs !== lastOfflineEndMs && toMs !== Infinity) announcer.resumed();
       lastOfflineEndMs = toMs;
       if (missedFromMs === undefined || offlineTracker.connectedForMs() < connectingMs) return;
       missedMessages.notify(nsOfMs(Math.round(missedFromMs)));
@@ -158,8 +159,8 @@ export const presenceService = builtInService({
        */
       onMissedMessages: missedMessages.add,
       /**
-       * Subscribes to silent neighbours that do not respond to a ping, and whose chau the plaza may
-       * have lost.
+       * Subscribes to silent neighbours that do not respond to a ping. Such a neighbour may have
+       * left, and its chau may have been lost.
        */
       onUnresponsive: unresponsive.add,
       contributeToStatus: own.contributeToStatus,
@@ -175,18 +176,17 @@ export const presenceService = builtInService({
         neighbourhood.updateAsSeen(name);
       },
       /**
-       * Returns another nara's current online state, or "" if that is uncertain. There are two
-       * uncertain cases:
-       *
+       * Returns another nara's current online state, or undefined if that is uncertain. There are
+       * two uncertain cases:
        * - This nara has said chau, and other naras may be stopping at the same time.
        * - This nara was offline, and has not seen the other nara since.
        */
-      certainPresenceOf(name: string): OnlineState {
+      certainPresenceOf(name: string): OnlineState | undefined {
         const life = neighbourhood.get(name)?.life;
-        if (life === undefined || hasLeft) return "";
-        return life.lastSeenS >= Math.floor(offlineTracker.lastInterval().toMs / 1000)
-          ? life.online
-          : "";
+        if (life === undefined || hasLeft) return undefined;
+        const { toMs } = offlineTracker.lastInterval();
+        const isSeenSince = toMs !== undefined && life.lastSeenS >= Math.floor(toMs / 1000);
+        return isSeenSince ? life.online : undefined;
       },
       recentReports: reporter.recent,
       canGossipHeartbeat: announcer.canGossipHeartbeat,

@@ -27,10 +27,10 @@ import { zineSpanNs } from "../../sync/zine.ts";
  */
 const maxReportsAtOnce = 15;
 /**
- * This nara corrects false reports from untrusted naras by signing further reports. It stops
- * correcting once it has signed this many reports about a subject since the subject's last
- * checkpoint. Go naras store only 20 reports per observer and subject, so an attacker could
- * otherwise provoke corrections until the genuine reports are evicted.
+ * This nara corrects false reports from untrusted naras by signing further reports. This constant
+ * limits its reports per subject (the nara that they are about) since the subject's last
+ * checkpoint. Go naras store only 20 reports per observer and subject, so unlimited corrections
+ * would evict the genuine reports.
  */
 const maxReportsWithCorrections = 8;
 /**
@@ -67,10 +67,10 @@ export function createReporter(nara: ServiceContext) {
     );
     const life = { ...folded, changes };
     const reports = reportsAbout(subject, lives.trustedEventsAbout(subject));
-    // An outage of the server takes our own naras offline, but not Go naras.
+    // An outage of the server takes the naras of this implementation offline, but not Go naras.
     const reportsOutages = isBootstrapPeer() && !lives.isGoNara(subject);
     const unknownTimes = lives.isGoNara(subject)
-      ? offlineTracker.intervals().filter(({ toMs }) => toMs < Infinity)
+      ? offlineTracker.intervals().filter(({ toMs }) => toMs !== undefined)
       : [];
     // Anybody can create an unverified checkpoint with any date. Ignore such a checkpoint if it is
     // dated after the subject was last seen.

@@ -13,8 +13,9 @@ import type { ServiceContext } from "../../runtime/service.ts";
 import type { Neighbourhood } from "./neighbourhood.ts";
 
 /**
- * How long a neighbour must be silent before the first ping. If the ping fails, its chau is
- * fetched. A chau counts only while it is recent, so this delay must be short.
+ * How long a neighbour must be silent before the first ping. If the ping fails, the neighbour's
+ * chau is requested. A chau older than five minutes is ignored, so this delay must be shorter than
+ * that.
  */
 const pingAfterMs = 240_000;
 const pingIntervalMs = 45_000;

@@ -37,8 +37,8 @@ interface Explained {
    * the belief "online", 1 means online. 0 means unknown.
    */
   readonly value: number;
-  /** The online state for the belief "online", and "" for all other beliefs. */
-  readonly online: OnlineState;
+  /** The online state for the belief "online", if known. Undefined for all other beliefs. */
+  readonly online: OnlineState | undefined;
   /**
    * The value according to the summary, and the summary's source. Undefined for clout, and if there
    * is no summary.
@@ -182,7 +182,7 @@ function explainLife(
     return {
       belief: belief as Belief,
       value: select(life),
-      online: belief === "online" ? life.online : "",
+      online: belief === "online" ? life.online : undefined,
       summary: hasSummary
         ? {
             source,
@@ -207,5 +207,5 @@ function explainClout(
       return contribution?.name === name ? { event, value: contribution.points } : [];
     });
   const value = reasons.reduce((sum, reason) => sum + reason.value, 0);
-  return { belief: "clout", value, online: "", summary: undefined, reasons };
+  return { belief: "clout", value, online: undefined, summary: undefined, reasons };
 }

@@ -198,7 +198,7 @@ test("a nara cannot impersonate another player by claiming its id in a howdy", a
   const setup = scene();
   const carol = { name: "carol", status: { ...zeroStatus, id: setup.bob.id } };
   setup.mock.runtime.neighbourStore.set("carol", carol as Neighbour);
-  setup.mock.runtime.keyring.pin("carol", "", setup.mock.stranger("carol").publicKey);
+  setup.mock.runtime.keyring.pin("carol", undefined, setup.mock.stranger("carol").publicKey);
   setup.mock.runtime.mesh.peers.setProven("carol", mockAddressOf("carol"));
   const playing = setup.game.play("carol", "rock");
   await respondAsBob(setup, "paper");

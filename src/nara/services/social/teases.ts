@@ -19,8 +19,8 @@ interface TeaseOccasion {
    * The neighbour's first start. If it is unknown (0), the neighbour counts as running since 1970.
    */
   readonly startTimeS: number;
-  readonly online: OnlineState;
-  readonly onlineBefore: OnlineState;
+  readonly online: OnlineState | undefined;
+  readonly onlineBefore: OnlineState | undefined;
   /** The trend (a fashion shared by several naras) that the neighbour follows, or "" for none. */
   readonly trend: string;
   readonly trendBefore: string;
@@ -112,8 +112,8 @@ export function restartsOften(
 
 export const isComeback = (
   { sociability }: Pick<Personality, "sociability">,
-  before: OnlineState,
-  now: OnlineState,
+  before: OnlineState | undefined,
+  now: OnlineState | undefined,
 ): boolean => before === "MISSING" && now === "ONLINE" && sociability > 40;
 
 /**

@@ -206,7 +206,7 @@ export const OnlineStatus = (props: {
   const { relations } = useTexts("friendship");
   const isDeleted = (): boolean => relationTo(view, props.publicKey) === "deleted";
   return (
-    <span class="online-status" data-online={isDeleted() ? "" : props.online}>
+    <span class="online-status" data-online={isDeleted() ? "NOT_SEEN" : props.online}>
       <svg viewBox="0 0 12 12" aria-hidden="true">
         <circle cx="6" cy="6" r="4.200" />
       </svg>

@@ -199,7 +199,7 @@ test("a checkpoint shows who signed it and which one came before", () => {
     "Verified signatures from trusted peers: 1",
   );
   expect(previousText(texts, checkpoint, [checkpoint])).toBe("Previous checkpoint unknown");
-  const first = { ...checkpoint, id: "a", previousId: "" };
+  const first = { ...checkpoint, id: "a", previousId: undefined };
   expect(previousText(texts, checkpoint, [checkpoint, first])).toBe(
     `Previous checkpoint: ${dateTexts.dateAndTime(nowMs)}`,
   );

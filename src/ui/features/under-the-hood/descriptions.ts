@@ -132,7 +132,7 @@ export function beliefText(
   all: readonly BeliefView[],
   nowMs: number,
 ): string {
-  if (belief === "online") return texts.statuses[online];
+  if (belief === "online") return texts.statuses[online ?? "NOT_SEEN"];
   const isKnown = (wanted: Belief): boolean =>
     all.some((candidate) => candidate.belief === wanted && candidate.value > 0);
   const hasNeverRestarted = isKnown("start-time") && !isKnown("restarts");
@@ -218,7 +218,7 @@ export const previousText = (
   { previousId }: CheckpointView,
   chain: readonly CheckpointView[],
 ): string => {
-  if (previousId === "") return texts.isFirst;
+  if (previousId === undefined) return texts.isFirst;
   const previous = chain.find(({ id }) => id === previousId);
   return previous === undefined ? texts.previousUnknown : texts.previous(previous.asOfMs);
 };
@@ -349,7 +349,7 @@ interface NaraWithFlair {
   /** Undefined or 0 if the age of the nara is unknown. */
   readonly firstSeenAtMs?: number;
   /** Undefined for the user's own nara. */
-  readonly online?: OnlineState;
+  readonly online?: OnlineState | undefined;
 }
 
 /** Returns the flair without its meaningless or outdated badges. */
