@@ -17,8 +17,7 @@ const maxTimeoutMs = 2 ** 31 - 1;
 
 /**
  * If the wall clock drifts further than this from the monotonic clock, `nowNs` resynchronises with
- * the wall clock. The threshold is above the wall clock's resolution of 1 ms, but too small to
- * notice.
+ * the wall clock. The threshold must exceed the wall clock's resolution of 1 ms.
  */
 const maxDriftMs = 5;
 
@@ -102,9 +101,8 @@ function createTaskRunner(): (task: () => void) => void {
 }
 
 /**
- * The time that long tasks may use in one turn of the event loop. It is well below the page's
- * latency budget of 50 ms, because an incoming message may wait for two slices, and a running step
- * cannot be preempted (docs/explanation/ed25519.md).
+ * The time that long tasks may use in one turn of the event loop. The app must handle a message
+ * within 50 ms, and a message may wait for two slices (docs/explanation/ed25519.md).
  */
 const sliceMs = 8;
 

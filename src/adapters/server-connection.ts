@@ -40,10 +40,7 @@ export interface ServerConnectionOptions extends Pick<Ports, "clock" | "random">
   readonly relayUrl?: string | undefined;
   /** True if `plazaUrl` points to a website village. `relayUrl` is then ignored. */
   readonly isOnWebsite?: boolean;
-  /**
-   * The name of the nara whose user sent the invitation. A new nara asks to join the inviter's
-   * village.
-   */
+  /** The name of the nara that invited this nara. A new nara asks to join the inviter's village. */
   readonly invitedBy?: string | undefined;
   /** Defaults to the global `WebSocket`. Required on Node 20, which has none. */
   readonly WebSocket?: typeof WebSocket;
@@ -93,8 +90,8 @@ export function connectToServer(options: ServerConnectionOptions): ServerConnect
   // The server's own broker allows duplicate client ids (src/server/plaza/client-session.ts), so
   // `withNewClientIds` is not needed.
   if (isPlazaOfServer) return { plaza: plazaAfterWelcome(plazaIn, mesh, clock), mesh, server };
-  // The plaza is an unrelated broker whose naras the server does not know, so do not use the
-  // server's name lookup or bootstrap peers.
+  // The plaza is a third-party broker. The relay's server does not know the naras on that broker,
+  // so disable the server's name lookup and bootstrap peers.
   const { findOwners: _, ...withoutVillages } = mesh;
   return {
     plaza: withNewClientIds(plazaIn(firstVillage)),
@@ -124,19 +121,18 @@ const withOpenListener = (plaza: Plaza, listener: () => void): Plaza => ({
 
 /**
  * How long to wait for the relay's welcome before falling back to the first village. The timeout is
- * long because a slow relay is probably overloaded, and all its clients joining one village would
- * increase the load.
+ * long because a slow server is probably overloaded. If all its clients fell back to one village,
+ * the load would increase further.
  */
 const maxWaitForWelcomeMs = 60_000;
 
 /**
- * Returns a plaza that connects to the nara's village, and reports that it is open only after the
- * relay's welcome.
+ * Returns a plaza that connects to the nara's village, but reports that it is open only after the
+ * relay's welcome. The welcome lists the bootstrap peers, without which the nara would trust any
+ * stranger (docs/explanation/trust-and-life.md).
  *
- * The nara must not start earlier: the welcome assigns the village and the bootstrap peers, and
- * without those peers the nara would trust any stranger (docs/explanation/trust-and-life.md). To
- * save time, the MQTT connection is opened optimistically to the last known village, and replaced
- * if the welcome assigns a different one.
+ * To save time, the MQTT connection opens immediately to the last known village. The connection is
+ * replaced if the welcome assigns a different village.
  *
  * If the relay rejects the nara, the plaza of the first village opens. If the relay is overloaded,
  * the connection closes.
@@ -191,8 +187,8 @@ export function plazaAfterWelcome(
     const stopFollowing = mesh.onChange(() => {
       if (mesh.village() === village) return;
       const staleLink = link;
-      // If the plaza has already opened, only close it. The nara then reconnects, to the new
-      // village, and subscribes again.
+      // If the plaza has already been reported as open, only close the link. The nara then
+      // reconnects and subscribes in the new village.
       if (state === "waiting") {
         village = mesh.village();
         link = join(village);

@@ -48,7 +48,8 @@ export const otherVersionReason = "the relay speaks another version";
 /** The close reason of a server that offers no tunnels. */
 export const noMeshReason = "this server has no mesh";
 /**
- * The number of the default village. All Go naras live there. Other naras join it until it is full.
+ * The number of the default village. Go naras always join it, and other naras join it until it is
+ * full.
  */
 export const firstVillage = 1;
 
@@ -121,9 +122,7 @@ export const lenientList = <Entry>(entry: v.GenericSchema<unknown, Entry>, maxLe
       list.slice(0, maxLength).filter((item): item is Entry => v.is(entry, item)),
     ),
   );
-/**
- * Signed fields must not contain line breaks, because these separate the fields in the signed text.
- */
+/** Signed fields must not contain line breaks, which are the separators in the signed text. */
 const singleLine = v.regex(/^[^\n\r]*$/);
 
 const challengeSchema = v.object({
@@ -264,8 +263,8 @@ interface SignedFields {
 }
 
 /**
- * Returns the text that the response signs. Its first line provides domain separation: no other
- * text that a nara signs can start with it, because names contain no spaces.
+ * Returns the text that the response signs. The first line provides domain separation from all
+ * other texts that a nara signs.
  */
 const signedText = ({ nonce, host, time, name, id, key }: SignedFields): string =>
   ["nara tunnel v1", nonce, host, time, name, id, key].join("\n");

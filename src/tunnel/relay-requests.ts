@@ -124,10 +124,9 @@ export interface ApiCipher {
  * Creates the cipher of one connection. Its keys are derived with HKDF from the X25519 secret
  * between the nara's identity key and an ephemeral key of the server.
  *
- * The encryption defends against a man in the middle. A malicious server could forward the
- * handshake between a nara and an honest server. The honest server cannot detect this unless it
- * knows its own host names. The malicious server still cannot compute the secret. Signing only the
- * requests would not be enough, because forged responses can make a nara delete its data.
+ * The encryption defends against a man in the middle: a malicious server that proxies the handshake
+ * between a nara and an honest server. The malicious server cannot compute the secret. Responses
+ * are protected too, because a forged response could make a nara delete its data.
  */
 export function createApiCipher(sharedSecret: Uint8Array): ApiCipher {
   const keys = hkdf(sha256, sharedSecret, undefined, utf8("nara server api v1"), 64);

@@ -6,8 +6,7 @@
  *
  * A small message is a single frame. A large body follows its head in chunks, with a sliding window
  * of unacknowledged chunks to avoid head-of-line blocking. The body with the fewest remaining bytes
- * is sent first, so the incomplete bodies at the receiver never add up to more than the largest
- * body.
+ * is sent first, which limits how much the receiver has to buffer.
  *
  * An exchange that exceeds a limit is cancelled. A protocol violation closes the tunnel.
  */
@@ -116,9 +115,8 @@ export interface TunnelDeps {
   /** Handles the requests of the other end. */
   serve(...request: Required<Parameters<SendRequest>>): Promise<ExchangeResult>;
   /**
-   * Accounts for the memory that the tunnel retains: incomplete incoming messages, including their
-   * heads, and unsent responses. Outgoing requests are accounted for by their caller, and complete
-   * incoming requests by `serve`.
+   * Reports the memory that the tunnel retains for incomplete incoming messages and unsent
+   * responses. Outgoing requests and complete incoming requests are not included.
    *
    * @param bytes the change in retained bytes, negative when memory is released
    * @returns false if the memory limit is exceeded. The tunnel then cancels the exchange and

@@ -67,9 +67,9 @@ export function createServerCrypto(verifier: Pick<Crypto, "verify">): Crypto {
 /**
  * Creates a `Crypto` that uses only Node's native code.
  *
- * The WebCrypto adapter delegates corner cases, such as points of small order, to a fallback. In
- * browsers the fallback is noble, which is fifty times slower. An attacker could exhaust a server's
- * CPU with such signatures, so here the fallback is `node:crypto`.
+ * The WebCrypto adapter passes corner cases, such as points of small order, to a fallback. Here the
+ * fallback is `node:crypto`. The browser's fallback (the noble library) is fifty times slower, so
+ * an attacker could use such signatures to exhaust the server's CPU.
  *
  * @param clock used to yield to the event loop between batches
  */

@@ -26,9 +26,7 @@ import type { Tunnel, TunnelResponse } from "../../tunnel/tunnel.ts";
 /** How long a request waits for the tunnel to connect. */
 const connectTimeoutMs = 8000;
 /**
- * The requests set no timeout of their own, so the tunnel's timeout for a whole request applies. It
- * is long enough for the largest body on a slow link. The tunnel's pings detect a dead connection
- * earlier.
+ * API requests use the tunnel's default timeout, which allows for the largest body on a slow link.
  */
 const requestOptions = { maxResponseBytes: maxApiBodyBytes };
 

@@ -104,7 +104,7 @@ export interface TunnelClientOptions {
   readonly clock: Clock;
   readonly random: Random;
   /**
-   * Set if the nara uses the plaza of the relay's server. The relay then assigns the nara to a
+   * Set if the plaza and the relay are on the same server. The relay then assigns the nara to a
    * village, preferably to the village of the nara named in `near`.
    */
   readonly inVillage?: Pick<VillagePreference, "near"> | undefined;
@@ -185,8 +185,8 @@ export function createTunnelClient(
         api.onClosed(reason === noMeshReason ? "unsupported" : "disconnected");
         changes.notify();
         if (isStopped || reason === erasedReason) return;
-        // Reset the backoff only after a stable connection. Otherwise two browsers with the same
-        // soul would displace each other's tunnels every second.
+        // Reset the backoff only after a stable connection. The relay allows one tunnel per soul,
+        // so two browsers with the same soul would otherwise disconnect each other every second.
         if (clock.monotonicMs() - openedAtMs >= backoff.maxMs) failures = 0;
         openedAtMs = Number.POSITIVE_INFINITY;
         cancelRetry = clock.after(backoffMs(backoff, failures++, random), connect);
@@ -333,8 +333,7 @@ function openTunnel(
  * Wraps a handler so that it responds with 503 when the requests in flight exceed a memory budget.
  *
  * The tunnel's limit on open requests is not sufficient, because a peer can cancel a request and
- * send the next one while the first handler is still running. Residents do not use this wrapper:
- * the server accounts for their requests per client IP.
+ * send the next one while the first handler is still running.
  */
 export function limitInFlight(handler: MeshHandler): MeshHandler {
   let inFlightBytes = 0;

@@ -116,8 +116,8 @@ function openLink(settings: MqttPlazaOptions, attempt: PlazaAttempt): PlazaLink 
     if (state !== "opening") return;
     const connection = settings.openConnection();
     client = new mqttJs.MqttClient(() => connection.stream, optionsOf(settings, attempt.clientId));
-    // mqtt.js has its own connect and keep-alive timeouts, but their errors have no code by which
-    // to recognise them.
+    // Use separate timeouts, because the timeout errors of mqtt.js have no code that identifies
+    // them.
     connectDeadline = setTimeout(onTimeout, connectTimeoutMs);
     tolerateLatePingResponses(client, onTimeout);
     // Watch for CONNACK directly. The `connect` event fires several timers later, because mqtt.js
@@ -209,10 +209,9 @@ function openLink(settings: MqttPlazaOptions, attempt: PlazaAttempt): PlazaLink 
 }
 
 /**
- * Makes the keep-alive check tolerate a late PINGRESP. On a slow link, the response may be queued
- * behind many messages, and mqtt.js would close the connection although those messages prove that
- * it is alive. If any message has arrived since the last ping, send another ping, which also
- * satisfies the broker's keep-alive timer.
+ * Makes the keep-alive check tolerate a late PINGRESP. On a slow link, the PINGRESP may be queued
+ * behind many messages, which prove that the connection is alive. So if any message has arrived
+ * since the last ping, send another ping instead of closing the connection.
  */
 function tolerateLatePingResponses(client: MqttClient, onTimeout: () => void): void {
   let hasReceivedSincePing = false;

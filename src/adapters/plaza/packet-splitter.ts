@@ -18,10 +18,10 @@ export type SplitIntoPackets = (chunk: Uint8Array) => Result<readonly Uint8Array
 /** The Remaining Length field is a variable-length integer of up to four bytes (§2.2.3). */
 const maxLengthBytes = 4;
 /**
- * Longer packet bodies are truncated to this length. The length fits the longest topic (§1.5.3), a
- * packet id, and a payload that exceeds a nara's size limit by one byte. The nara therefore drops a
- * truncated message as too large. Closing the connection instead would let one publisher disconnect
- * every subscriber.
+ * Longer packet bodies are truncated to this length: the longest topic (§1.5.3), a packet id, and
+ * one byte more than a nara's payload limit. The extra byte makes the nara drop a truncated message
+ * as too large. An oversized packet must not close the connection, because one publisher could then
+ * disconnect every subscriber.
  */
 const maxBodyBytes = 2 + 0xffff + 2 + maxFrameBytes + 1;
 /** `maxBodyBytes`, encoded as a Remaining Length field (§2.2.3). */

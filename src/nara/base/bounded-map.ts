@@ -18,9 +18,8 @@ export class BoundedMap<Key, Value> extends Map<Key, Value> {
   }
 
   /**
-   * Evicts the oldest entries. To find the oldest entry, the JavaScript engine has to skip all
-   * deleted ones, which takes 10 µs in a map of 5000. A large map amortises this cost by evicting
-   * an additional 0.4 % of its entries.
+   * Evicts the oldest entries, plus 0.4 % of the capacity. Evicting in batches is faster, because
+   * the JavaScript engine has to skip all deleted entries each time it looks for the oldest entry.
    */
   #evict(): void {
     const targetSize = this.#capacity - Math.floor(this.#capacity / 256);

@@ -44,9 +44,9 @@ export const maxFutureNs = 60_000_000_000n;
  */
 export const maxSyncEvents = 5000;
 /**
- * Maximum number of events that a nara decodes from one zine, sync response or import. This exceeds
- * {@link maxSyncEvents} because a paginated response includes every event that shares its last
- * timestamp.
+ * Maximum number of events that a nara decodes from one zine, sync response or import. A page may
+ * exceed {@link maxSyncEvents}, because events with the same timestamp are never split across
+ * pages.
  */
 export const maxBatchEvents = 2 * maxSyncEvents;
 /**
@@ -64,8 +64,8 @@ export const maxBatchBytes = 16 * 1024 * 1024;
  */
 export const maxDumpBytes = 512 * 1024 * 1024;
 /**
- * Maximum number of hops of a postcard. Even with strings of maximum length, the message that
- * announces the postcard's return fits into {@link maxFrameBytes}.
+ * Maximum number of hops of a postcard. A postcard with this many hops still fits into one plaza
+ * message ({@link maxFrameBytes}).
  */
 export const maxPostcardHops = 250;
 /**
@@ -82,9 +82,8 @@ export const servingBudgetMsPerS = 50;
 /**
  * Burst size of the CPU budget for serving mesh requests (mesh/endpoints/work-budget.ts).
  *
- * Unauthenticated callers may use half of the burst, and one client IP may use 85 % of that half,
- * or 4.25 s. That is enough for four naras with the largest ledgers to sync at once, at about 1 s
- * each. The sync must fit into the burst, because Go naras do not retry a rejected request.
+ * One client IP may use 4.25 s of the burst. That lets four naras behind one IP fetch the largest
+ * ledger at once, at about 1 s each. Go naras do not retry a rejected request.
  */
 export const maxServingBurstMs = 10_000;
 /**
@@ -93,8 +92,8 @@ export const maxServingBurstMs = 10_000;
  */
 export const maxTrackedClientIps = 5_000;
 /**
- * Maximum number of messages that are postponed until a newspaper reveals the nara behind an
- * unknown id. Only checkpoint messages are affected, and those are rare.
+ * Maximum number of postponed messages. A message that refers to an unknown nara id is postponed
+ * until a newspaper announces that id. Only checkpoint messages are affected, and those are rare.
  */
 export const maxPostponed = 64;
 /**
@@ -113,8 +112,8 @@ export const newspaperWaitMs = 310_000;
 export const maxWrappedSoulBytes = 1024;
 
 /**
- * Minimum absence after which the UI summarises what the user missed and residents welcome the nara
- * back. The threshold keeps a page reload from triggering either.
+ * A user who returns after at least this time gets a summary of what they missed, and a greeting
+ * from the residents. A page reload is too short to count.
  */
 export const minAbsenceMs = 300_000;
 
@@ -125,12 +124,12 @@ export const minAbsenceMs = 300_000;
 export const teaseCooldownS = 300;
 
 /**
- * Maximum time that a new nara waits before it proposes its first checkpoint. Neighbours can vote
- * only after they have reported the nara's start time, and by this time they have done so. The nara
- * proposes earlier in two cases:
+ * Maximum time that a new nara waits before it proposes its first checkpoint. A neighbour can vote
+ * only after it has published an observation of the new nara's start time, which happens within
+ * this time. The new nara proposes earlier in two cases:
  *
- * - It has seen such a report.
- * - It is a resident, and enough other residents of its server can vote.
+ * - The new nara has received such an observation.
+ * - The new nara is a resident, and enough other residents of its server can vote.
  */
 export const maxWaitForFirstReportMs = 470_000;
 /**

@@ -299,7 +299,8 @@ export type MeshSend = (
 ) => Promise<Result<MeshResponse, MeshFailure>>;
 
 /**
- * Hooks with which a host that runs many naras limits the memory of one request for an event list.
+ * Hooks that limit the memory used by one request for an event list. A host that runs many naras
+ * provides them.
  */
 export interface ListRequestHooks extends NeedsReadPermit {
   /**
@@ -328,9 +329,8 @@ export interface MeshHint {
 export type MeshHints = (name?: string) => Promise<readonly MeshHint[]>;
 
 /**
- * A resident of the nara's own server, from which the nara learns which other naras to trust. A
- * bootstrap peer is trusted by configuration, because its operator also serves the web app's code
- * (docs/explanation/trust-and-life.md).
+ * A resident of the nara's own server. The nara trusts a bootstrap peer by configuration, and
+ * learns from that peer which other naras to trust (docs/explanation/trust-and-life.md).
  */
 export interface BootstrapPeer {
   readonly name: string;
@@ -338,10 +338,7 @@ export interface BootstrapPeer {
   readonly publicKey: string;
 }
 
-/**
- * Maximum number of bootstrap peers that a relay announces. More would only enlarge the tunnel
- * handshake.
- */
+/** Maximum number of bootstrap peers that a relay announces. */
 export const maxBootstrapPeers = 8;
 
 /**
@@ -374,10 +371,9 @@ export interface MeshTransport {
    * Runs `request`, which fetches an event list from a peer and decodes it, under the host's memory
    * limits. Absent unless the host runs several naras.
    *
-   * The host releases the read permit one event loop iteration after `request` has settled. The
-   * permit must also cover the verification of the events, so the caller must extend it in time
-   * with `holdReadPermitUntil`. Until then, the caller may await an earlier ingestion, but never a
-   * timer or a peer.
+   * The host releases the read permit one event loop iteration after `request` has settled. To keep
+   * the permit while the events are verified, call `holdReadPermitUntil` before then. So do not
+   * await a timer or a peer between the two calls.
    */
   readonly withListRequest?: <Value>(
     request: (hooks: ListRequestHooks) => Promise<Value>,

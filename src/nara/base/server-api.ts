@@ -36,8 +36,8 @@ export const apiLimits = {
   /** Maximum number of mails waiting in one mailbox. */
   mailboxSize: 500,
   /**
-   * Maximum lengths of the lists in `mailbox.update`. They are twice what one device can create,
-   * because a user's devices merge their lists.
+   * Maximum lengths of the lists in `mailbox.update`. Each limit is twice the limit of a single
+   * device, because the lists of a user's devices are merged.
    */
   senders: 200,
   tickets: 40,
@@ -103,8 +103,8 @@ export const apiMethods = {
       /** Senders whom the caller has blocked. Their mail is rejected. */
       muted: upTo(apiLimits.senders, keySchema),
       /**
-       * Each ticket admits mail from anyone who has the invitation, except the removed friends in
-       * `revoked`.
+       * A ticket admits mail from anyone who has the invitation. `revoked` lists the exceptions:
+       * the keys of removed friends.
        */
       tickets: upTo(
         apiLimits.tickets,
@@ -136,8 +136,8 @@ export const apiMethods = {
     result: v.array(v.picklist(sendResults)),
   },
   /**
-   * Sends a friend request, even if the recipient has no mailbox. The request replaces any earlier
-   * one from the caller to that recipient, is fetched like other mail, and triggers no push
+   * Sends a friend request, even if the recipient has no mailbox. It replaces the caller's earlier
+   * friend request to that recipient. The recipient fetches it like other mail, but gets no push
    * notification.
    */
   "mail.sendFriendRequest": {
@@ -252,7 +252,7 @@ export const apiMethods = {
   },
   /**
    * Returns the online state and appearance of the named naras that live in other villages. This
-   * discloses nothing new, because any website can get the same data by embedding a nara.
+   * data is public.
    */
   "directory.presence": {
     params: names,

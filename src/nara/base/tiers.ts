@@ -53,18 +53,18 @@ const newcomersShare = 1 / 4;
 const evictedShare = 1 / 20;
 
 /**
- * Creates a bounded map for data that an attacker can create for free with Sybil identities, such
- * as keys and names. Each entry has a trust tier.
+ * Creates a bounded map for data that an attacker can create with Sybil identities, such as keys
+ * and names. Each entry has a trust tier.
  *
  * A full store evicts up to 5 % of its entries:
  *
- * 1. If the tier "new" fills at least a quarter of the capacity, its least recently set entries are
- *    evicted.
+ * 1. If the tier "new" fills at least a quarter of the capacity, the least recently set entries of
+ *    that tier are evicted.
  * 2. Otherwise, entries of the tier "stayed" are evicted, followed by "trusted". Within a tier, the
  *    entry with the lowest uptime goes first. In a tie, the most recently added entry goes first.
  *
- * Entries of bootstrap peers are never evicted. So a flood of new identities can displace other
- * entries from at most a quarter of the store, and a new nara can always be added.
+ * Entries of bootstrap peers are never evicted. A flood of new identities can take over at most a
+ * quarter of a full store.
  */
 export function createTieredStore<Value>(options: TieredStoreOptions<Value>) {
   const { max, tierOf, onlineMsOf = () => 0, onEvicted } = options;

@@ -51,8 +51,8 @@ export function goFixed(value: number, digits: number): string {
   const sign = value < 0 || Object.is(value, -0) ? "-" : "";
   const size = Math.abs(value);
   if (size >= tooLargeForJs) return sign + BigInt(size) + (0).toFixed(digits).slice(1);
-  // `toFixed` differs from Go only for ties, which it rounds up. The ties are the odd multiples of
-  // 2^-(digits + 1), and they have exactly one more decimal, a 5.
+  // `toFixed` rounds ties up, whereas Go rounds them to even. A double is a tie only if it is an
+  // odd multiple of 2^-(digits + 1). Such a value has `digits + 1` decimals and ends in 5.
   const isTie = (size * 2 ** (digits + 1)) % 2 === 1;
   if (!isTie) return sign + size.toFixed(digits);
   const roundedDown = size.toFixed(digits + 1).replace(/\.?5$/, "");

@@ -35,9 +35,8 @@ export function parseRfc3339(text: string): Rfc3339 | undefined {
 }
 
 /**
- * Formats Unix nanoseconds as RFC 3339, such as `2026-01-02T03:04:05.12Z`. The fraction has no
- * trailing zeros and is omitted if zero, and offset 0 becomes `Z`. Returns undefined for years
- * outside 0–9999, which Go cannot encode.
+ * Formats Unix nanoseconds as RFC 3339, such as `2026-01-02T03:04:05.12Z`. Trailing zeros of the
+ * fraction are omitted. Returns undefined for years outside 0–9999, which Go cannot encode.
  */
 export function formatRfc3339(ns: bigint, offsetMinutes = 0): string | undefined {
   const fraction = ((ns % nsPerS) + nsPerS) % nsPerS;

@@ -20,9 +20,7 @@ export type JsonError =
   | "too_long";
 
 export interface JsonLimits {
-  /**
-   * Maximum input length in UTF-16 code units. The length never exceeds the size in UTF-8 bytes.
-   */
+  /** Maximum input length in UTF-16 code units. */
   readonly size: number;
   readonly depth: number;
   /** Maximum number of entries in an array or object. */
@@ -157,10 +155,7 @@ export function readString(reader: JsonReader): string {
 export const copyText = (part: string): string =>
   part.length < longestAlwaysCopied ? part : [part.slice(0, 1), part.slice(1)].join("");
 
-/**
- * V8 always copies substrings that are shorter than this. Other engines may keep the parent string
- * alive, but that wastes little memory.
- */
+/** V8 always copies substrings that are shorter than this. */
 const longestAlwaysCopied = 13;
 
 /** Reads a number and returns its source text, or "" on error. */

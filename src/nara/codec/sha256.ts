@@ -27,9 +27,9 @@ export function createGrowingHash(): (more: string, end: string) => Uint8Array {
 }
 
 /**
- * An allocation-free SHA-256 for short strings (FIPS 180-4 §6.2). Each event needs two hashes,
- * which dominate the cost of ingesting it. The general implementation in @noble/hashes allocates on
- * every call and takes twice as long, so the hasher uses it only for long strings.
+ * An allocation-free SHA-256 for short strings (FIPS 180-4 §6.2). Hashing dominates the cost of
+ * ingesting an event, and this hasher is twice as fast as @noble/hashes. Long strings are still
+ * passed to @noble/hashes.
  */
 export interface TextHasher {
   /** Returns the digest in a new 32-byte array. */

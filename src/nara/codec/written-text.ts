@@ -132,10 +132,8 @@ const strayZeroWidthSpace = /(?<![\p{sc=Thai}\p{sc=Lao}\p{sc=Khmer}\p{sc=Myanmar
 const spaces = /[^\S\u202f]+/gu;
 
 /**
- * Sanitises and truncates a nickname for display. Apply it to nicknames from peers too.
- *
- * A nickname is free text that a user gives to a nara. Nicknames are neither unique nor verified,
- * so the UI keeps the real name beside the nickname or one tap away.
+ * Sanitises and truncates a nickname for display. Apply it to nicknames from peers too. A nickname
+ * is free text that a user gives to a nara, and is neither unique nor verified.
  */
 export function cleanNickname(text: string): string {
   const line = cleanText(text.replace(strayZeroWidthSpace, "")).replace(spaces, " ");

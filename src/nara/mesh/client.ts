@@ -266,8 +266,7 @@ export function createMeshClient(deps: MeshClientDeps) {
 
   /**
    * Requests a list of events, and decodes the response with `read`. Must be called inside
-   * `withListRequest`, with which a process that runs many naras limits how many lists are in
-   * memory at once.
+   * `withListRequest`, which limits how many lists the process holds in memory.
    */
   const requestList = async <Value>(
     name: string,
@@ -406,8 +405,8 @@ export function createMeshClient(deps: MeshClientDeps) {
      */
     async sendMessage(toId: string, message: string, name: string): Promise<string | undefined> {
       if (name === "") return `peer not registered: ${toId}`;
-      // Skip the check for read-only mode, because runtime/emitter.ts has already made it. That
-      // check allows replies to the requests of peers, which are sent here too.
+      // runtime/emitter.ts has already checked for read-only mode. It lets replies to peers
+      // through, so they must not be blocked here.
       const response = await requestText(name, {
         ...post("/mesh/message", message),
         ignoresReadOnly: true,

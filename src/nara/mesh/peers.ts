@@ -1,13 +1,12 @@
 /**
  * The registry of the peers' mesh addresses. Each peer has up to two:
  *
- * - A proven address, which the peer has signed, or which this nara's own server has given for one
- *   of its residents.
+ * - A proven address, which the peer has signed. For a resident, the address from the server counts
+ *   as proven too.
  * - A hint, which a third party has reported. It is tried only after the proven address.
  *
  * A signed response does not prove an address, because anybody can proxy requests to the real peer
- * (docs/reference/protocol/mesh-runtime-checkpoints.md §1 "Client, discovery, resolution";
- * Weaknesses 4).
+ * (docs/reference/protocol/mesh-runtime-checkpoints.md §1).
  */
 import { maxFieldBytes } from "../base/limits.ts";
 import { createTieredStore, type TierOf } from "../base/tiers.ts";
@@ -21,8 +20,8 @@ export type PeerRegistry = ReturnType<typeof createPeerRegistry>;
 export const maxPeers = 2500;
 
 /**
- * A hint is deleted after this many consecutive failures. A deleted hint is rarely reported again,
- * so a hint must survive a short outage, such as a server restart.
+ * A hint is deleted after this many consecutive failures. One failure is not enough, because the
+ * peer's server may only be restarting, and a deleted hint is rarely reported again.
  */
 const maxMisses = 3;
 

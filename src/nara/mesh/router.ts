@@ -207,9 +207,8 @@ const isTooLarge = ({ maxBodyBytes }: Endpoint, body: Uint8Array): boolean =>
   maxBodyBytes > 0 && body.length > maxBodyBytes;
 
 /**
- * Redirects to the normalised path, as Go's net/http does, but without Go's HTML body. A nara in a
- * browser cannot accept HTTP connections, so the web app's server proxies requests to it. HTML in a
- * response would be rendered under the web app's origin.
+ * Redirects to the normalised path, as Go's net/http does, but without Go's HTML body. Mesh
+ * responses can be served from the web app's origin, so they must not contain HTML.
  */
 function redirected(path: string, rawQuery: string): MeshResponse {
   const location = rawQuery === "" ? path : `${path}?${rawQuery}`;

@@ -220,7 +220,7 @@ export interface ReceiveStageDeps {
   verify(claim: SignatureClaim): Promise<boolean>;
   /**
    * Counts a message against the rate limit for `key`. Returns false if the limit of `perMinute` is
-   * exceeded. Messages older than a minute have a separate counter, so that an attacker cannot use
+   * exceeded. Messages older than a minute have a separate counter. Otherwise an attacker could use
    * up an author's limit by replaying old messages.
    *
    * @param sentNs when the author sent the message, in Unix nanoseconds. Default: now

@@ -63,9 +63,8 @@ export interface EmitterDeps {
 export type Emitter = Pick<ServiceContext, "emit" | "sign" | "publish" | "request">;
 
 /**
- * Retries a failed delivery for 37.5 s in total. A peer that has just started rejects senders whose
- * keys it does not know yet. That time is enough for the peer to learn the keys from howdys and
- * newspapers.
+ * Retries a failed delivery for 37.5 s in total. A peer that has just started rejects messages
+ * until it has learned the sender's key from a howdy or a newspaper.
  */
 const sendBackoff = { firstMs: 2500, maxRetries: 4 };
 

@@ -1,11 +1,11 @@
 /**
- * The bounded queue for incoming messages. It processes them in two phases: a batch is opened
- * (decoded, with all signatures verified in parallel), and then each message is finished (handled)
- * in order of arrival.
+ * The bounded queue for incoming messages. Processing has two phases. First, a batch is "opened":
+ * its messages are decoded, and their signatures are verified in parallel. Then each message is
+ * "finished": it is handled in order of arrival.
  *
  * - When the queue is full, the least useful messages are shed (`rankOf`).
  * - A message from the plaza that refers to an unknown nara id is postponed until a newspaper
- *   reveals the owner of that id.
+ *   announces that id.
  * - An exception fails only the message that caused it.
  */
 import type { DropError, DropReason } from "../base/drops.ts";
@@ -57,9 +57,9 @@ export interface InboxOptions {
 }
 
 /**
- * The capacity of the inbox. The count allows for several clients that each send a burst of 2000
- * messages (src/server/base/limits.ts). The total size is limited too, because a message may be 256
- * KB long, and a server process may run two hundred naras, each with its own inbox.
+ * The capacity of the inbox. The message count allows for more than two bursts of 2000 messages,
+ * the most that the broker accepts from a client (src/server/base/limits.ts). The total size is
+ * limited too, because a server process may run two hundred naras, each with its own inbox.
  */
 export const inboxLimits = { messages: 5_000, characters: 4 * maxFrameBytes };
 /**
@@ -67,10 +67,7 @@ export const inboxLimits = { messages: 5_000, characters: 4 * maxFrameBytes };
  * message does not trigger it again.
  */
 const shareAfterShedding = 3 / 4;
-/**
- * Messages above this length are shed earlier (`rankOf`). Typical events, and the howdys of this
- * implementation, are shorter.
- */
+/** Longer messages are shed earlier (`rankOf`). Typical messages are shorter. */
 const shortCharacters = 4096;
 const batchSize = 64;
 /**

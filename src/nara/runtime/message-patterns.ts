@@ -147,8 +147,8 @@ export function runtimeMessage<Payload>(
   limits: JsonLimits = plazaLimits,
 ): Envelope<Payload> {
   /**
-   * Returns the payload codec for a version. A message without a version is decoded as version 1
-   * (§3 "Receive"), but is not dispatched to handlers.
+   * Returns the payload codec for a version. A missing version (0) is decoded as version 1 (§3
+   * "Receive").
    */
   const typeOf = (version: number): GoType<Payload> | undefined => payloads[version || 1];
   const print = (message: Draft<Payload>): string => {
@@ -201,8 +201,8 @@ export function runtimeMessage<Payload>(
         payload: payload.value,
         signature: encodeBase64(fields.signature ?? new Uint8Array()),
       };
-      // Also accept an id that was computed without `from_id`. For requests, the reference computes
-      // the id before it sets that field (§3 "Message").
+      // Also accept an id that was computed with an empty `from_id`, because the reference computes
+      // the ids of requests that way (§3 "Message").
       const ids = [message.fromId, ""].map((from) =>
         messageId(message.kind, from, timestamp, printed),
       );

@@ -37,16 +37,13 @@ export interface NetworkStateDeps {
 
 /** How long a peer may be silent before it is considered MISSING. */
 const silenceTimeoutMs = {
-  /**
-   * For a peer with a mesh address. A peer that runs the reference may publish nothing for five
-   * minutes, and pinging its address may fail.
-   */
+  /** For a peer with a mesh address. A Go nara may publish nothing for five minutes. */
   reachable: livenessTtlMs + 30_000,
   /** For a peer that cannot be pinged. Allows for the loss of two consecutive heartbeats. */
   unreachable: livenessTtlMs + 60_000 + heartbeatPeriodMs,
   /**
-   * Applies if this nara or the peer is in gossip mode, which does not use the plaza. Events then
-   * arrive only in zines, with a long delay (presence-and-life.md §5, Threshold).
+   * Applies if this nara or the peer is in gossip mode, which does not use the plaza. The peer's
+   * events then arrive only in zines, with a long delay (presence-and-life.md §5, Threshold).
    */
   gossipOnly: 3_600_000,
 };

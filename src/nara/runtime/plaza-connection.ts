@@ -197,9 +197,9 @@ export function createPlazaConnection(deps: PlazaConnectionDeps) {
 }
 
 /**
- * Returns a nara's private topic, to which only that nara subscribes. The topic carries the nara's
- * own loopback probes (`createEchoes`). If the nara has no mesh address, the topic also carries
- * direct messages to it. The reference has no such topic.
+ * Returns a nara's private topic, to which only that nara subscribes. The topic carries loopback
+ * probes (`createEchoes`), and direct messages for a nara without a mesh address. The reference has
+ * no such topic.
  */
 export const peerTopic = (name: string): string => `nara/peer/${name}`;
 
@@ -208,9 +208,9 @@ const echoForm = /^{"echo":(\d{1,15})}$/;
 
 /**
  * Creates a loopback probe that detects message loss. An echo is a message that a nara publishes to
- * its own topic, so it passes through the broker, the socket and the inbox (the receive queue) like
- * any other message. If an echo is lost or late, the messages of peers probably are too. The
- * silence of peers must then not count as downtime.
+ * its own topic. It passes through the broker, the socket and the inbox (the receive queue) like
+ * any other message. If an echo is lost or late, messages from peers are probably lost too, so a
+ * silent peer may still be online.
  *
  * @param inboxHandled resolves when the inbox has processed all messages that are currently queued
  * @param onLost called if an echo has not returned by the time that the next echo is sent

@@ -108,8 +108,8 @@ export function createReceiver(deps: ReceiverDeps) {
   // ── Route ───────────────────────────────────────────────────────────────────────────────────
 
   const receiveFrame = ({ topic, payload, retained }: PlazaFrame): void => {
-    // Naras in one process decode each payload only once. They share one `Arrival` object per
-    // payload, which serves as the cache key for the decoded message.
+    // The naras of one process share one `Arrival` object per payload. That object is the cache key
+    // for the decoded message, so each payload is decoded only once.
     const arrival = sharing.once<Arrival>("arrival", payload, () => ({
       path: "plaza",
       topic,
@@ -223,9 +223,9 @@ export function createReceiver(deps: ReceiverDeps) {
   };
 
   /**
-   * Given an event that names this nara as its author, returns whether the broker is merely echoing
-   * it back. Checkpoints and chaus may not be echoes: peers vote on checkpoints about this nara,
-   * and the server may publish this nara's chau as an MQTT-style last will.
+   * Returns whether an event with this nara as its author is only the broker's echo of an event
+   * that this nara has published. Two kinds can be new to this nara: a checkpoint about it, and its
+   * chau, which the server may publish as a last will.
    */
   const isOwnEcho = (event: SyncEvent): boolean =>
     (event.kind !== "checkpoint" && event.kind !== "chau") ||

@@ -108,10 +108,7 @@ export interface TimelineNote {
   readonly icon: string;
   /** Selects the localised text of the entry (src/locales/en/nara.ts). */
   readonly words: Wording<Words>;
-  /**
-   * A detail of the entry: the result of a game, or whether this nara has started, joined or left a
-   * trend.
-   */
+  /** For a game, the result. For a trend, whether this nara has started, joined or left it. */
   readonly action?: string;
   /** For games only: whether this nara started the game. */
   readonly isChallenger?: boolean;
@@ -165,8 +162,8 @@ export interface PublicContext extends Pick<Vault, "seal" | "open"> {
   ): Result<Message<Payload>>;
   /**
    * Returns the `Addressee` for a neighbour, and makes sure that the neighbour learns this nara's
-   * key. Call it before sending a direct message. Returns undefined for this nara itself, and for a
-   * neighbour whose id is unknown.
+   * key. Call it before sending a direct message. Returns undefined if `name` is this nara's own
+   * name, or if the neighbour's id is unknown.
    */
   contact(name: string): Addressee | undefined;
   /** Sends a request to one peer, and resolves with the response or an error. Never rejects. */

@@ -43,13 +43,13 @@ export interface SettingsOptions {
   /** When the nara proposes checkpoints about itself. The default is `daily`. */
   readonly checkpointSchedule?: CheckpointSchedule;
   /**
-   * Whether confidants may already hold a stashed note for this nara (services/stash/stash.ts).
-   * Default: true, unless the soul was just generated.
+   * Whether confidants may already store a note that this nara stashed in an earlier run
+   * (services/stash/stash.ts). Default: true, unless the soul was just generated.
    */
   readonly mayHaveNote?: boolean;
   /**
-   * Returns whether the server is configured to hide each user from other users who are not
-   * friends. If so, the nara neither sends nor accepts friend requests.
+   * Returns whether the server is configured to show users only to their friends. If so, the nara
+   * neither sends nor accepts friend requests.
    */
   readonly hidesStrangers?: () => boolean;
   /** The result of `Nara.life` from a previous run of the same nara. */

@@ -181,9 +181,11 @@ export const byName: KeyFinder = ({ from, fromId }, keyring) => {
 };
 
 /**
- * Pins the author's id, and drops the message if a different id is already pinned for the author.
- * An id that belongs to another nara cannot be pinned. In that case, the message passes only if the
- * author's name was covered by the signature of an earlier message. Must come after `verified`.
+ * Pins the author's id, and drops the message if the author already has a different id. Must come
+ * after `verified`.
+ *
+ * If another nara has already pinned the same id, the author gets no id. The message then passes
+ * only if the author has signed its own name in an earlier message.
  */
 export const pinsId: ReceiveStage = {
   name: "id",

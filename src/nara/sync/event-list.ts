@@ -151,9 +151,8 @@ const idOnly = struct({ id: text });
 
 /**
  * Incrementally parses a JSON object with an `events` list, such as a zine. Each step parses at
- * most one chunk of the text, and no single value may be longer than a chunk. Otherwise the result
- * is the same as that of codec/go-types.ts. As in the reference, any text after the first JSON
- * value is ignored.
+ * most one chunk of the text, and no single value may be longer than a chunk. Decoding follows the
+ * rules of codec/go-types.ts. Any text after the first JSON value is ignored.
  *
  * @param headFields the codecs of all fields except `events`
  */

@@ -50,9 +50,8 @@ export const ledgerResponse = struct({ From: text, Events: list(legacyEvent) });
 export type LegacyEvent = ValueOf<typeof legacyEvent>;
 
 /**
- * The maximum size of a response. Anybody can trigger a response with a short request, and a nara
- * publishes all messages over one connection. So a large response would delay the nara's howdys
- * (head-of-line blocking).
+ * The maximum size of a response. Anybody can request a response, and a large response would delay
+ * all other messages on the nara's MQTT connection (head-of-line blocking).
  */
 export const maxResponseBytes = 16 * 1024;
 

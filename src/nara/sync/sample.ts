@@ -23,10 +23,7 @@ export interface Sampler {
   readonly random: Pick<Random, "bytes">;
 }
 
-/**
- * The time constant of the exponential decay of weights: 720 h × 0.693 (§6), which gives a
- * half-life of 14.4 days.
- */
+/** The time constant of the exponential decay of weights. The reference uses 720 h × 0.693 (§6). */
 const decayHours = 498.96;
 /** The weight of events that are so old that their weight underflows to 0 (§6). */
 const fallbackWeight = 0.001;
@@ -193,7 +190,8 @@ function createReservoir(size: number, maxKey: number) {
   return {
     largestKey: () => keyAt(0),
     offer(index: number, offered: number): void {
-      // Clamp the key, because a tiny weight yields Infinity, which could not fill an empty slot.
+      // A tiny weight yields the key Infinity. Clamp it, so that the event can still fill an empty
+      // slot.
       const key = Math.min(offered, Number.MAX_VALUE);
       if (key >= keyAt(0)) return;
       let slot = 0;

@@ -77,8 +77,8 @@ export interface EventFilter {
 const noFilter: EventFilter = { services: null, subjects: null };
 
 /**
- * A pseudo-kind for `services` that excludes heartbeats, which make up most social events. The
- * reference does not know this pseudo-kind, and so still sends heartbeats.
+ * A flag that a request can list among its `services` to exclude heartbeats, which make up most
+ * social events. The reference ignores the flag, and still sends heartbeats.
  */
 export const withoutHeartbeats = "without-evidence";
 
@@ -122,8 +122,8 @@ export function eventsForRequest(
       return ledger.since(parseCursor(request.cursor), maxBatchEvents, isIncluded);
     case "recent": {
       const last = ledger.newest(recentSize(request), isIncluded).at(-1);
-      // Return all events that share the cut-off timestamp, because the response breaks such ties
-      // by order of arrival.
+      // Include all events with the oldest selected timestamp. `recentEvents` then chooses among
+      // them by order of arrival.
       return last === undefined ? [] : ledger.since(last.tsNs - 1n, undefined, isIncluded);
     }
     default:

@@ -74,8 +74,8 @@ export interface ZineAuthor {
   /** Returns the current online state of another nara, or undefined if that state is uncertain. */
   certainPresenceOf(name: string): OnlineState | undefined;
   /**
-   * Returns the observations that the nara has signed in the last five minutes. An observation can
-   * describe a much earlier time, but belongs in the zine regardless of its timestamp.
+   * Returns the observations that the nara has signed in the last five minutes. They belong in the
+   * zine even if their timestamps, which give the time of the observed incident, are older.
    */
   recentReports(): readonly SyncEvent[];
 }
@@ -95,13 +95,12 @@ const maxZineUnits = 512 * 1024;
  * first.
  *
  * A zine contains the events of the last five minutes that this nara has signed or has received
- * directly from their authors. Second-hand events are omitted, because the naras that forwarded
- * them already gossip them.
+ * directly from their authors.
  *
- * The reference considers the author of every event in a zine online, unless the zine contains that
- * author's chau (docs/reference/protocol/events-and-ledger.md §4, Batch order). So another nara's
- * events are included only while that nara is certainly online. Once it has left, only its chau is
- * included.
+ * When a Go nara receives a zine, it marks the author of every event as online, unless the zine
+ * contains that author's chau (docs/reference/protocol/events-and-ledger.md §4, Batch order). So a
+ * neighbour's events are included only while that neighbour is certainly online. Once the neighbour
+ * has left, only its chau is included.
  *
  * A heartbeat is omitted if the zine has a later event by the same author. If the zine is full,
  * this nara's own events take precedence, followed by the newest.

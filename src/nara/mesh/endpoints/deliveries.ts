@@ -50,8 +50,8 @@ export function gossipZineEndpoint(deps: EndpointDeps): Endpoint {
     isAuthenticated: true,
     onlyReads: false,
     maxBodyBytes: maxBatchBytes,
-    // The request signature does not cover the body. So only parsing is charged up front, and
-    // ingestion is charged after the zine's own signature has been verified.
+    // The request signature does not cover the body, so the zine may be forged. Charge the sender
+    // only for parsing at first, and for ingestion once the zine's own signature has been verified.
     cost: costOfReading,
     async handle({ method, body, sender, payer, measure }) {
       if (method !== "POST") return methodNotAllowed();
@@ -196,8 +196,8 @@ export const worldRelayEndpoint = (deps: EndpointDeps): Endpoint => ({
     // Charge for verifying one signature per hop. The size-based estimate misses this cost, because
     // a hop is much shorter than an event.
     deps.workBudget.spend(payer, costOfAdding(signers.length, 0));
-    // Look up the keys of unknown signers first, because a nara that has just started may not know
-    // all signers. The reference drops a postcard with an unknown signer.
+    // Look up the keys of unknown signers first, because a nara that has just started knows few
+    // keys.
     await awaitKeys(deps, [...signers, read.value.originator]);
     const carried = await deps.carryPostcard(read.value, sender, isReplay);
     return carried.ok ? successResponse(deps.me.name, true) : textResponse(400, carried.error);

@@ -33,8 +33,8 @@ const importResponse = struct({
   imported: safeInt,
   duplicates: safeInt,
   /**
-   * The number of events that are malformed or could not be verified. The reference's backup tool
-   * reports them as invalid signatures. Events that are dropped for other reasons are not counted.
+   * The number of events that are malformed or could not be verified. Events that are dropped for
+   * other reasons are not counted.
    */
   warnings: omitEmpty(safeInt),
   error: omitEmpty(text),
@@ -155,8 +155,8 @@ const batchUnits = (body: string): number => Math.max(1, Math.ceil(body.length /
 const batchUnitsPerMinute = (2 * maxBatchBytes) / maxFrameBytes;
 
 /**
- * The capacity of the replay cache. It is well above the 160 requests that restore the largest
- * ledger of 320,000 events (identity.md §7).
+ * The capacity of the replay cache. Restoring the largest ledger (320,000 events in batches of
+ * 2000) takes 160 requests.
  */
 const maxOwnersRequests = 1_000;
 

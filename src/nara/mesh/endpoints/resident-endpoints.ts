@@ -69,9 +69,9 @@ export const cloutResponse = struct({ naras: list(struct({ name: text, points: f
 const maxScores = 200;
 
 /**
- * Creates `/clout`, which returns the clout that this nara assigns to others. A browser nara
- * queries it to show the user how the residents see them (docs/explanation/layout.md, Clout). The
- * reference has no such endpoint.
+ * Creates `/clout`, which returns the clout that this resident assigns to other naras. The web app
+ * uses it to show what the residents think of the user's nara (docs/explanation/layout.md, Clout).
+ * The reference has no such endpoint.
  */
 const cloutEndpoint = ({ clock, clout }: EndpointDeps): Endpoint => ({
   path: "/clout",

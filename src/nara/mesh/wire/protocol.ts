@@ -38,10 +38,8 @@ export function meshUrl(meshIp: string): string {
 }
 
 /**
- * All paths of the mesh protocol, each with the method that naras use for it. The table is the
- * relay's allowlist. The path types of the client and the endpoints are derived from it, so a
- * missing entry is a compile error (docs/reference/protocol/mesh-runtime-checkpoints.md §1,
- * Endpoints).
+ * All paths of the mesh protocol, each with the method that naras use for it. The relay forwards
+ * only these requests (docs/reference/protocol/mesh-runtime-checkpoints.md §1, Endpoints).
  */
 export const meshRequests = {
   "/ping": "GET",
