@@ -194,7 +194,7 @@ function createHostileNara({ httpPort, mqttPort }: AttackTarget, successes: stri
   plaza.resume();
   plaza.write(connectAs(name));
   const requestOwnWebPage = (): void => {
-    const [host, port] = client.address().split(":");
+    const [host, port] = client.address()?.split(":") ?? [];
     if (host === undefined || port === undefined) return;
     const outgoing = request({ host, port, path: "/" });
     outgoing.on("error", () => {});

@@ -57,7 +57,7 @@ export async function reportRelay(isSmall: boolean): Promise<void> {
         openTunnel(relay, `nara-${n}`, respondWithSuccess),
       ),
     );
-    const addresses = naras.map((nara) => nara.address());
+    const addresses = naras.flatMap((nara) => nara.address() ?? []);
     await reportLatency(addresses[0] ?? "", direct, steadyRequests);
     await reportThroughput(addresses, socket, fastRequests);
     for (const nara of naras) nara.stop();
@@ -247,7 +247,7 @@ function openTunnel(
     });
     if (handler !== undefined) tunnel.serve(handler);
     tunnel.onChange(() => {
-      if (tunnel.unreachableReason() === "") resolve(tunnel);
+      if (tunnel.unreachableReason() === undefined) resolve(tunnel);
       else reject(new Error(`${name} has no tunnel: ${tunnel.unreachableReason()}`));
     });
   });

@@ -203,7 +203,7 @@ function pagesOf({ naras: [author], events: all }: EventMix): readonly string[] 
   const signer = { name: author.name, keyPair: createNobleCrypto().keyPair(author.seed) };
   const pages: string[] = [];
   for (let start = 0; start < all.length; start += maxSyncEvents) {
-    const page = { events: all.slice(start, start + maxSyncEvents), nextCursor: "" };
+    const page = { events: all.slice(start, start + maxSyncEvents), nextCursor: undefined };
     pages.push(writeSyncResponse(page, signer, untilNs));
   }
   return pages;

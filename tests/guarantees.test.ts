@@ -237,7 +237,7 @@ describe("Immutability: changing a signed field invalidates the signature", () =
     const changes: readonly Partial<Draft>[] = [
       { toId: "another" },
       { tsNs: 5n },
-      { toId: "" },
+      { toId: undefined },
       { fromId: "another" },
     ];
     for (const change of changes) {
@@ -302,10 +302,10 @@ describe("Immutability: changing a signed field invalidates the signature", () =
       tsNs,
       from: "bob",
       fromId: "",
-      toId: "",
-      inReplyTo: "",
+      toId: undefined,
+      inReplyTo: undefined,
       id: "",
-      contentKey: "",
+      contentKey: undefined,
       signature: "",
       to: "carol",
       ...overrides,

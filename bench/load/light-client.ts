@@ -45,6 +45,7 @@ export async function startLightClient(deps: LightClientDeps) {
   startLightMesh(nara);
   return {
     user: await startLightUser(nara, deps.crypto),
-    isOnline: () => plaza.state().state === "open" && connection.mesh.unreachableReason() === "",
+    isOnline: () =>
+      plaza.state().state === "open" && connection.mesh.unreachableReason() === undefined,
   };
 }

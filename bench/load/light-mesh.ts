@@ -154,7 +154,7 @@ export function startLightMesh(nara: LightNara): void {
     const { ledger, printEvent } = village();
     switch (target) {
       case "/ping": {
-        const endpoint = { mesh_ip: mesh.address(), public_key: me.publicKey };
+        const endpoint = { mesh_ip: mesh.address() ?? "", public_key: me.publicKey };
         return goJsonResponse(pingResponse, { from: me.name, ...endpoint, t: clock.nowNs() });
       }
       case "/gossip/zine": {
@@ -184,7 +184,7 @@ export function startLightMesh(nara: LightNara): void {
     return { ...response, headers: new Map([...response.headers, ...proof]) };
   });
   mesh.onChange(() => {
-    if (mesh.unreachableReason() !== "") return;
+    if (mesh.unreachableReason() !== undefined) return;
     for (const name of bootstrapNames()) void resolveBootstrapPeer(name);
     pollAcquaintancesAfter(8000, 30_000);
     nara.after(8000, () => void mesh.findOwners?.(neighbourNames().slice(0, 16)));

@@ -71,7 +71,7 @@ export function startLightPresence(nara: LightNara): PlazaConnection {
     publish(newspaperTopic(me.name), encodeNewspaper({ from: me.name, statusText, signature }));
   };
   const sendHeyThere = (): void => {
-    const payload = heyTherePayload({ ...me, meshIp: mesh.address() });
+    const payload = heyTherePayload({ ...me, meshIp: mesh.address() ?? "" });
     publishEvent(newSyncEvent("hey-there", clock.nowNs(), payload));
     if (hasGreeted) return;
     hasGreeted = true;
@@ -146,7 +146,7 @@ function statusOf(nara: LightNara): NaraStatus {
     flair: "🔮🌸👶🪟",
     aura: auraOf({ ...me, uptimeS }),
     meshEnabled: true,
-    meshIp: mesh.address(),
+    meshIp: mesh.address() ?? "",
     transportMode: "hybrid",
     memoryMode: mode,
     memoryBudgetMb: budgetMb,

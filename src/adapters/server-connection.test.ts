@@ -7,9 +7,9 @@ import { plazaAfterWelcome } from "./server-connection.ts";
 
 /**
  * Connects through a fake tunnel.
- * @param address the tunnel's mesh address, or "" before the relay's first welcome message
+ * @param address the tunnel's mesh address, or undefined before the relay's first welcome message
  */
-async function connect(address: string) {
+async function connect(address: string | undefined) {
   const clock = createVirtualClock();
   const changes = createListeners<void>();
   const villages = [createInMemoryPlaza({ clock }).plaza, createInMemoryPlaza({ clock }).plaza];
@@ -45,7 +45,7 @@ async function connect(address: string) {
 }
 
 test("a nara joins only the village that the relay assigns", async () => {
-  const { clock, plazaIn, link, noticed, welcomeTo } = await connect("");
+  const { clock, plazaIn, link, noticed, welcomeTo } = await connect(undefined);
   expect(noticed).toEqual([]);
   await welcomeTo(2);
   void link.subscribe("nara/#");
@@ -64,7 +64,7 @@ test("a nara joins only the village that the relay assigns", async () => {
 });
 
 test("without a welcome, the plaza opens after a timeout, and closes if another village is assigned later", async () => {
-  const { clock, noticed, welcomeTo } = await connect("");
+  const { clock, noticed, welcomeTo } = await connect(undefined);
   await clock.pass({ seconds: 57 });
   expect(noticed).toEqual(["open"]);
   await welcomeTo(2);
@@ -78,7 +78,7 @@ test.for([
 ] as const)(
   "if the first tunnel closes as %s, the plaza of the first village reports %j",
   async ([reason, state]) => {
-    const { noticed, closeTunnel } = await connect("");
+    const { noticed, closeTunnel } = await connect(undefined);
     await closeTunnel(reason);
     expect(noticed).toEqual(state);
   },

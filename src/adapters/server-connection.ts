@@ -146,11 +146,11 @@ export function plazaAfterWelcome(
   clock: Pick<Clock, "after">,
 ): Plaza {
   const waitForRelay = async (): Promise<void> => {
-    if (mesh.address() !== "" || mesh.lastCloseReason() === "rejected") return;
+    if (mesh.address() !== undefined || mesh.lastCloseReason() === "rejected") return;
     let stopListening!: Cancel;
     const changed = new Promise<void>((resolve) => {
       stopListening = mesh.onChange(() => {
-        if (mesh.address() !== "" || mesh.lastCloseReason() !== "lost") resolve();
+        if (mesh.address() !== undefined || mesh.lastCloseReason() !== "lost") resolve();
       });
     });
     await waitAtMost(clock, maxWaitForWelcomeMs, changed);
@@ -167,8 +167,11 @@ export function plazaAfterWelcome(
         async onOpen() {
           await waitForRelay();
           if (wanted !== village || state !== "waiting") return;
-          if (mesh.address() === "" && mesh.lastCloseReason() === "overloaded") {
-            error = { reason: mesh.unreachableReason(), isRefused: true };
+          const reason = mesh.unreachableReason();
+          const isOverloaded =
+            mesh.address() === undefined && mesh.lastCloseReason() === "overloaded";
+          if (isOverloaded && reason !== undefined) {
+            error = { reason, isRejected: true };
             return link.close();
           }
           state = "open";
@@ -264,7 +267,7 @@ function connectOnWebsite(plaza: Plaza): ServerConnection {
     },
     mesh: {
       ...noRelay,
-      setLastWill: (event: string) => link?.publish(lastWillTopic, utf8(event), 0),
+      setLastWill: (event = "") => link?.publish(lastWillTopic, utf8(event), 0),
     },
   };
 }

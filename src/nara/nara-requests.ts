@@ -54,7 +54,7 @@ export function createNaraRequests(
   });
   const toMeshNeighbour = ({ name, life }: Neighbour): MeshNeighbour => ({
     name,
-    meshIp: mesh.peers.addressesOf(name)[0] ?? "",
+    meshIp: mesh.peers.addressesOf(name)[0],
     isOnline: life.online === "ONLINE",
   });
 

@@ -110,15 +110,15 @@ test("a welcome carries the nara's address, its village and its bootstrap peers"
   const welcome = {
     address: `${"x".repeat(250)}:7500`,
     village: 3,
-    guides: new Array(8).fill(peer),
+    bootstrapPeers: new Array(8).fill(peer),
   };
   expect(parseWelcome(encodeWelcome(welcome))).toEqual({ ok: true, value: welcome });
   const { address } = welcome;
   const invalid = [{ name: "bob", key: "short" }, { name: "bob" }, null, 7];
-  for (const guides of [undefined, "bob", invalid]) {
-    expect(parseWelcome(JSON.stringify({ version: 2, address, guides }))).toEqual({
+  for (const bootstrapPeers of [undefined, "bob", invalid]) {
+    expect(parseWelcome(JSON.stringify({ version: 2, address, bootstrapPeers }))).toEqual({
       ok: true,
-      value: { address, village: 1, guides: [] },
+      value: { address, village: 1, bootstrapPeers: [] },
     });
   }
 });

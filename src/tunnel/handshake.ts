@@ -91,9 +91,9 @@ export interface Welcome {
   readonly address: string;
   readonly village: number;
   /**
-   * The bootstrap peers: residents of the nara's village, which the nara trusts by configuration.
+   * Residents of the nara's village, which the nara trusts by configuration. `guides` on the wire.
    */
-  readonly guides: readonly BootstrapPeer[];
+  readonly bootstrapPeers: readonly BootstrapPeer[];
   /** The ephemeral X25519 key for the server API (relay-requests.ts). */
   readonly sessionKey?: Uint8Array | undefined;
 }
@@ -157,12 +157,12 @@ const parseMessage = <Value>(schema: v.GenericSchema<unknown, Value>, text: stri
 export const encodeChallenge = ({ nonce, host, timeMs }: Challenge): string =>
   JSON.stringify({ versions: [tunnelVersion], nonce: encodeBase64(nonce), host, time: timeMs });
 
-export const encodeWelcome = ({ address, village, guides, sessionKey }: Welcome): string =>
+export const encodeWelcome = ({ address, village, bootstrapPeers, sessionKey }: Welcome): string =>
   JSON.stringify({
     version: tunnelVersion,
     address,
     village,
-    guides: guides
+    guides: bootstrapPeers
       .slice(0, maxBootstrapPeers)
       .map(({ name, publicKey }) => ({ name, key: publicKey })),
     session: sessionKey && encodeBase64(sessionKey),
@@ -248,7 +248,7 @@ export function parseWelcome(text: string): Result<Welcome> {
   return ok({
     address,
     village,
-    guides: guides.map(({ name, key }) => ({ name, publicKey: key })),
+    bootstrapPeers: guides.map(({ name, key }) => ({ name, publicKey: key })),
     sessionKey: session === undefined ? undefined : decodeBase64(session),
   });
 }

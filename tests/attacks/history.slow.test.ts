@@ -256,7 +256,7 @@ const replayRequests: Attack = ({ mallory, mesh, observers }) => {
   );
   for (const { request } of copies.slice(0, 2))
     for (const { runtime } of observers)
-      void mallory.send(meshUrl(runtime.mesh.address()), request, limits);
+      void mallory.send(meshUrl(runtime.mesh.address() ?? ""), request, limits);
 };
 
 test("Sybil identities cannot change alice's history with reports, hearsay, checkpoints, howdys or impersonation", () =>

@@ -34,7 +34,7 @@ function createScene() {
       return () => {};
     },
     address: () => "100.64.0.1",
-    unreachableReason: () => "",
+    unreachableReason: () => undefined,
     onChange: () => () => {},
   };
   const nara = createNara({

@@ -82,7 +82,7 @@ function signedByEve(network: Network, body: string): MeshResponse {
   return { status: 200, headers, body: bytes };
 }
 
-const noEvents = { events: [], nextCursor: "" };
+const noEvents = { events: [], nextCursor: undefined };
 const isSync = ({ target }: MeshRequest): boolean => target === "/events/sync";
 const notFound: MeshResponse = { status: 404, headers: new Map(), body: new Uint8Array() };
 

@@ -150,7 +150,7 @@ test("a nara cannot store or request the stash of another nara", async () => {
     mallory,
     stashRefresh,
     { owner_id: bob.id, owner: "bob" },
-    { to: "", toId: "" },
+    { to: undefined, toId: undefined },
   );
   expect([drops.of("not_its_author"), drops.of("not_for_me")]).toEqual([2, 1]);
   await mock.deliver(mallory, stashStore, storePayloadOf(mallory));
@@ -158,7 +158,7 @@ test("a nara cannot store or request the stash of another nara", async () => {
     mallory,
     stashRefresh,
     { owner_id: bob.id, owner: "bob" },
-    { to: "", toId: "" },
+    { to: undefined, toId: undefined },
   );
   expect(drops.of("not_its_author")).toBe(3);
 });
@@ -205,7 +205,7 @@ test("a flood of refreshes gets one response, and the drops are counted", async 
       bob,
       stashRefresh,
       { owner_id: bob.id, owner: "bob" },
-      { to: "", toId: "", tsNs: mock.clock.nowNs() + BigInt(index) },
+      { to: undefined, toId: undefined, tsNs: mock.clock.nowNs() + BigInt(index) },
     );
   }
   await mock.clock.advance(60_000);
@@ -216,7 +216,11 @@ test("a flood of refreshes gets one response, and the drops are counted", async 
 test("a refresh from a nara that has no stash here is dropped without verification", async () => {
   const { mock } = createScene();
   const bob = mock.stranger("bob");
-  const refresh = bob.say(stashRefresh, { owner_id: bob.id, owner: "bob" }, { to: "", toId: "" });
+  const refresh = bob.say(
+    stashRefresh,
+    { owner_id: bob.id, owner: "bob" },
+    { to: undefined, toId: undefined },
+  );
   expect(await mock.runtime.receiveFromPeer(refresh)).toMatchObject({ reason: "not_for_me" });
 });
 
@@ -230,7 +234,7 @@ test("a stale refresh gets no response", async () => {
     bob,
     stashRefresh,
     { owner_id: bob.id, owner: "bob" },
-    { to: "", toId: "", tsNs: mock.clock.nowNs() - 61_000_000_000n },
+    { to: undefined, toId: undefined, tsNs: mock.clock.nowNs() - 61_000_000_000n },
   );
   await mock.clock.advance(60_000);
   expect([mock.sent.length - before, drops.of("stale")]).toEqual([0, 1]);

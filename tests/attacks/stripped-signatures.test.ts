@@ -68,7 +68,7 @@ async function createScene(author: "dave" | "mallory") {
 
 test("a nara puts no report from an untrusted key into the lists that it signs", async () => {
   const { clock, naras, report, waitForZineOfAlice } = await createScene("mallory");
-  for (const mode of ["sample", "page", "recent", ""] as const) {
+  for (const mode of ["sample", "page", "recent", undefined] as const) {
     const pending = naras.mallory.runtime.mesh.client.fetchEvents("alice", { mode });
     await clock.pass({ seconds: 2 });
     const response = await pending;

@@ -174,13 +174,13 @@ const encode = (attestation: Proposal | CheckpointVote): string => {
     kind: "",
     version: 1,
     id: "",
-    contentKey: "",
+    contentKey: undefined,
     tsNs: 0n,
     from: "",
     fromId: "",
-    to: "",
-    toId: "",
-    inReplyTo: "",
+    to: undefined,
+    toId: undefined,
+    inReplyTo: undefined,
     signature: attestation.signature,
   };
   return "approved" in attestation

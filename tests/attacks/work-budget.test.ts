@@ -219,7 +219,7 @@ test("a nara that is overloaded by anonymous clients rejects them, but serves it
   const workBudget = createWorkBudget({ clock, tierOf: () => "new" });
   const scene = createWebApiFixture({ more: { workBudget } });
   expect((await scene.get("/narae.json")).status).toBe(200);
-  workBudget.spend({ name: "", clientIp: "" }, maxServingBurstMs / 2);
+  workBudget.spend({ clientIp: undefined }, maxServingBurstMs / 2);
   expect((await scene.get("/narae.json")).status).toBe(429);
   expect(scene.drops).toEqual(["rate_limited"]);
   // The user's own routes are still served. The status is 405 because this one requires POST.

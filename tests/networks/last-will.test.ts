@@ -16,8 +16,8 @@ const secondsOf = ({ tsNs }: { readonly tsNs: bigint }): number => Number(tsNs) 
 
 async function startNaras() {
   const network = createNetwork({ crypto: createSimulatedCrypto() });
-  const wills: string[] = [];
-  const setLastWill = (event: string): void => void wills.push(event);
+  const wills: (string | undefined)[] = [];
+  const setLastWill = (event: string | undefined): void => void wills.push(event);
   const alice = network.join("alice", { meshIp: "100.64.0.1", setLastWill });
   const bob = network.join("bob", { meshIp: "100.64.0.2" });
   await network.clock.pass({ minutes: 4 });
@@ -43,7 +43,7 @@ test("the last will is always dated later than every event that other naras have
     expect(secondsOf(chau.value)).toBeLessThan(secondsOf({ tsNs: clock.nowNs() }) + 30);
   }
   await Promise.all([alice.stop(), clock.pass({ seconds: 5 })]);
-  expect(wills.at(-1)).toBe("");
+  expect(wills.slice(-1)).toEqual([undefined]);
 });
 
 test("a published last will marks a nara as offline until it reconnects", async () => {
@@ -78,7 +78,7 @@ test.for([
     await clock.pass({ minutes: 1 });
     const browser = createInMemoryPageStorage();
     const listedOnNewPage = () => createAppearanceCache(browser)(bob.view().neighbours);
-    const lastWills: string[] = [];
+    const lastWills: (string | undefined)[] = [];
     const alice = join("alice", { setLastWill: (event) => void lastWills.push(event) });
     while (bob.view().neighbours.length === 0) await clock.pass({ ms: 100 });
     expect(listedOnNewPage().map(isPersonalityKnown)).toEqual([false]);

@@ -7,8 +7,11 @@ import type { Nara } from "../../src/nara/nara.ts";
 import { createNetwork, type Network, onlineStates } from "../support/network.ts";
 
 /** Adds a nara to the relay's directory, with its address and its verified key. */
-const listAtRelay = (network: Network, { runtime }: Nara, meshIp = runtime.mesh.address()): void =>
-  network.mesh.list({ name: runtime.me.name, publicKey: runtime.me.publicKey, meshIp });
+const listAtRelay = (
+  network: Network,
+  { runtime }: Nara,
+  meshIp = runtime.mesh.address() ?? "",
+): void => network.mesh.list({ name: runtime.me.name, publicKey: runtime.me.publicKey, meshIp });
 
 const joinByGossip = (network: Network, name: string, meshIp: string): Nara => {
   const nara = network.join(name, { meshIp, transport: "gossip" });
@@ -62,7 +65,7 @@ test("a nara that joins later is found by the next discovery, after five minutes
   network.mesh.list({
     name: "bob",
     publicKey: bob.runtime.me.publicKey,
-    meshIp: bob.runtime.mesh.address(),
+    meshIp: bob.runtime.mesh.address() ?? "",
   });
   await network.clock.pass({ minutes: 6 });
   expect(onlineStates(alice)).toEqual({ bob: "ONLINE" });

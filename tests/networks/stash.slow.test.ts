@@ -415,7 +415,7 @@ async function leaveNoteAmong(count: number) {
 
 test("a returning nara waits for slow confidants instead of creating extra copies", async () => {
   const { network, openAlice, holders } = await leaveNoteAmong(14);
-  const [, ...slow] = holders().map(({ runtime }) => runtime.mesh.address());
+  const [, ...slow] = holders().flatMap(({ runtime }) => runtime.mesh.address() ?? []);
   slow.forEach(network.mesh.unplug);
   const restarted = openAlice();
   await network.clock.pass({ seconds: 25 });

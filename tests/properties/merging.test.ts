@@ -150,7 +150,7 @@ test("events survive an encoding round trip, alone and in every list format", ()
       const zine = runAtOnce(
         readZine(zineText(batch, { name: "alice", keyPair: alice.keyPair }, nowNs)),
       );
-      const page = { events: batch, nextCursor: "" };
+      const page = { events: batch, nextCursor: undefined };
       const author = { name: "alice", keyPair: alice.keyPair };
       const response = runAtOnce(readSyncResponse(writeSyncResponse(page, author, nowNs)));
       const imported = runAtOnce(

@@ -74,7 +74,7 @@ test("an erased nara leaves no trace, cannot return, and nobody can claim its na
   );
 
   await server.request("nara.erase", {});
-  await until(() => client.unreachableReason() !== "");
+  await until(() => client.unreachableReason() !== undefined);
   // A friend's device may still list the erased key as an allowed sender.
   await unwrap(allowSenders(bob.server, "carol", name));
   expect(await send(bob.server, mailTo(name))).toEqual(["erased"]);
@@ -113,10 +113,10 @@ test("the operator inspects and erases naras, while the server runs and while it
   expect(await adminError("erase", "nobody", "--yes", ...data)).toContain("nothing is stored");
   const [resident = ""] = residentsOf(relay.server);
   expect(await adminError("erase", resident, "--yes", ...data)).toContain("is a resident");
-  expect(client.unreachableReason()).toBe("");
+  expect(client.unreachableReason()).toBeUndefined();
 
   expect(await admin("erase", name, "--yes", ...data)).toContain(`Erased ${name}.`);
-  await until(() => client.unreachableReason() !== "");
+  await until(() => client.unreachableReason() !== undefined);
   // The erased nara's chau must still be forwarded, or others would keep routing postcards through
   // it.
   const listener = await joinPlaza(relay.server, "tool", { filter: chauTopic });

@@ -43,6 +43,6 @@ meshAcceptance("two residents of one relay", async () => {
     },
   });
   if (!server.ok) throw new Error(server.error);
-  await until(() => meshes.filter((mesh) => mesh.address() !== "").length === 2);
+  await until(() => meshes.filter((mesh) => mesh.address() !== undefined).length === 2);
   return { alice: meshes[0]!, bob: meshes[1]!, unusedUrl, stop: server.value.stop };
 });

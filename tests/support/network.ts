@@ -88,7 +88,7 @@ export interface Network {
        * Receives each last will (chau) that the nara registers with its relay. If omitted, there is
        * no relay.
        */
-      readonly setLastWill?: (event: string) => void;
+      readonly setLastWill?: (event: string | undefined) => void;
       /** Wraps the mesh transport, as a server does for its residents. */
       readonly wrapMesh?: (mesh: MeshTransport) => MeshTransport;
       /** Leaves it to the caller to start the nara, for example after restoring its events. */

@@ -232,7 +232,7 @@ function runQuery(stored: readonly SyncEvent[], query: SyncQuery): readonly Sync
     }
     case "page": {
       const page = eventPage(stored, query.cursor, size(query.size), query);
-      expect(page.nextCursor).toBe(query.next);
+      expect(page.nextCursor ?? "").toBe(query.next);
       return page.events;
     }
     case "recent":

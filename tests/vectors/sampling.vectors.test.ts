@@ -112,9 +112,9 @@ coverSections("sampling.json", {
     test("two consecutive pages contain all events of the bulk ledger", () => {
       const all = bulkLedger(rule);
       const first = eventPage(all, "", maxSyncEvents);
-      const second = eventPage(all, first.nextCursor, maxSyncEvents);
+      const second = eventPage(all, first.nextCursor ?? "", maxSyncEvents);
       expect([...first.events, ...second.events]).toEqual(all);
-      expect(second.nextCursor).toBe("");
+      expect(second.nextCursor).toBeUndefined();
     });
   },
   weights: (cases: readonly WeightCase[]) => testCases(cases, checkWeight),
@@ -162,7 +162,7 @@ function checkSync(row: SyncCase): void {
   if (!read.ok) throw new Error(read.error);
   const response = read.value;
   expect(response.from).toBe(me.name);
-  expect(response.nextCursor).toBe(row.nextCursor);
+  expect(response.nextCursor ?? "").toBe(row.nextCursor);
   expect(String(response.atS)).toBe(row.ts);
   expect(encoded.startsWith(`{"from":${goString(me.name)},"events":null`)).toBe(row.eventsNull);
   expect(isValidClaim(syncResponseClaim(response, publicKeyOf(me)))).toBe(true);

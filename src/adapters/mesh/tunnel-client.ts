@@ -144,17 +144,17 @@ export function createTunnelClient(
 ): TunnelClient & { readonly server: ServerApi } {
   const { clock, random } = settings;
   let tunnel: Tunnel | undefined;
-  let address = "";
+  let address: string | undefined;
   let village = 0;
   let bootstrapPeers: readonly BootstrapPeer[] = [];
-  let lastError = "the connection to the relay is not open yet";
+  let lastError: string | undefined = "the connection to the relay is not open yet";
   const changes = createListeners<void>();
   const serving = createHandlerSlot();
   const api = createTunnelApi(clock, settings.seed);
   let lastCloseReason: TunnelCloseReason = "lost";
   let isStopped = false;
   let failures = 0;
-  let openedAtMs = Number.POSITIVE_INFINITY;
+  let openedAtMs: number | undefined;
   /** Cancels the backoff timer. Defined only while a reconnect is scheduled. */
   let cancelRetry: Cancel | undefined;
   let closeTunnel: (reason: string) => void = () => {};
@@ -169,13 +169,14 @@ export function createTunnelClient(
   const connect = (): void => {
     cancelRetry = undefined;
     closeTunnel = openTunnel(settings, {
-      wish: settings.inVillage && { ...settings.inVillage, village },
+      villagePreference: settings.inVillage && { ...settings.inVillage, village },
       serve,
       onOpen: (opened, welcome) => {
         openedAtMs = clock.monotonicMs();
         tunnel = opened;
-        ({ address, village, guides: bootstrapPeers } = welcome);
-        lastError = "";
+        ({ village, bootstrapPeers } = welcome);
+        address = welcome.address || undefined;
+        lastError = undefined;
         api.onOpen(opened, welcome.sessionKey);
         changes.notify();
       },
@@ -187,8 +188,9 @@ export function createTunnelClient(
         if (isStopped || reason === erasedReason) return;
         // Reset the backoff only after a stable connection. The relay allows one tunnel per soul,
         // so two browsers with the same soul would otherwise disconnect each other every second.
-        if (clock.monotonicMs() - openedAtMs >= backoff.maxMs) failures = 0;
-        openedAtMs = Number.POSITIVE_INFINITY;
+        if (openedAtMs !== undefined && clock.monotonicMs() - openedAtMs >= backoff.maxMs)
+          failures = 0;
+        openedAtMs = undefined;
         cancelRetry = clock.after(backoffMs(backoff, failures++, random), connect);
       },
     });
@@ -245,7 +247,7 @@ export function createTunnelClient(
 }
 
 interface TunnelAttempt {
-  readonly wish: VillagePreference | undefined;
+  readonly villagePreference: VillagePreference | undefined;
   readonly serve: SendRequest;
   onOpen(tunnel: Tunnel, welcome: Welcome): void;
   /**
@@ -306,7 +308,13 @@ function openTunnel(
   const onText = (text: string) => {
     if (step === "challenge") {
       const nowMs = msOf(clock.nowNs());
-      const response = respondToChallenge(text, identity, new URL(url).host, nowMs, attempt.wish);
+      const response = respondToChallenge(
+        text,
+        identity,
+        new URL(url).host,
+        nowMs,
+        attempt.villagePreference,
+      );
       if (!response.ok) return close(response.error);
       step = "welcome";
       return socket.send(response.value);

@@ -46,7 +46,7 @@ export interface BrokerConnection {
    */
   explain(): Promise<string | undefined>;
   /** Returns whether the server deliberately rejected this client. Call it only after `explain`. */
-  isRefused?(): boolean;
+  isRejected?(): boolean;
 }
 
 export interface MqttPlazaOptions {
@@ -107,7 +107,7 @@ function openLink(settings: MqttPlazaOptions, attempt: PlazaAttempt): PlazaLink 
     markEnded();
     attempt.onClosed({
       reason: hasSpecificReturnCode(firstError) ? errorReason : (explanation ?? errorReason),
-      ...(connection?.isRefused?.() && { isRefused: true }),
+      ...(connection?.isRejected?.() && { isRejected: true }),
     });
   };
 

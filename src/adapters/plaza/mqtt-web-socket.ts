@@ -77,7 +77,7 @@ function wrapSocket(socket: WebSocket, address: string, texts?: CurrentTexts): B
 
   return {
     stream,
-    isRefused: () =>
+    isRejected: () =>
       streamError === undefined && rejectionCloseCodes.some((code) => code === closeEvent?.code),
     explain: async () => {
       if (streamError !== undefined) return describeMqttError(streamError, texts?.());

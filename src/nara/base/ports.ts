@@ -89,7 +89,7 @@ export interface PlazaClosed {
    * Set if the server was reachable but rejected this client because of a limit or an operator's
    * rule.
    */
-  readonly isRefused?: true;
+  readonly isRejected?: true;
 }
 
 /** The client id and the callbacks for one connection attempt. */
@@ -363,10 +363,10 @@ export interface MeshTransport {
   readonly bootstrapPeers?: () => readonly BootstrapPeer[];
   /**
    * Registers a signed chau event as a last will. The relay publishes the will if this nara
-   * disconnects without saying chau. Replaces the previous will; "" clears it. Absent if there is
-   * no relay.
+   * disconnects without saying chau. Replaces the previous will; undefined clears it. Absent if
+   * there is no relay.
    */
-  readonly setLastWill?: (event: string) => void;
+  readonly setLastWill?: (event: string | undefined) => void;
   /**
    * Runs `request`, which fetches an event list from a peer and decodes it, under the host's memory
    * limits. Absent unless the host runs several naras.
@@ -389,12 +389,12 @@ export interface MeshTransport {
    */
   serve(handler: MeshHandler): () => void;
   /**
-   * Returns the address at which peers reach this nara (`MeshIP` in its hey_there), or "" if the
-   * nara is unreachable.
+   * Returns the address at which peers reach this nara (`MeshIP` in its hey_there), or undefined if
+   * the nara has no address.
    */
-  address(): string;
-  /** Returns a short, human-readable reason why peers cannot reach this nara, or "" if they can. */
-  unreachableReason(): string;
+  address(): string | undefined;
+  /** Returns a human-readable reason why peers cannot reach this nara, or undefined if they can. */
+  unreachableReason(): string | undefined;
   /**
    * Calls `listener` whenever `address`, `unreachableReason`, `village` or `bootstrapPeers`
    * changes, until the returned function is called.
@@ -408,7 +408,7 @@ const notConnected = "this nara is not connected to the mesh";
 export const noMesh: MeshTransport = {
   send: async () => err({ type: "unreachable", message: notConnected }),
   serve: () => () => {},
-  address: () => "",
+  address: () => undefined,
   unreachableReason: () => notConnected,
   onChange: () => () => {},
 };

@@ -21,8 +21,12 @@ export type Texts = typeof english & {
  *
  * Such details must never reach an error message in any other way.
  */
-export function withDetail({ logDetail }: Texts, sentence: string, detail: string): string {
-  if (detail === "") return sentence;
+export function withDetail(
+  { logDetail }: Texts,
+  sentence: string,
+  detail: string | undefined,
+): string {
+  if (!detail) return sentence;
   if (logDetail === undefined) return `${sentence} (${detail})`;
   logDetail(`${sentence} (${detail})`);
   return sentence;

@@ -153,10 +153,10 @@ describe("requests of alice to bob", () => {
     const receiveMessage = async (text: string) => void received.push(text);
     bobsTransport.serve(naraOf(bob, { more: { receiveMessage } }).handle);
     const message = '{"from":"alice"}';
-    expect(await afterOneMinute(client.sendMessage(alice.id, message, "bob"))).toBeUndefined();
+    expect(await afterOneMinute(client.sendMessage("bob", message))).toBeUndefined();
     expect(received).toEqual([message]);
-    expect(await afterOneMinute(client.sendMessage("nobody", "{}", ""))).toBe(
-      "peer not registered: nobody",
+    expect(await afterOneMinute(client.sendMessage("nobody", "{}"))).toBe(
+      "no address of nobody is known",
     );
   });
 
@@ -391,7 +391,7 @@ test("the registry is bounded, and hints about new naras evict no established pe
   expect(peers.size).toBeLessThanOrEqual(maxPeers);
   expect(peers.addressesOf("hinted-0")).toEqual([]);
   expect(peers.provenCount()).toBe(2);
-  peers.setProven("one", "");
+  peers.setProven("one", undefined);
   expect(peers.addressesOf("one")).toEqual([]);
   peers.addHint("two", "x".repeat(257));
   expect(peers.addressesOf("two")).toEqual(["100.64.0.1"]);

@@ -59,7 +59,7 @@ export interface PingResult {
 
 /** A peer's response to a query about another nara. It is not signed, so it is only a hint. */
 export type PeerHint =
-  | { readonly type: "known"; readonly publicKey: string; readonly meshIp: string }
+  | { readonly type: "known"; readonly publicKey: string; readonly meshIp: string | undefined }
   /** The peer does not know the nara, and redirects the query to the nara `name`. */
   | { readonly type: "redirect"; readonly name: string }
   | { readonly type: "unknown" };
@@ -68,7 +68,8 @@ export type PeerHint =
 export interface SyncOptions {
   readonly kinds?: readonly string[] | null;
   readonly subjects?: readonly string[] | null;
-  readonly mode?: "sample" | "page" | "recent" | "";
+  /** Default: the legacy mode. */
+  readonly mode?: "sample" | "page" | "recent" | undefined;
   readonly sampleSize?: number;
   /** Fetches events after this time, in Unix nanoseconds. Default: from the oldest event. */
   readonly cursorNs?: bigint;
@@ -213,7 +214,7 @@ export function createMeshClient(deps: MeshClientDeps) {
       if (result.error.type === "untrusted") peers.removeHint(name, address);
       else if (result.error.type !== "unreachable") break;
       // Count the failure against the address only while this nara is itself connected to the mesh.
-      else if (transport.address() !== "") peers.countMiss(name, address);
+      else if (transport.address() !== undefined) peers.countMiss(name, address);
     }
     return result ?? err({ type: "no_address", message: `no address of ${name} is known` });
   };
@@ -325,15 +326,15 @@ export function createMeshClient(deps: MeshClientDeps) {
       });
       if (!response.ok) return response;
       if (response.value.status === 307) {
-        const next = response.value.headers.get(redirectHeader) ?? "";
-        return ok(next === "" ? { type: "unknown" } : { type: "redirect", name: next });
+        const next = response.value.headers.get(redirectHeader);
+        return ok(next ? { type: "redirect", name: next } : { type: "unknown" });
       }
       if (response.value.status !== 200) return ok({ type: "unknown" });
       const read = decodeGoStream(peerQueryResponse, response.value.text);
       if (!read.ok) return unreadable("response", read.error);
       const { target: about, public_key: publicKey, mesh_ip: meshIp } = read.value;
       if (about !== target || publicKey === "") return ok({ type: "unknown" });
-      return ok({ type: "known", publicKey, meshIp });
+      return ok({ type: "known", publicKey, meshIp: meshIp || undefined });
     },
 
     /**
@@ -403,8 +404,7 @@ export function createMeshClient(deps: MeshClientDeps) {
      * Sends an encoded message from a service of this nara to `/mesh/message`. Resolves with an
      * error message, or with undefined on success.
      */
-    async sendMessage(toId: string, message: string, name: string): Promise<string | undefined> {
-      if (name === "") return `peer not registered: ${toId}`;
+    async sendMessage(name: string, message: string): Promise<string | undefined> {
       // runtime/emitter.ts has already checked for read-only mode. It lets replies to peers
       // through, so they must not be blocked here.
       const response = await requestText(name, {
@@ -445,14 +445,15 @@ const post = (path: PathOf<"POST">, body: string): PeerRequest => ({
 });
 
 function toMeshRequest(request: PeerRequest, me: Author, nowNs: bigint): MeshRequest {
-  const { method, path, query, body = "", isAuthenticated, headers = [] } = request;
-  const content: [string, string][] = body === "" ? [] : [["content-type", "application/json"]];
+  const { method, path, query, body, isAuthenticated, headers = [] } = request;
+  const content: [string, string][] =
+    body === undefined ? [] : [["content-type", "application/json"]];
   const proof = isAuthenticated ? signRequest(me, nowNs, { method, path }) : [];
   return {
     method,
     target: query ? `${path}?${query}` : path,
     headers: new Map([...headers, ...content, ...proof]),
-    body: utf8(body),
+    body: utf8(body ?? ""),
   };
 }
 

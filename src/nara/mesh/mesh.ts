@@ -49,9 +49,9 @@ export function createMesh(deps: MeshDeps) {
     findOwners: transport.findOwners,
     /** Returns the number of this nara's village on its server; 1 if there is no relay. */
     village: transport.village ?? (() => 1),
-    /** Returns the address at which peers reach this nara (`MeshIP`); "" if it has none. */
+    /** Returns the address at which peers reach this nara (`MeshIP`), if it has one. */
     address: transport.address,
-    /** Returns a human-readable reason why peers cannot reach this nara; "" if they can. */
+    /** Returns a human-readable reason why peers cannot reach this nara; undefined if they can. */
     unreachableReason: transport.unreachableReason,
     /**
      * Calls `listener` whenever the state of the transport changes, such as this nara's address or

@@ -25,10 +25,10 @@ export const maxPeers = 2500;
  */
 const maxMisses = 3;
 
-/** The addresses of one peer. An absent address is "". */
+/** The addresses of one peer. */
 interface Peer {
-  readonly proven: string;
-  readonly hinted: string;
+  readonly proven?: string | undefined;
+  readonly hinted?: string | undefined;
   /** The number of consecutive failures at the hinted address. */
   readonly misses: number;
 }
@@ -37,23 +37,24 @@ export function createPeerRegistry(tierOf: TierOf = () => "new") {
   const peers = createTieredStore<Peer>({ max: maxPeers, tierOf });
 
   const store = (name: string, peer: Peer): void => {
-    if (peer.proven === "" && peer.hinted === "") peers.delete(name);
+    if (peer.proven === undefined && peer.hinted === undefined) peers.delete(name);
     else peers.set(name, peer);
   };
 
-  const peerOf = (name: string): Peer => peers.get(name) ?? { proven: "", hinted: "", misses: 0 };
+  const peerOf = (name: string): Peer => peers.get(name) ?? { misses: 0 };
 
   return {
-    /** Sets the proven address of a peer. An empty `meshIp` removes it. */
-    setProven(name: string, meshIp: string): void {
-      if (meshIp.length > maxFieldBytes) return;
+    /** Sets the proven address of a peer. A missing or empty `meshIp` removes it. */
+    setProven(name: string, meshIp: string | undefined): void {
+      const proven = meshIp || undefined;
+      if (proven !== undefined && proven.length > maxFieldBytes) return;
       const { hinted, misses } = peerOf(name);
-      store(name, { proven: meshIp, hinted: hinted === meshIp ? "" : hinted, misses });
+      store(name, { proven, hinted: hinted === proven ? undefined : hinted, misses });
     },
     /** Records an address that a third party has reported, replacing any earlier hint. */
-    addHint(name: string, meshIp: string): void {
+    addHint(name: string, meshIp: string | undefined): void {
       const { proven } = peerOf(name);
-      if (meshIp === "" || meshIp.length > maxFieldBytes || meshIp === proven) return;
+      if (!meshIp || meshIp.length > maxFieldBytes || meshIp === proven) return;
       store(name, { proven, hinted: meshIp, misses: 0 });
     },
     /**
@@ -62,7 +63,7 @@ export function createPeerRegistry(tierOf: TierOf = () => "new") {
      */
     removeHint(name: string, meshIp: string): void {
       const peer = peerOf(name);
-      if (peer.hinted === meshIp) store(name, { ...peer, hinted: "" });
+      if (peer.hinted === meshIp) store(name, { ...peer, hinted: undefined });
     },
     /**
      * Records that `meshIp` was unreachable. A hint is deleted after three consecutive failures.
@@ -71,20 +72,20 @@ export function createPeerRegistry(tierOf: TierOf = () => "new") {
       const peer = peerOf(name);
       if (peer.hinted !== meshIp) return;
       const misses = peer.misses + 1;
-      store(name, misses < maxMisses ? { ...peer, misses } : { ...peer, hinted: "" });
+      store(name, misses < maxMisses ? { ...peer, misses } : { ...peer, hinted: undefined });
     },
     /** Returns the addresses to try, the proven address first. */
     addressesOf(name: string): readonly string[] {
       const { proven, hinted } = peerOf(name);
-      return [proven, hinted].filter((address) => address !== "");
+      return [proven, hinted].filter((address) => address !== undefined);
     },
     /** Returns the number of peers with a proven address. */
     provenCount(): number {
       let count = 0;
-      for (const [, { proven }] of peers.entries()) if (proven !== "") count++;
+      for (const [, { proven }] of peers.entries()) if (proven !== undefined) count++;
       return count;
     },
-    isProven: (name: string): boolean => peerOf(name).proven !== "",
+    isProven: (name: string): boolean => peerOf(name).proven !== undefined,
     forget: (name: string): void => peers.delete(name),
     get size() {
       return peers.size;

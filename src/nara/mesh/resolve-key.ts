@@ -68,7 +68,8 @@ export function createKeyResolver(deps: KeyResolverDeps): ResolveKey {
   const queryNeighbours = async (name: string): Promise<boolean> => {
     const queue = [...deps.neighbours()];
     const nowMs = clock.monotonicMs();
-    const isTooSoon = nowMs - (lastQueriedMs.get(name) ?? -Infinity) < retryDelayMs;
+    const lastMs = lastQueriedMs.get(name);
+    const isTooSoon = lastMs !== undefined && nowMs - lastMs < retryDelayMs;
     if (queue.length === 0 || isTooSoon) return false;
     lastQueriedMs.set(name, nowMs);
     const asked = new Set([me]);
@@ -81,7 +82,8 @@ export function createKeyResolver(deps: KeyResolverDeps): ResolveKey {
       const hint = response.value;
       if (hint.type === "redirect") queue.push(hint.name);
       if (hint.type === "known" && decodeBase64(hint.publicKey)?.length === 32) {
-        return hint.meshIp !== "" && pinIfConfirmed({ ...hint, name });
+        const { publicKey, meshIp } = hint;
+        return meshIp !== undefined && pinIfConfirmed({ name, publicKey, meshIp });
       }
     }
     return false;

@@ -17,10 +17,12 @@ import {
   worldRelayEndpoint,
 } from "./endpoints/deliveries.ts";
 import {
+  type AuthenticatedEndpoint,
   awaitKeys,
   type Endpoint,
   type EndpointDeps,
   type EndpointRequest,
+  type PublicEndpoint,
 } from "./endpoints/endpoint.ts";
 import { eventsImportEndpoint } from "./endpoints/events-import.ts";
 import { checkpointsAllEndpoint, eventsSyncEndpoint } from "./endpoints/events-sync.ts";
@@ -55,12 +57,11 @@ export function createMeshRouter(deps: EndpointDeps): MeshHandler {
   const auth = { keyOf: keyring.keyOf, crypto };
 
   const runEndpoint = async (
-    { cost, maxBodyBytes, handle }: Endpoint,
+    { cost, maxBodyBytes }: Endpoint,
     request: MeshRequest,
     { rawQuery }: Target,
-    sender: string,
     payer: Caller,
-    isReplay = false,
+    handle: PublicEndpoint["handle"],
   ): Promise<MeshResponse> => {
     const credit = { workMs: 0 };
     if (typeof cost === "function") {
@@ -74,7 +75,7 @@ export function createMeshRouter(deps: EndpointDeps): MeshHandler {
     try {
       return await measure(() => {
         const body = maxBodyBytes > 0 ? fromUtf8(request.body) : "";
-        return handle({ ...request, rawQuery, body, sender, isReplay, payer, measure });
+        return handle({ ...request, rawQuery, body, payer, measure });
       });
     } catch {
       return textResponse(500, "Internal Server Error");
@@ -114,15 +115,15 @@ export function createMeshRouter(deps: EndpointDeps): MeshHandler {
   };
 
   const handleAuthenticated = async (
-    endpoint: Endpoint,
+    endpoint: AuthenticatedEndpoint,
     request: MeshRequest,
     target: Target,
   ): Promise<MeshResponse> => {
     const { method, headers, body } = request;
-    const claimed = headers.get(nameHeader) ?? "";
+    const claimed = headers.get(nameHeader);
     const { clientIp } = anonymousCaller(headers);
     // Check the rate limit first, because verifying the signature is expensive.
-    const isKnown = keyring.keyOf(claimed) !== undefined;
+    const isKnown = claimed !== undefined && keyring.keyOf(claimed) !== undefined;
     const earlyRejection = isKnown
       ? checkRateLimit({ name: claimed, clientIp }, endpoint, body)
       : undefined;
@@ -141,7 +142,7 @@ export function createMeshRouter(deps: EndpointDeps): MeshHandler {
     }
     // A third party may have replayed the headers, so only the first use is charged to the sender.
     const isReplay = use !== "first";
-    const payer = { name: isReplay ? "" : sender, clientIp };
+    const payer = { name: isReplay ? undefined : sender, clientIp };
     if (readsList(endpoint)) await request.waitForReadPermit?.();
     // Yield, so that a burst of requests does not block the event loop.
     await clock.yieldToEventLoop();
@@ -149,7 +150,9 @@ export function createMeshRouter(deps: EndpointDeps): MeshHandler {
     if (error !== undefined) return error;
     const response = isTooLarge(endpoint, body)
       ? bodyTooLarge()
-      : await runEndpoint(endpoint, request, target, sender, payer, isReplay);
+      : await runEndpoint(endpoint, request, target, payer, (parsed) =>
+          endpoint.handle({ ...parsed, sender, isReplay }),
+        );
     const signed = workBudget.measure(payer, () =>
       signResponse({ name: me.name, keyPair }, clock.nowNs(), response.body),
     );
@@ -172,7 +175,7 @@ export function createMeshRouter(deps: EndpointDeps): MeshHandler {
     const payer = anonymousCaller(request.headers);
     const error = checkRateLimit(payer, endpoint, request.body);
     if (error !== undefined) return error;
-    return runEndpoint(endpoint, request, target, "", payer);
+    return runEndpoint(endpoint, request, target, payer, endpoint.handle);
   };
 }
 
@@ -242,8 +245,8 @@ const maxUses = 16;
 
 interface SignatureUses {
   readonly atMs: number;
-  /** The digest of each request's body; "" for a request without side effects. */
-  readonly bodies: string[];
+  /** The digest of each request's body; undefined for a request without side effects. */
+  readonly bodies: (string | undefined)[];
 }
 
 /**
@@ -283,7 +286,7 @@ export function createReplayGuard(clock: Pick<Clock, "monotonicMs">) {
       evictExpired(nowMs);
       const used = uses.get(key);
       if (used !== undefined && used.bodies.length >= maxUses) return "rejected";
-      const digest = body === undefined ? "" : digestOf(body);
+      const digest = body && digestOf(body);
       if (used === undefined) {
         uses.set(key, { atMs: nowMs, bodies: [digest] });
         return "first";

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { createTransport } from "./transport-mode.ts";
 
-function setUp(initialAddress: string) {
+function setUp(initialAddress: string | undefined) {
   let address = initialAddress;
   let addressChanged = (): void => {};
   const transport = createTransport({
@@ -14,7 +14,7 @@ function setUp(initialAddress: string) {
   });
   const modes: string[] = [];
   transport.onChange(() => modes.push(transport.mode()));
-  const move = (to: string): void => {
+  const move = (to: string | undefined): void => {
     address = to;
     addressChanged();
   };
@@ -22,19 +22,19 @@ function setUp(initialAddress: string) {
 }
 
 test("the mode auto means hybrid with an address, and mqtt without one", () => {
-  const { transport, modes, move } = setUp("");
+  const { transport, modes, move } = setUp(undefined);
   expect(transport.mode()).toBe("mqtt");
   move("100.64.0.1");
   move("100.64.0.2");
   expect(transport.mode()).toBe("hybrid");
-  move("");
+  move(undefined);
   expect(modes).toEqual(["hybrid", "mqtt"]);
 });
 
 test("a chosen mode does not depend on the address, and listeners only get changes", () => {
   const { transport, modes, move } = setUp("100.64.0.1");
   transport.choose("hybrid");
-  move("");
+  move(undefined);
   expect(modes).toEqual([]);
   transport.choose("gossip");
   transport.choose("gossip");

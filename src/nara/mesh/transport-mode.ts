@@ -22,8 +22,8 @@ export type TransportMode = Exclude<TransportChoice, "auto">;
 
 interface TransportOptions {
   readonly chosen: TransportChoice;
-  /** Returns the address at which peers reach this nara; "" if it has none. */
-  address(): string;
+  /** Returns the address at which peers reach this nara, if it has one. */
+  address(): string | undefined;
   onAddressChange(listener: () => void): Cancel;
 }
 
@@ -33,7 +33,7 @@ export function createTransport(options: TransportOptions, log?: ErrorLog) {
 
   const mode = (): TransportMode => {
     if (chosen !== "auto") return chosen;
-    return options.address() === "" ? "mqtt" : "hybrid";
+    return options.address() === undefined ? "mqtt" : "hybrid";
   };
 
   let lastMode = mode();

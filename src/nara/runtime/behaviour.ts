@@ -31,10 +31,9 @@ export interface Message<Payload = unknown> {
   /** A hash that the envelope computes from the content and the time. */
   readonly id: string;
   /**
-   * The reference's key for deduplicating messages with the same meaning. This nara always sends
-   * "".
+   * The reference's key for deduplicating messages with the same meaning. This nara never sets it.
    */
-  readonly contentKey: string;
+  readonly contentKey: string | undefined;
   /**
    * When the author sent the message, in Unix nanoseconds. If the envelope has no timestamp, this
    * is the time of arrival.
@@ -47,10 +46,11 @@ export interface Message<Payload = unknown> {
    * nara can claim any id.
    */
   readonly fromId: string;
-  readonly to: string;
-  readonly toId: string;
-  /** In a response, the id of the request; otherwise "". */
-  readonly inReplyTo: string;
+  /** The recipient's name; undefined in a broadcast. */
+  readonly to: string | undefined;
+  readonly toId: string | undefined;
+  /** In a response, the id of the request. */
+  readonly inReplyTo: string | undefined;
   readonly payload: Payload;
   /** The Ed25519 signature in base64; "" until the message is signed. */
   readonly signature: string;
@@ -61,11 +61,11 @@ export interface Message<Payload = unknown> {
  */
 export const onlyInRuntimeMessages = {
   version: 1,
-  contentKey: "",
+  contentKey: undefined,
   fromId: "",
-  to: "",
-  toId: "",
-  inReplyTo: "",
+  to: undefined,
+  toId: undefined,
+  inReplyTo: undefined,
 } as const;
 
 /** How a message was received. */
@@ -241,7 +241,7 @@ export interface EmitStageDeps {
    * has `alsoOverPlaza`, uses the plaza instead. If the message is a request and cannot be sent,
    * the pending request fails.
    */
-  sendToPeer(message: Message, behaviour: Behaviour): void;
+  sendToPeer(to: string, message: Message, behaviour: Behaviour): void;
 }
 
 export interface ReceiveContext {

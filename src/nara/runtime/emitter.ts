@@ -37,7 +37,7 @@ import {
 } from "./behaviour.ts";
 import type { NetworkState } from "./network-state.ts";
 import { type PlazaConnection, peerTopic } from "./plaza-connection.ts";
-import type { Addressee, EmitEventOptions, EmitOptions, ServiceContext } from "./service.ts";
+import type { EmitEventOptions, EmitOptions, Recipient, ServiceContext } from "./service.ts";
 
 export interface EmitterDeps {
   readonly me: Self;
@@ -75,19 +75,19 @@ export function createEmitter(deps: EmitterDeps): Emitter {
   const tools: EmitStageDeps = {
     keyPair,
     publish: (topic, text, qos) => connection.publish(topic, utf8(text), qos),
-    sendToPeer(message, { envelope, isRetried, alsoOverPlaza }) {
+    sendToPeer(to, message, { envelope, isRetried, alsoOverPlaza }) {
       const text = envelope.encode(message);
-      const hasNoAddress = alsoOverPlaza && mesh.peers.addressesOf(message.to).length === 0;
-      if (hasNoAddress && tools.publish(peerTopic(message.to), text, 0)) return;
+      const hasNoAddress = alsoOverPlaza && mesh.peers.addressesOf(to).length === 0;
+      if (hasNoAddress && tools.publish(peerTopic(to), text, 0)) return;
       let sendError: string | undefined;
       const send = async (): Promise<boolean> => {
-        sendError = await mesh.client.sendMessage(message.toId, text, message.to);
+        sendError = await mesh.client.sendMessage(to, text);
         return sendError === undefined;
       };
       void (isRetried ? retry(send, { ...sendBackoff, clock }) : send()).then(() => {
         if (sendError === undefined) return;
-        if (isRetried) log.warn(`Failed to deliver ${message.kind} to ${message.to}: ${sendError}`);
-        requests.cancel(requestKey(message.id, message.to), {
+        if (isRetried) log.warn(`Failed to deliver ${message.kind} to ${to}: ${sendError}`);
+        requests.cancel(requestKey(message.id, to), {
           type: "not-sent",
           message: sendError,
         });
@@ -146,8 +146,11 @@ export function createEmitter(deps: EmitterDeps): Emitter {
    * Ids are public, so a malicious recipient can announce a victim's id as its own. If the message
    * were addressed to that id, the recipient could forward it to the victim, which would accept it.
    */
-  const recipientIdOf = ({ name, id }: Addressee): string =>
-    id.startsWith(namePrefix) || (keyring.nameOfId(id) ?? name) !== name ? namePrefix + name : id;
+  const recipientIdOf = ({ name, id }: Recipient): string | undefined => {
+    if (id === undefined) return undefined;
+    const isForeign = id.startsWith(namePrefix) || (keyring.nameOfId(id) ?? name) !== name;
+    return isForeign ? namePrefix + name : id;
+  };
 
   const draftOf = <Payload>(
     behaviour: Behaviour<Payload>,
@@ -159,9 +162,9 @@ export function createEmitter(deps: EmitterDeps): Emitter {
     tsNs: clock.nowNs(),
     from: me.name,
     fromId: me.id,
-    to: to?.name ?? "",
-    toId: to === undefined ? "" : recipientIdOf(to),
-    inReplyTo: inReplyTo ?? "",
+    to: to?.name,
+    toId: to && recipientIdOf(to),
+    inReplyTo,
     payload,
   });
 
@@ -169,10 +172,10 @@ export function createEmitter(deps: EmitterDeps): Emitter {
     behaviour: Behaviour<Payload>,
     draft: Draft<Payload>,
   ): Result<Message<Payload>> => {
-    const emitError = validateEmit(behaviour, draft.inReplyTo !== "");
+    const emitError = validateEmit(behaviour, draft.inReplyTo !== undefined);
     if (emitError !== undefined) return err(emitError);
     const id = behaviour.envelope.id(draft);
-    let message: Message = frozen({ ...draft, id, contentKey: "", signature: "" });
+    let message: Message = frozen({ ...draft, id, contentKey: undefined, signature: "" });
     try {
       for (const stage of behaviour.emit)
         message = frozen(stage.run({ message, behaviour, tools }));
@@ -258,6 +261,7 @@ export function createPendingRequests(clock: Pick<Clock, "after">) {
      * no such request.
      */
     resolve(message: Message): boolean {
+      if (message.inReplyTo === undefined) return false;
       const id = requestKey(message.inReplyTo, message.from);
       if (pending.get(id)?.kind !== message.kind) return false;
       settle(id, ok(message));

@@ -57,9 +57,8 @@ export interface InboxOptions {
 }
 
 /**
- * The capacity of the inbox. The message count allows for more than two bursts of 2000 messages,
- * the most that the broker accepts from a client (src/server/base/limits.ts). The total size is
- * limited too, because a server process may run two hundred naras, each with its own inbox.
+ * The capacity of the inbox. The total size is limited as well as the count, because a message may
+ * be 256 KB long, and a server process may run two hundred naras, each with its own inbox.
  */
 export const inboxLimits = { messages: 5_000, characters: 4 * maxFrameBytes };
 /**

@@ -164,17 +164,17 @@ export function runtimeMessage<Payload>(
     encode: (message) =>
       wireMessage.print({
         id: message.id,
-        content_key: message.contentKey,
+        content_key: message.contentKey ?? "",
         kind: message.kind,
         version: message.version,
         from: message.from,
         from_id: message.fromId,
-        to: message.to,
-        to_id: message.toId,
+        to: message.to ?? "",
+        to_id: message.toId ?? "",
         timestamp: timeText(message.tsNs),
         payload: print(message),
         signature: decodeBase64(message.signature) ?? null,
-        in_reply_to: message.inReplyTo,
+        in_reply_to: message.inReplyTo ?? "",
       }),
     decode(source): Result<Decoded<Payload>, DropReason> {
       const read = readWireMessage(source);
@@ -189,21 +189,21 @@ export function runtimeMessage<Payload>(
       const printed = type.print(payload.value);
       const message: Message<Payload> = {
         id: fields.id,
-        contentKey: fields.content_key,
+        contentKey: fields.content_key || undefined,
         kind: fields.kind,
         version: fields.version,
         tsNs: parseRfc3339(timestamp)?.ns ?? 0n,
         from: fields.from,
         fromId: fields.from_id,
-        to: fields.to,
-        toId: fields.to_id,
-        inReplyTo: fields.in_reply_to,
+        to: fields.to || undefined,
+        toId: fields.to_id || undefined,
+        inReplyTo: fields.in_reply_to || undefined,
         payload: payload.value,
         signature: encodeBase64(fields.signature ?? new Uint8Array()),
       };
       // Also accept an id that was computed with an empty `from_id`, because the reference computes
       // the ids of requests that way (§3 "Message").
-      const ids = [message.fromId, ""].map((from) =>
+      const ids = [fields.from_id, ""].map((from) =>
         messageId(message.kind, from, timestamp, printed),
       );
       if (!ids.includes(message.id)) return err("id_mismatch");
@@ -226,7 +226,7 @@ function signedText(
   time: string,
   payload: string,
 ): Uint8Array {
-  const to = message.toId === "" ? "" : `,"to_id":${goString(message.toId)}`;
+  const to = message.toId ? `,"to_id":${goString(message.toId)}` : "";
   return utf8(
     `{"id":${goString(message.id)},"kind":${goString(message.kind)},` +
       `"from_id":${goString(message.fromId)}${to},` +

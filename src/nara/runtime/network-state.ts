@@ -74,7 +74,7 @@ export function createNetworkState(
   const neighbourStore = createNeighbourStore();
 
   const timeoutMsFor = (name: string): number => {
-    if (ports.mesh.address() === "") return silenceTimeoutMs.unreachable;
+    if (ports.mesh.address() === undefined) return silenceTimeoutMs.unreachable;
     const modes = [settings.transport.mode(), neighbourStore.get(name)?.status.transportMode];
     if (modes.includes("gossip")) return silenceTimeoutMs.gossipOnly;
     return canReach({ keyring, mesh: { peers } }, name)
@@ -91,7 +91,7 @@ export function createNetworkState(
     offlineTracker,
     tierOf,
     reconstructsLives: () => trust.policy().reconstructsLives,
-    canFetchReports: () => ports.mesh.address() !== "",
+    canFetchReports: () => ports.mesh.address() !== undefined,
     timeoutMsFor,
   });
   const trust: Trust = createTrust({ ...lives, me: me.name, clock, keyring, bootstrapPeers });

@@ -220,7 +220,7 @@ export function createEchoes(
   inboxHandled: () => Promise<void>,
   onLost: () => void,
 ) {
-  let last = { number: 0, sentAtMs: -Infinity, isBack: true };
+  let last: { number: number; sentAtMs?: number; isBack: boolean } = { number: 0, isBack: true };
 
   const passInbox = async (number: number): Promise<void> => {
     await inboxHandled();
@@ -236,7 +236,8 @@ export function createEchoes(
      *   probed
      */
     send(publish: (text: string) => boolean): void {
-      if (clock.monotonicMs() - last.sentAtMs < echoIntervalMs) return;
+      if (last.sentAtMs !== undefined && clock.monotonicMs() - last.sentAtMs < echoIntervalMs)
+        return;
       if (!last.isBack) onLost();
       const number = last.number + 1;
       last = { number, sentAtMs: clock.monotonicMs(), isBack: false };

@@ -292,7 +292,7 @@ export function createReceiver(deps: ReceiverDeps) {
   };
 
   const dispatchMessage = (message: Message): ReceiveResult => {
-    const isResponse = message.inReplyTo !== "";
+    const isResponse = message.inReplyTo !== undefined;
     if (isResponse && requests.resolve(message)) return accepted;
     const handlersOfKind = handlers.get(message.kind);
     if (message.version !== 1 || handlersOfKind === undefined)

@@ -15,7 +15,6 @@
  * Dependencies must be acyclic. A service notifies its dependants through listeners, such as
  * `presence.onNeighbourChange`.
  */
-
 import type { Cancel, Clock, Crypto, KeyPair, Logger, Random } from "../base/ports.ts";
 import type { Result } from "../base/result.ts";
 import type { ServerApi } from "../base/server-api.ts";
@@ -44,14 +43,19 @@ import type { SealedBox } from "./sealed-box.ts";
 import type { ServiceApi } from "./service-api.ts";
 import type { NaraSettings } from "./settings.ts";
 
-/** The recipient of a message. */
-export interface Addressee {
+/** The recipient of a message. A message on a plaza topic needs no id. */
+export interface Recipient {
   readonly name: string;
+  readonly id?: string | undefined;
+}
+
+/** A recipient whose id is known, as a direct message requires. */
+export interface Addressee extends Recipient {
   readonly id: string;
 }
 
 export interface EmitOptions {
-  readonly to?: Addressee;
+  readonly to?: Recipient;
   readonly inReplyTo?: string | undefined;
 }
 

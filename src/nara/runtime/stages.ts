@@ -49,10 +49,11 @@ export const toPlaza: EmitStage = {
 export const toPeer: EmitStage = {
   name: "transport: peer",
   run({ message, behaviour, tools }) {
-    if (message.toId === "") {
+    if (!message.toId) {
       throw new Error(`${message.kind} is for one peer, but names none (toId is empty)`);
     }
-    tools.sendToPeer(message, behaviour);
+    if (!message.to) throw new Error(`peer not registered: ${message.toId}`);
+    tools.sendToPeer(message.to, message, behaviour);
     return message;
   },
 };
@@ -79,7 +80,7 @@ export const notMyOwn: ReceiveStage = {
 export const forMe: ReceiveStage = {
   name: "for me",
   prepare: ({ message, tools: { me } }) =>
-    ["", me.id, namePrefix + me.name].includes(message.toId) ? proceed : drop("not_for_me"),
+    [undefined, me.id, namePrefix + me.name].includes(message.toId) ? proceed : drop("not_for_me"),
 };
 
 /**

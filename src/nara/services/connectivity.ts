@@ -63,10 +63,15 @@ export const connectivityService = builtInService({
     gossip.onCountsChange(nara.viewChanged);
     history.onProgress(nara.viewChanged);
 
+    const errorText = (): string => {
+      const reason = mesh.unreachableReason();
+      return reason === undefined ? "" : nara.texts().unreachable.noMesh(reason);
+    };
+
     const view = (): MeshView => ({
-      address: mesh.address(),
+      address: mesh.address() ?? "",
       village: mesh.village(),
-      error: mesh.unreachableReason() && nara.texts().unreachable.noMesh(mesh.unreachableReason()),
+      error: errorText(),
       chosen: transport.chosen(),
       mode: transport.mode(),
       missing: findMissingAbilities(mesh.address(), transport.mode()),
@@ -91,11 +96,14 @@ export const connectivityService = builtInService({
   },
 });
 
-function findMissingAbilities(address: string, mode: TransportMode): readonly MeshAbility[] {
+function findMissingAbilities(
+  address: string | undefined,
+  mode: TransportMode,
+): readonly MeshAbility[] {
   const missing: MeshAbility[] = [];
-  if (address === "") missing.push("calls");
-  if (address === "" || mode === "mqtt") missing.push("zines");
-  if (address === "") missing.push("memories", "messages");
+  if (address === undefined) missing.push("calls");
+  if (address === undefined || mode === "mqtt") missing.push("zines");
+  if (address === undefined) missing.push("memories", "messages");
   if (mode === "gossip") missing.push("plaza");
   return missing;
 }

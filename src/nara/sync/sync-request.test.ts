@@ -20,7 +20,7 @@ test("the pages together contain every event exactly once, whatever its time", (
         do {
           const page = eventPage(events, cursor, size);
           received.push(...page.events);
-          cursor = page.nextCursor;
+          cursor = page.nextCursor ?? "";
         } while (cursor !== "");
         expect(received).toEqual(events.toSorted((a, b) => Number(a.tsNs - b.tsNs)));
       },
@@ -36,8 +36,8 @@ test("a page is extended by a bounded number of events that share its last times
 test("a full page always has a cursor, and other pages have none", () => {
   const events = [at(1n), at(2n)];
   expect(eventPage(events, "", 2)).toEqual({ events, nextCursor: "2" });
-  expect(eventPage(events, "2", 2)).toEqual({ events: [], nextCursor: "" });
-  expect(eventPage(events, "", 3)).toEqual({ events, nextCursor: "" });
+  expect(eventPage(events, "2", 2)).toEqual({ events: [], nextCursor: undefined });
+  expect(eventPage(events, "", 3)).toEqual({ events, nextCursor: undefined });
 });
 
 test("a cursor is read like an int64 in Go", () => {

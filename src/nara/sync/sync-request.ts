@@ -177,7 +177,7 @@ const recentSize = ({ limit }: Pick<SyncRequest, "limit">): number =>
 const sizeOf = (requested: bigint, defaultSize: number): number =>
   requested <= 0n || requested > BigInt(maxSyncEvents) ? defaultSize : Number(requested);
 
-const singlePage = (events: readonly SyncEvent[]): EventPage => ({ events, nextCursor: "" });
+const singlePage = (events: readonly SyncEvent[]): EventPage => ({ events, nextCursor: undefined });
 
 /**
  * Returns one page of events, oldest first. Peers use pagination to fetch all events for backups
@@ -199,7 +199,7 @@ export function eventPage(
   const matches = matcherOf(filter);
   const sorted = oldestFirst([...events].filter((event) => event.tsNs > afterNs && matches(event)));
   const lastNs = sorted[size - 1]?.tsNs;
-  if (lastNs === undefined) return { events: sorted, nextCursor: "" };
+  if (lastNs === undefined) return { events: sorted, nextCursor: undefined };
   let end = size;
   while (sorted[end]?.tsNs === lastNs && end < size + maxSyncEvents) end++;
   return { events: sorted.slice(0, end), nextCursor: String(lastNs) };

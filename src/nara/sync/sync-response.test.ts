@@ -64,7 +64,7 @@ test("the next cursor is the time of the last event, not the unsigned one", () =
   expect(page.nextCursor).toBe(String(lastNs));
   expect(cursorAfter(page, 0n)).toBe(lastNs);
   expect(cursorAfter({ ...page, nextCursor: "1" }, 0n)).toBe(lastNs);
-  expect(cursorAfter({ ...page, nextCursor: "" }, 0n)).toBeUndefined();
+  expect(cursorAfter({ ...page, nextCursor: undefined }, 0n)).toBeUndefined();
 });
 
 test("a page without later events is the last one", () => {

@@ -33,15 +33,15 @@ export const syncResponse = struct({
 export interface EventPage {
   /** The oldest first. */
   readonly events: readonly SyncEvent[];
-  /** The cursor for the next request; "" if this is the last page. */
-  readonly nextCursor: string;
+  /** The cursor for the next request; undefined if this is the last page. */
+  readonly nextCursor: string | undefined;
 }
 
 export interface SyncResponse extends EventList {
   /** The name of the responder. */
   readonly from: string;
   /** The cursor as received. It is not signed, so use {@link cursorAfter} instead. */
-  readonly nextCursor: string;
+  readonly nextCursor: string | undefined;
   /** Unix seconds. */
   readonly atS: bigint;
   /** Base64. */
@@ -70,7 +70,7 @@ export function writeSyncResponse(
   return encodeGo(syncResponse, {
     from: author.name,
     events: sent.length === 0 ? null : texts.slice(0, sent.length),
-    next_cursor: leftOutNs === undefined ? nextCursor : String(sent.at(-1)?.tsNs),
+    next_cursor: leftOutNs === undefined ? (nextCursor ?? "") : String(sent.at(-1)?.tsNs),
     ts: atS,
     sig: signList(headOf(author.name, atS), idsOf(sent), author.keyPair),
   });
@@ -89,7 +89,8 @@ export function* readSyncResponse(source: string): Coroutine<Result<SyncResponse
   });
   if (!wire.ok) return wire;
   const { head, events, ids } = wire.value;
-  const { from, next_cursor: nextCursor, ts: atS, sig: signature } = head;
+  const { from, ts: atS, sig: signature } = head;
+  const nextCursor = head.next_cursor || undefined;
   return ok({ ...readEventList(events, ids), from, nextCursor, atS, signature });
 }
 
@@ -113,7 +114,7 @@ export function cursorAfter(
   { events, nextCursor }: SyncResponse,
   requestCursorNs: bigint,
 ): bigint | undefined {
-  if (nextCursor === "") return undefined;
+  if (nextCursor === undefined) return undefined;
   let lastNs = requestCursorNs;
   for (const { tsNs } of events) if (tsNs > lastNs) lastNs = tsNs;
   return lastNs > requestCursorNs ? lastNs : undefined;

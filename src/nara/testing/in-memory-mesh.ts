@@ -133,8 +133,9 @@ export function createInMemoryMesh(settings: InMemoryMeshSettings): InMemoryMesh
       change = next ?? ((response) => response);
     },
     join: (meshIp) => ({
-      address: () => (unplugged.has(meshUrl(meshIp)) ? "" : meshIp),
-      unreachableReason: () => (unplugged.has(meshUrl(meshIp)) ? "the relay is out of reach" : ""),
+      address: () => (unplugged.has(meshUrl(meshIp)) ? undefined : meshIp),
+      unreachableReason: () =>
+        unplugged.has(meshUrl(meshIp)) ? "the relay is out of reach" : undefined,
       onChange: changes.add,
       hints: async (name) =>
         [...listed.values()].filter(

@@ -39,7 +39,7 @@ export function meshAcceptance(name: string, open: () => Promise<MeshPair>): voi
       cancel();
       return result;
     };
-    const bobsUrl = (): string => meshUrl(pair.bob.address());
+    const bobsUrl = (): string => meshUrl(pair.bob.address() ?? "");
 
     test("bob gets alice's request unchanged: method, escapes, query, names in any script, bytes", async () => {
       const received: MeshRequest[] = [];
@@ -147,7 +147,11 @@ export function meshAcceptance(name: string, open: () => Promise<MeshPair>): voi
     test("a nara can send a request back before it responds", async () => {
       const stopAlice = pair.alice.serve(async () => responseWith(200, Buffer.from("yes, alice")));
       const result = await requestFromBob(async () => {
-        const back = await pair.bob.send(meshUrl(pair.alice.address()), plainRequest, longLimits);
+        const back = await pair.bob.send(
+          meshUrl(pair.alice.address() ?? ""),
+          plainRequest,
+          longLimits,
+        );
         return back.ok ? back.value : responseWith(500);
       }, {});
       stopAlice();

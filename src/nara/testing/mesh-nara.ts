@@ -106,7 +106,7 @@ export function createMeshNara(settings: MeshNaraSettings): MeshNara {
     ledger,
     ingestion,
     workBudget: createWorkBudget({ clock, tierOf: () => "new" }),
-    meshIp: () => settings.meshIp ?? "",
+    meshIp: () => settings.meshIp,
     coordinates: () => settings.coordinates,
     neighbour: (name) => neighbours.find((neighbour) => neighbour.name === name),
     neighbours: () => neighbours,

@@ -140,8 +140,8 @@ export function createMockRuntime(options: MockRuntimeOptions): MockRuntime {
       return ok({ status: 200, headers: new Map(headers), body: emptyBody });
     },
     serve: () => () => {},
-    address: () => "",
-    unreachableReason: () => "",
+    address: () => undefined,
+    unreachableReason: () => undefined,
     onChange: () => () => {},
   };
   const identity = mockIdentity(me, options.personality);
@@ -183,14 +183,14 @@ export function createMockRuntime(options: MockRuntimeOptions): MockRuntime {
           fromId: self.id,
           to: me.name,
           toId: me.id,
-          inReplyTo: "",
+          inReplyTo: undefined,
           ...changes,
           payload,
         };
         const unsigned = {
           ...draft,
           id: behaviour.envelope.id(draft),
-          contentKey: "",
+          contentKey: undefined,
           signature: "",
         };
         const signature = encodeBase64(keyPair.sign(behaviour.envelope.signedBytes(unsigned)));

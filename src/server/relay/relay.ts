@@ -174,10 +174,10 @@ export function createRelay(deps: RelayDeps, settings: RelaySettings) {
       const arrived = connected.add({
         ...resident,
         clientIp,
-        dismiss: (_code, reason) => mesh.setAddress("", reason),
+        dismiss: (_code, reason) => mesh.setStatus({ unreachableReason: reason }),
         welcome(address, leave) {
           disconnect = leave;
-          mesh.setAddress(address, "");
+          mesh.setStatus({ address });
           return mesh.handleRequest;
         },
       });

@@ -66,7 +66,7 @@ export function createResidentMesh(deps: ResidentMeshDeps) {
   const { clock, clientIp, newPermit, route } = deps;
   const serving = createHandlerSlot();
   const changes = createListeners<void>();
-  let status = { address: "", unreachableReason: "the relay has no address yet" };
+  let status: MeshStatus = { unreachableReason: "the relay has no address yet" };
   /** Resolves when the resident has verified all events that it has decoded so far. */
   let verified: Promise<unknown> = Promise.resolve();
 
@@ -115,12 +115,8 @@ export function createResidentMesh(deps: ResidentMeshDeps) {
   return {
     /** Delivers an incoming request to the resident. */
     handleRequest,
-    /**
-     * Updates the resident's mesh address.
-     * @param unreachableReason why the address is "", otherwise ""
-     */
-    setAddress(address: string, unreachableReason: string): void {
-      status = { address, unreachableReason };
+    setStatus(next: MeshStatus): void {
+      status = next;
       changes.notify();
     },
     transport: {
@@ -141,4 +137,10 @@ export function createResidentMesh(deps: ResidentMeshDeps) {
       onChange: changes.add,
     } satisfies MeshTransport,
   };
+}
+
+/** The mesh address of a resident, or the reason why the resident has none. */
+interface MeshStatus {
+  readonly address?: string;
+  readonly unreachableReason?: string;
 }

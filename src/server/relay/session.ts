@@ -124,14 +124,14 @@ export async function startSession(
   if (!connection.isOpen()) return leave();
   connection.onClose(leave);
   deps.markActive(name);
-  const guides = await deps.bootstrapPeersOf(village);
+  const bootstrapPeers = await deps.bootstrapPeersOf(village);
   if (village !== firstVillage) await waitAtMost(deps.clock, maxWaitForResidentsMs, whenReady());
   if (connection.isOpen())
     await serveNara(
       deps,
       connection,
       { name, publicKey, village },
-      { guides, lastWills: plaza.lastWills },
+      { bootstrapPeers, lastWills: plaza.lastWills },
     );
 }
 
@@ -140,9 +140,9 @@ async function serveNara(
   connection: Connection,
   nara: NaraInVillage,
   {
-    guides,
+    bootstrapPeers,
     lastWills,
-  }: { readonly guides: readonly BootstrapPeer[]; readonly lastWills: LastWills },
+  }: { readonly bootstrapPeers: readonly BootstrapPeer[]; readonly lastWills: LastWills },
 ): Promise<void> {
   const { log } = deps;
   const { name, village } = nara;
@@ -186,7 +186,12 @@ async function serveNara(
       connection.close(code, reason);
     },
     welcome(address, leave) {
-      const send = openTunnel(deps, connection, { address, village, guides, sessionKey }, route);
+      const send = openTunnel(
+        deps,
+        connection,
+        { address, village, bootstrapPeers, sessionKey },
+        route,
+      );
       if (send === undefined) return undefined;
       const newMail = deps.api.onMail(nara.publicKey, () => sendMailNotification(send));
       log({

@@ -75,7 +75,7 @@ function disconnectedText(texts: Catalogue["notices"], plaza: OfflinePlaza): str
   if (isOfflineByChoice(plaza)) return texts.switchedOff;
   const block = parseBlockedReason(plaza.reason);
   if (block !== undefined) return texts.blocked(block.contact);
-  return plaza.isRefused ? texts.refused(plaza.reason) : texts.noConnection;
+  return plaza.isRejected ? texts.refused(plaza.reason) : texts.noConnection;
 }
 
 /** Returns a notice that says how long the nara has been offline, and when it will retry. */

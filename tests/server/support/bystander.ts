@@ -53,7 +53,7 @@ export async function startWithBystander(onFinished = onTestFinished) {
   const expectService = async (): Promise<void> => {
     await expectPage(relay.server, {}, onFinished);
     expect((await httpRequest(alice.address, { from: "127.0.0.2" })).text).toBe("alice");
-    expect(alice.client.unreachableReason()).toBe("");
+    expect(alice.client.unreachableReason()).toBeUndefined();
     expectBoundedMemory(relay.server);
   };
   /** Checks the service every 250 ms until `attack` settles, and once afterwards. */

@@ -183,7 +183,7 @@ export async function startRelay(
         (async () => ({ status: 200, headers: new Map(), body: Buffer.from(name) })),
     );
     await new Promise<void>((resolve) => client.onChange(resolve));
-    expect(client.unreachableReason()).toBe("");
+    expect(client.unreachableReason()).toBeUndefined();
     client.onChange(() => queueMicrotask(client.stop));
 
     const send = (to: string, overrides: Partial<MeshRequest> = {}) =>
@@ -204,7 +204,7 @@ export async function startRelay(
       if (!response.ok) return `${response.error.type}: ${response.error.message}`;
       return `${response.value.status} ${Buffer.from(response.value.body)}`;
     };
-    return { client, server: client.server, address: client.address(), send, fetchText };
+    return { client, server: client.server, address: client.address() ?? "", send, fetchText };
   };
 
   /** Returns the sum of all series of the metric `nara_relay_NAME`, regardless of their labels. */

@@ -28,10 +28,22 @@ import type { WorkBudget } from "./work-budget.ts";
 
 export type CreateEndpoint = (deps: EndpointDeps) => Endpoint;
 
-export interface Endpoint {
+export type Endpoint = PublicEndpoint | AuthenticatedEndpoint;
+
+/** An endpoint that accepts unsigned requests. */
+export interface PublicEndpoint extends EndpointOptions {
+  readonly isAuthenticated: false;
+  handle(request: EndpointRequest): MeshResponse | Promise<MeshResponse>;
+}
+
+/** An endpoint whose requests must be signed. Its responses are signed too. */
+export interface AuthenticatedEndpoint extends EndpointOptions {
+  readonly isAuthenticated: true;
+  handle(request: AuthenticatedRequest): MeshResponse | Promise<MeshResponse>;
+}
+
+interface EndpointOptions {
   readonly path: MeshPath;
-  /** Whether requests must be signed. If so, the response is signed too. */
-  readonly isAuthenticated: boolean;
   /**
    * Whether the endpoint has no side effects. If so, a request may be repeated with the same
    * signature.
@@ -40,7 +52,6 @@ export interface Endpoint {
   /** The maximum size of the request body; 0 if the body is ignored. */
   readonly maxBodyBytes: number;
   readonly cost: RequestCost;
-  handle(request: EndpointRequest): MeshResponse | Promise<MeshResponse>;
 }
 
 /**
@@ -58,13 +69,6 @@ export interface EndpointRequest extends Pick<MeshRequest, "method" | "headers">
   readonly rawQuery: string;
   /** The body, decoded as UTF-8. */
   readonly body: string;
-  /** The authenticated name of the sender; "" if the endpoint is unauthenticated. */
-  readonly sender: string;
-  /**
-   * Whether the request's signature has been used before. If so, a third party may have replayed
-   * the sender's headers.
-   */
-  readonly isReplay: boolean;
   /** The caller whose rate limit is charged. For a replay, the caller is anonymous. */
   readonly payer: Caller;
   /**
@@ -74,11 +78,21 @@ export interface EndpointRequest extends Pick<MeshRequest, "method" | "headers">
   measure<Output>(work: () => Output): Output;
 }
 
+export interface AuthenticatedRequest extends EndpointRequest {
+  /** The authenticated name of the sender. */
+  readonly sender: string;
+  /**
+   * Whether the request's signature has been used before. If so, a third party may have replayed
+   * the sender's headers.
+   */
+  readonly isReplay: boolean;
+}
+
 /** The information about a neighbour that endpoints may disclose to peers. */
 export interface MeshNeighbour {
   readonly name: string;
-  /** The neighbour's mesh address (`MeshIP`); "" if unknown. */
-  readonly meshIp: string;
+  /** The neighbour's mesh address (`MeshIP`), if known. */
+  readonly meshIp: string | undefined;
   readonly isOnline: boolean;
 }
 
@@ -108,8 +122,8 @@ export interface EndpointDeps extends Pick<Ports, "sharing"> {
   readonly extraEndpoints?: readonly CreateEndpoint[] | undefined;
   readonly ingestion: Ingestion;
   readonly workBudget: WorkBudget;
-  /** Returns this nara's mesh address (`MeshIP`); "" if it has none. */
-  meshIp(): string;
+  /** Returns this nara's mesh address (`MeshIP`), if it has one. */
+  meshIp(): string | undefined;
   /** Returns whether this nara has said chau and is shutting down. */
   hasSaidChau?(): boolean;
   coordinates(): Coordinate | undefined;
@@ -145,7 +159,7 @@ export interface EndpointDeps extends Pick<Ports, "sharing"> {
    * sender. This property is undefined while this nara does not forward postcards.
    *
    * @param sender the nara that sent the request
-   * @param isReplay see {@link EndpointRequest.isReplay}
+   * @param isReplay see {@link AuthenticatedRequest.isReplay}
    */
   readonly carryPostcard?:
     | ((postcard: Postcard, sender: string, isReplay: boolean) => Promise<Result<void>>)

@@ -26,7 +26,7 @@ import {
 } from "../../sync/event-list.ts";
 import { countUnprovedCheckpoints } from "../../trust/checkpoint-proof.ts";
 import { goJsonResponse, methodNotAllowed } from "../wire/http.ts";
-import type { Endpoint, EndpointDeps } from "./endpoint.ts";
+import type { Endpoint, EndpointDeps, PublicEndpoint } from "./endpoint.ts";
 
 const importResponse = struct({
   success: bool,
@@ -51,7 +51,7 @@ export const eventsImportEndpoint = (deps: EndpointDeps): Endpoint => ({
   handle: createImportHandler(deps),
 });
 
-function createImportHandler(deps: EndpointDeps): Endpoint["handle"] {
+function createImportHandler(deps: EndpointDeps): PublicEndpoint["handle"] {
   const { me, keyPair, clock, crypto, ingestion, countDrop } = deps;
   /**
    * One token bucket for all unauthenticated requests, because their senders cannot be told apart.

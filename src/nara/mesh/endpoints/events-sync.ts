@@ -159,7 +159,7 @@ export function createResponseCache(
   /** The cached responses by request key, oldest first. */
   const entries = new Map<string, { readonly response: MeshResponse; readonly atMs: number }>();
   let bytes = 0;
-  let ledgerState = "";
+  let ledgerState: string | undefined;
 
   const evict = (key: string): void => {
     bytes -= sizeOf(key, entries.get(key)?.response);

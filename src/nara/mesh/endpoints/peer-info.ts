@@ -40,7 +40,7 @@ export const pingEndpoint = ({ me, clock, meshIp, hasSaidChau }: EndpointDeps): 
       ? textResponse(503, "This nara is leaving")
       : goJsonResponse(pingResponse, {
           from: me.name,
-          mesh_ip: meshIp(),
+          mesh_ip: meshIp() ?? "",
           public_key: me.publicKey,
           t: clock.nowNs(),
         }),
@@ -107,7 +107,7 @@ export function peerQueryEndpoint({ me, keyring, neighbour, neighbours }: Endpoi
       if (key !== undefined && known !== undefined) {
         return goJsonResponse(
           peerQueryResponse,
-          { target, public_key: key, mesh_ip: known.meshIp },
+          { target, public_key: key, mesh_ip: known.meshIp ?? "" },
           { contentType: "application/json" },
         );
       }

@@ -21,12 +21,12 @@ beforeEach(() => {
 });
 
 /** Returns a caller that has a client IP of its own. */
-const callerNamed = (name: string): Caller => ({ name, clientIp: name });
+const callerNamed = (name: string | undefined): Caller => ({ name, clientIp: name });
 
 const meet = (name: string, tier: TrustTier = "new"): void => void known.set(name, tier);
 
 /** Sends requests until one is rate limited, and returns the number of responses. */
-function requestUntilLimited(caller: string, maxRequests = 1000): number {
+function requestUntilLimited(caller: string | undefined, maxRequests = 1000): number {
   for (let responses = 0; responses < maxRequests; responses++) {
     if (budget.retryAfterS(callerNamed(caller)) !== undefined) return responses;
     budget.spend(callerNamed(caller), responseMs);
@@ -66,8 +66,8 @@ test("a thousand trusted naras leave enough budget for a bootstrap peer", async 
 test("anonymous callers share the budget of their client IP, and cannot use the budget of known naras", () => {
   meet("newcomer");
   meet("regular", "trusted");
-  requestUntilLimited("");
-  expect(budget.retryAfterS(callerNamed(""))).toBeGreaterThan(0);
+  requestUntilLimited(undefined);
+  expect(budget.retryAfterS(callerNamed(undefined))).toBeGreaterThan(0);
   expect(budget.retryAfterS(callerNamed("newcomer"))).toBeUndefined();
   expect(requestUntilLimited("regular", 30)).toBe(30);
 });
@@ -85,14 +85,14 @@ test("four new naras that start together at one client IP are not rate limited",
 test("requests that are charged in several parts do not overdraw the budget of others", async () => {
   const keys = Array.from({ length: 100 }, (_, count) => `key ${count}`);
   for (let count = 0; count < 30_000; count++) {
-    const caller = { name: keys[count % keys.length] ?? "", clientIp: "attacker" };
+    const caller = { name: keys[count % keys.length], clientIp: "attacker" };
     for (let requests = 0; requests < 3 && budget.retryAfterS(caller) === undefined; requests++) {
       budget.spend(caller, 0.1);
       budget.spend(caller, 1);
     }
     await clock.pass({ ms: 5 });
   }
-  expect(budget.retryAfterS(callerNamed(""))).toBeUndefined();
+  expect(budget.retryAfterS(callerNamed(undefined))).toBeUndefined();
 });
 
 test("work is rejected if its estimate exceeds the caller's remaining budget", () => {
@@ -107,7 +107,7 @@ test("work is rejected if its estimate exceeds the caller's remaining budget", (
 
 test("a caller that waits for the Retry-After time is served", async () => {
   meet("newcomer");
-  for (const caller of ["newcomer", ""]) {
+  for (const caller of ["newcomer", undefined]) {
     requestUntilLimited(caller);
     const seconds = budget.retryAfterS(callerNamed(caller)) ?? 0;
     expect(seconds).toBeGreaterThan(0);
@@ -126,8 +126,8 @@ test("work that fails is measured, too", () => {
     nowMs += maxServingBurstMs;
     throw new Error("no");
   };
-  expect(() => slow.measure(callerNamed(""), fail)).toThrow("no");
-  expect(slow.retryAfterS(callerNamed(""))).toBeGreaterThan(0);
+  expect(() => slow.measure(callerNamed(undefined), fail)).toThrow("no");
+  expect(slow.retryAfterS(callerNamed(undefined))).toBeGreaterThan(0);
 });
 
 test("measured time is deducted from the prepaid credit first, and the excess is charged", () => {
@@ -136,10 +136,10 @@ test("measured time is deducted from the prepaid credit first, and the excess is
   const timed = createWorkBudget({ clock, tierOf: () => "new" });
   const credit = { workMs: 10_000 };
   const workFor = (workMs: number) =>
-    timed.measure(callerNamed(""), () => (nowMs += workMs), credit);
+    timed.measure(callerNamed(undefined), () => (nowMs += workMs), credit);
   workFor(9_000);
-  expect(timed.retryAfterS(callerNamed(""))).toBeUndefined();
+  expect(timed.retryAfterS(callerNamed(undefined))).toBeUndefined();
   workFor(6_000);
-  expect(timed.retryAfterS(callerNamed(""))).toBeDefined();
+  expect(timed.retryAfterS(callerNamed(undefined))).toBeDefined();
   expect(credit.workMs).toBe(0);
 });

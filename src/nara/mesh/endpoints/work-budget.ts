@@ -50,7 +50,7 @@ const shareOfTier: Record<TrustTier, number> = {
 export function createWorkBudget({ clock, tierOf }: WorkBudgetDeps) {
   const publicBucket = new TokenBucket(bucketRate, clock);
   const tieredBucket = new TokenBucket(bucketRate, clock);
-  const bucketsByClientIp = new BoundedMap<string, TokenBucket>(maxTrackedClientIps);
+  const bucketsByClientIp = new BoundedMap<Caller["clientIp"], TokenBucket>(maxTrackedClientIps);
 
   const publicMs = ({ clientIp }: Caller): number =>
     Math.min(
@@ -58,7 +58,7 @@ export function createWorkBudget({ clock, tierOf }: WorkBudgetDeps) {
       bucketsByClientIp.get(clientIp)?.available() ?? clientIpRate.burst,
     );
   const tieredMs = ({ name }: Caller): number => {
-    const share = name === "" ? 0 : shareOfTier[tierOf(name)];
+    const share = name === undefined ? 0 : shareOfTier[tierOf(name)];
     return tieredBucket.available() - (1 - share) * bucketRate.burst;
   };
 

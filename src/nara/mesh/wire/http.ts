@@ -16,15 +16,14 @@ export const clientIpHeader = "x-nara-source";
 
 /** The identity under which a request is rate limited (work-budget.ts). */
 export interface Caller {
-  /** The authenticated name; "" for an anonymous caller. */
-  readonly name: string;
-  /** The opaque token for the client IP; "" if the header is missing. */
-  readonly clientIp: string;
+  /** The authenticated name; absent for an anonymous caller. */
+  readonly name?: string | undefined;
+  /** The opaque token for the client IP; undefined if the header is missing. */
+  readonly clientIp: string | undefined;
 }
 
 export const anonymousCaller = (headers: MeshHeaders): Caller => ({
-  name: "",
-  clientIp: headers.get(clientIpHeader) ?? "",
+  clientIp: headers.get(clientIpHeader),
 });
 
 /** The parsed request target: the path and the query. */

@@ -52,7 +52,7 @@ test("a relay forwards all requests that naras send to each other", async () => 
     sendEvent: () => client.sendEvent("bob", event),
     relayPostcard: () =>
       client.relayPostcard("bob", { id: "postcard-1", message: "", originator: "alice", hops: [] }),
-    sendMessage: () => client.sendMessage(bob.id, "{}", "bob"),
+    sendMessage: () => client.sendMessage("bob", "{}"),
     queryBootstrapPeer: () =>
       client.queryBootstrapPeer("bob", "/acquaintances", acquaintancesResponse),
   };

@@ -70,7 +70,7 @@ export const coordinatesService = builtInService({
      * Returns the coordinate to publish, or undefined if this nara has never had a mesh address.
      */
     const publishedCoordinate = (): Coordinate | undefined => {
-      wasReachable ||= mesh.address() !== "";
+      wasReachable ||= mesh.address() !== undefined;
       return wasReachable ? coordinate : undefined;
     };
 

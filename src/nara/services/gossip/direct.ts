@@ -40,7 +40,7 @@ export const directService = builtInService({
   name: "direct",
   setup(nara) {
     const hasZines = (): boolean =>
-      nara.settings.transport.mode() !== "mqtt" && nara.mesh.address() !== "";
+      nara.settings.transport.mode() !== "mqtt" && nara.mesh.address() !== undefined;
 
     /**
      * Signs a social event and delivers it to `name`. Resolves with the event id and the route, or

@@ -10,7 +10,7 @@ const transportWithAddress = {
   send: async () => ok({ status: 200, headers: new Map(), body: new Uint8Array() }),
   serve: () => () => {},
   address: () => "10.0.0.1",
-  unreachableReason: () => "",
+  unreachableReason: () => undefined,
   onChange: () => () => {},
 };
 

@@ -85,7 +85,7 @@ export function createDiscovery(
     isDue =
       settings.preferences.readOnly ||
       settings.transport.mode() !== "gossip" ||
-      mesh.address() === "";
+      mesh.address() === undefined;
     if (isDue) return;
     const hints = [...(await mesh.hints()), ...shuffled(addressesInHeyTheres(nara), nara.random)];
     const candidates = new Map<string, MeshHint>();

@@ -138,7 +138,7 @@ export const gossipService = builtInService({
 
     /** Sends a zine to a random selection of neighbours. Resolves when all exchanges have ended. */
     const sendZines = async (): Promise<void> => {
-      if (mode() === "mqtt" || nara.mesh.address() === "") return;
+      if (mode() === "mqtt" || nara.mesh.address() === undefined) return;
       const contents = contentsAt(nara.clock.nowNs());
       if (contents.length === 0) return;
       const count = receiverCount(settings.memory.mode === "short", nara.random.fraction());

@@ -147,7 +147,8 @@ export const historyService = builtInService({
       const attempt = async (): Promise<boolean> => {
         if (pulled !== undefined) await untilReachable();
         pulled = await run(job, peers ?? rankPeers(), hooks);
-        const mayRespondLater = mesh.address() === "" || peersWith(pulled, "silent").length > 0;
+        const mayRespondLater =
+          mesh.address() === undefined || peersWith(pulled, "silent").length > 0;
         return respondingPeers(pulled).length > 0 || !mayRespondLater;
       };
       await retry(attempt, { ...backoffs.job, clock: nara });
@@ -398,7 +399,7 @@ function createPeerSelection(nara: ServiceContext, { neighboursToCall, neighbour
    * not met yet is assumed to be online.
    */
   const reachableNames = (): readonly string[] => {
-    if (nara.settings.preferences.readOnly || nara.mesh.address() === "") return [];
+    if (nara.settings.preferences.readOnly || nara.mesh.address() === undefined) return [];
     const unmetBootstrapPeers = nara.mesh
       .bootstrapPeers()
       .map(({ name }) => name)

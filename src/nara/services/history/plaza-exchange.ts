@@ -73,7 +73,7 @@ export function createPlazaExchange(nara: ServiceContext) {
       if (peer === undefined || share.length === 0) continue;
       pending.set(peer, { atMs: nowMs, onResponse });
       lastRequestAtMs = nowMs;
-      nara.emit(request, { from: me, subjects: share }, { to: { name: peer, id: "" } });
+      nara.emit(request, { from: me, subjects: share }, { to: { name: peer } });
       count++;
     }
     return count;
@@ -88,7 +88,7 @@ export function createPlazaExchange(nara: ServiceContext) {
   });
   nara.on(request, ({ payload }) => {
     const text = writeLedgerResponse(payload, provenOnly(ledger).ofKind("social"), me);
-    nara.emit(response, { text }, { to: { name: payload.from, id: "" } });
+    nara.emit(response, { text }, { to: { name: payload.from } });
   });
   nara.on(response, async ({ payload }) => {
     if ("text" in payload) return;
@@ -134,7 +134,7 @@ function exchangeMessages(me: string) {
       envelope: textEnvelope("ledger-request", writeLedgerRequest, readLedgerRequest),
       plaza: {
         filter: ledgerRequestTopic(me),
-        topic: ({ to }) => ledgerRequestTopic(to),
+        topic: ({ to = "" }) => ledgerRequestTopic(to),
         qos: 0,
       },
       emit: [toPlaza],
@@ -148,7 +148,7 @@ function exchangeMessages(me: string) {
       ),
       plaza: {
         filter: ledgerResponseTopic(me),
-        topic: ({ to }) => ledgerResponseTopic(to),
+        topic: ({ to = "" }) => ledgerResponseTopic(to),
         qos: 0,
       },
       emit: [toPlaza],

@@ -11,7 +11,7 @@ import { type PullBudget, type PullHooks, type PullQuery, pull } from "./pull.ts
 type FetchResult = Result<SyncResponse, PeerRequestError>;
 
 /** Returns a response with one event for each of the given times. */
-function list(times: readonly bigint[], nextCursor = ""): FetchResult {
+function list(times: readonly bigint[], nextCursor?: string): FetchResult {
   const events = times.map((tsNs) =>
     newSyncEvent("ping", tsNs, { observer: "a", target: "b", rtt: 1 }),
   );

@@ -190,7 +190,7 @@ function stepAfter(
   // A sample with fewer than `size` events is still full if the peer truncated it at its byte
   // limit. The peer signals that with a cursor.
   const isFullSample =
-    mode === "sample" && (response.ids.length === size || response.nextCursor !== "");
+    mode === "sample" && (response.ids.length === size || response.nextCursor !== undefined);
   if (!isFullSample) return { outcome: "complete" };
   const isMostlyNew = 2 * countOf("duplicate") < response.ids.length;
   return isMostlyNew ? { outcome: "partial", next: request } : { outcome: "partial" };

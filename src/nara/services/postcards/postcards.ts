@@ -214,7 +214,7 @@ export const postcardsService = builtInService({
       const message = cleanText(text);
       const error = validatePostcardMessage(message, texts);
       if (error !== undefined) return err(error);
-      if (mesh.address() === "") {
+      if (mesh.address() === undefined) {
         return err(withDetail(texts, texts.commandErrors.noWayHome, mesh.unreachableReason()));
       }
       const card = signAsAuthor(newPostcard(me, message, clock.nowNs()), keyPair);

@@ -89,7 +89,7 @@ export function createAnnouncer(nara: ServiceContext, own: OwnState, neighbourho
   let isWaitingForGoNaras = false;
   /** Until this monotonic time, only heartbeats are sent. */
   let holdUntilMs = 0;
-  let announcedAddress = "";
+  let announcedAddress: string | undefined;
   let cancelAddressChange: Cancel = () => {};
   let omitsChau = false;
   let publishedBadges: string | undefined;
@@ -110,7 +110,7 @@ export function createAnnouncer(nara: ServiceContext, own: OwnState, neighbourho
    */
   const canGossipHeartbeat = (): boolean =>
     !nara.plaza.isOpen() &&
-    nara.mesh.unreachableReason() === "" &&
+    nara.mesh.unreachableReason() === undefined &&
     missedHeartbeats < 2 &&
     hasGoNeighbours();
   const holdMessages = (heartbeatInMs: number): void => {
@@ -169,7 +169,7 @@ export function createAnnouncer(nara: ServiceContext, own: OwnState, neighbourho
     own.noteAnnouncement();
     own.addBuzz(buzzOf.ownHeyThere);
     announcedAddress = nara.mesh.address();
-    nara.emit(heyThere, heyTherePayload({ ...me, meshIp: announcedAddress }));
+    nara.emit(heyThere, heyTherePayload({ ...me, meshIp: announcedAddress ?? "" }));
     heyThereListeners.notify();
     scheduleHeartbeat(goReconnectMs);
     lastWill.renew();
@@ -271,7 +271,7 @@ export function createAnnouncer(nara: ServiceContext, own: OwnState, neighbourho
   // this nara has no mesh address, the neighbour cannot request the key. So this nara publishes a
   // newspaper, which contains the key.
   nara.onContact((name) => {
-    if (nara.settings.preferences.readOnly || nara.mesh.address() !== "") return;
+    if (nara.settings.preferences.readOnly || nara.mesh.address() !== undefined) return;
     if (mayPublishKey(name, 1)) publishNewspaper();
   });
   nara.plaza.onOpen(join);
@@ -391,7 +391,7 @@ function createLastWill(nara: ServiceContext) {
     /** Deletes the last will at the relay. */
     withdraw(): void {
       cancelNext();
-      setLastWill("");
+      setLastWill(undefined);
     },
   };
 }

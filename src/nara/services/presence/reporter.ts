@@ -106,7 +106,7 @@ export function createReporter(nara: ServiceContext) {
      */
     report(): void {
       signed = signed.filter(({ atNs }) => atNs > clock.nowNs() - zineSpanNs);
-      const isReporting = mesh.address() !== "" && trust.policy().signsReports;
+      const isReporting = mesh.address() !== undefined && trust.policy().signsReports;
       const isInformed = isReporting && offlineTracker.connectedForMs() >= informedAfterMs;
       if (isInformed && !wasInformed) lives.names().forEach(enqueue);
       wasInformed = isInformed;

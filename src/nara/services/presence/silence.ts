@@ -86,7 +86,7 @@ export function createSilenceCheck(
   };
 
   return () => {
-    if (mesh.address() === "") return;
+    if (mesh.address() === undefined) return;
     const silent = neighbourhood.all().filter(isSilent);
     const earlier = pingedAtMs;
     pingedAtMs = new Map();

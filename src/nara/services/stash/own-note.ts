@@ -326,7 +326,7 @@ export function createOwnNote(deps: OwnNoteDeps) {
      */
     connectionChanged(): void {
       cancelReady?.();
-      link = nara.mesh.unreachableReason() === "" ? "new" : "lost";
+      link = nara.mesh.unreachableReason() === undefined ? "new" : "lost";
       if (link === "new") {
         cancelReady = nara.after(knownAfterMs, () => {
           link = "ready";
