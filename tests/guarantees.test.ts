@@ -515,7 +515,7 @@ test("ReconnectLoop: a nara reconnects after 5 to 34 whole seconds and publishes
     const { plaza } = ana.view();
     if (plaza.state !== "offline") throw new Error(`expected offline, not ${plaza.state}`);
     expect(plaza.reason).toBe("connection lost");
-    const delayS = (plaza.nextTryAtMs - plaza.sinceMs) / 1000;
+    const delayS = (Number(plaza.nextTryAtMs) - plaza.sinceMs) / 1000;
     delaysS.add(delayS);
     await clock.advance(delayS * 1000 - 1);
     expect(broker.clients()).toEqual([]);

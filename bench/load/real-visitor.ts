@@ -68,7 +68,7 @@ export async function startRealVisitor(
     missing,
     isOnline() {
       const { plaza, mesh } = nara.view();
-      return plaza.state === "open" && mesh.error === "";
+      return plaza.state === "open" && mesh.error === undefined;
     },
     firstThreeMinutes: () => first?.bytes,
     laterMinute() {

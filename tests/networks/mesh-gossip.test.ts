@@ -118,7 +118,7 @@ test("in gossip mode, a nara leaves the plaza, stays online for other naras, and
   await network.clock.pass({ minutes: 1 });
   alice?.setTransport("gossip");
   await network.clock.pass({ seconds: 1 });
-  expect(alice?.view().plaza).toMatchObject({ state: "offline", nextTryAtMs: 0 });
+  expect(alice?.view().plaza).toMatchObject({ state: "offline", nextTryAtMs: undefined });
   expect(alice?.view().mesh).toMatchObject({ mode: "gossip", missing: ["plaza"] });
   const before = network.broker.traffic.length;
   await network.clock.pass({ minutes: 20 });
@@ -145,16 +145,16 @@ test("the transport mode is published, and depends on the mesh address if none w
   expect(modeOf("alice")).toMatchObject({ transport_mode: "hybrid", MeshIP: "100.64.0.1" });
   expect(modeOf("carol")).toMatchObject({ transport_mode: "mqtt", MeshEnabled: false });
   expect(carol.view().mesh).toMatchObject({
-    address: "",
+    address: undefined,
     mode: "mqtt",
     missing: ["calls", "zines", "memories", "messages"],
   });
-  expect(carol.view().mesh.error).not.toBe("");
+  expect(carol.view().mesh.error).toBeDefined();
 
   network.mesh.unplug("100.64.0.1");
-  expect(alice?.view().mesh).toMatchObject({ address: "", mode: "mqtt" });
+  expect(alice?.view().mesh).toMatchObject({ address: undefined, mode: "mqtt" });
   network.mesh.plugIn("100.64.0.1");
-  expect(alice?.view().mesh).toMatchObject({ mode: "hybrid", error: "" });
+  expect(alice?.view().mesh).toMatchObject({ mode: "hybrid", error: undefined });
 });
 
 const tease = async (network: Network, nara: Nara | undefined, name: string) => {

@@ -101,7 +101,7 @@ test("disconnects on `leave`, and reconnects on `start`", async () => {
   expect(states.at(-1)).toMatchObject({
     state: "offline",
     reason: "enough of crowds",
-    nextTryAtMs: 0,
+    nextTryAtMs: undefined,
   });
   expect(connection.publish("nara/plaza/chau", utf8("{}"), 0)).toBe(false);
   connection.start();

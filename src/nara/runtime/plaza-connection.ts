@@ -25,10 +25,10 @@ export type PlazaView =
       readonly address: string;
       readonly sinceMs: number;
       /**
-       * The Unix time of the next connection attempt; 0 if the nara has left the plaza
+       * The Unix time of the next connection attempt. Undefined if the nara has left the plaza
        * deliberately.
        */
-      readonly nextTryAtMs: number;
+      readonly nextTryAtMs: number | undefined;
     });
 
 /**
@@ -166,7 +166,7 @@ export function createPlazaConnection(deps: PlazaConnectionDeps) {
         get reason() {
           return reason();
         },
-        nextTryAtMs: 0,
+        nextTryAtMs: undefined,
       });
       void leaving?.close();
     },

@@ -10,14 +10,14 @@ import { historyService, type RecoveryView } from "./history/history.ts";
 
 /** The state of the mesh connection. */
 export interface MeshView {
-  /** This nara's mesh address, as announced in its hey_there, or "" if it has none. */
-  readonly address: string;
+  /** This nara's mesh address, as announced in its hey_there. Undefined if it has none. */
+  readonly address: string | undefined;
   /**
    * The number of this nara's village on its server. It is 1 until the nara first gets an address.
    */
   readonly village: number;
-  /** A localised message that explains why other naras cannot reach this one, or "" if they can. */
-  readonly error: string;
+  /** Why other naras cannot reach this nara, as a localised message. Undefined if they can. */
+  readonly error: string | undefined;
   readonly chosen: TransportChoice;
   /**
    * The transport mode that results from `chosen`: whether the nara uses the plaza, zines or both.
@@ -63,13 +63,13 @@ export const connectivityService = builtInService({
     gossip.onCountsChange(nara.viewChanged);
     history.onProgress(nara.viewChanged);
 
-    const errorText = (): string => {
+    const errorText = (): string | undefined => {
       const reason = mesh.unreachableReason();
-      return reason === undefined ? "" : nara.texts().unreachable.noMesh(reason);
+      return reason === undefined ? undefined : nara.texts().unreachable.noMesh(reason);
     };
 
     const view = (): MeshView => ({
-      address: mesh.address() ?? "",
+      address: mesh.address(),
       village: mesh.village(),
       error: errorText(),
       chosen: transport.chosen(),

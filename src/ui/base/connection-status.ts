@@ -13,7 +13,7 @@ import type { NaraClient } from "./nara-client.ts";
  * it cannot know who is online. Returns false during the first connection attempt.
  */
 export const isCutOff = ({ plaza, mesh }: Pick<NaraView, "plaza" | "mesh">): boolean =>
-  mesh.error !== "" &&
+  mesh.error !== undefined &&
   (plaza.state === "offline" || (plaza.state === "connecting" && plaza.attempt > 1));
 
 /**
@@ -35,12 +35,10 @@ export const isFriendAwake = (
   elsewhere === "awake" ||
   neighbours.some(({ publicKey, online }) => publicKey === key && online === "ONLINE");
 
-/**
- * Returns whether the user has disconnected from the plaza deliberately. `nextTryAtMs` is then 0,
- * because no retry is scheduled.
- */
-export const isOfflineByChoice = (offline: { readonly nextTryAtMs: number } | undefined): boolean =>
-  offline?.nextTryAtMs === 0;
+/** Returns whether the user has left the plaza deliberately, so that no retry is scheduled. */
+export const isOfflineByChoice = (
+  offline: Pick<OfflinePlaza, "nextTryAtMs"> | undefined,
+): boolean => offline !== undefined && offline.nextTryAtMs === undefined;
 
 type OfflinePlaza = Extract<PlazaView, { state: "offline" }>;
 
@@ -84,8 +82,8 @@ export const offlineText = (
   nowMs: number,
   plaza: Pick<OfflinePlaza, "sinceMs" | "nextTryAtMs">,
 ): string => {
-  if (isOfflineByChoice(plaza)) return texts.offlineOnPurpose;
   const { sinceMs, nextTryAtMs } = plaza;
+  if (nextTryAtMs === undefined) return texts.offlineOnPurpose;
   return nextTryAtMs > nowMs
     ? texts.nextTryIn(nowMs - sinceMs, nextTryAtMs - nowMs + roundUpToSecondMs)
     : texts.nextTryNow(nowMs - sinceMs);

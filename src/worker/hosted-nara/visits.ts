@@ -163,4 +163,4 @@ function summarise({ neighbours, timeline }: NaraView, earlierNews: LastVisit["n
 
 /** Returns whether the nara is connected to the plaza or the mesh. */
 export const isConnected = ({ plaza, mesh }: NaraView): boolean =>
-  plaza.state === "open" || (mesh.address !== "" && mesh.error === "");
+  plaza.state === "open" || (mesh.address !== undefined && mesh.error === undefined);

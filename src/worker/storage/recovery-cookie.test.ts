@@ -152,7 +152,7 @@ test("a blocked user who tries to erase their nara gets the operator's contact",
   const nara = host.naras.first();
   nara.server.state = "disconnected";
   const reason = blockedReason("help@example.org");
-  const plaza = { address: "", reason, sinceMs: 0, nextTryAtMs: 0 };
+  const plaza = { address: "", reason, sinceMs: 0, nextTryAtMs: undefined };
   nara.change({ plaza: { ...plaza, state: "offline" } });
   expect(await runCommand(host, page, "erase", [])).toMatchObject({
     error: expect.stringMatching(/blocked you.* help@example.org$/),

@@ -108,7 +108,9 @@ export const Profile = (props: { readonly subject: string }) => {
     const remote = found();
     if (neighbour() !== undefined || remote === undefined) return Boolean(friend()?.elsewhere);
     const { address, village } = view.mesh;
-    return remote.seenAtMs === undefined && address !== "" && (remote.village ?? 1) !== village;
+    return (
+      remote.seenAtMs === undefined && address !== undefined && (remote.village ?? 1) !== village
+    );
   };
   /**
    * Returns the nara's name and public key, or undefined if the key is unknown or the nara is the

@@ -307,7 +307,7 @@ export const PostcardForm = () => {
 
   const hint = (): string => {
     const { view } = client;
-    const cannotReturn = view.mesh.address === "" && view.plaza.state === "open";
+    const cannotReturn = view.mesh.address === undefined && view.plaza.state === "open";
     return cannotReturn ? texts.cannotReturn : texts.everybodyReads;
   };
 

@@ -135,7 +135,7 @@ const Mesh = () => {
     <Section title={texts.title} help={texts.introduction}>
       <dl class="facts">
         <Fact name={texts.address}>
-          <code translate="no">{mesh.address || "–"}</code> <small>{mesh.error}</small>
+          <code translate="no">{mesh.address ?? "–"}</code> <small>{mesh.error}</small>
         </Fact>
         <Fact name={texts.peers}>{common.count(mesh.peers)}</Fact>
         <Fact name={texts.zinesSent}>
