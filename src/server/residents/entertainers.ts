@@ -408,7 +408,9 @@ async function answerPostcard(
   const cards = residents.flatMap((carrier) =>
     carrier.view().postcards.carriedCards.map((card) => ({ ...card, carrier })),
   );
-  const repliedIds = new Set(cards.filter(({ answer }) => answer !== "").map(({ id }) => id));
+  const repliedIds = new Set(
+    cards.filter(({ answer }) => answer !== undefined).map(({ id }) => id),
+  );
   const card = cards.find(
     ({ id, from, atMs }) =>
       from.role === "author" &&
