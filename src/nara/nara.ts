@@ -52,8 +52,8 @@ export interface NaraDeps extends SettingsOptions {
   /** Services to run in addition to the built-in services (services/service-list.ts). */
   readonly extraServices?: readonly Service[];
   /**
-   * Persists the user data locally. If omitted, the data exists only in memory and in the synced
-   * copy on the server.
+   * Persists the user's data, such as friends, letters and the album, on this device. If omitted,
+   * nothing is persisted locally.
    */
   readonly device?: DeviceStore | undefined;
   /** Enables the web API from the start. Default: disabled. */

@@ -116,8 +116,7 @@ function openLink(settings: MqttPlazaOptions, attempt: PlazaAttempt): PlazaLink 
     if (state !== "opening") return;
     const connection = settings.openConnection();
     client = new mqttJs.MqttClient(() => connection.stream, optionsOf(settings, attempt.clientId));
-    // Use separate timeouts, because the timeout errors of mqtt.js have no code that identifies
-    // them.
+    // Use our own timers instead of those of mqtt.js, whose timeout errors have no error code.
     connectDeadline = setTimeout(onTimeout, connectTimeoutMs);
     tolerateLatePingResponses(client, onTimeout);
     // Watch for CONNACK directly. The `connect` event fires several timers later, because mqtt.js

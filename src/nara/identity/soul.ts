@@ -69,9 +69,9 @@ export function isBoundTo(soul: Soul, name: string): boolean {
 }
 
 /**
- * Derives a soul from a fingerprint, and binds it to the name that is generated from its seed (§1).
+ * Derives a soul from random bytes, and binds it to a name generated from the soul's seed (§1).
  *
- * @param fingerprint 32 random bytes
+ * @param fingerprint 32 random bytes, used as the HKDF input key material
  */
 export function mintSoulWithGeneratedName(fingerprint: Uint8Array): Soul {
   const info = utf8("seed:generated");
@@ -80,7 +80,8 @@ export function mintSoulWithGeneratedName(fingerprint: Uint8Array): Soul {
 }
 
 /**
- * Returns the id of a nara: about 44 characters of base58. Unlike the name, the id is unique (§1).
+ * Returns the id of a nara: the SHA-256 hash of its soul and name, as about 44 characters of base58
+ * (§1).
  */
 export function naraId(soul: Soul, name: string): string {
   return base58.encode(sha256(soulBytes(soul), name));

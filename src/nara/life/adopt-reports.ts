@@ -1,5 +1,6 @@
 /**
- * Fills a gap in what this nara knows about another nara, using reports from third parties.
+ * Uses reports from third parties to reconstruct what another nara did while this nara was not
+ * watching.
  *
  * Terms:
  * - The "observer" is this nara, and the "subject" is the nara that it tracks.
@@ -10,8 +11,8 @@
  *
  * The missed period is the observer's latest offline interval, or all time before it first met the
  * subject. The period ends with the next evidence. Reports about the period are condensed into a
- * summary, which is inserted into the list of evidence: `[earlier evidence] [summary] [later
- * evidence]`.
+ * "summary" (a snapshot of the life), which is inserted into the list of evidence: `[earlier
+ * evidence] [summary] [later evidence]`.
  *
  * Adoption can be repeated whenever more reports arrive, because the new summary replaces the
  * previous summary. Times are Unix milliseconds. See docs/explanation/trust-and-life.md, The past.

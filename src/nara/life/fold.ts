@@ -1,7 +1,8 @@
 /**
  * Computes a nara's life: its online state, start time, restarts and uptime. The computation is a
- * pure fold. It starts from a summary of the past, and applies recent liveness evidence (anything
- * that shows the nara online) in order of time. See docs/explanation/trust-and-life.md.
+ * pure fold. It starts from a summary (a snapshot of an earlier life), and applies recent liveness
+ * evidence (anything that shows the nara online) in order of time. See
+ * docs/explanation/trust-and-life.md.
  *
  * The "observer" is the nara that computes the life, and a "run" lasts from a start to the next
  * stop. A "report" is an observation or a checkpoint about the nara.

@@ -1,7 +1,8 @@
 /**
  * Tracks the life (online state, start time, restarts and uptime) of every known nara, including
- * this one. Each nara has a summary of its past and a buffer of recent evidence, and all values are
- * computed from these by `foldLife`. See docs/explanation/trust-and-life.md.
+ * this one. Each nara has a summary (a snapshot of its life at an earlier time) and a buffer of
+ * recent evidence, and all values are computed from these by `foldLife`. See
+ * docs/explanation/trust-and-life.md.
  *
  * Terms:
  * - Liveness evidence is an event that a nara signed in the last five minutes, or a contact: a

@@ -42,7 +42,7 @@ export interface MissedPeriod {
 }
 
 /**
- * Returns the summary of a life at the end of a missed period.
+ * Returns a nara's online state, start time, restarts and uptime at the end of a missed period.
  *
  * @param events The nara's own events, and the trusted reports about it.
  */
@@ -66,8 +66,8 @@ export function pastFromReports(
   const signed = reports.observations.filter(({ emitter }) => !wasKnown || emitter !== "");
   const { restarts, lastRestartS } = reportedRestarts({ ...reports, observations: signed });
   const restartsMs = restartTimesIn(name, known, missed);
-  // Only status changes can show the latest state. Go naras date their first-seen and restart
-  // reports when they create them, which may be long after the fact.
+  // Ignore observations that have no online state, such as reports of a restart. Go naras may date
+  // those long after the fact, so they do not show the latest state.
   const latest = reportedPresence(
     name,
     missed.filter(({ kind, payload }) => kind !== "observation" || payload.online_state !== ""),
@@ -89,7 +89,8 @@ export function pastFromReports(
   const observations = oldestFirst([...all.observations, ...ownChanges]);
   const counted = reportedUptime(
     { ...all, observations, checkpoint: reports.checkpoint },
-    // Stop at the end of the summary. `foldLife` (fold.ts) counts the time after it.
+    // Count until the nara was last seen, plus the liveness TTL if it went MISSING. `foldLife`
+    // (fold.ts) counts the time after it.
     lastSeenMs + (online === "MISSING" ? livenessTtlMs : 0),
     { atMs: known.lastSeenMs, uptimeMs: known.uptimeMs, isUp: isRunning(known) },
   );

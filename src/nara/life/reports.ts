@@ -251,9 +251,10 @@ const isChange = ({ kind, payload }: SyncEvent): boolean =>
     : kind === "hey-there" || kind === "chau";
 
 /**
- * A report that follows from a life, but is not in the ledger yet. Go naras need such reports,
- * because they compute uptime from status changes alone and send none themselves (§5, Uptime).
- * Naras of this implementation need them only for periods that they missed.
+ * A status change or restart that this nara knows of, but that the ledger does not record yet. Go
+ * naras need such reports, because they compute uptime from status changes alone and send none
+ * themselves (§5, Uptime). Naras of this implementation need them only for periods that they
+ * missed.
  *
  * Go naras treat every report other than OFFLINE and MISSING as proof that its subject was online
  * at the report's timestamp. The timestamp is therefore the time of the reported change, and not
@@ -273,8 +274,9 @@ const certainlyOnlineMs = 60_000;
 /**
  * Returns the oldest status change that the reports lack, or undefined if they match the life. Call
  * this function again once that change is in the ledger.
- * @param isBootstrapPeer Whether this nara is a resident of the server that runs the plaza. A
- *   resident is offline only when the plaza is down, so it also reports the timeouts in that time.
+ * @param isBootstrapPeer If true, a change to an unknown state is reported as MISSING. The state
+ *   becomes unknown if a nara times out while this nara is offline. A bootstrap peer runs on the
+ *   plaza's server, so it is offline only when the plaza is down for everyone.
  * @param unknownTimes Past intervals in which the state of the reported nara is unknown. A status
  *   change that falls into such an interval is dated at the end of the interval.
  */
@@ -307,7 +309,10 @@ export function missingChange(
   );
 }
 
-/** Go naras report an absence within this time of each other, so one correction covers them all. */
+/**
+ * When several Go naras report the same absence, their reports are at most this far apart. One
+ * ONLINE report, dated after the last of them, overrides all these reports.
+ */
 const goReportSpreadMs = 15_000;
 
 /** Rounds up to the next second, because Go naras order status changes by whole seconds. */

@@ -302,7 +302,7 @@ export function createReplayGuard(clock: Pick<Clock, "monotonicMs">) {
 }
 
 /**
- * Returns a fingerprint of a body. Hashing megabytes would block the event loop, so a long body is
+ * Returns a digest of a body. Hashing megabytes would block the event loop, so a long body is
  * identified by its length and its two ends. That suffices, because a list of events ends with a
  * signature of the whole list.
  */

@@ -52,7 +52,7 @@ export function coolBuzz(ownBuzz: number, periods: number): number {
 
 /**
  * Computes the buzz to publish, which is the sum of 50 % of this nara's own buzz, 20 % of the
- * peers' average, and 30 % of the highest value that any nara has published.
+ * peers' average, and 30 % of the highest current value among the peers and `published`.
  *
  * @param published the value that this nara published last
  * @param peers all other naras. Only ONLINE peers count, and their values are not clamped

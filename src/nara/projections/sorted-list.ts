@@ -1,6 +1,6 @@
 /**
- * A sorted list of numbers. A full ledger mostly appends items and removes the first item, so both
- * operations take amortised constant time. Other positions are found by binary search.
+ * A sorted list of numbers. Appending an item and removing the first item take amortised constant
+ * time. Other positions are found by binary search.
  */
 import { firstIndex } from "../ledger/slots.ts";
 

@@ -42,8 +42,8 @@ export interface Message<Payload = unknown> {
   /** Name of the author. */
   readonly from: string;
   /**
-   * The id that the author claims; "" if the envelope has none. Ids are not unique, because any
-   * nara can claim any id.
+   * The id that the author claims; "" if the envelope has none. It is not authenticated: any nara
+   * can claim any id.
    */
   readonly fromId: string;
   /** The recipient's name; undefined in a broadcast. */

@@ -39,7 +39,10 @@ export interface NetworkStateDeps {
 const silenceTimeoutMs = {
   /** For a peer with a mesh address. A Go nara may publish nothing for five minutes. */
   reachable: livenessTtlMs + 30_000,
-  /** For a peer that cannot be pinged. Allows for the loss of two consecutive heartbeats. */
+  /**
+   * For a peer that cannot be pinged. Such a peer publishes a periodic heartbeat event on the
+   * plaza, and this timeout tolerates the loss of two in a row.
+   */
   unreachable: livenessTtlMs + 60_000 + heartbeatPeriodMs,
   /**
    * Applies if this nara or the peer is in gossip mode, which does not use the plaza. The peer's

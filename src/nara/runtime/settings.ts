@@ -43,8 +43,8 @@ export interface SettingsOptions {
   /** When the nara proposes checkpoints about itself. The default is `daily`. */
   readonly checkpointSchedule?: CheckpointSchedule;
   /**
-   * Whether confidants may already store a note that this nara stashed in an earlier run
-   * (services/stash/stash.ts). Default: true, unless the soul was just generated.
+   * Whether confidants may hold a stash from an earlier run of this nara. If so, the nara searches
+   * for that stash when it starts. Default: true, unless the soul was just generated.
    */
   readonly mayHaveNote?: boolean;
   /**

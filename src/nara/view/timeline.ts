@@ -1,5 +1,5 @@
 /**
- * Provides the timeline that the UI shows: one entry for each recent event, each note that a
+ * Provides the timeline that the UI shows: one entry for each recent event, each text that a
  * service adds with `addNote`, and each change of the plaza connection.
  */
 import { msOf } from "../base/nanoseconds.ts";

@@ -10,7 +10,7 @@ import { addressOf, isPage, type View, type ViewName, viewAt } from "../../share
 import { useTexts } from "./page-context.ts";
 
 /**
- * Whether the app uses hash routing. Builds for static hosts do, and are recognised by their
+ * Whether the app uses hash routing. Builds for static file hosting do, and are recognised by their
  * relative base URL.
  */
 export const usesHashRouting = import.meta.env.BASE_URL.startsWith(".");

@@ -72,10 +72,9 @@ export function createPageVisibility(page: Document): Accessor<boolean> {
 const reconnectWindowMs = 60_000;
 
 /**
- * Takes the nara over from another device when the user opens it here. A nara runs on one device at
- * a time, and a newly started worker takes it over automatically. This function covers the cases in
- * which the worker is already running: a reload, a second tab, and an app that the phone has
- * resumed.
+ * Moves the nara to this device when the user opens the app. A nara runs on one device at a time,
+ * and a newly started worker takes over automatically. This function covers the cases in which the
+ * worker is already running: a reload, a second tab, and an app that the phone has resumed.
  *
  * It takes over at most once for each load or return, so that two open devices do not keep taking
  * the nara from each other.

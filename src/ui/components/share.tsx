@@ -76,7 +76,7 @@ export const CopyButton = (props: { readonly text: string }) => {
 
 /**
  * Shows a preview of the embedded nara, and the HTML snippet to copy. Renders nothing in a build
- * for a static host, because embeds need the server.
+ * for static file hosting, because embeds need the server.
  */
 export const EmbedOffer = (props: ParentProps<{ readonly name: string }>) => {
   const { language } = usePage().catalogue;

@@ -3,8 +3,9 @@
  * tab's dedicated worker, and in tests.
  *
  * The view is all that a page may know about the nara. Each page receives a snapshot of the view,
- * followed by at most one delta per display frame or command result. All outgoing data passes a
- * filter for content from strangers (stranger-filter.ts).
+ * and then deltas. Deltas are throttled to one per display frame, but a pending delta may be sent
+ * early, before a command's result. All outgoing data passes a filter for content from strangers
+ * (stranger-filter.ts).
  *
  * | event | reaction |
  * |---|---|
@@ -12,7 +13,7 @@
  * | a page says hello in another language | switch the language, and send a new snapshot to all pages |
  * | the last page leaves, and the worker outlives it | wait {@link reloadWaitMs}, say chau, and close the worker |
  * | the last page leaves, and the worker ends with it | say chau immediately |
- * | the page that owns the worker leaves, and others remain | close the worker without a chau; another page resumes the nara |
+ * | a dedicated worker's own tab leaves, and other pages remain | close the worker without a chau; another page resumes the nara |
  * | the server's first response shows that the nara started with a skewed clock | restart the nara |
  * | a page of another build, loaded later than the host, says hello | tell the existing pages to reload, say chau, and close |
  */
@@ -40,7 +41,10 @@ import { createNaraRunner, type NaraRunner, type NaraRunnerDeps } from "./nara-r
 import { filterDelta, filterResult, filterView } from "./stranger-filter.ts";
 
 interface HostDeps extends NaraRunnerDeps, Pick<HostLanguage, "chooseLanguage"> {
-  /** The clock's correction by server time. Absent if the clock is not corrected. */
+  /**
+   * The offset between the device clock and the server's clock. Absent if the clock is not
+   * corrected.
+   */
   readonly time?: Pick<ServerTime, "offsetMs" | "onChange">;
   /** When the worker was loaded, in Unix milliseconds of the uncorrected device clock. */
   readonly loadedAtMs: number;
@@ -80,7 +84,7 @@ const messageSchema = v.union([
       v.check((origin) => /^https?:\/\//.test(origin) && URL.canParse(origin)),
     ),
     bringsNara: v.boolean(),
-    // The code comes from the page's URL and may be too long. Ignore it in that case, instead of
+    // The invitation code comes from the page's URL. If it is too long, ignore it instead of
     // dropping the hello.
     invitation: v.fallback(v.optional(shortText), undefined),
     language: v.picklist(Object.keys(textsByLanguage) as Language[]),
@@ -181,8 +185,7 @@ export function createHost(deps: HostDeps) {
   );
 
   /**
-   * Records a page's focus. The nara counts as focused while any page is, regardless of the order
-   * of the reports.
+   * Records whether a page has the focus. The nara is focused if at least one page has it.
    */
   const setFocus = (page: ConnectedPage, hasFocus: boolean) => {
     page.hasFocus = hasFocus;
@@ -268,8 +271,8 @@ export function createHost(deps: HostDeps) {
         : dispatch(name, input));
       const nara = runner.nara();
       // Send pending view changes first, so that the page sees a command's effects before its
-      // result. Read-only commands skip this step. Pages repeat them on every view change, so they
-      // would defeat the throttling of view changes.
+      // result. Skip this for read-only commands. Pages repeat those commands on every view change,
+      // so flushing for each one would defeat the throttling.
       if (nara.ok && !nara.value.commands.get(name)?.onlyReads) {
         nara.value.flushView();
         sendFrame();

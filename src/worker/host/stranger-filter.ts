@@ -11,7 +11,8 @@
  * |---|---|---|
  * | postcard | the text moves to `foldedMessage`, which is shown after a tap | dropped |
  * | postcard stamp (an emoji) that the protocol does not define | replaced | replaced |
- * | nickname, version, text in the flair (a nara's string of emoji), reason for a tease | shown | removed, or replaced with a stock joke |
+ * | nickname, version, text in the flair (a nara's string of emoji) | shown | removed |
+ * | reason for a tease | shown | replaced with a stock joke |
  * | custom (not generated) name | shown | the nara, its trend and its events are dropped; other mentions are masked |
  *
  * A postcard whose author cannot be verified counts as a stranger's, regardless of who forwarded

@@ -77,8 +77,9 @@ export async function createNaraFactory(
         texts,
         ...shared,
       });
-      // Publish nothing until the clock is verified. If a hey_there is dated in the future, the
-      // reference implementation ignores the sender's status changes until that time.
+      // A nara publishes only after it has subscribed, so delay subscribing until the clock is
+      // verified. If a hey_there is dated in the future, the reference implementation ignores the
+      // sender's status changes until that time.
       const timedPlaza = delaySubscriptions(connection.plaza, () =>
         waitAtMost(shared.clock, maxPublishDelayMs, time.known),
       );

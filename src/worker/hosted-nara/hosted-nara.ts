@@ -143,11 +143,11 @@ export function validatePlazaUrl(input: string, pageOrigin: string, texts: Texts
 /** The URLs to which a nara connects. */
 export interface NaraAddresses {
   /**
-   * On a static host, this is "" unless the user has set a broker. `config.json` then names the
-   * broker.
+   * With static file hosting, this is "" unless the user has set a broker. `config.json` then names
+   * the broker.
    */
   readonly plazaUrl: string;
-  /** The relay of the page's server (docs/reference/tunnel.md §1). A static host has none. */
+  /** The relay of the page's server (docs/reference/tunnel.md §1). Static file hosting has none. */
   readonly relayUrl: string | undefined;
 }
 

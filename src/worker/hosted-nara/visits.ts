@@ -38,7 +38,7 @@ const neighbour = v.object({
   personality: v.object({ agreeableness: v.number(), sociability: v.number(), chill: v.number() }),
   isOnline: v.boolean(),
 });
-/** An interaction: a tease, a wave or a stamp on a postcard. */
+/** One entry of `news`: an interaction between two naras, such as a tease. */
 const line = v.object({
   id: text,
   kind: v.literal("social"),

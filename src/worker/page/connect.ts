@@ -28,8 +28,8 @@ const reloadIntervalMs = 15_000;
  * is notified automatically when the page is closed or restored.
  *
  * @param workerName selects the nara (worker-names.ts)
- * @param bringsNara true if the user may be about to sign in, so that the host must not create a
- *   nara
+ * @param bringsNara true if the user may be about to sign in. Signing in restores an existing nara,
+ *   so the host must not create a new one
  * @param language the language of the nara's texts
  * @param invitation the invitation code in the page's URL, if any
  */

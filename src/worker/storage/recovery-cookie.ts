@@ -49,7 +49,10 @@ export interface RecoveryCookieDeps {
   request(method: "POST" | "PUT" | "DELETE", body?: string): Promise<TextResponse | undefined>;
 }
 
-/** A no-op implementation, for embeds and static hosts. */
+/**
+ * A no-op implementation, for pages that are embedded in another website or served without the nara
+ * server.
+ */
 export const noRecoveryCookie: RecoveryCookie = {
   restore: async () => ok(undefined),
   follow: () => () => {},

@@ -32,8 +32,8 @@ export interface StoredUserDataDeps {
 }
 
 /**
- * The collections that survive a rename. Friends, letters and the note stay with the old nara,
- * because they are bound to its key.
+ * The collections that survive a rename. Friends, letters and the stashed text stay with the old
+ * nara, because they are bound to its key.
  */
 const copiedOnRename = [preferences, albumItems, syncSetting].map(({ name }) => name);
 

@@ -107,7 +107,8 @@ export const voteWindowS = 60n;
 const clockToleranceS = 60n;
 /**
  * Rate limits per author. An honest nara proposes at most twice a minute, and votes once per
- * proposal. Duplicates do not count, because anyone can replay a message.
+ * proposal. Duplicates do not count, so that an attacker cannot use up an author's limit by
+ * replaying messages.
  */
 const perMinute = { proposals: 6, votes: 12 };
 

@@ -60,8 +60,8 @@ const maxSignatures = 10;
 
 /**
  * Returns the checkpoint that at least five voters have signed, or undefined if there is no quorum.
- * The proposer's signature comes first, if the proposer signed the same values. Votes with an
- * unknown start time are ignored, so that a long-lived checkpoint never records that gap.
+ * The proposer's signature comes first, if the proposer signed the same values. Votes without a
+ * start time are ignored, so that every checkpoint has one.
  *
  * @param votes The verified votes on this proposal, one per voter.
  * @param uptimeOf Returns a voter's uptime by name. If there are too many signatures, those of the
@@ -143,7 +143,7 @@ const bandAroundZero = 10n;
 
 /**
  * Returns the mean without outliers, or 0 if there are no values
- * (docs/reference/protocol/events-and-ledger.md §8, M and T). All divisions round toward zero.
+ * (docs/reference/protocol/events-and-ledger.md §8). All divisions round toward zero.
  */
 export function trimmedMean(values: readonly bigint[]): bigint {
   const median = values.toSorted((a, b) => Number(a - b))[values.length >> 1];
@@ -174,7 +174,7 @@ function largestGroup<Signed extends Attestation>(
   return largest;
 }
 
-/** Returns a grouping key that is equal for all votes whose signatures fit into one checkpoint. */
+/** Returns a grouping key that is equal for all votes that sign the same values. */
 const signedFactsOf = ({ version, observation, last_seen_checkpoint_id }: Attestation): string => {
   const { restarts, total_uptime, start_time } = observation;
   return `${version}:${restarts}:${total_uptime}:${start_time}:${last_seen_checkpoint_id}`;

@@ -19,7 +19,7 @@ import { captionsPerKind, type Occasion, type Place, placeNames, places } from "
 
 export const companionSchema = v.object({
   ...portraitSchema.entries,
-  /** Only friends and residents have a nickname here. */
+  /** Set only for friends and residents, because a stranger's nickname is unmoderated text. */
   nickname: v.optional(v.string()),
 });
 export type Companion = v.InferOutput<typeof companionSchema>;
@@ -82,9 +82,9 @@ export function composeDream(sources: DreamSources): Dream {
     );
   };
   /**
-   * Ranks the places that the nara has never dreamt of first: those with an occasion today, then
-   * those with any occasion, then the rest. The other places follow, starting with the one that was
-   * dreamt of longest ago.
+   * Returns a place's sort key. Places that the nara has never dreamt of come first: those with an
+   * occasion today, then those with any occasion, then the rest. The other places follow, starting
+   * with the one that was dreamt of longest ago.
    */
   const rankOf = (place: Place): number => {
     const occasion = places[place];

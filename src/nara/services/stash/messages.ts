@@ -1,6 +1,6 @@
 /**
- * The messages of the stash, with which an owner backs up its encrypted note on other naras (its
- * confidants).
+ * The messages of the stash, with which an owner backs up its note (an encrypted text) on other
+ * naras (its confidants).
  *
  * | kind | direction | meaning |
  * |---|---|---|

@@ -1,6 +1,7 @@
 /**
- * The stash service. This nara backs up its encrypted note on other naras (its confidants), and is
- * itself a confidant for other owners. Their notes are held only in memory.
+ * The stash service. This nara backs up its encrypted note (a text that the user writes) on other
+ * naras (its confidants), and is itself a confidant for other owners. Their notes are held only in
+ * memory.
  *
  * | received message | what this nara does |
  * |---|---|

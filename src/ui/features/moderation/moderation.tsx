@@ -75,8 +75,8 @@ export const UnreachableNotice = (props: { readonly nara: NamedKey }) => {
 };
 
 /**
- * A link to the report dialog. Renders nothing in a build for a static host, which has no operator
- * to receive reports.
+ * A link to the report dialog. Renders nothing in a build for static file hosting, which has no
+ * operator to receive reports.
  */
 export const ReportProfileLink = (props: { readonly nara: NamedKey }) => (
   <Show when={hasServer}>
@@ -127,7 +127,8 @@ interface ReportableItem {
  *
  * - `key`: the nara's public key.
  * - `letter` or `postcard`: the id of the reported item. Without either, the profile is reported.
- * - `folded`: present if the postcard's text is collapsed, so that the form does not quote it.
+ * - `folded`: present if the postcard is a stranger's and its text is collapsed. The form then does
+ *   not quote the text.
  */
 export const ReportSheet = (props: { readonly name: string }) => {
   const { client, names } = usePage();

@@ -262,7 +262,7 @@ export const collectAlbumItems = (): Accessor<string | undefined> => {
       const id = identifyPostcard(card);
       return id === undefined ? [] : createResidentPostcardItem(id, card, view);
     });
-  /** Returns a fingerprint that changes whenever there may be a new item. */
+  /** Returns a string that changes whenever there may be a new item. */
   const fingerprint = (): string =>
     [
       view.me.id,

@@ -48,7 +48,7 @@ export function recordMeetings(today: () => number): void {
 
 /**
  * Shows a waiting present on the Home page. The component stays mounted after the present is
- * opened, so that the user can read its note.
+ * opened, so that the user can read the message that comes with it.
  */
 export const PresentAtDoor = () => {
   const { view } = usePage().client;

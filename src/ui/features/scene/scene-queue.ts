@@ -1,6 +1,6 @@
 /**
  * A priority queue that decides which news is played next, and when. News is an activity, such as a
- * tease, that can be played as a short animation (a scene) on the page's stage.
+ * tease, that can be played as a short animation (a scene) in the page's drawing area (the stage).
  *
  * Actions of humans are played as soon as possible. All other news is "ambient". After the first
  * minute of a visit, ambient news is throttled to one scene every 30 seconds. The same ambient

@@ -133,9 +133,6 @@ export function scatter(
 
 const round = (value: number): number => Math.round(value * 100) / 100;
 
-// The stage is the object through which a picture draws its creatures and all elements that need a
-// unique id (gradients and clip paths).
-
 /** The creatures in a dream: the nara that dreams, and the other naras that appear with it. */
 export interface DreamCast {
   readonly dreamer: CreatureAppearance;
@@ -172,6 +169,10 @@ export interface CreaturePose extends Placement {
   readonly behind?: Markup;
 }
 
+/**
+ * The drawing context of a picture. It draws the creatures, and all elements that need a unique id
+ * (gradients and clip paths).
+ */
 export interface DreamStage {
   readonly hasCompanion: boolean;
   dreamer(pose: CreaturePose): string;
