@@ -35,7 +35,7 @@ export interface OutboxDeps {
   myCard(): NaraCard;
 }
 
-type Recipient = Pick<NaraCard, "key" | "name">;
+type MailRecipient = Pick<NaraCard, "key" | "name">;
 type Outgoing = Pick<Mail, "id" | "atMs" | "sequence" | "content">;
 
 interface Attempt {
@@ -85,7 +85,7 @@ export function createOutbox(nara: ServiceContext, deps: OutboxDeps) {
     return nara.sealedBox.seal(toKey, JSON.stringify(mail));
   };
 
-  const sendDirectly = async ({ key, name }: Recipient, mail: Outgoing, secret?: string) => {
+  const sendDirectly = async ({ key, name }: MailRecipient, mail: Outgoing, secret?: string) => {
     const sealed = await seal(key, mail, secret);
     if (sealed === undefined) return false;
     const to = nara.contact(name) ?? { name, id: namePrefix + name };
@@ -99,13 +99,13 @@ export function createOutbox(nara: ServiceContext, deps: OutboxDeps) {
    */
   const acceptsDirectMail = ({ card, secret }: Friend): boolean =>
     isOnlineHere(nara, card) && (secret === undefined || isInBrowser(card));
-  const isInBrowser = (to: Recipient): boolean =>
+  const isInBrowser = (to: MailRecipient): boolean =>
     nara
       .neighbours()
       .some(({ name, status }) => name === to.name && status.flair.includes(browserBadge));
 
   const sendRequest = async (
-    to: Recipient,
+    to: MailRecipient,
     content: Mail["content"],
   ): Promise<"sent" | "full" | "unreachable"> => {
     const mail = compose(to.key, content);
