@@ -31,7 +31,7 @@ import {
   howdyText,
   howdyTopic,
 } from "../../src/nara/services/presence/howdy.ts";
-import { drawTurn, enoughHowdys } from "../../src/nara/services/presence/howdy-responder.ts";
+import { enoughHowdys, planReply } from "../../src/nara/services/presence/howdy-responder.ts";
 import {
   encodeNewspaper,
   newspaperFilter,
@@ -97,10 +97,10 @@ export function startLightPresence(nara: LightNara): PlazaConnection {
   const listener: LightListener = {
     onGreeting(greeting) {
       if (greeting.target === me.name) return;
-      const turn = drawTurn({ onlineCount: village().neighbours.size, ageMs: 0 }, random);
-      const enough = Math.min(turn.enough, enoughHowdys);
-      nara.after(turn.delayMs, () => {
-        if (hasGreeted && greeting.answeredBy.size < enough) sendHowdy(greeting);
+      const plan = planReply({ onlineCount: village().neighbours.size, ageMs: 0 }, random);
+      const suppressAfter = Math.min(plan.suppressAfter, enoughHowdys);
+      nara.after(plan.delayMs, () => {
+        if (hasGreeted && greeting.answeredBy.size < suppressAfter) sendHowdy(greeting);
       });
     },
   };

@@ -72,7 +72,7 @@ test("a bootstrap peer is contacted at the address from the relay, starting with
   await clock.pass({ seconds: 1 });
   void runtime.mesh.client.fetchEvents("bob", {});
   await clock.pass({ seconds: 10 });
-  expect(runtime.lives.inputOf("bob").evidence).toMatchObject([{ kind: "guides" }]);
+  expect(runtime.lives.inputOf("bob").evidence).toMatchObject([{ kind: "bootstrapPeers" }]);
   expect(proxied).toEqual([]);
   expect(lookups.filter((name) => name === "bob")).toHaveLength(1);
 });

@@ -188,4 +188,4 @@ const encode = (attestation: Proposal | CheckpointVote): string => {
     : proposal.envelope.encode({ ...message, payload: attestation });
 };
 
-const context = { topic: "", atNs: 0n };
+const context = { atNs: 0n };

@@ -77,7 +77,7 @@ async function addObservationsOfAlice(village: EightNaras): Promise<void> {
 const chain = (nara: Nara): readonly CheckpointView[] =>
   listCheckpointsAbout(nara.runtime, "alice");
 const votersOf = (checkpoint: CheckpointView | undefined): readonly string[] =>
-  checkpoint?.voters.filter(({ isSubject }) => !isSubject).map(({ name }) => name) ?? [];
+  checkpoint?.voters.filter(({ isSubject }) => !isSubject).map(({ name, id }) => name ?? id) ?? [];
 
 test("eight naras create a checkpoint about one of them, with at least five verified voters", async () => {
   const { network, alice, all } = await joinEight();

@@ -111,7 +111,9 @@ test("a new-mail notification that the bus loses is retried until it arrives", a
   const [bob, onMail] = [await join("bob"), vi.fn()];
   bob.onMail(onMail);
   await allowSenders(bob, "alice");
-  vi.spyOn(bus, "request").mockResolvedValueOnce(err("lost")).mockResolvedValueOnce(err("nobody"));
+  vi.spyOn(bus, "request")
+    .mockResolvedValueOnce(err("lost"))
+    .mockResolvedValueOnce(err("no-responders"));
   await send(await join("alice"), mailTo("bob"));
   await clock.pass({ minutes: 5 });
   expect(onMail).toHaveBeenCalledOnce();

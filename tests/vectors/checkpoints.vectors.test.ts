@@ -370,7 +370,7 @@ function checkMean({ values, mean, meanOfPositive }: MeanVector): void {
 const publicKeyFor = (signer: Signer | undefined): Uint8Array | undefined =>
   signer === undefined ? undefined : publicKeyOf(signer);
 
-const decodeContext = { topic: "", atNs: 0n };
+const decodeContext = { atNs: 0n };
 function proposalIn(wire: string) {
   const decoded = proposal.envelope.decode(wire, decodeContext);
   if (!decoded.ok) throw new Error(`no proposal: ${decoded.error}`);

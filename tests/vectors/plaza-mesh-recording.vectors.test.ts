@@ -276,7 +276,7 @@ async function read(
 
 function reencoderOf<Payload>({ envelope }: Behaviour<Payload>): (text: string) => string | false {
   return (text) => {
-    const decoded = envelope.decode(text, { topic: "", atNs: 0n });
+    const decoded = envelope.decode(text, { atNs: 0n });
     return decoded.ok && envelope.encode(decoded.value.message);
   };
 }

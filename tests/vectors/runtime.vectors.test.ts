@@ -80,7 +80,7 @@ function checkMessage(vector: MessageCase): void {
   expect(encodeBase64(signature)).toBe(vector.signature);
 
   const envelope = runtimeMessage({ [version || 1]: type });
-  const decoded = envelope.decode(vector.wire, { topic: "", atNs: 0n });
+  const decoded = envelope.decode(vector.wire, { atNs: 0n });
   const idIsItsOwn =
     id === vector.computedId ||
     id === messageId(kind, "", vector.timestampInId, type.print(typed.value));

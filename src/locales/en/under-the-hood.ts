@@ -123,7 +123,7 @@ export const opinions = {
   },
   summary: {
     own: (time: string, value: string) => `Your nara's summary up to ${time}: ${value}.`,
-    guides: (time: string, value: string) => `Residents' summary up to ${time}: ${value}.`,
+    bootstrapPeers: (time: string, value: string) => `Residents' summary up to ${time}: ${value}.`,
     reports: (time: string, value: string) => `Peer reports up to ${time}: ${value}.`,
   },
   since: (value: string) => `Including later events: ${value}.`,
@@ -327,7 +327,7 @@ export const drops = {
     ledger_full: "ledger full of higher-priority events",
     outdated: "superseded by newer or better-verified events",
     stash_full: "no capacity for more stashes",
-    needless: "redundant",
+    redundant: "redundant",
     no_handler: "no handler for this message",
   } satisfies Record<DropReason, string>,
 };

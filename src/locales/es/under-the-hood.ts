@@ -111,7 +111,7 @@ export const opinions: typeof english.opinions = {
   },
   summary: {
     own: (time, value) => `Resumen de tu nara hasta el ${time}: ${value}.`,
-    guides: (time, value) => `Resumen de los residentes hasta el ${time}: ${value}.`,
+    bootstrapPeers: (time, value) => `Resumen de los residentes hasta el ${time}: ${value}.`,
     reports: (time, value) => `Informes de otros naras hasta el ${time}: ${value}.`,
   },
   since: (value) => `Con los eventos posteriores: ${value}.`,
@@ -305,7 +305,7 @@ export const drops: typeof english.drops = {
     ledger_full: "registro lleno de eventos más prioritarios",
     outdated: "superado por eventos más recientes o mejor verificados",
     stash_full: "sin capacidad para más notas ajenas",
-    needless: "redundante",
+    redundant: "redundante",
     no_handler: "ningún servicio lo procesa",
   },
 };

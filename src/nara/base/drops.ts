@@ -52,7 +52,7 @@ type NormalDrop =
   | "ledger_full"
   | "outdated"
   | "stash_full"
-  | "needless"
+  | "redundant"
   | "no_handler";
 
 /** Why a message or event was dropped. src/locales/en/under-the-hood.ts explains each reason. */

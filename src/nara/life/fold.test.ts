@@ -127,7 +127,7 @@ test("a witness summary replaces earlier evidence, and later evidence is applied
   const heyThere = (atMs: number) => ({ kind: "hey-there", atMs, timeoutMs }) as const;
   const evidence = [
     heyThere(1000),
-    { kind: "guides", atMs: 2000, summary } as const,
+    { kind: "bootstrapPeers", atMs: 2000, summary } as const,
     heyThere(3000),
   ];
   const life = foldLife(unknownLife, evidence, { nowMs: 4000, offlineIntervals: [], timeoutMs });

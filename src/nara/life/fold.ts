@@ -79,7 +79,7 @@ export interface WitnessSummary {
    * The source: bootstrap peers (trusted residents of the observer's server), or reports in the
    * ledger. The page uses these values as translation keys.
    */
-  readonly kind: "guides" | "reports";
+  readonly kind: "bootstrapPeers" | "reports";
   readonly atMs: number;
   readonly summary: LifeSummary;
 }

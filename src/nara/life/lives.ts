@@ -330,7 +330,7 @@ export function createLives(deps: LivesDeps): Lives {
     const reconstructsLives = deps.reconstructsLives();
     // With bootstrap peers, reports are only a fallback for a nara that has no summary yet.
     const hasSummary =
-      entry.summary.lastSeenMs > 0 || entry.evidence.some(({ kind }) => kind === "guides");
+      entry.summary.lastSeenMs > 0 || entry.evidence.some(({ kind }) => kind === "bootstrapPeers");
     if (!reconstructsLives && hasSummary) return;
     // A chau without an id was added by `restore`. It means that the other nara was stopped while
     // this nara was stopped, so there is no missed period to fill.
@@ -409,7 +409,7 @@ export function createLives(deps: LivesDeps): Lives {
         .filter(({ kind }) => kind !== "contact" || !isAbsent(summary));
       entry.evidence = [
         ...liveness.filter((item) => item.atMs <= atMs),
-        { kind: "guides", atMs, summary },
+        { kind: "bootstrapPeers", atMs, summary },
         ...liveness.filter((item) => item.atMs > atMs),
       ];
       refold(name, entry);

@@ -42,8 +42,8 @@ export interface Message<Payload = unknown> {
   /** Name of the author. */
   readonly from: string;
   /**
-   * The id that the author claims; "" if the envelope has none. It is not authenticated: any nara
-   * can claim any id.
+   * The id that the author claims. It is not authenticated: any nara can claim any id. If the
+   * envelope has none, it is "", Go's zero value for `from_id`, which is hashed and signed.
    */
   readonly fromId: string;
   /** The recipient's name; undefined in a broadcast. */
@@ -128,8 +128,8 @@ export interface Envelope<Payload = unknown> {
 
 /** Where and when a text was received. */
 export interface TextArrival {
-  /** The MQTT topic; "" if the text did not come from the plaza. */
-  readonly topic: string;
+  /** The MQTT topic; undefined if the text did not come from the plaza. */
+  readonly topic?: string | undefined;
   readonly atNs: bigint;
 }
 

@@ -19,7 +19,7 @@ const inboxOfAlice = (changes: Partial<InboxOptions> = {}) =>
     keyring: { keyOf: () => undefined, keyOfId: () => undefined },
     tierOf: (name) => (name === "bob" ? "stayed" : "new"),
     myName: "alice",
-    isRedundant: ({ text }) => text.includes("needless"),
+    isRedundant: ({ text }) => text.includes("redundant"),
     open: () => ({ type: "opened", from: "", finish: async () => ({ type: "accepted" }) }),
     onRejected: () => {},
     ...changes,
@@ -37,7 +37,7 @@ async function survives(text: string, flood: string, arrival = plaza): Promise<b
 }
 
 test("redundant messages displace no others", async () => {
-  expect(await survives(howdy("eve", "zed"), howdy("bob", "needless"))).toBe(true);
+  expect(await survives(howdy("eve", "zed"), howdy("bob", "redundant"))).toBe(true);
 });
 
 test("new naras cannot displace the messages of a nara in a higher tier", async () => {

@@ -133,7 +133,7 @@ export function createInbox(deps: InboxOptions) {
 
   const open = (entry: Waiting): OpenedText | Rejection => {
     try {
-      return deps.isRedundant(entry) ? dropped("needless") : deps.open(entry);
+      return deps.isRedundant(entry) ? dropped("redundant") : deps.open(entry);
     } catch (error) {
       return failed(error);
     }

@@ -87,7 +87,7 @@ const wire = (time: string, fields: string): string => {
   return `{"id":"${id}","kind":"x","version":1,"from_id":"a",${fields},"payload":{}}`;
 };
 const decode = (text: string) => {
-  const decoded = envelope.decode(text, { topic: "", atNs: 0n });
+  const decoded = envelope.decode(text, { atNs: 0n });
   return decoded.ok ? decoded.value.message : decoded.error;
 };
 

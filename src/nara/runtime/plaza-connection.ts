@@ -220,11 +220,14 @@ export function createEchoes(
   inboxHandled: () => Promise<void>,
   onLost: () => void,
 ) {
-  let last: { number: number; sentAtMs?: number; isBack: boolean } = { number: 0, isBack: true };
+  let last: { number: number; sentAtMs?: number; hasReturned: boolean } = {
+    number: 0,
+    hasReturned: true,
+  };
 
   const passInbox = async (number: number): Promise<void> => {
     await inboxHandled();
-    if (number === last.number) last = { ...last, isBack: true };
+    if (number === last.number) last = { ...last, hasReturned: true };
   };
 
   return {
@@ -238,9 +241,9 @@ export function createEchoes(
     send(publish: (text: string) => boolean): void {
       if (last.sentAtMs !== undefined && clock.monotonicMs() - last.sentAtMs < echoIntervalMs)
         return;
-      if (!last.isBack) onLost();
+      if (!last.hasReturned) onLost();
       const number = last.number + 1;
-      last = { number, sentAtMs: clock.monotonicMs(), isBack: false };
+      last = { number, sentAtMs: clock.monotonicMs(), hasReturned: false };
       if (!publish(JSON.stringify({ echo: number }))) void passInbox(number);
     },
     /**

@@ -119,7 +119,7 @@ export function createReceiver(deps: ReceiverDeps) {
     if (payload.length > maxFrameBytes) drops.count("too_large");
     else if (topic === peerTopic(me.name)) receiveOnPeerTopic(fromUtf8(payload), arrival);
     else if (behaviour === undefined) drops.count("wrong_topic");
-    else if (isRedundantByPrefix(behaviour, payload)) drops.count("needless");
+    else if (isRedundantByPrefix(behaviour, payload)) drops.count("redundant");
     else void inbox.add(behaviour, fromUtf8(payload), arrival);
   };
 
@@ -274,7 +274,7 @@ export function createReceiver(deps: ReceiverDeps) {
     text: string,
     arrival: Arrival,
   ): OpenedText | Rejection => {
-    const topic = arrival.path === "plaza" ? arrival.topic : "";
+    const topic = arrival.path === "plaza" ? arrival.topic : undefined;
     const decoded = sharing.once(kind, arrival, () =>
       envelope.decode(text, { topic, atNs: clock.nowNs() }),
     );

@@ -7,8 +7,9 @@
  *    checkpoint if enough trusted voters have. An unsigned event is "vouched" if a peer has signed
  *    the list that contains it.
  * 3. The keyring, which pins the author's key on first use.
- * 4. Rate limits.
- * 5. The ledger.
+ * 4. The lives (life/lives.ts), which record a proven event even if a later step drops it.
+ * 5. Rate limits.
+ * 6. The ledger.
  *
  * Admission never depends on this nara's current view of a peer's life (online state, restarts and
  * uptime). Long lists are processed in pipelined slices: the next slice is prepared while the

@@ -80,7 +80,7 @@ export type { SyncState, SyncView } from "../services/user-data/sync.ts";
 /** Everything needed to draw a nara. */
 export interface NaraAppearance {
   readonly name: string;
-  /** "" if unknown. */
+  /** "" if unknown, which is Go's zero value in the status that a nara publishes. */
   readonly id: string;
   readonly aura: Aura;
   readonly personality: Personality;
@@ -112,7 +112,8 @@ export interface MeView extends NaraAppearance {
 
 export interface NeighbourView extends NaraAppearance {
   /**
-   * The nickname, or "" for none. For a resident with a `character`, this is the character's name.
+   * The nickname, or "" for none, which is Go's zero value in the published status. For a resident
+   * with a `character`, this is the character's name.
    */
   readonly nickname: string;
   /**

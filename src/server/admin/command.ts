@@ -35,7 +35,7 @@ export interface AdminArgs {
 
 export interface AdminDeps {
   readonly store: Store;
-  /** The bus to the running servers. If none is running, requests fail with "nobody". */
+  /** The bus to the running servers. If none is running, requests fail with "no-responders". */
   readonly bus: Pick<Bus, "publish" | "request">;
   readonly clock: Clock;
   /** Writes a line to standard output. Escape control characters in user-supplied text first. */

@@ -26,7 +26,7 @@ const requestStatus = (bus: AdminDeps["bus"]) =>
 /** Returns whether any server is using the data. A server that times out counts as running. */
 export async function isServerRunning({ store, bus }: AdminDeps): Promise<boolean> {
   const response = await requestStatus(bus);
-  return response.ok || response.error !== "nobody" || hasLiveLease(store);
+  return response.ok || response.error !== "no-responders" || hasLiveLease(store);
 }
 
 /**
@@ -63,7 +63,7 @@ export const statusCommand: AdminCommand<ProcessDeps> = {
 
 async function describeServers(store: AdminDeps["store"], bus: AdminDeps["bus"]): Promise<string> {
   const response = await requestStatus(bus);
-  if (!response.ok && response.error === "nobody")
+  if (!response.ok && response.error === "no-responders")
     return (await hasLiveLease(store))
       ? "running with an older version, or just crashed"
       : "none running";

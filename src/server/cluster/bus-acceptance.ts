@@ -38,7 +38,7 @@ export function busAcceptance(name: string, start: () => Promise<readonly [Bus, 
         await there.subscribe(subject, async () => Uint8Array.of(index)).ready;
       for (const [index, subject] of subjects.entries())
         expect(await here.request(subject, one, neverMs)).toEqual(ok(Uint8Array.of(index)));
-      expect(await here.request("a.b", one, neverMs)).toEqual(err("nobody"));
+      expect(await here.request("a.b", one, neverMs)).toEqual(err("no-responders"));
     });
 
     test("a request gets the first response from any server, while other handlers decline or hang", async () => {
@@ -58,7 +58,7 @@ export function busAcceptance(name: string, start: () => Promise<readonly [Bus, 
       await there.subscribe("hangs", () => new Promise(() => {})).ready;
       for (const bus of [here, there])
         for (const subject of ["declines", "hangs"])
-          expect(await bus.request(subject, one, 20)).toEqual(err("no answer"));
+          expect(await bus.request(subject, one, 20)).toEqual(err("timeout"));
     });
 
     test("a message of the maximum size arrives intact, as a request and as a response", async () => {
@@ -78,7 +78,7 @@ export function busAcceptance(name: string, start: () => Promise<readonly [Bus, 
       });
       await subscription.ready;
       expect(await here.request("bob", one, neverMs)).toEqual(ok(two));
-      expect(await here.request("bob", one, neverMs)).toEqual(err("nobody"));
+      expect(await here.request("bob", one, neverMs)).toEqual(err("no-responders"));
     });
 
     test("closing fails pending and later requests", async () => {

@@ -12,5 +12,5 @@ test("a request that all handlers decline fails immediately", async () => {
   const bus = createMemoryBus();
   bus.subscribe("bob", () => undefined);
   bus.subscribe("bob", async () => undefined);
-  expect(await bus.request("bob", new Uint8Array(), neverMs)).toEqual(err("no answer"));
+  expect(await bus.request("bob", new Uint8Array(), neverMs)).toEqual(err("timeout"));
 });

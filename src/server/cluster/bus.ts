@@ -21,11 +21,11 @@ export type BusHandler = (message: Uint8Array) => Promise<Uint8Array | undefined
 
 /**
  * The response to a request, or one of these errors:
- * - "nobody": the subject has no subscriber. This is reported immediately.
- * - "no answer": the request timed out, or all subscribers declined it.
+ * - "no-responders": the subject has no subscriber. This is reported immediately.
+ * - "timeout": the request timed out, or all subscribers declined it.
  * - "lost": the bus is disconnected or closed.
  */
-export type BusResponse = Result<Uint8Array, "nobody" | "no answer" | "lost">;
+export type BusResponse = Result<Uint8Array, "no-responders" | "timeout" | "lost">;
 
 export interface BusSubscription {
   /** Resolves when other servers can reach the handler, or when the bus is disconnected. */
@@ -78,13 +78,13 @@ export function createMemoryBus(): Bus {
     },
     async request(subject, message, timeoutMs) {
       if (isClosed) return err("lost");
-      if (!subjects.has(subject)) return err("nobody");
+      if (!subjects.has(subject)) return err("no-responders");
       return requests.start(timeoutMs, (id) => {
         const calls = deliver(subject, message).map(async (call) => {
           const response = await call;
           if (response !== undefined) requests.end(id, ok(response));
         });
-        void Promise.all(calls).then(() => requests.end(id, err("no answer")));
+        void Promise.all(calls).then(() => requests.end(id, err("timeout")));
       });
     },
     outage: () => undefined,
@@ -103,14 +103,14 @@ export function createPendingRequests() {
   const end = (id: string, response: BusResponse): void => pending.get(id)?.(response);
   return {
     /**
-     * Starts a request by calling `send` with a new id. It fails with "no answer" after
+     * Starts a request by calling `send` with a new id. It fails with "timeout" after
      * `timeoutMs`.
      */
     start: (timeoutMs: number, send: (id: string) => void): Promise<BusResponse> =>
       new Promise((resolve) => {
         count += 1;
         const id = String(count);
-        const timer = setTimeout(end, timeoutMs, id, err("no answer"));
+        const timer = setTimeout(end, timeoutMs, id, err("timeout"));
         pending.set(id, (response) => {
           pending.delete(id);
           clearTimeout(timer);

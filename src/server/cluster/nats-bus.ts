@@ -63,7 +63,7 @@ export function createNatsBus(link: NatsLink, log: Log): Bus {
     const id = chunk.subject.slice(inbox.length);
     const response = join(chunk.sid, chunk.data);
     if (response !== undefined) requests.end(id, ok(response));
-    else if (chunk.headers?.code === noRespondersCode) requests.end(id, err("nobody"));
+    else if (chunk.headers?.code === noRespondersCode) requests.end(id, err("no-responders"));
   }
 
   function send(subject: string, message: Uint8Array, options: { reply?: string } = {}): void {
@@ -154,7 +154,7 @@ async function firstResponse(
   if (first.ok) return first;
   const [own, foreign] = await Promise.all([here, others]);
   if (own.ok) return own;
-  return !foreign.ok && foreign.error === "nobody" ? own : foreign;
+  return !foreign.ok && foreign.error === "no-responders" ? own : foreign;
 }
 
 /**

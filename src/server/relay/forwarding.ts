@@ -156,7 +156,7 @@ export async function requestOnBus(
   if (validateHead(head) !== undefined) return err("failed");
   const request = encodeFrame({ type: "request", head, body, ...unchunked });
   const reply = await bus.request(subjectOf(address), request, tunnelLimits.exchangeTimeoutMs);
-  if (!reply.ok) return reply.error === "no answer" ? err("deadline") : undefined;
+  if (!reply.ok) return reply.error === "timeout" ? err("deadline") : undefined;
   const frame = decodeFrame(reply.value);
   if (frame.ok && frame.value.type === "response") return ok(frame.value);
   return err(frame.ok && frame.value.type === "cancel" ? frame.value.reason : "failed");

@@ -121,10 +121,11 @@ const Erased = (props: { readonly name: string }) => {
 
 /** Shown while another tab or worker in this browser runs the nara. */
 const Elsewhere = (props: { readonly name: string }) => {
+  const { shownName } = usePage().names;
   const texts = useTexts("devices");
   return (
     <main class="splash">
-      <h1>{texts.otherTab.title(shortName(props.name))}</h1>
+      <h1>{texts.otherTab.title(shownName(props.name))}</h1>
       <p>{texts.otherTab.explanation}</p>
     </main>
   );

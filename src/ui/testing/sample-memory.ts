@@ -98,7 +98,7 @@ const sampleBeliefs = (name: string): readonly BeliefView[] => {
     summary:
       belief === "clout"
         ? undefined
-        : { source: "guides", value: values.at(-2) ?? 0, untilMs: 1_800_000_000_000 },
+        : { source: "bootstrapPeers", value: values.at(-2) ?? 0, untilMs: 1_800_000_000_000 },
     online: belief === "online" ? "ONLINE" : undefined,
     total: values.length,
     reasons: values.map(

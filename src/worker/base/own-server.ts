@@ -6,7 +6,7 @@
 
 /**
  * The broker URL of a statically hosted page, set at build time. "" if a nara server serves the
- * page.
+ * page, like an unset `plazaUrl` setting, for which this URL is the default.
  */
 export const staticPlazaUrl: string = import.meta.env.VITE_PLAZA_URL ?? "";
 

@@ -98,8 +98,8 @@ export const listCheckpointsAbout = (
       voters: (payload.voter_ids ?? [])
         .filter((voterId) => isVerifiedVoter(voterId, payload, { keyring, tierOf: trust.tierOf }))
         .map((voterId) => ({
-          /** The voter's name, or "" if it is no longer known. */
-          name: keyring.nameOfId(voterId) ?? "",
+          /** The voter's name, or undefined if it is no longer known. */
+          name: keyring.nameOfId(voterId),
           id: voterId,
           isSubject: voterId === payload.subject_id,
         })),

@@ -49,7 +49,7 @@ import {
   toMessageView,
 } from "./friends-view.ts";
 import { cardSchema, directMail, type MessageContent, type NaraCard, newToken } from "./mail.ts";
-import { createInbox, createMailbox } from "./mailbox.ts";
+import { createMailbox, createMailReceiver } from "./mailbox.ts";
 import { createOutbox } from "./outbox.ts";
 import { trackRemoteFriends } from "./remote-friends.ts";
 
@@ -80,7 +80,7 @@ export const friendsService = builtInService({
     const remoteFriends = trackRemoteFriends(nara);
     const mailbox = createMailbox(nara, sync, myCard);
     const outbox = createOutbox(nara, { mailbox, conversations, myCard });
-    const inbox = createInbox(nara, {
+    const mailReceiver = createMailReceiver(nara, {
       sync,
       mailbox,
       conversations,
@@ -91,7 +91,7 @@ export const friendsService = builtInService({
       },
     });
     nara.onRequest(directMail, ({ payload }) => {
-      void inbox.receiveDirect(payload.sealed);
+      void mailReceiver.receiveDirect(payload.sealed);
       return {};
     });
     userData.onChange(nara.viewChanged);
@@ -115,7 +115,7 @@ export const friendsService = builtInService({
       mailbox.invalidate();
       // Fetch before sending. The mailbox may hold delivery receipts, which make it unnecessary to
       // resend those messages.
-      void inbox.fetch().then(outbox.flush).then(takePats);
+      void mailReceiver.fetch().then(outbox.flush).then(takePats);
     };
     const onConnectionChange = (): void => {
       nara.viewChanged();
@@ -130,18 +130,18 @@ export const friendsService = builtInService({
       start() {
         subscriptions = [
           server.onStateChange(onConnectionChange),
-          server.onMail(() => void inbox.fetch().then(takePats)),
+          server.onMail(() => void mailReceiver.fetch().then(takePats)),
           userData.onChange(outbox.flush),
           userData.watch(friendships, remoteFriends.refresh),
           // Restoring a backup can add friends whose mail is already waiting.
-          userData.watch(friendships, inbox.fetch),
+          userData.watch(friendships, mailReceiver.fetch),
           nara.every(() => pollIntervalMs, poll),
         ];
         onConnectionChange();
       },
       stop() {
         for (const cancel of subscriptions) cancel();
-        for (const part of [inbox, outbox, mailbox, remoteFriends]) part.stop();
+        for (const part of [mailReceiver, outbox, mailbox, remoteFriends]) part.stop();
       },
       views: {
         friends: () => friendsView(nara, { conversations, remoteFriends, mailbox, myCard }),

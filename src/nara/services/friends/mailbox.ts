@@ -1,6 +1,6 @@
 /**
  * The receiving side of mail. `createMailbox` maintains the allowlist of senders for this nara's
- * mailbox on the server. `createInbox` fetches, applies and acknowledges incoming mail.
+ * mailbox on the server. `createMailReceiver` fetches, applies and acknowledges incoming mail.
  */
 import { msOf } from "../../base/nanoseconds.ts";
 import { ok } from "../../base/result.ts";
@@ -120,7 +120,7 @@ export function createMailbox(nara: ServiceContext, sync: Sync, myCard: () => Na
   };
 }
 
-export interface InboxDeps {
+export interface MailReceiverDeps {
   readonly sync: Sync;
   readonly mailbox: Mailbox;
   readonly conversations: Conversations;
@@ -145,7 +145,7 @@ interface StoredMail {
  * it is durable. A message is durable once sync has uploaded it or, if sync is off, once this
  * device has persisted it. The user can see the message earlier.
  */
-export function createInbox(nara: ServiceContext, deps: InboxDeps) {
+export function createMailReceiver(nara: ServiceContext, deps: MailReceiverDeps) {
   const { userData, server } = nara;
   const { sync, mailbox, conversations } = deps;
   const unacknowledged = new Map<string, StoredMail>();

@@ -99,7 +99,7 @@ test("an unsigned copy is dropped, and the signed original is still accepted", a
 test("unsolicited, repeated and late responses are dropped", async () => {
   const { exchange, runtime, bob, teaseBy, respond, clock } = await setUp();
   await respond("bob", [teaseBy(bob, "carol")]);
-  expect(runtime.drops.of("needless")).toBe(1);
+  expect(runtime.drops.of("redundant")).toBe(1);
   exchange.requestEvents(["bob", "dave"], ["carol", "erin", "frank", "grace"]);
   await respond("bob", []);
   await respond("bob", [teaseBy(bob, "carol")]);
@@ -107,7 +107,7 @@ test("unsolicited, repeated and late responses are dropped", async () => {
   exchange.requestEvents(["bob"], ["carol"]);
   await clock.pass({ seconds: 61 });
   await respond("bob", [teaseBy(bob, "carol")]);
-  expect(runtime.drops.of("needless")).toBe(2);
+  expect(runtime.drops.of("redundant")).toBe(2);
   expect(runtime.ledger.count()).toBe(0);
 });
 

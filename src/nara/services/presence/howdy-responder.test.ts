@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import {
   createHowdyCoordinator,
-  drawTurn,
+  planReply,
   type ReplySituation,
   repliesPerMinute,
 } from "./howdy-responder.ts";
@@ -129,43 +129,45 @@ test("the number of targets with arrived howdys is bounded", () => {
 /** Returns a random number generator that yields the given values in order. */
 const fractions = (...values: number[]) => ({ fraction: () => values.shift() ?? 0 });
 
-/** Returns the turn of a nara that draws the given random fractions for its delay and its rank. */
-const turnOf = (
-  [moment, rank]: readonly [number, number],
+/** Returns the plan of a nara that draws the given random fractions for its delay and its rank. */
+const planOf = (
+  [jitter, rank]: readonly [number, number],
   heyThere: Partial<ReplySituation> & Pick<ReplySituation, "onlineCount">,
-) => drawTurn({ ageMs: 0, ...heyThere }, fractions(moment, rank));
+) => planReply({ ageMs: 0, ...heyThere }, fractions(jitter, rank));
 
 test("in a small village, half of all naras reply first, and the rest reply unless nine already have", () => {
-  const first = { delayMs: 250, enough: Number.POSITIVE_INFINITY };
-  expect(turnOf([0.5, 0.49], { onlineCount: 15 })).toEqual(first);
-  expect(turnOf([0.5, 0.5], { onlineCount: 15 })).toEqual({ delayMs: 1750, enough: 9 });
+  const first = { delayMs: 250, suppressAfter: Number.POSITIVE_INFINITY };
+  expect(planOf([0.5, 0.49], { onlineCount: 15 })).toEqual(first);
+  expect(planOf([0.5, 0.5], { onlineCount: 15 })).toEqual({ delayMs: 1750, suppressAfter: 9 });
 });
 
 test("among many naras, about four reply first, eleven volunteer, and the rest are in reserve", () => {
   const onlineCount = 150;
-  const first = { delayMs: 250, enough: Number.POSITIVE_INFINITY };
-  expect(turnOf([0.5, 3.9 / 150], { onlineCount })).toEqual(first);
-  expect(turnOf([0.5, 4.1 / 150], { onlineCount })).toEqual({ delayMs: 1750, enough: 9 });
-  expect(turnOf([0.5, 14.9 / 150], { onlineCount })).toEqual({ delayMs: 1750, enough: 9 });
-  expect(turnOf([0.5, 15.1 / 150], { onlineCount })).toEqual({ delayMs: 4500, enough: 3 });
+  const first = { delayMs: 250, suppressAfter: Number.POSITIVE_INFINITY };
+  expect(planOf([0.5, 3.9 / 150], { onlineCount })).toEqual(first);
+  expect(planOf([0.5, 4.1 / 150], { onlineCount })).toEqual({ delayMs: 1750, suppressAfter: 9 });
+  expect(planOf([0.5, 14.9 / 150], { onlineCount })).toEqual({ delayMs: 1750, suppressAfter: 9 });
+  expect(planOf([0.5, 15.1 / 150], { onlineCount })).toEqual({ delayMs: 4500, suppressAfter: 3 });
 });
 
 test("a nara that has just started never replies first", () => {
-  const turn = turnOf([0.5, 0], { onlineCount: 5, heyTheresBetween: 0 });
-  expect(turn).toEqual({ delayMs: 1750, enough: 9 });
+  const plan = planOf([0.5, 0], { onlineCount: 5, heyTheresBetween: 0 });
+  expect(plan).toEqual({ delayMs: 1750, suppressAfter: 9 });
 });
 
 test("among naras that have just started, the last nine volunteer, regardless of chance and of the online count", () => {
-  expect(turnOf([0.5, 0.99], { onlineCount: 150, heyTheresBetween: 8 }).enough).toBe(9);
-  expect(turnOf([0.5, 0], { onlineCount: 1, heyTheresBetween: 9 }).enough).toBe(3);
-  expect(turnOf([0.5, 0], { onlineCount: 1, heyTheresBetween: 9, ageMs: 5_000 }).enough).toBe(0);
+  expect(planOf([0.5, 0.99], { onlineCount: 150, heyTheresBetween: 8 }).suppressAfter).toBe(9);
+  expect(planOf([0.5, 0], { onlineCount: 1, heyTheresBetween: 9 }).suppressAfter).toBe(3);
+  expect(
+    planOf([0.5, 0], { onlineCount: 1, heyTheresBetween: 9, ageMs: 5_000 }).suppressAfter,
+  ).toBe(0);
 });
 
 test("under high latency, there are few volunteers and a small reserve, which waits longer", () => {
   const situation = { onlineCount: 150, ageMs: 5_000 };
-  expect(turnOf([0.5, 5.9 / 150], situation)).toEqual({ delayMs: 1750, enough: 9 });
-  expect(turnOf([0.5, 6.1 / 150], situation)).toEqual({ delayMs: 9500, enough: 3 });
-  expect(turnOf([0.5, 12.1 / 150], situation).enough).toBe(0);
+  expect(planOf([0.5, 5.9 / 150], situation)).toEqual({ delayMs: 1750, suppressAfter: 9 });
+  expect(planOf([0.5, 6.1 / 150], situation)).toEqual({ delayMs: 9500, suppressAfter: 3 });
+  expect(planOf([0.5, 12.1 / 150], situation).suppressAfter).toBe(0);
 });
 
 test("the rate limit per nara falls as more naras are online, but stays at least one howdy a minute", () => {

@@ -4,7 +4,7 @@
  * (the reference implementation) learn its id from a howdy but not from a hey_there.
  *
  * Every nara receives every hey_there, but only about ten should reply. Replies are therefore
- * limited by randomised delays with suppression (see `drawTurn`), and by a rate limit.
+ * limited by randomised delays with suppression (see `planReply`), and by a rate limit.
  */
 
 import { BoundedMap } from "../../base/bounded-map.ts";
@@ -100,7 +100,7 @@ export function createHowdyResponder(
     const sent = nara.emit(
       howdy,
       { ...draft, neighbours: neighboursThatFit(draft, introduced) },
-      { to: { name: to, id: nara.keyring.idOf(to) ?? "" } },
+      { to: { name: to, id: nara.keyring.idOf(to) } },
     );
     if (!sent.ok) return;
     hasSent = true;
@@ -123,7 +123,7 @@ export function createHowdyResponder(
   };
 
   const replyUnlessSuppressed = (greeting: Greeting): void => {
-    if (coordinator.arrivedHowdysFor(greeting) >= greeting.enough) return;
+    if (coordinator.arrivedHowdysFor(greeting) >= greeting.suppressAfter) return;
     if (!coordinator.isWanted(greeting, clock.monotonicMs())) return;
     budget.rate = perMinute(repliesPerMinute(onlineCount()));
     if (budget.take()) sendReply(greeting);
@@ -135,10 +135,10 @@ export function createHowdyResponder(
    * restarted. The tolerated lateness doubles each time, so that a slow nara still replies
    * eventually.
    */
-  const awaitTurn = (greeting: Greeting, delayMs: number, maxLateMs = maxTimerLateMs): void => {
+  const scheduleReply = (greeting: Greeting, delayMs: number, maxLateMs = maxTimerLateMs): void => {
     const deadlineMs = clock.monotonicMs() + delayMs + maxLateMs;
     nara.after(delayMs, () => {
-      if (clock.monotonicMs() > deadlineMs) awaitTurn(greeting, delayMs, 2 * maxLateMs);
+      if (clock.monotonicMs() > deadlineMs) scheduleReply(greeting, delayMs, 2 * maxLateMs);
       else replyUnlessSuppressed(greeting);
     });
   };
@@ -228,11 +228,11 @@ export function createHowdyResponder(
       const isNewlyStarted = own.uptimeS() - Math.min(ageMs / 1000, newlyStartedS) < newlyStartedS;
       const heyTheresBetween = isNewlyStarted ? laterHeyTheres : undefined;
       laterHeyTheres += 1;
-      const { delayMs, enough } = drawTurn(
+      const { delayMs, suppressAfter } = planReply(
         { onlineCount: onlineCount(), heyTheresBetween, ageMs },
         random,
       );
-      awaitTurn(coordinator.startGreeting(target, nowMs, enough, ageMs), delayMs);
+      scheduleReply(coordinator.startGreeting(target, nowMs, suppressAfter, ageMs), delayMs);
     },
     /**
      * Sends an unsolicited howdy, unless this nara has sent any howdy since the plaza connected. It
@@ -256,7 +256,7 @@ interface Greeting {
   /** The naras that have replied, and the neighbours that they recommended. */
   readonly mentioned: ReadonlySet<string>;
   /** The number of howdys from other naras that suppresses this nara's reply. */
-  readonly enough: number;
+  readonly suppressAfter: number;
   readonly sentAtMs: number;
 }
 
@@ -283,8 +283,8 @@ interface OpenGreeting extends Greeting {
   hasReplied: boolean;
 }
 
-const isDecided = ({ hasReplied, howdyCount, enough }: OpenGreeting): boolean =>
-  hasReplied || howdyCount >= enough;
+const isDecided = ({ hasReplied, howdyCount, suppressAfter }: OpenGreeting): boolean =>
+  hasReplied || howdyCount >= suppressAfter;
 
 /**
  * Counts the howdys in reply to each hey_there, so that this nara can suppress its own reply once
@@ -332,17 +332,22 @@ export function createHowdyCoordinator() {
      * Starts tracking a verified hey_there, or one sent by this nara. It replaces any earlier
      * hey_there by the same author.
      *
-     * @param enough The number of howdys from other naras that suppresses this nara's reply.
+     * @param suppressAfter The number of howdys from other naras that suppresses this nara's reply.
      * @param ageMs The time since the hey_there was sent.
      */
-    startGreeting(target: string, nowMs: number, enough = enoughHowdys, ageMs = 0): Greeting {
+    startGreeting(
+      target: string,
+      nowMs: number,
+      suppressAfter = enoughHowdys,
+      ageMs = 0,
+    ): Greeting {
       const greeting: OpenGreeting = {
         target,
         mentioned: new Set(),
         repliedBy: new Set(),
         startedAtMs: nowMs,
         sentAtMs: nowMs - Math.max(0, ageMs),
-        enough,
+        suppressAfter,
         howdyCount: 0,
         hasReplied: false,
       };
@@ -408,13 +413,13 @@ export function createHowdyCoordinator() {
   };
 }
 
-interface ReplyTurn {
+interface ReplyPlan {
   readonly delayMs: number;
   /**
    * The number of howdys from other naras that suppresses the reply. With 0, the nara never
    * replies.
    */
-  readonly enough: number;
+  readonly suppressAfter: number;
 }
 
 export interface ReplySituation {
@@ -436,7 +441,7 @@ export interface ReplySituation {
  * The intended number of replies to a hey_there (docs/reference/protocol/presence-and-life.md §2).
  */
 export const enoughHowdys = 10;
-/** The maximum delay of a volunteer (presence-and-life.md §2). See `drawTurn` for the groups. */
+/** The maximum delay of a volunteer (presence-and-life.md §2). See `planReply` for the groups. */
 export const maxReplyDelayMs = 3_000;
 /**
  * The expected number of first responders and volunteers together. In a village of at most this
@@ -506,31 +511,31 @@ export const repliesPerMinute = (onlineCount: number): number =>
  *
  * See docs/reference/protocol/presence-and-life.md §2, Howdy, and docs/explanation/scale.md.
  */
-export function drawTurn(
+export function planReply(
   { onlineCount, heyTheresBetween, ageMs }: ReplySituation,
   random: Pick<Random, "fraction">,
-): ReplyTurn {
-  const moment = random.fraction();
+): ReplyPlan {
+  const jitter = random.fraction();
   const isNewlyStarted = heyTheresBetween !== undefined;
   // Ranks are uniform in [0, onlineCount), so about n naras have a rank below n.
   const rank = heyTheresBetween ?? random.fraction() * onlineCount;
   const half = onlineCount <= volunteerCount ? onlineCount / 2 : 0;
   if (!isNewlyStarted && rank < Math.max(firstCount, half)) {
-    return { delayMs: moment * firstDelayMs, enough: Number.POSITIVE_INFINITY };
+    return { delayMs: jitter * firstDelayMs, suppressAfter: Number.POSITIVE_INFINITY };
   }
   const isLate = ageMs > highLatencyMs;
   const volunteersByChance = isLate ? volunteerCountWhenLate : volunteerCount;
   const volunteersByOrder = isLate ? newVolunteerCountWhenLate : enoughForVolunteers;
   const volunteers = isNewlyStarted ? volunteersByOrder : volunteersByChance;
   if (rank < volunteers) {
-    const delayMs = firstDelayMs + moment * (maxReplyDelayMs - firstDelayMs);
-    return { delayMs, enough: enoughForVolunteers };
+    const delayMs = firstDelayMs + jitter * (maxReplyDelayMs - firstDelayMs);
+    return { delayMs, suppressAfter: enoughForVolunteers };
   }
-  const delayMs = (1 + moment) * maxReplyDelayMs;
-  if (!isLate) return { delayMs, enough: tooFewHowdys };
+  const delayMs = (1 + jitter) * maxReplyDelayMs;
+  if (!isLate) return { delayMs, suppressAfter: tooFewHowdys };
   const isInReserve = !isNewlyStarted && rank < 2 * volunteers;
   return {
     delayMs: delayMs + Math.min(ageMs, maxWaitForLateMs),
-    enough: isInReserve ? tooFewHowdys : 0,
+    suppressAfter: isInReserve ? tooFewHowdys : 0,
   };
 }

@@ -118,7 +118,7 @@ export function handleMessages(
     const life = lives.lifeOf(from);
     // This is probably an unsolicited howdy, whose only purpose is to tell the reference the
     // sender's id (`introduceMyself`).
-    if (result === "stale" && life.online === "ONLINE") return "needless";
+    if (result === "stale" && life.online === "ONLINE") return "redundant";
     if (isAbsent(life)) return "stale";
     if (result !== "counted") return result;
     if (life.online === undefined) lives.recordContact(from, nowMs());
@@ -186,7 +186,7 @@ export function handleMessages(
 
   // Go naras that stay connected during a restart of this nara do not repeat their hey_there.
   for (const name of lives.runningGoNaras())
-    peers.setProven(name, latestHeyThere(name)?.payload.MeshIP ?? "");
+    peers.setProven(name, latestHeyThere(name)?.payload.MeshIP);
 
   neighbourhood.onForgotten(replayDetector.forget);
   nara.on(heyThere, onHeyThere);

@@ -90,6 +90,7 @@ const envelope: Envelope<Newspaper> = {
   signedBytes: ({ payload }) => utf8(payload.statusText),
   encode: (message) => encodeNewspaper({ ...message.payload, signature: message.signature }),
   decode(text, { topic, atNs }) {
+    if (topic === undefined) return err("wrong_topic");
     const decoded = decodeNewspaper(topic, text);
     if (!decoded.ok) return decoded;
     const payload = decoded.value;

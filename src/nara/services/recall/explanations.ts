@@ -45,7 +45,7 @@ interface Explained {
    */
   readonly summary:
     | {
-        readonly source: "own" | "guides" | "reports";
+        readonly source: "own" | "bootstrapPeers" | "reports";
         readonly value: number;
         readonly untilMs: number;
       }

@@ -182,7 +182,8 @@ export const createCheckpointItem = (checkpoint: CheckpointView, view: AlbumNara
   sentAtMs: 0,
   text: "",
   figures: { ...checkpoint.stats },
-  marks: checkpoint.voters.map(({ name }) => markOf(name, "✓", view)),
+  // The stored format has "" for a voter whose name is unknown.
+  marks: checkpoint.voters.map(({ name }) => markOf(name ?? "", "✓", view)),
 });
 
 const postcardPrefix = "postcard ";

@@ -133,7 +133,7 @@ export const Checkpoints = (props: { readonly name: string }) => {
   const chain = (): readonly CheckpointView[] => query.value() ?? [];
   const Signer = (voter: VoterView) => (
     <li>
-      ✓ <bdi translate="no">{voter.name || texts.unknownSigner}</bdi>{" "}
+      ✓ <bdi translate="no">{voter.name ?? texts.unknownSigner}</bdi>{" "}
       {voter.isSubject ? texts.signerIsSubject : texts.signerVerified}{" "}
       <code translate="no">{shortened(voter.id)}</code>
     </li>
