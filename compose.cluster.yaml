@@ -21,12 +21,12 @@ x-server: &server
   build: .
   restart: unless-stopped
   depends_on: [nats-1, nats-2, nats-3]
-  # The residents write their backups before another server takes them over.
+  # Allows time to persist the residents' state before they fail over to another server.
   stop_grace_period: 30s
   environment:
     NARA_TAB_NATS: nats://nats-1:4222,nats://nats-2:4222,nats://nats-3:4222
     NARA_TAB_PUBLIC_URL: https://${DOMAIN:?set DOMAIN to the domain name of this machine}
-    # Docker chooses Caddy's address from a private network. Nobody else can reach the port.
+    # Docker chooses Caddy's address from a private network. The server's port is not published.
     NARA_TAB_TRUST_PROXY: private
     NARA_TAB_METRICS: "on"
 

@@ -10,7 +10,7 @@ services:
     restart: unless-stopped
     environment:
       NARA_TAB_PUBLIC_URL: https://${DOMAIN:?set DOMAIN to the domain name of this machine}${OLD_DOMAIN:+,https://${OLD_DOMAIN}}
-      # Docker chooses Caddy's address from a private network. Nobody else can reach the port.
+      # Docker chooses Caddy's address from a private network. The server's port is not published.
       NARA_TAB_TRUST_PROXY: private
     volumes:
       - souls:/var/lib/nara-tab

@@ -8,15 +8,15 @@ groups:
         for: 2m
         labels: { severity: critical }
         annotations:
-          summary: "{{ $labels.instance }} does not respond."
+          summary: "{{ $labels.instance }} is down."
 
       - alert: NaraTabNotReady
         expr: nara_relay_ready == 0
         for: 2m
         labels: { severity: critical }
         annotations:
-          summary: "{{ $labels.instance }} cannot reach its plaza, bus or store."
-          description: "/readyz says which."
+          summary: "{{ $labels.instance }} is not ready: its MQTT broker, message bus or storage is unavailable."
+          description: "GET /readyz lists the unavailable components."
 
       - alert: NaraTabTableNearlyFull
         expr: max by (job, table) (nara_relay_store_usage_ratio) > 0.8

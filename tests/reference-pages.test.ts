@@ -18,6 +18,7 @@ import {
 import { usage } from "../src/server/options/given-options.ts";
 import { optionRows } from "../src/server/options/option-table.ts";
 import type { Growth } from "../src/server/store/capacity.ts";
+import { type TableId, tables } from "../src/server/store/store.ts";
 
 type Limit = Growth | number | Rate | { readonly ttlMs: number; readonly maxEntries: number };
 type Units = readonly (readonly [size: number, name: string])[];
@@ -81,7 +82,11 @@ test("the limits page lists each limit with its comment", async () => {
   const rows = Object.entries(limits).flatMap(([group, members]) => [
     row(`**${group}**`, "", `**${commentOn(group)}**`),
     ...Object.entries<Limit>(members).map(([name, limit]) =>
-      row(`\`${name}\``, limitText(name, limit), commentOn(name)),
+      row(
+        `\`${group === "store" ? tables[name as TableId].name : name}\``,
+        limitText(name, limit),
+        commentOn(name),
+      ),
     ),
   ]);
 
@@ -147,5 +152,5 @@ function amountText(name: string, amount: number): string {
 
 function inUnits(amount: number, units: Units): string {
   const [size, name] = units.find(([size]) => amount >= size) ?? [1, ""];
-  return `${amount / size} ${name}`;
+  return `${amount / size} ${amount === size && name === "days" ? "day" : name}`;
 }

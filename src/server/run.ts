@@ -122,14 +122,14 @@ export function banner(
   const { host, lanAddresses } = options;
   const [publicUrl] = options.publicUrl;
   const retired = findDomainChange(options)?.retired ?? [];
-  const names = residents.length === 0 ? "nobody yet: you will be the first" : residents.join(", ");
+  const names = residents.length === 0 ? "none" : residents.join(", ");
   const where = ["0.0.0.0", "::"].includes(host) ? " on all interfaces" : "";
   const lines = [
     "",
     `The server is running${where}${publicUrl === undefined ? "." : ` at ${url}`}`,
     "",
     `Open ${publicUrl ?? url} and you are a nara.`,
-    ...retired.map((origin) => `Visitors of ${origin} move there with their naras.`),
+    ...retired.map((origin) => `Users of ${origin} are migrated to ${publicUrl} with their naras.`),
     "",
     ...linesForPhones(lanAddresses.map((address) => withHost(url, address))),
     `plaza      ${plazaAddresses.join("  ")}`,

@@ -123,7 +123,7 @@ test("invalid heads are also rejected by the decoder", () => {
   for (const evil of [0x0d, 0x00, 0x20, 0x7f]) {
     const forged = bytes.slice();
     forged[at] = evil;
-    expect(decodeFrame(forged)).toEqual({ ok: false, error: "not a header value" });
+    expect(decodeFrame(forged)).toEqual({ ok: false, error: "invalid header value" });
   }
 });
 
@@ -131,7 +131,7 @@ test("a head that exceeds its frame or the size limit is rejected", () => {
   const truncated = encodeRequest(requestWith({})).subarray(0, -1);
   const oversized = encodeRequest(requestWith({ target: `/${"a".repeat(maxHeadBytes)}` }));
   for (const bytes of [truncated, oversized])
-    expect(decodeFrame(bytes)).toEqual({ ok: false, error: "not a head" });
+    expect(decodeFrame(bytes)).toEqual({ ok: false, error: "invalid header length" });
 });
 
 test("a name in any script is sent as its UTF-8 bytes", () => {

@@ -96,21 +96,21 @@ const authorityPattern = /^[A-Za-z0-9._:[\]-]{0,255}$/;
 export function validateHead(head: RequestHead | ResponseHead): string | undefined {
   if ("status" in head) {
     const { status } = head;
-    if (!Number.isInteger(status) || status < 200 || status > 599) return "not a final status";
+    if (!Number.isInteger(status) || status < 200 || status > 599) return "invalid status code";
   } else {
-    if (!methodPattern.test(head.method)) return "not a method";
-    if (!targetPattern.test(head.target)) return "not a path";
-    if (!authorityPattern.test(head.authority)) return "not an authority";
+    if (!methodPattern.test(head.method)) return "invalid method";
+    if (!targetPattern.test(head.target)) return "invalid request target";
+    if (!authorityPattern.test(head.authority)) return "invalid authority";
   }
   if (head.fields.length > maxFields) return "too many headers";
   const seen = new Set<string>();
   for (const [name, value] of head.fields) {
-    if (!fieldNamePattern.test(name)) return "not a header name";
-    if (!fieldValuePattern.test(value)) return "not a header value";
-    if (seen.has(name)) return "the same header twice";
+    if (!fieldNamePattern.test(name)) return "invalid header name";
+    if (!fieldValuePattern.test(value)) return "invalid header value";
+    if (seen.has(name)) return "duplicate header";
     seen.add(name);
   }
-  return headLength(head) > maxHeadBytes ? "a head that is too large" : undefined;
+  return headLength(head) > maxHeadBytes ? "headers too large" : undefined;
 }
 
 /** Returns the encoded size of a head in bytes. */
@@ -154,7 +154,7 @@ export function encodeFrame(frame: TunnelFrame): Uint8Array {
  */
 export function decodeFrame(bytes: Uint8Array): Result<TunnelFrame> {
   const type = frameTypes[readUint(bytes, 0, 1) - 1];
-  if (bytes.length < payloadOffset || type === undefined) return err("not a frame");
+  if (bytes.length < payloadOffset || type === undefined) return err("malformed frame");
   const id = readUint(bytes, 1, 4);
   switch (type) {
     case "request":
@@ -164,7 +164,7 @@ export function decodeFrame(bytes: Uint8Array): Result<TunnelFrame> {
       return ok({ type, id, body: bytes.subarray(payloadOffset) });
     case "cancel": {
       const reason = cancelReasons[bytes[payloadOffset] ?? cancelReasons.length];
-      return reason ? ok({ type, id, reason }) : err("a cancel without a reason");
+      return reason ? ok({ type, id, reason }) : err("invalid cancel reason");
     }
     default:
       return ok({ type, id });
@@ -179,7 +179,7 @@ function decodeMessage(
   const chunkedBytes = readUint(bytes, payloadOffset, 4);
   const headBytes = readUint(bytes, payloadOffset + 4, 2);
   const bodyOffset = headOffset + headBytes;
-  if (headBytes > maxHeadBytes || bodyOffset > bytes.length) return err("not a head");
+  if (headBytes > maxHeadBytes || bodyOffset > bytes.length) return err("invalid header length");
   const lines = readLatin1(bytes.subarray(headOffset, bodyOffset)).split("\n");
   const body = bytes.subarray(bodyOffset);
   const frame: MessageFrame =

@@ -56,7 +56,7 @@ test("a response is not valid for another challenge, host or time", async () => 
   }
   expect(parseChallengeResponse(createResponse(), challenge, nowMs + 30_000).ok).toBe(true);
   expect(parseChallengeResponse(createResponse(), challenge, nowMs + 30_001)).toMatchObject({
-    error: "an answer too late",
+    error: "challenge expired",
   });
 });
 
@@ -73,7 +73,7 @@ test("a nara responds only to a challenge with the dialled host, the right time 
   const respond = (text: string, dialled = challenge.host): unknown =>
     respondToChallenge(text, alice, dialled, nowMs);
   expect(respond(encodeChallenge(challenge), "evil.example")).toMatchObject({
-    error: "the relay's challenge is meant for another host",
+    error: "host mismatch in the relay's challenge",
   });
   expect(respond(encodeChallenge({ ...challenge, timeMs: nowMs - 31_000 }))).toMatchObject({
     error: "this clock is 31 s ahead of the relay's",

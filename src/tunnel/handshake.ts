@@ -187,7 +187,7 @@ export function respondToChallenge(
   if (challenge === undefined) return err("the server at this address is not a relay");
   const { versions, nonce, host, time } = challenge;
   if (!versions.includes(tunnelVersion)) return err(otherVersionReason);
-  if (host !== dialledHost) return err("the relay's challenge is meant for another host");
+  if (host !== dialledHost) return err("host mismatch in the relay's challenge");
   const skewMs = nowMs - time;
   if (Math.abs(skewMs) > maxClockSkewMs) {
     const ahead = skewMs > 0 ? "ahead of" : "behind";
@@ -215,12 +215,13 @@ export function parseChallengeResponse(
 ): Result<ChallengeResponse> {
   if (!parseMessage(versionSchema, text)) return err(`this relay speaks version ${tunnelVersion}`);
   const response = parseMessage(responseSchema, text);
-  if (response === undefined) return err("not an answer");
+  if (response === undefined) return err("malformed challenge response");
   const { name, id, key, signature } = response;
-  if (Math.abs(nowMs - challenge.timeMs) > maxClockSkewMs) return err("an answer too late");
+  if (Math.abs(nowMs - challenge.timeMs) > maxClockSkewMs) return err("challenge expired");
   const publicKey = decodeBase64(key);
   const signatureBytes = decodeBase64(signature);
-  if (publicKey?.length !== 32 || signatureBytes?.length !== 64) return err("not an answer");
+  if (publicKey?.length !== 32 || signatureBytes?.length !== 64)
+    return err("malformed challenge response");
   const message = utf8(
     signedText({
       nonce: encodeBase64(challenge.nonce),

@@ -203,7 +203,7 @@ test("an idle peer is pinged, and the tunnel is closed after the idle timeout", 
   expect(relay.state.closeReason).toBe("");
   const result = relay.request(0);
   await clock.advance(45_000);
-  expect(relay.state.closeReason).toBe("nothing was heard any more");
+  expect(relay.state.closeReason).toBe("idle timeout");
   expect([await result, await relay.request(0)]).toEqual([err("gone"), err("gone")]);
 });
 
@@ -228,14 +228,14 @@ const chunk = (id: number, length: number): TunnelFrame => ({
 });
 
 test.each<[string, readonly TunnelFrame[]]>([
-  ["a request with a wrong id", [request(4)]],
-  ["a request with a wrong id", [request(3), request(3)]],
-  ["a chunk at the wrong time", [request(1), chunk(1, 1)]],
-  ["a chunk at the wrong time", [chunk(2, 1)]],
-  ["a body that is longer than announced", [request(1, 10), chunk(1, 11)]],
-  ["a response at the wrong time", [request(1), response(1)]],
-  ["a response at the wrong time", [response(2, 10), response(2)]],
-  ["an ack for nothing", [{ type: "ack", id: 0 }]],
+  ["invalid request id", [request(4)]],
+  ["invalid request id", [request(3), request(3)]],
+  ["unexpected chunk frame", [request(1), chunk(1, 1)]],
+  ["unexpected chunk frame", [chunk(2, 1)]],
+  ["body exceeds its declared length", [request(1, 10), chunk(1, 11)]],
+  ["unexpected response frame", [request(1), response(1)]],
+  ["unexpected response frame", [response(2, 10), response(2)]],
+  ["unexpected ack frame", [{ type: "ack", id: 0 }]],
 ])("%s closes the tunnel", (reason, frames) => {
   const { relay } = createPair();
   void relay.request(0);

@@ -279,7 +279,7 @@ export function createTunnel(deps: TunnelDeps): Tunnel {
 
   function onRequest(frame: MessageFrame) {
     const { id } = frame;
-    if (id % 2 === lastOwnId % 2 || exchanges.has(id)) return close("a request with a wrong id");
+    if (id % 2 === lastOwnId % 2 || exchanges.has(id)) return close("invalid request id");
     if (servedCount >= tunnelLimits.openRequests || isCongested())
       return send({ type: "cancel", id, reason: "busy" });
     onMessage(open(id, tunnelLimits.requestBodyBytes), frame);
@@ -295,10 +295,10 @@ export function createTunnel(deps: TunnelDeps): Tunnel {
 
   function onChunk(exchange: Exchange, bytes: Uint8Array) {
     const { incoming } = exchange;
-    if (incoming === undefined) return close("a chunk at the wrong time");
+    if (incoming === undefined) return close("unexpected chunk frame");
     const { head, bodyLength, body } = incoming;
     body.push(unpinned(bytes));
-    if (body.length() > bodyLength) close("a body that is longer than announced");
+    if (body.length() > bodyLength) close("body exceeds its declared length");
     else if (body.length() === bodyLength) deliver(exchange, head, body.take(bodyLength));
     else if (!retain(exchange, bytesPerExchange + memoryOf(incoming))) cancel(exchange, "busy");
     else if (exchange.callerToken?.onProgress?.(body.length()) === false) cancel(exchange, "busy");
@@ -321,7 +321,7 @@ export function createTunnel(deps: TunnelDeps): Tunnel {
       case "response":
         if (exchange === undefined) return;
         if (exchange.resolve === undefined || exchange.incoming !== undefined)
-          return close("a response at the wrong time");
+          return close("unexpected response frame");
         return onMessage(exchange, frame);
       case "chunk":
         if (exchange !== undefined) onChunk(exchange, frame.body);
@@ -331,7 +331,7 @@ export function createTunnel(deps: TunnelDeps): Tunnel {
       case "ping":
         return send({ type: "ack", id: 0 });
       case "ack":
-        if (unacknowledged === 0) return close("an ack for nothing");
+        if (unacknowledged === 0) return close("unexpected ack frame");
         unacknowledged -= 1;
         return sendChunks();
     }
@@ -339,7 +339,7 @@ export function createTunnel(deps: TunnelDeps): Tunnel {
 
   function heartbeat() {
     const idleMs = clock.monotonicMs() - lastFrameAtMs;
-    if (idleMs >= tunnelLimits.idleTimeoutMs) return close("nothing was heard any more");
+    if (idleMs >= tunnelLimits.idleTimeoutMs) return close("idle timeout");
     stopHeartbeat = clock.after(tunnelLimits.pingIntervalMs, heartbeat);
     if (idleMs >= tunnelLimits.pingIntervalMs) send({ type: "ping", id: 0 });
   }

@@ -48,7 +48,7 @@ test("a running server is backed up through a pipe and restored, also with a lon
   await send((await original.join("alice")).server, mailTo("bob"));
   expect(statSync(join(source, "store.lock")).mode & 0o777).toBe(0o600);
   const status = await admin("status", "--data-dir", source);
-  expect(status).toMatch(/^servers +1 running.*visitors: 2$/m);
+  expect(status).toMatch(/^servers +1 running.*users: 2$/m);
   expect(status).toMatch(/^mail +1 /m);
   const { bytes } = await runAdmin(["export", "-", "--data-dir", source]);
   const restore = (...switches: string[]) =>

@@ -171,7 +171,7 @@ test("rejections are logged with their reasons at a limited rate, and a shutdown
   const lines = own.stderr().split("\n");
   expect(lines.slice(0, 4)).toEqual([
     expect.stringMatching(/subscription to "home\/#" from alice at 127.0.0.1: .* matches no topic/),
-    expect.stringContaining('naras do not use the topic "home/door"'),
+    expect.stringContaining('topic not allowed: "home/door"'),
     expect.stringContaining("enhanced authentication is not supported"),
     expect.stringContaining("the path of the plaza is /mqtt"),
   ]);

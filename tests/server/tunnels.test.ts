@@ -69,7 +69,7 @@ test.each<[string, (challenge: string) => string | Buffer]>([
   ["an invalid name", (challenge) => challengeResponseTo(challenge, "a/b #")],
   ["an empty name", (challenge) => challengeResponseTo(challenge, "")],
   [
-    "a key with which anybody can sign",
+    "weak public key",
     (challenge) =>
       changed(challengeResponseTo(challenge, "eve"), {
         key: neutralPoint.toString("base64"),
@@ -107,7 +107,7 @@ test.each<[string, string | Buffer]>([
   ["a text message", "{}"],
   ["an empty frame", Buffer.alloc(0)],
   ["an unknown frame", Buffer.from([99, 0, 0, 0, 1])],
-  ["an ack for nothing", Buffer.from([6, 0, 0, 0, 0])],
+  ["unexpected ack frame", Buffer.from([6, 0, 0, 0, 0])],
   ["a message larger than any frame", Buffer.alloc(1_000_000, 3)],
 ])("%s after the welcome closes the tunnel", async (what, message) => {
   const { socket, closed } = await relay.openRawTunnel("rude", { from: clientIpOf(what) });

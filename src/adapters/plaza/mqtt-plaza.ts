@@ -285,7 +285,7 @@ export const withNewClientIds = (plaza: Plaza): Plaza => ({
  * translated.
  */
 const networkReasons: Readonly<Record<string, string>> = {
-  ECONNREFUSED: "no response from",
+  ECONNREFUSED: "connection refused by",
   ENOTFOUND: "host not found:",
   EAI_AGAIN: "DNS lookup failed for host:",
   ETIMEDOUT: "timed out connecting to",

@@ -179,7 +179,10 @@ export function plazaAcceptance(name: string, open: () => Promise<PlazaFixture>)
 
     test("closes once, with a reason, when nothing listens at the address", async () => {
       const connection = connectAndRecord(fixture.unreachable, "alice");
-      expect((await connection.closed).reason).toMatch(/^no response from /);
+      // The WebSocket API does not expose the cause of a failed connection.
+      expect((await connection.closed).reason).toMatch(
+        /^(connection refused by|no response from) /,
+      );
       await connection.link.close();
       expect(connection.closings.length).toBe(1);
     });

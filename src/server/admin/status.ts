@@ -69,5 +69,5 @@ async function describeServers(store: AdminDeps["store"], bus: AdminDeps["bus"])
       : "none running";
   const status = decodeJson(statusSchema, response.ok ? response.value : undefined);
   if (status === undefined) return "not responding";
-  return `${status.servers} running (version ${status.version}), visitors: ${status.visitors}`;
+  return `${status.servers} running (version ${status.version}), users: ${status.visitors}`;
 }

@@ -100,10 +100,10 @@ export const limitMessages = {
   connections: "too many connections from your address",
   requests: "too many requests from your address",
   publishing: "too many messages from your address",
-  memory: "too much unfinished data for your address",
-  cpu: "too much data from your address",
+  memory: "buffer limit exceeded for your address",
+  cpu: "data rate limit exceeded for your address",
   slots: "too many naras from your address",
-  quota: "too much new data from your address today",
+  quota: "daily storage quota exceeded for your address",
 } as const;
 
 export interface ClientIpDeps extends Pick<ClientIp, "network" | "code"> {

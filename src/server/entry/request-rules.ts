@@ -69,7 +69,7 @@ export function createRequestRules(deps: RequestRulesDeps) {
     const host = parseHost(text)?.host ?? text;
     return logged({
       status: 421,
-      reason: "not a host of ours",
+      reason: "unknown host name",
       // The name is attacker-controlled, so do not suggest a complete option that an operator might
       // paste.
       message:
@@ -91,7 +91,7 @@ export function createRequestRules(deps: RequestRulesDeps) {
     const { host = "" } = headers;
     const requested = readCachedHost(host);
     if (requested === undefined) {
-      return { status: 400, reason: "not a host", message: "The Host header is invalid." };
+      return { status: 400, reason: "invalid Host header", message: "The Host header is invalid." };
     }
     if (isIP(requested.host) !== 0 || ownHosts.has(requested.host)) return undefined;
     const mayTrustProxy = deps.isAddressUnknown && (isResponsePublic || isWebSocket(headers));
@@ -104,19 +104,19 @@ export function createRequestRules(deps: RequestRulesDeps) {
     const page = normaliseOrigin(origin);
     return logged({
       status: 403,
-      reason: "a page of another website",
+      reason: "cross-origin request not allowed",
       message:
         page === "null"
-          ? "Pages with an opaque origin may not use this server."
-          : `Pages from ${page} may not use this server without --origin, or --public-url if they are its own.`,
+          ? "Requests from an opaque origin are not allowed."
+          : `The origin ${page} is not allowed. Add it with --origin, or with --public-url if it is this server's.`,
     });
   };
   const validateEmbedding = (headers: IncomingHttpHeaders): AccessError | undefined => {
     if (headers.origin !== undefined || !isEmbedded(headers)) return undefined;
     return logged({
       status: 403,
-      reason: "a page of another website",
-      message: "Pages of other websites may not embed anything from a nara's address.",
+      reason: "cross-origin request not allowed",
+      message: "Cross-site embedding of a nara's mesh address is not allowed.",
     });
   };
   const validateCrossSite = (headers: IncomingHttpHeaders): AccessError | undefined =>

@@ -334,7 +334,7 @@ export const optionTable = {
   },
   souls: {
     value: "FILE|off",
-    help: "file with the residents' souls (secret keys), overriding the stored ones; off: generate new souls at each start, and store no data unless --data-dir is set",
+    help: "read the residents' souls (secret keys) from FILE instead of the store; off: generate new souls at each start, and disable persistent storage unless --data-dir is set",
     schema: pathOrOff,
     isPath: true,
   },
@@ -390,7 +390,7 @@ export const optionTable = {
   strangers: {
     value: strangerPolicies.join("|"),
     defaultValue: defaultStrangerPolicy,
-    help: "how to display postcards from naras that are neither friends nor residents; folded: collapsed until tapped; hidden: also hides their nicknames and rejects friend requests",
+    help: "how to display postcards (short messages) from strangers, meaning naras that are neither the user's friends nor residents; shown: in full; folded: collapsed until tapped; hidden: hide their postcards and nicknames, and reject their friend requests",
     schema: v.picklist(strangerPolicies, "must be shown, folded or hidden"),
   },
   sync: {

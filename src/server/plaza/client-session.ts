@@ -143,11 +143,11 @@ export function startClientSession(connection: Connection, host: SessionHost): v
     if (topic === lastWillTopic) host.setLastWill(bytes);
     else if (mayPublish(topic)) error = host.publish(topic, bytes, qos);
     else {
-      error = { code: "notAuthorized", reason: "naras do not use this topic" };
+      error = { code: "notAuthorized", reason: "topic not allowed" };
       // Only an MQTT 5 PUBACK can carry an error. In all other cases, disconnect so that the client
       // notices its mistake.
       if (!isMqtt5 || qos === 0)
-        return disconnect({ ...error, reason: `naras do not use the topic ${quote(topic)}` });
+        return disconnect({ ...error, reason: `topic not allowed: ${quote(topic)}` });
     }
     if (error !== undefined) host.onRejected(`a message to ${quote(topic)}`, error.reason);
     if (qos === 1)

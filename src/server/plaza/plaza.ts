@@ -64,7 +64,7 @@ interface PlazaClient {
   lastWill: string | undefined;
 }
 
-const goingAwayText = "the plaza's server is going away";
+const goingAwayText = "the server is shutting down";
 
 export function createPlaza(deps: PlazaDeps, village: VillageId, uplink?: Uplink) {
   const { clock, log, warn, metrics, blocklist } = deps;
@@ -189,7 +189,7 @@ export function createPlaza(deps: PlazaDeps, village: VillageId, uplink?: Uplink
         }
         if (senders.length > 1 && payload.length <= maxPresenceEventBytes) client.senders = senders;
         if (harmsGoNaras(topic, payload))
-          return { code: "payloadFormatInvalid", reason: "the message would harm Go naras" };
+          return { code: "payloadFormatInvalid", reason: "message is unsafe for Go naras" };
         if (!isWithinLedgerRequestLimit(topic))
           return { code: "quotaExceeded", reason: "rate limit for ledger requests exceeded" };
         if (publish(topic, payload, qos, clientIp.network)) return undefined;

@@ -158,8 +158,12 @@ export async function openUplink(
 
   const addresses = urls.map(({ address }) => address);
   const first = await connectToAny();
-  if (!first.ok)
-    return err(`failed to connect to the broker at ${addresses.join(", ")}: ${first.error}`);
+  if (!first.ok) {
+    // Most socket errors already contain the address.
+    const list = addresses.join(", ");
+    const where = first.error.includes(list) ? "" : ` at ${list}`;
+    return err(`failed to connect to the broker${where}: ${first.error}`);
+  }
   void stayConnected(first.value);
   return ok({
     addresses,
@@ -284,4 +288,4 @@ export function openBridge(bus: Bus, villageLabel: string): Uplink {
  * The outage reason that users see. The bus's own reason contains internal addresses, so it must
  * not be shown.
  */
-const busOutageText = "this server cannot reach the others";
+const busOutageText = "this server is disconnected from the cluster";

@@ -106,7 +106,9 @@ test("a full server evicts an empty village for a new one, but never an occupied
   villages.hostAtMost(2);
   const alice = seat(2);
   await clock.pass({ seconds: 1 });
-  expect(villages.seat(3, clientIp)).toMatchObject({ error: expect.stringContaining("no room") });
+  expect(villages.seat(3, clientIp)).toMatchObject({
+    error: expect.stringContaining("village limit"),
+  });
   alice.leave();
   seat(3);
   await clock.pass({ seconds: 1 });

@@ -108,7 +108,7 @@ const reconcileIntervalMs = 2000;
  * separate label. Otherwise they could fill the first village and keep all browser users out of it.
  */
 const unassignedLabel = "unassigned";
-const atCapacityText = "this server has no room for another village";
+const atCapacityText = "this server has reached its village limit";
 
 export function createVillages(deps: VillagesDeps) {
   const { clock, log, warn, occupancy, websites } = deps;

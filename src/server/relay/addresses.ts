@@ -71,7 +71,7 @@ export function createHostAddresses(
   return {
     async take(name) {
       if (!isValidOwnName(name)) {
-        const reason = `${name} cannot be part of a host: this relay needs a-z, 0-9 and -`;
+        const reason = `${name} is not a valid DNS label: only a-z, 0-9 and - are allowed`;
         return err([closeCode.policy, reason]);
       }
       if (listener !== undefined) {
@@ -215,7 +215,7 @@ export function createPortAddresses(options: PortAddressesOptions): MeshAddresse
         forget(name);
       }
       releaseSlot();
-      return err([closeCode.noAddress, `no address is free: give more ${optionToChange}`]);
+      return err([closeCode.noAddress, `no mesh address is available: extend ${optionToChange}`]);
     },
     release(name) {
       const held = heldPorts.get(name);

@@ -76,7 +76,7 @@ async function handleRequest(deps: IngressDeps, exchange: HttpExchange): Promise
   const fields = fieldsFromRaw(rawHeaders);
   const head = { method, target, authority: hostOf(request), fields: forwardedFields(fields) };
   const hasTwoHosts = fields.filter(([name]) => name === "host").length > 1;
-  const error = hasTwoHosts ? "the same header twice" : validateHead(head);
+  const error = hasTwoHosts ? "duplicate header" : validateHead(head);
   if (error !== undefined) return reject(400, error);
 
   const token: CancelToken = { isCancelled: false };

@@ -78,7 +78,7 @@ export interface RelaySettings {
 
 export type Relay = ReturnType<typeof createRelay>;
 
-const goingAwayText = "the relay is going away";
+const goingAwayText = "the relay is shutting down";
 /** How long a shutdown waits for requests in flight. */
 const drainMs = 1000;
 

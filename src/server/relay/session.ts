@@ -234,23 +234,23 @@ async function authenticate(
     return reject(limitMessages.requests, closeCode.tryLater);
   const challenge: Challenge = { nonce: random.bytes(32), host, timeMs: msOf(clock.nowNs()) };
   connection.send(encodeChallenge(challenge));
-  connection.setDeadline(handshakeTimeoutMs, "no answer to the challenge in time");
+  connection.setDeadline(handshakeTimeoutMs, "handshake timeout");
   const text = await new Promise<string | undefined>((resolve) => {
     connection.onClose(() => resolve(undefined));
     connection.onMessage = (bytes, isBinary) => {
-      connection.onMessage = () => reject("frames before the welcome");
+      connection.onMessage = () => reject("frame received before the handshake completed");
       resolve(isBinary || bytes.length > maxHandshakeBytes ? undefined : bytes.toString());
     };
   });
   connection.setDeadline(0);
-  if (!text) return reject("not an answer");
+  if (!text) return reject("malformed challenge response");
   const response = parseChallengeResponse(text, challenge, msOf(clock.nowNs()));
   if (!response.ok) return reject(response.error);
   const { name, publicKey, claim, villagePreference } = response.value;
-  if (!isValidPeerName(name)) return reject("not a name");
-  if (isCornerCase(publicKey)) return reject("a key with which anybody can sign");
+  if (!isValidPeerName(name)) return reject("invalid name");
+  if (isCornerCase(publicKey)) return reject("weak public key");
   const [isValid] = await crypto.verify([claim]);
-  if (isValid !== true) return reject("a signature that does not hold");
+  if (isValid !== true) return reject("invalid signature");
   return connection.isOpen()
     ? { name, publicKey: encodeBase64(publicKey), villagePreference }
     : undefined;
@@ -299,7 +299,9 @@ function openTunnel(
     },
   });
   connection.onMessage = (bytes, isBinary) =>
-    isBinary ? tunnel.receive(bytes) : connection.close(closeCode.policy, "text in a tunnel");
+    isBinary
+      ? tunnel.receive(bytes)
+      : connection.close(closeCode.policy, "unexpected text message");
   connection.onClose(tunnel.dispose);
   return (head, body, token) =>
     tunnel.request(head, body, { maxResponseBytes: maxBatchBytes, token });

@@ -79,7 +79,7 @@ export async function chooseResidents(
       all.some(({ soulText }) => soulText === stored.soulText),
     );
     if (all.length > 0 && isSuperset && (await entry.write(all)) !== "stored")
-      warn("the souls cannot be stored, so the next start may have other residents");
+      warn("the souls cannot be stored, so the residents may get new identities after a restart");
     if (!file || all.length === given.length) return;
     const isMissing = !existsSync(file);
     const written = await writeSoulsFile(file, all.slice(given.length), "append");

@@ -111,7 +111,7 @@ const commonHeaders = {
 };
 
 const tooManyPictures = (): Response =>
-  new Response("Too many pictures are being drawn. Try again in a minute.\n", {
+  new Response("Too many image requests. Try again in a minute.\n", {
     status: 429,
     headers: { ...commonHeaders, "content-type": "text/plain; charset=utf-8", "retry-after": "60" },
   });

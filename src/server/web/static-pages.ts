@@ -92,7 +92,7 @@ export function createStaticPages(
   app.get("/embed/:name", serve(fileNamed, "embed.html"));
   app.get("/village/:name", serve(fileNamed, "village.html"));
   app.get("*", serve(fileNamed), missingPage);
-  app.all("*", () => errorPage(405, "Pages can only be read.\n", { allow: "GET, HEAD" }));
+  app.all("*", () => errorPage(405, "Method not allowed\n", { allow: "GET, HEAD" }));
   return ok(app);
 }
 

@@ -93,7 +93,7 @@ async function handleRequest(api: WebApi, exchange: HttpExchange): Promise<void>
 
 /** Streams events as they happen. A slow client misses events, as in the Go implementation. */
 function sendEvents(api: WebApi, { response, clientIp }: HttpExchange) {
-  const releaseSlot = clientIp.acquireSlot("streams of events", maxListeners);
+  const releaseSlot = clientIp.acquireSlot("event streams", maxListeners);
   if (releaseSlot === undefined) return rejectRequest(response, 503, limitMessages.slots);
   response.once("close", releaseSlot).setHeader("cache-control", "no-cache");
   // Open the stream on the first event. `subscribe` sends one immediately, unless it rejects the

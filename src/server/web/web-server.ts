@@ -98,7 +98,8 @@ export function createWebServer(deps: WebServerDeps): Server {
     handle(exchange) {
       const { request, response } = exchange;
       // Reject absolute URLs, which could name a different host than the validated `Host` header.
-      if (!request.url?.startsWith("/")) return rejectRequest(response, 400, "not a path");
+      if (!request.url?.startsWith("/"))
+        return rejectRequest(response, 400, "invalid request target");
       exchanges.set(request, exchange);
       void listener(request, response);
     },
@@ -148,7 +149,7 @@ function createRoutes(deps: WebServerDeps): WebRoutes {
   routes.route("/", deps.pages);
   return routes.onError((error, { req }) => {
     log({ level: "error", service: "web", text: `${req.path}: ${error.stack}` });
-    return errorPage(500, "The server has an internal error.\n");
+    return errorPage(500, "Internal server error\n");
   });
 }
 
@@ -192,7 +193,7 @@ function createUpgrade({ rules, admitTunnel, admitToPlaza, warn }: WebServerDeps
 }
 
 function closeWithError(connection: Connection, { message }: AccessError): void {
-  const tooLong = "This server does not accept this page. Its log says which option is missing.";
+  const tooLong = "Origin or host not allowed. See the server log for the missing option.";
   const fits = Buffer.byteLength(message) <= maxReasonBytes;
   connection.close(closeCode.policy, fits ? message : tooLong);
 }
