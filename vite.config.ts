@@ -1,6 +1,6 @@
 /**
- * Configures `vite build`, which builds the page into dist/page and the server into dist/server.
- * The library is built separately, by scripts/build-library.mjs.
+ * Configures `vite build`, which builds the page into dist/page, and everything that runs on Node
+ * into dist/server. scripts/build-library.mjs adds the library's browser build and its types.
  */
 import { defineConfig, type EnvironmentOptions, type Plugin } from "vite";
 import { VitePWA } from "vite-plugin-pwa";
@@ -92,7 +92,23 @@ export default defineConfig({
     },
     embed: embedScript("src/ui/embed/loader.ts", "embed.js"),
     embedFrame: embedScript("src/ui/embed/frame.ts", "embed-frame.js"),
-    ssr: { build: { ssr: "src/server/main.ts", outDir: "dist/server", copyPublicDir: false } },
+    ssr: {
+      build: {
+        ssr: true,
+        outDir: "dist/server",
+        copyPublicDir: false,
+        rolldownOptions: {
+          // The command and the library share their chunks, so a plugin that imports the library
+          // uses the same modules as the server.
+          input: {
+            main: "src/server/main.ts",
+            library: "src/library/node.ts",
+            testing: "src/library/testing.ts",
+          },
+          output: { chunkFileNames: "[name]-[hash].js" },
+        },
+      },
+    },
   },
   worker: {
     format: "es",

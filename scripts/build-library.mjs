@@ -1,8 +1,8 @@
 /**
- * Builds the library into dist/library, as ESM and CommonJS. Run `tsc` first: this script bundles
- * the declarations from dist/types.
+ * Builds the library for browsers, and the type declarations of all entry points, into
+ * dist/library. Run `tsc` first: this script bundles the declarations from dist/types.
  */
-import { copyFileSync, rmSync } from "node:fs";
+import { rmSync } from "node:fs";
 import { dts } from "rolldown-plugin-dts";
 import { build } from "vite";
 
@@ -17,7 +17,7 @@ await build({
   build: {
     outDir: "dist/library",
     minify: false,
-    lib: { entry: "src/index.ts", formats: ["es", "cjs"], fileName: "index" },
+    lib: { entry: "src/library/index.ts", formats: ["es"], fileName: "index" },
     rolldownOptions: { external },
   },
 });
@@ -31,9 +31,15 @@ await build({
     outDir: "dist/library",
     emptyOutDir: false,
     minify: false,
-    lib: { entry: { index: "dist/types/index.d.ts" }, formats: ["es"] },
-    rolldownOptions: { external },
+    lib: {
+      entry: ["index", "testing"].map((name) => `dist/types/library/${name}.d.ts`),
+      formats: ["es"],
+    },
+    rolldownOptions: {
+      external,
+      // `await using` needs these types, which a project with an older target does not include.
+      output: { banner: '/// <reference lib="esnext.disposable" />' },
+    },
   },
 });
-copyFileSync("dist/library/index.d.ts", "dist/library/index.d.cts");
 rmSync("dist/types", { recursive: true });

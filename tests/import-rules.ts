@@ -208,11 +208,10 @@ const layers: readonly Layer[] = [
       isPackage(target) || startsWithAny(target, "src/nara/", "src/adapters/", "src/tunnel/"),
   },
   {
-    folder: "src/index.ts",
-    rule: "the library imports the nara, its adapters, ws, and the types of the element for websites",
+    folder: "src/library/",
+    rule: "the library imports neither a browser host nor the page, except the types of the embed",
     mayImport: (target, typeOnly) =>
-      startsWithAny(target, "src/nara/", "src/adapters/") ||
-      target === "ws" ||
+      !startsWithAny(target, "src/worker/", "src/ui/") ||
       (typeOnly && target === "src/ui/embed/embed-element.ts"),
   },
   {

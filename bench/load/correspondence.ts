@@ -3,8 +3,10 @@
  * half, who usually lives in another village. Both then write letters at random times (a Poisson
  * process), and read the letters that arrive.
  */
+
 import { randomBytes } from "node:crypto";
 import { setTimeout as sleep } from "node:timers/promises";
+import type { NaraCommands } from "../../src/library/index.ts";
 import type { Result } from "../../src/nara/base/result.ts";
 import type { CommandsOf } from "../../src/nara/runtime/service-api.ts";
 import type { friendsService } from "../../src/nara/services/friends/friends.ts";
@@ -13,7 +15,11 @@ import type { LoadOptions } from "./options.ts";
 
 export interface LoadUser {
   readonly publicKey: string;
-  readonly commands: CommandsOf<typeof friendsService>;
+  readonly commands: Pick<
+    NaraCommands,
+    "acceptInvitation" | "writeLetter" | "historyWith" | "markRead"
+  > &
+    Pick<CommandsOf<typeof friendsService>, "invite">;
   syncState(): SyncState;
 }
 

@@ -2,7 +2,7 @@
  * A visitor of the load test that runs a real nara from the library, and the measurements taken on
  * it.
  */
-import { createNara } from "../../src/index.ts";
+import { createNara } from "../../src/library/index.ts";
 import { createMemoryDevice } from "../../src/nara/testing/memory-device.ts";
 import type { LoadUser } from "./correspondence.ts";
 import type { ReceivedBytes, VisitorSockets } from "./visitor-socket.ts";
@@ -50,7 +50,7 @@ export async function startRealVisitor(
     for (const { name, online } of nara.view().neighbours)
       if (online === "MISSING") missing.add(name);
   }, 1000);
-  nara.start();
+  await nara.start();
 
   const restartsOf = (ofResidents: boolean): number =>
     nara

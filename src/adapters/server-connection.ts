@@ -42,8 +42,10 @@ export interface ServerConnectionOptions extends Pick<Ports, "clock" | "random">
   readonly isOnWebsite?: boolean;
   /** The name of the nara that invited this nara. A new nara asks to join the inviter's village. */
   readonly invitedBy?: string | undefined;
-  /** Defaults to the global `WebSocket`. Required on Node 20, which has none. */
-  readonly WebSocket?: typeof WebSocket;
+  /** Opens a socket. Defaults to the global `WebSocket`, which Node 20 does not have. */
+  readonly openSocket?: (url: string, protocols: string | string[]) => WebSocket;
+  /** Delays the tunnel's first connection until `mesh.reconnectNow` is called. */
+  readonly manualConnect?: boolean;
 }
 
 export interface ServerConnection {
@@ -68,8 +70,7 @@ const noRelay: TunnelClient = {
 export function connectToServer(options: ServerConnectionOptions): ServerConnection {
   const { identity, keyPair, plazaUrl, relayUrl, clock, random } = options;
   const { name, id } = identity;
-  const openSocket = (url: string, protocols: string | string[]): WebSocket =>
-    new (options.WebSocket ?? WebSocket)(url, protocols);
+  const { openSocket = (url, protocols) => new WebSocket(url, protocols) } = options;
   const plazaAt = (url: string) => createWebSocketPlaza({ url, texts: options.texts, openSocket });
   if (options.isOnWebsite) return connectOnWebsite(plazaAt(plazaUrl));
   if (relayUrl === undefined) return { plaza: withNewClientIds(plazaAt(plazaUrl)), mesh: noRelay };
@@ -79,6 +80,7 @@ export function connectToServer(options: ServerConnectionOptions): ServerConnect
     random,
     url: relayUrl,
     openSocket,
+    manualConnect: options.manualConnect,
     identity: { name, id, keyPair },
     seed: identity.soul.seed,
     inVillage: isPlazaOfServer ? { near: options.invitedBy ?? "" } : undefined,

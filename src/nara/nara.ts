@@ -8,7 +8,9 @@
  * nara.watch((delta) => show(delta));
  * nara.start();
  */
+
 import { type Cancel, createLogger, type DeviceStore, type Ports } from "./base/ports.ts";
+import type { Result } from "./base/result.ts";
 import { alwaysEnglish, type CurrentTexts } from "./base/texts.ts";
 import { encodeBase64 } from "./codec/base64.ts";
 import { withKnownId } from "./events/sync-event.ts";
@@ -78,9 +80,10 @@ export interface Nara extends EventArchive, ServiceCommands {
   setWebApi(create: WebApiFactory | undefined): void;
   /**
    * Starts the services and connects to the plaza. The nara reconnects automatically until `stop`
-   * is called.
+   * is called. Resolves when the services have started, before the connection is open. An error is
+   * also logged.
    */
-  start(): void;
+  start(): Promise<Result<void>>;
   /** Undefined while the web API is disabled. */
   readonly webApi: WebApi | undefined;
   /** Returns the record of another nara; undefined if that nara is unknown. */
@@ -166,11 +169,11 @@ export function createNara(options: NaraDeps): Nara {
     setMemory: settings.setMemory,
     setTransport: connectivity.chooseTransport,
     setWebApi,
-    start() {
+    async start() {
       stopServing = ports.mesh.serve(requests.handle);
-      void runtime.start().then((started) => {
-        if (!started.ok) log.error(started.error);
-      });
+      const started = await runtime.start();
+      if (!started.ok) log.error(started.error);
+      return started;
     },
     stop,
     stopWithoutChau() {

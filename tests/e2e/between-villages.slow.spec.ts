@@ -3,7 +3,7 @@
  * previews and pats (clicks on an embedded nara).
  */
 import { type Browser, expect, type Page, test } from "@playwright/test";
-import { createNara } from "../../src/index.ts";
+import { createNara } from "../../src/library/node.ts";
 import { axeViolationsOf } from "./support/axe.ts";
 import {
   naraNameOn,
@@ -53,7 +53,7 @@ test("an invited user joins the friend's village, and is assigned to it again la
   browser,
 }) => {
   const first = await createNara({ server: server.url });
-  first.start();
+  await first.start();
   await expect.poll(() => first.view().plaza.state).toBe("open");
   const ana = await newPhone(browser);
   await visitAndConnect(ana);
@@ -61,7 +61,7 @@ test("an invited user joins the friend's village, and is assigned to it again la
   const code = new URL(link).hash.slice(1);
 
   const program = await createNara({ server: server.url, invitation: code });
-  program.start();
+  await program.start();
   await expect.poll(() => program.view().plaza.state).toBe("open");
   expect(program.view().mesh.village).toBe(2);
   await program.stop();

@@ -3,7 +3,7 @@
  * faked.
  */
 import { chromium, expect, type Page, test } from "@playwright/test";
-import { createNara } from "../../src/index.ts";
+import { createNara } from "../../src/library/node.ts";
 import { startPushService } from "../support/push-service.ts";
 import { exposeWorkerPort, sendCommand } from "./support/commands.ts";
 import { visit, visitAfterBirth } from "./support/nara-page.ts";
@@ -34,7 +34,7 @@ test("a user enables notifications, leaves, and is notified of a letter", async 
     viewport: { width: 390, height: 844 },
   });
   try {
-    friend.start();
+    await friend.start();
     await friend.setPreferences({ nickname: "Mochi" });
     await exposeWorkerPort(browser);
     await browser.addInitScript((subscription) => {

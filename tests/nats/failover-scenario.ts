@@ -12,10 +12,10 @@ import { createSystemClock } from "../../src/adapters/clock.ts";
 import { createNobleCrypto } from "../../src/adapters/crypto/noble-crypto.ts";
 import { createSystemRandom } from "../../src/adapters/random.ts";
 import { connectToServer, socketUrl } from "../../src/adapters/server-connection.ts";
-import { createNara, type LibraryNara, type Result } from "../../src/index.ts";
+import { createNara, type Nara, type Result } from "../../src/library/node.ts";
 import { maxWrappedSoulBytes } from "../../src/nara/base/limits.ts";
 import { mintIdentity } from "../../src/nara/identity/identity.ts";
-import { createNara as createAnyNara, type Nara } from "../../src/nara/nara.ts";
+import { createNara as createAnyNara } from "../../src/nara/nara.ts";
 import { createMemoryDevice } from "../../src/nara/testing/memory-device.ts";
 import { residentsOf } from "../server/support/fixtures.ts";
 import { type RunningRelay, startRelay } from "../server/support/relay.ts";
@@ -50,14 +50,14 @@ export function describeFailover({
   let proxy: RoundRobin;
   let relays: readonly RunningRelay[] = [];
   let restartsBefore: unknown;
-  const naras: LibraryNara[] = [];
+  const naras: Nara[] = [];
   const pairs = () =>
     naras.slice(0, naras.length / 2).map((writer, index) => {
       const reader = naras.at(-1 - index) ?? writer;
       return { writer, reader, written: writtenBy(writer) };
     });
-  const letters = new Map<LibraryNara, string[]>();
-  const writtenBy = (nara: LibraryNara): string[] =>
+  const letters = new Map<Nara, string[]>();
+  const writtenBy = (nara: Nara): string[] =>
     letters.get(nara) ?? letters.set(nara, []).get(nara) ?? [];
 
   const startServer = (port = 0) =>
@@ -140,7 +140,7 @@ export function describeFailover({
       if (naras.length % 2 === 1) await fetch(`${proxy.url}/healthz`);
       const nara = await createNara({ server: proxy.url, device: createMemoryDevice() });
       naras.push(nara);
-      nara.start();
+      await nara.start();
       await within(60, () => expect(nara.view().me.bootstrapPeerCount).toBe(residentCount));
       // Wait until the other server has the new occupancy too, so that it does not overfill the
       // village.
@@ -151,7 +151,7 @@ export function describeFailover({
     await within(60, () => expectAllPresent(0));
     expect(await metricPerServer("tunnels")).not.toContain(0);
     expect(new Set(naras.map(bootstrapPeersOf)).size).toBe(villages);
-    const isGreeted = (nara: LibraryNara) =>
+    const isGreeted = (nara: Nara) =>
       nara.view().neighbours.some((neighbour) => neighbour.greetedMe);
     await within(60, () => expect(naras.filter((nara) => !isGreeted(nara))).toEqual([]));
   });
@@ -234,7 +234,7 @@ export function describeFailover({
   test("a new village opens while the NATS node is still down", async () => {
     const nara = await createNara({ server: proxy.url });
     onTestFinished(nara.stop);
-    nara.start();
+    await nara.start();
     await within(60, () => expect(bootstrapPeersOf(nara).split(",")).toHaveLength(residentCount));
     expect(naras.map(bootstrapPeersOf)).not.toContain(bootstrapPeersOf(nara));
   });
@@ -256,24 +256,24 @@ export function describeFailover({
       device: createMemoryDevice(),
     });
     naras.push(restored);
-    restored.start();
+    await restored.start();
     await within(60, expectEachLetterOnce);
   });
 }
 
-const keyOf = (nara: LibraryNara | undefined): string => nara?.view().me.publicKey ?? "";
+const keyOf = (nara: Nara | undefined): string => nara?.view().me.publicKey ?? "";
 
 /**
  * Returns the names of a nara's bootstrap peers (its village's residents), sorted and
  * comma-separated.
  */
-const bootstrapPeersOf = (nara: LibraryNara | undefined): string =>
+const bootstrapPeersOf = (nara: Nara | undefined): string =>
   (nara?.view().neighbours ?? [])
     .flatMap(({ name, isBootstrapPeer }) => (isBootstrapPeer ? name : []))
     .toSorted()
     .join();
 
-function restartsSeenBy(nara: LibraryNara): Readonly<Record<string, number>> {
+function restartsSeenBy(nara: Nara): Readonly<Record<string, number>> {
   const { me, neighbours } = nara.view();
   return Object.fromEntries([me, ...neighbours].map(({ name, restarts }) => [name, restarts]));
 }
@@ -283,7 +283,7 @@ function resultOf<Value>(result: Result<Value>): Value {
   return result.value;
 }
 
-function startGuest(server: string): Nara {
+function startGuest(server: string) {
   const [clock, random, crypto] = [createSystemClock(), createSystemRandom(), createNobleCrypto()];
   const identity = mintIdentity(random.bytes(32));
   const connection = connectToServer({
@@ -293,7 +293,7 @@ function startGuest(server: string): Nara {
     keyPair: crypto.keyPair(identity.soul.seed),
     plazaUrl: socketUrl("mqtt/blog.example", server),
     isOnWebsite: true,
-    WebSocket: Socket as unknown as typeof WebSocket,
+    openSocket: (url, protocols) => new Socket(url, protocols) as unknown as WebSocket,
   });
   const ports = { clock, random, crypto, log: () => {}, ...connection };
   const guest = createAnyNara({ identity, ports });

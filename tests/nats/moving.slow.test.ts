@@ -3,7 +3,7 @@
  */
 import { join } from "node:path";
 import { expect, onTestFinished, test, vi } from "vitest";
-import { createNara, type LibraryNara } from "../../src/index.ts";
+import { createNara, type Nara } from "../../src/library/node.ts";
 import { createMemoryDevice } from "../../src/nara/testing/memory-device.ts";
 import { unwrap } from "../../src/nara/testing/unwrap.ts";
 import { openNatsLink } from "../../src/server/cluster/nats-link.ts";
@@ -34,22 +34,22 @@ async function startWith(data: readonly string[]) {
 /**
  * Starts a nara on a new device that has only the soul, so that all its data comes from the server.
  */
-async function connect({ server }: RunningRelay, user?: LibraryNara): Promise<LibraryNara> {
+async function connect({ server }: RunningRelay, user?: Nara): Promise<Nara> {
   const identity = user && { soul: user.soul, name: user.name };
   const nara = await createNara({ server: server.url, device: createMemoryDevice(), ...identity });
   onTestFinished(nara.stop);
-  nara.start();
+  await nara.start();
   await eventually(() => expect(bootstrapPeersOf(nara)).toHaveLength(2));
   return nara;
 }
 
-const keyOf = (nara: LibraryNara): string => nara.view().me.publicKey;
-const bootstrapPeersOf = (nara: LibraryNara): string[] =>
+const keyOf = (nara: Nara): string => nara.view().me.publicKey;
+const bootstrapPeersOf = (nara: Nara): string[] =>
   nara
     .view()
     .neighbours.flatMap(({ name, isBootstrapPeer }) => (isBootstrapPeer ? name : []))
     .toSorted();
-const lettersOf = async (nara: LibraryNara, friend: LibraryNara) =>
+const lettersOf = async (nara: Nara, friend: Nara) =>
   (await unwrap(nara.historyWith(keyOf(friend))))
     .flatMap(({ type, text }) => (type === "letter" ? text : []))
     .toSorted();
@@ -78,7 +78,7 @@ test("users in two villages lose no data in a migration to a cluster and back, a
    * Writes two letters and stops both naras. The first letter reaches the recipient's synced data,
    * and the second stays pending in the mailbox.
    */
-  async function writeAndLeave(writer: LibraryNara, reader: LibraryNara, data: string[]) {
+  async function writeAndLeave(writer: Nara, reader: Nara, data: string[]) {
     const write = async (): Promise<void> => {
       letters.push(`letter ${letters.length}`);
       await unwrap(writer.writeLetter(keyOf(reader), letters.at(-1) ?? ""));

@@ -18,7 +18,7 @@ import { createDailyQuota } from "../../src/server/store/capacity.ts";
 import { createMemoryStore } from "../../src/server/store/local-store.ts";
 import { readProvenKey } from "../../src/server/store/records.ts";
 import { encodeJson, type Store, tables } from "../../src/server/store/store.ts";
-import { createMemoryServer } from "../support/memory-server.ts";
+import { createMemoryServer } from "../../src/server/testing/memory-server.ts";
 import { createNetwork, realCrypto, seedOf } from "../support/network.ts";
 import { startPostNetwork } from "../support/post-network.ts";
 import { tablesWithTraces } from "../support/traces.ts";

@@ -12,8 +12,8 @@ import { createMemoryDevice } from "../../src/nara/testing/memory-device.ts";
 import { unwrap } from "../../src/nara/testing/unwrap.ts";
 import { limits } from "../../src/server/base/limits.ts";
 import { tables } from "../../src/server/store/store.ts";
+import type { MemoryServerOptions } from "../../src/server/testing/memory-server.ts";
 import { createInspectableStore } from "../support/inspectable-store.ts";
-import type { MemoryServerOptions } from "../support/memory-server.ts";
 import { createNetwork } from "../support/network.ts";
 import { startPostNetwork } from "../support/post-network.ts";
 

@@ -12,7 +12,7 @@ import { createMemoryBus } from "../../src/server/cluster/bus.ts";
 import { createVillageAssignments } from "../../src/server/plaza/villages.ts";
 import { createDailyQuota, type QuotaTable } from "../../src/server/store/capacity.ts";
 import { createMemoryStore } from "../../src/server/store/local-store.ts";
-import { createMemoryServer } from "../support/memory-server.ts";
+import { createMemoryServer } from "../../src/server/testing/memory-server.ts";
 import legacy from "./fixtures/store-0.2.json" with { type: "json" };
 import {
   allowSenders,

@@ -1,16 +1,163 @@
-import { expect, test, vi } from "vitest";
-import { createNara } from "../../src/index.ts";
-import { eventually } from "./support/fixtures.ts";
-import { startRelay } from "./support/relay.ts";
+/** Tests the library against a real server. tests/e2e/package.spec.ts tests the packed package. */
+import { once } from "node:events";
+import { createServer } from "node:net";
+import { inspect } from "node:util";
+import { expect, onTestFinished, test, vi } from "vitest";
+import {
+  ConnectionError,
+  createNara,
+  type LetterEvent,
+  type Nara,
+  type NaraOptions,
+  service,
+} from "../../src/library/node.ts";
+import { unwrap } from "../../src/nara/testing/unwrap.ts";
+import { freePort } from "../e2e/support/free-port.ts";
+import { eventually, foldersForFile, serverForFile, serverForTest } from "./support/fixtures.ts";
 
-test("the rejection of an async listener is logged instead of crashing the process", async (context) => {
-  const { server, stop } = await startRelay([]);
-  context.onTestFinished(stop);
-  const logError = vi.spyOn(console, "error").mockImplementation(() => {});
-  const nara = await createNara({ server: server.url });
-  context.onTestFinished(nara.stop);
-  context.onTestFinished(() => logError.mockRestore());
+const server = await serverForFile("--residents 1");
+const newFolder = foldersForFile();
+
+async function naraForTest(options: Partial<NaraOptions> = {}): Promise<Nara> {
+  const nara = await createNara({ server: server.url, ...options });
+  onTestFinished(nara.stop);
+  return nara;
+}
+
+async function startFriends(options: Partial<NaraOptions>) {
+  const [bot, user] = [await naraForTest(options), await naraForTest()];
+  await Promise.all([bot.start(), user.start()]);
+  const befriended = new Promise((resolve) => bot.once("friend", resolve));
+  await unwrap(user.acceptInvitation((await unwrap(bot.invite())).url));
+  expect(await befriended).toMatchObject({ name: user.name, key: user.key });
+  return { bot, user };
+}
+
+test("a bot restarts from its folder, and answers each letter that arrived meanwhile once", async () => {
+  const dataDir = newFolder();
+  const { bot, user } = await startFriends({ dataDir, nickname: "Pen Pal" });
+  expect(user.view().friends.all).toMatchObject([{ nickname: "Pen Pal" }]);
+  await bot.stop();
+  const replies: string[] = [];
+  user.on("letter", ({ text }) => replies.push(text));
+  const onFriend = vi.fn();
+
+  for (const text of ["one", "two"]) {
+    await unwrap(user.writeLetter(bot.key, text));
+    const restarted = await naraForTest({ dataDir });
+    restarted.on("letter", (letter) => letter.reply(`got ${letter.text}`)).on("friend", onFriend);
+    await restarted.start();
+    await eventually(() => expect(replies).toContain(`got ${text}`));
+    await restarted.stop();
+  }
+  expect(replies).toEqual(["got one", "got two"]);
+  expect(onFriend).not.toHaveBeenCalled();
+});
+
+test("a letter whose listener fails is logged, and emitted again after a restart from the soul", async () => {
+  const log = vi.fn();
+  const { bot, user } = await startFriends({ log });
+  bot.on("letter", ({ text }) => (text === "hard" ? Promise.reject(new Error("boom")) : undefined));
+  for (const text of ["easy", "hard"]) await unwrap(user.writeLetter(bot.key, text));
+  const failure = { level: "error", service: "events", text: expect.stringContaining("boom") };
+  await eventually(() => expect(log).toHaveBeenCalledWith(failure));
+  await bot.stop();
+
+  const restarted = await naraForTest({ soul: bot.soul });
+  const onFriend = vi.fn();
+  await restarted.on("friend", onFriend).start();
+  expect(restarted.view().friends.all).toHaveLength(1);
+  const letter = await new Promise<LetterEvent>((resolve) => restarted.on("letter", resolve));
+  expect(letter.text).toBe("hard");
+  expect(onFriend).not.toHaveBeenCalled();
+});
+
+test("a letter that is written just before stop is sent", async () => {
+  const { bot, user } = await startFriends({});
+  const received = new Promise((resolve) => user.on("letter", resolve));
+  await unwrap(bot.writeLetter(user.key, "goodbye"));
+  await bot[Symbol.asyncDispose]();
+  expect(await received).toMatchObject({ text: "goodbye", from: { name: bot.name } });
+});
+
+test("start rejects with the socket's error if nothing listens, and releases the folder", async () => {
+  const options = { server: `http://127.0.0.1:${await freePort()}`, dataDir: newFolder() };
+  const error = await (await createNara(options)).start().catch((error: unknown) => error);
+  expect(error).toBeInstanceOf(ConnectionError);
+  expect(error).toMatchObject({
+    code: "UNREACHABLE",
+    message: expect.stringContaining("ECONNREFUSED"),
+    cause: { code: "ECONNREFUSED" },
+  });
+  await naraForTest(options);
+});
+
+test("start rejects if the server is silent for too long, or if the nara is stopped", async () => {
+  const silent = createServer((socket) => socket.resume()).listen(0, "127.0.0.1");
+  onTestFinished(() => void silent.close());
+  await once(silent, "listening");
+  const url = `http://127.0.0.1:${Object(silent.address()).port}`;
+  const [waiting, stopped] = [
+    await naraForTest({ server: url }),
+    await naraForTest({ server: url }),
+  ];
+  await expect(waiting.start({ timeoutMs: 50 })).rejects.toMatchObject({ code: "TIMEOUT" });
+  const starting = expect(stopped.start()).rejects.toMatchObject({ code: "STOPPED" });
+  await Promise.all([starting, stopped.stop()]);
+});
+
+test("start rejects if another key owns the name", async () => {
+  const owner = await naraForTest();
+  await owner.start();
+  const impostor = await naraForTest({ soul: (await naraForTest()).soul, name: owner.name });
+  await expect(impostor.start()).rejects.toMatchObject({ code: "REJECTED" });
+});
+
+test("a nara starts on a server that has no mesh", async () => {
+  const { url } = await serverForTest(`--residents 0 --plaza-tcp ${await freePort()}`);
+  const nara = await naraForTest({ server: url });
+  await nara.start();
+  expect(nara.view().plaza.state).toBe("open");
+});
+
+test("start rejects with the error of a service that fails to start", async () => {
+  const broken = service({
+    name: "broken",
+    setup: () => ({ start: () => Promise.reject("boom") }),
+  });
+  const nara = await createNara({ server: server.url, services: [broken], log: () => {} });
+  await expect(nara.start()).rejects.toThrow("broken failed to start: boom");
+});
+
+test.for<[object, string]>([
+  [{ server: undefined }, '"server" must be an http: or https: URL'],
+  [{ server: "localhost:8080" }, '"server" must be an http: or https: URL'],
+  [{ name: "bob" }, '"name" requires "soul"'],
+  [{ soul: "not a soul" }, 'Invalid "soul"'],
+  [{ datadir: "typo" }, 'Unknown option "datadir"'],
+  [{ dataDir: "" }, '"dataDir" is empty'],
+  [{ dataDir: "both", device: { list() {}, write() {} } }, "cannot be used together"],
+  [{ device: new Map() }, '"device" must have the methods'],
+  [{ services: [{}] }, '"services" must be an array of services'],
+  [{ invitation: "hello" }, '"invitation" must be an invitation'],
+])("the options %j are rejected", async ([options, message]) => {
+  const created = createNara({ server: server.url, ...options });
+  await expect(created).rejects.toThrow(TypeError);
+  await expect(created).rejects.toThrow(message);
+});
+
+test("unknown events and view parts throw, and logging a nara does not reveal its soul", async () => {
+  const nara = await naraForTest();
+  expect(() => nara.on("letters" as never, () => {})).toThrow('Unknown event "letters"');
+  expect(() => nara.watch("neighbors" as never, () => {})).toThrow('no part "neighbors"');
+  expect(inspect(nara) + JSON.stringify(nara)).not.toContain(nara.soul);
+});
+
+test("the rejection of an async watcher is printed instead of crashing the process", async () => {
+  const printError = vi.spyOn(console, "error").mockImplementation(() => {});
+  onTestFinished(() => printError.mockRestore());
+  const nara = await naraForTest();
   nara.watch("plaza", () => Promise.reject(new Error("boom")));
-  nara.start();
-  await eventually(() => expect(logError).toHaveBeenCalledWith(expect.stringContaining("boom")));
+  await nara.start();
+  await eventually(() => expect(printError).toHaveBeenCalledWith(expect.stringContaining("boom")));
 });

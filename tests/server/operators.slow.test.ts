@@ -10,7 +10,7 @@ import { WebSocket } from "ws";
 import { createSystemClock } from "../../src/adapters/clock.ts";
 import { createSystemRandom } from "../../src/adapters/random.ts";
 import { connectToServer, socketUrl } from "../../src/adapters/server-connection.ts";
-import { createNara } from "../../src/index.ts";
+import { createNara } from "../../src/library/node.ts";
 import { heyThereTopic } from "../../src/nara/events/presence.ts";
 import { teaseTopics } from "../../src/nara/events/social.ts";
 import { decodeSyncEvent } from "../../src/nara/events/sync-event.ts";
@@ -50,7 +50,7 @@ async function relayFor(
 async function naraAt({ onTestFinished }: TestContext, { url }: StartedServer) {
   const nara = await createNara({ server: url });
   onTestFinished(nara.stop);
-  nara.start();
+  await nara.start();
   return nara;
 }
 
@@ -66,14 +66,15 @@ async function browserNaraAt({ onTestFinished }: TestContext, { url }: StartedSe
     keyPair: realCrypto.keyPair(identity.soul.seed),
     plazaUrl: socketUrl("mqtt", url),
     relayUrl: socketUrl("tunnel", url),
-    WebSocket: WebSocket as unknown as typeof globalThis.WebSocket,
+    openSocket: (url, protocols) =>
+      new WebSocket(url, protocols) as unknown as globalThis.WebSocket,
     clock,
     random,
   });
   const ports = { clock, random, crypto: realCrypto, log: () => {}, ...connection };
   const nara = createAnyNara({ identity, host: browserHost, ports });
   onTestFinished(nara.stop);
-  nara.start();
+  await nara.start();
   return nara;
 }
 

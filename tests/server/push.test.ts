@@ -1,9 +1,11 @@
 /** Tests the Web Push requests that the server sends to a browser's push service. */
+
 import { createPublicKey, verify } from "node:crypto";
 import { expect, onTestFinished, test } from "vitest";
 import { createSystemClock } from "../../src/adapters/clock.ts";
-import { createNara } from "../../src/index.ts";
+import { createNara } from "../../src/library/node.ts";
 import { msOf } from "../../src/nara/base/nanoseconds.ts";
+import type { ServiceCommands } from "../../src/nara/services/service-list.ts";
 import { openWebPushClient } from "../../src/server/api/push.ts";
 import { createMetrics } from "../../src/server/base/metrics.ts";
 import { createClientIps } from "../../src/server/entry/client-ips.ts";
@@ -111,12 +113,17 @@ test("the server logs a 502 without the endpoint, and still pushes the next lett
   ];
   for (const nara of [ana, ben]) {
     onTestFinished(nara.stop);
-    nara.start();
+    await nara.start();
     await expect.poll(() => nara.view().notifications.serverKey).toBeDefined();
   }
   const invitation = await ben.invite();
   if (!invitation.ok) throw new Error(invitation.error);
-  await ana.subscribePush({ subscription, timeZone: "UTC", language: "es" });
+  // Subscribing is a command of the page, and not part of the library's API.
+  await (ana as typeof ana & ServiceCommands).subscribePush({
+    subscription,
+    timeZone: "UTC",
+    language: "es",
+  });
   await ana.acceptInvitation(invitation.value.code);
   await expect.poll(() => ben.view().friends.all).toHaveLength(1);
   const toKey = ana.view().me.publicKey;

@@ -4,7 +4,7 @@
  */
 
 import { expect, type TestContext, test } from "vitest";
-import { createNara } from "../../src/index.ts";
+import { createNara } from "../../src/library/node.ts";
 import { heyThereTopic } from "../../src/nara/events/presence.ts";
 import { eventually, foldersForFile, residentsOf } from "./support/fixtures.ts";
 import { chatTopic, joinPlaza } from "./support/plaza-client.ts";
@@ -22,7 +22,7 @@ async function relayFor({ onTestFinished }: TestContext, line: string) {
 async function naraAt({ onTestFinished }: TestContext, { server }: RunningRelay) {
   const nara = await createNara({ server: server.url });
   onTestFinished(nara.stop);
-  nara.start();
+  await nara.start();
   await eventually(() => expect(nara.view().plaza.state).toBe("open"));
   return nara;
 }
@@ -198,7 +198,7 @@ test.concurrent("a new village has its own residents, and keeps its residents an
   expect(await after.metric("villages_open")).toBe(1);
   const again = await createNara({ server: after.server.url, soul: bob.soul, name: bob.name });
   context.onTestFinished(again.stop);
-  again.start();
+  await again.start();
   const online = () => again.view().neighbours.filter(({ online }) => online === "ONLINE");
   await eventually(() =>
     expect(

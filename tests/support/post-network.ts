@@ -13,7 +13,7 @@ import {
   createMemoryServer,
   type MemoryConnection,
   type MemoryServerOptions,
-} from "./memory-server.ts";
+} from "../../src/server/testing/memory-server.ts";
 import { createNetwork, type Network, realCrypto, seedOf } from "./network.ts";
 
 /** With `server: undefined`, the nara has no server and its name is not claimed. */

@@ -110,6 +110,8 @@ export interface TunnelClientOptions {
   readonly inVillage?: Pick<VillagePreference, "near"> | undefined;
   /** Opens a socket. Defaults to the global `WebSocket`. */
   readonly openSocket?: (url: string, protocol: string) => WebSocket;
+  /** Delays the first connection until `reconnectNow` is called. */
+  readonly manualConnect?: boolean | undefined;
 }
 
 export interface TunnelClient extends MeshTransport {
@@ -155,7 +157,7 @@ export function createTunnelClient(
   let isStopped = false;
   let failures = 0;
   let openedAtMs: number | undefined;
-  /** Cancels the backoff timer. Defined only while a reconnect is scheduled. */
+  /** Cancels the backoff timer. Defined only while the next connection is pending. */
   let cancelRetry: Cancel | undefined;
   let closeTunnel: (reason: string) => void = () => {};
 
@@ -195,7 +197,8 @@ export function createTunnelClient(
       },
     });
   };
-  connect();
+  if (settings.manualConnect) cancelRetry = () => {};
+  else connect();
 
   const requestRelay = (method: string, target: string, body = "") =>
     tunnel?.request({ method, authority: relayAuthority, target, fields: [] }, utf8(body), {

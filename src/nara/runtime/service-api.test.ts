@@ -1,6 +1,6 @@
 import * as v from "valibot";
 import { expect, expectTypeOf, test } from "vitest";
-import type { LibraryNara } from "../../index.ts";
+import type { LibraryNara } from "../../library/library-nara.ts";
 import { err, ok, type Result } from "../base/result.ts";
 import { english } from "../base/texts.ts";
 import { defaultPreferences } from "../identity/preferences.ts";

@@ -374,3 +374,7 @@ function withoutInternals(nara: ServiceContext): PublicContext {
     viewChanged,
   };
 }
+
+/** Returns whether a value from a plain JavaScript program has the shape of a service. */
+export const isService = (value: unknown): value is Service =>
+  typeof Object(value).name === "string" && typeof Object(value).setup === "function";

@@ -116,7 +116,7 @@ function createFakeNara(
       calls.push("erase");
       return server.error ? err(server.error) : ok(undefined);
     },
-    start: () => void calls.push("start"),
+    start: async () => ok(void calls.push("start")),
     stop: () => {
       calls.push("stop");
       eventFiles.stop();

@@ -127,6 +127,8 @@ export const friendsService = builtInService({
 
     let subscriptions: readonly Cancel[] = [];
     return {
+      conversations,
+      flushOutbox: outbox.flush,
       start() {
         subscriptions = [
           server.onStateChange(onConnectionChange),

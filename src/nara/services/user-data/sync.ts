@@ -152,6 +152,8 @@ export const syncService = builtInService({
         if (!hasPulled) await task.run();
         return hasPulled;
       },
+      /** Returns whether the server's copy has been merged on the current connection. */
+      hasPulled: (): boolean => hasPulled,
       /** Syncs all changes made so far, and resolves with the result. */
       flush,
       async start() {

@@ -1,18 +1,19 @@
 /** The real handlers of the server API, with in-memory connections under virtual time. */
 
-import { createListeners } from "../../src/nara/base/listeners.ts";
-import { err } from "../../src/nara/base/result.ts";
-import type { ServerApi } from "../../src/nara/base/server-api.ts";
-import { createAwaitedCrypto } from "../../src/nara/testing/awaited-crypto.ts";
-import type { VirtualClock } from "../../src/nara/testing/virtual-clock.ts";
-import { type ApiDeps, createApi } from "../../src/server/api/api.ts";
-import type { ApiCaller } from "../../src/server/api/handler.ts";
-import { createMetrics } from "../../src/server/base/metrics.ts";
-import { type BusSubscription, createMemoryBus } from "../../src/server/cluster/bus.ts";
-import { createNameOwners } from "../../src/server/relay/names.ts";
-import { createDailyQuota } from "../../src/server/store/capacity.ts";
-import { createMemoryStore } from "../../src/server/store/local-store.ts";
-import { realCrypto } from "./network.ts";
+import { createSystemClock } from "../../adapters/clock.ts";
+import { createNodeCrypto } from "../../adapters/crypto/server-crypto.ts";
+import { createListeners } from "../../nara/base/listeners.ts";
+import { err } from "../../nara/base/result.ts";
+import type { ServerApi } from "../../nara/base/server-api.ts";
+import { createAwaitedCrypto } from "../../nara/testing/awaited-crypto.ts";
+import type { VirtualClock } from "../../nara/testing/virtual-clock.ts";
+import { type ApiDeps, createApi } from "../api/api.ts";
+import type { ApiCaller } from "../api/handler.ts";
+import { createMetrics } from "../base/metrics.ts";
+import { type BusSubscription, createMemoryBus } from "../cluster/bus.ts";
+import { createNameOwners } from "../relay/names.ts";
+import { createDailyQuota } from "../store/capacity.ts";
+import { createMemoryStore } from "../store/local-store.ts";
 
 export interface MemoryConnection extends ServerApi {
   /** Claims the nara's name, as a handshake does, and connects if the name is granted. */
@@ -44,7 +45,7 @@ export function createMemoryServer(clock: VirtualClock, options: MemoryServerOpt
     clock,
     bus: createMemoryBus(),
     metrics: createMetrics(),
-    crypto: createAwaitedCrypto(realCrypto, clock),
+    crypto: createAwaitedCrypto(createNodeCrypto(createSystemClock()), clock),
     log: () => {},
     isSyncEnabled: true,
     ownerOf: names.ownerOf,

@@ -1,0 +1,74 @@
+/**
+ * The built-in commands that belong to the library's stable API. The services that implement them
+ * have further commands, which only the page uses.
+ */
+import type { Result } from "../nara/base/result.ts";
+import type { Hand } from "../nara/events/gestures.ts";
+import type { NaraPreferences } from "../nara/identity/preferences.ts";
+import type { Delivery, TeaseDelivery } from "../nara/services/gossip/direct.ts";
+import type { GameResult } from "../nara/services/rock-paper-scissors/rock-paper-scissors.ts";
+import type { Note } from "../nara/services/stash/note.ts";
+import type { FriendMessageView, InvitationView, NaraCard } from "../nara/view/view.ts";
+
+/**
+ * What a nara can do. Commands never reject: each resolves with a `Result`, whose `error` is an
+ * English sentence for users. Friends are addressed by their public key, and neighbours by name.
+ */
+export interface NaraCommands {
+  /** Creates an invitation, which anyone who has it can accept for seven days. */
+  invite(): Promise<Result<InvitationLink>>;
+  /** Accepts an invitation link or code, and resolves with the inviter. */
+  acceptInvitation(linkOrCode: string): Promise<Result<NaraCard>>;
+  /** Withdraws an invitation that this nara has created. */
+  dismissInvitation(linkOrCode: string): Promise<Result<void>>;
+  /**
+   * Sends an end-to-end encrypted letter to a friend. Succeeds when the letter is stored locally.
+   * The nara then retries until the friend has received it, also after a restart.
+   */
+  writeLetter(key: string, text: string): Promise<Result<FriendMessageView>>;
+  /** Waves at a friend or teases it, even while the friend is offline. */
+  greetFriend(key: string, greeting: "wave" | "tease"): Promise<Result<FriendMessageView>>;
+  /** Completes the game of rock-paper-scissors that a friend has started, or starts a new one. */
+  playWithFriend(key: string, hand: Hand): Promise<Result<FriendMessageView>>;
+  /** Returns all messages exchanged with a friend, oldest first, with their delivery states. */
+  historyWith(key: string): Promise<Result<readonly FriendMessageView[]>>;
+  /** Marks a friend's letters, or its other messages, as read. */
+  markRead(key: string, what: "letters" | "others"): Promise<Result<void>>;
+  /** Removes a friend and deletes the conversation. The friend is not notified. */
+  removeFriend(key: string): Promise<Result<void>>;
+  /** Blocks or unblocks a nara. The letters, teases and postcards of a blocked nara are not emitted. */
+  block(key: string, name: string, shouldBlock: boolean): Promise<Result<void>>;
+
+  /** Teases a neighbour. Fails if this nara has teased it in the last five minutes. */
+  tease(name: string): Promise<Result<TeaseDelivery>>;
+  /** Waves at a neighbour. */
+  wave(name: string): Promise<Result<Delivery>>;
+  /** Plays rock-paper-scissors with a neighbour that is online. */
+  play(name: string, hand: Hand): Promise<Result<GameResult>>;
+  /**
+   * Sends a public postcard around the village, and resolves with its id. The `postcard` event
+   * reports its return.
+   */
+  sendPostcard(text: string): Promise<Result<string>>;
+
+  /** Replaces the nara's private note. */
+  writeNote(text: string): Promise<Result<void>>;
+  /** Returns the note. `earlier` is a conflicting version that another device has written. */
+  readNote(): Promise<
+    Result<{ readonly note: Note | undefined; readonly earlier: Note | undefined }>
+  >;
+  /** Changes and stores the given preferences, and leaves the others unchanged. */
+  setPreferences(changes: Partial<NaraPreferences>): Promise<Result<void>>;
+  /** Resolves when the server has an encrypted copy of all changes made so far. */
+  syncNow(): Promise<Result<void>>;
+  /** Returns all user data, except the soul, as unencrypted JSON. */
+  exportUserData(): Promise<Result<string>>;
+  /** Merges the output of `exportUserData`. The newer version of each record wins. */
+  importUserData(json: string): Promise<Result<void>>;
+}
+
+/** An invitation that this nara has created. */
+export interface InvitationLink extends InvitationView {
+  /** The link that a person opens to become this nara's friend. */
+  readonly url: string;
+}

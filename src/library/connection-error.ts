@@ -1,0 +1,62 @@
+/** The error with which `nara.start` rejects, and the diagnosis of a failed connection. */
+import type { TunnelClient } from "../adapters/mesh/tunnel-client.ts";
+import type { PlazaView } from "../nara/view/view.ts";
+import { noMeshReason } from "../tunnel/handshake.ts";
+
+/**
+ * Why a nara could not connect.
+ *
+ * | code | meaning |
+ * |---|---|
+ * | `UNREACHABLE` | No nara server accepted the connection at this URL |
+ * | `TIMEOUT` | The server did not complete the handshake in time |
+ * | `REJECTED` | The server rejected the nara, for example because of a limit or its blocklist |
+ * | `INCOMPATIBLE` | The server uses another version of the protocol |
+ * | `ERASED` | This nara has been deleted from the server |
+ * | `STOPPED` | `stop` was called before the nara had connected |
+ */
+export type ConnectionErrorCode =
+  | "UNREACHABLE"
+  | "TIMEOUT"
+  | "REJECTED"
+  | "INCOMPATIBLE"
+  | "ERASED"
+  | "STOPPED";
+
+/**
+ * A failure to connect to the server. On Node, `cause` is the socket's error, if there was one,
+ * such as `ECONNREFUSED`.
+ */
+export class ConnectionError extends Error {
+  override readonly name = "ConnectionError";
+  readonly code: ConnectionErrorCode;
+
+  constructor(code: ConnectionErrorCode, message: string, options?: { readonly cause?: unknown }) {
+    super(message, options);
+    this.code = code;
+  }
+}
+
+export interface ConnectionFailure {
+  readonly code: ConnectionErrorCode;
+  readonly reason: string;
+}
+
+/**
+ * Returns why the first connection has failed, or undefined if it is still pending or has
+ * succeeded. A nara has two sockets: MQTT to the plaza, and a tunnel for the mesh and for mail.
+ */
+export function findConnectionFailure(
+  plaza: PlazaView,
+  tunnel: TunnelClient,
+): ConnectionFailure | undefined {
+  const reason = tunnel.unreachableReason();
+  // A server without a mesh rejects all tunnels. The nara then uses only the plaza.
+  if (reason !== undefined && reason !== noMeshReason) {
+    if (tunnel.isErased()) return { code: "ERASED", reason };
+    if (tunnel.needsUpdate()) return { code: "INCOMPATIBLE", reason };
+    if (tunnel.lastCloseReason() !== "lost") return { code: "REJECTED", reason };
+  }
+  if (plaza.state !== "offline") return undefined;
+  return { code: plaza.isRejected ? "REJECTED" : "UNREACHABLE", reason: plaza.reason };
+}

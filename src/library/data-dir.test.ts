@@ -1,0 +1,71 @@
+import {
+  appendFileSync,
+  mkdtempSync,
+  readFileSync,
+  rmSync,
+  statSync,
+  writeFileSync,
+} from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { expect, onTestFinished, test } from "vitest";
+import { mintIdentity } from "../nara/identity/identity.ts";
+import { openDataDir } from "./data-dir.ts";
+
+function newFolder(): string {
+  const parent = mkdtempSync(join(tmpdir(), "nara-data-dir-"));
+  onTestFinished(() => rmSync(parent, { recursive: true }));
+  return join(parent, "bot");
+}
+
+/** Opens the folder, applies each write, closes it, and returns all stored entries. */
+async function writeTo(folder: string, ...writes: [string, string | undefined][]) {
+  const { device, close } = await openDataDir(folder);
+  for (const entry of writes) await device.write([entry]);
+  const entries = Object.fromEntries(await device.list(""));
+  await close();
+  return entries;
+}
+
+test("writes and deletions survive reopening, in files that only the owner can read", async () => {
+  const folder = newFolder();
+  await writeTo(folder, ["a", "1"], ["b", "two\nlines"], ["a", undefined]);
+  expect(await writeTo(folder)).toEqual({ b: "two\nlines" });
+  for (const name of ["", "identity.json", "user-data.jsonl"])
+    expect(statSync(join(folder, name)).mode & 0o077).toBe(0);
+});
+
+test("a write that a crash has cut short is ignored, and does not corrupt later writes", async () => {
+  const folder = newFolder();
+  await writeTo(folder, ["a", "1"]);
+  appendFileSync(join(folder, "user-data.jsonl"), '[["a","2"],["b"');
+  await writeTo(folder, ["c", "3"], ["d", "4"]);
+  expect(await writeTo(folder)).toEqual({ a: "1", c: "3", d: "4" });
+});
+
+test("overwriting a key does not grow the log without bound", async () => {
+  const folder = newFolder();
+  const value = "x".repeat(200_000);
+  await writeTo(folder, ...Array.from({ length: 20 }, (): [string, string] => ["a", value]));
+  expect(statSync(join(folder, "user-data.jsonl")).size).toBeLessThan(8 * value.length);
+});
+
+test.for(["identity.json", "user-data.jsonl"])(
+  "a corrupt %s is reported and kept",
+  async (name) => {
+    const folder = newFolder();
+    await writeTo(folder, ["a", "1"]);
+    writeFileSync(join(folder, name), "garbage\n");
+    await expect(openDataDir(folder)).rejects.toThrow(`${name} is corrupt`);
+    expect(readFileSync(join(folder, name), "utf8")).toBe("garbage\n");
+  },
+);
+
+test("a folder is rejected while it is in use, and if it belongs to another nara", async () => {
+  const folder = newFolder();
+  const { identity, close } = await openDataDir(folder);
+  await expect(openDataDir(folder)).rejects.toThrow("in use by another nara");
+  await close();
+  const other = mintIdentity(new Uint8Array(32));
+  await expect(openDataDir(folder, other)).rejects.toThrow(`belongs to ${identity.name}`);
+});

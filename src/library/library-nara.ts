@@ -1,0 +1,227 @@
+/**
+ * Wraps a nara in the library's public API. The ports are injected, so that the same API runs
+ * against a server (create-nara.ts) and on the in-memory network (testing.ts).
+ */
+import type { Cancel, DeviceStore, Ports } from "../nara/base/ports.ts";
+import { ok } from "../nara/base/result.ts";
+import { waitAtMost } from "../nara/base/retry.ts";
+import { cleanNickname } from "../nara/codec/written-text.ts";
+import type { Identity } from "../nara/identity/identity.ts";
+import { defaultPreferences } from "../nara/identity/preferences.ts";
+import { createNara } from "../nara/nara.ts";
+import type { Service } from "../nara/runtime/service.ts";
+import {
+  asMethods,
+  type CommandsOf,
+  joinTables,
+  type ViewsOf,
+} from "../nara/runtime/service-api.ts";
+import { friendsService } from "../nara/services/friends/friends.ts";
+import type { ServiceCommands } from "../nara/services/service-list.ts";
+import { syncService } from "../nara/services/user-data/sync.ts";
+import type { PlazaView } from "../nara/view/view.ts";
+import type { NaraView } from "../nara/view/view-parts.ts";
+import { addressOf } from "../shared/addresses.ts";
+import type { NaraCommands } from "./commands.ts";
+import { ConnectionError, type ConnectionFailure } from "./connection-error.ts";
+import { eventsService, type NaraEvents, type NaraListener } from "./nara-events.ts";
+import { codeIn, type StartOptions, validateStartOptions } from "./options.ts";
+
+/**
+ * A nara, with the commands and views of its custom services.
+ *
+ * @typeParam Custom the union of the custom services
+ */
+export type LibraryNara<Custom extends Service = never> = NaraControls<NaraView & ViewsOf<Custom>> &
+  NaraCommands &
+  CommandsOf<Custom>;
+
+/** The lifecycle, events and state of a nara. */
+export interface NaraControls<View = NaraView> {
+  /** The nara's unique name, such as `noisy-bear-189`. */
+  readonly name: string;
+  /** The public key in base64, by which friends address this nara. */
+  readonly key: string;
+  /** The secret key. Anyone who has it can act as this nara, and read its letters. */
+  readonly soul: string;
+  /**
+   * Connects to the server, and resolves when the nara's friends and letters are available. From
+   * then on, the nara reconnects automatically. Further calls return the same promise.
+   *
+   * @throws {@link ConnectionError} The nara is then stopped. To retry, create it again.
+   */
+  start(options?: StartOptions): Promise<void>;
+  /**
+   * Sends pending letters for up to two seconds, says chau and disconnects. Afterwards, the nara
+   * no longer keeps the process alive. Idempotent.
+   */
+  stop(): Promise<void>;
+  /** Calls `stop`, for `await using`. */
+  [Symbol.asyncDispose](): Promise<void>;
+  /** Adds a listener. Add it before `start`, so that it misses no event. */
+  on<Name extends keyof NaraEvents>(name: Name, listener: NaraListener<Name>): this;
+  /** Adds a listener for the next event only. */
+  once<Name extends keyof NaraEvents>(name: Name, listener: NaraListener<Name>): this;
+  /** Removes a listener. */
+  off<Name extends keyof NaraEvents>(name: Name, listener: NaraListener<Name>): this;
+  /** Returns a snapshot of the nara's state, as plain data. */
+  view(): View;
+  /**
+   * Calls `listener` whenever one part of `view()` changes.
+   *
+   * @returns a function that removes the listener
+   */
+  watch<Part extends keyof View>(part: Part, listener: (value: View[Part]) => unknown): Cancel;
+}
+
+export interface LibraryNaraDeps {
+  readonly identity: Identity;
+  readonly ports: Ports;
+  /** The server's URL, for invitation links and error messages. */
+  readonly serverUrl: string;
+  readonly nickname?: string | undefined;
+  readonly device?: DeviceStore | undefined;
+  readonly services?: readonly Service[] | undefined;
+  readonly transport: LibraryTransport;
+}
+
+/** The lifecycle of the network ports. Ports that cannot fail need only `close`. */
+export interface LibraryTransport {
+  open?(): void;
+  /** Returns why the connection has failed, or undefined if it has not. */
+  findFailure?(plaza: PlazaView): ConnectionFailure | undefined;
+  /** Returns the most recent socket error, if the platform exposes it. */
+  lastSocketError?(): Error | undefined;
+  close(): Promise<void>;
+}
+
+const defaultTimeoutMs = 30_000;
+/** How long `stop` waits for pending mail to be sent. */
+const flushTimeoutMs = 2000;
+/** The fallback is the symbol that transpilers use on runtimes without `await using`. */
+const asyncDispose: typeof Symbol.asyncDispose =
+  Symbol.asyncDispose ?? Symbol.for("Symbol.asyncDispose");
+
+/** @throws if a custom service uses a name that is taken, or if its `setup` throws */
+export function createLibraryNara<Custom extends Service>(
+  deps: LibraryNaraDeps,
+): LibraryNara<Custom> {
+  const { identity, ports, serverUrl, transport } = deps;
+  const nara = createNara({
+    identity,
+    ports,
+    device: deps.device,
+    preferences: { ...defaultPreferences, nickname: cleanNickname(deps.nickname ?? "") },
+    extraServices: [eventsService, ...(deps.services ?? [])],
+    // Other naras store checkpoints for a long time, which is wasteful for a short-lived program.
+    checkpointSchedule: "when-asked",
+  });
+  const { runtime } = nara;
+  const events = runtime.apiOf(eventsService);
+  let starting: Promise<void> | undefined;
+  let stopping: Promise<void> | undefined;
+  let failStart: ((failure: ConnectionFailure) => void) | undefined;
+
+  const connect = async (timeoutMs: number): Promise<void> => {
+    const cleanups: Cancel[] = [];
+    await new Promise<void>((resolve, reject) => {
+      const fail = ({ code, reason }: ConnectionFailure): void => {
+        const cause = transport.lastSocketError?.();
+        const detail = code === "UNREACHABLE" && cause?.message ? cause.message : reason;
+        const message = `Cannot connect to ${serverUrl}: ${detail}`;
+        reject(new ConnectionError(code, message, cause && { cause }));
+      };
+      const check = (): void => {
+        const plaza = runtime.plaza();
+        const failure = transport.findFailure?.(plaza);
+        if (failure !== undefined) fail(failure);
+        else if (plaza.state === "open")
+          resolve(
+            runtime
+              .apiOf(syncService)
+              .ensurePulled()
+              .then(() => {}),
+          );
+      };
+      failStart = fail;
+      if (stopping !== undefined) return fail(stopped);
+      cleanups.push(
+        ports.clock.after(timeoutMs, () =>
+          fail({ code: "TIMEOUT", reason: `no response within ${timeoutMs} ms` }),
+        ),
+        ports.mesh.onChange(check),
+        nara.watch(({ plaza }) => plaza && check()),
+      );
+      transport.open?.();
+      void nara.start().then((started) => started.ok || reject(new Error(started.error)));
+    }).finally(() => {
+      for (const cleanUp of cleanups) cleanUp();
+    });
+    events.startMail();
+  };
+
+  const disconnect = async (): Promise<void> => {
+    failStart?.(stopped);
+    if (runtime.plaza().state === "open")
+      await waitAtMost(ports.clock, flushTimeoutMs, runtime.apiOf(friendsService).flushOutbox());
+    await nara.stop().finally(transport.close);
+  };
+  const stop = (): Promise<void> => {
+    stopping ??= disconnect();
+    return stopping;
+  };
+
+  const controls: NaraControls = {
+    name: nara.name,
+    key: runtime.me.publicKey,
+    soul: identity.soulText,
+    async start(options = {}) {
+      validateStartOptions(options);
+      starting ??= connect(options.timeoutMs ?? defaultTimeoutMs).catch(async (error: unknown) => {
+        await stop();
+        throw error;
+      });
+      return starting;
+    },
+    stop,
+    [asyncDispose]: stop,
+    on(name, listener) {
+      events.subscribe(name, { listener, isOnce: false });
+      return controls;
+    },
+    once(name, listener) {
+      events.subscribe(name, { listener, isOnce: true });
+      return controls;
+    },
+    off(name, listener) {
+      events.unsubscribe(name, listener);
+      return controls;
+    },
+    view: nara.view,
+    watch(part, listener) {
+      if (!(part in nara.view())) throw new TypeError(`The view has no part "${part}".`);
+      // Return the listener's result, so that the nara can log the rejection of an async listener.
+      return nara.watch((changes) => changes[part] !== undefined && listener(nara.view()[part]));
+    },
+  };
+  // Hide the secret from `console.log(nara)` and `JSON.stringify(nara)`.
+  Object.defineProperty(controls, "soul", { enumerable: false });
+
+  // The type annotation proves that the services implement the documented commands.
+  const commands: NaraCommands = {
+    ...(asMethods(runtime.commands) as ServiceCommands),
+    async invite() {
+      const created = await nara.invite();
+      if (!created.ok) return created;
+      return ok({
+        ...created.value,
+        url: `${serverUrl}${addressOf("accept")}#${created.value.code}`,
+      });
+    },
+    acceptInvitation: (link) => nara.acceptInvitation(codeIn(String(link))),
+    dismissInvitation: (link) => nara.dismissInvitation(codeIn(String(link))),
+  };
+  return joinTables<object>([commands], controls) as LibraryNara<Custom>;
+}
+
+const stopped: ConnectionFailure = { code: "STOPPED", reason: "the nara was stopped" };

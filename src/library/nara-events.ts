@@ -1,0 +1,317 @@
+/**
+ * The events of `nara.on`. A service derives them from the state of the built-in services.
+ *
+ * Mail from friends is delivered at least once. A message is marked as read only after all of its
+ * listeners have succeeded, and unread messages are emitted again after a restart.
+ */
+import { jokes as topicJokes } from "../locales/en/resident-lines.ts";
+import { jokes } from "../locales/en/scene.ts";
+import { msOf } from "../nara/base/nanoseconds.ts";
+import { errorMessage, type Result } from "../nara/base/result.ts";
+import { jokeKeyOfIndex } from "../nara/events/gestures.ts";
+import type { SyncEvent } from "../nara/events/sync-event.ts";
+import { isOnline } from "../nara/neighbours/neighbour.ts";
+import { type ApiOf, builtInService, type ServiceContext } from "../nara/runtime/service.ts";
+import {
+  findFriend,
+  friendships,
+  isBlocked,
+  listFriends,
+  profiles,
+} from "../nara/services/friends/contacts.ts";
+import {
+  compareMessages,
+  type FriendMessage,
+  messageRecordId,
+  messageStates,
+  messages,
+} from "../nara/services/friends/conversations.ts";
+import { friendsService } from "../nara/services/friends/friends.ts";
+import { toMessageView } from "../nara/services/friends/friends-view.ts";
+import { postcardsService } from "../nara/services/postcards/postcards.ts";
+import { presenceService } from "../nara/services/presence/presence.ts";
+import { descriptionOf } from "../nara/services/recall/event-entries.ts";
+import { syncService } from "../nara/services/user-data/sync.ts";
+import type { FriendMessageView, NaraCard, PostcardHop } from "../nara/view/view.ts";
+
+/** The events of `nara.on`, and the value that each passes to its listeners. */
+export interface NaraEvents {
+  /**
+   * A friend has written a letter, possibly while this nara was offline. The letter is marked as
+   * read when you reply, or when all listeners have finished. If a listener throws or the program
+   * ends before that, the letter is emitted again after the next start.
+   */
+  letter: LetterEvent;
+  /** A postcard has passed through this nara, or one of its own has returned. */
+  postcard: PostcardEvent;
+  /** A neighbour or a friend has teased this nara. */
+  tease: TeaseEvent;
+  /** Both sides have confirmed a new friendship. */
+  friend: NaraCard;
+  /** A nara in the same village is online, and can now be addressed by its name. */
+  neighbour: NaraRef;
+}
+
+/** Identifies another nara. */
+export interface NaraRef {
+  /** Addresses a neighbour, as in `nara.tease(name)`. */
+  readonly name: string;
+  /** The public key in base64. It addresses a friend, as in `nara.writeLetter(key, text)`. */
+  readonly key: string;
+}
+
+/** A letter from a friend. */
+export interface LetterEvent {
+  readonly id: string;
+  readonly from: NaraCard;
+  readonly text: string;
+  /** When the letter was written, in Unix milliseconds. */
+  readonly atMs: number;
+  /** Sends a letter to `from`, like `nara.writeLetter`. */
+  reply(text: string): Promise<Result<FriendMessageView>>;
+}
+
+/** A postcard. Its text is public, and anyone can send one. */
+export interface PostcardEvent {
+  readonly id: string;
+  /** The author. Undefined if the postcard does not prove who wrote it. */
+  readonly from: NaraRef | undefined;
+  readonly text: string;
+  /** Whether this nara wrote the postcard, which has now completed its journey. */
+  readonly isMine: boolean;
+  /** The naras that have stamped the postcard, in order. */
+  readonly hops: readonly PostcardHop[];
+}
+
+/** A tease that is addressed to this nara. */
+export interface TeaseEvent {
+  readonly from: NaraRef;
+  /** The joke, in English. */
+  readonly text: string;
+}
+
+/** A listener of `nara.on`. If it throws or rejects, the error is logged. */
+export type NaraListener<Name extends keyof NaraEvents> = (event: NaraEvents[Name]) => unknown;
+
+interface Subscription {
+  readonly listener: (event: never) => unknown;
+  readonly isOnce: boolean;
+}
+
+type NaraEmitter = ReturnType<typeof createEmitter>;
+
+export const eventsService = builtInService({
+  name: "events",
+  needs: {
+    friends: friendsService,
+    postcards: postcardsService,
+    presence: presenceService,
+    sync: syncService,
+  },
+  setup(nara, { friends, postcards, presence, sync }) {
+    const emitter = createEmitter(nara.log);
+    const mail = followMail(nara, emitter, friends);
+    followFriends(nara, emitter, sync);
+    followPostcards(nara, emitter, postcards);
+    followNeighbours(nara, emitter, presence);
+    followTeases(nara, emitter);
+
+    let isRunning = false;
+    const emitUnreadMail = async (): Promise<void> => {
+      // Wait for sync, because it may deliver a message before the record that marks it as read.
+      if (isRunning && (await sync.ensurePulled())) mail.emitUnread();
+    };
+    nara.userData.watch(messages, emitUnreadMail);
+    return {
+      subscribe(name: keyof NaraEvents, subscription: Subscription): void {
+        emitter.add(name, subscription);
+        void emitUnreadMail();
+      },
+      unsubscribe: emitter.remove,
+      /** Starts emitting mail. Call it when the nara is connected, so that listeners can reply. */
+      startMail(): void {
+        isRunning = true;
+        void emitUnreadMail();
+      },
+    };
+  },
+});
+
+/**
+ * Creates an event emitter. Unlike Node's `EventEmitter`, it also runs in browsers, and reports
+ * whether asynchronous listeners have succeeded.
+ */
+function createEmitter(log: ServiceContext["log"]) {
+  const subscriptions: Record<keyof NaraEvents, Set<Subscription>> = {
+    letter: new Set(),
+    postcard: new Set(),
+    tease: new Set(),
+    friend: new Set(),
+    neighbour: new Set(),
+  };
+  const subscriptionsTo = (name: keyof NaraEvents): Set<Subscription> => {
+    if (Object.hasOwn(subscriptions, name)) return subscriptions[name];
+    const known = Object.keys(subscriptions).join(", ");
+    throw new TypeError(`Unknown event "${name}". The events are: ${known}.`);
+  };
+  return {
+    add(name: keyof NaraEvents, subscription: Subscription): void {
+      if (typeof subscription.listener !== "function")
+        throw new TypeError("The listener must be a function.");
+      subscriptionsTo(name).add(subscription);
+    },
+    remove(name: keyof NaraEvents, listener: Subscription["listener"]): void {
+      const all = subscriptionsTo(name);
+      for (const subscription of all)
+        if (subscription.listener === listener) all.delete(subscription);
+    },
+    hasListeners: (name: keyof NaraEvents): boolean => subscriptions[name].size > 0,
+    /** Calls all listeners, and resolves with whether all of them have succeeded. */
+    async emit<Name extends keyof NaraEvents>(name: Name, event: NaraEvents[Name]) {
+      const calls = [...subscriptions[name]].map(async (subscription) => {
+        if (subscription.isOnce) subscriptions[name].delete(subscription);
+        await subscription.listener(event as never);
+      });
+      const failures = (await Promise.allSettled(calls)).filter(
+        (call) => call.status === "rejected",
+      );
+      for (const { reason } of failures)
+        log.error(`A listener of "${name}" failed: ${errorMessage(reason)}`);
+      return failures.length === 0;
+    },
+  };
+}
+
+function followMail(
+  { userData, log }: ServiceContext,
+  emitter: NaraEmitter,
+  { conversations, commands }: ApiOf<typeof friendsService>,
+) {
+  /** The record ids of the unread messages that have been emitted since the start. */
+  const emitted = new Set<string>();
+
+  const markAsRead = async (recordId: string): Promise<void> => {
+    const marked = await userData.update((transaction) =>
+      transaction.set(messageStates, recordId, "read"),
+    );
+    if (marked.ok) emitted.delete(recordId);
+    else log.warn(`Failed to mark a message as read: ${marked.error}`);
+  };
+
+  const emitMessage = async (from: NaraCard, message: FriendMessage): Promise<void> => {
+    const { id, type, text, atMs } = toMessageView(conversations, from.key, message);
+    const recordId = messageRecordId(from.key, id);
+    if (type !== "letter" && type !== "tease") return;
+    if (!emitter.hasListeners(type) || emitted.has(recordId)) return;
+    emitted.add(recordId);
+    const reply = async (answer: string) => {
+      const sent = await commands.writeLetter.run(from.key, answer);
+      if (sent.ok) await markAsRead(recordId);
+      return sent;
+    };
+    const isHandled = await (type === "letter"
+      ? emitter.emit("letter", { id, from, text, atMs, reply })
+      : emitter.emit("tease", { from, text: jokeOf(text) }));
+    if (isHandled) await markAsRead(recordId);
+  };
+
+  return {
+    emitUnread(): void {
+      for (const { card } of listFriends(userData)) {
+        if (isBlocked(userData, card.key)) continue;
+        for (const message of [...conversations.with(card.key).unread].sort(compareMessages))
+          void emitMessage(card, message);
+      }
+    },
+  };
+}
+
+function followFriends(
+  { userData }: ServiceContext,
+  emitter: NaraEmitter,
+  sync: ApiOf<typeof syncService>,
+): void {
+  const confirmed = new Set<string>();
+  const onChange = (keys: readonly string[]): void => {
+    for (const key of keys) {
+      const friend = findFriend(userData, key);
+      // An invitee stores the invitation's secret until the inviter has responded.
+      if (friend === undefined || friend.secret !== undefined) confirmed.delete(key);
+      else if (!confirmed.has(key)) {
+        confirmed.add(key);
+        // Until the first sync has finished, friends are only being restored.
+        if (sync.hasPulled()) void emitter.emit("friend", friend.card);
+      }
+    }
+  };
+  userData.watch(friendships, onChange);
+  userData.watch(profiles, onChange);
+}
+
+function followPostcards(
+  { me, userData }: ServiceContext,
+  emitter: NaraEmitter,
+  postcards: ApiOf<typeof postcardsService>,
+): void {
+  let knownIds = new Set<string>();
+  postcards.onChange(() => {
+    const { carriedCards, home } = postcards.views.postcards();
+    const all: PostcardEvent[] = [
+      ...carriedCards
+        .filter(({ from }) => !isBlocked(userData, from.key))
+        .map(({ id, from: { name, key, role }, message: text, hops }) => {
+          const from = role === "author" ? { name, key } : undefined;
+          return { id, from, text, hops, isMine: false };
+        }),
+      ...home.map(({ id, message: text, hops }) => {
+        return { id, from: { name: me.name, key: me.publicKey }, text, hops, isMine: true };
+      }),
+    ];
+    const added = all.filter(({ id }) => !knownIds.has(id));
+    knownIds = new Set([...carriedCards, ...home].map(({ id }) => id));
+    for (const postcard of added) void emitter.emit("postcard", postcard);
+  });
+}
+
+function followNeighbours(
+  { keyring }: ServiceContext,
+  emitter: NaraEmitter,
+  presence: ApiOf<typeof presenceService>,
+): void {
+  const announced = new Set<string>();
+  presence.onNeighbourForgotten((name) => announced.delete(name));
+  presence.onNeighbourChange(({ after: neighbour }) => {
+    const { name, status } = neighbour;
+    const key = keyring.keyOf(name);
+    if (!isOnline(neighbour)) announced.delete(name);
+    // Messages can be addressed to a neighbour only once its id is known.
+    else if (key && status.id && !announced.has(name)) {
+      announced.add(name);
+      void emitter.emit("neighbour", { name, key });
+    }
+  });
+}
+
+function followTeases(nara: ServiceContext, emitter: NaraEmitter): void {
+  const createdAtMs = msOf(nara.clock.nowNs());
+  nara.onEvent((event: SyncEvent) => {
+    if (event.kind !== "social" || event.payload.type !== "tease") return;
+    const { actor: name, target } = event.payload;
+    // Skip the teases of earlier runs, which the nara fetches from its neighbours as history.
+    if (target !== nara.me.name || msOf(event.tsNs) < createdAtMs) return;
+    const key = nara.keyring.keyOf(name);
+    const isSignedByActor =
+      event.emitter === name && nara.ledger.trustOf(event.id)?.proof !== "vouched";
+    if (key === undefined || !isSignedByActor || isBlocked(nara.userData, key)) return;
+    const text = jokeOf(descriptionOf(event, nara.texts()).detail);
+    void emitter.emit("tease", { from: { name, key }, text });
+  });
+}
+
+const jokesByKey = new Map([
+  ...Object.entries(topicJokes),
+  ...jokes.plain.map((joke, index) => [jokeKeyOfIndex(index), joke] as const),
+]);
+
+/** Resolves a translation key, such as `joke-17`, to its joke. Returns other texts unchanged. */
+const jokeOf = (keyOrText: string): string => jokesByKey.get(keyOrText) ?? keyOrText;

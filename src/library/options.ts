@@ -1,0 +1,140 @@
+/** The options of `createNara` and `start`, and their validation. */
+
+import * as v from "valibot";
+import type { DeviceStore, Log } from "../nara/base/ports.ts";
+import { type Identity, identityOf } from "../nara/identity/identity.ts";
+import type { Service } from "../nara/runtime/service.ts";
+import { isService } from "../nara/runtime/service.ts";
+import { inviterIn } from "../nara/services/friends/invitation.ts";
+import { findInvitationCode } from "../shared/addresses.ts";
+
+/**
+ * The options of `createNara`. An invalid or unknown option throws a `TypeError`.
+ *
+ * @typeParam Custom the union of the custom services, which is inferred from `services`
+ */
+export interface NaraOptions<Custom extends Service = never> {
+  /** The `http:` or `https:` URL of a nara-tab server. */
+  readonly server: string | URL;
+  /**
+   * A folder in which the nara stores its identity, friends and letters, so that they survive a
+   * restart. It is created if necessary, and only one nara can use it at a time. It contains the
+   * soul, so keep it secret. Node only.
+   */
+  readonly dataDir?: string | undefined;
+  /** The name that other users see. By default, they see the generated `name`. */
+  readonly nickname?: string | undefined;
+  /**
+   * The secret key of an existing nara, as returned by `nara.soul`. Without `soul` or `dataDir`,
+   * each call creates a new nara.
+   */
+  readonly soul?: string | undefined;
+  /** The name that belongs to `soul`. Required only if the nara has been renamed. */
+  readonly name?: string | undefined;
+  /**
+   * An invitation link or code, which places a new nara in the inviter's village. To become the
+   * inviter's friend, also call `acceptInvitation`.
+   */
+  readonly invitation?: string | undefined;
+  /**
+   * Custom storage for friends and letters, instead of `dataDir`. Without either, they are restored
+   * from the server's encrypted copy at each start.
+   */
+  readonly device?: DeviceStore | undefined;
+  /** Custom services. Their commands become methods of the nara, and their views join `view()`. */
+  readonly services?: readonly Custom[] | undefined;
+  /** Receives all log lines. By default, errors are printed with `console.error`. */
+  readonly log?: Log | undefined;
+}
+
+/** The options of `nara.start`. */
+export interface StartOptions {
+  /** How long to wait for the connection, in milliseconds. Default: 30,000. */
+  readonly timeoutMs?: number | undefined;
+}
+
+/** Extracts the code from an invitation link, even if a messenger has mangled the link. */
+export const codeIn = (linkOrCode: string): string => findInvitationCode(linkOrCode) ?? linkOrCode;
+
+const isHttpUrl = (value: unknown): boolean =>
+  URL.canParse(String(value)) && /^https?:$/.test(new URL(String(value)).protocol);
+
+const hasMethods = (value: unknown, ...names: readonly string[]): boolean =>
+  names.every((name) => typeof Object(value)[name] === "function");
+
+const optionalText = v.optional(v.pipe(v.string("must be a string"), v.nonEmpty("is empty")));
+
+const naraSchema = {
+  server: v.custom(isHttpUrl, "must be an http: or https: URL, such as http://127.0.0.1:8080"),
+  dataDir: optionalText,
+  nickname: v.optional(v.string("must be a string")),
+  soul: optionalText,
+  name: optionalText,
+  invitation: v.optional(
+    v.custom(
+      (link) => typeof link === "string" && inviterIn(codeIn(link)) !== undefined,
+      "must be an invitation link or code",
+    ),
+  ),
+  device: v.optional(
+    v.custom(
+      (device) => hasMethods(device, "list", "write"),
+      "must have the methods list(prefix) and write(entries)",
+    ),
+  ),
+  services: v.optional(
+    v.custom(
+      (services) => Array.isArray(services) && services.every(isService),
+      "must be an array of services that were declared with service()",
+    ),
+  ),
+  log: v.optional(v.function("must be a function")),
+} satisfies Record<keyof NaraOptions, v.GenericSchema>;
+
+const startSchema = {
+  timeoutMs: v.optional(
+    v.custom((ms) => typeof ms === "number" && ms > 0, "must be a positive number"),
+  ),
+} satisfies Record<keyof StartOptions, v.GenericSchema>;
+
+/** @throws TypeError that names the invalid option. It never quotes a value, which may be secret */
+export function validateNaraOptions(options: NaraOptions<Service>): void {
+  validate(naraSchema, options);
+  if (options.name !== undefined && options.soul === undefined)
+    throw new TypeError('The option "name" requires "soul". To name a new nara, use "nickname".');
+  if (options.dataDir !== undefined && options.device !== undefined)
+    throw new TypeError('The options "dataDir" and "device" cannot be used together.');
+}
+
+/**
+ * Returns the identity that the options `soul` and `name` describe, or undefined without `soul`.
+ *
+ * @throws TypeError if either is invalid
+ */
+export function parseIdentity({
+  soul,
+  name = "",
+}: Pick<NaraOptions, "soul" | "name">): Identity | undefined {
+  if (soul === undefined) return undefined;
+  const parsed = identityOf({ soul, name });
+  if (!parsed.ok) throw new TypeError(`Invalid "soul" or "name": ${parsed.error}`);
+  return parsed.value;
+}
+
+/** @throws TypeError that names the invalid option */
+export const validateStartOptions = (options: StartOptions): void => validate(startSchema, options);
+
+function validate(schemas: Readonly<Record<string, v.GenericSchema>>, options: unknown): void {
+  if (typeof options !== "object" || options === null)
+    throw new TypeError("The options must be an object.");
+  const given = new Map(Object.entries(options));
+  for (const name of given.keys()) {
+    if (Object.hasOwn(schemas, name)) continue;
+    const known = Object.keys(schemas).join(", ");
+    throw new TypeError(`Unknown option "${name}". The options are: ${known}.`);
+  }
+  for (const [name, schema] of Object.entries(schemas)) {
+    const [issue] = v.safeParse(schema, given.get(name)).issues ?? [];
+    if (issue !== undefined) throw new TypeError(`The option "${name}" ${issue.message}.`);
+  }
+}

@@ -1,0 +1,133 @@
+/**
+ * Tests custom services and bots without a server. Complete naras, with real signatures and
+ * validation, run on an in-memory network under a virtual clock. Works with any test runner on
+ * Node.
+ *
+ * @module nara-tab/testing
+ */
+
+import { createSystemClock } from "../adapters/clock.ts";
+import { createNodeCrypto } from "../adapters/crypto/server-crypto.ts";
+import type { LogLine } from "../nara/base/ports.ts";
+import { encodeBase64 } from "../nara/codec/base64.ts";
+import { mintIdentity } from "../nara/identity/identity.ts";
+import type { Service } from "../nara/runtime/service.ts";
+import { createAwaitedCrypto } from "../nara/testing/awaited-crypto.ts";
+import { createInMemoryMesh } from "../nara/testing/in-memory-mesh.ts";
+import { createInMemoryPlaza } from "../nara/testing/in-memory-plaza.ts";
+import { createSeededRandom } from "../nara/testing/seeded-random.ts";
+import { createVirtualClock, type VirtualClock } from "../nara/testing/virtual-clock.ts";
+import { createMemoryServer } from "../server/testing/memory-server.ts";
+import { createLibraryNara, type LibraryNara } from "./library-nara.ts";
+import { type NaraOptions, parseIdentity, validateNaraOptions } from "./options.ts";
+
+export { createVirtualClock, type Span, type VirtualClock } from "../nara/testing/virtual-clock.ts";
+
+/** A village in memory: a plaza, a mesh, and a server for mail and sync. It has no residents. */
+export interface TestNetwork {
+  /** The clock of all naras. Time stands still until you advance it. */
+  readonly clock: VirtualClock;
+  /** The log of all naras, oldest line first. Errors in services and listeners appear here. */
+  readonly log: readonly LogLine[];
+  /** Starts a nara, and advances the clock by ten seconds, so that it meets the others. */
+  join<Custom extends Service = never>(options?: JoinOptions<Custom>): Promise<LibraryNara<Custom>>;
+  /**
+   * Advances the clock until `promise` settles, and returns its result. Wrap each command that
+   * waits for another nara: `await network.run(alice.play(bob.name, "rock"))`.
+   *
+   * @throws if the promise is still pending after ten virtual minutes
+   */
+  run<Value>(promise: Promise<Value>): Promise<Value>;
+  /** Cuts a nara off the mesh, so that requests to it fail. Broadcasts and mail still work. */
+  disconnect(nara: { readonly name: string }): void;
+  /** Undoes `disconnect`. */
+  reconnect(nara: { readonly name: string }): void;
+}
+
+/** The options of `createNara` that apply here. Pass the `soul` of a stopped nara to restart it. */
+export type JoinOptions<Custom extends Service = never> = Pick<
+  NaraOptions<Custom>,
+  "services" | "nickname" | "soul" | "name" | "device"
+>;
+
+const serverUrl = "http://nara.test";
+const meetingMs = 10_000;
+const runStepMs = 50;
+const maxRunMs = 600_000;
+
+/**
+ * Creates an empty network. It holds no timers or sockets, so it needs no cleanup.
+ *
+ * @example
+ * ```js
+ * const network = createTestNetwork();
+ * const alice = await network.join({ services: [knocksService] });
+ * const bob = await network.join({ services: [knocksService] });
+ * const result = await network.run(alice.knockAt(bob.name));
+ * ```
+ *
+ * @param seed determines the names, personalities and random choices of all naras
+ */
+export function createTestNetwork(seed = 1): TestNetwork {
+  const clock = createVirtualClock();
+  const { plaza } = createInMemoryPlaza({ clock });
+  const mesh = createInMemoryMesh({ clock });
+  const crypto = createAwaitedCrypto(createNodeCrypto(createSystemClock()), clock);
+  const server = createMemoryServer(clock);
+  const log: LogLine[] = [];
+  let joined = 0;
+
+  const run: TestNetwork["run"] = async (promise) => {
+    let isSettled = false;
+    void Promise.allSettled([promise]).then(() => {
+      isSettled = true;
+    });
+    await clock.settle();
+    for (let elapsedMs = 0; !isSettled; elapsedMs += runStepMs) {
+      if (elapsedMs >= maxRunMs)
+        throw new Error("The promise is pending after ten virtual minutes.");
+      await clock.advance(runStepMs);
+    }
+    return promise;
+  };
+
+  return {
+    clock,
+    log,
+    run,
+    async join<Custom extends Service>(options: JoinOptions<Custom> = {}) {
+      validateNaraOptions({ ...options, server: serverUrl });
+      joined += 1;
+      const random = createSeededRandom(`${seed} ${joined}`);
+      const identity = parseIdentity(options) ?? mintIdentity(random.bytes(32));
+      const { name } = identity;
+      const publicKey = encodeBase64(crypto.keyPair(identity.soul.seed).publicKey);
+      const connection = server.createConnection({ name, key: publicKey });
+      // The nara's name serves as its mesh address.
+      mesh.list({ name, publicKey, meshIp: name });
+      const nara = createLibraryNara<Custom>({
+        ...options,
+        identity,
+        serverUrl,
+        transport: {
+          close: async () => connection.disconnect(),
+        },
+        ports: {
+          clock,
+          random,
+          crypto,
+          plaza,
+          mesh: mesh.join(name),
+          server: connection,
+          log: (line) => void log.push(line),
+        },
+      });
+      await connection.connect();
+      await run(nara.start());
+      await clock.advance(meetingMs);
+      return nara;
+    },
+    disconnect: ({ name }) => mesh.cut(name),
+    reconnect: ({ name }) => mesh.restore(name),
+  };
+}
