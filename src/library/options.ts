@@ -3,8 +3,7 @@
 import * as v from "valibot";
 import type { DeviceStore, Log } from "../nara/base/ports.ts";
 import { type Identity, identityOf } from "../nara/identity/identity.ts";
-import type { Service } from "../nara/runtime/service.ts";
-import { isService } from "../nara/runtime/service.ts";
+import { isService, type Service } from "../nara/runtime/service.ts";
 import { inviterIn } from "../nara/services/friends/invitation.ts";
 import { findInvitationCode } from "../shared/addresses.ts";
 
