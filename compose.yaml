@@ -8,6 +8,8 @@ services:
   nara-tab:
     build: .
     restart: unless-stopped
+    # Allows time to persist the residents' state.
+    stop_grace_period: 30s
     environment:
       NARA_TAB_PUBLIC_URL: https://${DOMAIN:?set DOMAIN to the domain name of this machine}${OLD_DOMAIN:+,https://${OLD_DOMAIN}}
       # Docker chooses Caddy's address from a private network. The server's port is not published.

@@ -15,7 +15,9 @@ export const counters = {
   ingress_requests: { help: "Completed inbound HTTP requests to the mesh addresses of naras." },
   ingress_request_bytes: { help: "Request body bytes of inbound mesh requests." },
   ingress_response_bytes: { help: "Response body bytes of inbound mesh requests." },
-  internal_requests: { help: "Mesh requests between naras that are connected to this server." },
+  internal_requests: {
+    help: "Mesh requests from this server's naras to naras of the same cluster.",
+  },
   egress_requests: { help: "Completed outbound mesh requests to naras on other servers." },
   egress_bytes: { help: "Request and response body bytes of outbound mesh requests." },
   rejections: { help: "Rejected connections, requests and messages.", label: "reason" },
@@ -31,7 +33,7 @@ export const counters = {
 
 export const gauges = {
   daily_active_users: "Naras that connected to any server of the cluster in the last 24 hours.",
-  pending_mail: "Undelivered letters, waves, game moves and friend requests.",
+  pending_mail: "Undelivered letters, receipts, waves, game moves and friend requests.",
   ready: "1 if the plaza, the bus and the store are all available, otherwise 0.",
   tunnels: "Open tunnels: users' naras that are connected to this server's relay.",
   visitors: "Users' naras that are connected to any server of the cluster.",
@@ -42,7 +44,7 @@ export const gauges = {
   villages_open: "Villages with an open plaza on this server.",
   villages_hosted: "Villages whose residents run on this server.",
   addresses: "Mesh addresses assigned in the first village.",
-  announcements: "Naras whose mesh address is known from a hey_there.",
+  announcements: "Naras that are known from a hey_there in the first village.",
   mesh_requests_in_flight: "Mesh requests in flight.",
   bus_requests_in_flight: "Mesh requests in flight to other servers of the cluster.",
   buffered_bytes: "Bytes buffered for clients.",
