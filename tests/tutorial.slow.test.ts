@@ -5,7 +5,7 @@ import { join, resolve } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
 import { followTutorial } from "./support/follow-tutorial.ts";
 
-test("the tutorial's service patches three source files and four text files, compiles with its card, and passes its test", () => {
+test("the guide's built-in service patches three source files and four text files, compiles with its card, and passes its test", () => {
   const folder = mkdtempSync(join(tmpdir(), "nara-tutorial-"));
   onTestFinished(() => rmSync(folder, { recursive: true }));
   for (const path of ["src", "tests", "bench", "scripts", "package.json", "tsconfig.json"]) {
@@ -13,7 +13,7 @@ test("the tutorial's service patches three source files and four text files, com
   }
   symlinkSync(resolve("node_modules"), join(folder, "node_modules"), "junction");
 
-  const tutorial = readFileSync("docs/tutorials/writing-a-service.md", "utf8");
+  const tutorial = readFileSync("docs/how-to/adding-a-service.md", "utf8");
   expect(followTutorial(tutorial, folder)).toHaveLength(7);
 
   for (const command of ["npx tsc --checkers 1", "npx vitest run knocks"]) {

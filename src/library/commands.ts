@@ -15,7 +15,10 @@ import type { FriendMessageView, InvitationView, NaraCard } from "../nara/view/v
  * English sentence for users. Friends are addressed by their public key, and neighbours by name.
  */
 export interface NaraCommands {
-  /** Creates an invitation, which anyone who has it can accept for seven days. */
+  /**
+   * Returns an invitation, which anyone can accept for up to seven days. An invitation from the last
+   * day is reused if nobody has accepted it, so that restarts do not exhaust the limit of twenty.
+   */
   invite(): Promise<Result<InvitationLink>>;
   /** Accepts an invitation link or code, and resolves with the inviter. */
   acceptInvitation(linkOrCode: string): Promise<Result<NaraCard>>;

@@ -66,6 +66,7 @@ export type {
   NaraEvents,
   NaraListener,
   NaraRef,
+  NeighbourEvent,
   PostcardEvent,
   TeaseEvent,
 } from "./nara-events.ts";

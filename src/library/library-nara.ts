@@ -2,6 +2,7 @@
  * Wraps a nara in the library's public API. The ports are injected, so that the same API runs
  * against a server (create-nara.ts) and on the in-memory network (testing.ts).
  */
+import { msOf } from "../nara/base/nanoseconds.ts";
 import type { Cancel, DeviceStore, Ports } from "../nara/base/ports.ts";
 import { ok } from "../nara/base/result.ts";
 import { waitAtMost } from "../nara/base/retry.ts";
@@ -16,6 +17,7 @@ import {
   joinTables,
   type ViewsOf,
 } from "../nara/runtime/service-api.ts";
+import { invitationTtlMs } from "../nara/services/friends/contacts.ts";
 import { friendsService } from "../nara/services/friends/friends.ts";
 import type { ServiceCommands } from "../nara/services/service-list.ts";
 import { syncService } from "../nara/services/user-data/sync.ts";
@@ -98,6 +100,7 @@ export interface LibraryTransport {
 const defaultTimeoutMs = 30_000;
 /** How long `stop` waits for pending mail to be sent. */
 const flushTimeoutMs = 2000;
+const reuseInvitationMs = 86_400_000;
 /** The fallback is the symbol that transpilers use on runtimes without `await using`. */
 const asyncDispose: typeof Symbol.asyncDispose =
   Symbol.asyncDispose ?? Symbol.for("Symbol.asyncDispose");
@@ -211,12 +214,19 @@ export function createLibraryNara<Custom extends Service>(
   const commands: NaraCommands = {
     ...(asMethods(runtime.commands) as ServiceCommands),
     async invite() {
-      const created = await nara.invite();
-      if (!created.ok) return created;
-      return ok({
-        ...created.value,
-        url: `${serverUrl}${addressOf("accept")}#${created.value.code}`,
-      });
+      const nowMs = msOf(ports.clock.nowNs());
+      const unused = nara
+        .view()
+        .friends.invitations.findLast(
+          ({ askedKey, acceptedCount, expiresAtMs }) =>
+            askedKey === undefined &&
+            acceptedCount === 0 &&
+            expiresAtMs - nowMs > invitationTtlMs - reuseInvitationMs,
+        );
+      const invitation = unused === undefined ? await nara.invite() : ok(unused);
+      if (!invitation.ok) return invitation;
+      const { code, from, expiresAtMs } = invitation.value;
+      return ok({ code, from, expiresAtMs, url: `${serverUrl}${addressOf("accept")}#${code}` });
     },
     acceptInvitation: (link) => nara.acceptInvitation(codeIn(String(link))),
     dismissInvitation: (link) => nara.dismissInvitation(codeIn(String(link))),

@@ -33,7 +33,7 @@ test("a neighbour is announced once, when it can already be addressed", async ()
   alice.on("neighbour", async ({ name }) => games.push((await alice.play(name, "rock")).ok));
   const bob = await network.join();
   await network.clock.pass({ minutes: 5 });
-  expect(met).toEqual([refOf(bob)]);
+  expect(met).toEqual([{ ...refOf(bob), isResident: false }]);
   expect(games).toEqual([true]);
 });
 
@@ -88,4 +88,25 @@ test("requests to a disconnected nara fail until it is reconnected", async () =>
   expect((await network.run(alice.sendPostcard("lost"))).ok).toBe(false);
   network.reconnect(bob);
   expect((await network.run(alice.sendPostcard("found"))).ok).toBe(true);
+});
+
+test("a failed reply is logged, and its letter stays unread", async () => {
+  const { network, alice, bob } = await startFriends();
+  bob.on("letter", (letter) => letter.reply(""));
+  await unwrap(network.run(alice.writeLetter(bob.key, "hello")));
+  await network.clock.pass({ seconds: 10 });
+  expect(network.log.filter(({ level }) => level === "error")).toMatchObject([
+    { service: "events" },
+  ]);
+  expect(bob.view().friends.unreadLetters).toBe(1);
+});
+
+test("an invitation is reused until somebody accepts it", async () => {
+  const { network, alice, bob } = await startTwo();
+  const invite = async () => (await unwrap(network.run(alice.invite()))).url;
+  const first = await invite();
+  expect(await invite()).toBe(first);
+  await unwrap(network.run(bob.acceptInvitation(first)));
+  await network.clock.pass({ seconds: 10 });
+  expect(await invite()).not.toBe(first);
 });

@@ -4,6 +4,7 @@
  * Mail from friends is delivered at least once. A message is marked as read only after all of its
  * listeners have succeeded, and unread messages are emitted again after a restart.
  */
+import * as v from "valibot";
 import { jokes as topicJokes } from "../locales/en/resident-lines.ts";
 import { jokes } from "../locales/en/scene.ts";
 import { msOf } from "../nara/base/nanoseconds.ts";
@@ -38,7 +39,7 @@ import type { FriendMessageView, NaraCard, PostcardHop } from "../nara/view/view
 export interface NaraEvents {
   /**
    * A friend has written a letter, possibly while this nara was offline. The letter is marked as
-   * read when you reply, or when all listeners have finished. If a listener throws or the program
+   * read when you reply, or when all listeners have finished. If a listener fails or the program
    * ends before that, the letter is emitted again after the next start.
    */
   letter: LetterEvent;
@@ -49,7 +50,7 @@ export interface NaraEvents {
   /** Both sides have confirmed a new friendship. */
   friend: NaraCard;
   /** A nara in the same village is online, and can now be addressed by its name. */
-  neighbour: NaraRef;
+  neighbour: NeighbourEvent;
 }
 
 /** Identifies another nara. */
@@ -58,6 +59,12 @@ export interface NaraRef {
   readonly name: string;
   /** The public key in base64. It addresses a friend, as in `nara.writeLetter(key, text)`. */
   readonly key: string;
+}
+
+/** A nara that is online in the same village. */
+export interface NeighbourEvent extends NaraRef {
+  /** Whether the server runs this nara. Only residents run the server's plugins. */
+  readonly isResident: boolean;
 }
 
 /** A letter from a friend. */
@@ -90,13 +97,15 @@ export interface TeaseEvent {
   readonly text: string;
 }
 
-/** A listener of `nara.on`. If it throws or rejects, the error is logged. */
+/** A listener of `nara.on`. It fails if it throws or returns a failed `Result`, and the error is then logged. */
 export type NaraListener<Name extends keyof NaraEvents> = (event: NaraEvents[Name]) => unknown;
 
 interface Subscription {
   readonly listener: (event: never) => unknown;
   readonly isOnce: boolean;
 }
+
+const failedResult = v.object({ ok: v.literal(false), error: v.string() });
 
 type NaraEmitter = ReturnType<typeof createEmitter>;
 
@@ -170,7 +179,8 @@ function createEmitter(log: ServiceContext["log"]) {
     async emit<Name extends keyof NaraEvents>(name: Name, event: NaraEvents[Name]) {
       const calls = [...subscriptions[name]].map(async (subscription) => {
         if (subscription.isOnce) subscriptions[name].delete(subscription);
-        await subscription.listener(event as never);
+        const returned = await subscription.listener(event as never);
+        if (v.is(failedResult, returned)) throw new Error(returned.error);
       });
       const failures = (await Promise.allSettled(calls)).filter(
         (call) => call.status === "rejected",
@@ -274,7 +284,7 @@ function followPostcards(
 }
 
 function followNeighbours(
-  { keyring }: ServiceContext,
+  { keyring, trust }: ServiceContext,
   emitter: NaraEmitter,
   presence: ApiOf<typeof presenceService>,
 ): void {
@@ -287,7 +297,7 @@ function followNeighbours(
     // Messages can be addressed to a neighbour only once its id is known.
     else if (key && status.id && !announced.has(name)) {
       announced.add(name);
-      void emitter.emit("neighbour", { name, key });
+      void emitter.emit("neighbour", { name, key, isResident: trust.tierOf(name) === "bootstrap" });
     }
   });
 }
