@@ -50,7 +50,8 @@ export async function startRealVisitor(
     for (const { name, online } of nara.view().neighbours)
       if (online === "MISSING") missing.add(name);
   }, 1000);
-  await nara.start();
+  // An overloaded server is a result of the test, and must not end it.
+  await nara.start({ timeoutMs: Number.POSITIVE_INFINITY });
 
   const restartsOf = (ofResidents: boolean): number =>
     nara

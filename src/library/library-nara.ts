@@ -121,6 +121,7 @@ export function createLibraryNara<Custom extends Service>(
   });
   const { runtime } = nara;
   const events = runtime.apiOf(eventsService);
+  const sync = runtime.apiOf(syncService);
   let starting: Promise<void> | undefined;
   let stopping: Promise<void> | undefined;
   let failStart: ((failure: ConnectionFailure) => void) | undefined;
@@ -138,13 +139,7 @@ export function createLibraryNara<Custom extends Service>(
         const plaza = runtime.plaza();
         const failure = transport.findFailure?.(plaza);
         if (failure !== undefined) fail(failure);
-        else if (plaza.state === "open")
-          resolve(
-            runtime
-              .apiOf(syncService)
-              .ensurePulled()
-              .then(() => {}),
-          );
+        else if (plaza.state === "open") void sync.ensurePulled().then(() => resolve());
       };
       failStart = fail;
       if (stopping !== undefined) return fail(stopped);
