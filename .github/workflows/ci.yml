@@ -22,3 +22,15 @@ jobs:
         with:
           name: test-results
           path: test-results
+
+  api-reference:
+    runs-on: ubuntu-latest
+    container: node:20-bookworm
+    timeout-minutes: 10
+    steps:
+      - uses: actions/checkout@v5
+      - run: npm ci && npm run docs
+      - uses: actions/upload-artifact@v4
+        with:
+          name: api-reference
+          path: dist/docs

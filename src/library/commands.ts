@@ -13,6 +13,8 @@ import type { FriendMessageView, InvitationView, NaraCard } from "../nara/view/v
 /**
  * What a nara can do. Commands never reject: each resolves with a `Result`, whose `error` is an
  * English sentence for users. Friends are addressed by their public key, and neighbours by name.
+ *
+ * @category Nara
  */
 export interface NaraCommands {
   /**
@@ -70,7 +72,11 @@ export interface NaraCommands {
   importUserData(json: string): Promise<Result<void>>;
 }
 
-/** An invitation that this nara has created. */
+/**
+ * An invitation that this nara has created.
+ *
+ * @category Nara
+ */
 export interface InvitationLink extends InvitationView {
   /** The link that a person opens to become this nara's friend. */
   readonly url: string;

@@ -14,6 +14,8 @@ import { noMeshReason } from "../tunnel/handshake.ts";
  * | `INCOMPATIBLE` | The server uses another version of the protocol |
  * | `ERASED` | This nara has been deleted from the server |
  * | `STOPPED` | `stop` was called before the nara had connected |
+ *
+ * @category Nara
  */
 export type ConnectionErrorCode =
   | "UNREACHABLE"
@@ -26,6 +28,8 @@ export type ConnectionErrorCode =
 /**
  * A failure to connect to the server. On Node, `cause` is the socket's error, if there was one,
  * such as `ECONNREFUSED`.
+ *
+ * @category Nara
  */
 export class ConnectionError extends Error {
   override readonly name = "ConnectionError";

@@ -20,6 +20,7 @@ import type { NaraOptions } from "./options.ts";
  *
  * @throws `TypeError` if an option is invalid or unknown
  * @throws `Error` if `dataDir` is in use or corrupt, or if a service uses a name that is taken
+ * @category Nara
  */
 export function createNara<Custom extends Service = never>(
   options: NaraOptions<Custom>,
@@ -27,36 +28,114 @@ export function createNara<Custom extends Service = never>(
   return createNaraOn({ WebSocket }, options);
 }
 
-// The types of results and of the view.
-export type { Cancel, DeviceStore, Log, LogLevel, LogLine } from "../nara/base/ports.ts";
+export type {
+  Cancel,
+  Clock,
+  DeviceStore,
+  Log,
+  Logger,
+  LogLevel,
+  LogLine,
+  PlazaClosed,
+  Random,
+} from "../nara/base/ports.ts";
 export { err, ok, type Result } from "../nara/base/result.ts";
-// Building blocks for custom services (docs/tutorials/writing-a-service.md).
 export {
   bool,
   float64,
   type GoType,
   list,
+  type StructFields,
+  type StructOf,
   safeInt,
   struct,
   text,
+  type ValueOf,
 } from "../nara/codec/go-types.ts";
 export type { Hand } from "../nara/events/gestures.ts";
+export type {
+  Aura,
+  Barrio,
+  CharacterId,
+  OnlineState,
+  Personality,
+} from "../nara/identity/appearance.ts";
 export type { NaraPreferences, QuietHours } from "../nara/identity/preferences.ts";
-export type { Behaviour, Message, RequestBehaviour } from "../nara/runtime/behaviour.ts";
-export { ephemeral, meshRequest } from "../nara/runtime/message-patterns.ts";
+export type { Sealed, UnsealError } from "../nara/identity/seal.ts";
+export type { Life } from "../nara/life/lives.ts";
+export type { RoundTrip } from "../nara/neighbours/life-record.ts";
+export type { Neighbour } from "../nara/neighbours/neighbour.ts";
+export type { NaraStatus } from "../nara/neighbours/status.ts";
+export type {
+  Behaviour,
+  Message,
+  RequestBehaviour,
+  RequestError,
+  RequestResult,
+  Self,
+} from "../nara/runtime/behaviour.ts";
 export {
+  type EphemeralOptions,
+  ephemeral,
+  type MeshRequestOptions,
+  type MessageOptions,
+  meshRequest,
+} from "../nara/runtime/message-patterns.ts";
+export type { PlazaView } from "../nara/runtime/plaza-connection.ts";
+export {
+  type Addressee,
+  type ApiOf,
+  type EmitOptions,
+  type Handler,
+  type Needs,
   type PublicContext as ServiceContext,
+  type Recipient,
+  type RequestOptions,
   type Service,
+  type ServiceDeclaration,
+  type ServiceLifecycle,
   service,
 } from "../nara/runtime/service.ts";
-export { command, type ServiceCommand, shortText } from "../nara/runtime/service-api.ts";
+export {
+  type CommandsOf,
+  command,
+  type SchemasOf,
+  type ServiceApi,
+  type ServiceCommand,
+  shortText,
+  type ViewsOf,
+} from "../nara/runtime/service-api.ts";
+export type { Pats } from "../nara/services/friends/contacts.ts";
+export type { FriendGame, MailState } from "../nara/services/friends/conversations.ts";
+export type {
+  BlockedView,
+  FriendMessageView,
+  FriendsView,
+  FriendView,
+  InvitationView,
+} from "../nara/services/friends/friends-view.ts";
+export type { NaraCard } from "../nara/services/friends/mail.ts";
+export type { MailboxState } from "../nara/services/friends/mailbox.ts";
 export type { Delivery, DeliveryRoute, TeaseDelivery } from "../nara/services/gossip/direct.ts";
-export type { GameResult } from "../nara/services/rock-paper-scissors/rock-paper-scissors.ts";
+export type { Accountable } from "../nara/services/postcards/chain.ts";
+export type {
+  CarriedPostcard,
+  PostcardHome,
+  PostcardHop,
+  PostcardsView,
+  PostcardUnderWay,
+} from "../nara/services/postcards/postcards-view.ts";
+export type { TimelineEntry, TimelineKind } from "../nara/services/recall/event-entries.ts";
+export type {
+  GameResult,
+  Score,
+} from "../nara/services/rock-paper-scissors/rock-paper-scissors.ts";
 export type { Note } from "../nara/services/stash/note.ts";
+export type { SyncState, SyncView } from "../nara/services/user-data/sync.ts";
+export type { DreamPicture, Portrait } from "../nara/user-data/dream-picture.ts";
 export { type Collection, collection } from "../nara/user-data/records.ts";
-export type * from "../nara/view/view.ts";
-export type { NaraView } from "../nara/view/view-parts.ts";
-// The types of the `<nara-embed>` element (docs/how-to/embedding.md).
+export type { Transaction, UserData } from "../nara/user-data/user-data.ts";
+export type { MeView, NaraAppearance, NeighbourView } from "../nara/view/view.ts";
 export type { EmbedNews, NaraEmbedElement, NaraEmbedEvents } from "../ui/embed/embed-element.ts";
 export type { InvitationLink, NaraCommands } from "./commands.ts";
 export { ConnectionError, type ConnectionErrorCode } from "./connection-error.ts";
@@ -70,4 +149,5 @@ export type {
   PostcardEvent,
   TeaseEvent,
 } from "./nara-events.ts";
+export type { NaraView } from "./nara-view.ts";
 export type { NaraOptions, StartOptions } from "./options.ts";

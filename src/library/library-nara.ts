@@ -22,23 +22,32 @@ import { friendsService } from "../nara/services/friends/friends.ts";
 import type { ServiceCommands } from "../nara/services/service-list.ts";
 import { syncService } from "../nara/services/user-data/sync.ts";
 import type { PlazaView } from "../nara/view/view.ts";
-import type { NaraView } from "../nara/view/view-parts.ts";
 import { addressOf } from "../shared/addresses.ts";
 import type { NaraCommands } from "./commands.ts";
 import { ConnectionError, type ConnectionFailure } from "./connection-error.ts";
 import { eventsService, type NaraEvents, type NaraListener } from "./nara-events.ts";
+import type { NaraView } from "./nara-view.ts";
 import { codeIn, type StartOptions, validateStartOptions } from "./options.ts";
 
 /**
- * A nara, with the commands and views of its custom services.
+ * A nara, as returned by {@link createNara}. It has the members of:
  *
- * @typeParam Custom the union of the custom services
+ * - {@link NaraControls}: `start`, `stop`, `on`, `view` and `watch`
+ * - {@link NaraCommands}: `invite`, `writeLetter`, `sendPostcard` and the other commands
+ * - its custom services: each command is a method, and each view is a part of `view()`
+ *
+ * @typeParam Custom the union of the custom services, such as `typeof knocksService`
+ * @category Nara
  */
 export type LibraryNara<Custom extends Service = never> = NaraControls<NaraView & ViewsOf<Custom>> &
   NaraCommands &
   CommandsOf<Custom>;
 
-/** The lifecycle, events and state of a nara. */
+/**
+ * The lifecycle, events and state of a nara.
+ *
+ * @category Nara
+ */
 export interface NaraControls<View = NaraView> {
   /** The nara's unique name, such as `noisy-bear-189`. */
   readonly name: string;

@@ -35,7 +35,11 @@ import { descriptionOf } from "../nara/services/recall/event-entries.ts";
 import { syncService } from "../nara/services/user-data/sync.ts";
 import type { FriendMessageView, NaraCard, PostcardHop } from "../nara/view/view.ts";
 
-/** The events of `nara.on`, and the value that each passes to its listeners. */
+/**
+ * The events of `nara.on`, and the value that each passes to its listeners.
+ *
+ * @category Events
+ */
 export interface NaraEvents {
   /**
    * A friend has written a letter, possibly while this nara was offline. The letter is marked as
@@ -53,7 +57,11 @@ export interface NaraEvents {
   neighbour: NeighbourEvent;
 }
 
-/** Identifies another nara. */
+/**
+ * Identifies another nara.
+ *
+ * @category Events
+ */
 export interface NaraRef {
   /** Addresses a neighbour, as in `nara.tease(name)`. */
   readonly name: string;
@@ -61,13 +69,21 @@ export interface NaraRef {
   readonly key: string;
 }
 
-/** A nara that is online in the same village. */
+/**
+ * A nara that is online in the same village.
+ *
+ * @category Events
+ */
 export interface NeighbourEvent extends NaraRef {
   /** Whether the server runs this nara. Only residents run the server's plugins. */
   readonly isResident: boolean;
 }
 
-/** A letter from a friend. */
+/**
+ * A letter from a friend.
+ *
+ * @category Events
+ */
 export interface LetterEvent {
   readonly id: string;
   readonly from: NaraCard;
@@ -78,7 +94,11 @@ export interface LetterEvent {
   reply(text: string): Promise<Result<FriendMessageView>>;
 }
 
-/** A postcard. Its text is public, and anyone can send one. */
+/**
+ * A postcard. Its text is public, and anyone can send one.
+ *
+ * @category Events
+ */
 export interface PostcardEvent {
   readonly id: string;
   /** The author. Undefined if the postcard does not prove who wrote it. */
@@ -90,14 +110,23 @@ export interface PostcardEvent {
   readonly hops: readonly PostcardHop[];
 }
 
-/** A tease that is addressed to this nara. */
+/**
+ * A tease that is addressed to this nara.
+ *
+ * @category Events
+ */
 export interface TeaseEvent {
   readonly from: NaraRef;
   /** The joke, in English. */
   readonly text: string;
 }
 
-/** A listener of `nara.on`. It fails if it throws or returns a failed `Result`, and the error is then logged. */
+/**
+ * A listener of `nara.on`. It fails if it throws or returns a failed `Result`, and the error is
+ * then logged.
+ *
+ * @category Events
+ */
 export type NaraListener<Name extends keyof NaraEvents> = (event: NaraEvents[Name]) => unknown;
 
 interface Subscription {

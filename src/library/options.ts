@@ -11,6 +11,7 @@ import { findInvitationCode } from "../shared/addresses.ts";
  * The options of `createNara`. An invalid or unknown option throws a `TypeError`.
  *
  * @typeParam Custom the union of the custom services, which is inferred from `services`
+ * @category Nara
  */
 export interface NaraOptions<Custom extends Service = never> {
   /** The `http:` or `https:` URL of a nara-tab server. */
@@ -46,7 +47,11 @@ export interface NaraOptions<Custom extends Service = never> {
   readonly log?: Log | undefined;
 }
 
-/** The options of `nara.start`. */
+/**
+ * The options of `nara.start`.
+ *
+ * @category Nara
+ */
 export interface StartOptions {
   /** How long to wait for the connection, in milliseconds. Default: 30,000. */
   readonly timeoutMs?: number | undefined;

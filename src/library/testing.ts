@@ -21,7 +21,12 @@ import { createMemoryServer } from "../server/testing/memory-server.ts";
 import { createLibraryNara, type LibraryNara } from "./library-nara.ts";
 import { type NaraOptions, parseIdentity, validateNaraOptions } from "./options.ts";
 
-export { createVirtualClock, type Span, type VirtualClock } from "../nara/testing/virtual-clock.ts";
+export {
+  createVirtualClock,
+  type Span,
+  type VirtualClock,
+  type Work,
+} from "../nara/testing/virtual-clock.ts";
 
 /** A village in memory: a plaza, a mesh, and a server for mail and sync. It has no residents. */
 export interface TestNetwork {

@@ -6,6 +6,7 @@ import { createSystemClock } from "../../src/adapters/clock.ts";
 import { createNara } from "../../src/library/node.ts";
 import { msOf } from "../../src/nara/base/nanoseconds.ts";
 import type { ServiceCommands } from "../../src/nara/services/service-list.ts";
+import type { NaraView } from "../../src/nara/view/view-parts.ts";
 import { openWebPushClient } from "../../src/server/api/push.ts";
 import { createMetrics } from "../../src/server/base/metrics.ts";
 import { createClientIps } from "../../src/server/entry/client-ips.ts";
@@ -114,7 +115,8 @@ test("the server logs a 502 without the endpoint, and still pushes the next lett
   for (const nara of [ana, ben]) {
     onTestFinished(nara.stop);
     await nara.start();
-    await expect.poll(() => nara.view().notifications.serverKey).toBeDefined();
+    const view = nara.view as () => NaraView;
+    await expect.poll(() => view().notifications.serverKey).toBeDefined();
   }
   const invitation = await ben.invite();
   if (!invitation.ok) throw new Error(invitation.error);

@@ -10,9 +10,18 @@
 import { err, type Result } from "./result.ts";
 import type { ServerApi } from "./server-api.ts";
 
+/**
+ * Cancels a timer or removes a listener.
+ *
+ * @category Nara
+ */
 export type Cancel = () => void;
 
-/** Wall clock, monotonic clock and timers. In tests and simulations, all three advance together. */
+/**
+ * Wall clock, monotonic clock and timers. In tests and simulations, all three advance together.
+ *
+ * @category Services
+ */
 export interface Clock {
   /** Returns the wall-clock time in Unix nanoseconds, for event timestamps. The value may jump. */
   nowNs(): bigint;
@@ -28,8 +37,13 @@ export interface Clock {
   yieldToEventLoop(): Promise<void>;
 }
 
-/** Cryptographically secure random numbers. */
+/**
+ * Cryptographically secure random numbers.
+ *
+ * @category Services
+ */
 export interface Random {
+  /** Returns `length` random bytes. */
   bytes(length: number): Uint8Array;
   /** Returns a uniformly distributed number in [0, 1). */
   fraction(): number;
@@ -81,7 +95,11 @@ export interface PlazaFrame {
  */
 export type PlazaQos = 0 | 1;
 
-/** Describes why a connection closed or could not be opened. */
+/**
+ * Describes why a connection closed or could not be opened.
+ *
+ * @category View
+ */
 export interface PlazaClosed {
   /** A short, human-readable sentence. */
   readonly reason: string;
@@ -142,9 +160,18 @@ export interface Plaza {
   connect(attempt: PlazaAttempt): PlazaLink;
 }
 
+/**
+ * The severity of a log line.
+ *
+ * @category Nara
+ */
 export type LogLevel = "debug" | "info" | "warn" | "error";
 
-/** One line of a nara's log. */
+/**
+ * One line of a nara's log.
+ *
+ * @category Nara
+ */
 export interface LogLine {
   readonly level: LogLevel;
   /** Name of the service that logged the line. */
@@ -152,8 +179,18 @@ export interface LogLine {
   readonly text: string;
 }
 
+/**
+ * Receives the log lines of a nara.
+ *
+ * @category Nara
+ */
 export type Log = (line: LogLine) => void;
 
+/**
+ * Writes log lines, with one method for each level.
+ *
+ * @category Services
+ */
 export type Logger = { readonly [Level in LogLevel]: (text: string) => void };
 
 /** Creates a logger that tags each line with the name of a service. */
@@ -194,6 +231,8 @@ export interface Ports {
 /**
  * The port for persistent storage on the user's device: a key-value store of strings. Several naras
  * may share one store, because every key contains the public key or id of its nara.
+ *
+ * @category Nara
  */
 export interface DeviceStore {
   /** True for an in-memory fallback, which does not count as a copy of the user's data. */

@@ -1,13 +1,27 @@
-/** The return type of a function that reports expected failures as values instead of throwing. */
+/**
+ * The return type of a function that reports expected failures as values instead of throwing.
+ *
+ * @category Nara
+ */
 export type Result<Value, Failure = string> =
   | { readonly ok: true; readonly value: Value }
   | { readonly ok: false; readonly error: Failure };
 
+/**
+ * Creates a successful {@link Result}.
+ *
+ * @category Services
+ */
 export const ok = <Value>(value: Value): { readonly ok: true; readonly value: Value } => ({
   ok: true,
   value,
 });
 
+/**
+ * Creates a failed {@link Result}.
+ *
+ * @category Services
+ */
 export const err = <Failure>(error: Failure): { readonly ok: false; readonly error: Failure } => ({
   ok: false,
   error,

@@ -43,21 +43,50 @@ import {
   plainText,
 } from "./plain-form.ts";
 
-/** The JSON codec for one Go type. */
+/**
+ * The JSON codec for one Go type. Codecs describe the payloads of messages, so that they are
+ * encoded exactly as by the Go implementation of the protocol.
+ *
+ * @category Service messages
+ */
 export interface GoType<Value> {
-  /** Whether a struct omits this field when it is empty (Go's `omitempty`). */
+  /**
+   * Whether a struct omits this field when it is empty (Go's `omitempty`).
+   *
+   * @internal
+   */
   readonly omitEmpty?: boolean;
+  /** Returns the value that a missing field has, such as "" or 0. */
   zero(): Value;
-  /** Whether `read` handles `null` itself. Otherwise `null` leaves the previous value unchanged. */
+  /**
+   * Whether `read` handles `null` itself. Otherwise `null` leaves the previous value unchanged.
+   *
+   * @internal
+   */
   readonly readsNull?: boolean;
-  /** Reads one value. Structs and lists merge it into `previous`. */
+  /**
+   * Reads one value. Structs and lists merge it into `previous`.
+   *
+   * @internal
+   */
   read(reader: JsonReader, previous: Value): Value;
+  /** @internal */
   isEmpty(value: Value): boolean;
+  /** Encodes a value as JSON. */
   print(value: Value): string;
-  /** The fast path for canonically encoded input (plain-form.ts), if the type has one. */
+  /**
+   * The fast path for canonically encoded input (plain-form.ts), if the type has one.
+   *
+   * @internal
+   */
   readonly plain?: PlainForm<Value> | undefined;
 }
 
+/**
+ * The type of the values of a codec.
+ *
+ * @category Service messages
+ */
 export type ValueOf<Type> = Type extends GoType<infer Value> ? Value : never;
 
 /** Decodes `source`, which must contain exactly one JSON value. Never throws. */
@@ -96,6 +125,11 @@ export const omitEmpty = <Value>(type: GoType<Value>): GoType<Value> => ({
   omitEmpty: true,
 });
 
+/**
+ * The codec for a string.
+ *
+ * @category Service messages
+ */
 export const text: GoType<string> = {
   zero: () => "",
   read: (reader) => {
@@ -107,6 +141,11 @@ export const text: GoType<string> = {
   plain: plainText,
 };
 
+/**
+ * The codec for a boolean.
+ *
+ * @category Service messages
+ */
 export const bool: GoType<boolean> = {
   zero: () => false,
   read: (reader) => {
@@ -120,6 +159,11 @@ export const bool: GoType<boolean> = {
   plain: plainBool,
 };
 
+/**
+ * The codec for a finite number.
+ *
+ * @category Service messages
+ */
 export const float64: GoType<number> = {
   zero: () => 0,
   read: (reader) => {
@@ -139,7 +183,11 @@ export const uint64: GoType<bigint> = integer((value, written) =>
   written.startsWith("-") ? false : BigInt.asUintN(64, value) === value,
 );
 
-/** An int64 that is represented as a JavaScript number. Values beyond ±(2⁵³ − 1) are rejected. */
+/**
+ * An int64 that is represented as a JavaScript number. Values beyond ±(2⁵³ − 1) are rejected.
+ *
+ * @category Service messages
+ */
 export const safeInt: GoType<number> = {
   zero: () => 0,
   read: (reader, previous) => {
@@ -175,6 +223,7 @@ export const pointer = <Value>(type: GoType<Value>): GoType<Value | undefined> =
  *
  * @param maxLength the longest list that the caller accepts. A longer list is truncated to
  *   `maxLength + 1` elements, which bounds memory use and still lets the caller reject it
+ * @category Service messages
  */
 export const list = <Value>(
   type: GoType<Value>,
@@ -217,12 +266,24 @@ export const map = <Value>(type: GoType<Value>): GoType<ReadonlyMap<string, Valu
   print: (value) => (value === null ? "null" : printMap(value, (item) => type.print(item))),
 });
 
+/**
+ * The codecs of the fields of a struct, by name.
+ *
+ * @category Service messages
+ */
 export type StructFields = Readonly<Record<string, GoType<unknown>>>;
-type StructOf<F extends StructFields> = { readonly [Name in keyof F]: ValueOf<F[Name]> };
+/**
+ * The type of the values of a struct.
+ *
+ * @category Service messages
+ */
+export type StructOf<F extends StructFields> = { readonly [Name in keyof F]: ValueOf<F[Name]> };
 
 /**
  * Returns the codec for a Go struct. The keys of `fields` are the names on the wire, and fields are
  * encoded in declaration order.
+ *
+ * @category Service messages
  */
 export function struct<const F extends StructFields>(fields: F): GoType<StructOf<F>> {
   const members = Object.entries(fields).map(([name, type], position) => ({

@@ -31,6 +31,12 @@ export const jokeKeyOfReason = (reason: string | undefined, eventId: string): st
 
 /** The hands of rock-paper-scissors. */
 export const hands = ["rock", "paper", "scissors"] as const;
+/**
+ * A hand in rock-paper-scissors.
+ *
+ * @category Nara
+ * @useDeclaredType
+ */
 export type Hand = (typeof hands)[number];
 
 export const handIcons = { rock: "🪨", paper: "📄", scissors: "✂️" } as const;

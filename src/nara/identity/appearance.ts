@@ -3,6 +3,11 @@
  * without bundling the rest of the nara.
  */
 
+/**
+ * The two colours of a nara.
+ *
+ * @category View
+ */
 export interface Aura {
   /** Upper-case `#RRGGBB`, or "" if unknown. */
   readonly primary: string;
@@ -11,6 +16,8 @@ export interface Aura {
 
 /**
  * Each trait ranges from 0 to 99 (docs/reference/protocol/identity.md §3). Peers may also send 100.
+ *
+ * @category View
  */
 export interface Personality {
   readonly agreeableness: number;
@@ -18,12 +25,21 @@ export interface Personality {
   readonly chill: number;
 }
 
+/**
+ * A group of naras that are close to each other in the network.
+ *
+ * @category View
+ */
 export interface Barrio {
   readonly name: string;
   readonly emoji: string;
 }
 
-/** The online state of a nara. */
+/**
+ * The online state of a nara.
+ *
+ * @category View
+ */
 export type OnlineState = "ONLINE" | "OFFLINE" | "MISSING";
 
 /**
@@ -33,6 +49,12 @@ export type OnlineState = "ONLINE" | "OFFLINE" | "MISSING";
  */
 export const characters = ["pim", "oda", "bram", "fen", "ivo", "lumi", "zuzu"] as const;
 
+/**
+ * One of the seven story characters that residents play.
+ *
+ * @category View
+ * @useDeclaredType
+ */
 export type CharacterId = (typeof characters)[number];
 
 /** Returns the character's display name, which is the same in all languages. */

@@ -3,12 +3,19 @@
 /**
  * A daily interval in minutes since midnight (0–1439). If `fromMinute` is greater than `toMinute`,
  * the interval spans midnight.
+ *
+ * @category Nara
  */
 export interface QuietHours {
   readonly fromMinute: number;
   readonly toMinute: number;
 }
 
+/**
+ * The choices of a user about how their nara behaves.
+ *
+ * @category Nara
+ */
 export interface NaraPreferences {
   /**
    * Whether the nara only receives messages and sends none

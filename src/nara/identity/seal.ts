@@ -28,6 +28,8 @@ import { type Identity, identityOf } from "./identity.ts";
 /**
  * Decryption errors. They are sent to peers, so they must match the Go implementation's messages
  * exactly.
+ *
+ * @category Services
  */
 export type UnsealError =
   | "invalid nonce size"
@@ -44,6 +46,11 @@ export interface Vault {
   openFromOther(sealed: Uint8Array): Promise<Uint8Array | undefined>;
 }
 
+/**
+ * Encrypted data, as returned by `seal`.
+ *
+ * @category Services
+ */
 export interface Sealed {
   /** 24 bytes. */
   readonly nonce: Uint8Array;

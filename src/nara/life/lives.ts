@@ -42,7 +42,11 @@ import {
 import type { OfflineTracker } from "./offline-tracker.ts";
 import { absencesIn } from "./reports.ts";
 
-/** A life in the protocol's units. Times are Unix seconds, and 0 means unknown or never. */
+/**
+ * A life in the protocol's units. Times are Unix seconds, and 0 means unknown or never.
+ *
+ * @category Services
+ */
 export interface Life {
   readonly online: OnlineState | undefined;
   readonly startTimeS: number;

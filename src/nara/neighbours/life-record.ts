@@ -52,6 +52,11 @@ export const noLife: LifeRecord = {
   lastPingTimeS: 0,
 };
 
+/**
+ * The measured round-trip time to a neighbour.
+ *
+ * @category Services
+ */
 export interface RoundTrip {
   readonly lastMs: number;
   readonly averageMs: number;

@@ -9,6 +9,11 @@ import type { Keyring } from "../trust/keyring.ts";
 import type { RoundTrip } from "./life-record.ts";
 import type { NaraStatus } from "./status.ts";
 
+/**
+ * Another nara, as a service sees it.
+ *
+ * @category Services
+ */
 export interface Neighbour {
   readonly name: string;
   /**

@@ -50,15 +50,25 @@ export interface HostStats {
   readonly procCpuPercent: number;
 }
 
+/**
+ * The self-description that a nara publishes in howdys and newspapers.
+ *
+ * @category Services
+ */
 export interface NaraStatus {
   readonly licensePlate: string;
   readonly flair: string;
+  /** @internal */
   readonly hostStats: HostStats;
   /** 0–100 */
   readonly chattiness: number;
   /** 0–182 */
   readonly buzz: number;
-  /** The author's records of other naras, by name. Null in newspapers, and never null in howdys. */
+  /**
+   * The author's records of other naras, by name. Null in newspapers, and never null in howdys.
+   *
+   * @internal
+   */
   readonly observations: ReadonlyMap<string, LifeRecord> | null;
   readonly trend: string;
   readonly trendEmoji: string;
@@ -71,6 +81,7 @@ export interface NaraStatus {
   readonly id: string;
   readonly meshEnabled: boolean;
   readonly meshIp: string;
+  /** @internal */
   readonly coordinates: Coordinate | undefined;
   readonly transportMode: string;
   readonly eventStoreTotal: number;

@@ -22,6 +22,8 @@ import type { Keyring } from "../trust/keyring.ts";
 /**
  * A message that a nara sends or receives, independent of its envelope. Messages are immutable, so
  * handlers see exactly what was signed.
+ *
+ * @category Service messages
  */
 export interface Message<Payload = unknown> {
   /** `howdy`, `newspaper`, `stash:store`, … */
@@ -141,12 +143,23 @@ export interface PlazaTopic<Payload = unknown> {
   topic(message: Message<Payload>): string;
 }
 
+/**
+ * The declaration of one kind of message, as returned by `meshRequest` and `ephemeral`.
+ *
+ * @category Service messages
+ */
 export interface Behaviour<Payload = unknown> {
+  /** @internal */
   readonly type: "message";
+  /** The name of this kind of message, such as `knocks:knock`. */
   readonly kind: string;
+  /** @internal */
   readonly envelope: Envelope<Payload>;
+  /** @internal */
   readonly plaza: PlazaTopic<Payload> | undefined;
+  /** @internal */
   readonly emit: readonly EmitStage[];
+  /** @internal */
   readonly receive: readonly ReceiveStage[];
   /** Whether a failed delivery to a peer is retried with exponential backoff. */
   readonly isRetried: boolean;
@@ -156,15 +169,30 @@ export interface Behaviour<Payload = unknown> {
   readonly response?: Behaviour;
 }
 
+/**
+ * The declaration of a message that has a response.
+ *
+ * @category Service messages
+ */
 export interface RequestBehaviour<Payload = unknown, Reply = unknown> extends Behaviour<Payload> {
   readonly response: Behaviour<Reply>;
 }
 
+/**
+ * Why a request has no response.
+ *
+ * @category Service messages
+ */
 export type RequestError =
   | { readonly type: "timed-out" }
   | { readonly type: "not-sent"; readonly message: string }
   | { readonly type: "stopped" };
 
+/**
+ * The response to a request, or the reason why there is none.
+ *
+ * @category Service messages
+ */
 export type RequestResult<Reply = unknown> = Result<Message<Reply>, RequestError>;
 
 export function behaviour<Payload>(
@@ -194,7 +222,11 @@ export type StageResult = DropError | undefined;
 export const proceed: StageResult = undefined;
 export const drop = (reason: DropReason, missingId?: string): DropError => ({ reason, missingId });
 
-/** The public identity of this nara. Stages and services get it instead of the secret seed. */
+/**
+ * The public identity of this nara. Stages and services get it instead of the secret seed.
+ *
+ * @category Services
+ */
 export interface Self {
   readonly name: string;
   readonly id: string;

@@ -49,24 +49,59 @@ import {
   verified,
 } from "./stages.ts";
 
-interface CheckOptions {
+/**
+ * The limits that a recipient applies to a kind of message.
+ *
+ * @category Service messages
+ */
+export interface MessageOptions {
   /** The rate limit: the number of messages accepted per author and minute. */
   readonly perMinute: number;
   /** Older messages are dropped. Default: no limit. */
   readonly maxAgeMs?: number;
 }
 
-interface MeshOptions extends CheckOptions {
-  /** Overrides the JSON parsing limits, for payloads that are larger than usual. */
+/**
+ * The options of {@link meshRequest}.
+ *
+ * @category Service messages
+ */
+export interface MeshRequestOptions extends MessageOptions {
+  /**
+   * Overrides the JSON parsing limits, for payloads that are larger than usual.
+   *
+   * @internal
+   */
   readonly limits?: JsonLimits;
+  /** Whether a failed delivery is retried with exponential backoff. Default: false. */
   readonly isRetried?: boolean;
+  /**
+   * Whether the message is sent over the plaza, where anyone can read it, if the recipient has no
+   * mesh address. Default: false.
+   */
   readonly alsoOverPlaza?: boolean;
+}
+
+/**
+ * The options of {@link ephemeral}.
+ *
+ * @category Service messages
+ */
+export interface EphemeralOptions extends MessageOptions {
+  /** The MQTT topic. No other kind of message may use it. */
+  readonly topic: string;
+  /**
+   * A cheap stage that runs before all others.
+   *
+   * @internal
+   */
+  readonly first?: ReceiveStage;
 }
 
 const checks = ({
   perMinute,
   maxAgeMs = Number.POSITIVE_INFINITY,
-}: CheckOptions): readonly ReceiveStage[] => [
+}: MessageOptions): readonly ReceiveStage[] => [
   notRetained,
   notMyOwn,
   forMe,
@@ -79,23 +114,33 @@ const checks = ({
 ];
 
 /**
- * Declares a message to a single peer. If `options.response` is set, the message is a request: send
- * it with `nara.request`, and handle it with `nara.onRequest`.
+ * Declares a request to a single peer. Send it with `nara.request`, and handle it with
+ * `nara.onRequest`.
+ *
+ * @param kind a unique name, such as `knocks:knock`
+ * @param payload the codec of the payload, usually a {@link struct}
+ * @param options `response` is the declaration of the response
+ * @category Service messages
  */
 export function meshRequest<Payload, Reply>(
   kind: string,
   payload: GoType<Payload>,
-  options: MeshOptions & { readonly response: Behaviour<Reply> },
+  options: MeshRequestOptions & { readonly response: Behaviour<Reply> },
 ): RequestBehaviour<Payload, Reply>;
+/**
+ * Declares a message to a single peer that has no response, or that is itself a response.
+ *
+ * @category Service messages
+ */
 export function meshRequest<Payload>(
   kind: string,
   payload: GoType<Payload>,
-  options: MeshOptions,
+  options: MeshRequestOptions,
 ): Behaviour<Payload>;
 export function meshRequest<Payload>(
   kind: string,
   payload: GoType<Payload>,
-  options: MeshOptions & { readonly response?: Behaviour },
+  options: MeshRequestOptions & { readonly response?: Behaviour },
 ) {
   return behaviour(kind, {
     ...options,
@@ -106,14 +151,15 @@ export function meshRequest<Payload>(
 }
 
 /**
- * Declares a message that is broadcast on the plaza and not stored.
+ * Declares a message that is broadcast on the plaza and not stored. Send it with `nara.emit`, and
+ * handle it with `nara.on`.
  *
- * @param options `first` is an optional cheap stage that runs before all others
+ * @category Service messages
  */
 export const ephemeral = <Payload>(
   kind: string,
   payload: GoType<Payload>,
-  options: CheckOptions & { readonly topic: string; readonly first?: ReceiveStage },
+  options: EphemeralOptions,
 ): Behaviour<Payload> =>
   behaviour(kind, {
     envelope: runtimeMessage({ 1: payload }),

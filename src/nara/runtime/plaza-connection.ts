@@ -17,6 +17,11 @@ import type {
 } from "../base/ports.ts";
 import { retry } from "../base/retry.ts";
 
+/**
+ * The state of the connection to the plaza.
+ *
+ * @category View
+ */
 export type PlazaView =
   | { readonly state: "connecting"; readonly address: string; readonly attempt: number }
   | { readonly state: "open"; readonly address: string; readonly sinceMs: number }

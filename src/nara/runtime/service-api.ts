@@ -13,14 +13,25 @@ import { maxStringBytes } from "../base/limits.ts";
 import { err, ok, type Result } from "../base/result.ts";
 import { type CurrentTexts, withDetail } from "../base/texts.ts";
 
+/**
+ * What a service offers to users. The names must be unique within a nara.
+ *
+ * @category Services
+ */
 export interface ServiceApi {
   /**
    * A getter for each part of the view. Call `nara.viewChanged` when the value of a getter changes.
    */
   readonly views?: Readonly<Record<string, () => NonNullable<unknown> | null>>;
+  /** The commands, declared with `command`. Each becomes a method of the nara. */
   readonly commands?: Readonly<Record<string, ServiceCommand<never, unknown>>>;
 }
 
+/**
+ * A command of a service, as returned by {@link command}.
+ *
+ * @category Services
+ */
 export interface ServiceCommand<Args extends readonly unknown[], Output> {
   /** One schema for each parameter of `run`. */
   readonly takes: readonly v.GenericSchema[];
@@ -38,12 +49,20 @@ export interface ServiceCommand<Args extends readonly unknown[], Output> {
   readonly run: (...args: Args) => Result<Output> | Promise<Result<Output>>;
 }
 
-/** One schema for each parameter. */
+/**
+ * One schema for each parameter.
+ *
+ * @category Services
+ */
 export type SchemasOf<Args> = NoInfer<{
   readonly [At in keyof Args]-?: v.GenericSchema<unknown, Args[At]>;
 }>;
 
-/** Declares a command. The compiler checks that the schemas match the parameters of `run`. */
+/**
+ * Declares a command. The compiler checks that the schemas match the parameters of `run`.
+ *
+ * @category Services
+ */
 export const command = <Args extends readonly unknown[], Output>(
   declared: Omit<ServiceCommand<Args, Output>, "takes"> & {
     readonly takes: SchemasOf<Args>;
@@ -62,13 +81,21 @@ export const query = <Args extends readonly unknown[], Output>(
     run: (...args) => ok(read(...args)),
   });
 
-/** The schema of a name, an id or a short message. */
+/**
+ * The valibot schema of a name, an id or a short message, for the `takes` of a command.
+ *
+ * @category Services
+ */
 export const shortText = v.pipe(
   v.string(),
   v.maxLength(maxStringBytes, `a text can have at most ${maxStringBytes} characters`),
 );
 
-/** The combined view type of a union of services. */
+/**
+ * The combined view type of a union of services.
+ *
+ * @category Services
+ */
 export type ViewsOf<Services> = {
   readonly [Name in keyof Offered<Services, "views">]: Offered<
     Services,
@@ -78,7 +105,11 @@ export type ViewsOf<Services> = {
     : never;
 };
 
-/** The commands of a union of services, as methods. */
+/**
+ * The commands of a union of services, as methods.
+ *
+ * @category Services
+ */
 export type CommandsOf<Services> = {
   readonly [Name in keyof Offered<Services, "commands">]: Offered<
     Services,

@@ -22,7 +22,7 @@ import type { CurrentTexts, Wording, Words } from "../base/texts.ts";
 import type { EventKindName, Payloads, SyncEvent, SyncEventOf } from "../events/sync-event.ts";
 import type { Personality } from "../identity/appearance.ts";
 import type { Identity } from "../identity/identity.ts";
-import type { Vault } from "../identity/seal.ts";
+import type { Sealed, UnsealError } from "../identity/seal.ts";
 import type { Mesh } from "../mesh/mesh.ts";
 import type { Neighbour } from "../neighbours/neighbour.ts";
 import type { EventOrigin } from "../trust/event-verifier.ts";
@@ -43,19 +43,34 @@ import type { SealedBox } from "./sealed-box.ts";
 import type { ServiceApi } from "./service-api.ts";
 import type { NaraSettings } from "./settings.ts";
 
-/** The recipient of a message. A message on a plaza topic needs no id. */
+/**
+ * The recipient of a message. A message on a plaza topic needs no id.
+ *
+ * @category Service messages
+ */
 export interface Recipient {
   readonly name: string;
   readonly id?: string | undefined;
 }
 
-/** A recipient whose id is known, as a direct message requires. */
+/**
+ * A recipient whose id is known, as a direct message requires.
+ *
+ * @category Service messages
+ */
 export interface Addressee extends Recipient {
   readonly id: string;
 }
 
+/**
+ * The options of `nara.emit`.
+ *
+ * @category Service messages
+ */
 export interface EmitOptions {
+  /** The recipient of a direct message, as returned by `contact`. */
   readonly to?: Recipient;
+  /** The id of the message to which this one responds. */
   readonly inReplyTo?: string | undefined;
 }
 
@@ -64,14 +79,23 @@ export interface EmitEventOptions {
   readonly atNs?: bigint;
 }
 
+/**
+ * The options of `nara.request`.
+ *
+ * @category Service messages
+ */
 export interface RequestOptions {
+  /** The recipient, as returned by `contact`. */
   readonly to: Addressee;
+  /** How long to wait for the response, in milliseconds. */
   readonly timeoutMs: number;
 }
 
 /**
  * Handles a verified message. An exception is logged, and the handler's earlier changes are not
  * rolled back.
+ *
+ * @category Service messages
  */
 export type Handler<Payload> = (message: Message<Payload>) => void | Promise<void>;
 
@@ -119,15 +143,24 @@ export interface TimelineNote {
 }
 
 /**
- * The context that every service receives, conventionally named `nara`. `seal` and `open` encrypt
- * and decrypt data that other naras store on this nara's behalf.
+ * The context that every service receives in `setup`, conventionally named `nara`.
+ *
+ * @category Services
  */
-export interface PublicContext extends Pick<Vault, "seal" | "open"> {
+export interface PublicContext {
+  /** This nara's public identity. */
   readonly me: Self;
+  /** The time. Use it instead of `Date`, so that tests can control it. */
   readonly clock: Pick<Clock, "nowNs" | "monotonicMs">;
+  /** Random numbers. Use them instead of `Math.random`, so that tests are deterministic. */
   readonly random: Random;
+  /** Writes to the nara's log, under the name of the service. */
   readonly log: Logger;
-  /** Returns the localised texts for the user. Do not use them in logs or in responses to peers. */
+  /**
+   * Returns the localised texts for the user. Do not use them in logs or in responses to peers.
+   *
+   * @internal
+   */
   readonly texts: CurrentTexts;
   /** The user's records, which are persisted on the device and synced between devices. */
   readonly userData: UserData;
@@ -141,6 +174,8 @@ export interface PublicContext extends Pick<Vault, "seal" | "open"> {
   /**
    * Registers a handler for one kind of event from other naras. Events are verified and stored
    * before the handler is called.
+   *
+   * @internal
    */
   on<Kind extends EventKindName>(
     behaviour: EventBehaviour<Kind>,
@@ -152,13 +187,15 @@ export interface PublicContext extends Pick<Vault, "seal" | "open"> {
    * Signs an event, and publishes it if its behaviour has a topic. The event is also stored in the
    * ledger, unless the nara's personality filters it out. Fails if the ledger already contains the
    * event.
+   *
+   * @internal
    */
   emit<Kind extends EventKindName>(
     behaviour: EventBehaviour<Kind>,
     payload: Partial<Payloads[Kind]>,
     options?: EmitEventOptions,
   ): Result<SyncEventOf<Kind>>;
-  /** Sends a message through the emit pipeline. */
+  /** Signs and sends a message, without waiting for a response. */
   emit<Payload>(
     behaviour: Behaviour<Payload>,
     payload: Payload,
@@ -192,6 +229,10 @@ export interface PublicContext extends Pick<Vault, "seal" | "open"> {
   every(periodMs: () => number, task: () => void): Cancel;
   /** Notifies the runtime that one of this service's `views` has changed. */
   viewChanged(): void;
+  /** Encrypts data that other naras store on this nara's behalf. Only this nara can decrypt it. */
+  seal(plaintext: Uint8Array): Sealed;
+  /** Decrypts the result of `seal`. */
+  open(sealed: Sealed): Result<Uint8Array, UnsealError>;
 }
 
 /** The parts of the nara's network state that built-in services can access (network-state.ts). */
@@ -287,16 +328,30 @@ export type ReaderDeps<Member extends keyof ServiceContext> = Pick<ServiceContex
 /**
  * The members of a service's API that the runtime uses. If `start` throws, all services are
  * stopped.
+ *
+ * @category Services
  */
 export interface ServiceLifecycle extends ServiceApi {
+  /** Called when the nara starts. */
   start?(): void | Promise<void>;
   /** Called once, when the nara stops or when a later service fails to start. */
   stop?(): void | Promise<void>;
 }
 
-type Needs = Readonly<Record<string, Service>>;
+/**
+ * The dependencies of a service, under keys of its choice.
+ *
+ * @category Services
+ */
+export type Needs = Readonly<Record<string, Service>>;
 
+/**
+ * The argument of {@link service}.
+ *
+ * @category Services
+ */
 export interface ServiceDeclaration<Api, Needed extends Needs, Context> {
+  /** A name that is unique within the nara. It appears in log lines. */
   readonly name: string;
   /**
    * The service's dependencies. They are set up first, and `setup` receives their APIs under the
@@ -313,18 +368,37 @@ export interface ServiceDeclaration<Api, Needed extends Needs, Context> {
    * synchronously.
    */
   readonly viewIntervalMs?: number;
+  /**
+   * Called once for each nara, before it starts. Declare state and register handlers here.
+   *
+   * @param nara the context
+   * @param needed the APIs of the services in `needs`
+   * @returns the API of the service: `views` and `commands` for users, `start` and `stop` for the
+   * runtime, and any other members for the services that need this one
+   */
   setup(
     nara: Context,
     needed: NoInfer<{ readonly [Key in keyof Needed]: ApiOf<Needed[Key]> }>,
   ): Api & ServiceLifecycle;
 }
 
+/**
+ * A declared service. It is stateless, so several naras can share it.
+ *
+ * @typeParam Api the return type of its `setup`
+ * @category Services
+ */
 export interface Service<Api extends object = object>
   extends Omit<ServiceDeclaration<Api, Needs, ServiceContext>, "setup"> {
+  /** @internal */
   setup(nara: ServiceContext, needed: never): Api;
 }
 
-/** The return type of a service's `setup`. */
+/**
+ * The return type of a service's `setup`.
+ *
+ * @category Services
+ */
 export type ApiOf<Declared> = Declared extends Service<infer Api> ? Api : never;
 
 /**
@@ -341,7 +415,30 @@ export const builtInService = <Api extends object, Needed extends Needs>(
   declared: ServiceDeclaration<Api, Needed, ServiceContext>,
 ): Service<Api> => declared;
 
-/** Declares a service that uses only the public context (docs/tutorials/writing-a-service.md). */
+/**
+ * Declares a service: one feature of a nara. Pass it to `createNara` in the option `services`. The
+ * types of its views and commands are inferred from the return value of `setup`.
+ *
+ * @example
+ * ```js
+ * const counterService = service({
+ *   name: "counter",
+ *   setup(nara) {
+ *     let count = 0;
+ *     const run = () => {
+ *       count += 1;
+ *       nara.viewChanged();
+ *       return ok(count);
+ *     };
+ *     return {
+ *       views: { count: () => count },
+ *       commands: { increment: command({ takes: [], sends: false, run }) },
+ *     };
+ *   },
+ * });
+ * ```
+ * @category Services
+ */
 export const service = <Api extends object, Needed extends Needs>(
   declared: ServiceDeclaration<Api, Needed, PublicContext>,
 ): Service<Api> => ({

@@ -10,6 +10,7 @@ import { createYieldToEventLoop } from "../../adapters/clock.ts";
 import type { Cancel, Clock } from "../base/ports.ts";
 import { createTimerQueue } from "./timer-queue.ts";
 
+/** A clock that advances only when a test tells it to. */
 export interface VirtualClock extends Clock {
   /** Advances by `ms`. Rejects if a timer callback throws. */
   advance(ms: number): Promise<void>;
@@ -33,6 +34,7 @@ export interface VirtualClock extends Clock {
 /** Returns a promise for the pending work, or undefined if there is none. */
 export type Work = () => Promise<unknown> | undefined;
 
+/** A duration, which is the sum of its fields. */
 export interface Span {
   readonly ms?: number;
   readonly seconds?: number;
@@ -55,6 +57,11 @@ const microtasks = 50;
  */
 const roundsUntilStuck = 100_000;
 
+/**
+ * Creates a virtual clock.
+ *
+ * @param options `startNs` is the initial time in Unix nanoseconds. Default: a day in January 2027
+ */
 export function createVirtualClock(options: { readonly startNs?: bigint } = {}): VirtualClock {
   const startNs = options.startNs ?? defaultStartNs;
   const timers = createTimerQueue();

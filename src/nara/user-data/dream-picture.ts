@@ -4,6 +4,32 @@
  * to letters.
  */
 import * as v from "valibot";
+import type { Aura, Personality } from "../identity/appearance.ts";
+
+/**
+ * The data needed to draw a dream.
+ *
+ * @category View
+ */
+export interface DreamPicture {
+  /** The id of the place. It can be any string, because a newer version may add places. */
+  place: string;
+  dreamer: Portrait;
+  /** Up to two other naras that appear in the dream. */
+  companions: Portrait[];
+}
+
+/**
+ * A snapshot of a nara's appearance at the time of a dream.
+ *
+ * @category View
+ */
+export interface Portrait {
+  name: string;
+  id: string;
+  aura: Aura;
+  personality: Personality;
+}
 
 export const maxCompanions = 2;
 
@@ -11,7 +37,6 @@ const shortText = v.pipe(v.string(), v.maxLength(100));
 const colour = v.pipe(v.string(), v.regex(/^#[0-9a-f]{6}$/i));
 const trait = v.pipe(v.number(), v.minValue(0), v.maxValue(100));
 
-/** A snapshot of a nara's appearance at the time of the dream. */
 export const portraitSchema = v.object({
   name: shortText,
   id: shortText,
@@ -20,12 +45,7 @@ export const portraitSchema = v.object({
 });
 
 export const dreamPictureSchema = v.object({
-  /**
-   * A `Place` (services/dreams/places.ts). Any string is accepted, because a newer version may add
-   * places.
-   */
   place: shortText,
   dreamer: portraitSchema,
   companions: v.pipe(v.array(portraitSchema), v.maxLength(maxCompanions)),
-});
-export type DreamPicture = v.InferOutput<typeof dreamPictureSchema>;
+}) satisfies v.GenericSchema<unknown, DreamPicture>;

@@ -7,7 +7,11 @@ import * as v from "valibot";
 import { sha256Hex } from "../codec/sha256.ts";
 import { utf8Length } from "../codec/utf8.ts";
 
-/** A named set of records with one schema. Each feature declares its own. */
+/**
+ * A named set of records with one schema. Each feature declares its own.
+ *
+ * @category Service storage
+ */
 export interface Collection<Value> {
   /** Part of the stored format. It must not contain a slash. */
   readonly name: string;
@@ -19,6 +23,13 @@ export interface Collection<Value> {
   readonly isAutomatic?: boolean;
 }
 
+/**
+ * Declares a collection of records, which a service reads and writes with `nara.userData`.
+ *
+ * @param name a unique name without a slash
+ * @param schema the valibot schema of a record. Records that do not match it are ignored
+ * @category Service storage
+ */
 export const collection = <Value>(
   name: string,
   schema: v.GenericSchema<unknown, Value>,
@@ -32,22 +43,27 @@ export const collection = <Value>(
 export const maxRecordBytes = 60 * 1024;
 const timestampDigits = 12;
 
+export interface DataRecord {
+  /** `COLLECTION/ID`. */
+  readonly key: string;
+  /**
+   * A hybrid logical timestamp in milliseconds, followed by a hash of the value to break ties, both
+   * in hex. Versions are compared as strings.
+   */
+  readonly version: string;
+  /** Null is a tombstone. */
+  readonly value: unknown;
+}
+
 /**
  * The schema of a record. The value is validated only when it is read, so records from a newer app
  * version pass through unchanged.
  */
 export const recordSchema = v.object({
-  /** `COLLECTION/ID`. */
   key: v.pipe(v.string(), v.includes("/")),
-  /**
-   * A hybrid logical timestamp in milliseconds, followed by a hash of the value to break ties, both
-   * in hex. Versions are compared as strings.
-   */
   version: v.pipe(v.string(), v.regex(/^[0-7][0-9a-f]{19}$/)),
-  /** Null is a tombstone. */
   value: v.unknown(),
-});
-export type DataRecord = Readonly<v.InferOutput<typeof recordSchema>>;
+}) satisfies v.GenericSchema<unknown, DataRecord>;
 
 export function createRecord(key: string, value: unknown, timestampMs: number): DataRecord {
   const timestamp = Math.floor(timestampMs).toString(16).padStart(timestampDigits, "0");

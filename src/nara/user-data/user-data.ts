@@ -33,6 +33,8 @@ import {
 /**
  * Collects changes that are persisted atomically. Reads do not see the changes until they are
  * persisted.
+ *
+ * @category Service storage
  */
 export interface Transaction {
   /**
@@ -45,6 +47,7 @@ export interface Transaction {
     value: NoInfer<Value>,
     timestampMs?: number,
   ): void;
+  /** Deletes a record. */
   delete(collection: Collection<unknown>, id: string, timestampMs?: number): void;
   /** Writes a value that is neither synced nor exported, such as a cache. Undefined deletes it. */
   setLocal(name: string, value: string | undefined): void;
@@ -56,7 +59,11 @@ export interface Transaction {
  */
 export type Migration = (document: string, transaction: Transaction) => boolean;
 
-/** The API for reading and writing user data. Errors are localised messages for the user. */
+/**
+ * The API for reading and writing user data. Errors are localised messages for the user.
+ *
+ * @category Service storage
+ */
 export interface UserData {
   /** False if the records are in memory only, because the `DeviceStore` is missing or volatile. */
   readonly isPersistent: boolean;
@@ -71,6 +78,7 @@ export interface UserData {
   entries<Value>(collection: Collection<Value>): [id: string, value: Value][];
   /** Returns all ids of a collection, including those of deleted records. */
   ids(collection: Collection<unknown>): string[];
+  /** The values that were written with `setLocal`, by name. */
   readonly local: ReadonlyMap<string, string>;
   /** Runs a transaction. Nothing is written if `run` returns an error. */
   transact<Output>(run: (transaction: Transaction) => Result<Output>): Promise<Result<Output>>;
@@ -84,12 +92,20 @@ export interface UserData {
   /**
    * Registers a migration. During `load`, it converts the entry `deviceKey` of the `DeviceStore`,
    * which is then deleted.
+   *
+   * @internal
    */
   addMigration(deviceKey: string, migration: Migration): void;
 
-  /** All records by key, including tombstones, for replication and backups. */
+  /**
+   * All records by key, including tombstones, for replication and backups.
+   *
+   * @internal
+   */
   readonly records: ReadonlyMap<string, DataRecord>;
+  /** @internal */
   merge(records: readonly DataRecord[]): Promise<Result<void>>;
+  /** @internal */
   onChange(listener: (changed: readonly DataRecord[]) => void): Cancel;
 }
 

@@ -77,7 +77,11 @@ export type { Score } from "../services/rock-paper-scissors/rock-paper-scissors.
 export type { StashView } from "../services/stash/stash.ts";
 export type { SyncState, SyncView } from "../services/user-data/sync.ts";
 
-/** Everything needed to draw a nara. */
+/**
+ * Everything needed to draw a nara.
+ *
+ * @category View
+ */
 export interface NaraAppearance {
   readonly name: string;
   /** "" if unknown, which is Go's zero value in the status that a nara publishes. */
@@ -94,6 +98,11 @@ export interface NaraAppearance {
   readonly chattiness: number;
 }
 
+/**
+ * This nara's identity and appearance.
+ *
+ * @category View
+ */
 export interface MeView extends NaraAppearance {
   readonly gemstone: string;
   readonly publicKey: string;
@@ -110,6 +119,11 @@ export interface MeView extends NaraAppearance {
   readonly bootstrapPeerCount: number;
 }
 
+/**
+ * Another nara in the same village.
+ *
+ * @category View
+ */
 export interface NeighbourView extends NaraAppearance {
   /**
    * The nickname, or "" for none, which is Go's zero value in the published status. For a resident

@@ -3,6 +3,11 @@
  * (docs/how-to/embedding.md). The npm package exports them too.
  */
 
+/**
+ * The events of `<nara-embed>`.
+ *
+ * @category Embed
+ */
 export interface NaraEmbedEvents {
   /** Fired when the embed has loaded and shows its naras. */
   readonly ready: Event;
@@ -10,6 +15,11 @@ export interface NaraEmbedEvents {
   readonly news: CustomEvent<EmbedNews>;
 }
 
+/**
+ * The `detail` of the `news` event.
+ *
+ * @category Embed
+ */
 export interface EmbedNews {
   /**
    * For an embed of a single nara, the text of its speech bubble, or else its mood. For a village
@@ -20,14 +30,21 @@ export interface EmbedNews {
 
 type AllEvents = HTMLElementEventMap & NaraEmbedEvents;
 
+/**
+ * The `<nara-embed>` custom element.
+ *
+ * @category Embed
+ */
 export interface NaraEmbedElement extends HTMLElement {
   /** Makes the nara wave. The animation is local, so other visitors do not see it. */
   wave(): void;
+  /** Adds a listener for one of the {@link NaraEmbedEvents} or a standard DOM event. */
   addEventListener<Type extends keyof AllEvents>(
     type: Type,
     listener: (this: NaraEmbedElement, event: AllEvents[Type]) => unknown,
     options?: boolean | AddEventListenerOptions,
   ): void;
+  /** Adds a listener for any other event. */
   addEventListener(
     type: string,
     listener: EventListenerOrEventListenerObject,

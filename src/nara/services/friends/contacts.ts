@@ -71,15 +71,22 @@ export const friendRequests = collection("friend-requests", v.array(invitationSc
   isAutomatic: true,
 });
 
+/**
+ * A pat is an anonymous greeting from someone who views this nara on a shared page or in an embed.
+ *
+ * @category View
+ */
+export interface Pats {
+  /** The latest pats, oldest first. */
+  pats: { atMs: number; count: number; isRead: boolean }[];
+  /** The total number of pats. */
+  patCount: number;
+}
+
 export const patsSchema = v.object({
-  /**
-   * The latest pats, oldest first. A pat is an anonymous greeting from someone who views this nara
-   * on a shared page or in an embed.
-   */
   pats: v.array(v.object({ atMs: timeSchema, count: v.number(), isRead: v.boolean() })),
   patCount: v.number(),
-});
-export type Pats = v.InferOutput<typeof patsSchema>;
+}) satisfies v.GenericSchema<unknown, Pats>;
 /** The received pats, in the single record `all`. */
 export const receivedPats = collection("pats", patsSchema, { isAutomatic: true });
 

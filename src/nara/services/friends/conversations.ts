@@ -42,9 +42,12 @@ const storedStates = [...sendResults, "delivered", "read"] as const;
  * | state | direction | meaning |
  * |---|---|---|
  * | pending | outgoing | the message has not reached the server yet |
- * | sent, full, no-mailbox, rejected, erased | outgoing | the server's last `SendResult` |
+ * | sent, full, no-mailbox, rejected, erased | outgoing | the server's last response |
  * | delivered | outgoing | the friend has sent a signed receipt |
  * | unread, read | incoming | whether the user has seen the message |
+ *
+ * @category View
+ * @useDeclaredType
  */
 export type MailState = (typeof storedStates)[number] | "pending" | "unread";
 
@@ -197,6 +200,8 @@ const emptyConversation = (revision: number): Conversation => ({
  * A game of rock-paper-scissors between two friends, which can take days. A game consists of one
  * move from each player, and is derived from the conversation alone. Friends trust each other, so
  * the chosen hand is sent openly. The view hides the friend's hand until the user has chosen.
+ *
+ * @category View
  */
 export type FriendGame = { readonly id: string; readonly atMs: number } & (
   | { readonly state: "my turn" }

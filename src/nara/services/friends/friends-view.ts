@@ -32,16 +32,20 @@ import {
 import { fullCodeOf, type Invitation, shortCodeOf } from "./invitation.ts";
 import type { NaraCard } from "./mail.ts";
 import type { Mailbox, MailboxState } from "./mailbox.ts";
-import type { RemoteFriend, RemoteFriends } from "./remote-friends.ts";
+import type { RemoteFriends } from "./remote-friends.ts";
 
 export type { FriendGame, MailboxState, MailState, NaraCard };
 
-/** A message between this nara and a friend. */
+/**
+ * A message between this nara and a friend.
+ *
+ * @category View
+ */
 export interface FriendMessageView {
   readonly id: string;
   /** The friend's public key, for both incoming and outgoing messages. */
   readonly key: string;
-  readonly type: FriendMessage["content"]["type"];
+  readonly type: "accept" | "letter" | "wave" | "tease" | "move";
   readonly atMs: number;
   readonly isMine: boolean;
   readonly state: MailState;
@@ -72,6 +76,11 @@ export interface ConversationView {
   readonly hasEarlier: boolean;
 }
 
+/**
+ * A friend, with a summary of the conversation.
+ *
+ * @category View
+ */
 export interface FriendView extends NaraCard {
   readonly sinceMs: number;
   /**
@@ -88,7 +97,7 @@ export interface FriendView extends NaraCard {
    * The trend (a fashion, drawn as a hat) that a friend in another village follows. For a friend in
    * this village, see the neighbour's status instead.
    */
-  readonly hat?: RemoteFriend["hat"];
+  readonly hat?: { readonly trend: string; readonly trendEmoji: string } | undefined;
   readonly isBlocked: boolean;
   readonly unreadLetters: number;
   readonly lastLetter: FriendMessageView | null;
@@ -107,13 +116,23 @@ export interface FriendView extends NaraCard {
   readonly revision: number;
 }
 
+/**
+ * An invitation to become friends.
+ *
+ * @category View
+ */
 export interface InvitationView {
-  /** The invitation code for the link (invitation.ts). It contains the secret. */
+  /** The invitation code for the link. It contains the secret. */
   readonly code: string;
   readonly from: NaraCard;
   readonly expiresAtMs: number;
 }
 
+/**
+ * A nara that the user has blocked.
+ *
+ * @category View
+ */
 export interface BlockedView extends Pick<NaraCard, "key" | "name"> {
   /**
    * The nara's profile at the time of blocking, if it was known. While `FriendsView.hidesStrangers`
@@ -122,6 +141,11 @@ export interface BlockedView extends Pick<NaraCard, "key" | "name"> {
   readonly card?: NaraCard | undefined;
 }
 
+/**
+ * Friends, invitations and blocked naras.
+ *
+ * @category View
+ */
 export interface FriendsView extends Pats {
   /** All friends, oldest friendship first. */
   readonly all: readonly FriendView[];

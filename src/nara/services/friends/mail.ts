@@ -11,6 +11,7 @@ import { struct, text } from "../../codec/go-types.ts";
 import { plazaLimits } from "../../codec/json-reader.ts";
 import { cleanNickname, cleanText, cutText, letterLimit } from "../../codec/written-text.ts";
 import { hands } from "../../events/gestures.ts";
+import type { Aura, Personality } from "../../identity/appearance.ts";
 import { isValidPeerName } from "../../identity/names.ts";
 import { meshRequest } from "../../runtime/message-patterns.ts";
 import { dreamPictureSchema } from "../../user-data/dream-picture.ts";
@@ -23,7 +24,24 @@ export const sequenceSchema = v.pipe(v.number(), v.safeInteger(), v.minValue(0))
 const colour = v.pipe(v.string(), v.regex(/^(#[0-9A-F]{6})?$/));
 const trait = v.pipe(v.number(), v.minValue(0), v.maxValue(100));
 
-/** A card is a nara's public profile: everything needed to display the nara while it is offline. */
+/**
+ * A card is a nara's public profile: everything needed to display the nara while it is offline.
+ *
+ * @category View
+ */
+export interface NaraCard {
+  /** The public key in base64, by which friends are addressed. */
+  readonly key: string;
+  /** The unique name, such as `noisy-bear-189`. */
+  readonly name: string;
+  /** The name that the user has chosen, or "" for none. */
+  readonly nickname: string;
+  /** The id that the nara claims. It is not authenticated, so identify a nara by its `key`. */
+  readonly id: string;
+  readonly aura: Aura;
+  readonly personality: Personality;
+}
+
 export const cardSchema = v.object({
   key: keySchema,
   name: v.pipe(v.string(), v.check(isValidPeerName)),
@@ -31,8 +49,7 @@ export const cardSchema = v.object({
   id: v.pipe(v.string(), v.maxLength(100)),
   aura: v.object({ primary: colour, secondary: colour }),
   personality: v.object({ agreeableness: trait, sociability: trait, chill: trait }),
-});
-export type NaraCard = v.InferOutput<typeof cardSchema>;
+}) satisfies v.GenericSchema<unknown, NaraCard>;
 
 const moveSchema = v.object({
   type: v.literal("move"),

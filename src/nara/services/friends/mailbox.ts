@@ -46,6 +46,8 @@ import { type Mail, type NaraCard, parseMail } from "./mail.ts";
  * | full | the server has no capacity for the latest allowlist, so new friends cannot send mail yet |
  * | unreachable | the server does not respond |
  * | none | there is no server, so mail is delivered only while both friends are online |
+ *
+ * @category View
  */
 export type MailboxState = "open" | "full" | "unreachable" | "none";
 

@@ -18,9 +18,16 @@ import { builtInService } from "../../runtime/service.ts";
  * | direct | sent to the target over the mesh |
  * | plaza | published on the plaza, where everybody can read it |
  * | zine | will be sent with the next zines |
+ *
+ * @category Nara
  */
 export type DeliveryRoute = "direct" | "plaza" | "zine";
 
+/**
+ * The result of a wave or a tease.
+ *
+ * @category Nara
+ */
 export interface Delivery {
   readonly route: DeliveryRoute;
   /**
@@ -30,7 +37,11 @@ export interface Delivery {
   readonly isStored: boolean;
 }
 
-/** The result of a tease (services/social/social.ts). */
+/**
+ * The result of a tease.
+ *
+ * @category Nara
+ */
 export interface TeaseDelivery extends Delivery {
   /** The text of the tease, or the translation key of a predefined joke (quips.ts). */
   readonly words: string;

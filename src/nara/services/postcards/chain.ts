@@ -137,6 +137,8 @@ export const signAsAuthor = (card: Postcard, keyPair: Pick<KeyPair, "sign">): Po
 /**
  * The nara that is provably responsible for a postcard. Pages show this name, and never an
  * unverified originator.
+ *
+ * @category View
  */
 export interface Accountable {
   readonly name: string;

@@ -11,6 +11,8 @@ import { type Accountable, hopsOf } from "./chain.ts";
 /**
  * The postcards that this nara has sent or carried
  * (docs/reference/protocol/mesh-runtime-checkpoints.md §2).
+ *
+ * @category View
  */
 export interface PostcardsView {
   /** Own postcards that have not returned, newest first. */
@@ -23,7 +25,11 @@ export interface PostcardsView {
   readonly carriedCards: readonly CarriedPostcard[];
 }
 
-/** A postcard of another nara that this nara has forwarded. */
+/**
+ * A postcard of another nara that this nara has forwarded.
+ *
+ * @category View
+ */
 export interface CarriedPostcard {
   readonly id: string;
   readonly from: Accountable;
@@ -40,7 +46,11 @@ export interface CarriedPostcard {
   readonly hops: readonly PostcardHop[];
 }
 
-/** An own postcard in transit. Its route is only known for certain once it returns. */
+/**
+ * An own postcard in transit. Its route is only known for certain once it returns.
+ *
+ * @category View
+ */
 export interface PostcardUnderWay {
   readonly id: string;
   readonly message: string;
@@ -53,6 +63,11 @@ export interface PostcardUnderWay {
   readonly isLost: boolean;
 }
 
+/**
+ * An own postcard that has returned.
+ *
+ * @category View
+ */
 export interface PostcardHome {
   readonly id: string;
   readonly message: string;
@@ -62,6 +77,11 @@ export interface PostcardHome {
   readonly hops: readonly PostcardHop[];
 }
 
+/**
+ * The stamp of one nara on a postcard.
+ *
+ * @category View
+ */
 export interface PostcardHop {
   readonly nara: string;
   /** Usually an emoji, but a carrier can supply any text. */

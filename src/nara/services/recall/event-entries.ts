@@ -13,10 +13,19 @@ import {
 } from "../../events/sync-event.ts";
 import type { ReaderDeps, TimelineNote } from "../../runtime/service.ts";
 
-/** The kind of a timeline entry: an event kind, or a kind of local notification. */
-type TimelineKind = EventKindName | TimelineNote["kind"] | "plaza" | "key-conflict";
+/**
+ * The kind of a timeline entry: an event kind, or a kind of local notification.
+ *
+ * @category View
+ * @useDeclaredType
+ */
+export type TimelineKind = EventKindName | TimelineNote["kind"] | "plaza" | "key-conflict";
 
-/** One entry of the timeline (docs/reference/protocol/ui-and-api.md §b, event table). */
+/**
+ * One entry of the timeline (docs/reference/protocol/ui-and-api.md §b, event table).
+ *
+ * @category View
+ */
 export interface TimelineEntry {
   readonly id: string;
   readonly kind: TimelineKind;

@@ -21,7 +21,11 @@ import { meshRequest } from "../../runtime/message-patterns.ts";
 import { type Addressee, builtInService, type TimelineNote } from "../../runtime/service.ts";
 import { command, shortText } from "../../runtime/service-api.ts";
 
-/** The results of the games in which the user chose the hand. */
+/**
+ * The results of the games in which the user chose the hand.
+ *
+ * @category View
+ */
 export interface Score {
   /** Includes games that the opponent forfeited. */
   readonly won: number;
@@ -29,7 +33,11 @@ export interface Score {
   readonly drawn: number;
 }
 
-/** A finished game against the nara `name`. */
+/**
+ * A finished game against the nara `name`.
+ *
+ * @category Nara
+ */
 export interface GameResult {
   readonly name: string;
   readonly mine: Hand;

@@ -25,6 +25,11 @@ import type { ServiceContext } from "../../runtime/service.ts";
 import { collection } from "../../user-data/records.ts";
 import type { Migration, UserData } from "../../user-data/user-data.ts";
 
+/**
+ * A version of the user's private note.
+ *
+ * @category Nara
+ */
 export interface Note {
   readonly text: string;
   /** When the version was written, by this nara's clock. It also identifies the version. */

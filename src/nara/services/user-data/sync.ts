@@ -27,6 +27,8 @@ import { createReplication, type SyncResult } from "../../user-data/replication.
  * | quota | the server has no capacity for the latest changes. They are still stored on the device |
  * | off | the user has disabled sync, and the server's copy has been deleted |
  * | unsupported | there is no server, or its operator has disabled sync |
+ *
+ * @category View
  */
 export type SyncState =
   | "empty"
@@ -43,6 +45,11 @@ export type SyncState =
  */
 type FlushResult = "durable" | "volatile" | "offline" | "quota";
 
+/**
+ * The state of the server's encrypted copy of the user data.
+ *
+ * @category View
+ */
 export interface SyncView {
   readonly state: SyncState;
   /** False if the user has disabled sync, even if the server has not been told yet. */
