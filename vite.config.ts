@@ -103,6 +103,7 @@ export default defineConfig({
           input: {
             main: "src/server/main.ts",
             library: "src/library/node.ts",
+            server: "src/library/server.ts",
             testing: "src/library/testing.ts",
           },
           output: { chunkFileNames: "[name]-[hash].js" },

@@ -32,7 +32,7 @@ await build({
     emptyOutDir: false,
     minify: false,
     lib: {
-      entry: ["index", "testing"].map((name) => `dist/types/library/${name}.d.ts`),
+      entry: ["index", "server", "testing"].map((name) => `dist/types/library/${name}.d.ts`),
       formats: ["es"],
     },
     rolldownOptions: {

@@ -3,6 +3,7 @@
 import * as v from "valibot";
 import type { DeviceStore, Log } from "../nara/base/ports.ts";
 import { type Identity, identityOf } from "../nara/identity/identity.ts";
+import { validateCustomTopics } from "../nara/runtime/custom-topics.ts";
 import { isService, type Service } from "../nara/runtime/service.ts";
 import { inviterIn } from "../nara/services/friends/invitation.ts";
 import { findInvitationCode } from "../shared/addresses.ts";
@@ -104,6 +105,8 @@ const startSchema = {
 /** @throws TypeError that names the invalid option. It never quotes a value, which may be secret */
 export function validateNaraOptions(options: NaraOptions<Service>): void {
   validate(naraSchema, options);
+  const topics = validateCustomTopics(options.services ?? []);
+  if (!topics.ok) throw new TypeError(`The option "services" is invalid: ${topics.error}.`);
   if (options.name !== undefined && options.soul === undefined)
     throw new TypeError('The option "name" requires "soul". To name a new nara, use "nickname".');
   if (options.dataDir !== undefined && options.device !== undefined)
@@ -124,6 +127,15 @@ export function parseIdentity({
   if (!parsed.ok) throw new TypeError(`Invalid "soul" or "name": ${parsed.error}`);
   return parsed.value;
 }
+
+/**
+ * Validates the options that `startServer` shares with `createNara`.
+ *
+ * @throws TypeError that names the invalid option
+ */
+export const validateSharedOptions = (
+  options: Pick<NaraOptions<Service>, "services" | "log">,
+): void => validate({ services: naraSchema.services, log: naraSchema.log }, options);
 
 /** @throws TypeError that names the invalid option */
 export const validateStartOptions = (options: StartOptions): void => validate(startSchema, options);

@@ -9,7 +9,13 @@
  * nara.start();
  */
 
-import { type Cancel, createLogger, type DeviceStore, type Ports } from "./base/ports.ts";
+import {
+  type Cancel,
+  createLogger,
+  type DeviceStore,
+  type Logger,
+  type Ports,
+} from "./base/ports.ts";
 import type { Result } from "./base/result.ts";
 import { alwaysEnglish, type CurrentTexts } from "./base/texts.ts";
 import { encodeBase64 } from "./codec/base64.ts";
@@ -118,10 +124,21 @@ export interface Nara extends EventArchive, ServiceCommands {
   flushView(): void;
 }
 
+/** @throws if a service uses a name that is taken, or if its `setup` throws */
 export function createNara(options: NaraDeps): Nara {
-  const { identity, texts = alwaysEnglish } = options;
   const log = createLogger(options.ports.log, "nara");
   const clock = scopeClock(options.ports.clock, log);
+  try {
+    return assembleNara(options, clock, log);
+  } catch (error) {
+    // Cancel the timers of the services that have already been set up.
+    clock.close();
+    throw error;
+  }
+}
+
+function assembleNara(options: NaraDeps, clock: ReturnType<typeof scopeClock>, log: Logger): Nara {
+  const { identity, texts = alwaysEnglish } = options;
   const ports: Ports = { ...options.ports, clock };
   const settings = createSettings(options, identity, ports);
   const { transport } = settings;

@@ -1,22 +1,13 @@
 #!/usr/bin/env node
-import { dirname, join } from "node:path";
 import process from "node:process";
-import { fileURLToPath } from "node:url";
-import { createNaraWebApi } from "../nara/nara-web-api.ts";
 import { errorCode } from "./base/file-system.ts";
-import { createNodeHost, createResidentNara } from "./residents/node-host.ts";
+import { launchServer } from "./launch.ts";
 import { run } from "./run.ts";
-import { startServer } from "./server.ts";
 
 /**
  * The entry point of the `nara-tab` command. One process serves the web app, an MQTT broker and a
  * relay, and runs a few naras of its own, the residents. `--help` lists the options.
  */
-
-/** The build puts the web app in a folder next to the server's. */
-const pageFolder = join(dirname(fileURLToPath(import.meta.url)), "..", "page");
-
-const host = createNodeHost();
 
 /**
  * Calls `listener` when the npm process that started the server has exited. `npm start` and `npx`
@@ -50,23 +41,5 @@ await run(
     onExportSignal: (listener) => process.on("SIGUSR2", listener),
     onUncaughtError: (listener) => process.on("uncaughtException", listener),
   },
-  (options, log) =>
-    startServer({
-      options,
-      log,
-      pageFolder,
-      createResident: (identity, ports, memory) =>
-        createResidentNara({
-          identity,
-          ports,
-          host,
-          transport: options.transport,
-          preferences: options.preferences,
-          memory,
-          // A resident can have a stash with its confidants only if its soul was imported with
-          // `--souls`.
-          mayHaveNote: typeof options.souls === "string" && !identity.isNewborn,
-          ...(options.api !== undefined && { webApi: createNaraWebApi }),
-        }),
-    }),
+  launchServer,
 );

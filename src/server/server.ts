@@ -14,7 +14,7 @@ import { firstVillage } from "../tunnel/handshake.ts";
 import { serveStatus } from "./admin/status.ts";
 import { createApi } from "./api/api.ts";
 import { openPushNotifier } from "./api/push.ts";
-import { createContext } from "./base/context.ts";
+import { createClosableClock, createContext } from "./base/context.ts";
 import type { MetricsSample } from "./base/metrics.ts";
 import { openCluster } from "./cluster/cluster.ts";
 import { createOccupancy } from "./cluster/occupancy.ts";
@@ -76,8 +76,13 @@ export interface RunningServer {
  */
 export async function startServer(deps: ServerDeps): Promise<Result<RunningServer>> {
   const stops: (() => unknown)[] = [];
-  const stop = async (): Promise<void> => {
-    for (const stopComponent of stops.splice(0).reverse()) await stopComponent();
+  const stopComponents = async (): Promise<void> => {
+    for (const stopComponent of stops.toReversed()) await stopComponent();
+  };
+  let stopping: Promise<void> | undefined;
+  const stop = (): Promise<void> => {
+    stopping ??= stopComponents();
+    return stopping;
   };
   try {
     return ok({ ...(await startComponents(deps, (step) => void stops.push(step))), stop });
@@ -93,7 +98,9 @@ async function startComponents(
   atStop: (stop: () => unknown) => void,
 ): Promise<Omit<RunningServer, "stop">> {
   const { host, publicUrl, embedOn, certificateFiles, mesh } = options;
-  const context = createContext(log);
+  const clock = createClosableClock();
+  atStop(clock.close);
+  const context = createContext(log, clock);
   const domainChange = findDomainChange(options);
   const pages = unwrapOrThrow(createStaticPages(pageFolder, publicUrl[0], embedOn, domainChange));
   const certificate = certificateFiles && unwrapOrThrow(readCertificate(certificateFiles));
@@ -126,7 +133,7 @@ async function startComponents(
     trustedProxies,
     clientIpLimits,
   });
-  atStop(clientIps.waitForClosing);
+  atStop(clientIps.closeAll);
   const rules = createRequestRules({ ...options, ...context, usesTls: certificate !== undefined });
   const shared = { ...context, store, bus, blocklist, erasures, clientIps, rules };
 

@@ -88,7 +88,10 @@ export interface MeshRequestOptions extends MessageOptions {
  * @category Service messages
  */
 export interface EphemeralOptions extends MessageOptions {
-  /** The MQTT topic. No other kind of message may use it. */
+  /**
+   * The MQTT topic. No other kind of message may use it. For a custom service, it must have the
+   * form `nara/custom/NAME`, where the name consists of up to 64 letters, digits, `-` and `_`.
+   */
   readonly topic: string;
   /**
    * A cheap stage that runs before all others.

@@ -4,7 +4,15 @@ import { LRUCache } from "lru-cache";
 import { createSystemClock } from "../../adapters/clock.ts";
 import { createNodeCrypto, createServerCrypto } from "../../adapters/crypto/server-crypto.ts";
 import { createSystemRandom } from "../../adapters/random.ts";
-import type { Clock, Crypto, Log, LogLevel, LogLine, Random } from "../../nara/base/ports.ts";
+import type {
+  Cancel,
+  Clock,
+  Crypto,
+  Log,
+  LogLevel,
+  LogLine,
+  Random,
+} from "../../nara/base/ports.ts";
 import { sleep } from "../../nara/base/retry.ts";
 import { TokenBucket } from "../../nara/base/token-bucket.ts";
 import { limits } from "./limits.ts";
@@ -19,8 +27,7 @@ export interface ServerContext {
   readonly metrics: Metrics;
 }
 
-export function createContext(log: Log): ServerContext {
-  const clock = createSystemClock();
+export function createContext(log: Log, clock: Clock = createSystemClock()): ServerContext {
   return {
     clock,
     random: createSystemRandom(),
@@ -28,6 +35,35 @@ export function createContext(log: Log): ServerContext {
     log,
     warn: createWarn(log, clock.monotonicMs),
     metrics: createMetrics(),
+  };
+}
+
+/**
+ * Creates a system clock whose `close` cancels all pending timers and ignores new ones, so that a
+ * stopped server does not keep the process alive. Unlike `scopeClock`, it catches no exceptions.
+ */
+export function createClosableClock(): Clock & { close(): void } {
+  const clock = createSystemClock();
+  const pending = new Set<Cancel>();
+  let isClosed = false;
+  return {
+    ...clock,
+    after(delayMs, task) {
+      if (isClosed) return () => {};
+      const cancelTimer = clock.after(delayMs, () => {
+        pending.delete(cancelTimer);
+        task();
+      });
+      pending.add(cancelTimer);
+      return () => {
+        pending.delete(cancelTimer);
+        cancelTimer();
+      };
+    },
+    close() {
+      isClosed = true;
+      for (const cancelTimer of pending) cancelTimer();
+    },
   };
 }
 

@@ -330,8 +330,11 @@ export function createClientIps(deps: ClientIpsDeps) {
     residents: newClientIp("residents", trustedLimits),
     /** Returns the buffered bytes of all client IPs together. */
     heldBytes: (): number => totalMemory.bytes,
-    /** Resolves when all connections have closed, or after `closeTimeoutMs`. */
-    waitForClosing: (): Promise<void> => waitUntil(clock, closeTimeoutMs, () => clients.size === 0),
+    /** Waits up to `closeTimeoutMs` for all connections to close, and then destroys the rest. */
+    async closeAll(): Promise<void> {
+      await waitUntil(clock, closeTimeoutMs, () => clients.size === 0);
+      for (const socket of clients.keys()) socket.destroy();
+    },
     /**
      * Charges a connection to its client IP until it closes. If a limit is exceeded or the address
      * is blocked, it destroys the socket and returns undefined.

@@ -1,13 +1,20 @@
 /**
- * Collects the raw, unparsed option values from the command line, the environment and the
- * configuration file, and maps deprecated option names to current ones. Error messages never echo
- * text that could be a secret.
+ * Collects the raw, unparsed option values from the command line, the environment, the
+ * configuration file or a program, and maps deprecated option names to current ones. Error messages
+ * never echo text that could be a secret.
  */
 import { dirname, resolve } from "node:path";
 import { parseArgs } from "node:util";
 import { err, ok, type Result } from "../../nara/base/result.ts";
 import { readTextFile } from "../base/file-system.ts";
-import { type OptionName, type OptionRow, optionRows, optionTable } from "./option-table.ts";
+import {
+  camelCase,
+  commandOnlyOptions,
+  type OptionName,
+  type OptionRow,
+  optionRows,
+  optionTable,
+} from "./option-table.ts";
 
 export type Environment = Readonly<Record<string, string | undefined>>;
 
@@ -174,20 +181,58 @@ function readConfigFile(file: string): Result<GivenOptions> {
   for (const [key, value] of Object.entries(content)) {
     const label = `${quoted(key)} in ${file}`;
     const name = optionsByName.get(key);
-    if (name === undefined || ["config", "help", "version"].includes(name)) {
+    if (name === undefined || isCommandOnly(name)) {
       return err(removedOptions.get(key) ?? `unknown option ${label} (see --help)`);
     }
     const replacement = key === name ? undefined : quoted(name);
     // If the file has both the deprecated and the current name of an option, the current name wins.
     if (replacement !== undefined && Object.hasOwn(content, name)) continue;
-    if (value === false && !("value" in optionTable[name])) continue;
-    const text = textOfValue(optionTable[name], value);
-    if (text === undefined) return err(`${label} must be ${expectedType(optionTable[name])}`);
-    if (isContentForPath(name, text)) return err(pathExpectedError(label));
-    const isPath = "isPath" in optionTable[name] && text !== "off";
-    given.set(name, { text: isPath ? resolve(dirname(file), text) : text, label, replacement });
+    const text = readValue(name, value, label, dirname(file));
+    if (!text.ok) return text;
+    if (text.value !== undefined) given.set(name, { text: text.value, label, replacement });
   }
   return ok(given);
+}
+
+/**
+ * Reads the options that a program has passed. They have the same values as in the configuration
+ * file, but camelCase names.
+ */
+export function readProgramOptions(options: object): Result<GivenOptions> {
+  const given = new Map<OptionName, GivenOption>();
+  for (const [key, value] of Object.entries(options)) {
+    const [name] = optionRows.find(([name]) => camelCase(name) === key) ?? [];
+    const label = quoted(key);
+    if (name === undefined || isCommandOnly(name)) return err(`${label} is not a known option`);
+    if (value === undefined) continue;
+    const text = readValue(name, value, label, ".");
+    if (!text.ok) return text;
+    if (text.value !== undefined) given.set(name, { text: text.value, label });
+  }
+  return ok(given);
+}
+
+const isCommandOnly = (name: OptionName): boolean =>
+  commandOnlyOptions.some((other) => other === name);
+
+/**
+ * Converts a JSON value to its command-line form, which is undefined for a disabled flag.
+ * @param folder the base of relative paths
+ */
+function readValue(
+  name: OptionName,
+  value: unknown,
+  label: string,
+  folder: string,
+): Result<string | undefined> {
+  const row: OptionRow = optionTable[name];
+  if (value === false && row.value === undefined) return ok(undefined);
+  const text = textOfValue(row, value);
+  if (text === undefined) return err(`${label} must be ${expectedType(row)}`);
+  if (isContentForPath(name, text)) return err(pathExpectedError(label));
+  if (!row.isPath || text === "off") return ok(text);
+  const paths = row.isList ? text.split(",").flatMap((path) => path.trim() || []) : [text];
+  return ok(paths.map((path) => resolve(folder, path)).join(","));
 }
 
 /**
@@ -200,7 +245,7 @@ function lineOfError(error: unknown, source: string): string {
   return ` (line ${source.slice(0, Number(position)).split("\n").length})`;
 }
 
-/** Converts a JSON value to its command-line form. Returns undefined if it has the wrong type. */
+/** Returns undefined if the value has the wrong type. */
 function textOfValue({ value, isList }: OptionRow, given: unknown): string | undefined {
   if (value === undefined) return given === true ? "on" : undefined;
   if (typeof given === "number") return String(given);

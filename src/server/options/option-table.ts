@@ -1,7 +1,7 @@
 /**
  * The single declaration of all server options. Each row defines the command-line flag, the
  * environment variable, the configuration key, the entry in `--help` and in
- * docs/reference/options.md, and the field in `Options`.
+ * docs/reference/options.md, the option of `startServer`, and the field in `Options`.
  */
 
 import * as v from "valibot";
@@ -317,6 +317,14 @@ export const optionTable = {
     help: "number of residents in the first village; with --souls FILE, defaults to the number of souls in the file",
     schema: wholeNumber(0, limits.server.residents),
   },
+  plugin: {
+    value: "FILE",
+    defaultValue: "",
+    isList: true,
+    help: "ES modules with services for all residents, comma-separated; the default export is a service or an array of services",
+    schema: listOf(anyText),
+    isPath: true,
+  },
   "village-size": {
     value: "N|off",
     defaultValue: "25",
@@ -546,3 +554,12 @@ export type OptionValue<Name extends OptionName> = v.InferOutput<
 export const optionRows: readonly (readonly [OptionName, OptionRow])[] = Object.entries(
   optionTable,
 ) as [OptionName, OptionRow][];
+
+/** The options that apply only to the command, and not to a configuration file or `startServer`. */
+export const commandOnlyOptions = ["config", "help", "version"] as const;
+
+export type CamelCase<Name> = Name extends `${infer First}-${infer Rest}`
+  ? `${First}${Capitalize<CamelCase<Rest> & string>}`
+  : Name;
+export const camelCase = (name: string): string =>
+  name.replace(/-(.)/g, (_, letter) => letter.toUpperCase());

@@ -16,10 +16,13 @@ import {
   type Environment,
   type GivenOptions,
   quoted,
+  readProgramOptions,
   usage,
   variableOf,
 } from "./given-options.ts";
 import {
+  type CamelCase,
+  camelCase,
   defaultDataDir,
   type OptionName,
   type OptionValue,
@@ -45,9 +48,6 @@ type Values = {
         ? undefined
         : never);
 };
-type CamelCase<Name> = Name extends `${infer First}-${infer Rest}`
-  ? `${First}${Capitalize<CamelCase<Rest> & string>}`
-  : Name;
 
 interface DerivedOptions {
   /**
@@ -102,19 +102,38 @@ export function parseOptions(
   const isOnPlatform = Boolean(environment.PORT);
   const values = readValues(given.value, isOnPlatform);
   if (!values.ok) return values;
-  const { help, lan } = values.value;
-  if (help) return ok({ type: "print", text: helpText(), isHelp: true });
+  if (values.value.help) return ok({ type: "print", text: helpText(), isHelp: true });
   if (values.value.version) return ok({ type: "print", text: version });
-  const conflict = findConflict(given.value, values.value);
+  const options = combineValues(given.value, values.value, { addresses, isOnPlatform });
+  if (!options.ok) return options;
+  return ok({ type: "run", options: options.value, warnings: [...warningsAbout(given.value)] });
+}
+
+/** Parses the camelCase options that a program has passed to `startServer`. */
+export function parseProgramOptions(options: object): Result<Options> {
+  const given = readProgramOptions(options);
+  if (!given.ok) return given;
+  const values = readValues(given.value, false);
+  if (!values.ok) return values;
+  const machine = { addresses: interfaceAddresses(), isOnPlatform: false };
+  return combineValues(given.value, values.value, machine);
+}
+
+/** Checks that the values are compatible, and adds the derived settings. */
+function combineValues(
+  given: GivenOptions,
+  values: Values,
+  { addresses, isOnPlatform }: { addresses: readonly MachineAddress[]; isOnPlatform: boolean },
+): Result<Options> {
+  const conflict = findConflict(given, values);
   if (conflict !== undefined) return err(conflict);
-  const lanAddresses = lan ? lanAddressesOf(addresses) : [];
-  if (lan && lanAddresses.length === 0) {
+  const lanAddresses = values.lan ? lanAddressesOf(addresses) : [];
+  if (values.lan && lanAddresses.length === 0) {
     return err(
       "--lan requires a network connection, but this machine has no external IPv4 address",
     );
   }
-  const options = optionsFrom(given.value, values.value, { lanAddresses, isOnPlatform });
-  return ok({ type: "run", options, warnings: [...warningsAbout(given.value)] });
+  return ok(optionsFrom(given, values, { lanAddresses, isOnPlatform }));
 }
 
 function* warningsAbout(given: GivenOptions): Generator<string> {
@@ -159,7 +178,7 @@ function readValues(given: GivenOptions, isOnPlatform: boolean): Result<Values> 
     if (text === undefined) continue;
     const parsed = v.safeParse(schema, text, { abortEarly: true });
     if (!parsed.success) return err(`${label}${formatValueError(name, parsed.issues[0], text)}`);
-    values[name.replace(/-(.)/g, (_, letter) => letter.toUpperCase())] = parsed.output;
+    values[camelCase(name)] = parsed.output;
   }
   // The cast is safe, because each value is the output of its own option's schema.
   return ok(values as Values);

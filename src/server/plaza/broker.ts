@@ -17,6 +17,7 @@ import { createIdentity } from "../../nara/identity/identity.ts";
 import { isValidPeerName } from "../../nara/identity/names.ts";
 import { bindSoul } from "../../nara/identity/soul.ts";
 import { createNara } from "../../nara/nara.ts";
+import { isCustomTopic } from "../../nara/runtime/custom-topics.ts";
 import { openingTopic } from "../../nara/services/one-device.ts";
 import { limits } from "../base/limits.ts";
 import { chunkOverheadBytes } from "../entry/connection.ts";
@@ -195,8 +196,12 @@ const maxLevels = Math.max(...topics.map(({ length }) => length));
 /** Long enough for `nara/ledger/<name>/response` with the longest valid name. */
 const maxFilterLength = 300;
 
-/** Returns whether clients may publish to a topic. Only the topics that naras use are allowed. */
+/**
+ * Returns whether clients may publish to a topic. Only the topics of the built-in services, and the
+ * namespace for custom services, are allowed.
+ */
 export function mayPublish(topic: string): boolean {
+  if (isCustomTopic(topic)) return true;
   const levels = topic.split("/");
   return topics.some(
     (declared) =>

@@ -13,6 +13,7 @@ import {
   type Ports,
   type Sharing,
 } from "../../nara/base/ports.ts";
+import { errorMessage } from "../../nara/base/result.ts";
 import { type MemoryProfile, memoryProfile, minMemoryEvents } from "../../nara/identity/host.ts";
 import { createIdentity, type Identity, mintIdentity } from "../../nara/identity/identity.ts";
 import { villageResidentName } from "../../nara/identity/names.ts";
@@ -60,7 +61,14 @@ export function startResidents(deps: ResidentsDeps) {
       ...(deps.meshOf?.(identity) ?? noMesh),
       bootstrapPeers: () => deps.bootstrapPeers,
     };
-    const resident = deps.create(identity, { clock, random, crypto, plaza, mesh, log, sharing });
+    let resident: Nara;
+    try {
+      resident = deps.create(identity, { clock, random, crypto, plaza, mesh, log, sharing });
+    } catch (error) {
+      // A plugin that passed its trial run at startup can still fail for a particular resident.
+      const text = `The setup of a service failed: ${errorMessage(error)}`;
+      return log({ level: "error", service: "nara", text });
+    }
     await deps.prepare?.(resident);
     if (isStopping) return;
     joined.push(resident);

@@ -1,0 +1,130 @@
+/**
+ * Runs a nara-tab server inside your own Node program, optionally with custom services for its
+ * residents.
+ *
+ * @module nara-tab/server
+ */
+import type { Log } from "../nara/base/ports.ts";
+import type { Service } from "../nara/runtime/service.ts";
+import { createLog, toSingleLine } from "../server/base/context.ts";
+import { launchServer } from "../server/launch.ts";
+import {
+  type CamelCase,
+  camelCase,
+  type commandOnlyOptions,
+  type OptionName,
+  type OptionValue,
+  optionTable,
+} from "../server/options/option-table.ts";
+import { parseProgramOptions } from "../server/options/options.ts";
+import { validateSharedOptions } from "./options.ts";
+
+/**
+ * The options of `startServer`. Environment variables are ignored. Two defaults differ from those
+ * of the command:
+ *
+ * - The server stores nothing on disk, unless you set `dataDir` or `souls`.
+ * - It opens no MQTT or mesh ports, unless you set `plaza`, `plazaTcp`, `meshPorts` or `meshDomain`.
+ */
+export interface NaraServerOptions extends CommandLineOptions {
+  /** Custom services, which every resident of every village runs. */
+  readonly services?: readonly Service[] | undefined;
+  /** Receives all log lines. By default, warnings and errors are printed with `console.error`. */
+  readonly log?: Log | undefined;
+}
+
+/**
+ * The options of the `nara-tab` command in camelCase, such as `dataDir` for `--data-dir`, except
+ * `--config`, `--help` and `--version`. A flag takes a boolean, and a list takes an array.
+ */
+export type CommandLineOptions = {
+  readonly [Name in Exclude<OptionName, (typeof commandOnlyOptions)[number]> as CamelCase<Name>]?:
+    | InputOf<(typeof optionTable)[Name], OptionValue<Name>>
+    | undefined;
+};
+
+/** The type that an option accepts, given its row of the option table and its parsed type. */
+type InputOf<Row, Parsed> = Row extends { isList: true }
+  ? string | readonly string[]
+  : Row extends { value: infer Placeholder extends string }
+    ? [Parsed] extends [string]
+      ? Parsed
+      : InputOfPlaceholder<Placeholder>
+    : boolean;
+
+/** Translates a placeholder of `--help`. For example, `PORT|off` becomes `number | "off"`. */
+type InputOfPlaceholder<Text extends string> = Text extends `${infer First}|${infer Rest}`
+  ? InputOfPlaceholder<First> | InputOfPlaceholder<Rest>
+  : Text extends "PORT" | "N" | "EVENTS"
+    ? number
+    : Text extends "on" | "off"
+      ? Text
+      : string;
+
+/** A running server. */
+export interface NaraServer {
+  /** The URL of the web app, such as `http://127.0.0.1:8080/`. Pass it to `createNara`. */
+  readonly url: string;
+  /** The MQTT URLs at which other clients can reach the plaza. */
+  readonly plazaAddresses: readonly string[];
+  /** The names of the first village's residents. */
+  readonly residents: readonly string[];
+  /** The URLs of the residents' web APIs, in the same order. Empty without the option `api`. */
+  readonly webApis: readonly string[];
+  /**
+   * Shuts down gracefully: the residents say chau, their state is written, and all connections are
+   * closed. Afterwards, the server no longer keeps the process alive. Idempotent.
+   */
+  stop(): Promise<void>;
+  /** Calls `stop`, for `await using`. */
+  [Symbol.asyncDispose](): Promise<void>;
+}
+
+/**
+ * Starts a server, and resolves when it is listening. It installs no signal handlers.
+ *
+ * @example
+ * ```js
+ * const server = await startServer({ port: 0, residents: 2, services: [knocksService] });
+ * console.log(server.url);
+ * await server.stop();
+ * ```
+ *
+ * @throws `TypeError` if an option is unknown or invalid
+ * @throws `Error` if the server cannot start, for example because the port is in use
+ */
+export async function startServer(options: NaraServerOptions = {}): Promise<NaraServer> {
+  if (typeof options !== "object" || options === null)
+    throw new TypeError("The options must be an object.");
+  const { services, log, ...commandLineOptions } = options;
+  validateSharedOptions({ services, log });
+  const parsed = parseProgramOptions(withDefaults(commandLineOptions));
+  if (!parsed.ok) throw new TypeError(`Invalid options: ${withOptionNames(parsed.error)}`);
+  const { logFormat, verbose } = parsed.value;
+  const printLog = createLog(logFormat, verbose, (line) => console.error(line));
+  const started = await launchServer(parsed.value, log ?? printLog, services);
+  if (!started.ok)
+    throw new Error(`Cannot start the server: ${withOptionNames(toSingleLine(started.error))}`);
+  const { url, plazaAddresses, residents, webApis, stop } = started.value;
+  return { url, plazaAddresses, residents, webApis, stop, [Symbol.asyncDispose]: stop };
+}
+
+/** Avoids the command's default folder and ports, so that several servers can run side by side. */
+function withDefaults(options: CommandLineOptions): CommandLineOptions {
+  const hasAny = (...names: (keyof CommandLineOptions)[]): boolean =>
+    names.some((name) => options[name] !== undefined);
+  return {
+    ...options,
+    ...(!hasAny("dataDir", "souls", "nats") && { dataDir: "off" }),
+    ...(!hasAny("plaza", "plazaTcp", "meshPorts", "meshDomain") && {
+      plazaTcp: "off",
+      meshPorts: "off",
+    }),
+  };
+}
+
+/** Replaces the flags in a message, such as `--data-dir`, with the names that the caller uses. */
+const withOptionNames = (message: string): string =>
+  message.replace(/(?<=^|[\s(])--([a-z-]+)/g, (flag, name) =>
+    Object.hasOwn(optionTable, name) ? `"${camelCase(name)}"` : flag,
+  );

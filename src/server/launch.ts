@@ -1,0 +1,47 @@
+/**
+ * Starts the server with the built web app and real residents. The `nara-tab` command and the
+ * library's `startServer` share this wiring.
+ */
+import { dirname, join } from "node:path";
+import { fileURLToPath } from "node:url";
+import type { Log } from "../nara/base/ports.ts";
+import type { Result } from "../nara/base/result.ts";
+import { createNaraWebApi } from "../nara/nara-web-api.ts";
+import type { Service } from "../nara/runtime/service.ts";
+import type { Options } from "./options/options.ts";
+import { createNodeHost, createResidentNara } from "./residents/node-host.ts";
+import { loadServices } from "./residents/plugins.ts";
+import { type RunningServer, startServer } from "./server.ts";
+
+/** The build puts the web app in a folder next to the server's. */
+const pageFolder = join(dirname(fileURLToPath(import.meta.url)), "..", "page");
+
+/** @param services custom services for the residents, in addition to those of `--plugin` */
+export async function launchServer(
+  options: Options,
+  log: Log,
+  services: readonly Service[] = [],
+): Promise<Result<RunningServer>> {
+  const extraServices = await loadServices(services, options.plugin);
+  if (!extraServices.ok) return extraServices;
+  const host = createNodeHost();
+  return startServer({
+    options,
+    log,
+    pageFolder,
+    createResident: (identity, ports, memory) =>
+      createResidentNara({
+        identity,
+        ports,
+        host,
+        transport: options.transport,
+        preferences: options.preferences,
+        memory,
+        extraServices: extraServices.value,
+        // A resident can have a stash with its confidants only if its soul was imported with
+        // `--souls`.
+        mayHaveNote: typeof options.souls === "string" && !identity.isNewborn,
+        ...(options.api !== undefined && { webApi: createNaraWebApi }),
+      }),
+  });
+}

@@ -1,0 +1,108 @@
+/**
+ * Loads and validates the custom services of the residents. Residents start later, and most of them
+ * only on demand, so a trial run on a temporary nara detects a broken service at startup.
+ */
+import { pathToFileURL } from "node:url";
+import { createSystemClock } from "../../adapters/clock.ts";
+import { createNobleCrypto } from "../../adapters/crypto/noble-crypto.ts";
+import { createSystemRandom } from "../../adapters/random.ts";
+import { noMesh } from "../../nara/base/ports.ts";
+import { err, errorMessage, ok, type Result } from "../../nara/base/result.ts";
+import { mintIdentity } from "../../nara/identity/identity.ts";
+import { createNara, type Nara } from "../../nara/nara.ts";
+import { validateCustomTopics } from "../../nara/runtime/custom-topics.ts";
+import { isService, type Service } from "../../nara/runtime/service.ts";
+import { errorCode, readTextFile } from "../base/file-system.ts";
+
+const trialTimeoutMs = 30_000;
+
+/**
+ * Returns the services that a program has passed, followed by those of the plugin files. An error
+ * names the file that caused it.
+ */
+export async function loadServices(
+  fromProgram: readonly Service[],
+  files: readonly string[],
+): Promise<Result<readonly Service[]>> {
+  const services = [...fromProgram];
+  const checked = await validateServices(services);
+  if (!checked.ok) return err(`invalid service: ${checked.error}`);
+  for (const file of files) {
+    const imported = await importPlugin(file);
+    if (!imported.ok) return err(`plugin ${file} ${imported.error}`);
+    services.push(...imported.value);
+    // Include the earlier services, so that a name conflict is attributed to the later plugin.
+    const checked = await validateServices(services);
+    if (!checked.ok) return err(`plugin ${file} has an invalid service: ${checked.error}`);
+  }
+  return ok([...new Set(services)]);
+}
+
+/** An error is the part of a sentence that follows the file's name. */
+async function importPlugin(file: string): Promise<Result<readonly Service[]>> {
+  const source = readTextFile(file);
+  if (!source.ok) return source;
+  try {
+    const module: { default?: unknown } = await import(/* @vite-ignore */ pathToFileURL(file).href);
+    const exported: unknown[] = [module.default].flat();
+    if (exported.every(isService)) return ok(exported);
+    return err("must have a service or an array of services as its default export");
+  } catch (error) {
+    const message = errorMessage(error);
+    if (errorCode(error) === "ERR_MODULE_NOT_FOUND" && message.includes("package 'nara-tab'"))
+      return err(
+        'cannot import "nara-tab". Move it into the folder of nara-tab, or into a project that depends on nara-tab (docs/how-to/hosting.md)',
+      );
+    return err(`failed to load: ${message}`);
+  }
+}
+
+/** Sets up, starts and stops the services on a nara that is connected to nothing. */
+async function validateServices(services: readonly Service[]): Promise<Result<void>> {
+  if (services.length === 0) return ok(undefined);
+  let nara: Nara | undefined;
+  let deadline: NodeJS.Timeout | undefined;
+  try {
+    const topics = validateCustomTopics(services);
+    if (!topics.ok) return topics;
+    nara = createOfflineNara([...new Set(services)]);
+    const names = [...nara.runtime.apis.keys()].map(({ name }) => name);
+    const taken = names.find((name, index) => names.indexOf(name) !== index);
+    if (taken !== undefined) return err(`the service name “${taken}” is taken`);
+    const timeout = new Promise<Result<void>>((resolve) => {
+      const error = err(`start() did not finish within ${trialTimeoutMs / 1000} s`);
+      deadline = setTimeout(resolve, trialTimeoutMs, error);
+    });
+    const started = await Promise.race([nara.start(), timeout]);
+    // Building the view throws if two services use the same name for a view.
+    if (started.ok) nara.view();
+    return started;
+  } catch (error) {
+    return err(errorMessage(error));
+  } finally {
+    clearTimeout(deadline);
+    await nara?.stop();
+  }
+}
+
+function createOfflineNara(extraServices: readonly Service[]): Nara {
+  const random = createSystemRandom();
+  return createNara({
+    identity: mintIdentity(random.bytes(32)),
+    extraServices,
+    transport: "gossip",
+    ports: {
+      clock: createSystemClock(),
+      random,
+      crypto: createNobleCrypto(),
+      log: () => {},
+      plaza: {
+        address: "",
+        connect: () => {
+          throw new Error("a nara in gossip mode does not connect to the plaza");
+        },
+      },
+      mesh: noMesh,
+    },
+  });
+}
