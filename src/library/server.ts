@@ -36,6 +36,9 @@ export interface NaraServerOptions extends CommandLineOptions {
 /**
  * The options of the `nara-tab` command in camelCase, such as `dataDir` for `--data-dir`, except
  * `--config`, `--help` and `--version`. A flag takes a boolean, and a list takes an array.
+ * docs/reference/options.md describes them.
+ *
+ * @interface
  */
 export type CommandLineOptions = {
   readonly [Name in Exclude<OptionName, (typeof commandOnlyOptions)[number]> as CamelCase<Name>]?:
