@@ -1,8 +1,9 @@
-/** Finds Chromium for tests and benchmarks, and installs it if there is none. */
-import { spawnSync } from "node:child_process";
-import { existsSync, readFileSync } from "node:fs";
+/** Finds Chromium for tests and benchmarks, and installs it for the current user if there is none. */
+import { execSync } from "node:child_process";
+import { existsSync } from "node:fs";
 import { delimiter, join } from "node:path";
 import { chromium } from "@playwright/test";
+import { debianChromiumPath, installDebianChromium, isDebian } from "./debian-chromium.ts";
 
 const names = ["chromium", "chromium-browser", "google-chrome-stable", "google-chrome"];
 
@@ -12,34 +13,39 @@ const applications = [
 ];
 
 /**
- * Returns the path of Chromium: the environment variable `CHROMIUM`, an installed browser, or
- * Playwright's own. Installs Chromium if none is found.
+ * Returns the path of Chromium: the environment variable `CHROMIUM`, an installed browser, or one
+ * in the user's cache. Installs Chromium if none is found, which needs no root privileges.
  *
  * @throws if the installation fails. The message explains what to do.
  */
 export function ensureChromium(): string {
   const found = process.env.CHROMIUM || findChromium();
   if (found) return found;
-  const command = isDebianRoot()
-    ? "apt-get update -qq && apt-get install -qq --no-install-recommends chromium"
-    : "npx playwright install chromium";
-  console.log(`No Chromium found. Installing it with: ${command}`);
-  const env = { ...process.env, DEBIAN_FRONTEND: "noninteractive" };
-  spawnSync(command, { shell: true, env, stdio: ["ignore", "ignore", "inherit"] });
-  const installed = findChromium();
-  if (installed !== undefined) return installed;
-  throw new Error(
-    `"${command}" did not install Chromium. Install Chromium or Chrome, or set CHROMIUM to its path.`,
-  );
+  try {
+    return installChromium();
+  } catch (cause) {
+    throw new Error(
+      "Could not install Chromium. Install Chromium or Chrome, set CHROMIUM to its " +
+        'path, or run "npx playwright install --with-deps chromium", which may need root privileges.',
+      { cause },
+    );
+  }
 }
 
 function findChromium(): string | undefined {
   const folders = (process.env.PATH ?? "").split(delimiter).filter((folder) => folder !== "");
   const onPath = names.flatMap((name) => folders.map((folder) => join(folder, name)));
-  return [...onPath, ...applications, chromium.executablePath()].find(existsSync);
+  return [...onPath, ...applications, debianChromiumPath, chromium.executablePath()].find(
+    existsSync,
+  );
 }
 
-const isDebianRoot = (): boolean =>
-  process.getuid?.() === 0 &&
-  existsSync("/etc/os-release") &&
-  /^ID=debian$/m.test(readFileSync("/etc/os-release", "utf8"));
+/** Prefers Debian's packages, because Playwright's download does not include shared libraries. */
+function installChromium(): string {
+  if (isDebian()) {
+    installDebianChromium();
+    return debianChromiumPath;
+  }
+  execSync("npx playwright install --no-shell chromium", { stdio: "inherit" });
+  return chromium.executablePath();
+}
