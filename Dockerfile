@@ -5,7 +5,9 @@ WORKDIR /opt/nara-tab
 COPY package.json package-lock.json ./
 RUN npm ci
 COPY . .
-RUN npm run build && npm prune --omit=dev
+RUN npm run build
+# Remove the development dependencies, but keep the optional peer dependency for preview images.
+RUN npm pkg delete devDependencies overrides peerDependenciesMeta && npm prune
 
 FROM node:lts-slim
 COPY --from=build /opt/nara-tab/package.json /opt/nara-tab/

@@ -173,3 +173,24 @@ test("the package has its version, can be required, and has correct exports and 
   expect(run(`npx publint run --strict "${path}"`, ".")).toContain("All good");
   expect(run(`npx attw --profile esm-only "${path}"`, ".")).toContain("No problems found");
 });
+
+test("the package installs no canvas, so cards fall back to the static image with one warning", async ({
+  page,
+}) => {
+  const PORT = String(await freePort());
+  const url = `http://127.0.0.1:${PORT}`;
+  const args = ["node_modules/nara-tab/dist/server/main.js", "--residents", "0"];
+  const spawnOptions = { cwd: folder, env: { ...process.env, PORT } };
+  const server = await startProgram(process.execPath, args, /Ctrl\+C/, spawnOptions);
+  try {
+    // Another host name makes the image requests cross-origin, as on a website that embeds them.
+    await page.goto(`http://localhost:${PORT}/healthz`);
+    await page.setContent(`<img src="${url}/card/alice.png"><img src="${url}/card/bob.svg">`);
+    for (const index of [0, 1]) {
+      await expect(page.locator("img").nth(index)).toHaveJSProperty("naturalWidth", 1200);
+    }
+  } finally {
+    await server.stop();
+  }
+  expect(server.output().match(/npm install @napi-rs\/canvas/g)).toHaveLength(1);
+});

@@ -8,6 +8,9 @@
  *
  * If the render queue is full or the client is rate limited, the response is the stale cached
  * picture, or 429 if there is none.
+ *
+ * Rendering needs the optional peer dependency `@napi-rs/canvas`. Without it, both requests are
+ * redirected to the default picture.
  */
 import { createRequire } from "node:module";
 import type { SKRSContext2D } from "@napi-rs/canvas";
@@ -29,11 +32,12 @@ import { scenerySvg } from "../../shared/creature/scenery.ts";
 import { escapeHtml } from "../../shared/escape-html.ts";
 import { shortName } from "../../shared/short-name.ts";
 import { defaultAura, type Tokens, tokensFromAura } from "../../shared/tokens.ts";
+import type { ServerContext } from "../base/context.ts";
 import { limits } from "../base/limits.ts";
 import type { ClientIp } from "../entry/client-ips.ts";
 import { streamInChunks, type WebRoutes } from "./web-routes.ts";
 
-export interface CardsDeps {
+export interface CardsDeps extends Pick<ServerContext, "log"> {
   readonly clock: Pick<Clock, "monotonicMs">;
   findNara(name: string): Promise<EmbeddedNara | undefined>;
 }
@@ -52,19 +56,28 @@ type Files = Readonly<Record<"png" | "svg", Uint8Array<ArrayBuffer>>>;
 /** How long a picture is cached. Rendering takes about 50 ms. */
 const cacheTtlMs = 60_000;
 
-export function createCards({ clock, findNara }: CardsDeps): WebRoutes {
+/** The static picture for link previews that do not show a particular nara. */
+export const defaultPicture = { path: "/install/link-preview.jpg", width: 1200, height: 630 };
+
+export function createCards({ clock, log, findNara }: CardsDeps): WebRoutes {
   /** The cache, by nara name. All unknown naras share the placeholder under the key "". */
   const pictures = new LRUCache<string, CachedPicture>({ max: limits.server.pictures });
   const renderQueue = pLimit(1);
-  let loaded: Promise<DrawCard> | undefined;
+  let loaded: Promise<DrawCard | undefined> | undefined;
 
-  const draw = async (card: Card): Promise<Files> => {
-    loaded ??= loadCardDrawing();
-    const png = await (await loaded)(card);
+  const reportLoadError = (error: Error): undefined => {
+    const [cause] = error.message.split("\n");
+    const text = `preview images of naras are disabled. To enable them, run "npm install @napi-rs/canvas" and restart the server (${cause})`;
+    log({ level: "warn", service: "web", text });
+  };
+
+  const draw = async (drawCard: DrawCard, card: Card): Promise<Files> => {
+    const png = await drawCard(card);
     return { png, svg: wrapInSvg(png, `${card.title}: ${card.caption}`) };
   };
 
   const getPicture = async (
+    drawCard: DrawCard,
     name: string,
     clientIp: ClientIp,
   ): Promise<CachedPicture | undefined> => {
@@ -77,7 +90,7 @@ export function createCards({ clock, findNara }: CardsDeps): WebRoutes {
     if (isBusy || !clientIp.mayRequest(limits.cost.file)) return cached;
     const picture: CachedPicture = {
       status: nara === undefined ? 404 : 200,
-      files: renderQueue(draw, nara === undefined ? placeholderCard : cardOf(nara)),
+      files: renderQueue(draw, drawCard, nara === undefined ? placeholderCard : cardOf(nara)),
       drawnAtMs: clock.monotonicMs(),
     };
     pictures.set(key, picture);
@@ -85,10 +98,18 @@ export function createCards({ clock, findNara }: CardsDeps): WebRoutes {
   };
 
   const routes: WebRoutes = new Hono();
+  // Other websites may show the default picture, because it can replace a card.
+  routes.get(defaultPicture.path, async ({ header }, next) => {
+    await next();
+    header("cross-origin-resource-policy", "cross-origin");
+  });
   return routes.get("/card/:file", async ({ req, env }, next) => {
     const [, name, format] = /^(.+)\.(png|svg)$/s.exec(req.param("file")) ?? [];
     if (name === undefined) return next();
-    const picture = await getPicture(name, env.clientIp);
+    loaded ??= loadCardDrawing().catch(reportLoadError);
+    const drawCard = await loaded;
+    if (drawCard === undefined) return redirectToDefaultPicture();
+    const picture = await getPicture(drawCard, name, env.clientIp);
     if (picture === undefined) return tooManyPictures();
     const { png, svg } = await picture.files;
     const [body, type] = format === "svg" ? [svg, "image/svg+xml"] : [png, "image/png"];
@@ -109,6 +130,9 @@ const commonHeaders = {
   "cross-origin-resource-policy": "cross-origin",
   "x-content-type-options": "nosniff",
 };
+
+const redirectToDefaultPicture = (): Response =>
+  new Response(null, { status: 302, headers: { ...commonHeaders, location: defaultPicture.path } });
 
 const tooManyPictures = (): Response =>
   new Response("Too many image requests. Try again in a minute.\n", {

@@ -8,19 +8,13 @@ import { isValidPeerName } from "../../nara/identity/names.ts";
 import { addressOf, type View, viewAt } from "../../shared/addresses.ts";
 import { escapeHtml } from "../../shared/escape-html.ts";
 import { shortName } from "../../shared/short-name.ts";
-import { cardPixels } from "./cards.ts";
+import { cardPixels, defaultPicture } from "./cards.ts";
 
 interface PreviewPicture {
   readonly path: string;
   readonly width: number;
   readonly height: number;
 }
-
-const defaultPicture: PreviewPicture = {
-  path: "/install/link-preview.jpg",
-  width: 1200,
-  height: 630,
-};
 
 /**
  * Returns the view, but clears its subject (the variable part of the path) if that is not a valid
