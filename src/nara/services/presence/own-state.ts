@@ -42,7 +42,10 @@ import type { RoundTrips } from "../../projections/projections.ts";
 import type { ServiceContext } from "../../runtime/service.ts";
 import type { Neighbourhood } from "./neighbourhood.ts";
 
-/** The protocol version of this nara (docs/reference/protocol/identity.md §8). */
+/**
+ * The version of the Go implementation whose protocol this nara speaks
+ * (docs/reference/protocol/identity.md §8). It is independent of the package's version.
+ */
 const wireVersion = "0.2.0";
 /** The load that is assumed if the host reports none. It counts as idle. */
 const unknownLoad = 0;

@@ -1,15 +1,7 @@
 /**
- * Generates the static images of the app:
+ * Draws the icons of the web app manifest (public/install) and the favicon (public/nara.svg):
  *
- * - public/install: the icons and screenshots of the web app manifest, and the link preview image
- *   (src/server/web/link-preview.ts)
- * - public/nara.svg: the favicon
- *
- * The screenshots need a running server:
- *
- *     npm start
- *     # on a machine with an emoji font:
- *     node scripts/run.mjs scripts/draw-install-images.ts http://127.0.0.1:8080
+ *     node scripts/run.mjs scripts/draw-icons.ts
  */
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
@@ -36,10 +28,6 @@ const mascot = creatureSvg({
 const cropMascot = (side: number): string =>
   mascot.replace(/viewBox="[^>]*>/, `viewBox="${-side / 2} ${7 - side / 2} ${side} ${side}">`);
 
-const [address] = process.argv.slice(2);
-if (address === undefined) {
-  throw new Error("Start the server with `npm start`, and give the address of its page.");
-}
 const browser = await chromium.launch({ executablePath: ensureChromium() });
 writeFileSync(
   join("public", "nara.svg"),
@@ -49,32 +37,11 @@ await drawIcon("icon-192.png", 192, cropMascot(104));
 await drawIcon("icon-512.png", 512, cropMascot(104));
 // Launchers may mask everything outside a circle of 80 % of the width, so leave more padding.
 await drawIcon("icon-maskable-512.png", 512, cropMascot(128));
-await takeScreenshot("narrow.webp", 390, 844);
-await takeScreenshot("wide.webp", 1280, 800);
-await takeScreenshot("link-preview.jpg", 1200, 630);
 await browser.close();
 
 async function drawIcon(name: string, size: number, svg: string) {
   const page = await browser.newPage({ viewport: { width: size, height: size } });
   await page.setContent(`<body style="margin: 0; background: ${iconBackground}">${svg}`);
-  await page.screenshot({ path: pathOf(name) });
+  await page.screenshot({ path: join("public", "install", name) });
   await page.close();
-}
-
-async function takeScreenshot(name: string, width: number, height: number) {
-  const context = await browser.newContext({ viewport: { width, height } });
-  const page = await context.newPage();
-  await page.goto(address ?? "");
-  await page.getByRole("button", { name: "Tease back" }).waitFor({ timeout: 120_000 });
-  // Wait for the end of the tease animation: the teaser throws a pebble, and laughs when it hits.
-  await page.locator(".hill [data-mood=laughing]").waitFor();
-  const format = name.endsWith(".webp") ? "webp" : "jpeg";
-  const session = await context.newCDPSession(page);
-  const { data } = await session.send("Page.captureScreenshot", { format, quality: 80 });
-  writeFileSync(pathOf(name), data, "base64");
-  await context.close();
-}
-
-function pathOf(name: string) {
-  return join("public", "install", name);
 }

@@ -1,0 +1,151 @@
+/**
+ * Takes the screenshots for the README, the web app manifest and link previews. It starts the built
+ * server, and acts out two days in the life of three friends:
+ *
+ *     npm run build && node scripts/run.mjs scripts/take-screenshots.ts
+ *
+ * The page uses system fonts, so install Roboto, Palatino (or P052) and an emoji font. The friends
+ * have fixed souls, but the residents and the dream vary, so review the images before committing.
+ */
+import { writeFileSync } from "node:fs";
+import { chromium, type Page } from "@playwright/test";
+import { mintIdentity } from "../src/nara/identity/identity.ts";
+import { returnAfterDays } from "../tests/e2e/support/calendar.ts";
+import { ensureChromium } from "../tests/e2e/support/chromium.ts";
+import { exposeWorkerPort, sendCommand } from "../tests/e2e/support/commands.ts";
+import { openView } from "../tests/e2e/support/nara-page.ts";
+import { startServerOf } from "../tests/e2e/support/server.ts";
+import { storeSoul } from "../tests/e2e/support/souls.ts";
+
+const phone = { width: 390, height: 844 };
+/** The time zone in which it is now 10 a.m. In `Etc/GMT+N`, N counts the hours behind UTC. */
+const hoursBehindUtc = ((new Date().getUTCHours() + 4) % 24) - 14;
+const timezoneId = `Etc/GMT${hoursBehindUtc < 0 ? "" : "+"}${hoursBehindUtc}`;
+
+const server = await startServerOf("dist", "--passive-residents");
+const browser = await chromium.launch({ executablePath: ensureChromium() });
+try {
+  const mochi = await openNara("Mochi", 23);
+  const ben = await openNara("Ben", 17);
+  await befriend(mochi, ben);
+  for (const offer of ["Yes, notify me", "Set up recovery"]) {
+    await mochi.getByRole("button", { name: offer }).waitFor();
+    await mochi.getByRole("button", { name: "No thanks" }).click();
+  }
+  await writeLetter(ben, "Are we still on for Friday?");
+  await mochi.getByRole("link", { name: "A letter from" }).click();
+  await mochi.getByRole("button", { name: "Tap to open" }).click();
+  await writeLetter(mochi, "Yes! Eight o'clock. I'll bring soup.");
+  await mochi.goto(server.url);
+  await mochi.locator(".hill > li").first().waitFor();
+
+  await returnAfterDays(mochi, 1);
+  const dreamRegion = mochi.getByRole("region", { name: "Today's dream" });
+  await dreamRegion.getByRole("img").waitFor();
+  const dream = await capture(mochi, "png", 2);
+  await dreamRegion.getByRole("button", { name: "Send to" }).click();
+  await dreamRegion.getByText("On its way").waitFor();
+  await dreamRegion.getByRole("button", { name: /^Good/ }).click();
+  await dreamRegion.waitFor({ state: "hidden" });
+  await mochi.getByRole("button", { name: "Open", exact: true }).click();
+  await mochi.getByRole("button", { name: /^Thanks, / }).click();
+
+  await befriend(mochi, await openNara("Ana", 5));
+  await mochi.getByRole("link", { name: "Ana, on the hill" }).waitFor();
+  const bubble = mochi.locator(".thing[data-kind=words]", { hasText: "a letter" });
+  await Promise.all([writeLetter(ben, "I had the same dream!"), bubble.waitFor()]);
+  const home = await capture(mochi, "png", 2);
+  writeFileSync("public/install/narrow.webp", await capture(mochi, "webp", 1));
+  // A speech bubble does not follow its speaker when the window is resized.
+  await bubble.waitFor({ state: "detached" });
+  await mochi.setViewportSize({ width: 1280, height: 800 });
+  writeFileSync("public/install/wide.webp", await capture(mochi, "webp", 1));
+  // The link preview shows only the hill, at 1200 × 630 pixels.
+  await mochi.setViewportSize({ width: 1000, height: 800 });
+  writeFileSync("public/install/link-preview.jpg", await capture(mochi, "jpeg", 1.2, 525));
+
+  await mochi.setViewportSize(phone);
+  await mochi.getByRole("link", { name: "A letter from" }).click();
+  await mochi.getByRole("button", { name: "Tap to open" }).waitFor();
+  const letters = await capture(mochi, "png", 2);
+  await saveSideBySide("docs/screenshots.webp", [home, dream, letters]);
+} finally {
+  await browser.close();
+  await server.stop();
+}
+
+/** Opens a phone-sized page. `seed` determines the nara's shape and colours. */
+async function openNara(nickname: string, seed: number): Promise<Page> {
+  const context = await browser.newContext({
+    viewport: phone,
+    deviceScaleFactor: 2,
+    isMobile: true,
+    hasTouch: true,
+    reducedMotion: "reduce",
+    timezoneId,
+  });
+  context.setDefaultTimeout(60_000);
+  await exposeWorkerPort(context);
+  const page = await context.newPage();
+  const { soulText: soul, name } = mintIdentity(new Uint8Array(32).fill(seed));
+  await storeSoul(page, server.url, { soul, name });
+  await page.goto(server.url);
+  await page.locator("[data-me]").first().waitFor();
+  await sendCommand(page, "setPreferences", [{ nickname }]);
+  return page;
+}
+
+/** Leaves the inviter on Home, and the invitee in their conversation. */
+async function befriend(inviter: Page, invitee: Page): Promise<void> {
+  await openView(inviter, "/invite");
+  await invitee.goto(await inviter.locator("input[readonly]").inputValue());
+  await invitee.getByRole("button", { name: "Accept" }).click();
+  await invitee.getByLabel("Your letter").waitFor();
+  await inviter.goto(server.url);
+}
+
+async function writeLetter(page: Page, text: string): Promise<void> {
+  await page.getByLabel("Your letter").fill(text);
+  await page.getByRole("button", { name: "Send letter" }).click();
+  await page.locator(".letter", { hasText: text }).getByText("Delivered").waitFor();
+}
+
+/**
+ * Takes a screenshot through the DevTools protocol, because Playwright cannot write WebP.
+ *
+ * @param height crops the page to this many CSS pixels
+ */
+async function capture(
+  page: Page,
+  format: "png" | "jpeg" | "webp",
+  scale: number,
+  height?: number,
+): Promise<Buffer> {
+  await page.mouse.move(0, 0);
+  await page.evaluate(() => scrollTo(0, 0));
+  // Phones reserve no space for a scrollbar.
+  await page.evaluate(() => document.documentElement.style.setProperty("scrollbar-gutter", "auto"));
+  // Let transitions finish.
+  await page.waitForTimeout(500);
+  const session = await page.context().newCDPSession(page);
+  const color = { r: 0, g: 0, b: 0, a: 0 };
+  await session.send("Emulation.setDefaultBackgroundColorOverride", { color });
+  const viewport = page.viewportSize() ?? phone;
+  const clip = { x: 0, y: 0, width: viewport.width, height: height ?? viewport.height, scale };
+  const { data } = await session.send("Page.captureScreenshot", { format, quality: 85, clip });
+  return Buffer.from(data, "base64");
+}
+
+/** Arranges phone screenshots on a transparent background, which suits light and dark themes. */
+async function saveSideBySide(path: string, screenshots: readonly Buffer[]): Promise<void> {
+  const gap = 28;
+  const width = screenshots.length * (phone.width + gap) - gap;
+  const page = await browser.newPage({ viewport: { ...phone, width } });
+  await page.setContent(`
+    <style>
+      body { display: flex; gap: ${gap}px; margin: 0 }
+      img { width: ${phone.width}px; border-radius: 28px; outline: 1px solid #0003; outline-offset: -1px }
+    </style>
+    ${screenshots.map((png) => `<img src="data:image/png;base64,${png.toString("base64")}">`).join("")}`);
+  writeFileSync(path, await capture(page, "webp", 1.5));
+}
