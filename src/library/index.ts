@@ -140,6 +140,7 @@ export type { EmbedNews, NaraEmbedElement, NaraEmbedEvents } from "../ui/embed/e
 export type { InvitationLink, NaraCommands } from "./commands.ts";
 export { ConnectionError, type ConnectionErrorCode } from "./connection-error.ts";
 export type { LibraryNara as Nara, NaraControls } from "./library-nara.ts";
+export type { LibraryView as NaraView } from "./library-view.ts";
 export type {
   LetterEvent,
   NaraEvents,
@@ -149,5 +150,4 @@ export type {
   PostcardEvent,
   TeaseEvent,
 } from "./nara-events.ts";
-export type { NaraView } from "./nara-view.ts";
 export type { NaraOptions, StartOptions } from "./options.ts";

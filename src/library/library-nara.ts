@@ -25,8 +25,8 @@ import type { PlazaView } from "../nara/view/view.ts";
 import { addressOf } from "../shared/addresses.ts";
 import type { NaraCommands } from "./commands.ts";
 import { ConnectionError, type ConnectionFailure } from "./connection-error.ts";
+import type { LibraryView } from "./library-view.ts";
 import { eventsService, type NaraEvents, type NaraListener } from "./nara-events.ts";
-import type { NaraView } from "./nara-view.ts";
 import { codeIn, type StartOptions, validateStartOptions } from "./options.ts";
 
 /**
@@ -39,7 +39,9 @@ import { codeIn, type StartOptions, validateStartOptions } from "./options.ts";
  * @typeParam Custom the union of the custom services, such as `typeof knocksService`
  * @category Nara
  */
-export type LibraryNara<Custom extends Service = never> = NaraControls<NaraView & ViewsOf<Custom>> &
+export type LibraryNara<Custom extends Service = never> = NaraControls<
+  LibraryView & ViewsOf<Custom>
+> &
   NaraCommands &
   CommandsOf<Custom>;
 
@@ -48,7 +50,7 @@ export type LibraryNara<Custom extends Service = never> = NaraControls<NaraView 
  *
  * @category Nara
  */
-export interface NaraControls<View = NaraView> {
+export interface NaraControls<View = LibraryView> {
   /** The nara's unique name, such as `noisy-bear-189`. */
   readonly name: string;
   /** The public key in base64, by which friends address this nara. */

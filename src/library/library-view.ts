@@ -21,7 +21,7 @@ import type {
  *
  * @category View
  */
-export interface NaraView {
+export interface LibraryView {
   /** This nara's identity and appearance. */
   readonly me: MeView;
   /** The known naras of the village, online or not, in no particular order. */
