@@ -40,6 +40,7 @@ import { AuraSheet, Home } from "../features/home/home.tsx";
 import { collectAlbumItems } from "../features/post/album-items.ts";
 import { showOnAppIcon, UnreadCount } from "../features/post/letters/unread-letters.tsx";
 import { recordMeetings } from "../features/residents/residents.tsx";
+import { recordGardenVisit } from "../features/scene/garden.ts";
 import { StorageNotice } from "../features/settings/storage-notice.tsx";
 
 export const WithLazyViews = createLazyComponent(() => import("./lazy-views.tsx"));
@@ -226,6 +227,12 @@ export const Announcements = () => {
   collectAlbumItems();
   reportVisits();
   followNotifications();
-  recordMeetings(createMemo(() => dayOf(page.now())));
+  const today = createMemo(() => dayOf(page.now()));
+  recordMeetings(today);
+  // A visit to any view counts, because both the plant and the first dream depend on the visit days.
+  createEffect(() => {
+    if (client.storage() === "working")
+      void recordGardenVisit(client, page.pageStorage, client.view.me.id, today());
+  });
   return <StorageNotice />;
 };

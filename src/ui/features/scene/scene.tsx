@@ -12,11 +12,10 @@ import { shownOnline } from "../../base/connection-status.ts";
 import { Link } from "../../base/navigation.tsx";
 import { usePage, useTexts } from "../../base/page-context.ts";
 import { runAfter } from "../../base/scoped.ts";
-import { dayOf } from "../../base/time.ts";
 import { Creature } from "../../components/creature.tsx";
 import { NaraName } from "../../components/nara-name.tsx";
 import { byLatestLetter } from "../post/letters/unread-letters.tsx";
-import { drawGarden, gardenOf, recordGardenVisit } from "./garden.ts";
+import { drawGarden, gardenOf } from "./garden.ts";
 import {
   createSpirits,
   habitAt,
@@ -218,13 +217,9 @@ interface HintProps {
  * the plant will do tomorrow. The third explains trends, and is shown only once.
  */
 const Hint = (props: HintProps) => {
-  const { client, flags, now, pageStorage } = usePage();
+  const { client, flags } = usePage();
   const texts = useTexts("scene");
-  const day = createMemo(() => dayOf(now()));
   const isStored = (): boolean => client.storage() === "working";
-  createEffect(() => {
-    if (isStored()) void recordGardenVisit(client, pageStorage, client.view.me.id, day());
-  });
   const garden = createMemo(() => gardenOf(client.view.me.id, client.view.plant.steps));
   const [past, setPast] = createSignal<readonly string[]>([]);
   const hint = createMemo(() => {
