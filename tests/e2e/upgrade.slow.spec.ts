@@ -6,7 +6,15 @@ import { expect, test } from "@playwright/test";
 import { startChromium } from "./engines/chromium.ts";
 import type { Engine, Tab } from "./engines/engine.ts";
 import { startFirefox } from "./engines/firefox.ts";
-import { click, fill, nameOfNara, read, textOf, valueIn } from "./engines/tab-actions.ts";
+import {
+  click,
+  expectInDialog,
+  invitationIn,
+  nameOfNara,
+  read,
+  sendLetter,
+  textOf,
+} from "./engines/tab-actions.ts";
 import { buildCommit } from "./support/earlier-build.ts";
 import { firstOfFreePorts } from "./support/free-port.ts";
 import { shortName } from "./support/nara-page.ts";
@@ -54,9 +62,9 @@ for (const [engineName, startEngine] of Object.entries({
         await click(conversation, "dialog button", "Accept");
         await sendLetter(conversation, "Dear Ben");
         const reply = await ben.openTab(`${url}/letters/${anaName}`);
-        await expectText(reply, "Dear Ben");
+        await expectInDialog(reply, "Dear Ben");
         await sendLetter(reply, "Dear Ana");
-        await expectText(conversation, "Dear Ana");
+        await expectInDialog(conversation, "Dear Ana");
         await conversation.close();
         await ben.close();
         return name;
@@ -70,7 +78,7 @@ for (const [engineName, startEngine] of Object.entries({
 
     await test.step("ana accepts a short invitation, which the legacy page rejects as incomplete", async () => {
       const invitation = await ana.openTab(await invitationIn(cleosTab));
-      await expectText(invitation, `${cleoName} wants to be your friend`);
+      await expectInDialog(invitation, `${cleoName} wants to be your friend`);
       await click(invitation, "dialog button", "Accept");
       await sendLetter(invitation, "Dear Cleo");
       expect(await nameOfNara(invitation)).toBe(anaName);
@@ -80,8 +88,8 @@ for (const [engineName, startEngine] of Object.entries({
       await expect.poll(() => textOf(openTab, "main")).toContain(shortName(cleoName));
       expect(await read(openTab, "location.href")).toBe(`${url}/post`);
       const conversation = await ana.openTab(`${url}/letters/${benName}`);
-      await expectText(conversation, "Dear Ben");
-      await expectText(conversation, "Dear Ana");
+      await expectInDialog(conversation, "Dear Ben");
+      await expectInDialog(conversation, "Dear Ana");
     });
   });
 
@@ -116,7 +124,7 @@ for (const [engineName, startEngine] of Object.entries({
     await deploy(buildFolder);
     const tab = await browser.openTab(`${url}/keep#not-a-code`);
     // Without the fragment, the page would say that no nara has arrived.
-    await expectText(tab, "This link is incomplete. Make sure you copied all of it.");
+    await expectInDialog(tab, "This link is incomplete. Make sure you copied all of it.");
   });
 }
 
@@ -136,18 +144,3 @@ async function track(starting: Promise<Engine>): Promise<Engine> {
 
 const appIsCached = (tab: Tab): Promise<void> =>
   expect.poll(() => read(tab, "navigator.serviceWorker.controller?.state")).toBe("activated");
-
-const expectText = (tab: Tab, text: string): Promise<void> =>
-  expect.poll(() => textOf(tab, "dialog"), { timeout: 60_000 }).toContain(text);
-
-async function invitationIn(tab: Tab): Promise<string> {
-  const link = () => valueIn(tab, "dialog input[readonly]");
-  await expect.poll(link).toContain("/accept#");
-  return link();
-}
-
-async function sendLetter(tab: Tab, text: string): Promise<void> {
-  await fill(tab, "dialog textarea", text);
-  await click(tab, "dialog form:has(textarea) button[type=submit]", "");
-  await expect.poll(() => valueIn(tab, "dialog textarea")).toBe("");
-}

@@ -11,6 +11,7 @@ export async function startChromium(options: LaunchOptions): Promise<Engine> {
       await page.goto(url);
       return {
         evaluate: (expression) => page.evaluate(expression),
+        screenshot: () => page.screenshot(),
         reload: async () => void (await page.reload()),
         close: () => page.close({ runBeforeUnload: true }),
       };

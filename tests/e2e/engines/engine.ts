@@ -2,6 +2,7 @@ import { existsSync } from "node:fs";
 
 /** The browser operations that the cross-engine tests need. Each engine has its own driver. */
 export interface Engine {
+  /** Opens each tab in its own window, so that all tabs are visible pages, as in Playwright. */
   openTab(url: string): Promise<Tab>;
   /** Closes the browser and deletes its profile. */
   close(): Promise<void>;
@@ -13,6 +14,8 @@ export interface Tab {
    * of such a value.
    */
   evaluate(expression: string): Promise<unknown>;
+  /** Returns a PNG image of the viewport. */
+  screenshot(): Promise<Buffer>;
   reload(): Promise<void>;
   close(): Promise<void>;
 }

@@ -33,6 +33,10 @@ export async function startFirefox(): Promise<Engine> {
       if (result === undefined) throw new Error(exceptionDetails?.text);
       return JSON.parse(result.value);
     },
+    screenshot: async () => {
+      const { data } = await send("browsingContext.captureScreenshot", { context });
+      return Buffer.from(String(data), "base64");
+    },
     reload: async () => void (await send("browsingContext.reload", { context, wait: "complete" })),
     close: async () => {
       await send("browsingContext.close", { context, promptUnload: false });
@@ -41,7 +45,7 @@ export async function startFirefox(): Promise<Engine> {
 
   return {
     openTab: async (url) => {
-      const { context } = await send("browsingContext.create", { type: "tab" });
+      const { context } = await send("browsingContext.create", { type: "window" });
       await send("browsingContext.navigate", { context, url, wait: "complete" });
       return tabOf(context);
     },

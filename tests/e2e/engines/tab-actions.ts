@@ -28,7 +28,8 @@ export const valueIn = async (tab: Tab, selector: string): Promise<string> =>
 /** Waits for an enabled element that matches the selector and contains this text, and clicks it. */
 export async function click(tab: Tab, selector: string, text: string): Promise<void> {
   const expression = `[...document.querySelectorAll(${JSON.stringify(selector)})]
-    .filter((element) => !element.disabled && element.textContent.includes(${JSON.stringify(text)}))
+    .filter((element) => !element.matches(":disabled, [aria-disabled=true]"))
+    .filter((element) => element.textContent.includes(${JSON.stringify(text)}))
     .slice(0, 1).map((element) => element.click()).length`;
   await expect.poll(() => read(tab, expression)).toBe(1);
 }
@@ -38,6 +39,31 @@ export async function fill(tab: Tab, selector: string, text: string): Promise<vo
   const expression = `Object.assign(${find(selector)}, { value: ${JSON.stringify(text)} })
     .dispatchEvent(new Event("input", { bubbles: true }))`;
   await expect.poll(() => read(tab, expression)).toBe(true);
+}
+
+/** Opens a view by its path without reloading the page, as the browser's Forward button does. */
+export async function openView(tab: Tab, path: string): Promise<void> {
+  await tab.evaluate(`(() => {
+    history.pushState({ sheets: (history.state?.sheets ?? 0) + 1 }, "", ${JSON.stringify(path)});
+    dispatchEvent(new PopStateEvent("popstate"));
+  })()`);
+}
+
+export const expectInDialog = (tab: Tab, text: string): Promise<void> =>
+  expect.poll(() => textOf(tab, "dialog"), { timeout: 60_000 }).toContain(text);
+
+/** Returns the link in the open invitation dialog. */
+export async function invitationIn(tab: Tab): Promise<string> {
+  const link = () => valueIn(tab, "dialog input[readonly]");
+  await expect.poll(link).toContain("/accept#");
+  return link();
+}
+
+/** Sends a letter in the open conversation. */
+export async function sendLetter(tab: Tab, text: string): Promise<void> {
+  await fill(tab, "dialog textarea", text);
+  await click(tab, "dialog form:has(textarea) button[type=submit]", "");
+  await expect.poll(() => valueIn(tab, "dialog textarea")).toBe("");
 }
 
 const find = (selector: string): string => `document.querySelector(${JSON.stringify(selector)})`;

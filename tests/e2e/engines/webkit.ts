@@ -54,13 +54,15 @@ export async function startWebKit(): Promise<Engine> {
   const tabOf = (handle: string): Tab => ({
     evaluate: (expression) =>
       inTab(handle, "POST", "/execute/sync", { script: `return ${expression}`, args: [] }),
+    screenshot: async () =>
+      Buffer.from(String(await inTab(handle, "GET", "/screenshot")), "base64"),
     reload: async () => void (await inTab(handle, "POST", "/refresh", {})),
     close: async () => void (await inTab(handle, "DELETE", "/window")),
   });
 
   return {
     openTab: async (url) => {
-      const { handle } = (await send("POST", `${session}/window/new`, { type: "tab" })) as {
+      const { handle } = (await send("POST", `${session}/window/new`, { type: "window" })) as {
         readonly handle: string;
       };
       await inTab(handle, "POST", "/url", { url });
