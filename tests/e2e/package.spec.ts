@@ -76,7 +76,10 @@ test.describe("the examples and the tutorials", () => {
   const runToEnd = async (file: string): Promise<string> => {
     const path = join(folder, file);
     writeFileSync(path, withServerUrl(readFileSync(path, "utf8")));
-    const { stdout, stderr } = await promisify(execFile)(process.execPath, [file], { cwd: folder });
+    const { stdout, stderr } = await promisify(execFile)(process.execPath, [file], {
+      cwd: folder,
+      env: {},
+    });
     expect(stderr).toBe("");
     return stdout;
   };
@@ -93,6 +96,8 @@ test.describe("the examples and the tutorials", () => {
         writeFileSync(join(folder, file), code);
       }
     }
+    const [, readmeCode = ""] = /^```js\n(.*?)^```/ms.exec(readFileSync("README.md", "utf8")) ?? [];
+    writeFileSync(join(folder, "readme.js"), readmeCode);
     run(`${tsc} --init && ${tsc}`);
     const plugins = ["knocks.js", "examples/fortunes/plugin.js"];
     server = await startServerOf(
@@ -105,7 +110,7 @@ test.describe("the examples and the tutorials", () => {
   test.afterAll(() => server.stop());
 
   test("the JavaScript programs match the types, and `await using` stops the nara", async () => {
-    const files = "bot.js play.js using.js examples/pen-pal.js examples/fortunes/ask.js";
+    const files = "readme.js bot.js play.js using.js examples/pen-pal.js examples/fortunes/ask.js";
     // Node 20 has no `await using`, so the compiler transpiles it.
     const options = "--allowJs --checkJs --strict --module nodenext --target es2022";
     run(`${tsc} --ignoreConfig ${options} --outDir compiled ${files}`);
@@ -157,7 +162,6 @@ test.describe("the examples and the tutorials", () => {
       await page.keyboard.press("Enter");
       await page.locator("#single").scrollIntoViewIfNeeded();
       await expect(page.frameLocator("#single iframe").locator("svg").first()).toBeVisible();
-      await page.screenshot({ path: "/tmp/embeds.png", fullPage: true });
     } finally {
       website.stop();
     }
@@ -171,7 +175,7 @@ test("the package has its version, can be required, and has correct exports and 
   ).toBe("function");
   const path = join(folder, archive);
   expect(run(`npx publint run --strict "${path}"`, ".")).toContain("All good");
-  expect(run(`npx attw --profile esm-only "${path}"`, ".")).toContain("No problems found");
+  expect(() => run(`npx attw --profile esm-only "${path}"`, ".")).not.toThrow();
 });
 
 test("the package installs no canvas, so cards fall back to the static image with one warning", async ({
