@@ -117,13 +117,13 @@ export type {
 export type { NaraCard } from "../nara/services/friends/mail.ts";
 export type { MailboxState } from "../nara/services/friends/mailbox.ts";
 export type { Delivery, DeliveryRoute, TeaseDelivery } from "../nara/services/gossip/direct.ts";
-export type { Accountable } from "../nara/services/postcards/chain.ts";
+export type { PostcardSigner } from "../nara/services/postcards/chain.ts";
 export type {
   CarriedPostcard,
-  PostcardHome,
+  CompletedPostcard,
+  PendingPostcard,
   PostcardHop,
   PostcardsView,
-  PostcardUnderWay,
 } from "../nara/services/postcards/postcards-view.ts";
 export type { TimelineEntry, TimelineKind } from "../nara/services/recall/event-entries.ts";
 export type {

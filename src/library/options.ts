@@ -23,7 +23,10 @@ export interface NaraOptions<Custom extends Service = never> {
    * soul, so keep it secret. Node only.
    */
   readonly dataDir?: string | undefined;
-  /** The name that other users see. By default, they see the generated `name`. */
+  /**
+   * The name that other users see, until you change it with `setPreferences`. By default, they see
+   * the generated `name`.
+   */
   readonly nickname?: string | undefined;
   /**
    * The secret key of an existing nara, as returned by `nara.soul`. Without `soul` or `dataDir`,

@@ -23,7 +23,7 @@ import { type NaraOptions, parseIdentity, validateNaraOptions } from "./options.
 
 export {
   createVirtualClock,
-  type Span,
+  type Duration,
   type VirtualClock,
   type Work,
 } from "../nara/testing/virtual-clock.ts";
@@ -34,7 +34,12 @@ export interface TestNetwork {
   readonly clock: VirtualClock;
   /** The log of all naras, oldest line first. Errors in services and listeners appear here. */
   readonly log: readonly LogLine[];
-  /** Starts a nara, and advances the clock by ten seconds, so that it meets the others. */
+  /**
+   * Creates a nara without starting it, so that you can add listeners first. Start it with
+   * `await network.run(nara.start())`.
+   */
+  create<Custom extends Service = never>(options?: JoinOptions<Custom>): LibraryNara<Custom>;
+  /** Creates and starts a nara, and advances the clock by ten seconds, so that it meets the others. */
   join<Custom extends Service = never>(options?: JoinOptions<Custom>): Promise<LibraryNara<Custom>>;
   /**
    * Advances the clock until `promise` settles, and returns its result. Wrap each command that
@@ -80,7 +85,7 @@ export function createTestNetwork(seed = 1): TestNetwork {
   const crypto = createAwaitedCrypto(createNodeCrypto(createSystemClock()), clock);
   const server = createMemoryServer(clock);
   const log: LogLine[] = [];
-  let joined = 0;
+  let created = 0;
 
   const run: TestNetwork["run"] = async (promise) => {
     let isSettled = false;
@@ -96,38 +101,45 @@ export function createTestNetwork(seed = 1): TestNetwork {
     return promise;
   };
 
+  const create = <Custom extends Service>(options: JoinOptions<Custom> = {}) => {
+    validateNaraOptions({ ...options, server: serverUrl });
+    if ("dataDir" in options)
+      throw new TypeError('A test network has no "dataDir". Use "soul" to restart a nara.');
+    created += 1;
+    const random = createSeededRandom(`${seed} ${created}`);
+    const identity = parseIdentity(options) ?? mintIdentity(random.bytes(32));
+    const { name } = identity;
+    const publicKey = encodeBase64(crypto.keyPair(identity.soul.seed).publicKey);
+    const connection = server.createConnection({ name, key: publicKey });
+    // The nara's name serves as its mesh address.
+    mesh.list({ name, publicKey, meshIp: name });
+    return createLibraryNara<Custom>({
+      ...options,
+      identity,
+      serverUrl,
+      transport: {
+        open: () => void connection.connect(),
+        close: async () => connection.disconnect(),
+      },
+      ports: {
+        clock,
+        random,
+        crypto,
+        plaza,
+        mesh: mesh.join(name),
+        server: connection,
+        log: (line) => void log.push(line),
+      },
+    });
+  };
+
   return {
     clock,
     log,
     run,
-    async join<Custom extends Service>(options: JoinOptions<Custom> = {}) {
-      validateNaraOptions({ ...options, server: serverUrl });
-      joined += 1;
-      const random = createSeededRandom(`${seed} ${joined}`);
-      const identity = parseIdentity(options) ?? mintIdentity(random.bytes(32));
-      const { name } = identity;
-      const publicKey = encodeBase64(crypto.keyPair(identity.soul.seed).publicKey);
-      const connection = server.createConnection({ name, key: publicKey });
-      // The nara's name serves as its mesh address.
-      mesh.list({ name, publicKey, meshIp: name });
-      const nara = createLibraryNara<Custom>({
-        ...options,
-        identity,
-        serverUrl,
-        transport: {
-          close: async () => connection.disconnect(),
-        },
-        ports: {
-          clock,
-          random,
-          crypto,
-          plaza,
-          mesh: mesh.join(name),
-          server: connection,
-          log: (line) => void log.push(line),
-        },
-      });
-      await connection.connect();
+    create,
+    async join(options) {
+      const nara = create(options);
       await run(nara.start());
       await clock.advance(meetingMs);
       return nara;

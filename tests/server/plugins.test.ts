@@ -95,7 +95,7 @@ test.for<[string, string, string]>([
   ["no-service", "export default {};", "must have a service or an array of services"],
   ["setup", serviceWith(`setup() { throw new Error("boom"); }`), "boom"],
   ["start", serviceWith(`setup: () => ({ start: () => Promise.reject("boom") })`), "start: boom"],
-  ["name", serviceWith(`name: "echo", setup: () => ({})`), "“echo” is taken"],
+  ["name", serviceWith(`name: "echo", setup: () => ({})`), "“echo”, which is taken"],
   ["view", serviceWith("setup: () => ({ views: { friends: () => 1 } })"), "“friends”, which is"],
   [
     "topic",

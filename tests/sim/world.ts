@@ -21,7 +21,7 @@ import { createSeededRandom, type SeededRandom } from "../../src/nara/testing/se
 import { createSimulatedCrypto } from "../../src/nara/testing/simulated-crypto.ts";
 import {
   createVirtualClock,
-  type Span,
+  type Duration,
   toMs,
   type VirtualClock,
 } from "../../src/nara/testing/virtual-clock.ts";
@@ -67,9 +67,9 @@ export interface World {
   addNaras(count: number, options?: SimulatedNaraOptions): readonly SimulatedNara[];
   addNara(name: string, options?: SimulatedNaraOptions): SimulatedNara;
   /** Starts the naras at random times within `span`. */
-  startNaras(naras: readonly SimulatedNara[], span: Span): Promise<void>;
+  startNaras(naras: readonly SimulatedNara[], span: Duration): Promise<void>;
   /** Advances the virtual time, while the judge checks all beliefs at regular intervals. */
-  pass(span: Span): Promise<void>;
+  pass(span: Duration): Promise<void>;
   /** Publishes on the plaza as the client `from`. */
   publishAs(from: string, topic: string, payload: Uint8Array): void;
   /** Simulates a broker outage: closes all connections, and rejects new ones until `plazaUp`. */
@@ -183,7 +183,7 @@ export function createWorld(settings: WorldSettings): World {
     return nara;
   };
 
-  const pass = async (span: Span): Promise<void> => {
+  const pass = async (span: Duration): Promise<void> => {
     const untilMs = nowMs() + toMs(span);
     while (nowMs() < untilMs) {
       const stepMs = Math.min(judgeIntervalMs, untilMs - nowMs());

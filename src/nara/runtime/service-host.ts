@@ -9,7 +9,7 @@ import { err, errorMessage, ok, type Result } from "../base/result.ts";
 import type { AnyBehaviour, Message } from "./behaviour.ts";
 import type { HandlerArguments } from "./receiver.ts";
 import type { Service, ServiceContext, ServiceLifecycle } from "./service.ts";
-import type { ServiceApi } from "./service-api.ts";
+import { joinTables, type ServiceApi } from "./service-api.ts";
 import { createTimers, type Timers } from "./timers.ts";
 
 /**
@@ -45,6 +45,8 @@ interface HostedService {
 /**
  * Sets up all services, each after its dependencies. Services start in the order of
  * `deps.services`. Dependencies that are not in that list start first.
+ *
+ * @throws if two services or two views have the same name
  */
 export function createServiceHost(deps: ServiceHostDeps) {
   const apis = new Map<Service, ServiceApi>(deps.stubs);
@@ -64,6 +66,9 @@ export function createServiceHost(deps: ServiceHostDeps) {
     return lifecycle;
   };
   deps.services.forEach(setUp);
+  // Detect name conflicts now, and not when the view is first built.
+  joinTables(entries.map(({ service }) => ({ [service.name]: service })));
+  joinTables(entries.map(({ lifecycle }) => lifecycle.views ?? {}));
   entries.sort((a, b) => deps.services.indexOf(a.service) - deps.services.indexOf(b.service));
   let started: typeof entries = [];
 

@@ -15,12 +15,12 @@ export interface VirtualClock extends Clock {
   /** Advances by `ms`. Rejects if a timer callback throws. */
   advance(ms: number): Promise<void>;
   /** Advances by a span of time: `pass({ minutes: 5 })`. */
-  pass(span: Span): Promise<void>;
+  pass(span: Duration): Promise<void>;
   /**
    * Simulates a suspend of all machines: time jumps by `span`, and then all overdue timers fire
    * late, in order.
    */
-  sleep(span: Span): Promise<void>;
+  sleep(span: Duration): Promise<void>;
   /** Flushes microtasks and waits for all registered work, without advancing time. */
   settle(): Promise<void>;
   /**
@@ -35,7 +35,7 @@ export interface VirtualClock extends Clock {
 export type Work = () => Promise<unknown> | undefined;
 
 /** A duration, which is the sum of its fields. */
-export interface Span {
+export interface Duration {
   readonly ms?: number;
   readonly seconds?: number;
   readonly minutes?: number;
@@ -115,7 +115,7 @@ export function createVirtualClock(options: { readonly startNs?: bigint } = {}):
   };
 }
 
-export function toMs({ ms = 0, seconds = 0, minutes = 0, hours = 0, days = 0 }: Span): number {
+export function toMs({ ms = 0, seconds = 0, minutes = 0, hours = 0, days = 0 }: Duration): number {
   return ms + 1000 * (seconds + 60 * (minutes + 60 * (hours + 24 * days)));
 }
 

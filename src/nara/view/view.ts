@@ -44,13 +44,13 @@ export type { ZineCounts } from "../services/gossip/gossip.ts";
 export type { RecoveryView } from "../services/history/history.ts";
 export type { CloutOpinion, CloutStep, CloutView } from "../services/own-clout/clout-ladder.ts";
 export type { OwnCloutView } from "../services/own-clout/own-clout.ts";
-export type { Accountable } from "../services/postcards/chain.ts";
+export type { PostcardSigner } from "../services/postcards/chain.ts";
 export type {
   CarriedPostcard,
-  PostcardHome,
+  CompletedPostcard,
+  PendingPostcard,
   PostcardHop,
   PostcardsView,
-  PostcardUnderWay,
 } from "../services/postcards/postcards-view.ts";
 export type {
   AcquaintanceView,

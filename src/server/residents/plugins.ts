@@ -66,17 +66,11 @@ async function validateServices(services: readonly Service[]): Promise<Result<vo
     const topics = validateCustomTopics(services);
     if (!topics.ok) return topics;
     nara = createOfflineNara([...new Set(services)]);
-    const names = [...nara.runtime.apis.keys()].map(({ name }) => name);
-    const taken = names.find((name, index) => names.indexOf(name) !== index);
-    if (taken !== undefined) return err(`the service name “${taken}” is taken`);
     const timeout = new Promise<Result<void>>((resolve) => {
       const error = err(`start() did not finish within ${trialTimeoutMs / 1000} s`);
       deadline = setTimeout(resolve, trialTimeoutMs, error);
     });
-    const started = await Promise.race([nara.start(), timeout]);
-    // Building the view throws if two services use the same name for a view.
-    if (started.ok) nara.view();
-    return started;
+    return await Promise.race([nara.start(), timeout]);
   } catch (error) {
     return err(errorMessage(error));
   } finally {

@@ -7,9 +7,9 @@
 import type { GameResult } from "../../nara/services/rock-paper-scissors/rock-paper-scissors.ts";
 import type {
   CarriedPostcard,
+  CompletedPostcard,
   FriendMessageView,
   FriendView,
-  PostcardHome,
   TimelineEntry,
 } from "../../nara/view/view.ts";
 import type { NaraView } from "../../nara/view/view-parts.ts";
@@ -57,7 +57,7 @@ type ActivityDetails =
       readonly isOwnIdea: boolean;
     }
   | { readonly type: "stamp"; readonly target: string; readonly stamp: string }
-  | { readonly type: "postcard-home"; readonly card: PostcardHome }
+  | { readonly type: "postcard-home"; readonly card: CompletedPostcard }
   | { readonly type: "postcard-carried"; readonly card: CarriedPostcard }
   /**
    * `isPlayedByUser` is false if a neighbour started the game, because the nara then chooses its
@@ -122,7 +122,7 @@ export function listActivities(
     .sort((a, b) => a.atMs - b.atMs);
 }
 
-export const fromReturnedCard = (card: PostcardHome, myName: string): Activity => ({
+export const fromReturnedCard = (card: CompletedPostcard, myName: string): Activity => ({
   type: "postcard-home",
   id: `postcard ${card.id}`,
   atMs: card.homeAtMs,

@@ -12,7 +12,7 @@ import type { Catalogue } from "../../locales/catalogue.ts";
 import type { Language } from "../../locales/languages.ts";
 import { withTarget } from "../../nara/events/quips.ts";
 import type { CharacterId } from "../../nara/identity/appearance.ts";
-import type { Accountable } from "../../nara/view/view.ts";
+import type { PostcardSigner } from "../../nara/view/view.ts";
 import { retryDownload } from "../../shared/retry-download.ts";
 import { jokeKeyOfIndex } from "../../worker/protocol.ts";
 import type { NaraNames } from "./names.ts";
@@ -60,7 +60,7 @@ export function loadResidentLines(
     void retryDownload(load, download.signal).then(setLines);
   });
 
-  const characterOf = ({ key, role }: Accountable): CharacterId | undefined =>
+  const characterOf = ({ key, role }: PostcardSigner): CharacterId | undefined =>
     role === "author"
       ? client.view.neighbours.find(({ publicKey }) => publicKey === key)?.character
       : undefined;

@@ -140,7 +140,7 @@ export const signAsAuthor = (card: Postcard, keyPair: Pick<KeyPair, "sign">): Po
  *
  * @category View
  */
-export interface Accountable {
+export interface PostcardSigner {
   readonly name: string;
   /** The public key that verified the name, in base64. */
   readonly key: string;
@@ -167,11 +167,11 @@ export interface AuthorshipDeps {
  * @param card The postcard as received. Its hops must be verified before the result is used.
  * @param caller The nara that signed the request, or undefined if the headers were replayed.
  */
-export async function findAccountable(
+export async function findSigner(
   card: Postcard,
   caller: string | undefined,
   { verify, keyOf, mayBeGoNara }: AuthorshipDeps,
-): Promise<Accountable | undefined> {
+): Promise<PostcardSigner | undefined> {
   const { originator } = card;
   const [firstHop] = hopsOf(card);
   const key = keyOf(originator);
@@ -191,14 +191,17 @@ export async function findAccountable(
  */
 export async function isSignedBy(
   card: Postcard,
-  accountable: Accountable,
+  accountable: PostcardSigner,
   verify: Crypto["verify"],
 ): Promise<boolean> {
   const claim = findClaim(card, accountable);
   return claim !== undefined && (await verify([claim]))[0] === true;
 }
 
-function findClaim(card: Postcard, { name, key, role }: Accountable): SignatureClaim | undefined {
+function findClaim(
+  card: Postcard,
+  { name, key, role }: PostcardSigner,
+): SignatureClaim | undefined {
   const claim = (message: Uint8Array, encoded: string) => {
     const [publicKey, signature] = [decodeBase64(key), decodeBase64(encoded)];
     return publicKey && signature && { publicKey, message, signature };

@@ -18,7 +18,7 @@ import { isValidPeerName } from "../../identity/names.ts";
 import type { Postcard } from "../../mesh/wire/protocol.ts";
 import { hasVisited, hopsOf, isComplete, validateChain, withHop } from "./chain.ts";
 import type { JourneyNotice } from "./notice.ts";
-import { type PostcardsView, type PostcardUnderWay, shownHops } from "./postcards-view.ts";
+import { type PendingPostcard, type PostcardsView, shownHops } from "./postcards-view.ts";
 
 /**
  * The TTL of a pending journey, and the interval of the sweep that removes expired ones (§2,
@@ -62,11 +62,11 @@ export interface PendingJourney {
 export type Journeys = ReturnType<typeof createJourneys>;
 
 export function createJourneys(me: string) {
-  const started = new BoundedMap<string, PostcardUnderWay>(maxStarted);
+  const started = new BoundedMap<string, PendingPostcard>(maxStarted);
   const pending = new Map<string, PendingJourney>();
   let home: readonly { card: Postcard; sentAtMs: number; homeAtMs: number }[] = [];
 
-  const update = (id: string, changes: Partial<PostcardUnderWay>): void => {
+  const update = (id: string, changes: Partial<PendingPostcard>): void => {
     const journey = started.get(id);
     if (journey !== undefined) Object.assign(journey, changes);
   };
@@ -178,7 +178,7 @@ export function createJourneys(me: string) {
   };
 }
 
-const hasTimedOut = ({ sentAtMs }: PostcardUnderWay, nowMs: number): boolean =>
+const hasTimedOut = ({ sentAtMs }: PendingPostcard, nowMs: number): boolean =>
   nowMs - sentAtMs > journeyTimeoutMs;
 
 export type JourneyReason = "journey-pass" | "journey-complete" | "journey-timeout";

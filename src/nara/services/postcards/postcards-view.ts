@@ -6,7 +6,7 @@
 import { encodeGo } from "../../codec/go-types.ts";
 import { cleanText } from "../../codec/written-text.ts";
 import { type Postcard, postcard } from "../../mesh/wire/protocol.ts";
-import { type Accountable, hopsOf } from "./chain.ts";
+import { hopsOf, type PostcardSigner } from "./chain.ts";
 
 /**
  * The postcards that this nara has sent or carried
@@ -16,9 +16,9 @@ import { type Accountable, hopsOf } from "./chain.ts";
  */
 export interface PostcardsView {
   /** Own postcards that have not returned, newest first. */
-  readonly underWay: readonly PostcardUnderWay[];
+  readonly underWay: readonly PendingPostcard[];
   /** The last 100 own postcards that have returned, newest first. */
-  readonly home: readonly PostcardHome[];
+  readonly home: readonly CompletedPostcard[];
   /** The number of other naras' postcards that this nara has forwarded since startup. */
   readonly carried: number;
   /** The most recently forwarded postcards, newest first. */
@@ -32,7 +32,7 @@ export interface PostcardsView {
  */
 export interface CarriedPostcard {
   readonly id: string;
-  readonly from: Accountable;
+  readonly from: PostcardSigner;
   /** The text. Empty if the text is in `foldedMessage` instead. */
   readonly message: string;
   /** The text of a stranger's postcard, which the page hides until the user chooses to read it. */
@@ -51,7 +51,7 @@ export interface CarriedPostcard {
  *
  * @category View
  */
-export interface PostcardUnderWay {
+export interface PendingPostcard {
   readonly id: string;
   readonly message: string;
   readonly sentAtMs: number;
@@ -68,7 +68,7 @@ export interface PostcardUnderWay {
  *
  * @category View
  */
-export interface PostcardHome {
+export interface CompletedPostcard {
   readonly id: string;
   readonly message: string;
   readonly sentAtMs: number;
@@ -99,7 +99,7 @@ const maxCarried = 20;
 export function withCarried(
   list: readonly CarriedPostcard[],
   card: Postcard,
-  from: Accountable,
+  from: PostcardSigner,
   atMs: number,
 ): readonly CarriedPostcard[] {
   const { id } = card;

@@ -36,7 +36,7 @@ import { coordinatesService } from "../coordinates/coordinates.ts";
 import type { Delivery } from "../gossip/direct.ts";
 import { presenceService } from "../presence/presence.ts";
 import { socialService } from "../social/social.ts";
-import { type Accountable, findAccountable, hopsOf, newPostcard, signAsAuthor } from "./chain.ts";
+import { findSigner, hopsOf, newPostcard, type PostcardSigner, signAsAuthor } from "./chain.ts";
 import {
   buzzOfHomecoming,
   buzzOfPassing,
@@ -127,7 +127,7 @@ export const postcardsService = builtInService({
 
     const forward = async (
       card: Postcard,
-      from: Accountable | undefined,
+      from: PostcardSigner | undefined,
     ): Promise<Result<void>> => {
       emitJourneyEvent(authorName(from), "journey-pass");
       presence.own.addBuzz(buzzOfPassing);
@@ -193,7 +193,7 @@ export const postcardsService = builtInService({
       isReplay: boolean,
     ): Promise<Result<void>> => {
       if (!isWithinLimits(card, sender, isReplay)) return err("too many postcards at once");
-      const from = await findAccountable(card, isReplay ? undefined : sender, {
+      const from = await findSigner(card, isReplay ? undefined : sender, {
         verify: nara.crypto.verify,
         keyOf: nara.keyring.keyOf,
         mayBeGoNara: (name) => mayBeGoNara(nara, name),
@@ -321,7 +321,7 @@ const mayTravelAfter: Record<PeerRequestError["type"], boolean> = {
   untrusted: true,
 };
 
-const authorName = (from: Accountable | undefined): string | undefined =>
+const authorName = (from: PostcardSigner | undefined): string | undefined =>
   from?.role === "author" ? from.name : undefined;
 
 /**

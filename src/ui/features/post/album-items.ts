@@ -14,8 +14,8 @@ import type {
   Aura,
   CarriedPostcard,
   CheckpointView,
+  CompletedPostcard,
   NaraAppearance,
-  PostcardHome,
 } from "../../../nara/view/view.ts";
 import type { NaraView } from "../../../nara/view/view-parts.ts";
 import { handIcons } from "../../../worker/protocol.ts";
@@ -43,7 +43,7 @@ export const albumItemsOf = (album: readonly AlbumItem[], naraId: string): reado
 
 type AlbumNaras = Pick<NaraView, "me" | "neighbours">;
 
-export const createPostcardItem = (card: PostcardHome, view: AlbumNaras): AlbumItem => ({
+export const createPostcardItem = (card: CompletedPostcard, view: AlbumNaras): AlbumItem => ({
   id: postcardPrefix + card.id,
   kind: "postcard",
   nara: copyAppearance(view.me),
@@ -84,7 +84,7 @@ const createResidentPostcardItem = (
  */
 export const albumItemsFromActivities = (
   activities: readonly Activity[],
-  ownCards: readonly PostcardHome[],
+  ownCards: readonly CompletedPostcard[],
   view: AlbumNaras,
 ): readonly AlbumItem[] =>
   activities.flatMap((activity) => {
@@ -189,7 +189,7 @@ export const createCheckpointItem = (checkpoint: CheckpointView, view: AlbumNara
 const postcardPrefix = "postcard ";
 
 /** Converts an item back to a returned postcard. Returns undefined for other kinds. */
-export const postcardOf = (item: AlbumItem): PostcardHome | undefined => {
+export const postcardOf = (item: AlbumItem): CompletedPostcard | undefined => {
   if (item.kind !== "postcard") return undefined;
   const { text: message, sentAtMs, atMs: homeAtMs, marks: hops } = item;
   return { id: item.id.slice(postcardPrefix.length), message, sentAtMs, homeAtMs, hops };
@@ -201,8 +201,8 @@ export const postcardOf = (item: AlbumItem): PostcardHome | undefined => {
  */
 export const returnedCards = (
   album: readonly AlbumItem[],
-  home: readonly PostcardHome[],
-): readonly PostcardHome[] => {
+  home: readonly CompletedPostcard[],
+): readonly CompletedPostcard[] => {
   const cards = [...album.flatMap((item) => postcardOf(item) ?? []), ...home];
   return [...new Map(cards.map((card) => [card.id, card])).values()];
 };

@@ -6,7 +6,7 @@
 
 import type { Catalogue } from "../../../locales/catalogue.ts";
 import { charactersOf, cleanText } from "../../../nara/codec/written-text.ts";
-import type { PostcardHome, PostcardHop, PostcardUnderWay } from "../../../nara/view/view.ts";
+import type { CompletedPostcard, PendingPostcard, PostcardHop } from "../../../nara/view/view.ts";
 import type { Activity, ActivityOf } from "../../base/activity.ts";
 
 /**
@@ -16,7 +16,7 @@ import type { Activity, ActivityOf } from "../../base/activity.ts";
  */
 export const travelStatus = (
   texts: Catalogue["postcards"],
-  { takenBy, seenBy, isLost }: PostcardUnderWay,
+  { takenBy, seenBy, isLost }: PendingPostcard,
   since: string,
 ): string => {
   if (isLost) return texts.perhapsLost(since);
@@ -30,7 +30,7 @@ export const travelStatus = (
  */
 export const journeySummary = (
   texts: Catalogue["postcards"],
-  { hops, sentAtMs, homeAtMs }: PostcardHome,
+  { hops, sentAtMs, homeAtMs }: CompletedPostcard,
 ): string => texts.journey(hops.length, sentAtMs === 0 ? undefined : homeAtMs - sentAtMs);
 
 /**
@@ -76,7 +76,7 @@ export type StampReply = ActivityOf<"stamp">;
  */
 export const listStampReplies = (
   cardId: string,
-  cards: readonly Pick<PostcardHome, "id" | "hops">[],
+  cards: readonly Pick<CompletedPostcard, "id" | "hops">[],
   activities: readonly Activity[],
   myName: string,
 ): readonly StampReply[] =>
@@ -91,7 +91,7 @@ export const listStampReplies = (
  */
 export const findRepliedCardId = (
   { actor, target, atMs }: StampReply,
-  cards: readonly Pick<PostcardHome, "id" | "hops">[],
+  cards: readonly Pick<CompletedPostcard, "id" | "hops">[],
   myName: string,
 ): string | undefined => {
   if (target !== myName) return undefined;

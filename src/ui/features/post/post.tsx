@@ -5,7 +5,7 @@
 import { useLocation } from "@solidjs/router";
 import { createEffect, createMemo, type JSX, on, onMount, type ParentProps, Show } from "solid-js";
 import { cutText, type TextLimit } from "../../../nara/codec/written-text.ts";
-import type { FriendView, PostcardUnderWay } from "../../../nara/view/view.ts";
+import type { FriendView, PendingPostcard } from "../../../nara/view/view.ts";
 import type { QueuedPostcard } from "../../../worker/protocol.ts";
 import { isBlockedName, relationTo, subjectOf, useFriendName } from "../../base/friend-names.ts";
 import { Link } from "../../base/navigation.tsx";
@@ -209,7 +209,7 @@ const OutboxEntry = (props: { readonly postcard: QueuedPostcard }) => {
   );
 };
 
-const UnderWay = (props: { readonly card: PostcardUnderWay }) => {
+const UnderWay = (props: { readonly card: PendingPostcard }) => {
   const { now } = usePage();
   const texts = useTexts("postcards");
   const { duration } = useTexts("common");

@@ -8,7 +8,7 @@ import { createEffect, createMemo, createSignal, For, on, onCleanup, Show } from
 import type {
   Aura,
   CarriedPostcard as Card,
-  PostcardHome,
+  CompletedPostcard,
   PostcardHop,
 } from "../../../nara/view/view.ts";
 import type { CreatureAppearance } from "../../../shared/creature/drawing.ts";
@@ -33,13 +33,13 @@ import {
 } from "./journey.ts";
 
 interface ReturnedPostcardProps {
-  readonly card: PostcardHome;
+  readonly card: CompletedPostcard;
   readonly id: string;
   /**
    * All known postcards of the user's nara. They are needed to work out which postcard a stamp
    * reply (an emoji sent back to the author) refers to.
    */
-  readonly ownCards: readonly PostcardHome[];
+  readonly ownCards: readonly CompletedPostcard[];
   /** The appearance of the nara that sent the postcard. Defaults to that of the user's nara. */
   readonly sender?: CreatureAppearance | undefined;
 }
