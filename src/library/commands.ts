@@ -66,6 +66,11 @@ export interface NaraCommands {
   setPreferences(changes: Partial<NaraPreferences>): Promise<Result<void>>;
   /** Resolves when the server has an encrypted copy of all changes made so far. */
   syncNow(): Promise<Result<void>>;
+  /**
+   * Turns the server's encrypted copy on or off. Without it, `dataDir` or `device` holds the only
+   * copy, and no quota applies.
+   */
+  setSyncEnabled(isEnabled: boolean): Promise<Result<void>>;
   /** Returns all user data, except the soul, as unencrypted JSON. */
   exportUserData(): Promise<Result<string>>;
   /** Merges the output of `exportUserData`. The newer version of each record wins. */

@@ -1,4 +1,5 @@
 /** Creates a nara that connects to a server. Runs on every platform that has WebSockets. */
+
 import { createSystemClock } from "../adapters/clock.ts";
 import { chooseCrypto } from "../adapters/crypto/web-crypto.ts";
 import { createSystemRandom } from "../adapters/random.ts";
@@ -10,6 +11,7 @@ import { inviterIn } from "../nara/services/friends/invitation.ts";
 import { findConnectionFailure } from "./connection-error.ts";
 import { createLibraryNara, type LibraryNara } from "./library-nara.ts";
 import { codeIn, type NaraOptions, parseIdentity, validateNaraOptions } from "./options.ts";
+import { loadDeviceIdentity } from "./stored-identity.ts";
 
 /** What differs between Node and browsers. */
 export interface LibraryPlatform {
@@ -82,11 +84,13 @@ async function openStorage(
 ): Promise<NaraStorage> {
   const { dataDir, device } = options;
   const given = parseIdentity(options);
-  if (dataDir === undefined)
-    return { identity: given ?? mintIdentity(createSystemRandom().bytes(32)), device };
-  if (openDataDir === undefined)
+  if (dataDir !== undefined) {
+    if (openDataDir !== undefined) return openDataDir(dataDir, given);
     throw new TypeError('The option "dataDir" requires Node. In a browser, use "device".');
-  return openDataDir(dataDir, given);
+  }
+  if (given !== undefined) return { identity: given, device };
+  const newborn = mintIdentity(createSystemRandom().bytes(32));
+  return { identity: device ? await loadDeviceIdentity(device, newborn) : newborn, device };
 }
 
 const printErrors: Log = ({ level, service, text }) => {

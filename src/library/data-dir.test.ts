@@ -61,6 +61,13 @@ test.for(["identity.json", "user-data.jsonl"])(
   },
 );
 
+test("an empty identity file is corrupt, and is not replaced by a new nara", async () => {
+  const folder = newFolder();
+  await writeTo(folder);
+  writeFileSync(join(folder, "identity.json"), "");
+  await expect(openDataDir(folder)).rejects.toThrow("identity.json is corrupt");
+});
+
 test("a folder is rejected while it is in use, and if it belongs to another nara", async () => {
   const folder = newFolder();
   const { identity, close } = await openDataDir(folder);

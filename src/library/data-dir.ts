@@ -7,6 +7,8 @@
  * | `user-data.jsonl` | an append-only log, with one line for each atomic write of the `DeviceStore` |
  * | `nara.lock` | the lock that keeps a second nara out of the folder |
  */
+
+import { existsSync } from "node:fs";
 import { appendFile, mkdir } from "node:fs/promises";
 import { join } from "node:path";
 import pLimit from "p-limit";
@@ -14,11 +16,11 @@ import * as v from "valibot";
 import { createSystemRandom } from "../adapters/random.ts";
 import type { DeviceStore } from "../nara/base/ports.ts";
 import { parseJsonAs } from "../nara/base/schemas.ts";
-import { type Identity, identityOf, mintIdentity } from "../nara/identity/identity.ts";
+import { type Identity, mintIdentity } from "../nara/identity/identity.ts";
 import { lockFile, readTextFile, replaceFile } from "../server/base/file-system.ts";
 import type { NaraStorage } from "./create-nara.ts";
+import { parseStoredIdentity, serialiseIdentity } from "./stored-identity.ts";
 
-const identitySchema = v.object({ soul: v.string(), name: v.string() });
 /** A line of the log. A null value deletes its key. */
 const batchSchema = v.array(v.tuple([v.string(), v.nullable(v.string())]));
 
@@ -51,19 +53,16 @@ export async function openDataDir(
 }
 
 async function loadIdentity(file: string, given: Identity | undefined): Promise<Identity> {
-  const text = readOrEmpty(file);
-  if (text === "") {
+  if (!existsSync(file)) {
     const identity = given ?? mintIdentity(createSystemRandom().bytes(32));
-    const { soulText: soul, name } = identity;
-    await replaceFile(file, `${JSON.stringify({ name, soul })}\n`, ownerOnly.file);
+    await replaceFile(file, `${serialiseIdentity(identity)}\n`, ownerOnly.file);
     return identity;
   }
-  const fields = parseJsonAs(identitySchema, text);
-  const stored = fields && identityOf(fields);
-  if (!stored?.ok) throw new Error(`${file} is corrupt. Restore it from a backup.`);
-  if (given !== undefined && given.id !== stored.value.id)
-    throw new Error(`${file} belongs to ${stored.value.name}, which does not match "soul".`);
-  return stored.value;
+  const stored = parseStoredIdentity(readOrEmpty(file));
+  if (stored === undefined) throw new Error(`${file} is corrupt. Restore it from a backup.`);
+  if (given !== undefined && given.id !== stored.id)
+    throw new Error(`${file} belongs to ${stored.name}, which does not match "soul".`);
+  return stored;
 }
 
 function openLog(file: string): DeviceStore & { close(): Promise<void> } {
@@ -88,7 +87,7 @@ function openLog(file: string): DeviceStore & { close(): Promise<void> } {
     const remainingBudget = appendBudget - line.length;
     appendBudget = 0;
     if (remainingBudget >= 0) {
-      await appendFile(file, line, { flush: true });
+      await appendFile(file, line, { flush: true, mode: ownerOnly.file });
       apply(entries, batch);
       appendBudget = remainingBudget;
       return;

@@ -133,10 +133,11 @@ export type {
 export type { Note } from "../nara/services/stash/note.ts";
 export type { SyncState, SyncView } from "../nara/services/user-data/sync.ts";
 export type { DreamPicture, Portrait } from "../nara/user-data/dream-picture.ts";
-export { type Collection, collection } from "../nara/user-data/records.ts";
+export type { Collection } from "../nara/user-data/records.ts";
 export type { Transaction, UserData } from "../nara/user-data/user-data.ts";
 export type { MeView, NaraAppearance, NeighbourView } from "../nara/view/view.ts";
 export type { EmbedNews, NaraEmbedElement, NaraEmbedEvents } from "../ui/embed/embed-element.ts";
+export { collection } from "./collection.ts";
 export type { InvitationLink, NaraCommands } from "./commands.ts";
 export { ConnectionError, type ConnectionErrorCode } from "./connection-error.ts";
 export type { LibraryNara as Nara, NaraControls } from "./library-nara.ts";

@@ -2,8 +2,9 @@
  * Wraps a nara in the library's public API. The ports are injected, so that the same API runs
  * against a server (create-nara.ts) and on the in-memory network (testing.ts).
  */
+
 import { msOf } from "../nara/base/nanoseconds.ts";
-import type { Cancel, DeviceStore, Ports } from "../nara/base/ports.ts";
+import { type Cancel, createLogger, type DeviceStore, type Ports } from "../nara/base/ports.ts";
 import { ok } from "../nara/base/result.ts";
 import { waitAtMost } from "../nara/base/retry.ts";
 import { cleanNickname } from "../nara/codec/written-text.ts";
@@ -19,6 +20,7 @@ import {
 } from "../nara/runtime/service-api.ts";
 import { invitationTtlMs } from "../nara/services/friends/contacts.ts";
 import { friendsService } from "../nara/services/friends/friends.ts";
+import { presenceService } from "../nara/services/presence/presence.ts";
 import type { ServiceCommands } from "../nara/services/service-list.ts";
 import { syncService } from "../nara/services/user-data/sync.ts";
 import type { PlazaView } from "../nara/view/view.ts";
@@ -59,7 +61,7 @@ export interface NaraControls<View = LibraryView> {
   readonly soul: string;
   /**
    * Connects to the server, and resolves when the nara's friends and letters are available. From
-   * then on, the nara reconnects automatically. Further calls return the same promise.
+   * then on, the nara reconnects automatically. Idempotent until the nara is stopped.
    *
    * @throws {@link ConnectionError} The nara is then stopped. To retry, create it again.
    */
@@ -166,7 +168,25 @@ export function createLibraryNara<Custom extends Service>(
     }).finally(() => {
       for (const cleanUp of cleanups) cleanUp();
     });
+    runtime.apiOf(presenceService).skipJitter();
     events.startMail();
+    logOutages();
+  };
+
+  /** Logs the problems that persist until someone acts, because a program has no UI for them. */
+  const logOutages = (): void => {
+    const log = createLogger(ports.log, "nara");
+    const logged = new Set<string>();
+    const logOnce = (text: string): void => {
+      if (!logged.has(text) && stopping === undefined) log.error(text);
+      logged.add(text);
+    };
+    ports.mesh.onChange(() => {
+      const failure = transport.findFailure?.(runtime.plaza());
+      if (failure !== undefined && failure.code !== "UNREACHABLE")
+        logOnce(`Disconnected from ${serverUrl}: ${failure.reason}`);
+    });
+    nara.watch(({ sync }) => sync?.state === "quota" && logOnce(quotaExceeded));
   };
 
   const disconnect = async (): Promise<void> => {
@@ -186,6 +206,8 @@ export function createLibraryNara<Custom extends Service>(
     soul: identity.soulText,
     async start(options = {}) {
       validateStartOptions(options);
+      // A stopped nara cannot be restarted, so do not return the result of its earlier start.
+      if (stopping !== undefined) starting = undefined;
       starting ??= connect(options.timeoutMs ?? defaultTimeoutMs).catch(async (error: unknown) => {
         await stop();
         throw error;
@@ -241,3 +263,6 @@ export function createLibraryNara<Custom extends Service>(
 }
 
 const stopped: ConnectionFailure = { code: "STOPPED", reason: "the nara was stopped" };
+
+const quotaExceeded =
+  "The sync quota is exceeded, so the mailbox will fill up. Remove friends, or call setSyncEnabled(false).";

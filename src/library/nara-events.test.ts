@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { unwrap } from "../nara/testing/unwrap.ts";
-import { type Nara, type NaraEvents, service } from "./index.ts";
+import type { Nara, NaraEvents } from "./index.ts";
 import { createTestNetwork } from "./testing.ts";
 
 function record<Name extends keyof NaraEvents>(nara: Nara, name: Name): NaraEvents[Name][] {
@@ -121,11 +121,4 @@ test("a restarted nara meets its neighbours, and receives the letters that waite
   await network.clock.pass({ seconds: 10 });
   expect(letters).toMatchObject([{ text: "hello" }]);
   expect(met).toMatchObject([refOf(alice)]);
-});
-
-test.for([
-  service({ name: "dreams", setup: () => ({}) }),
-  service({ name: "garden", setup: () => ({ views: { plant: () => 1 } }) }),
-])("the service $name is rejected at once, because it uses a built-in name", (custom) => {
-  expect(() => createTestNetwork().create({ services: [custom] })).toThrow("which is taken");
 });

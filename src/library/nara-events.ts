@@ -4,11 +4,13 @@
  * Mail from friends is delivered at least once. A message is marked as read only after all of its
  * listeners have succeeded, and unread messages are emitted again after a restart.
  */
+
 import * as v from "valibot";
 import { jokes as topicJokes } from "../locales/en/resident-lines.ts";
 import { jokes } from "../locales/en/scene.ts";
 import { msOf } from "../nara/base/nanoseconds.ts";
 import { errorMessage, type Result } from "../nara/base/result.ts";
+import { cleanText } from "../nara/codec/written-text.ts";
 import { jokeKeyOfIndex } from "../nara/events/gestures.ts";
 import type { SyncEvent } from "../nara/events/sync-event.ts";
 import { isOnline } from "../nara/neighbours/neighbour.ts";
@@ -117,7 +119,7 @@ export interface PostcardEvent {
  */
 export interface TeaseEvent {
   readonly from: NaraRef;
-  /** The joke, in English. */
+  /** The joke, in English. A neighbour can also send any text of its own. */
   readonly text: string;
 }
 
@@ -352,5 +354,5 @@ const jokesByKey = new Map([
   ...jokes.plain.map((joke, index) => [jokeKeyOfIndex(index), joke] as const),
 ]);
 
-/** Resolves a translation key, such as `joke-17`, to its joke. Returns other texts unchanged. */
-const jokeOf = (keyOrText: string): string => jokesByKey.get(keyOrText) ?? keyOrText;
+/** Resolves a translation key, such as `joke-17`, to its joke. Sanitises any other text. */
+const jokeOf = (keyOrText: string): string => jokesByKey.get(keyOrText) ?? cleanText(keyOrText);

@@ -29,7 +29,7 @@ export interface NaraOptions<Custom extends Service = never> {
    */
   readonly nickname?: string | undefined;
   /**
-   * The secret key of an existing nara, as returned by `nara.soul`. Without `soul` or `dataDir`,
+   * The secret key of an existing nara, as returned by `nara.soul`. Without `soul`, `dataDir` or `device`,
    * each call creates a new nara.
    */
   readonly soul?: string | undefined;
@@ -41,8 +41,9 @@ export interface NaraOptions<Custom extends Service = never> {
    */
   readonly invitation?: string | undefined;
   /**
-   * Custom storage for friends and letters, instead of `dataDir`. Without either, they are restored
-   * from the server's encrypted copy at each start.
+   * Custom storage instead of `dataDir`, for example in a browser. It also stores the soul, unless
+   * you pass `soul`. Without either, friends and letters are restored from the server's encrypted
+   * copy at each start.
    */
   readonly device?: DeviceStore | undefined;
   /** Custom services. Their commands become methods of the nara, and their views join `view()`. */

@@ -99,7 +99,7 @@ test.describe("the examples and the tutorials", () => {
     const [, readmeCode = ""] = /^```js\n(.*?)^```/ms.exec(readFileSync("README.md", "utf8")) ?? [];
     writeFileSync(join(folder, "readme.js"), readmeCode);
     run(`${tsc} --init && ${tsc}`);
-    const plugins = ["knocks.js", "examples/fortunes/plugin.js"];
+    const plugins = ["knocks.js", "greetings.js", "examples/fortunes/plugin.js"];
     server = await startServerOf(
       join(folder, "node_modules/nara-tab/dist"),
       ...["--residents", "1", "--passive-residents"],

@@ -1,6 +1,7 @@
 /** Tests the sync of user data between the devices of one user (docs/explanation/sync.md). */
 
 import { readFileSync } from "node:fs";
+import * as v from "valibot";
 import { expect, test } from "vitest";
 import type { DeviceStore } from "../../src/nara/base/ports.ts";
 import { err } from "../../src/nara/base/result.ts";
@@ -10,6 +11,7 @@ import type { Nara } from "../../src/nara/nara.ts";
 import { messageRecordId, messages } from "../../src/nara/services/friends/conversations.ts";
 import { createMemoryDevice } from "../../src/nara/testing/memory-device.ts";
 import { unwrap } from "../../src/nara/testing/unwrap.ts";
+import { collection } from "../../src/nara/user-data/records.ts";
 import { limits } from "../../src/server/base/limits.ts";
 import { tables } from "../../src/server/store/store.ts";
 import type { MemoryServerOptions } from "../../src/server/testing/memory-server.ts";
@@ -235,6 +237,19 @@ test("a letter costs as much after 10,000 others as after 10, and deleting them 
   const before = await storedBytesOf(phone);
   await done(phone.removeFriend(key), 10);
   expect(await storedBytesOf(phone)).toBeLessThan(before / 3);
+});
+
+test("large records are merged too, so that they do not exhaust the number of segments", async () => {
+  const { phone, store, done } = await startFriends();
+  const large = collection("large", v.string());
+  for (let index = 0; index < 40; index++) {
+    const value = "x".repeat(6000);
+    await done(phone.runtime.userData.update((changes) => changes.set(large, `${index}`, value)));
+  }
+  const stored = (await store.snapshot()).filter(
+    ({ table }) => table === store.table(tables.segments),
+  );
+  expect(stored.length).toBeLessThan(12);
 });
 
 test("restoring an old backup reverts nothing, and an invalid backup is rejected", async () => {

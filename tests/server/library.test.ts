@@ -1,4 +1,5 @@
 /** Tests the library against a real server. tests/e2e/package.spec.ts tests the packed package. */
+
 import { once } from "node:events";
 import { createServer } from "node:net";
 import { inspect } from "node:util";
@@ -11,6 +12,7 @@ import {
   type NaraOptions,
   service,
 } from "../../src/library/node.ts";
+import { createMemoryDevice } from "../../src/nara/testing/memory-device.ts";
 import { unwrap } from "../../src/nara/testing/unwrap.ts";
 import { freePort } from "../e2e/support/free-port.ts";
 import { eventually, foldersForFile, serverForFile, serverForTest } from "./support/fixtures.ts";
@@ -72,6 +74,11 @@ test("a letter whose listener fails is logged, and emitted again after a restart
   expect(onFriend).not.toHaveBeenCalled();
 });
 
+test("a device keeps the identity", async () => {
+  const device = createMemoryDevice();
+  expect((await naraForTest({ device })).soul).toBe((await naraForTest({ device })).soul);
+});
+
 test("a letter that is written just before stop is sent", async () => {
   const { bot, user } = await startFriends({});
   const received = new Promise((resolve) => user.on("letter", resolve));
@@ -104,6 +111,9 @@ test("start rejects if the server is silent for too long, or if the nara is stop
   await expect(waiting.start({ timeoutMs: 50 })).rejects.toMatchObject({ code: "TIMEOUT" });
   const starting = expect(stopped.start()).rejects.toMatchObject({ code: "STOPPED" });
   await Promise.all([starting, stopped.stop()]);
+  const finished = await naraForTest();
+  await finished.start().then(finished.stop);
+  await expect(finished.start()).rejects.toMatchObject({ code: "STOPPED" });
 });
 
 test("start rejects if another key owns the name", async () => {

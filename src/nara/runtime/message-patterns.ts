@@ -57,7 +57,7 @@ import {
 export interface MessageOptions {
   /** The rate limit: the number of messages accepted per author and minute. */
   readonly perMinute: number;
-  /** Older messages are dropped. Default: no limit. */
+  /** Older messages are dropped, which limits replay attacks. Default: no limit. */
   readonly maxAgeMs?: number;
 }
 

@@ -443,7 +443,12 @@ export const service = <Api extends object, Needed extends Needs>(
   declared: ServiceDeclaration<Api, Needed, PublicContext>,
 ): Service<Api> => ({
   ...declared,
-  setup: (nara, needed) => declared.setup(withoutInternals(nara), needed),
+  setup(nara, needed) {
+    const api = declared.setup(withoutInternals(nara), needed);
+    if (typeof api !== "object" || api instanceof Promise)
+      throw new TypeError(`the setup of ${declared.name} must return an object, and not be async`);
+    return api;
+  },
 });
 
 /** Removes the internals from a context. Types alone would not hide them from plain JavaScript. */

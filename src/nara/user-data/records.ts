@@ -19,8 +19,16 @@ export interface Collection<Value> {
   /**
    * Whether the records are written without any action of the user. The first write to any other
    * collection turns on sync with the server, but a write to this collection does not.
+   *
+   * @internal
    */
   readonly isAutomatic?: boolean;
+  /**
+   * Whether `set` checks a value at run time, which is necessary if the caller may be untyped.
+   *
+   * @internal
+   */
+  readonly validatesWrites?: boolean;
 }
 
 /**
@@ -28,7 +36,6 @@ export interface Collection<Value> {
  *
  * @param name a unique name without a slash
  * @param schema the valibot schema of a record. Records that do not match it are ignored
- * @category Service storage
  */
 export const collection = <Value>(
   name: string,

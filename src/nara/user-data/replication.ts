@@ -162,17 +162,26 @@ export function createReplication(deps: ReplicationDeps) {
    * live records:
    * - segments that are at most twice as large as the upload so far;
    * - segments in which more than a quarter of the content is no longer live.
+   * The pending records count towards the size of the upload if they fit into it. Otherwise, a
+   * series of large records would never be merged, and would exhaust the number of segments.
    * Pending records are added last. A user who has reached the storage quota can therefore still
    * free space by deleting data.
    */
   const planUpload = (): { keys: Set<string>; replaces: string[] } => {
     const keys = new Set<string>();
     const replaces: string[] = [];
+    let pendingBytes = 0;
+    for (const key of pending) {
+      if (pendingBytes > maxSegmentBytes) break;
+      pendingBytes += totalBytes(recordsOf([key]));
+    }
     let bytes = 0;
     for (const segment of [...segments.values()].sort((a, b) => liveBytesOf(a) - liveBytesOf(b))) {
       const size = liveBytesOf(segment);
+      const fitsPending = bytes + size + pendingBytes <= maxSegmentBytes;
+      const uploadBytes = fitsPending ? bytes + pendingBytes : bytes;
       const isWorthIt =
-        size <= Math.max(smallSegmentBytes, 2 * bytes) || size < 0.75 * segment.bytes;
+        size <= Math.max(smallSegmentBytes, 2 * uploadBytes) || size < 0.75 * segment.bytes;
       if (!isWorthIt || bytes + size > maxSegmentBytes) continue;
       for (const key of segment.liveKeys) keys.add(key);
       replaces.push(segment.id);

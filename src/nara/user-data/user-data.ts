@@ -198,7 +198,10 @@ export function createUserData({ device, publicKey, clock, texts, warn }: UserDa
         staged.set(syncSettingKey, createRecord(syncSettingKey, true, 0));
     };
     const transaction: Transaction = {
-      set,
+      set(collection, id, value, timestampMs) {
+        if (collection.validatesWrites) assertStorable(collection, value);
+        set(collection, id, value, timestampMs);
+      },
       delete: (collection, id, timestampMs) => set(collection, id, null, timestampMs),
       setLocal: (name, value) => void entries.push([localPrefix + name, value]),
     };
@@ -243,7 +246,7 @@ export function createUserData({ device, publicKey, clock, texts, warn }: UserDa
   const transact: UserData["transact"] = (run) =>
     exclusively(async () => {
       const batch = begin();
-      const result = run(batch.transaction);
+      const result = assertSynchronous(run(batch.transaction));
       const committed = result.ok ? await batch.commit() : result;
       return committed.ok ? result : committed;
     });
@@ -273,7 +276,7 @@ export function createUserData({ device, publicKey, clock, texts, warn }: UserDa
       }),
     local,
     transact,
-    update: (run) => transact((transaction) => ok(void run(transaction))),
+    update: (run) => transact((transaction) => ok(void assertSynchronous(run(transaction)))),
     watch: (collection, listener) =>
       changes.add((changed) => {
         const prefix = recordKey(collection, "");
@@ -285,4 +288,16 @@ export function createUserData({ device, publicKey, clock, texts, warn }: UserDa
     merge: (incoming) => exclusively(() => commit(incoming)),
     onChange: changes.add,
   };
+}
+
+/** @throws TypeError unless the value can be read back after it has been stored as JSON */
+function assertStorable({ name, schema }: Collection<unknown>, value: unknown): void {
+  const [issue] = v.safeParse(schema, JSON.parse(JSON.stringify(value) ?? "null")).issues ?? [];
+  if (issue !== undefined) throw new TypeError(`Invalid record for ${name}: ${issue.message}`);
+}
+
+/** @throws TypeError for a promise, because writes after an `await` would miss the commit */
+function assertSynchronous<Returned>(returned: Returned): Returned {
+  if (returned instanceof Promise) throw new TypeError("A transaction must not be async.");
+  return returned;
 }

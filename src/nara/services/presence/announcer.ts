@@ -73,6 +73,8 @@ export function createAnnouncer(nara: ServiceContext, own: OwnState, neighbourho
   const { me, clock, random } = nara;
   const heyThereListeners = createListeners<void>(nara.log);
   let cancelJoining: Cancel = () => {};
+  /** Whether the hey_there is waiting only for its random delay. */
+  let isInJitter = false;
   let publishesNewspapers = false;
   let cancelNextHeartbeat: Cancel = () => {};
   let lastHeyThereMs: number | undefined;
@@ -200,6 +202,7 @@ export function createAnnouncer(nara: ServiceContext, own: OwnState, neighbourho
    */
   const join = (): void => {
     cancelJoining();
+    isInJitter = false;
     const wasAbsent = missedHeartbeats >= 2 || lastHeyThereMs === undefined;
     isWaitingForGoNaras = wasAbsent && hasGoNeighbours();
     if (isWaitingForGoNaras) {
@@ -214,18 +217,22 @@ export function createAnnouncer(nara: ServiceContext, own: OwnState, neighbourho
     // old connection.
     if (lastHeyThereMs !== undefined) sendHeartbeatsFirst();
     const waitMs = breakSilence();
-    cancelJoining = nara.after(waitMs + random.fraction() * (joinJitterMs - waitMs), () => {
-      sendHeyThere();
-      if (publishesNewspapers) return;
-      publishesNewspapers = true;
-      nara.after(firstNewspaperMs, () => {
-        publishNewspaper();
-        nara.every(() => newspaperIntervalS(own.chattiness()) * 1000, publishNewspaper);
-        nara.every(
-          () => badgeCheckPeriodMs,
-          () => ageBadgesIn(own.flair()) !== publishedBadges && publishNewspaper(),
-        );
-      });
+    isInJitter = waitMs === 0;
+    cancelJoining = nara.after(waitMs + random.fraction() * (joinJitterMs - waitMs), announce);
+  };
+
+  const announce = (): void => {
+    isInJitter = false;
+    sendHeyThere();
+    if (publishesNewspapers) return;
+    publishesNewspapers = true;
+    nara.after(firstNewspaperMs, () => {
+      publishNewspaper();
+      nara.every(() => newspaperIntervalS(own.chattiness()) * 1000, publishNewspaper);
+      nara.every(
+        () => badgeCheckPeriodMs,
+        () => ageBadgesIn(own.flair()) !== publishedBadges && publishNewspaper(),
+      );
     });
   };
 
@@ -278,6 +285,12 @@ export function createAnnouncer(nara: ServiceContext, own: OwnState, neighbourho
   const stopWatchingMesh = nara.mesh.onChange(announceAddress);
 
   return {
+    /** Sends a pending hey_there now, so that neighbours can verify this nara's next message. */
+    skipJitter(): void {
+      if (!isInJitter) return;
+      cancelJoining();
+      announce();
+    },
     /**
      * Handles the end of an offline interval, after which others may consider this nara MISSING.
      */

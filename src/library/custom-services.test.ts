@@ -1,0 +1,58 @@
+import * as v from "valibot";
+import { expect, test } from "vitest";
+import { collection, ephemeral, type ServiceContext, service, text } from "./index.ts";
+import { createTestNetwork } from "./testing.ts";
+
+const shout = ephemeral("shout", text, { topic: "nara/custom/shout", perMinute: 10 });
+
+/** Starts a nara, and returns the context of its custom service. */
+async function startWithContext(network = createTestNetwork()): Promise<ServiceContext> {
+  let context!: ServiceContext;
+  const setup = (nara: ServiceContext) => {
+    context = nara;
+    return {};
+  };
+  const nara = network.create({ services: [service({ name: "probe", messages: [shout], setup })] });
+  await network.run(nara.start());
+  return context;
+}
+
+test("a broadcast that is sent directly after start is received", async () => {
+  const network = createTestNetwork();
+  const heard: string[] = [];
+  (await startWithContext(network)).on(shout, ({ payload }) => void heard.push(payload));
+  await network.clock.pass({ seconds: 10 });
+  (await startWithContext(network)).emit(shout, "first");
+  await network.clock.pass({ seconds: 1 });
+  expect(heard).toEqual(["first"]);
+});
+
+test("a custom collection cannot reach the records of a built-in one", async () => {
+  const { userData } = await startWithContext();
+  await userData.update((changes) => changes.set(collection("friends", v.string()), "a", "mine"));
+  expect([...userData.records.keys()]).not.toContain("friends/a");
+  expect(userData.get(collection("friends", v.string()), "a")).toBe("mine");
+});
+
+test("a write that could not be read back is rejected", async () => {
+  const { userData } = await startWithContext();
+  const [dates, small] = [
+    collection("dates", v.date()),
+    collection("small", v.pipe(v.number(), v.maxValue(3))),
+  ];
+  await expect(userData.update((changes) => changes.set(dates, "a", new Date(0)))).rejects.toThrow(
+    "Invalid record",
+  );
+  await expect(userData.update((changes) => changes.set(small, "a", 4))).rejects.toThrow(
+    "Invalid record",
+  );
+  await expect(userData.update(async () => {})).rejects.toThrow("must not be async");
+});
+
+test.for([
+  [service({ name: "dreams", setup: () => ({}) }), "which is taken"],
+  [service({ name: "garden", setup: () => ({ views: { plant: () => 1 } }) }), "which is taken"],
+  [service({ name: "late", setup: (async () => ({})) as never }), "not be async"],
+] as const)("an invalid service is rejected when its nara is created (%#)", ([custom, message]) => {
+  expect(() => createTestNetwork().create({ services: [custom] })).toThrow(message);
+});
