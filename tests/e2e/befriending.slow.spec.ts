@@ -19,6 +19,7 @@ const newPhone = async (browser: Browser, motion: "reduce" | "no-preference" = "
   ).newPage();
 
 const button = (page: Page, name: string) => page.getByRole("button", { name, exact: true });
+const qrCode = (page: Page) => page.getByRole("img", { name: "QR code" });
 const linkField = (page: Page) => page.getByRole("textbox", { name: "Invitation link" });
 
 test("a new user accepts an invitation link, and the two friends play a game", async ({
@@ -30,7 +31,8 @@ test("a new user accepts an invitation link, and the two friends play a game", a
   await ana.getByLabel("Your name").fill("Ana");
   await expect(ana.locator("[data-me]")).toHaveText("Ana");
   const link = await linkField(ana).inputValue();
-  expect(decodeQR(await pixelsOf(ana.getByRole("img", { name: "QR code" })))).toBe(link);
+  await expect(ana.getByText("only works on this computer")).toBeVisible();
+  await expect(qrCode(ana)).toHaveCount(0);
   expect(await axeViolationsOf(ana)).toEqual([]);
   await ana.reload();
   await expect(linkField(ana)).toHaveValue(link);
@@ -64,6 +66,25 @@ test("a new user accepts an invitation link, and the two friends play a game", a
   await expect(ana.getByText("Ben's paper wraps your rock. Ben leads 1–0.")).toBeVisible();
   await button(ana, "Rock").click();
   await expect(ben.getByText("Last game: Your paper wraps Ana's rock.")).toBeVisible();
+});
+
+test("at an address that a phone can open, the invitation has a QR code", async ({
+  launchOptions,
+  playwright,
+}) => {
+  const { port } = new URL(server.url);
+  const url = `http://nara.test:${port}`;
+  await server.stop();
+  server = await startServer("--residents", "0", "--port", port, "--public-url", url);
+  await using browser = await playwright.chromium.launch({
+    ...launchOptions,
+    args: [...(launchOptions.args ?? []), "--host-resolver-rules=MAP nara.test 127.0.0.1"],
+  });
+  const ana = await newPhone(browser);
+  await ana.goto(`${url}/invite`);
+  const link = await linkField(ana).inputValue();
+  expect(decodeQR(await pixelsOf(qrCode(ana)))).toBe(link);
+  await expect(ana.getByText("only works on this computer")).toHaveCount(0);
 });
 
 test("a withdrawn invitation cannot be accepted", async ({ browser }) => {

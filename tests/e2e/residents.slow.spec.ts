@@ -34,7 +34,9 @@ test("on the second day Pim leaves a present, which stays on Pim's profile", asy
   const pim = residents.getByRole("link", { name: "Pim" });
   const profile = page.getByRole("dialog", { name: "Pim" });
   await pim.click();
-  await expect(profile).toContainText("You've only just met.");
+  await expect(profile).toContainText("You two have only just met");
+  await expect(profile.locator("progress")).toHaveJSProperty("value", 1);
+  await expect(profile).not.toContainText("You've met on");
   await page.keyboard.press("Escape");
 
   await navigateTo(page, "Home");

@@ -187,7 +187,7 @@ export const clout = {
 export const inviting = {
   invite: "Invite a friend",
   introduction:
-    "Send the link, or let your friend scan the code. You don't have to be online at the same time.",
+    "Share this invitation with a friend. You don't have to be online at the same time.",
   bothOnline: "On this site, invitations, letters and games only arrive while you're both online.",
   nicknameHint: "Optional, so your friend knows it's you.",
   yourName: "Your name",

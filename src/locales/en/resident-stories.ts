@@ -22,7 +22,7 @@ export const acquaintance = {
     close: "You two are good neighbours",
     old: "You two go way back",
   },
-  daysMet: (days: number) => (days === 1 ? "You've only just met." : `You've met on ${days} days.`),
+  daysMet: (days: number) => `You've met on ${days} days.`,
   soon: (name: string) => `${name} seems about to tell you something.`,
   later: (name: string) => `${name} opens up a little with each day you drop by.`,
   complete: (name: string) => `${name} has told you the whole story.`,

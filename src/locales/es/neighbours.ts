@@ -154,8 +154,7 @@ export const clout: typeof english.clout = {
 
 export const inviting: typeof english.inviting = {
   invite: "Invitar a alguien",
-  introduction:
-    "Envía el enlace o deja que escaneen el código. No hace falta estar en línea a la vez.",
+  introduction: "Comparte esta invitación. No hace falta estar en línea a la vez.",
   bothOnline:
     "En este sitio, las invitaciones, cartas y partidas solo llegan si ambos están en línea.",
   nicknameHint: "Opcional, para que sepan que eres tú.",

@@ -18,7 +18,7 @@ export const acquaintance: typeof english.acquaintance = {
     close: "Ya hay confianza",
     old: "Amistad de toda la vida",
   },
-  daysMet: (days) => (days === 1 ? "Acaba de conocerte." : `Te ha visto ${days} días.`),
+  daysMet: (days) => `Te ha visto ${days} días.`,
   soon: (name) => `Parece que ${name} quiere contarte algo.`,
   later: (name) => `${name} se suelta un poco más cada día que vienes.`,
   complete: (name) => `${name} ya te ha contado toda su historia.`,

@@ -72,6 +72,21 @@ export const ShownCode = (props: ShownCodeProps) => {
 export const qrCodeOf = (text: string): string =>
   `data:image/svg+xml,${encodeURIComponent(encodeQR(text, "svg", { border: 4 }))}`;
 
+const loopbackHost = /^(127\.[\d.]+|\[::1\]|(.+\.)?localhost)$/;
+
+/** Returns whether the page has a loopback URL, which no other device can open. */
+export const isOnLoopback = (): boolean => loopbackHost.test(location.hostname);
+
+/** Explains that a phone cannot open a loopback URL, and how to get a URL that it can open. */
+export const LoopbackNotice = () => {
+  const texts = useTexts("devices").add;
+  return (
+    <p class="notice">
+      {texts.onlyThisComputer(location.host, <code translate="no">npm start -- --lan</code>)}
+    </p>
+  );
+};
+
 interface CodeFormProps {
   readonly button: string;
   readonly feedback: CommandFeedback;

@@ -15,7 +15,7 @@ import { usePage, useTexts } from "../../base/page-context.ts";
 import { runAfter } from "../../base/scoped.ts";
 import { createFeedback, Feedback } from "../../components/feedback.tsx";
 import { Dialog } from "../../components/layout.tsx";
-import { CodeForm, EnterOrShowCode, ShownCode } from "./codes.tsx";
+import { CodeForm, EnterOrShowCode, isOnLoopback, LoopbackNotice, ShownCode } from "./codes.tsx";
 import { newLinkCode, sendSoul } from "./link-code.ts";
 
 /** Returns whether sync is enabled and the server supports it. */
@@ -169,7 +169,6 @@ const randomBytes = () => crypto.getRandomValues(new Uint8Array(32));
  * is hidden.
  */
 const codeTtlMs = 5 * 60_000;
-const loopbackHost = /^(127\.[\d.]+|\[::1\]|(.+\.)?localhost)$/;
 
 /**
  * Transfers the soul to another device. Either this device shows a link code, or the user enters
@@ -182,7 +181,7 @@ export const AddDevice = () => {
   const [isSynced, setSynced] = createSignal(true);
   const shown = createFeedback();
   const entered = createFeedback();
-  const canPhoneOpenLink = !loopbackHost.test(location.hostname);
+  const canPhoneOpenLink = !isOnLoopback();
   createEffect(() => code() && runAfter(codeTtlMs, () => setCode(undefined)));
 
   /**
@@ -207,14 +206,7 @@ export const AddDevice = () => {
 
   const ShowCode = () => (
     <>
-      <Show
-        when={canPhoneOpenLink}
-        fallback={
-          <p class="notice">
-            {texts.onlyThisComputer(location.host, <code translate="no">npm start -- --lan</code>)}
-          </p>
-        }
-      >
+      <Show when={canPhoneOpenLink} fallback={<LoopbackNotice />}>
         <p>{texts.scanThere}</p>
       </Show>
       <Show

@@ -15,7 +15,7 @@ import { Creature } from "../../components/creature.tsx";
 import { createFeedback, Feedback } from "../../components/feedback.tsx";
 import { Dialog } from "../../components/layout.tsx";
 import { CopyButton, ShareLink } from "../../components/share.tsx";
-import { qrCodeOf } from "../devices/codes.tsx";
+import { isOnLoopback, LoopbackNotice, qrCodeOf } from "../devices/codes.tsx";
 import { CardName } from "./requests.tsx";
 import "./friends.css";
 
@@ -118,7 +118,9 @@ export const Invite = () => {
               >
                 {texts.send}
               </ShareLink>
-              <img class="qr-code" src={qrCodeOf(link())} alt={texts.qrCode} />
+              <Show when={!isOnLoopback()} fallback={<LoopbackNotice />}>
+                <img class="qr-code" src={qrCodeOf(link())} alt={texts.qrCode} />
+              </Show>
               <div class="field-row">
                 <input
                   readonly

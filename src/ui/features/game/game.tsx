@@ -156,7 +156,7 @@ const Table = (props: GameTableProps) => {
   const moodOf = (winsWith: "won" | "lost"): Mood => {
     const { outcome = "drawn" } = props.result ?? {};
     if (outcome === "drawn" || outcome === "forfeited") return "awake";
-    return outcome === winsWith ? "laughing" : "sulking";
+    return outcome === winsWith ? "happy" : "sulking";
   };
   const theirs = (): string => (props.result ? (iconOf(props.result.theirs) ?? "–") : props.hidden);
   return (

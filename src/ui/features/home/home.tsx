@@ -10,6 +10,7 @@ import {
 } from "../../base/connection-status.ts";
 import { HoodLink, Link, useViews } from "../../base/navigation.tsx";
 import { usePage, useTexts } from "../../base/page-context.ts";
+import { dayOf } from "../../base/time.ts";
 import { Deferred } from "../../components/boundary.tsx";
 import { Creature } from "../../components/creature.tsx";
 import { Dialog } from "../../components/layout.tsx";
@@ -227,18 +228,20 @@ const Swatch = (props: { readonly from: string; readonly to?: string }) => (
 );
 
 /**
- * Shows the clout of the user's nara and its latest gain. Links to a dialog that explains the
- * nara's rank and how clout decays.
+ * Shows the clout of the user's nara and its latest gain today. Links to a dialog that explains
+ * the nara's rank and how clout decays.
  */
 const CloutCard = () => {
-  const { view } = usePage().client;
+  const { client, now } = usePage();
+  const { view } = client;
   const texts = useTexts("clout");
   const value = (): string => (view.clout ? withSign(view.clout.points).replace("+", "") : "…");
   const gain = (): string | undefined => {
     const { gain: latest, points = 0 } = view.clout ?? {};
+    if (latest === undefined || dayOf(latest.atMs) < dayOf(now())) return undefined;
     // Clout decays, so the latest gain can exceed the total. Hide such a gain, because it would
     // look like a bug.
-    const isShown = latest && Math.round(10 * latest.points) <= Math.round(10 * points);
+    const isShown = Math.round(10 * latest.points) <= Math.round(10 * points);
     return isShown ? `${withSign(latest.points)} ${texts.causes[latest.cause]}` : undefined;
   };
   return (

@@ -222,7 +222,7 @@ const Closeness = (props: WithStories & { readonly character: CharacterView }) =
     if (presents.every(({ state }) => state === "opened")) return texts.complete(name);
     const isSoon = (next()?.dueAtDays ?? 0) - days() <= soonDays;
     const hint = isSoon ? texts.soon(name) : texts.later(name);
-    return days() === 0 ? hint : `${texts.daysMet(days())} ${hint}`;
+    return days() <= 1 ? hint : `${texts.daysMet(days())} ${hint}`;
   };
   return (
     <div class="present-card closeness">

@@ -430,7 +430,7 @@ const react = (
 const moodAfter = (reaction: Reaction, temper: Temper): Mood => {
   if (reaction === "teased") return temper === "lively" ? "laughing" : "sulking";
   if (reaction === "lost") return temper === "calm" ? "awake" : "sulking";
-  return reaction === "won" ? "laughing" : "happy";
+  return "happy";
 };
 
 /** Animates a nara's wave. The hand appears on the side that faces the centre of the stage. */
