@@ -48,7 +48,7 @@ export interface NaraCommands {
   tease(name: string): Promise<Result<TeaseDelivery>>;
   /** Waves at a neighbour. */
   wave(name: string): Promise<Result<Delivery>>;
-  /** Plays rock-paper-scissors with a neighbour that is online. */
+  /** Plays rock-paper-scissors with a neighbour that is online. Go naras do not play. */
   play(name: string, hand: Hand): Promise<Result<GameResult>>;
   /**
    * Sends a public postcard around the village, and resolves with its id. The `postcard` event

@@ -60,8 +60,12 @@ export interface NaraControls<View = LibraryView> {
   /** The secret key. Anyone who has it can act as this nara, and read its letters. */
   readonly soul: string;
   /**
-   * Connects to the server, and resolves when the nara's friends and letters are available. From
-   * then on, the nara reconnects automatically. Idempotent until the nara is stopped.
+   * Connects to the server, and resolves when the nara's friends and letters are available.
+   * Neighbours follow within seconds, so wait for the `neighbour` event before you address them.
+   * From then on, the nara reconnects automatically. Idempotent until the nara is stopped.
+   *
+   * A soul runs in one place at a time. If it is started elsewhere, this nara logs an error and
+   * stops.
    *
    * @throws {@link ConnectionError} The nara is then stopped. To retry, create it again.
    */
@@ -123,6 +127,7 @@ export function createLibraryNara<Custom extends Service>(
   deps: LibraryNaraDeps,
 ): LibraryNara<Custom> {
   const { identity, ports, serverUrl, transport } = deps;
+  const log = createLogger(ports.log, "nara");
   const nara = createNara({
     identity,
     ports,
@@ -131,6 +136,10 @@ export function createLibraryNara<Custom extends Service>(
     extraServices: [eventsService, ...(deps.services ?? [])],
     // Other naras store checkpoints for a long time, which is wasteful for a short-lived program.
     checkpointSchedule: "when-asked",
+    onReplaced() {
+      log.error("This nara has stopped, because its soul was started somewhere else.");
+      stopping ??= nara.stopWithoutChau().finally(transport.close);
+    },
   });
   const { runtime } = nara;
   const events = runtime.apiOf(eventsService);
@@ -175,7 +184,6 @@ export function createLibraryNara<Custom extends Service>(
 
   /** Logs the problems that persist until someone acts, because a program has no UI for them. */
   const logOutages = (): void => {
-    const log = createLogger(ports.log, "nara");
     const logged = new Set<string>();
     const logOnce = (text: string): void => {
       if (!logged.has(text) && stopping === undefined) log.error(text);

@@ -122,3 +122,14 @@ test("a restarted nara meets its neighbours, and receives the letters that waite
   expect(letters).toMatchObject([{ text: "hello" }]);
   expect(met).toMatchObject([refOf(alice)]);
 });
+
+test("a nara stops and logs an error when its soul is started somewhere else", async () => {
+  const { network, alice, bob } = await startTwo();
+  const again = await network.join({ soul: bob.soul });
+  expect(network.log.filter(({ level }) => level === "error")).toMatchObject([
+    { text: expect.stringContaining("started somewhere else") },
+  ]);
+  expect((await network.run(bob.wave(alice.name))).ok).toBe(false);
+  expect((await network.run(again.wave(alice.name))).ok).toBe(true);
+  expect(alice.view().neighbours).toMatchObject([{ online: "ONLINE" }]);
+});

@@ -106,7 +106,9 @@ export function createTestNetwork(seed = 1): TestNetwork {
     if ("dataDir" in options)
       throw new TypeError('A test network has no "dataDir". Use "soul" to restart a nara.');
     created += 1;
-    const random = createSeededRandom(`${seed} ${created}`);
+    // Unlike the name, the client id is unique even if two naras have the same soul.
+    const clientId = `${seed} ${created}`;
+    const random = createSeededRandom(clientId);
     const identity = parseIdentity(options) ?? mintIdentity(random.bytes(32));
     const { name } = identity;
     const publicKey = encodeBase64(crypto.keyPair(identity.soul.seed).publicKey);
@@ -125,7 +127,7 @@ export function createTestNetwork(seed = 1): TestNetwork {
         clock,
         random,
         crypto,
-        plaza,
+        plaza: { ...plaza, connect: (attempt) => plaza.connect({ ...attempt, clientId }) },
         mesh: mesh.join(name),
         server: connection,
         log: (line) => void log.push(line),

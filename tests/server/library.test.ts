@@ -74,6 +74,18 @@ test("a letter whose listener fails is logged, and emitted again after a restart
   expect(onFriend).not.toHaveBeenCalled();
 });
 
+test("of two naras with the same soul, the later one keeps running, with its mesh", async () => {
+  const log = vi.fn();
+  const first = await naraForTest({ log });
+  await first.start();
+  const second = await naraForTest({ soul: first.soul });
+  await second.start();
+  const stopped = { text: expect.stringContaining("started somewhere else") };
+  await eventually(() => expect(log).toHaveBeenCalledWith(expect.objectContaining(stopped)));
+  await eventually(() => expect(second.view().mesh.error).toBeUndefined());
+  await unwrap(second.invite());
+});
+
 test("a device keeps the identity", async () => {
   const device = createMemoryDevice();
   expect((await naraForTest({ device })).soul).toBe((await naraForTest({ device })).soul);
