@@ -42,8 +42,8 @@ export interface NaraOptions<Custom extends Service = never> {
   readonly invitation?: string | undefined;
   /**
    * Custom storage instead of `dataDir`, for example in a browser. It also stores the soul, unless
-   * you pass `soul`. Without either, friends and letters are restored from the server's encrypted
-   * copy at each start.
+   * you pass `soul`, so only one `createNara` call may use it at a time. Without either option,
+   * friends and letters are restored from the server's encrypted copy at each start.
    */
   readonly device?: DeviceStore | undefined;
   /** Custom services. Their commands become methods of the nara, and their views join `view()`. */

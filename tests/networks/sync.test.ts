@@ -52,6 +52,7 @@ async function startFriends(options: MemoryServerOptions = {}) {
   const network = await startServer(options);
   const { open, done } = network;
   const faults: { upload?: ApiError; recovery?: ApiError; disk?: true } = {};
+  const hooks: { afterUpload?: () => Promise<void> } = {};
   const cost = { written: 0, uploaded: 0, downloads: 0 };
   const disk = createMemoryDevice();
   const write: DeviceStore["write"] = (entries) => {
@@ -65,13 +66,15 @@ async function startFriends(options: MemoryServerOptions = {}) {
       if (method === "sync.read") cost.downloads += 1;
       if (method === "sync.append" && faults.upload) return err(faults.upload);
       if (method === "recovery.set" && faults.recovery) return err(faults.recovery);
-      return server.request(method, params);
+      const response = await server.request(method, params);
+      if (method === "sync.append") await hooks.afterUpload?.();
+      return response;
     },
   });
   const openPhone = () => open("ana", { deviceStore: { ...disk, write }, wrapServer });
   const [phone, ben] = [await openPhone(), await open("ben")];
   await done(ben.acceptInvitation((await done(phone.invite())).code));
-  return { ...network, phone, ben, openPhone, faults, cost, disk };
+  return { ...network, phone, ben, openPhone, faults, hooks, cost, disk };
 }
 
 test("nothing is uploaded until the user has created some data", async () => {
@@ -250,6 +253,26 @@ test("large records are merged too, so that they do not exhaust the number of se
     ({ table }) => table === store.table(tables.segments),
   );
   expect(stored.length).toBeLessThan(12);
+});
+
+test("an upload after a deletion frees space, even while other records are pending", async () => {
+  const { phone, done, hooks, storedBytesOf } = await startFriends();
+  const { userData } = phone.runtime;
+  const large = collection("large", v.string());
+  const store = (sizesKb: Record<string, number>) =>
+    done(
+      userData.update((changes) => {
+        for (const [id, kb] of Object.entries(sizesKb))
+          changes.set(large, id, "x".repeat(kb * 1000));
+      }),
+    );
+  await store({ kept: 36, deleted: 24 });
+  await store({ other: 30 });
+  const before = await storedBytesOf(phone);
+  const sizes: number[] = [];
+  hooks.afterUpload = async () => void sizes.push(await storedBytesOf(phone));
+  await store({ deleted: 0, added: 15 });
+  expect(sizes[0]).toBeLessThan(before);
 });
 
 test("restoring an old backup reverts nothing, and an invalid backup is rejected", async () => {

@@ -155,17 +155,18 @@ export function createReplication(deps: ReplicationDeps) {
     segment.liveBytes ??= totalBytes(recordsOf(segment.liveKeys));
     return segment.liveBytes;
   };
+  const isSparse = (segment: KnownSegment): boolean => liveBytesOf(segment) < 0.75 * segment.bytes;
 
   /**
    * Plans the next upload with size-tiered compaction, as in an LSM tree, so that the amortised
    * cost of a change is constant. The upload replaces two kinds of segments, and includes their
    * live records:
-   * - segments that are at most twice as large as the upload so far;
-   * - segments in which more than a quarter of the content is no longer live.
-   * The pending records count towards the size of the upload if they fit into it. Otherwise, a
-   * series of large records would never be merged, and would exhaust the number of segments.
-   * Pending records are added last. A user who has reached the storage quota can therefore still
-   * free space by deleting data.
+   * - sparse segments, in which more than a quarter of the content is no longer live;
+   * - segments that are at most twice as large as the upload. Its size includes the pending records
+   *   if they fit, because a series of large records would otherwise never be merged.
+   *
+   * Sparse segments are added first, and pending records last. A user who has reached the storage
+   * quota can therefore still free space by deleting data.
    */
   const planUpload = (): { keys: Set<string>; replaces: string[] } => {
     const keys = new Set<string>();
@@ -176,12 +177,14 @@ export function createReplication(deps: ReplicationDeps) {
       pendingBytes += totalBytes(recordsOf([key]));
     }
     let bytes = 0;
-    for (const segment of [...segments.values()].sort((a, b) => liveBytesOf(a) - liveBytesOf(b))) {
+    const candidates = [...segments.values()].sort(
+      (a, b) => Number(isSparse(b)) - Number(isSparse(a)) || liveBytesOf(a) - liveBytesOf(b),
+    );
+    for (const segment of candidates) {
       const size = liveBytesOf(segment);
       const fitsPending = bytes + size + pendingBytes <= maxSegmentBytes;
       const uploadBytes = fitsPending ? bytes + pendingBytes : bytes;
-      const isWorthIt =
-        size <= Math.max(smallSegmentBytes, 2 * uploadBytes) || size < 0.75 * segment.bytes;
+      const isWorthIt = size <= Math.max(smallSegmentBytes, 2 * uploadBytes) || isSparse(segment);
       if (!isWorthIt || bytes + size > maxSegmentBytes) continue;
       for (const key of segment.liveKeys) keys.add(key);
       replaces.push(segment.id);
