@@ -20,7 +20,6 @@ import {
 } from "../nara/runtime/service-api.ts";
 import { invitationTtlMs } from "../nara/services/friends/contacts.ts";
 import { friendsService } from "../nara/services/friends/friends.ts";
-import { presenceService } from "../nara/services/presence/presence.ts";
 import type { ServiceCommands } from "../nara/services/service-list.ts";
 import { syncService } from "../nara/services/user-data/sync.ts";
 import type { PlazaView } from "../nara/view/view.ts";
@@ -177,7 +176,6 @@ export function createLibraryNara<Custom extends Service>(
     }).finally(() => {
       for (const cleanUp of cleanups) cleanUp();
     });
-    runtime.apiOf(presenceService).skipJitter();
     events.startMail();
     logOutages();
   };

@@ -179,6 +179,7 @@ export function createRuntime(deps: RuntimeDeps) {
         return id && id !== me.id ? { name, id } : undefined;
       },
       onContact: contacts.add,
+      customEmits: createListeners<void>(log),
       ingestion: {
         ...ingestion,
         ingest(events, source) {

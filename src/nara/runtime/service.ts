@@ -15,6 +15,7 @@
  * Dependencies must be acyclic. A service notifies its dependants through listeners, such as
  * `presence.onNeighbourChange`.
  */
+import type { Listeners } from "../base/listeners.ts";
 import type { Cancel, Clock, Crypto, KeyPair, Logger, Random } from "../base/ports.ts";
 import type { Result } from "../base/result.ts";
 import type { ServerApi } from "../base/server-api.ts";
@@ -296,6 +297,8 @@ export interface ServiceContext extends PublicContext, SharedNetworkState {
    * Calls `listener` with a neighbour's name whenever a service calls `contact` for that neighbour.
    */
   onContact(listener: (name: string) => void): void;
+  /** Notified just before a custom service emits a message. */
+  readonly customEmits: Listeners<void>;
   /**
    * Calls `listener` with each stored event of any kind, including this nara's own events. Teases
    * from or to this nara are always passed to `listener`, even if the nara's personality keeps them
@@ -454,7 +457,11 @@ export const service = <Api extends object, Needed extends Needs>(
 /** Removes the internals from a context. Types alone would not hide them from plain JavaScript. */
 function withoutInternals(nara: ServiceContext): PublicContext {
   const { me, clock, random, log, texts, userData, neighbours, isQuiet, seal, open } = nara;
-  const { on, emit, contact, request, onRequest, after, every, viewChanged } = nara;
+  const { on, contact, request, onRequest, after, every, viewChanged } = nara;
+  const emit = ((...args: Parameters<PublicContext["emit"]>) => {
+    nara.customEmits.notify();
+    return nara.emit(...args);
+  }) as PublicContext["emit"];
   return {
     me,
     clock: { nowNs: clock.nowNs, monotonicMs: clock.monotonicMs },

@@ -281,16 +281,16 @@ export function createAnnouncer(nara: ServiceContext, own: OwnState, neighbourho
     if (nara.settings.preferences.readOnly || nara.mesh.address() !== undefined) return;
     if (mayPublishKey(name, 1)) publishNewspaper();
   });
+  // Neighbours drop a message unless they have its author's key, so send a pending hey_there first.
+  nara.customEmits.add(() => {
+    if (!isInJitter) return;
+    cancelJoining();
+    announce();
+  });
   nara.plaza.onOpen(join);
   const stopWatchingMesh = nara.mesh.onChange(announceAddress);
 
   return {
-    /** Sends a pending hey_there now, so that neighbours can verify this nara's next message. */
-    skipJitter(): void {
-      if (!isInJitter) return;
-      cancelJoining();
-      announce();
-    },
     /**
      * Handles the end of an offline interval, after which others may consider this nara MISSING.
      */

@@ -221,7 +221,6 @@ export const presenceService = builtInService({
        * worker.
        */
       omitChau: announcer.omitChau,
-      skipJitter: announcer.skipJitter,
       start() {
         handleMessages(nara, own, neighbourhood, howdys, announcer);
         announcer.start();
