@@ -1,0 +1,124 @@
+/** Runs the examples, and the programs of the README and the tutorials, against the packed package. */
+import { execFile } from "node:child_process";
+import { cpSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { join, resolve } from "node:path";
+import { promisify } from "node:util";
+import { expect, test } from "@playwright/test";
+import { createNara } from "../../src/library/node.ts";
+import { unwrap } from "../../src/nara/testing/unwrap.ts";
+import { installPackage, runIn } from "./support/installed-package.ts";
+import { startProgram } from "./support/program.ts";
+import { startServerOf, type TestServer } from "./support/server.ts";
+import { startWebsite } from "./support/website.ts";
+
+test.describe.configure({ mode: "default" });
+
+let folder: string;
+const run = (command: string, cwd = folder): string => runIn(cwd, command);
+
+test.beforeAll(() => {
+  folder = installPackage();
+});
+
+test.afterAll(() => rmSync(folder, { recursive: true }));
+
+test.describe("the examples and the tutorials", () => {
+  let server: TestServer;
+  const withServerUrl = (code: string) => code.replaceAll("http://127.0.0.1:8080", server.url);
+  const tsc = `"${resolve("node_modules/.bin/tsc")}"`;
+
+  /** Runs a program until it exits by itself, and returns its output. */
+  const runToEnd = async (file: string): Promise<string> => {
+    const path = join(folder, file);
+    writeFileSync(path, withServerUrl(readFileSync(path, "utf8")));
+    const { stdout, stderr } = await promisify(execFile)(process.execPath, [file], {
+      cwd: folder,
+      env: {},
+    });
+    expect(stderr).toBe("");
+    return stdout;
+  };
+
+  test.beforeAll(async () => {
+    cpSync(join(folder, "node_modules/nara-tab/examples"), join(folder, "examples"), {
+      recursive: true,
+    });
+    for (const name of readdirSync("docs/tutorials")) {
+      const tutorial = readFileSync(join("docs/tutorials", name), "utf8");
+      for (const [, code = ""] of tutorial.matchAll(/^```[jt]s\n(.*?)^```/gms)) {
+        const [, file = ""] = /^\/\/ (\S+)\n/.exec(code) ?? [];
+        expect(file, `the file name of ${code}`).not.toBe("");
+        writeFileSync(join(folder, file), code);
+      }
+    }
+    const [, readmeCode = ""] = /^```js\n(.*?)^```/ms.exec(readFileSync("README.md", "utf8")) ?? [];
+    writeFileSync(join(folder, "readme.js"), readmeCode);
+    run(`${tsc} --init && ${tsc}`);
+    const plugins = ["knocks.js", "greetings.js", "examples/fortunes/plugin.js"];
+    server = await startServerOf(
+      join(folder, "node_modules/nara-tab/dist"),
+      ...["--residents", "1", "--passive-residents"],
+      ...plugins.flatMap((file) => ["--plugin", join(folder, file)]),
+    );
+  });
+
+  test.afterAll(() => server.stop());
+
+  test("the JavaScript programs match the types, and `await using` stops the nara", async () => {
+    const files = "readme.js bot.js play.js using.js examples/pen-pal.js examples/fortunes/ask.js";
+    // Node 20 has no `await using`, so the compiler transpiles it.
+    const options = "--allowJs --checkJs --strict --module nodenext --target es2022";
+    run(`${tsc} --ignoreConfig ${options} --outDir compiled ${files}`);
+    expect(await runToEnd("compiled/using.js")).toContain("is in village 1");
+  });
+
+  test("residents answer custom services, and the programs exit after stop", async () => {
+    // Run them in turn, because each takes the first neighbour that it meets.
+    expect(await runToEnd("visit.js")).toContain("opens the door.");
+    expect(await runToEnd("examples/fortunes/ask.js")).toContain(" says: ");
+    expect(await runToEnd("play.js")).toMatch(/^Against .*: (won|lost|drawn)/);
+    expect(await runToEnd("server.js")).toContain(" live at http://127.0.0.1:");
+    expect(await runToEnd("knocks.test.js")).toMatch(/pass 1$/m);
+  });
+
+  for (const file of ["bot.js", "examples/pen-pal.js"]) {
+    test(`${file} answers a letter that was written while it was not running`, async () => {
+      const path = join(folder, file);
+      const code = withServerUrl(readFileSync(path, "utf8"));
+      expect(code.trim().split("\n").length).toBeLessThanOrEqual(12);
+      writeFileSync(path, code);
+      const startBot = () =>
+        startProgram(process.execPath, [file], /friend: (\S+)\n/, { cwd: folder });
+      const user = await createNara({ server: server.url });
+      const replies: string[] = [];
+      let bot = await startBot();
+      try {
+        await user.on("letter", ({ text }) => replies.push(text)).start();
+        const { key } = await unwrap(user.acceptInvitation(bot.readyMatch[1] ?? ""));
+        await expect.poll(() => user.view().friends.all[0]?.standing).toBe("friend");
+        await bot.stopBy("SIGINT");
+        await unwrap(user.writeLetter(key, "Are you there?"));
+        bot = await startBot();
+        await expect.poll(() => replies).toContainEqual(expect.stringContaining("Thank you"));
+      } finally {
+        await Promise.all([bot.stop(), user.stop()]);
+      }
+    });
+  }
+
+  test("the example page shows its reader and a resident", async ({ page }) => {
+    const website = await startWebsite();
+    website.html = withServerUrl(readFileSync(join(folder, "examples/embeds/index.html"), "utf8"));
+    try {
+      await page.goto(website.url);
+      await expect(page.frameLocator("#village iframe").locator("li.me")).toBeVisible();
+      const [, resident = ""] = /residents +(\S+)/.exec(server.output()) ?? [];
+      await page.getByLabel("Enter a resident's name").fill(resident);
+      await page.keyboard.press("Enter");
+      await page.locator("#single").scrollIntoViewIfNeeded();
+      await expect(page.frameLocator("#single iframe").locator("svg").first()).toBeVisible();
+    } finally {
+      website.stop();
+    }
+  });
+});
