@@ -145,19 +145,17 @@ test("startServer runs services, ignores the environment, and leaves nothing beh
       await once(connect(new URL(url).port, "127.0.0.1").on("error", () => {}).unref(), "connect");
     await nara.stop();
     await Promise.all([server.stop(), server.stop(), other[Symbol.asyncDispose]()]);
-    // Closed handles are released in the following turns of the event loop.
-    for (let turn = 0; turn < 10; turn++) await new Promise(setImmediate);
-    const leaks = process.getActiveResourcesInfo().filter((type) => /Timeout|TCP|Stat/.test(type));
+    // Node emits this event only when no timer, socket or watcher keeps the process alive.
+    await once(process, "beforeExit");
     const isResident = server.residents[0] === from;
     const files = readdirSync(".");
     const hasNewListeners = listeners() !== before;
-    console.log(JSON.stringify({ heard, isResident, status, files, leaks, hasNewListeners }));`;
+    console.log(JSON.stringify({ heard, isResident, status, files, hasNewListeners }));`;
   expect(await runProgram("embedded", program, { NARA_TAB_HOST: "not a host" })).toEqual({
     heard: ["broadcast", "request"],
     isResident: true,
     status: 200,
     files: ["data"],
-    leaks: [],
     hasNewListeners: false,
   });
 });

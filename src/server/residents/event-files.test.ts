@@ -33,22 +33,14 @@ const eventFilesWith = (
     residentCount,
   });
 
-interface TestResident extends EventArchive {
-  /** Resolves when the resident has `count` events. */
-  waitForEvents(count: number): Promise<void>;
-}
-
-function resident(...events: readonly SyncEvent[]): TestResident {
+function resident(...events: readonly SyncEvent[]): EventArchive {
   const known = [...events];
-  const waiting: { count: number; resolve(): void }[] = [];
   return {
     dumpEvents: () => known,
     restoreEvents: async (more) => {
       known.push(...more);
-      for (const { count, resolve } of waiting) if (known.length >= count) resolve();
       return { added: more.length, dropped: new Map() };
     },
-    waitForEvents: (count) => new Promise((resolve) => waiting.push({ count, resolve })),
   };
 }
 
@@ -78,10 +70,7 @@ test("an export file that cannot be written is named in the log", async () => {
 test("a resident imports the events of a file, and invalid lines are logged", async () => {
   const eventFiles = eventFilesWith({ importEvents: fileWith(`${textOf([tease(0)])}nonsense\n`) });
   const alice = resident();
-  const remembered = alice.waitForEvents(1);
-  eventFiles.restore("alice", alice);
-  await remembered;
-  await waitForLogLines(2);
+  await eventFiles.restore("alice", alice);
   expect(alice.dumpEvents()).toEqual([tease(0)]);
   expect(logLines[0]).toBe("info alice: imported 1 of 1 events");
   expect(logLines[1]).toMatch(/^warn alice: .* has invalid lines \(1\), line 2: malformed message/);
@@ -115,16 +104,7 @@ test("the export is skipped until all residents have finished the import", async
   ]);
 
   const [alice, bob] = [resident(tease(1)), resident()];
-  eventFiles.restore("alice", alice);
-  eventFiles.restore("bob", bob);
-  await waitForLogLines(3);
+  await Promise.all([eventFiles.restore("alice", alice), eventFiles.restore("bob", bob)]);
   await eventFiles.write([alice, bob]);
   expect(readFileSync(file, "utf8")).toBe(textOf([tease(1), tease(0)]));
 });
-
-/** Waits until the log has this many lines, because files are read asynchronously. */
-async function waitForLogLines(lines: number): Promise<void> {
-  for (let turn = 0; turn < 100_000 && logLines.length < lines; turn++) {
-    await new Promise((next) => setImmediate(next));
-  }
-}

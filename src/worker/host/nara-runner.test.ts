@@ -11,7 +11,6 @@ import {
   okResult,
   openPage,
   runCommand,
-  runCommandAndWait,
   stateOf,
   type TestHost,
   type TestPage,
@@ -433,7 +432,7 @@ test("a nara can visit a website village, and gets its ledger back when it retur
   const page = await openPage(host);
   const { memories } = host.naras.first();
   memories.push(newSyncEvent("social", 1n, { type: "tease", actor: "alice" }));
-  const goTo = (village?: string) => runCommandAndWait(host, page, "goToVillage", [village]);
+  const goTo = (village?: string) => runCommand(host, page, "goToVillage", [village]);
   expect(await goTo("blog.example")).toEqual(okResult);
   expect(stateOf(page)).toMatchObject({ status: "running", village: "blog.example" });
   const [visiting] = host.naras.running();

@@ -1,15 +1,7 @@
 import { expect, test } from "vitest";
-import type { Result } from "../../nara/base/result.ts";
 import { newSyncEvent, type SyncEvent } from "../../nara/events/sync-event.ts";
 import { dumpLines } from "../../nara/sync/dump.ts";
-import type { CommandInputs, CommandName, CommandResults } from "../host/commands.ts";
-import {
-  createProfile,
-  createTestHost,
-  openPage,
-  type TestHost,
-  type TestPage,
-} from "../testing/test-host.ts";
+import { createProfile, createTestHost, openPage, runCommand } from "../testing/test-host.ts";
 
 const tease = (index: number) =>
   newSyncEvent("social", BigInt(index + 1), { type: "tease", actor: "alice", target: "bob" });
@@ -106,28 +98,3 @@ test("other commands do not wait for the import of a long file", async () => {
     { result: { value: { stored: 5000 } } },
   ]);
 });
-
-let commands = 0;
-
-/**
- * Runs a command. Blobs are read outside virtual time, so this also waits for real turns of the
- * event loop.
- */
-async function runCommand<Name extends CommandName>(
-  host: TestHost,
-  page: TestPage,
-  name: Name,
-  input: CommandInputs[Name],
-): Promise<Result<CommandResults[Name]>> {
-  const id = commands++;
-  page.send({ type: "command", id, name, input });
-  for (let turn = 0; turn < 10_000; turn++) {
-    await host.pass(1);
-    const response = page.received.find(
-      (message) => message.type === "result" && message.id === id,
-    );
-    if (response?.type === "result") return response.result as Result<CommandResults[Name]>;
-    await new Promise((next) => setImmediate(next));
-  }
-  throw new Error(`command ${name} timed out`);
-}

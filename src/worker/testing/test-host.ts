@@ -2,6 +2,8 @@
  * A test harness that runs a real host (the worker's connection between pages and their nara) with
  * fake naras, fake pages and virtual time.
  */
+import { randomInt } from "node:crypto";
+import { vi } from "vitest";
 import type { Result } from "../../nara/base/result.ts";
 import { createVirtualClock, type VirtualClock } from "../../nara/testing/virtual-clock.ts";
 import type { Locks } from "../base/locks.ts";
@@ -136,57 +138,28 @@ export async function openPage(host: TestHost): Promise<TestPage> {
   return page;
 }
 
-/** Sends a command and returns its result, which must arrive within 20 ms of virtual time. */
+/**
+ * Sends a command and waits for its result. A command may need both virtual time and real I/O, such
+ * as reading a Blob, so both advance until the result arrives.
+ */
 export async function runCommand<Name extends CommandName>(
   host: TestHost,
   page: TestPage,
   name: Name,
   input: CommandInputs[Name],
 ): Promise<Result<CommandResults[Name]>> {
-  const findResult = sendCommand(page, name, input);
-  await host.pass(20);
-  const result = findResult();
-  if (result === undefined) throw new Error(`command ${name} timed out`);
-  return result;
-}
-
-/**
- * Sends a command and waits for its result without a time limit. Use it for commands with
- * asynchronous work outside virtual time, such as compression.
- */
-export async function runCommandAndWait<Name extends CommandName>(
-  host: TestHost,
-  page: TestPage,
-  name: Name,
-  input: CommandInputs[Name],
-): Promise<Result<CommandResults[Name]>> {
-  const findResult = sendCommand(page, name, input);
-  for (;;) {
-    await host.pass(20);
-    const result = findResult();
-    if (result !== undefined) return result;
-    await new Promise(setImmediate);
-  }
-}
-
-/**
- * Sends a command. Returns a function that returns the result, or undefined until it has arrived.
- */
-function sendCommand<Name extends CommandName>(
-  page: TestPage,
-  name: Name,
-  input: CommandInputs[Name],
-): () => Result<CommandResults[Name]> | undefined {
-  const id = page.received.length + 1000;
+  const id = randomInt(2 ** 32);
   page.send({ type: "command", id, name, input });
-  return () => {
-    const response = page.received.find(
-      (message) => message.type === "result" && message.id === id,
-    );
-    return response?.type === "result"
-      ? (response.result as Result<CommandResults[Name]>)
-      : undefined;
-  };
+  return vi.waitUntil(
+    async () => {
+      await host.pass(20);
+      const response = page.received.find(
+        (message) => message.type === "result" && message.id === id,
+      );
+      return response?.type === "result" && (response.result as Result<CommandResults[Name]>);
+    },
+    { interval: 10, timeout: 60_000 },
+  );
 }
 
 /** The result of a successful command without a return value. */

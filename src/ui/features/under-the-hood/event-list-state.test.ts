@@ -29,13 +29,9 @@ const sampleEntry = (index: number): TimelineEntry => ({
   isMine: false,
 });
 
-/**
- * Creates a fake nara with `count` events. Its responses are held back until the test calls
- * `respondToAll`.
- */
+/** Creates a fake nara with `count` events. */
 function naraWith(count: number) {
   const queries: MemoryQuery[] = [];
-  const pending: (() => void)[] = [];
   const responseTo = ({ cursor, limit }: MemoryQuery): Result<MemoryPage> => {
     const from = Number(cursor ?? 0);
     const entries = Array.from({ length: Math.min(limit, count - from) }, (_, index) =>
@@ -46,16 +42,9 @@ function naraWith(count: number) {
   };
   return {
     queries,
-    fetchPage: (query: MemoryQuery): Promise<Result<MemoryPage>> =>
-      new Promise((resolve) => {
-        queries.push(query);
-        pending.push(() => resolve(responseTo(query)));
-      }),
-    async respondToAll() {
-      while (pending.length > 0) {
-        pending.shift()?.();
-        for (let turn = 0; turn < 10; turn++) await Promise.resolve();
-      }
+    async fetchPage(query: MemoryQuery): Promise<Result<MemoryPage>> {
+      queries.push(query);
+      return responseTo(query);
     },
   };
 }
@@ -66,8 +55,7 @@ test("one page is loaded for the newest events, and the total is known", async (
   const nara = naraWith(20_000);
   const search = createEventSearch(nara.fetchPage, emptyFilter);
   expect(search.total()).toBeUndefined();
-  search.loadTo(20);
-  await nara.respondToAll();
+  await search.loadTo(20);
   expect([search.total(), search.loaded(), nara.queries.length]).toEqual([20_000, 500, 1]);
   expect(search.at(499)?.id).toBe("m499");
   expect(search.at(500)).toBeUndefined();
@@ -76,10 +64,9 @@ test("one page is loaded for the newest events, and the total is known", async (
 test("a jump to the end loads all events between, one page at a time", async () => {
   const nara = naraWith(20_000);
   const search = createEventSearch(nara.fetchPage, emptyFilter);
-  search.loadTo(0);
-  search.loadTo(19_999);
+  const loading = [search.loadTo(0), search.loadTo(19_999)];
   expect(nara.queries).toHaveLength(1);
-  await nara.respondToAll();
+  await Promise.all(loading);
   expect(search.at(19_999)?.id).toBe("m19999");
   expect(nara.queries.map(({ cursor }) => Number(cursor ?? 0))).toEqual(
     Array.from({ length: 40 }, (_, page) => page * 500),
@@ -89,8 +76,7 @@ test("a jump to the end loads all events between, one page at a time", async () 
 test("every request has the filter", async () => {
   const nara = naraWith(600);
   const search = createEventSearch(nara.fetchPage, { kinds: ["ping"], words: "", name: "ann" });
-  search.loadTo(599);
-  await nara.respondToAll();
+  await search.loadTo(599);
   expect(nara.queries.every(({ kinds, name }) => kinds[0] === "ping" && name === "ann")).toBe(true);
   expect(nara.queries).toHaveLength(2);
 });
@@ -98,11 +84,9 @@ test("every request has the filter", async () => {
 test("loaded events are not requested again", async () => {
   const nara = naraWith(30);
   const search = createEventSearch(nara.fetchPage, emptyFilter);
-  search.loadTo(10);
-  await nara.respondToAll();
-  search.loadTo(29);
-  search.loadTo(1000);
-  await nara.respondToAll();
+  await search.loadTo(10);
+  await search.loadTo(29);
+  await search.loadTo(1000);
   expect(nara.queries).toHaveLength(1);
   expect(search.total()).toBe(30);
 });
@@ -114,14 +98,10 @@ test("reports an error, and retries on the next call", async () => {
     if (shouldFail) return { ok: false, error: "asleep" };
     return nara.fetchPage(query);
   }, emptyFilter);
-  search.loadTo(0);
-  await nara.respondToAll();
-  await Promise.resolve();
+  await search.loadTo(0);
   expect(search.error()).toBe("asleep");
   shouldFail = false;
-  search.loadTo(0);
-  await Promise.resolve();
-  await nara.respondToAll();
+  await search.loadTo(0);
   expect([search.error(), search.total()]).toEqual([undefined, 3]);
 });
 
