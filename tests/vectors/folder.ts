@@ -28,6 +28,8 @@ export function vectorsFolder(): string {
   return folder;
 }
 
+export const usesOwnVectors = (): boolean => vectorsFolder() === ownVectorsFolder;
+
 /**
  * Returns the sections of a file, which are its top-level values, or `{}` if the file is missing. A
  * file that holds an array has the single section `cases`. A `.jsonl` file has the single section

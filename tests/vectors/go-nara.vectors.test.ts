@@ -6,6 +6,7 @@ import { expect } from "vitest";
 import { decodeSyncEvent } from "../../src/nara/events/sync-event.ts";
 import { approves, findConsensus, type GoStats } from "../support/go-nara/checkpoints.ts";
 import { createGoLedger, type GoLedger, trimmedMean } from "../support/go-nara/ledger.ts";
+import { signerOf } from "./checkpoint-cast.ts";
 import { coverSections, testCases } from "./support.ts";
 
 interface LedgerVector {
@@ -67,6 +68,11 @@ const statsIn = (json: { readonly [Field in keyof GoStats]?: number }): GoStats 
   start_time: BigInt(json.start_time ?? 0),
 });
 
+function isAboutSigner(proposal: string): boolean {
+  const { subject, subject_id } = JSON.parse(proposal);
+  return signerOf(subject_id)?.name === subject;
+}
+
 coverSections("ledger.json", {
   cases: ledgerCases<
     LedgerVector & {
@@ -118,10 +124,8 @@ coverSections("checkpoints.json", {
     cases: readonly { name: string; proposal: string; ownValues: string; approved?: boolean }[],
   ) =>
     testCases(
-      cases.filter(
-        ({ proposal, approved }) =>
-          approved !== undefined && JSON.parse(proposal).subject === "subject",
-      ),
+      // `ownValues` describes the signer, so omit proposals that are made in another nara's name.
+      cases.filter(({ proposal, approved }) => approved !== undefined && isAboutSigner(proposal)),
       ({ proposal, ownValues, approved }) => {
         const proposed = statsIn(JSON.parse(proposal).observation);
         expect(approves(proposed, statsIn(JSON.parse(ownValues)))).toBe(approved);

@@ -28,7 +28,7 @@ import {
 import { passesPersonalityFilter } from "../../src/nara/trust/personality-filter.ts";
 import { type HttpExchange, jsonOf, stoppedAt } from "./exchanges.ts";
 import { isValidClaim, keyPairOf, publicKeyOf, type Signer } from "./signers.ts";
-import { coverSections } from "./support.ts";
+import { coverSections, expectOwnVectorsToHave } from "./support.ts";
 
 interface CastLine {
   readonly type: "cast";
@@ -55,7 +55,7 @@ coverSections("mesh-recording.jsonl", {
     const keyOf = (name: string) => cast.find((member) => member.name === name)?.publicKey;
 
     test("all naras have an address", () => {
-      expect(cast.length).toBeGreaterThan(0);
+      expectOwnVectorsToHave(cast);
       for (const { meshIp } of cast) expect(URL.canParse(meshUrl(meshIp)), meshIp).toBe(true);
     });
 

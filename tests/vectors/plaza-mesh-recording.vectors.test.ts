@@ -23,7 +23,7 @@ import { meshHeaders } from "../../src/nara/testing/mesh-nara.ts";
 import { documentedSignatureOf } from "../support/documented-signatures.ts";
 import { createNetwork, type Network } from "../support/network.ts";
 import type { HttpExchange } from "./exchanges.ts";
-import { ownVectorsFolder, vectorsFolder } from "./folder.ts";
+import { usesOwnVectors } from "./folder.ts";
 import {
   accepted,
   checkpointTopics,
@@ -35,7 +35,7 @@ import {
   reencode,
   replay,
 } from "./plaza-replay.ts";
-import { coverSections, vectors } from "./support.ts";
+import { coverSections, expectOwnVectorsToHave, reportAbsent, vectors } from "./support.ts";
 
 const noble = createNobleCrypto();
 /** Addresses reserved for documentation (RFC 5737), which no recorded nara has. */
@@ -55,9 +55,9 @@ coverSections("plaza-mesh-recording.jsonl", {
     });
 
     test("the recording contains hey_theres, and postcards or checkpoints", () => {
-      expect(of("nara/plaza/hey_there").length).toBeGreaterThan(0);
+      expectOwnVectorsToHave(of("nara/plaza/hey_there"));
       const more = [journeyTopic, ...Object.values(checkpointTopics)].flatMap(of);
-      expect(more.length).toBeGreaterThan(0);
+      expectOwnVectorsToHave(more);
     });
 
     test("proposals, votes, checkpoints and postcards are signed as the protocol documents specify", () => {
@@ -101,8 +101,7 @@ coverSections("plaza-mesh-recording.jsonl", {
       const votes = votesOf(replayResult);
       // In a recording from another folder, the listener's values may by chance match what the
       // empty reports imply, in which case it may dissent.
-      if (vectorsFolder() === ownVectorsFolder)
-        expect(votes.filter((text) => !JSON.parse(text).approved)).toEqual([]);
+      if (usesOwnVectors()) expect(votes.filter((text) => !JSON.parse(text).approved)).toEqual([]);
       const proposals = of(checkpointTopics.propose).map(({ payload }) => ballotOf(payload));
       const ballots = votes.map(ballotOf);
       expect(proposals).toEqual(expect.arrayContaining(ballots));
@@ -121,14 +120,14 @@ coverSections("plaza-mesh-recording.jsonl", {
         const { From, MeshIP } = JSON.parse(payload).hey_there;
         addresses.set(From, MeshIP);
       }
-      expect([...addresses.values()].some((address) => address !== "")).toBe(true);
+      expectOwnVectorsToHave([...addresses.values()].filter((address) => address !== ""));
       for (const [name, address] of addresses) {
         if (address !== "") expect(peers.addressesOf(name)).toContain(address);
       }
     });
 
     const requests = exchangesDuring(recording);
-    if (requests.length === 0) return test.todo("recorded mesh requests: absent");
+    if (requests.length === 0) return reportAbsent("recorded mesh requests");
     test("a nara that knows the senders only from the plaza responds to the recorded mesh requests", async () => {
       const responses = await replayRequests(recording, requests);
       const statusFor = statusRule();
@@ -147,7 +146,7 @@ coverSections("plaza-mesh-recording.jsonl", {
       const lists = responses.filter(
         ({ exchange, status }) => status === 200 && returnsEventList(exchange),
       );
-      expect(lists.length).toBeGreaterThan(0);
+      expectOwnVectorsToHave(lists);
       for (const { exchange, text } of lists) {
         const { ok } =
           exchange.path === "/gossip/zine"

@@ -26,7 +26,7 @@ import {
   reencode,
   replay,
 } from "./plaza-replay.ts";
-import { coverSections } from "./support.ts";
+import { coverSections, expectOwnVectorsToHave } from "./support.ts";
 
 for (const file of ["plaza-recording.jsonl", "plaza-mesh-recording.jsonl"]) {
   coverSections(file, { lines: replayed });
@@ -46,11 +46,11 @@ function replayed(lines: readonly string[]) {
   });
 
   test("the recording contains messages of every kind", () => {
-    expect(evidence.length).toBeGreaterThan(0);
+    expectOwnVectorsToHave(evidence);
     for (const topic of ["nara/plaza/hey_there", "nara/plaza/chau", howdyTopic]) {
-      expect(evidence.some((message) => message.topic === topic)).toBe(true);
+      expectOwnVectorsToHave(evidence.filter((message) => message.topic === topic));
     }
-    expect(evidence.some(({ topic }) => isNewspaper(topic))).toBe(true);
+    expectOwnVectorsToHave(evidence.filter(({ topic }) => isNewspaper(topic)));
   });
 
   test("no message with a valid signature is dropped as malformed or forged", () => {
@@ -77,7 +77,7 @@ function replayed(lines: readonly string[]) {
 
   test("the appearance in a newspaper is in the view as soon as the newspaper is accepted", () => {
     const papers = accepted(received).filter(({ topic }) => isNewspaper(topic));
-    expect(papers.length).toBeGreaterThan(0);
+    expectOwnVectorsToHave(papers);
     for (const { documented, payload, before, after } of papers) {
       const { Status } = JSON.parse(payload);
       expect(find(after, documented.author)).toMatchObject({
@@ -125,7 +125,7 @@ function replayed(lines: readonly string[]) {
 
   test("a chau makes its author OFFLINE immediately, and counts no restart", () => {
     const farewells = accepted(received).filter(({ topic }) => topic === "nara/plaza/chau");
-    expect(farewells.length).toBeGreaterThan(0);
+    expectOwnVectorsToHave(farewells);
     for (const { documented, before, after } of farewells) {
       const was = find(before, documented.author);
       expect(find(after, documented.author)?.online).toBe(

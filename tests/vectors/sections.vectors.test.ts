@@ -5,7 +5,13 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { caseCount, ownVectorsFolder, vectorFilesIn, vectorsFolder } from "./folder.ts";
+import {
+  caseCount,
+  ownVectorsFolder,
+  usesOwnVectors,
+  vectorFilesIn,
+  vectorsFolder,
+} from "./folder.ts";
 import { vectors } from "./support.ts";
 
 /** These sections hold data that the cases of a file share, so they need no tests of their own. */
@@ -22,7 +28,7 @@ for (const file of vectorFilesIn(vectorsFolder()).filter((name) => name !== full
     .filter(([section, data]) => caseCount(data) > 0 && !sharedSections.includes(section))
     .map(([section]) => section)
     .filter((section) => !hasTest(file, section));
-  if (untested.length > 0 && vectorsFolder() !== ownVectorsFolder) {
+  if (untested.length > 0 && !usesOwnVectors()) {
     test.todo(`${file} has sections without a test: ${untested.join(", ")}`);
   } else {
     test(`every section of ${file} has a test`, () => expect(untested).toEqual([]));

@@ -2,18 +2,12 @@
  * Declares the tests of golden vectors, which are inputs and results recorded from the Go
  * reference.
  *
- * A missing file or section fails the test if the repository's own vectors are used. With
- * `VECTORS=<folder>`, the test is listed as todo instead. Another folder has different cases, so a
- * test must take all names, ids and times from the data.
+ * Another folder (`VECTORS=<folder>`) has different cases, so a test must take all names, ids and
+ * times from the data. A file, a section or the result of a filter may be empty there, and is then
+ * listed as todo. In the repository's own vectors, that is an error.
  */
-import { describe, test } from "vitest";
-import {
-  caseCount,
-  ownVectorsFolder,
-  readVectors,
-  type Sections,
-  vectorsFolder,
-} from "./folder.ts";
+import { describe, expect, test } from "vitest";
+import { caseCount, readVectors, type Sections, usesOwnVectors, vectorsFolder } from "./folder.ts";
 
 /** Returns all top-level values of a vector file, or `{}` if the file is missing. */
 export function vectors<Shape = Sections>(fileName: string): Shape {
@@ -31,18 +25,12 @@ export function coverSections(
   fileName: string,
   covered: { readonly [section: string]: (data: never) => void },
 ): void {
-  const folder = vectorsFolder();
-  const found = readVectors(folder, fileName);
+  const found = vectors(fileName);
   for (const [section, declareTests] of Object.entries(covered)) {
     const data = found[section];
     describe(`${fileName} ${section}`, () => {
-      if (caseCount(data) > 0) {
-        declareTests(data as never);
-      } else if (folder === ownVectorsFolder) {
-        throw new Error(`${fileName} has no cases under "${section}"`);
-      } else {
-        test.todo("absent");
-      }
+      if (caseCount(data) > 0) declareTests(data as never);
+      else reportAbsent("cases");
     });
   }
 }
@@ -57,9 +45,25 @@ export function testCases<Case>(
   cases: readonly Case[] | { readonly [key: string]: Case },
   check: (vector: Case, key: string) => void | Promise<void>,
 ): void {
+  if (caseCount(cases) === 0) reportAbsent("matching cases");
   for (const [key, vector] of Object.entries(cases) as [string, Case][]) {
     test(`${key} ${nameOf(vector)}`.trimEnd(), () => check(vector, key));
   }
+}
+
+/** Declares a test for missing cases. It fails with our own vectors, and is a todo with others. */
+export function reportAbsent(what: string): void {
+  const title = `the vectors have no ${what}`;
+  if (usesOwnVectors()) test(title, () => expect.unreachable(title));
+  else test.todo(title);
+}
+
+/**
+ * Checks that a filter inside a test has matched something, so that the test is not vacuous. Other
+ * vectors than our own may have no such cases.
+ */
+export function expectOwnVectorsToHave(matches: readonly unknown[]): void {
+  if (usesOwnVectors()) expect(matches).not.toHaveLength(0);
 }
 
 /** Parses a float64 in Go's notation. */
