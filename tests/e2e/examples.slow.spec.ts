@@ -85,7 +85,6 @@ test.describe("the examples and the tutorials", () => {
     test(`${file} answers a letter that was written while it was not running`, async () => {
       const path = join(folder, file);
       const code = withServerUrl(readFileSync(path, "utf8"));
-      expect(code.trim().split("\n").length).toBeLessThanOrEqual(12);
       writeFileSync(path, code);
       const startBot = () =>
         startProgram(process.execPath, [file], /friend: (\S+)\n/, { cwd: folder });

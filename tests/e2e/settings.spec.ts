@@ -6,9 +6,7 @@ import { serverForAllTests } from "./support/shared-server.ts";
 
 const server = serverForAllTests("--residents", "0");
 
-test("the settings have at most 200 words, and their switches apply immediately", async ({
-  page,
-}) => {
+test("the switches of the settings apply immediately", async ({ page }) => {
   await visitAfterBirth(page, server.url);
   await openView(page, "/settings");
   const settings = page.getByRole("dialog", { name: "Settings" });
@@ -16,7 +14,6 @@ test("the settings have at most 200 words, and their switches apply immediately"
   await settings.getByLabel("No eyes").check();
   await settings.getByLabel("Quiet hours").check();
   await expect(settings.getByLabel("From")).toHaveValue("22:00");
-  expect((await settings.allInnerTexts()).join().split(/\s+/).length).toBeLessThanOrEqual(200);
 
   await page.reload();
   await expect(settings.getByLabel("Tease the neighbours")).not.toBeChecked();

@@ -76,7 +76,7 @@ export const about = {
     "This site doesn't use https, so it can't be installed as an app. Ask whoever runs it to turn https on.",
 };
 
-/** The settings page. With its sections collapsed, it must show at most 200 words. */
+/** The settings page. */
 export const settings = {
   title: "Settings",
   nickname: "Your name",

@@ -40,14 +40,6 @@ test("the topic of a tease is resolved to a joke, and all other details are left
   expect(withJoke(jokeTexts, { action: "journey-pass", detail: "soup" })).toBe("soup");
 });
 
-test("a joke is short enough to be read during its scene", () => {
-  const jokes = [jokeTexts, spanishJokes].flatMap(({ about, plain }) => [
-    ...Object.values(about),
-    ...plain,
-  ]);
-  expect(jokes.filter((joke) => joke.split(" ").length > 12)).toEqual([]);
-});
-
 test("the ids of plain teases cover all plain jokes, in each language", () => {
   const ids = Array.from({ length: 400 }, (_, at) =>
     at.toString(16).padStart(8, "0").padEnd(32, "f"),

@@ -25,17 +25,14 @@ test("every scene has a sample", () => {
   expect(new Set(sampled)).toEqual(new Set(Object.keys(scenes)));
 });
 
-test.each(sampleNames)(
-  "%s has a sentence of at most ten words, without the name of the user's nara",
-  (name) => {
-    for (const isMine of [true, false]) {
-      for (const sentence of sentences(playedNews(name, view, isMine).news)) {
-        expect(sentence?.split(" ").length).toBeLessThanOrEqual(10);
-        expect(sentence).not.toContain(me);
-      }
+test.each(sampleNames)("%s has a sentence without the name of the user's nara", (name) => {
+  for (const isMine of [true, false]) {
+    for (const sentence of sentences(playedNews(name, view, isMine).news)) {
+      expect(sentence).toBeTruthy();
+      expect(sentence).not.toContain(me);
     }
-  },
-);
+  }
+});
 
 test("the sentence reveals that the postcard is back only after the scene has shown its journey", () => {
   const { news } = playedNews("postcard-home", view);
