@@ -3,13 +3,16 @@ import { ensureChromium } from "./tests/e2e/support/chromium.ts";
 
 /** Specs that take minutes or need other browsers. `npm run test:slow` runs them. */
 const slowFiles = "*.slow.spec.ts";
+/** Marks the few tests that `npm test` runs. */
+const smokeTag = /@smoke/;
 
 export default defineConfig({
   testDir: "tests/e2e",
   outputDir: "test-results/e2e",
   globalSetup: "./tests/e2e/support/build-if-needed.ts",
   projects: [
-    { name: "default", testIgnore: slowFiles },
+    { name: "smoke", testIgnore: slowFiles, grep: smokeTag },
+    { name: "integration", testIgnore: slowFiles, grepInvert: smokeTag },
     { name: "slow", testMatch: slowFiles },
   ],
   // The timeouts are generous, because parallel tests on two slow cores take up to three times as

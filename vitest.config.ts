@@ -9,25 +9,36 @@ const slowTests = "**/*.slow.test.ts";
 /** Builds the server, for the projects whose tests start it. */
 const globalSetup = ["tests/server/support/build.ts"];
 
-/**
- * Isolation is disabled for the default projects, so that each module is loaded only once. This is
- * safe because our modules have no global state.
- */
+/** Tests that simulate whole networks, in virtual time. */
+const networkTests = "tests/{attacks,networks}/*.test.ts";
+const serverTests = "tests/server/*.test.ts";
+const smokeTest = "tests/server/smoke.test.ts";
+
+const workerOptions = {
+  // Load each module only once per worker. This is safe because our modules have no global state.
+  isolate: false,
+  // Naras allocate mostly short-lived objects, so a larger young generation saves a tenth of the
+  // run time.
+  execArgv: ["--min-semi-space-size=64", "--max-semi-space-size=64"],
+};
+
 const projects = {
+  // npm test
   unit: {
     include: ["{src,tests}/**/*.test.ts"],
-    exclude: [slowTests, "tests/server/**"],
-    isolate: false,
-    // Simulated networks allocate mostly short-lived objects, so a larger young generation saves 10
-    // % of the run time.
-    execArgv: ["--min-semi-space-size=64", "--max-semi-space-size=64"],
+    exclude: [slowTests, networkTests, serverTests],
+    ...workerOptions,
   },
+  smoke: { include: [smokeTest], globalSetup },
+  // npm run test:integration
+  networks: { include: [networkTests], exclude: [slowTests], ...workerOptions },
   server: {
-    include: ["tests/server/*.test.ts"],
-    exclude: [slowTests],
-    isolate: false,
+    include: [serverTests],
+    exclude: [slowTests, smokeTest],
     globalSetup,
+    ...workerOptions,
   },
+  // npm run test:slow
   slow: { include: [`{src,tests}/${slowTests}`], globalSetup },
 };
 

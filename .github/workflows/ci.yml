@@ -12,8 +12,13 @@ permissions:
 jobs:
   test:
     runs-on: ubuntu-latest
-    # Use the oldest supported Node version. On Debian, the tests install Chromium themselves.
-    container: node:20-bookworm
+    strategy:
+      fail-fast: false
+      matrix:
+        # The oldest supported version, and a current one.
+        node: [20, 24]
+    # On Debian, the tests install Chromium themselves.
+    container: node:${{ matrix.node }}-bookworm
     timeout-minutes: 20
     steps:
       - uses: actions/checkout@v5
@@ -21,8 +26,18 @@ jobs:
       - uses: actions/upload-artifact@v4
         if: failure()
         with:
-          name: test-results
+          name: test-results-node-${{ matrix.node }}
           path: test-results
+
+  macos:
+    runs-on: macos-latest
+    timeout-minutes: 15
+    steps:
+      - uses: actions/checkout@v5
+      - uses: actions/setup-node@v5
+        with:
+          node-version: 24
+      - run: npm install && npm test
 
   api-reference:
     runs-on: ubuntu-latest

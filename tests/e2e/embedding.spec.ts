@@ -48,9 +48,9 @@ async function stubNews(page: Page, changes: Partial<EmbeddedNara>): Promise<voi
   );
 }
 
-test("the embed snippet shows a nara on another website, with a link to its page", async ({
-  page,
-}) => {
+test("the embed snippet shows a nara on another website, with a link to its page", {
+  tag: "@smoke",
+}, async ({ page }) => {
   await page.goto(website.url);
   await expect(iframeOn(page).getByText(shortName(name))).toBeVisible();
   await expect(page.getByRole("img", { name })).toBeHidden();

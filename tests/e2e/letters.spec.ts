@@ -6,7 +6,9 @@ import { serverForAllTests } from "./support/shared-server.ts";
 
 const server = serverForAllTests("--residents", "1", "--passive-residents");
 
-test("a letter reaches a friend, and its draft survives a failed save", async ({ browser }) => {
+test("a letter reaches a friend, and its draft survives a failed save", { tag: "@smoke" }, async ({
+  browser,
+}) => {
   const [ana, ben] = [await newPhone(browser), await newPhone(browser)];
   await ana.goto(`${server.url}/invite`);
   await ben.goto(await ana.locator("input[readonly]").inputValue());

@@ -27,9 +27,9 @@ function naras(): readonly string[] {
   return names;
 }
 
-test("three tabs share one nara, which sends its chau when the last tab closes", async ({
-  context,
-}) => {
+test("three tabs share one nara, which sends its chau when the last tab closes", {
+  tag: "@smoke",
+}, async ({ context }) => {
   const tabs = [await context.newPage(), await context.newPage(), await context.newPage()];
   const names = await Promise.all(tabs.map((tab) => visit(tab, server.url)));
   const name = names[0]!;

@@ -5,11 +5,34 @@ import {
   firstNeighbourName,
   naraNameOn,
   neighbourLink,
+  openView,
+  visit,
   visitAfterBirth,
 } from "./support/nara-page.ts";
 import { startServer } from "./support/server.ts";
+import { appIsCached } from "./support/two-builds.ts";
 
-test("the app is installable, and opens offline", async ({ openBrowser }, testInfo) => {
+test("the app opens offline", { tag: "@smoke" }, async ({ openBrowser }) => {
+  const browser = await openBrowser();
+  const server = await startServer("--residents", "0");
+  const page = await browser.newPage();
+  const name = await visit(page, server.url);
+  await appIsCached(page);
+  await server.stop();
+  // The HTTP cache would conceal files that the service worker has not precached.
+  await (await browser.newCDPSession(page)).send("Network.clearBrowserCache");
+  await browser.close();
+
+  const app = await (await openBrowser()).newPage();
+  await app.goto(server.url);
+  expect(await naraNameOn(app)).toBe(name);
+  await openView(app, "/settings");
+  await expect(app.getByLabel("Quiet hours")).toBeVisible();
+});
+
+test("the app is installable, and shows the last visit while offline", async ({
+  openBrowser,
+}, testInfo) => {
   const browser = await openBrowser();
   const server = await startServer("--residents", "1");
   const page = await browser.newPage();

@@ -1,0 +1,39 @@
+/** `npm test`: runs the quick suite until a step fails, and prints a summary. */
+import { spawn } from "node:child_process";
+import { once } from "node:events";
+
+/** Commands by step name. The steps of a stage run in parallel, because each uses only one core. */
+const stages = [
+  { Checks: "npm run --silent check", Build: "node scripts/build-if-needed.mjs" },
+  { "Unit tests, vectors and server": "vitest run --project unit --project smoke" },
+  { "Browser tests": "playwright test --project smoke" },
+];
+
+if (process.argv.length > 2) {
+  console.error('"npm test" takes no arguments. To select tests, run "npx vitest run FILE".');
+  process.exit(1);
+}
+
+const summary = new Map(stages.flatMap(Object.keys).map((name) => [name, "not run"]));
+const timeSince = (/** @type {number} */ startMs) =>
+  `${Math.round((performance.now() - startMs) / 1000)} s`;
+
+async function runStep(/** @type {[string, string]} */ [name, command]) {
+  const startMs = performance.now();
+  const [code] = await once(spawn(command, { shell: true, stdio: "inherit" }), "exit");
+  summary.set(name, `${code === 0 ? "passed" : "FAILED"} in ${timeSince(startMs)}`);
+  if (code !== 0) process.exitCode = 1;
+}
+
+for (const steps of stages) {
+  await Promise.all(Object.entries(steps).map(runStep));
+  if (process.exitCode) break;
+}
+
+console.log();
+for (const [name, result] of summary) console.log(`  ${name.padEnd(32)}${result}`);
+console.log(
+  process.exitCode
+    ? "\n  Failed. The errors are above.\n"
+    : `\n  Passed in ${timeSince(0)}. "npm run test:integration" runs the longer tests.\n`,
+);
