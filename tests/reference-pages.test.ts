@@ -37,10 +37,7 @@ const timeUnits: Units = [
 test("the options page matches the option table", async () => {
   const code = (text = ""): string => text && `\`${text.replaceAll("|", "\\|")}\``;
   const rows = optionRows.map(
-    ([
-      name,
-      { deprecatedName, defaultValue, platformDefault, help, requires, conflictsWith = [] },
-    ]) => {
+    ([name, { defaultValue, platformDefault, help, requires, conflictsWith = [] }]) => {
       const defaults = [
         code(defaultValue),
         platformDefault && `with \`PORT\`: ${code(platformDefault)}`,
@@ -49,7 +46,6 @@ test("the options page matches the option table", async () => {
         help.replace(/https:\/\/[\w.]+/g, code),
         requires && `requires \`--${requires}\``,
         ...conflictsWith.map((other) => `not with \`--${other}\``),
-        deprecatedName && `deprecated name: \`--${deprecatedName}\``,
       ];
       return row(
         code(usage(name)),

@@ -11,8 +11,6 @@ import { createNatsStore } from "../../src/server/cluster/nats-store.ts";
 import type { Store } from "../../src/server/store/store.ts";
 import { bytesOf, storeAcceptance } from "../../src/server/store/store-acceptance.ts";
 import { startupErrorOf } from "../server/support/fixtures.ts";
-import { expectLegacyData, writeLegacyData } from "../server/support/legacy-store.ts";
-import { startRelay } from "../server/support/relay.ts";
 import { startNatsCluster, startNatsServer } from "./nats-server.ts";
 
 const hello = Uint8Array.of(1);
@@ -163,10 +161,11 @@ test.for(["SIGKILL", "SIGSTOP"] as const)(
   },
 );
 
-test("names, villages, mailboxes and pending mail of version 0.2 keep working in NATS", async () => {
+test("data without a format version is rejected in NATS, and left intact", async () => {
   const { url } = await startNode();
-  await writeLegacyData((await join(url)).store);
-  const relay = await startRelay(["--nats", url], { without: ["--souls"] });
-  onTestFinished(relay.stop);
-  await expectLegacyData(relay);
+  const { store } = await join(url);
+  const names = store.table({ name: "names", ttlMs: 3_600_000, maxEntries: 10 });
+  await names.put("alice", Uint8Array.of(1));
+  expect(await startupErrorOf(`--nats ${url}`)).toContain("no format version");
+  expect(await names.list("")).toEqual(["alice"]);
 });

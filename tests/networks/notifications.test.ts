@@ -15,7 +15,6 @@ import { limits } from "../../src/server/base/limits.ts";
 import { createMetrics } from "../../src/server/base/metrics.ts";
 import { createDailyQuota } from "../../src/server/store/capacity.ts";
 import { createMemoryStore } from "../../src/server/store/local-store.ts";
-import { encodeJson, tables } from "../../src/server/store/store.ts";
 import { createNetwork } from "../support/network.ts";
 import { startPostNetwork } from "../support/post-network.ts";
 
@@ -255,7 +254,7 @@ async function startFriends(...responses: PushResponse[]) {
   const [ana, ben] = [await open("ana"), await open("ben")];
   await done(ben.acceptInvitation((await done(ana.invite())).code));
   const write = () => done(ben.writeLetter(ana.runtime.me.publicKey, "Hello!"), 10);
-  return { ana, ben, open, close, done, connectionOf, write, store, sent, quietHours };
+  return { ana, ben, open, close, done, connectionOf, write, sent, quietHours };
 }
 
 test("all devices are notified, unless the active device has the focus or sets quiet hours", async () => {
@@ -310,16 +309,3 @@ test.each([404, 410])(
     expect(sent).toEqual(["old", "new"]);
   },
 );
-
-test("a subscription in a mailbox from version 0.2 is used until the push service reports it as gone", async () => {
-  const { ana, ben, close, write, store, sent } = await startFriends({ status: 410 });
-  await close(ana);
-  const push = JSON.stringify({ ...device("phone"), quietHours: null });
-  const mailbox = { senders: [ben.runtime.me.publicKey], tickets: [], muted: [], push };
-  await store
-    .table(tables.mailboxes)
-    .put(ana.runtime.me.publicKey, encodeJson({ name: "ana", month: 0, mailbox }));
-  await write();
-  await write();
-  expect(sent).toEqual(["phone"]);
-});

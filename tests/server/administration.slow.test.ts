@@ -2,7 +2,7 @@
  * Tests the administration commands of the built server on a data folder. For the same commands on
  * NATS, see tests/nats/moving.slow.test.ts.
  */
-import { existsSync, mkdirSync, statSync } from "node:fs";
+import { existsSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
 import { createSystemClock } from "../../src/adapters/clock.ts";
@@ -11,7 +11,6 @@ import { currentFormat, readFormat, writeFormat } from "../../src/server/store/f
 import { admin, adminError, runAdmin } from "./support/admin.ts";
 import { allowSenders, mailTo, send, takeMail } from "./support/api.ts";
 import { filesIn, foldersForFile, residentsOf, startupErrorOf } from "./support/fixtures.ts";
-import { expectLegacyData, writeLegacyData } from "./support/legacy-store.ts";
 import { startRelay } from "./support/relay.ts";
 
 const newFolder = foldersForFile();
@@ -71,6 +70,7 @@ test("a running server is backed up through a pipe and restored, also with a lon
 test("a server waits for a command that has locked its folder, instead of starting without its data", async () => {
   const folder = newFolder();
   const command = await lockStore(folder);
+  await writeFormat(command, currentFormat);
   const lines: string[] = [];
   const log = ({ text }: { text: string }): void => {
     lines.push(text);
@@ -79,7 +79,7 @@ test("a server waits for a command that has locked its folder, instead of starti
   const opened = await openStore({ clock: createSystemClock(), log }, folder, false, () => {});
   if (opened.ok) onTestFinished(opened.value.close);
   expect(lines).toEqual([expect.stringContaining("waiting for an administration command")]);
-  expect(opened.ok && opened.value.folder).toBe(join(folder, "store"));
+  expect(opened.ok && (await readFormat(opened.value))).toEqual({ ok: true, value: currentFormat });
 });
 
 test("the server and the commands reject data of a newer format", async () => {
@@ -89,20 +89,4 @@ test("the server and the commands reject data of a newer format", async () => {
   await store.close();
   expect(await startupErrorOf(`--data-dir ${folder}`)).toContain("written by a newer version");
   expect(await adminError("status", "--data-dir", folder)).toContain("written by a newer version");
-});
-
-test("data of release 0.2 is migrated by import and by the server, but not by export", async () => {
-  const [source, target, file] = [newFolder(), newFolder(), join(newFolder(), "backup.gz")];
-  await writeLegacyData(await lockStore(source));
-  mkdirSync(join(source, "store", "parcels"));
-  await admin("export", file, "--data-dir", source);
-  expect(await admin("status", "--data-dir", source)).toContain("format 0");
-  expect(existsSync(join(source, "store", "parcels"))).toBe(true);
-  await admin("import", file, "--data-dir", target);
-  const store = await lockStore(target);
-  expect(await readFormat(store)).toEqual({ ok: true, value: currentFormat });
-  await store.close();
-  await expectLegacyData(await startIn(target));
-  await startIn(source);
-  expect(existsSync(join(source, "store", "parcels"))).toBe(false);
 });

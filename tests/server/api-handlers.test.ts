@@ -13,7 +13,6 @@ import { createVillageAssignments } from "../../src/server/plaza/villages.ts";
 import { createDailyQuota, type QuotaTable } from "../../src/server/store/capacity.ts";
 import { createMemoryStore } from "../../src/server/store/local-store.ts";
 import { createMemoryServer } from "../../src/server/testing/memory-server.ts";
-import legacy from "./fixtures/store-0.2.json" with { type: "json" };
 import {
   allowSenders,
   append,
@@ -95,15 +94,6 @@ test("only new, accepted mail for an absent user triggers a push, and ticket hol
     [keyOf("alice"), "letter"],
     [undefined, "accepted"],
   ]);
-});
-
-test("the push subscription in a mailbox of version 0.2 reaches the notifier", async () => {
-  const { join, clock, pushed, table } = start();
-  for (const [key, value] of Object.entries(legacy.mailboxes))
-    await table("mailboxes").put(key, Buffer.from(value));
-  await send(await join("alice"), mailTo("bob"));
-  await clock.settle();
-  expect(pushed[0]?.legacyPush).toContain("https://push.example/bob");
 });
 
 test("a new-mail notification that the bus loses is retried until it arrives", async () => {

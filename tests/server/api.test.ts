@@ -2,12 +2,10 @@
 import { mkdirSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, onTestFinished, test, vi } from "vitest";
-import { createSystemClock } from "../../src/adapters/clock.ts";
 import { deriveClientCipher } from "../../src/adapters/mesh/tunnel-api.ts";
 import { err, ok } from "../../src/nara/base/result.ts";
 import { apiLimits } from "../../src/nara/base/server-api.ts";
 import { unwrap } from "../../src/nara/testing/unwrap.ts";
-import { createFolderStore } from "../../src/server/store/folder-store.ts";
 import { apiRequestHead, mailNotificationHead } from "../../src/tunnel/relay-requests.ts";
 import {
   allowSenders,
@@ -21,7 +19,6 @@ import {
 } from "./support/api.ts";
 import { attacker, expectBoundedMemory, expectPage } from "./support/bystander.ts";
 import { foldersForFile } from "./support/fixtures.ts";
-import { expectLegacyData, writeLegacyData } from "./support/legacy-store.ts";
 import { httpRequest, keyOf, requestFrame, seedOf, startRelay, until } from "./support/relay.ts";
 
 const newFolder = foldersForFile();
@@ -139,12 +136,4 @@ test("a flood of 160 KB mail requests fits into a small heap, and newcomers are 
   expectBoundedMemory(relay.server);
   for (const { client } of eves) client.stop();
   await until(async () => (await relay.metric("buffered_bytes")) < 64 * 1024);
-});
-
-test("names, villages, mailboxes and pending mail of version 0.2 keep working in a data folder", async () => {
-  const folder = newFolder();
-  await writeLegacyData(
-    createFolderStore({ folder: join(folder, "store"), clock: createSystemClock(), log: () => {} }),
-  );
-  await expectLegacyData(await start(["--data-dir", folder]));
 });

@@ -3,7 +3,7 @@
  * addresses, hosting platforms and full disks.
  */
 import { randomBytes } from "node:crypto";
-import { chmodSync, mkdirSync, readdirSync, writeFileSync } from "node:fs";
+import { chmodSync, readdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, onTestFinished, test, vi } from "vitest";
 import { heyThereTopic } from "../../src/nara/events/presence.ts";
@@ -25,7 +25,7 @@ import {
 } from "./support/plaza-client.ts";
 import { heyThereOf, keyOf, type RunningRelay, startRelay } from "./support/relay.ts";
 import { runServer, type StartOptions } from "./support/server.ts";
-import { fetchPath, newsOf, statusAt } from "./support/web-client.ts";
+import { fetchPath, statusAt } from "./support/web-client.ts";
 
 const newFolder = foldersForFile();
 const village = "/mqtt/blog.example";
@@ -88,30 +88,6 @@ describe("the data folder", () => {
     await soon(async () => expect(await after.metric("announcements")).toBe(1));
     expect(await outcomeOf(after, "alice", "mallory")).toMatch(nameIsTaken);
     expect(await outcomeOf(after, "alice")).toMatch(welcome);
-  });
-
-  test("the souls and appearances of an earlier version are migrated", async () => {
-    const cwd = newFolder();
-    const appearance = {
-      name: "carol",
-      id: "",
-      publicKey: keyOf("carol"),
-      flair: "",
-      trend: "",
-      trendEmoji: "",
-      aura: { primary: "#112233", secondary: "#445566" },
-      personality: { agreeableness: 1, sociability: 2, chill: 3 },
-    };
-    const legacyFile = join(cwd, ".nara/souls.embedded");
-    mkdirSync(join(cwd, ".nara"));
-    writeFileSync(join(cwd, ".nara/souls"), `maria ${soulOf("maria")}\n`, { mode: 0o600 });
-    writeFileSync(legacyFile, `${JSON.stringify({ ...appearance, buzz: 0 })}\n`);
-    const first = await serverForTest("--residents 1", { cwd, ...persistsSouls });
-    expect(residentsOf(first)).toEqual(["maria"]);
-    await first.stop();
-    writeFileSync(legacyFile, "");
-    const second = await serverForTest("--residents 1", { cwd, ...persistsSouls });
-    expect(await newsOf(second, "carol")).toMatchObject({ ...appearance, isOnline: false });
   });
 
   test("with --data-dir off, the server writes nothing", async () => {

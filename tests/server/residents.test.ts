@@ -1,5 +1,5 @@
 /** Tests the residents: their souls, persisted events, options and web APIs. */
-import { readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
+import { readFileSync, statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { bindSoul, formatSoul } from "../../src/nara/identity/soul.ts";
@@ -104,25 +104,6 @@ test("without persistence, exported events and appearances survive a restart, an
   await (await watch(after, "/embed/carol/news")).waitFor(signerNamed("carol").publicKey);
   await after.stop();
   expect(dumped("second")).toContain(id);
-});
-
-test("residents migrate the visitors file of an earlier version, and persist its content", async () => {
-  const cwd = newFolder();
-  const chau = Buffer.from(signerNamed("carol").chau(nowNs() - 3_600_000_000_000n));
-  const startS = Math.floor(Date.now() / 1000) - 7200;
-  const file = join(cwd, "souls.visitors");
-  writeFileSync(file, `damaged\n30 ${startS},${startS},4,${startS + 60} ${chau}\n`);
-  const { first: port } = await freeRange();
-  const line = `--residents 1 --souls souls --api ${port}`;
-  const before = await serverForTest(line, { cwd });
-  await meetResidents(before);
-  await before.stop();
-  rmSync(file);
-
-  await meetResidents(await serverForTest(line, { cwd }));
-  const { naras } = JSON.parse((await fetchPath({ port }, "/narae.json")).text);
-  const carol = { Name: "carol", Online: "OFFLINE", StartTime: startS, Restarts: 4 };
-  expect(naras).toContainEqual(expect.objectContaining(carol));
 });
 
 test("residents with --read-only receive messages, but send nothing", async () => {

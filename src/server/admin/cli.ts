@@ -15,12 +15,12 @@ import { connectToServer, type RemoteServer } from "../cluster/command-socket.ts
 import { argumentTypes, quoted } from "../options/given-options.ts";
 import type { Options } from "../options/options.ts";
 import { openDataFolder, storeFolderIn } from "../store/folder-store.ts";
-import { currentFormat, readUsableFormat } from "../store/format.ts";
-import type { AdminArgs, AdminCommand, AdminDeps, ProcessDeps } from "./command.ts";
+import { ensureFormat } from "../store/format.ts";
+import type { AdminArgs, AdminCommand, ProcessDeps } from "./command.ts";
 import { eraseCommand, inspectCommand } from "./erasure-commands.ts";
 import { exportCommand, importCommand } from "./export-import.ts";
 import { blockCommand, reportsCommand, unblockCommand } from "./moderation.ts";
-import { isServerRunning, statusCommand } from "./status.ts";
+import { statusCommand } from "./status.ts";
 
 const adminCommands: Readonly<Record<string, AdminCommand<ProcessDeps>>> = {
   status: statusCommand,
@@ -118,7 +118,7 @@ export async function runCommand(
   };
   const deps = { ...terminal, store, bus, clock, options, showProgress };
   const execute = async (): Promise<Result<void>> => {
-    const checked = command.replacesData ? ok(undefined) : await validateData(command, deps);
+    const checked = command.replacesData ? ok(undefined) : await ensureFormat(store);
     return checked.ok ? command.run({ operands, switches }, deps) : checked;
   };
 
@@ -135,21 +135,6 @@ export async function runCommand(
   } finally {
     clearInterval(watchdog);
   }
-}
-
-/**
- * Checks that the command can use the data's format. Commands other than `import` never migrate the
- * data, so that an older release of the server can still use it.
- */
-async function validateData(
-  { isReadOnly }: AdminCommand<ProcessDeps>,
-  deps: AdminDeps,
-): Promise<Result<void>> {
-  const format = await readUsableFormat(deps.store);
-  if (!format.ok) return format;
-  if (!isReadOnly && format.value !== currentFormat && (await isServerRunning(deps)))
-    return err("the running server has an older version. Restart it with this version first");
-  return ok(undefined);
 }
 
 const usage = (name: string, { operands, switches = [] }: AdminCommand<ProcessDeps>): string =>

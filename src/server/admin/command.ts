@@ -21,8 +21,6 @@ export interface AdminCommand<Deps = AdminDeps> {
   readonly help: string;
   /** The command replaces all data, so existing data may be missing or in any format. */
   readonly replacesData?: true;
-  /** The command does not write, so it also works while a server of an older release is running. */
-  readonly isReadOnly?: true;
   /** Runs the command. An error is printed as one line, and sets the exit code to 1. */
   run(args: AdminArgs, deps: Deps): Promise<Result<void>>;
 }

@@ -22,7 +22,6 @@ import { readPendingSouls } from "./export-import.ts";
 
 export const inspectCommand: AdminCommand<ProcessDeps> = {
   operands: ["NAME"],
-  isReadOnly: true,
   help: "summarise the stored data of a nara, without showing its content",
   async run({ operands: [operand = ""] }, deps) {
     const inspected = await inspect(deps, withoutNamePrefix(operand));
@@ -92,7 +91,7 @@ async function inspect(deps: ProcessDeps, name: string): Promise<Result<ErasureT
 }
 
 async function isResident(deps: ProcessDeps, name: string): Promise<boolean> {
-  const lists = [await readPendingSouls(deps)];
+  const lists = [readPendingSouls(deps)];
   for await (const { value } of deps.store.table(tables.souls).scan())
     lists.push(parseSouls(fromUtf8(value)));
   return lists.some((souls) => souls.ok && souls.value.some((soul) => soul.name === name));

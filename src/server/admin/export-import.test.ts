@@ -12,8 +12,8 @@ import { createMemoryBus } from "../cluster/bus.ts";
 import { parseOptions } from "../options/options.ts";
 import { mintResidents } from "../residents/souls.ts";
 import { createFolderStore } from "../store/folder-store.ts";
-import { currentFormat, upgradeFormat, writeFormat } from "../store/format.ts";
-import { formatSouls, openVillageSouls, readAppearance } from "../store/records.ts";
+import { currentFormat, ensureFormat, writeFormat } from "../store/format.ts";
+import { formatSouls, openVillageSouls } from "../store/records.ts";
 import { type Store, tables } from "../store/store.ts";
 import { bytesOf } from "../store/store-acceptance.ts";
 import { exportCommand, exportedTables, importCommand } from "./export-import.ts";
@@ -131,7 +131,7 @@ test("an unreadable entry or table fails the export, and the previous file is pr
   expect(fs.existsSync(`${file}.part`)).toBe(false);
 });
 
-test("a corrupt, truncated, foreign or newer file changes nothing, even with --replace", async () => {
+test("a corrupt, truncated, foreign, older or newer file changes nothing, even with --replace", async () => {
   const { source, target, file, exportFrom, importInto } = setUp();
   await source.table(tables.mail).put("letter", value);
   await target.table(tables.mail).put("existing", value);
@@ -151,6 +151,7 @@ test("a corrupt, truncated, foreign or newer file changes nothing, even with --r
     [gzipSync("hello\n"), "not an export"],
     [edited('"mail"', '"future"'), 'the table "future" is unknown'],
     [edited(/"format":\d+/, `"format":${currentFormat + 1}`), "newer version"],
+    [edited(/"format":\d+/, `"format":${currentFormat - 1}`), "older version"],
   ];
   for (const [content, error] of cases) {
     fs.writeFileSync(file, content);
@@ -167,9 +168,9 @@ test("no server starts after an import that ran out of storage, and the import c
   const table: Store["table"] = (spec) =>
     spec === tables.mail ? { ...target.table(spec), put: async () => "full" } : target.table(spec);
   expect(await importInto({ ...target, table })).toEqual(errorWith("run the import again"));
-  expect(await upgradeFormat(target)).toEqual(errorWith("was interrupted"));
+  expect(await ensureFormat(target)).toEqual(errorWith("was interrupted"));
   expect((await importInto(target)).ok).toBe(true);
-  expect((await upgradeFormat(target)).ok).toBe(true);
+  expect((await ensureFormat(target)).ok).toBe(true);
   expect(await target.table(tables.mail).get("alice")).toEqual(value);
 });
 
@@ -179,17 +180,27 @@ test("--replace rolls back data of a newer version", async () => {
   await writeFormat(target, currentFormat + 1);
   expect(await importInto(target)).toEqual(errorWith("newer version"));
   expect((await importInto(target, "replace")).ok).toBe(true);
-  expect((await upgradeFormat(target)).ok).toBe(true);
+  expect((await ensureFormat(target)).ok).toBe(true);
+});
+
+test("data without a format version is overwritten only with --replace", async () => {
+  const { source, target, exportFrom, importInto } = setUp();
+  await exportFrom(source);
+  await target.table(tables.mail).put("existing", value);
+  expect(await importInto(target)).toEqual(errorWith("no format version"));
+  expect(await target.table(tables.mail).list("")).toEqual(["existing"]);
+  expect((await importInto(target, "replace")).ok).toBe(true);
+  expect((await ensureFormat(target)).ok).toBe(true);
 });
 
 test("an export contains each entry once, and the format version", async () => {
   const { source, file, exportFrom } = setUp();
   await source.table(tables.reserveSegments).put("segment", value);
   await exportFrom(source);
-  expect(String(gunzipSync(fs.readFileSync(file)))).toMatch(/"format":0,.*"entries":1}/s);
+  expect(String(gunzipSync(fs.readFileSync(file)))).toMatch(/"format":2,.*"entries":1}/s);
 });
 
-test("a held lease reveals a running server that ignores commands, and a released one does not", async () => {
+test("a held lease reveals a running server that is reconnecting, and a released one does not", async () => {
   const { source, target, exportFrom, importInto } = setUp();
   await exportFrom(source);
   await target.table(tables.leases).put("village 1", value);
@@ -200,35 +211,6 @@ test("a held lease reveals a running server that ignores commands, and a release
 
 const newSouls = () => formatSouls(mintResidents(2, createSystemRandom()));
 const soulsIn = async (store: Store) => formatSouls((await openVillageSouls(store, 1)).souls ?? []);
-
-test.for([0, 1])(
-  "the souls file of format %i reaches the store, by migration and by export",
-  async (format) => {
-    const { folder, source, target, exportFrom, importInto } = setUp();
-    const [file, souls] = [join(folder, "souls"), newSouls()];
-    await writeFormat(source, format);
-    fs.writeFileSync(file, `${souls}damaged`);
-    expect(await upgradeFormat(source)).toEqual(errorWith("line 3"));
-    fs.writeFileSync(file, `# a comment\n${souls}`);
-    fs.writeFileSync(`${file}.embedded`, '{"name":"bob"}\n{"name":');
-    await exportFrom(source);
-    expect((await upgradeFormat(source)).ok).toBe(true);
-    expect(await importInto(target)).toEqual(errorWith(`not empty (${file})`));
-    fs.rmSync(file);
-    await importInto(target);
-    expect([await soulsIn(source), await soulsIn(target)]).toEqual([souls, souls]);
-    expect(await readAppearance(source, "bob")).toBeUndefined();
-  },
-);
-
-test("the migration stores the souls of the data folder also while --souls names another file", async () => {
-  const { folder, source } = setUp();
-  const souls = newSouls();
-  fs.writeFileSync(join(folder, "souls"), souls);
-  fs.writeFileSync(join(folder, "other"), newSouls());
-  await upgradeFormat(source, join(folder, "other"));
-  expect(await soulsIn(source)).toBe(souls);
-});
 
 test("an import replaces the file of --souls only with --replace", async () => {
   const file = join(fs.mkdtempSync(join(tmpdir(), "nara-souls-")), "souls");

@@ -30,20 +30,13 @@ import { firstVillage } from "../../tunnel/handshake.ts";
 import { errorCode, errorReason, replaceFile } from "../base/file-system.ts";
 import { readBlocklistFile } from "../entry/blocklist.ts";
 import {
+  currentFormat,
   readFormat,
-  readUsableFormat,
   type StoredFormat,
-  upgradeFormat,
   validateFormat,
   writeFormat,
 } from "../store/format.ts";
-import {
-  formatSouls,
-  legacySoulsFile,
-  openVillageSouls,
-  readSoulsFile,
-  writeSoulsFile,
-} from "../store/records.ts";
+import { formatSouls, openVillageSouls, readSoulsFile, writeSoulsFile } from "../store/records.ts";
 import {
   encodeJson,
   type Store,
@@ -63,20 +56,9 @@ export const exportedTables: readonly TableSpec[] = Object.values(tables).filter
   (spec) => spec !== tables.leases && spec !== tables.meta,
 );
 
-/**
- * Returns the souls file that takes precedence over the store, if any: the `--souls` file, or the
- * legacy file of a data folder that has not been migrated.
- */
-async function findSoulsFile({ store, options: { soulsFile, dataDir } }: ProcessDeps) {
-  const mayBeLegacy = dataDir && (await openVillageSouls(store, firstVillage)).souls === undefined;
-  return soulsFile ?? (mayBeLegacy ? legacySoulsFile(dataDir) : undefined);
-}
-
-/** Reads the residents' souls that are in a souls file, and so may be missing from the store. */
-export async function readPendingSouls(deps: ProcessDeps) {
-  const file = await findSoulsFile(deps);
-  return file ? readSoulsFile(file) : ok([]);
-}
+/** Reads the souls in the `--souls` file, which may be missing from the store. */
+export const readPendingSouls = ({ options: { soulsFile } }: ProcessDeps) =>
+  soulsFile ? readSoulsFile(soulsFile) : ok([]);
 
 /**
  * The order in which tables are exported, so that data that moves between tables is not missed.
@@ -94,13 +76,10 @@ const scanOrder = [
 
 export const exportCommand: AdminCommand<ProcessDeps> = {
   operands: ["FILE"],
-  isReadOnly: true,
   help: "export all data, for backup or migration; use - for standard output",
   async run({ operands: [file = ""] }, deps) {
     const { stdout, clock, printError, showProgress } = deps;
     if (file === "-" && stdout.isTTY) return err("the export is binary. Redirect it to a file");
-    const format = await readUsableFormat(deps.store);
-    if (!format.ok) return format;
     const startedMs = msOf(clock.nowNs());
     let count = 0;
     async function* entries() {
@@ -110,7 +89,7 @@ export const exportCommand: AdminCommand<ProcessDeps> = {
         yield entry;
       }
     }
-    const content = encodeExport(entries(), format.value, new Date(startedMs));
+    const content = encodeExport(entries(), new Date(startedMs));
     const target = file === "-" ? "standard output" : file;
     try {
       if (file === "-") await pipeAll(content, stdout);
@@ -137,7 +116,7 @@ async function* readEntries(deps: ProcessDeps, nowMs: number): AsyncIterable<Exp
       yield { table: spec.name, ...entry };
     }
 
-  const souls = await readPendingSouls(deps);
+  const souls = readPendingSouls(deps);
   if (!souls.ok) throw new Error(souls.error);
   const value = utf8(formatSouls(souls.value));
   if (value.length > 0)
@@ -199,11 +178,10 @@ const lineSchema = v.variant("type", [
  */
 async function* encodeExport(
   entries: AsyncIterable<ExportedEntry>,
-  format: number,
   createdAt: Date,
 ): AsyncIterable<Uint8Array> {
   async function* lines() {
-    yield { type: "nara-tab export", format, createdAt };
+    yield { type: "nara-tab export", format: currentFormat, createdAt };
     let written = 0;
     for await (const { value, ...entry } of entries) {
       yield { type: "entry", ...entry, value: Buffer.from(value).toString("base64") };
@@ -218,23 +196,24 @@ async function* encodeExport(
 }
 
 /**
- * Decodes an export file, passes each entry to `handle`, and resolves with the format version. The
- * file is only known to be intact once the promise has resolved.
+ * Decodes an export file, and passes each entry to `handle`. The file is only known to be intact
+ * once the promise has resolved.
  *
- * @throws if the file is corrupt, truncated or from a newer release
+ * @throws if the file is corrupt, truncated or in another format
  */
 async function decodeExport(
   input: AsyncIterable<Uint8Array>,
   handle: (entry: ExportedEntry) => Promise<void> | undefined,
-): Promise<number> {
+): Promise<void> {
   const text = pipeline(Readable.from(input), createGunzip(), () => {});
-  let format: number | undefined;
+  let hasHeader = false;
   let read = 0;
   let isComplete = false;
   try {
     for await (const line of splitLines(text)) {
-      if (format === undefined) {
-        format = parseFormat(line);
+      if (!hasHeader) {
+        validateHeader(line);
+        hasHeader = true;
         continue;
       }
       const parsed = parseJsonAs(lineSchema, line);
@@ -245,22 +224,18 @@ async function decodeExport(
     }
   } catch (error) {
     if (!errorCode(error)?.startsWith("Z_")) throw error;
-    throw new Error(
-      format === undefined ? "the file is damaged, or is not an export" : corruptMessage,
-    );
+    throw new Error(hasHeader ? corruptMessage : "the file is damaged, or is not an export");
   }
-  if (format === undefined || !isComplete) throw new Error(corruptMessage);
-  return format;
+  if (!isComplete) throw new Error(corruptMessage);
 }
 
 const corruptMessage = "the file is damaged or truncated";
 
-function parseFormat(line: string): number {
+function validateHeader(line: string): void {
   const header = parseJsonAs(headerSchema, line);
   if (header === undefined) throw new Error("the file is not an export of nara-tab");
   const error = validateFormat(header.format, "the file");
   if (error !== undefined) throw new Error(error);
-  return header.format;
 }
 
 /**
@@ -279,7 +254,6 @@ async function* splitLines(input: Readable): AsyncIterable<string> {
 
 /** The result of the verification pass over the file. */
 interface Summary {
-  readonly format: number;
   readonly entries: number;
   readonly entriesByTable: ReadonlyMap<string, number>;
 }
@@ -322,13 +296,13 @@ export const importCommand: AdminCommand<ProcessDeps> = {
 async function verifyFile(file: FileHandle, { showProgress }: ProcessDeps): Promise<Summary> {
   let entries = 0;
   const entriesByTable = new Map<string, number>();
-  const version = await decodeExport(readFromStart(file), (entry) => {
+  await decodeExport(readFromStart(file), (entry) => {
     const { name } = specOf(entry);
     entriesByTable.set(name, (entriesByTable.get(name) ?? 0) + 1);
     entries += 1;
     showProgress(`Verifying the file (${entries} entries so far)`);
   });
-  return { format: version, entries, entriesByTable };
+  return { entries, entriesByTable };
 }
 
 async function verifyTarget(mayReplace: boolean, deps: ProcessDeps) {
@@ -350,7 +324,7 @@ async function verifyTarget(mayReplace: boolean, deps: ProcessDeps) {
     const { length } = await store.table(spec).list("");
     if (length > 0) used.push(`${spec.name}: ${length}`);
   }
-  const soulsFile = await findSoulsFile(deps);
+  const { soulsFile } = deps.options;
   if (soulsFile && existsSync(soulsFile)) used.push(soulsFile);
   if (used.length > 0) {
     const shown = [...used.slice(0, 6), ...(used.length > 6 ? ["…"] : [])].join(", ");
@@ -396,9 +370,7 @@ async function replaceData(
   await flush();
 
   if (options.soulsFile) await updateSoulsFile(store, options.soulsFile);
-  await markFormat(store, summary.format);
-  const upgraded = await upgradeFormat(store, options.soulsFile);
-  if (!upgraded.ok) return upgraded;
+  await markFormat(store, currentFormat);
   const skipped = expired > 0 ? `, and skipped ${expired} that have expired since the export` : "";
   print(`Imported ${done - expired - overflow.length} entries${skipped}.`);
   if (overflow.length === 0) return ok(undefined);

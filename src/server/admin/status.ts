@@ -9,7 +9,7 @@ import { ok } from "../../nara/base/result.ts";
 import { limits } from "../base/limits.ts";
 import type { Bus } from "../cluster/bus.ts";
 import type { Occupancy } from "../cluster/occupancy.ts";
-import { readFormat } from "../store/format.ts";
+import { currentFormat } from "../store/format.ts";
 import { decodeJson, encodeJson, tables } from "../store/store.ts";
 import type { AdminCommand, AdminDeps, ProcessDeps } from "./command.ts";
 
@@ -30,8 +30,8 @@ export async function isServerRunning({ store, bus }: AdminDeps): Promise<boolea
 }
 
 /**
- * Detects servers of release 0.2, which ignore status requests but hold leases (expiring locks in
- * the store). A crashed server also counts, until its leases expire.
+ * Detects a server that is reconnecting to NATS: it misses status requests, but still holds leases
+ * (expiring locks in the store). A crashed server also counts, until its leases expire.
  */
 async function hasLiveLease(store: AdminDeps["store"]): Promise<boolean> {
   for await (const { value } of store.table(tables.leases).scan())
@@ -41,12 +41,9 @@ async function hasLiveLease(store: AdminDeps["store"]): Promise<boolean> {
 
 export const statusCommand: AdminCommand<ProcessDeps> = {
   operands: [],
-  isReadOnly: true,
   help: "show the running servers and storage usage",
   async run(_, { store, bus, options: { dataDir }, print }) {
-    const format = await readFormat(store);
-    if (!format.ok) return format;
-    print(`data     ${dataDir === undefined ? "NATS" : resolve(dataDir)}, format ${format.value}`);
+    print(`data     ${dataDir === undefined ? "NATS" : resolve(dataDir)}, format ${currentFormat}`);
     print(`servers  ${await describeServers(store, bus)}`);
     const printRow = (name: string, ...cells: string[]): void =>
       print(name.padEnd(20) + cells.map((cell) => cell.padStart(10)).join(""));
@@ -64,9 +61,7 @@ export const statusCommand: AdminCommand<ProcessDeps> = {
 async function describeServers(store: AdminDeps["store"], bus: AdminDeps["bus"]): Promise<string> {
   const response = await requestStatus(bus);
   if (!response.ok && response.error === "no-responders")
-    return (await hasLiveLease(store))
-      ? "running with an older version, or just crashed"
-      : "none running";
+    return (await hasLiveLease(store)) ? "reconnecting, or just crashed" : "none running";
   const status = decodeJson(statusSchema, response.ok ? response.value : undefined);
   if (status === undefined) return "not responding";
   return `${status.servers} running (version ${status.version}), users: ${status.visitors}`;

@@ -8,7 +8,6 @@
  *   slot.
  * - Friend requests need no mailbox. They are stored under `RECIPIENT request SENDER ID`, so that a
  *   pending request does not entitle its sender to send mail.
- * - The stored formats are unchanged since release 0.2, so they need no migration.
  */
 
 import * as v from "valibot";
@@ -56,8 +55,6 @@ export interface UnseenMail {
   readonly notice: Notice;
   /** The rate limit of the sender's client IP. */
   readonly mayRequest: ApiCaller["mayRequest"];
-  /** A push subscription that release 0.2 stored in the mailbox. It has not been validated. */
-  readonly legacyPush?: string | undefined;
 }
 
 export interface MailDeps {
@@ -73,7 +70,7 @@ export interface MailDeps {
   readonly notify?: ((mail: UnseenMail) => Promise<unknown>) | undefined;
 }
 
-const keys = v.nullish(v.array(v.string()), []);
+const keys = v.array(v.string());
 const ticketSchema = v.object({
   ticket: v.string(),
   expires_ms: v.number(),
@@ -85,8 +82,7 @@ const mailboxSchema = v.object({
   mailbox: v.object({
     senders: keys,
     muted: keys,
-    tickets: v.nullish(v.array(ticketSchema), []),
-    push: v.optional(v.string()),
+    tickets: v.array(ticketSchema),
   }),
 });
 type StoredMailbox = v.InferOutput<typeof mailboxSchema>;
@@ -276,7 +272,6 @@ function toUnseenMail(
     from: isFriend ? { name, key } : { name },
     notice: isFriend ? notice : "accepted",
     mayRequest,
-    legacyPush: mailbox.push || undefined,
   };
 }
 

@@ -16,7 +16,7 @@ import { msOf } from "../../nara/base/nanoseconds.ts";
 import type { Clock } from "../../nara/base/ports.ts";
 import { err, ok, type Result } from "../../nara/base/result.ts";
 import { backoffMs } from "../../nara/base/retry.ts";
-import { parseJsonAs, quietHoursSchema } from "../../nara/base/schemas.ts";
+import { quietHoursSchema } from "../../nara/base/schemas.ts";
 import {
   type ApiParams,
   apiLimits,
@@ -24,7 +24,7 @@ import {
   pushDeviceSchema,
 } from "../../nara/base/server-api.ts";
 import { sha256Hex } from "../../nara/codec/sha256.ts";
-import { isQuiet } from "../../nara/identity/preferences.ts";
+import { isQuiet, type QuietHours } from "../../nara/identity/preferences.ts";
 import type { PushPayload } from "../../shared/server-contract.ts";
 import type { ServerContext } from "../base/context.ts";
 import { limits } from "../base/limits.ts";
@@ -146,9 +146,8 @@ export async function openPushNotifier(deps: PushNotifierDeps) {
      * Notifies all of the recipient's devices. Resolves when the deliveries that this call started
      * have ended, including retries. Never rejects.
      */
-    async notify({ legacyPush, ...unseen }: UnseenMail): Promise<void> {
+    async notify(unseen: UnseenMail): Promise<void> {
       const mail = { ...unseen, arrivedAtMs: nowMs() };
-      if (legacyPush !== undefined) await subscriptions.migrate(mail.to.key, legacyPush);
       const targets = await subscriptions.list(mail.to.key);
       await Promise.all(targets.map((target) => deliver(mail, endpointOf(target))));
     },
@@ -163,12 +162,10 @@ const entrySchema = v.object({
   quietHours: quietHoursSchema,
   devices: v.array(v.object({ ...pushDeviceSchema.entries, isGone: v.boolean() })),
 });
-const targetSchema = v.object({ ...pushDeviceSchema.entries, quietHours: quietHoursSchema });
-/**
- * A device's push subscription, with the hours during which its user wants no notifications.
- * Release 0.2 stored a single target in the mailbox.
- */
-export type PushTarget = v.InferOutput<typeof targetSchema>;
+/** A device's push subscription, with the hours during which its user wants no notifications. */
+export interface PushTarget extends PushDevice {
+  readonly quietHours: QuietHours | null;
+}
 
 const endpointOf = ({ subscription }: PushDevice): string => subscription.endpoint;
 
@@ -235,17 +232,6 @@ function createPushSubscriptions(store: Store, clock: Pick<Clock, "nowNs">) {
         device.isGone = true;
         await table.replace(key, stored, encodeJson(entry));
       }),
-
-    /**
-     * Migrates a subscription from release 0.2, unless the user already has an entry. No quota
-     * applies, because clients can no longer create subscriptions in the old format.
-     */
-    async migrate(key: string, legacyJson: string): Promise<void> {
-      const legacy = parseJsonAs(targetSchema, legacyJson);
-      if (legacy === undefined) return;
-      const { quietHours, ...device } = legacy;
-      await table.create(key, encodeJson({ quietHours, devices: [{ ...device, isGone: false }] }));
-    },
   };
 }
 

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
 import type { Result } from "../../nara/base/result.ts";
 import { parseIpRanges } from "../base/network-address.ts";
-import { type Environment, variableOf } from "./given-options.ts";
+import type { Environment } from "./given-options.ts";
 import { parseOptions, type ServerCommand } from "./options.ts";
 
 interface ConfigFile {
@@ -94,37 +94,4 @@ test("an invalid configuration file is rejected with the reason", () => {
     ok: false,
     error: `configuration file ${missing} cannot be read (no such file or directory)`,
   });
-});
-
-test.for([
-  { old: "backup", current: "persist-residents", value: "off" },
-  { old: "memories", current: "import-events", value: "/tmp/in.jsonl" },
-  { old: "dump", current: "export-events", value: "/tmp/out.jsonl" },
-  { old: "calm-residents", current: "passive-residents", value: undefined },
-])("$old works like $current in every source, with a warning", ({ old, current, value }) => {
-  const argsWith = (name: string) => (value === undefined ? [`--${name}`] : [`--${name}`, value]);
-  const parsed = parseOptions(argsWith(current), {});
-  if (!parsed.ok || parsed.value.type !== "run") expect.fail(`--${current} is not accepted`);
-  const { options, warnings } = parsed.value;
-  expect(warnings).toEqual([]);
-  expect(parsed).not.toEqual(parseOptions([], {}));
-  const withWarning = (label: string, replacement: string) => ({
-    value: { options, warnings: [`${label} is deprecated. Use ${replacement} instead`] },
-  });
-
-  expect(parseOptions(argsWith(old), {})).toMatchObject(withWarning(`--${old}`, `--${current}`));
-  expect(parseOptions([], { [variableOf(old)]: value ?? "1" })).toMatchObject(
-    withWarning(variableOf(old), variableOf(current)),
-  );
-  const { file, parse } = configFile({ [old]: value ?? true });
-  expect(parse()).toMatchObject(withWarning(`"${old}" in ${file}`, `"${current}"`));
-});
-
-test("a current name wins over a deprecated one in the same source, but not across sources", () => {
-  const exportsTo = (exportEvents: string) => ({ value: { options: { exportEvents } } });
-  const { parse } = configFile({ "export-events": "/current", dump: "/old" });
-  expect(parse()).toMatchObject(exportsTo("/current"));
-  const environment = { NARA_TAB_EXPORT_EVENTS: "/variable", NARA_TAB_DUMP: "/old" };
-  expect(parse("", environment)).toMatchObject(exportsTo("/variable"));
-  expect(parse("--dump /flag", environment)).toMatchObject(exportsTo("/flag"));
 });

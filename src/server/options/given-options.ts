@@ -1,7 +1,6 @@
 /**
  * Collects the raw, unparsed option values from the command line, the environment, the
- * configuration file or a program, and maps deprecated option names to current ones. Error messages
- * never echo text that could be a secret.
+ * configuration file or a program. Error messages never echo text that could be a secret.
  */
 import { dirname, resolve } from "node:path";
 import { parseArgs } from "node:util";
@@ -28,30 +27,11 @@ interface GivenOption {
   readonly label: string;
   /** Whether this value has overridden an earlier one on the command line. */
   readonly isRepeated?: boolean;
-  /** If the operator used a deprecated name, what to write instead, such as `--export-events`. */
-  readonly replacement?: string | undefined;
 }
 export type GivenOptions = ReadonlyMap<OptionName, GivenOption>;
 
-/** Maps every accepted name to its option. A deprecated name comes before the current one. */
-const optionsByName: ReadonlyMap<string, OptionName> = new Map(
-  optionRows.flatMap(([name, { deprecatedName = name }]) => [
-    [deprecatedName, name],
-    [name, name],
-  ]),
-);
-
-/**
- * Removed options, with their error messages. Unknown environment variables are normally ignored,
- * but ignoring these would silently change the server's behaviour.
- */
-const removedOptions = new Map([
-  [
-    "bus",
-    "--bus was replaced by --nats, which requires JetStream (docs/how-to/more-than-one-server.md)",
-  ],
-  ["mesh-cidr", "--mesh-cidr was removed. Use --mesh-domain (docs/how-to/go-naras.md)"],
-]);
+const findOption = (text: string): OptionName | undefined =>
+  optionRows.find(([name]) => name === text)?.[0];
 
 /**
  * Merges the options of all sources. The command line overrides the environment, which overrides
@@ -61,10 +41,6 @@ export function collectOptions(
   args: readonly string[],
   environment: Environment,
 ): Result<GivenOptions> {
-  for (const [name, error] of removedOptions) {
-    const isArgument = args.some((word) => word.split("=")[0] === `--${name}`);
-    if (isArgument || environment[variableOf(name)]) return err(error);
-  }
   const fromArguments = readArguments(args);
   if (!fromArguments.ok) return fromArguments;
   const given = new Map([...readEnvironment(environment), ...fromArguments.value]);
@@ -86,10 +62,7 @@ export const variableOf = (name: string): string =>
 
 /** The option types for `parseArgs`, which must know which options take a value. */
 export const argumentTypes = Object.fromEntries(
-  [...optionsByName].map(([usedName, name]) => [
-    usedName,
-    { type: "value" in optionTable[name] ? "string" : "boolean" } as const,
-  ]),
+  optionRows.map(([name, row]) => [name, { type: "value" in row ? "string" : "boolean" } as const]),
 );
 
 /**
@@ -104,18 +77,15 @@ const pathExpectedError = (label: string): string =>
 function readEnvironment(environment: Environment): GivenOptions {
   const given = new Map<OptionName, GivenOption>();
   if (environment.PORT) given.set("port", { text: environment.PORT, label: "PORT" });
-  // If an option is set under both its deprecated and its current name, the current name comes
-  // later and wins.
-  for (const [usedName, name] of optionsByName) {
+  for (const [name] of optionRows) {
     // Skip NARA_TAB_VERSION, which images and deployments often set for their own purposes.
     if (name === "version") continue;
-    const label = variableOf(usedName);
-    const replacement = usedName === name ? undefined : variableOf(name);
+    const label = variableOf(name);
     const text = environment[label] ?? "";
     // Ignore the service links that Kubernetes and Docker inject, such as
     // NARA_TAB_PORT=tcp://10.43.0.7:8080.
     const isServiceLink = label.endsWith("_PORT") && /^(tcp|udp|sctp):\/\//.test(text);
-    if (text !== "" && !isServiceLink) given.set(name, { text, label, replacement });
+    if (text !== "" && !isServiceLink) given.set(name, { text, label });
   }
   return given;
 }
@@ -132,7 +102,7 @@ function readArguments(args: readonly string[]): Result<GivenOptions> {
   const given = new Map<OptionName, GivenOption>();
   let previous: string | undefined;
   for (const token of tokens) {
-    const name = token.kind === "option" ? optionsByName.get(token.name) : undefined;
+    const name = token.kind === "option" ? findOption(token.name) : undefined;
     if (token.kind !== "option" || name === undefined || token.rawName !== `--${token.name}`) {
       // Echo the argument only if it looks like an option. Anything else may be a secret, or part
       // of an unquoted one.
@@ -142,21 +112,20 @@ function readArguments(args: readonly string[]): Result<GivenOptions> {
       return err(`unexpected argument ${where}. Quote values that contain spaces (see --help)`);
     }
     const { rawName: label, value, inlineValue } = token;
-    const origin = { label, replacement: token.name === name ? undefined : `--${name}` };
     previous = label;
     const row = optionTable[name];
     if (!("value" in row)) {
       if (value !== undefined) return err(`${label} takes no value`);
-      given.set(name, { text: "on", ...origin });
+      given.set(name, { text: "on", label });
       continue;
     }
     if (value === undefined || (!inlineValue && value.startsWith("--"))) {
       return err(`${label} requires a value: ${usage(name)}`);
     }
     const before = given.get(name)?.text;
-    if (before === undefined) given.set(name, { text: value, ...origin });
-    else if ("isList" in row) given.set(name, { text: `${before},${value}`, ...origin });
-    else given.set(name, { text: value, ...origin, isRepeated: true });
+    if (before === undefined) given.set(name, { text: value, label });
+    else if ("isList" in row) given.set(name, { text: `${before},${value}`, label });
+    else given.set(name, { text: value, label, isRepeated: true });
   }
   return ok(given);
 }
@@ -180,16 +149,13 @@ function readConfigFile(file: string): Result<GivenOptions> {
   const given = new Map<OptionName, GivenOption>();
   for (const [key, value] of Object.entries(content)) {
     const label = `${quoted(key)} in ${file}`;
-    const name = optionsByName.get(key);
+    const name = findOption(key);
     if (name === undefined || isCommandOnly(name)) {
-      return err(removedOptions.get(key) ?? `unknown option ${label} (see --help)`);
+      return err(`unknown option ${label} (see --help)`);
     }
-    const replacement = key === name ? undefined : quoted(name);
-    // If the file has both the deprecated and the current name of an option, the current name wins.
-    if (replacement !== undefined && Object.hasOwn(content, name)) continue;
     const text = readValue(name, value, label, dirname(file));
     if (!text.ok) return text;
-    if (text.value !== undefined) given.set(name, { text: text.value, label, replacement });
+    if (text.value !== undefined) given.set(name, { text: text.value, label });
   }
   return ok(given);
 }

@@ -49,8 +49,6 @@ export interface OptionRow {
   readonly isList?: true;
   /** Whether the value is the path of a file or folder. */
   readonly isPath?: true;
-  /** A former name. It still works in all sources, with a deprecation warning. */
-  readonly deprecatedName?: string;
   readonly help: string;
   /**
    * Parses the value. An error is printed as `--host must be a host name, not "VALUE"`. Errors from
@@ -379,7 +377,6 @@ export const optionTable = {
     schema: onOrOff,
   },
   "passive-residents": {
-    deprecatedName: "calm-residents",
     help: "disable the residents' periodic waves, teases and postcards; they still welcome users",
     schema: onOrOff,
   },
@@ -389,7 +386,6 @@ export const optionTable = {
     schema: quietHours,
   },
   "persist-residents": {
-    deprecatedName: "backup",
     value: "on|off",
     defaultValue: "on",
     help: "persist the residents' events and known peers across restarts; off: keep them in memory only",
@@ -408,14 +404,12 @@ export const optionTable = {
     schema: explicitOnOrOff,
   },
   "import-events": {
-    deprecatedName: "memories",
     value: "FILE",
     help: "import events into the residents at startup, from a JSON Lines file",
     schema: anyText,
     isPath: true,
   },
   "export-events": {
-    deprecatedName: "dump",
     value: "FILE",
     help: "export the residents' events to a JSON Lines file at shutdown and on SIGUSR2",
     schema: anyText,

@@ -204,7 +204,6 @@ test("an invalid option is rejected in one line that names it", () => {
       "--mesh-domain Relay/x",
       /^--mesh-domain must be a domain such as relay.example, not "Relay\/x"/,
     ],
-    ["--mesh-cidr 127.1.0.0/16", /^--mesh-cidr was removed. Use --mesh-domain/],
     ["--mesh-port 0", /^--mesh-port must be an integer from 1 to 65535/],
     [
       "--mesh-domain relay.example --mesh-ports 1-2",
@@ -225,7 +224,6 @@ test("an invalid option is rejected in one line that names it", () => {
     ],
     ["--verbose=yes", /^--verbose takes no value/],
     ["--plaza-user me", /^--plaza-user requires --plaza/],
-    ["--bus nats://a", /^--bus was replaced by --nats/],
     [
       "--plaza mqtt://plaza.example --plaza-tcp 1884",
       /^--plaza-tcp applies only to the built-in broker/,
@@ -233,7 +231,6 @@ test("an invalid option is rejected in one line that names it", () => {
   ];
   for (const [line, error] of cases) expect(errorOf(line), line).toMatch(error);
   expect(errorOf("--verbose", { NARA_TAB_PORT: "http" })).toMatch(/^NARA_TAB_PORT must be/);
-  expect(errorOf("--verbose", { NARA_TAB_MESH_CIDR: "10.9.0.0/16" })).toMatch(/--mesh-domain/);
 });
 
 test.for([

@@ -137,8 +137,7 @@ function combineValues(
 }
 
 function* warningsAbout(given: GivenOptions): Generator<string> {
-  for (const { label, replacement, isRepeated } of given.values()) {
-    if (replacement !== undefined) yield `${label} is deprecated. Use ${replacement} instead`;
+  for (const { label, isRepeated } of given.values()) {
     if (isRepeated) yield `${label} is given several times. Only the last value is used`;
   }
 }

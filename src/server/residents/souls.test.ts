@@ -1,13 +1,5 @@
 import { spawnSync } from "node:child_process";
-import {
-  chmodSync,
-  existsSync,
-  mkdirSync,
-  mkdtempSync,
-  rmSync,
-  statSync,
-  symlinkSync,
-} from "node:fs";
+import { chmodSync, existsSync, mkdtempSync, rmSync, statSync, symlinkSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
@@ -17,9 +9,8 @@ import type { LogLine, Random } from "../../nara/base/ports.ts";
 import { createVirtualClock } from "../../nara/testing/virtual-clock.ts";
 import type { Options } from "../options/options.ts";
 import { createFolderStore, openStore, storeFolderIn } from "../store/folder-store.ts";
-import { upgradeFormat } from "../store/format.ts";
+import { ensureFormat } from "../store/format.ts";
 import { createMemoryStore } from "../store/local-store.ts";
-import { legacySoulsFile } from "../store/records.ts";
 import { chooseResidents, mintResidents } from "./souls.ts";
 
 /** Creates a deterministic `Random` that returns different bytes on each call. */
@@ -147,26 +138,20 @@ test("a souls file with other residents does not overwrite the stored souls", as
   expect((await choose(fromStore(2), store)).names).toEqual(stored.names);
 });
 
-test.for(["store", "legacy file"])(
-  "a read-only default folder provides the souls in its %s",
-  async (location) => {
-    const [folder, clock] = [newFolder(), createVirtualClock()];
-    const writable = createFolderStore({ folder: storeFolderIn(folder), clock, log: () => {} });
-    const { names } = await (location === "store"
-      ? choose(fromStore(2), writable)
-      : choose({ souls: legacySoulsFile(folder), residents: 2 }));
-    await writable.close();
-    mkdirSync(storeFolderIn(folder), { recursive: true });
-    chmodSync(storeFolderIn(folder), 0o500);
-    const opened = await openStore({ clock, log: () => {} }, folder, false, () => {});
-    chmodSync(storeFolderIn(folder), 0o700);
-    if (!opened.ok) throw new Error(opened.error);
-    onTestFinished(opened.value.close);
-    // File modes do not restrict root. When the test runs as root, the folder is migrated instead.
-    await upgradeFormat(opened.value);
-    expect((await choose(fromStore(2), opened.value)).names).toEqual(names);
-  },
-);
+test("a read-only default folder provides its souls", async () => {
+  const [folder, clock] = [newFolder(), createVirtualClock()];
+  const writable = createFolderStore({ folder: storeFolderIn(folder), clock, log: () => {} });
+  await ensureFormat(writable);
+  const { names } = await choose(fromStore(2), writable);
+  await writable.close();
+  chmodSync(storeFolderIn(folder), 0o500);
+  const opened = await openStore({ clock, log: () => {} }, folder, false, () => {});
+  chmodSync(storeFolderIn(folder), 0o700);
+  if (!opened.ok) throw new Error(opened.error);
+  onTestFinished(opened.value.close);
+  expect((await ensureFormat(opened.value)).ok).toBe(true);
+  expect((await choose(fromStore(2), opened.value)).names).toEqual(names);
+});
 
 test("stored souls are not replaced after a transient read failure", async () => {
   const store = newStore();

@@ -7,7 +7,7 @@ import { createHash } from "node:crypto";
 import { closeSync, fstatSync, openSync, readSync } from "node:fs";
 import { access, constants, mkdir, readdir, readFile, rm } from "node:fs/promises";
 import type { Socket } from "node:net";
-import { join } from "node:path";
+import { basename, join } from "node:path";
 import { setImmediate } from "node:timers/promises";
 import pLimit from "p-limit";
 import * as v from "valibot";
@@ -23,8 +23,9 @@ import {
   replaceOwnFile,
 } from "../base/file-system.ts";
 import { limits } from "../base/limits.ts";
+import { ensureFormat, readUsableFormat } from "./format.ts";
 import { createLocalStore, createMemoryStore, type TableMedium } from "./local-store.ts";
-import { openVillageSouls, readFirstSouls } from "./records.ts";
+import { openVillageSouls } from "./records.ts";
 import { decodeJson, type Store } from "./store.ts";
 
 type FolderDeps = Pick<ServerContext, "clock" | "log">;
@@ -90,8 +91,12 @@ async function createWritableFolder(folder: string): Promise<Result<void>> {
  */
 async function copyFirstSouls(clock: Clock, dataFolder: string, target: Store): Promise<void> {
   const source = createFolderStore({ clock, folder: storeFolderIn(dataFolder), log() {} });
-  const souls = await readFirstSouls(source, dataFolder).finally(source.close);
-  if (souls.ok) await (await openVillageSouls(target, firstVillage)).write(souls.value);
+  const format = await readUsableFormat(source);
+  const souls = format.ok ? (await openVillageSouls(source, firstVillage)).souls : undefined;
+  await source.close();
+  if (souls === undefined) return;
+  await ensureFormat(target);
+  await (await openVillageSouls(target, firstVillage)).write(souls);
 }
 
 /**
@@ -130,7 +135,7 @@ export async function openDataFolder(
   if (connection && role === "server") return ok({ type: "through-server", connection });
   if (connection === undefined || role !== "command") {
     connection?.destroy();
-    return err(`another server uses ${folder}, and it is unresponsive or has an older version`);
+    return err(`another server uses ${folder}, and it is unresponsive`);
   }
   warn(`waiting for an administration command that uses ${folder}`);
   if (!connection.closed) await new Promise((resolve) => connection.once("close", resolve));
@@ -227,7 +232,14 @@ export function createFolderStore({ folder, clock, log }: FolderStoreDeps): Stor
         attempt("delete", false, () => rm(fileOf(key), { force: true }).then(() => true)),
     };
   });
-  return { ...store, folder };
+  const isEmpty = async (): Promise<boolean> => {
+    const paths = await readdir(folder, { recursive: true }).catch((error) => {
+      if (errorCode(error) !== "ENOENT") throw error;
+      return [];
+    });
+    return !paths.some((path) => ownFileName.test(basename(path)));
+  };
+  return { ...store, isEmpty };
 }
 
 /**

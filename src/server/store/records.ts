@@ -5,15 +5,13 @@
  * use them.
  */
 import { existsSync, mkdirSync, readFileSync } from "node:fs";
-import { dirname, join } from "node:path";
+import { dirname } from "node:path";
 import * as v from "valibot";
 import { err, ok, type Result } from "../../nara/base/result.ts";
-import { parseJsonAs } from "../../nara/base/schemas.ts";
 import { fromUtf8, utf8 } from "../../nara/codec/utf8.ts";
 import { type Identity, identityNamed } from "../../nara/identity/identity.ts";
 import { parseSoul } from "../../nara/identity/soul.ts";
 import type { EmbeddedNara } from "../../nara/view/view.ts";
-import { firstVillage } from "../../tunnel/handshake.ts";
 import { errorReason, readTextFile, replaceFile } from "../base/file-system.ts";
 import { limits } from "../base/limits.ts";
 import { compareAndSwap, decodeJson, type Store, tables } from "./store.ts";
@@ -69,20 +67,15 @@ const appearanceSchema = v.object({
   trend: v.string(),
   trendEmoji: v.string(),
   buzz: v.number(),
-  isKeyProven: v.optional(v.boolean(), false),
+  isKeyProven: v.boolean(),
 });
 
-/** Reads the stored appearance of a nara. It needs only the store, not a running server. */
+/** Reads the stored appearance of a nara. The store has no live state, so it is offline. */
 export async function readAppearance(store: Store, name: string): Promise<KnownNara | undefined> {
   const stored =
     (await store.table(tables.metLooks).get(name)) ??
     (await store.table(tables.embeddedLooks).get(name));
-  return stored && parseAppearance(fromUtf8(stored));
-}
-
-/** Parses a stored appearance. The store has no live state, so the nara is reported as offline. */
-export function parseAppearance(stored: string): KnownNara | undefined {
-  const appearance = parseJsonAs(appearanceSchema, stored);
+  const appearance = decodeJson(appearanceSchema, stored);
   return appearance && { ...appearance, isOnline: false, lastAction: null };
 }
 
@@ -171,16 +164,4 @@ export async function writeSoulsFile(
   } catch (error) {
     return err(`souls file ${file} cannot be written (${errorReason(error)})`);
   }
-}
-
-/** Returns the path at which a data folder stored the first village's souls before format 2. */
-export const legacySoulsFile = (dataFolder: string): string => join(dataFolder, "souls");
-
-/**
- * Reads the first village's souls from the store, or from the legacy file if the data folder has
- * not been migrated.
- */
-export async function readFirstSouls(store: Store, dataFolder: string) {
-  const { souls } = await openVillageSouls(store, firstVillage);
-  return souls ? ok(souls) : readSoulsFile(legacySoulsFile(dataFolder));
 }

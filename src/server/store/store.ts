@@ -77,12 +77,16 @@ export interface TableUsage {
 }
 
 export interface Store {
-  /** The store's folder, if this process accesses one directly. */
-  readonly folder?: string;
   /** The byte limit of each table. Undefined if only the disk limits the size. */
   readonly maxTableBytes?: number;
   /** Opens a table. Later calls with the same name return the same table, and ignore the spec. */
   table(spec: TableSpec): Table;
+  /**
+   * Returns whether no table has an entry. Unlike opening a table, it deletes no expired
+   * entries, so it is safe on data in any format.
+   * @throws if the storage cannot be read
+   */
+  isEmpty(): Promise<boolean>;
   /** Returns the approximate usage of each open table, by name. Unreachable tables are omitted. */
   usage(): Promise<ReadonlyMap<string, TableUsage>>;
   /**
@@ -99,7 +103,7 @@ export type TableId = keyof typeof limits.store;
 /**
  * The catalogue of all tables, derived from `limits.store`. Export, erasure and metrics iterate
  * over it. A table's name is its id in kebab case, and is part of the stored format, so renaming an
- * id needs a migration.
+ * id changes the format version.
  */
 export const tables = Object.fromEntries(
   Object.entries(limits.store).map(([id, capacity]): [string, TableSpec] => [

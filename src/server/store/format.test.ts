@@ -1,0 +1,54 @@
+import { mkdtempSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { expect, onTestFinished, test } from "vitest";
+import { err, ok } from "../../nara/base/result.ts";
+import { createVirtualClock } from "../../nara/testing/virtual-clock.ts";
+import { createFolderStore } from "./folder-store.ts";
+import { currentFormat, ensureFormat, readFormat, writeFormat } from "./format.ts";
+import { createMemoryStore } from "./local-store.ts";
+import { type Store, tables } from "./store.ts";
+
+const value = Uint8Array.of(1);
+
+test.for([
+  [currentFormat - 1, "older version"],
+  [currentFormat + 1, "newer version"],
+  [undefined, "no format version"],
+] as const)("data in format %s is rejected, and none of it expires", async ([format, error]) => {
+  const folder = mkdtempSync(join(tmpdir(), "nara-format-"));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  const clock = createVirtualClock();
+  const open = () => createFolderStore({ folder, clock, log: () => {} });
+  const longLivedMail = { ...tables.mail, ttlMs: 2 * tables.mail.ttlMs };
+  const before = open();
+  if (format !== undefined) await writeFormat(before, format);
+  await before.table(longLivedMail).put("letter", value);
+  const storedFormat = await readFormat(before);
+  await before.close();
+  await clock.advance(tables.mail.ttlMs);
+
+  const store = open();
+  expect(await ensureFormat(store)).toEqual(err(expect.stringContaining(error)));
+  await store.close();
+
+  const after = open();
+  expect(await readFormat(after)).toEqual(storedFormat);
+  expect(await after.table(longLivedMail).get("letter")).toEqual(value);
+});
+
+test("servers that start together on an empty store all accept it", async () => {
+  const store = createMemoryStore(createVirtualClock());
+  const first = [ensureFormat(store), ensureFormat(store)];
+  const slow = ensureFormat({ ...store, isEmpty: () => Promise.all(first).then(store.isEmpty) });
+  for (const result of [...first, slow]) expect(await result).toEqual(ok(undefined));
+  expect(await readFormat(store)).toEqual(ok(currentFormat));
+});
+
+test("an empty store is rejected if its format version cannot be written", async () => {
+  const store = createMemoryStore(createVirtualClock());
+  const table: Store["table"] = (spec) => ({ ...store.table(spec), create: async () => "failed" });
+  expect(await ensureFormat({ ...store, table })).toEqual(
+    err(expect.stringContaining("cannot be written")),
+  );
+});
