@@ -27,7 +27,7 @@ export async function startBuiltServer(
     "dist/server/main.js",
     "--port",
     String(port),
-    ...(options.includes("--data-dir") || options.includes("--nats") ? [] : ["--souls", "off"]),
+    ...(options.includes("--data-dir") || options.includes("--nats") ? [] : ["--data-dir", "off"]),
     "--mesh-ports",
     await freePortRange(200),
     ...(options.includes("--plaza") ? [] : ["--plaza-tcp", String(mqttPort)]),

@@ -74,7 +74,7 @@ export async function startServerWith(
   options: readonly string[],
   overrides: ServerOverrides,
 ): Promise<number> {
-  const parsed = parseOptions(["--port=0", "--plaza-tcp=off", "--souls=off", ...options], {});
+  const parsed = parseOptions(["--port=0", "--plaza-tcp=off", "--data-dir=off", ...options], {});
   if (!parsed.ok || parsed.value.type !== "run") throw new Error(`invalid options: ${options}`);
   const started = await startServer({
     ...overrides,

@@ -23,7 +23,7 @@ import { validateSharedOptions } from "./options.ts";
  * The options of `startServer`. Environment variables are ignored. Two defaults differ from those
  * of the command:
  *
- * - The server stores nothing on disk, unless you set `dataDir` or `souls`.
+ * - The server holds its data in memory, unless you set `dataDir` or `nats`.
  * - It opens no MQTT or mesh ports, unless you set `plaza`, `plazaTcp`, `meshPorts` or `meshDomain`.
  */
 export interface NaraServerOptions extends CommandLineOptions {
@@ -112,13 +112,12 @@ export async function startServer(options: NaraServerOptions = {}): Promise<Nara
   return { url, plazaAddresses, residents, webApis, stop, [Symbol.asyncDispose]: stop };
 }
 
-/** Avoids the command's default folder and ports, so that several servers can run side by side. */
+/** Avoids the command's default ports, so that several servers can run side by side. */
 function withDefaults(options: CommandLineOptions): CommandLineOptions {
   const hasAny = (...names: (keyof CommandLineOptions)[]): boolean =>
     names.some((name) => options[name] !== undefined);
   return {
     ...options,
-    ...(!hasAny("dataDir", "souls", "nats") && { dataDir: "off" }),
     ...(!hasAny("plaza", "plazaTcp", "meshPorts", "meshDomain") && {
       plazaTcp: "off",
       meshPorts: "off",

@@ -40,7 +40,7 @@ export async function launchServer(
         extraServices: extraServices.value,
         // A resident can have a stash with its confidants only if its soul was imported with
         // `--souls`.
-        mayHaveNote: typeof options.souls === "string" && !identity.isNewborn,
+        mayHaveNote: options.souls !== undefined && !identity.isNewborn,
         ...(options.api !== undefined && { webApi: createNaraWebApi }),
       }),
   });

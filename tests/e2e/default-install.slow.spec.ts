@@ -17,7 +17,7 @@ test("within ten minutes, the residents of a new server agree on online states, 
   test.setTimeout(13 * minuteMs);
   const firstApi = await firstOfFreePorts(residentCount);
   const startS = Date.now() / 1000;
-  const server = await startServer("--souls", "off", "--api", String(firstApi));
+  const server = await startServer("--api", String(firstApi));
   const apis = Array.from(
     { length: residentCount },
     (_, index) => `http://127.0.0.1:${firstApi + index}`,

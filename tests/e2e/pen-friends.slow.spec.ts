@@ -17,13 +17,12 @@ let folder: string;
 let server: TestServer;
 
 async function start(...options: string[]): Promise<void> {
-  const souls = join(folder, "souls");
   server = await startServer(
     "--residents",
     "2",
     "--passive-residents",
-    "--souls",
-    souls,
+    "--data-dir",
+    folder,
     ...options,
   );
 }

@@ -33,7 +33,7 @@ let server: TestServer;
 const start = async (...options: string[]): Promise<void> => {
   server = await startServer(
     ...["--residents", String(residents), "--passive-residents", "--mesh-host", "127.0.0.1"],
-    ...["--souls", join(folder, "souls"), ...options],
+    ...["--data-dir", folder, ...options],
   );
 };
 

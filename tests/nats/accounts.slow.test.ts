@@ -96,9 +96,7 @@ test("a password with special characters works in the URL and as an option, and 
   const url = await startNats(`authorization { user: al, password: "${password}" }`);
   await expectToWork(url.replace("//", `//al:${encodeURIComponent(password)}@`));
   await expectToWork(`${url} --nats-user al --nats-password ${password}`);
-  const server = await serverForTest(`--verbose --nats ${url.replace("//", `//al:${password}@`)}`, {
-    without: ["--souls"],
-  });
+  const server = await serverForTest(`--verbose --nats ${url.replace("//", `//al:${password}@`)}`);
   const error = await startupErrorOf(`--nats ${url.replace("//", `//al:${password}!@`)}`);
   expect(error).toContain(`NATS at ${url} cannot be used: Authorization Violation`);
   expect(server.stdout() + server.stderr() + error).not.toMatch(/p@ss|ss,w|\/rd|100%/);

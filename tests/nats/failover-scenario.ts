@@ -74,7 +74,7 @@ export function describeFailover({
         "--village-size",
         `${villageSize}`,
       ],
-      { without: ["--souls", "--plaza-tcp", "--mesh-ports"] },
+      { without: ["--plaza-tcp", "--mesh-ports"] },
     );
   const metricPerServer = (metric: string) =>
     Promise.all(relays.map((relay) => relay.metric(metric)));

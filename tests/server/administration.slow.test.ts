@@ -16,7 +16,7 @@ import { startRelay } from "./support/relay.ts";
 const newFolder = foldersForFile();
 
 async function startIn(folder: string, ...options: string[]) {
-  const relay = await startRelay(["--data-dir", folder, ...options], { without: ["--souls"] });
+  const relay = await startRelay(["--data-dir", folder, ...options]);
   onTestFinished(relay.stop);
   return relay;
 }

@@ -91,7 +91,7 @@ test("the command line overrides the environment, which overrides the configurat
   const server = await serverForTest(`--config ${folder}/nara.json --residents 1`, {
     env: { NARA_TAB_RESIDENTS: "2", NARA_TAB_METRICS: "off" },
     cwd: newFolder(),
-    without: ["--port", "--souls"],
+    without: ["--port"],
   });
   const target = { port: first };
   expect(residentsOf(server)).toHaveLength(1);

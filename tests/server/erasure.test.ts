@@ -27,7 +27,7 @@ const alice = { name, id: "4vJ9JU1bJJE96FWSJKvHsmmFADCg4gpZQff4P3bkLKi", publicK
 const recoveryId = sha256Hex("recovery key");
 
 async function start(folder: string, ...options: string[]) {
-  const relay = await startRelay(["--data-dir", folder, ...options], { without: ["--souls"] });
+  const relay = await startRelay(["--data-dir", folder, ...options]);
   onTestFinished(relay.stop);
   return relay;
 }

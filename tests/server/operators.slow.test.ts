@@ -256,8 +256,7 @@ test.concurrent.for(["SIGTERM", "SIGKILL"] as const)(
   "after %s, a nara keeps its appearance, and another key cannot impersonate it",
   async (signal, context) => {
     const folder = newFolder();
-    const start = () =>
-      relayFor(context, `--residents 2 --data-dir ${folder}`, { without: ["--souls"] });
+    const start = () => relayFor(context, `--residents 2 --data-dir ${folder}`);
     const { server: before } = await start();
     const nara = await naraAt(context, before);
     const { aura, personality, publicKey } = await eventually(async () => {

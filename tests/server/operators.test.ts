@@ -29,7 +29,7 @@ import { fetchPath, statusAt } from "./support/web-client.ts";
 
 const newFolder = foldersForFile();
 const village = "/mqtt/blog.example";
-const persistsSouls = { without: ["--souls"] };
+const defaultFolder = { without: ["--data-dir"] };
 const soon = (check: () => unknown) => vi.waitFor(check, { timeout: 60_000, interval: 25 });
 const newRendezvousPath = (): string => `/rendezvous/${randomBytes(32).toString("hex")}`;
 const soulOf = (name: string): string => formatSoul(bindSoul(new Uint8Array(32).fill(1), name));
@@ -59,7 +59,7 @@ describe("the data folder", () => {
     ["SIGKILL", "--data-dir deep/data", "deep"],
   ] as const)("souls, names and wrapped souls survive %s", async (signal, option, folder) => {
     const [cwd, rendezvous] = [newFolder(), newRendezvousPath()];
-    const start = () => relayForTest(`--residents 1 ${option}`, { cwd, ...persistsSouls });
+    const start = () => relayForTest(`--residents 1 ${option}`, { cwd, ...defaultFolder });
     const before = await start();
     expect(await outcomeOf(before, "alice")).toMatch(welcome);
     expect(await statusAt(before.server, rendezvous, { method: "PUT", body: "sealed" })).toBe(201);
@@ -92,14 +92,14 @@ describe("the data folder", () => {
 
   test("with --data-dir off, the server writes nothing", async () => {
     const cwd = newFolder();
-    const relay = await relayForTest("--residents 1 --data-dir off", { cwd, ...persistsSouls });
+    const relay = await relayForTest("--residents 1 --data-dir off", { cwd, ...defaultFolder });
     expect(await outcomeOf(relay, "alice")).toMatch(welcome);
     await relay.stop();
     expect(readdirSync(cwd)).toEqual([]);
   });
 
   test("a second server does not touch a locked folder, and fails to start if --data-dir names it", async () => {
-    const [settings, rendezvous] = [{ cwd: newFolder(), ...persistsSouls }, newRendezvousPath()];
+    const [settings, rendezvous] = [{ cwd: newFolder(), ...defaultFolder }, newRendezvousPath()];
     const first = await serverForTest("", settings);
     await fetchPath(first, rendezvous, { method: "PUT", body: "sealed" });
     expect(await startupErrorOf("--data-dir .nara", settings)).toMatch(
@@ -114,7 +114,7 @@ describe("the data folder", () => {
   test("in a read-only folder the server stores in memory, and fails to start if --data-dir names it", async () => {
     // Root ignores file permissions unless it drops the CAP_DAC_OVERRIDE capability.
     const wrapper = process.getuid?.() === 0 ? ["setpriv", "--bounding-set=-dac_override"] : [];
-    const settings = { cwd: newFolder(), wrapper, ...persistsSouls };
+    const settings = { cwd: newFolder(), wrapper, ...defaultFolder };
     chmodSync(settings.cwd, 0o555);
     expect(await startupErrorOf("--data-dir .", settings)).toMatch(/cannot be written.*--data-dir/);
     const relay = await relayForTest("--residents 1", settings);

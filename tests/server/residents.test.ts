@@ -37,7 +37,7 @@ async function meetResidents(server: StartedServer) {
 }
 
 test("by default there are seven residents, whose souls are stored in a private folder in the working directory", async () => {
-  const settings = { cwd: newFolder(), without: ["--souls", "--residents"] };
+  const settings = { cwd: newFolder(), without: ["--data-dir", "--residents"] };
   const before = await serverForTest("", settings);
   expect(new Set(residentsOf(before)).size).toBe(7);
   expect(statSync(join(settings.cwd, ".nara/store/souls")).mode & 0o077).toBe(0);
@@ -82,7 +82,7 @@ test("without persistence, exported events and appearances survive a restart, an
   const cwd = newFolder();
   const dumped = (file: string): string => readFileSync(join(cwd, file), "utf8");
   const before = await serverForTest(
-    "--residents 1 --souls souls --persist-residents off --export-events first",
+    "--residents 1 --data-dir data --persist-residents off --export-events first",
     {
       cwd,
     },
@@ -98,7 +98,7 @@ test("without persistence, exported events and appearances survive a restart, an
   expect(dumped("first")).toContain('"svc":"chau"');
 
   const line =
-    "--residents 1 --souls souls --persist-residents off --import-events first --export-events second --verbose";
+    "--residents 1 --data-dir data --persist-residents off --import-events first --export-events second --verbose";
   const after = await serverForTest(line, { cwd });
   await eventually(() => expect(after.stderr()).toContain("imported"));
   await (await watch(after, "/embed/carol/news")).waitFor(signerNamed("carol").publicKey);

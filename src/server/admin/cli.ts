@@ -89,7 +89,7 @@ export function describeCommands(): string {
   return [
     "nara-tab COMMAND [options]",
     "",
-    "Commands work whether or not the server is running. Pass the server's --data-dir, --souls or --nats.",
+    "Commands work whether or not the server is running. Pass the server's --data-dir or --nats, and its --souls, if any.",
     "",
     ...commands.map(
       ([name, command]) => `  ${usage(name, command).padEnd(width)}  ${command.help}`,
@@ -167,7 +167,7 @@ async function connectToData(
       );
     if (!mayCreate)
       return err(
-        `there is no data in ${resolve(dataDir)}. Specify the server's --data-dir, --souls or --nats`,
+        `there is no data in ${resolve(dataDir)}. Specify the server's --data-dir or --nats`,
       );
   }
 

@@ -1,11 +1,11 @@
-import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
 import type { Result } from "../../nara/base/result.ts";
 import { parseIpRanges } from "../base/network-address.ts";
 import type { Environment } from "./given-options.ts";
-import { parseOptions, type ServerCommand } from "./options.ts";
+import { parseOptions, parseProgramOptions, type ServerCommand } from "./options.ts";
 
 interface ConfigFile {
   readonly folder: string;
@@ -68,8 +68,8 @@ test("relative paths in a configuration file are relative to its folder", () => 
   expect(parse()).toMatchObject({
     value: { options: { souls: join(folder, "state", "souls"), exportEvents: "/tmp/dump.jsonl" } },
   });
-  expect(configFile({ souls: "off" }).parse()).toMatchObject({
-    value: { options: { souls: false } },
+  expect(configFile({ "data-dir": "off" }).parse()).toMatchObject({
+    value: { options: { dataDir: undefined } },
   });
 });
 
@@ -94,4 +94,34 @@ test("an invalid configuration file is rejected with the reason", () => {
     ok: false,
     error: `configuration file ${missing} cannot be read (no such file or directory)`,
   });
+});
+
+const parseSoulsFromEachSource = (souls: string) => [
+  parseOptions(["--souls", souls], {}),
+  parseOptions([], { NARA_TAB_SOULS: souls }),
+  configFile({ souls }).parse(),
+  parseProgramOptions({ souls }),
+];
+
+test("--souls off is rejected in every source, and the error names --data-dir off", () => {
+  for (const result of parseSoulsFromEachSource("off"))
+    expect(result).toEqual({ ok: false, error: expect.stringContaining("--data-dir off") });
+});
+
+test("a data folder next to the souls file is an error, unless an option says where the data is", () => {
+  const { folder, parse } = configFile({ souls: "souls" });
+  const souls = join(folder, "souls");
+  expect(parse()).toMatchObject({ value: { options: { dataDir: ".nara" } } });
+  expect(parseProgramOptions({ souls })).toMatchObject({ value: { dataDir: undefined } });
+
+  mkdirSync(`${souls}.data`);
+  for (const result of parseSoulsFromEachSource(souls))
+    expect(result).toEqual({
+      ok: false,
+      error: expect.stringContaining(`--data-dir ${souls}.data`),
+    });
+  for (const line of ["--data-dir other", "--data-dir off", "--nats nats://one"])
+    expect(parse(line).ok, line).toBe(true);
+  expect(parse("", { NARA_TAB_DATA_DIR: `${souls}.data` }).ok).toBe(true);
+  expect(parseProgramOptions({ souls, dataDir: `${souls}.data` }).ok).toBe(true);
 });

@@ -115,13 +115,15 @@ const contact = parsedBy((text) => {
   return fits ? ok(text) : err(`must be at most ${maxContactLength} characters long`);
 });
 
-const pathOrOff = v.union([
-  v.pipe(
-    v.literal("off"),
-    v.transform(() => false as const),
-  ),
-  anyText,
+const folderOrOff = v.union([
+  off,
+  v.pipe(v.string(), v.nonEmpty("must be the path of a folder, or off")),
 ]);
+const soulsFile = parsedBy((text) =>
+  text === "off" || text === ""
+    ? err("must be the path of a file. To store nothing on disk, use --data-dir off")
+    : ok(text),
+);
 
 const listOf = <Item>(item: v.GenericSchema<string, Item>, separator: string | RegExp = ",") =>
   v.pipe(
@@ -334,14 +336,15 @@ export const optionTable = {
   },
   "data-dir": {
     value: "FOLDER|off",
-    help: `folder for persistent data; off: store everything in memory (default: ${defaultDataDir}, or FILE.data with --souls FILE)`,
-    schema: pathOrOff,
+    defaultValue: defaultDataDir,
+    help: "folder for persistent data; off: store everything in memory",
+    schema: folderOrOff,
     isPath: true,
   },
   souls: {
-    value: "FILE|off",
-    help: "read the residents' souls (secret keys) from FILE instead of the store; off: generate new souls at each start, and disable persistent storage unless --data-dir is set",
-    schema: pathOrOff,
+    value: "FILE",
+    help: "read the residents' souls (secret keys) from FILE instead of the store",
+    schema: soulsFile,
     isPath: true,
   },
   contact: {

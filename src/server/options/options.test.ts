@@ -95,7 +95,6 @@ test("user and password can be given in the plaza's URL, and are removed from it
 test("a souls file decides how many residents there are, unless their number is given", () => {
   expect(optionsOf("--souls my.txt").residents).toBe(undefined);
   expect(optionsOf("--souls my.txt --residents 3").residents).toBe(3);
-  expect(optionsOf("--souls off")).toMatchObject({ souls: false, residents: 7 });
 });
 
 test("residents have the same settings as a nara in a page", () => {
@@ -222,6 +221,7 @@ test("an invalid option is rejected in one line that names it", () => {
       "--allow-egress localhost",
       /^--allow-egress: "localhost" is neither HOST:PORT nor a CIDR range/,
     ],
+    ["--data-dir=", /^--data-dir must be the path of a folder, or off/],
     ["--verbose=yes", /^--verbose takes no value/],
     ["--plaza-user me", /^--plaza-user requires --plaza/],
     [
@@ -348,9 +348,9 @@ test.for([
   ["", ".nara"],
   ["--data-dir /data", "/data"],
   ["--data-dir off", undefined],
-  ["--souls my.txt", "my.txt.data"],
-  ["--souls off", undefined],
-  ["--souls off --data-dir /data", "/data"],
+  ["--souls my.txt", ".nara"],
+  ["--souls my.txt --data-dir off", undefined],
+  ["--souls my.txt --data-dir /data", "/data"],
 ] as const)("with '%s', the data folder is %s, and has the blocklist", ([line, dataDir]) => {
   expect(optionsOf(line)).toMatchObject({
     dataDir,

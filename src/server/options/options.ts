@@ -2,6 +2,7 @@
  * Parses and validates the server's options, derives the settings that depend on several of them,
  * and formats `--help`. The options themselves are declared in option-table.ts.
  */
+import { existsSync } from "node:fs";
 import type { NetworkInterfaceInfo } from "node:os";
 import { join } from "node:path";
 import * as v from "valibot";
@@ -23,7 +24,6 @@ import {
 import {
   type CamelCase,
   camelCase,
-  defaultDataDir,
   type OptionName,
   type OptionValue,
   optionRows,
@@ -109,14 +109,18 @@ export function parseOptions(
   return ok({ type: "run", options: options.value, warnings: [...warningsAbout(given.value)] });
 }
 
-/** Parses the camelCase options that a program has passed to `startServer`. */
+/**
+ * Parses the camelCase options that a program has passed to `startServer`. Unlike the command, a
+ * program has no default data folder.
+ */
 export function parseProgramOptions(options: object): Result<Options> {
   const given = readProgramOptions(options);
   if (!given.ok) return given;
   const values = readValues(given.value, false);
   if (!values.ok) return values;
   const machine = { addresses: interfaceAddresses(), isOnPlatform: false };
-  return combineValues(given.value, values.value, machine);
+  const dataDir = given.value.has("data-dir") ? values.value.dataDir : undefined;
+  return combineValues(given.value, { ...values.value, dataDir }, machine);
 }
 
 /** Checks that the values are compatible, and adds the derived settings. */
@@ -125,7 +129,7 @@ function combineValues(
   values: Values,
   { addresses, isOnPlatform }: { addresses: readonly MachineAddress[]; isOnPlatform: boolean },
 ): Result<Options> {
-  const conflict = findConflict(given, values);
+  const conflict = findConflict(given, values) ?? findOverlookedData(given, values);
   if (conflict !== undefined) return err(conflict);
   const lanAddresses = values.lan ? lanAddressesOf(addresses) : [];
   if (values.lan && lanAddresses.length === 0) {
@@ -225,6 +229,18 @@ function findConflict(given: GivenOptions, values: Values): string | undefined {
     : undefined;
 }
 
+/**
+ * Returns an error message if there is a data folder next to the souls file, but no option says
+ * where the data is. The server would otherwise start without its users' data.
+ */
+function findOverlookedData(given: GivenOptions, { souls, nats }: Values): string | undefined {
+  if (souls === undefined || given.has("data-dir") || nats.length > 0) return undefined;
+  const folder = `${souls}.data`;
+  return existsSync(folder)
+    ? `${folder} exists, but --souls does not select the data folder. To use that data, add --data-dir ${folder}`
+    : undefined;
+}
+
 function optionsFrom(
   given: GivenOptions,
   values: Values,
@@ -233,9 +249,8 @@ function optionsFrom(
   const { publicUrl, souls, tlsCert: certFile, tlsKey: keyFile } = values;
   const host = values.lan ? "0.0.0.0" : values.host;
   const meshHost = values.meshHost ?? meshHostOf(host, publicUrl) ?? lanAddresses[0];
-  const defaultDir = souls === undefined ? defaultDataDir : souls && `${souls}.data`;
   const isInCluster = values.nats.length > 0;
-  const dataDir = (!isInCluster && (values.dataDir ?? defaultDir)) || undefined;
+  const dataDir = isInCluster ? undefined : values.dataDir;
   return {
     ...values,
     host,
@@ -253,7 +268,7 @@ function optionsFrom(
     // Villages require the built-in broker, because this server cannot partition an external
     // broker.
     villageSize: values.plaza.length === 0 ? values.villageSize : undefined,
-    residents: typeof souls === "string" && !given.has("residents") ? undefined : values.residents,
+    residents: souls !== undefined && !given.has("residents") ? undefined : values.residents,
     preferences: {
       ...defaultPreferences,
       readOnly: values.readOnly,
@@ -262,7 +277,7 @@ function optionsFrom(
     dataDir,
     persistResidents: values.persistResidents && (isInCluster || dataDir !== undefined),
     isDataDirNamed: given.has("data-dir"),
-    soulsFile: (!isInCluster && souls) || undefined,
+    soulsFile: isInCluster ? undefined : souls,
     blocklist: values.blocklist ?? (dataDir && join(dataDir, "blocklist")),
     mesh: addressingFrom(values),
   };

@@ -197,10 +197,3 @@ test("a missing souls file is created", async () => {
   expect(second.names).toEqual(first.names);
   expect(second.warnings).toEqual([]);
 });
-
-test("with --souls off, the stored souls are neither used nor replaced", async () => {
-  const store = newStore();
-  const { names } = await choose(fromStore(2), store);
-  expect((await choose({ souls: false, residents: 2 }, store)).names).not.toEqual(names);
-  expect((await choose(fromStore(2), store)).names).toEqual(names);
-});

@@ -58,9 +58,10 @@ export async function chooseResidents(
     });
 
   const lock = file ? await lockFile(file) : undefined;
-  if (file && !lock)
+  if (file && !lock) {
     warn(`another server uses ${file}, so the residents of this one have new souls`);
-  if (file !== undefined && !lock) return ok({ identities: mintResidents(countFor([]), random) });
+    return ok({ identities: mintResidents(countFor([]), random) });
+  }
   if (file && !lock?.protects && existsSync(file))
     warn(`${file} cannot be locked. Make sure that no other server uses it`);
   if (file && isReadableByOthers(file))

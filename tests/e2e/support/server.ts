@@ -23,9 +23,11 @@ export async function startServerOf(
   ...options: readonly string[]
 ): Promise<TestServer> {
   const plaza = options.includes("--plaza") ? [] : ["--plaza-tcp", "off"];
+  const data =
+    options.includes("--data-dir") || options.includes("--nats") ? [] : ["--data-dir", "off"];
   const program = await startProgram(
     process.execPath,
-    [join(build, "server", "main.js"), "--port", "0", ...plaza, "--souls", "off", ...options],
+    [join(build, "server", "main.js"), "--port", "0", ...plaza, ...data, ...options],
     /http:\/\/[^\s/]+:(\d+)/,
   );
   const host = `127.0.0.1:${program.readyMatch[1]}`;

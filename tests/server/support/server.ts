@@ -105,7 +105,7 @@ async function withDefaults(options: readonly string[], { without = [] }: StartO
     !names.some((name) => options.includes(name) || without.includes(name));
   const defaults: string[] = [];
   if (lacks("--port")) defaults.push("--port", "0");
-  if (lacks("--souls")) defaults.push("--souls", "off");
+  if (lacks("--data-dir", "--nats")) defaults.push("--data-dir", "off");
   if (lacks("--residents")) defaults.push("--residents", "0");
   if (lacks("--plaza-tcp", "--plaza")) defaults.push("--plaza-tcp", "0");
   if (lacks("--mesh-ports", "--mesh-domain")) {
