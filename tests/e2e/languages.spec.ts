@@ -77,16 +77,14 @@ test("an embedded village adopts the website's dark mode, even if its translatio
 });
 
 test("embeds on a Spanish website are in Spanish, even in an English browser", async ({ page }) => {
-  // Use two villages. These iframes have no storage, so in one village each would count as a
-  // separate guest.
   website.html = withScript(`<html lang="es"><nara-embed nara="fox"></nara-embed>
-    <nara-embed village="blog"></nara-embed><nara-embed village="shop" count></nara-embed>`);
+    <nara-embed village="blog"></nara-embed>`);
   await page.goto(website.url);
   const nara = page.frameLocator("[nara] iframe");
   await expect(nara.getByText("Aquí nadie lo conoce")).toBeAttached();
   await expect(nara.locator("html")).toHaveAttribute("lang", "es");
-  const village = page.locator("[village]:not([count]) iframe");
+  const village = page.locator("[village] iframe");
   await expect(village).toHaveAttribute("title", "Quienes leen esta web, en versión nara");
   await expect(village.contentFrame().getByRole("button", { name: "¿Qué es esto?" })).toBeVisible();
-  await expect(page.locator("[count] slot")).toHaveText("1 lector por aquí");
+  await expect(village.contentFrame().getByText("1 lector por aquí")).toBeVisible();
 });

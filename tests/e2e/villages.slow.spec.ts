@@ -332,33 +332,6 @@ test("a visitor who adopts a guest is warned that the website can recognise it, 
   expect(await ownName(page)).not.toBe(name);
 });
 
-test("an adopted guest is also replaced on a page that only shows the visitor count", async () => {
-  const script = website.html;
-  const page = await visit();
-  const name = await ownName(page);
-  const home = await startAdoption(page);
-  const accept = home.getByRole("button", { name: `Keep ${name}` });
-  await expect(accept).toBeVisible();
-  const isAdoptionPending = () =>
-    iframeOn(page)
-      .locator("html")
-      .evaluate(() => localStorage.getItem("nara-tab:guest-kept") !== null);
-  expect(await isAdoptionPending()).toBe(true);
-  await page.goto("about:blank");
-  await accept.click();
-  await expectOwnName(home, name);
-
-  website.html = `<nara-embed count></nara-embed>${script}`;
-  await page.goto(website.url);
-  await expect(page.getByText(/\d readers? here/)).toBeVisible();
-  await expect.poll(isAdoptionPending, { timeout: 40_000 }).toBe(false);
-  // The flag is cleared, so the next iframe cannot replace the guest. A new name therefore proves
-  // that the count-only iframe replaced it.
-  website.html = script;
-  await home.goto(website.url);
-  expect(await ownName(home)).not.toBe(name);
-});
-
 test("a visitor brings their own nara to the website, controls it from its own page, and takes it home again", async () => {
   const profile = await browser.newContext();
   const [page, own] = [await profile.newPage(), await profile.newPage()];
@@ -407,15 +380,6 @@ test("a guest on the server's own site is separate from the user's nara", async 
   await page.goto(website.url.replace("localhost", "127.0.0.1"));
   expect(await ownName(page)).not.toBe(name);
   expect(await openOwnPage(page, server.url)).toBe(name);
-});
-
-test("a website can show only the visitor count", async () => {
-  website.html = `<nara-embed count></nara-embed>${website.html}`;
-  const page = await visit();
-  await expect(page.getByText("1 reader here", { exact: true })).toBeVisible();
-  await visit();
-  await expect(page.getByText("2 readers here", { exact: true })).toBeVisible();
-  await expect(iframeOn(page).locator(".things, .creature")).toHaveCount(0);
 });
 
 /**

@@ -7,7 +7,6 @@
  * |---|---|
  * | `<nara-embed nara="NAME">` | that nara |
  * | `<nara-embed village="NAME">` | the website's current visitors as guest naras. The name defaults to the host name |
- * | `<nara-embed count>` | the number of current visitors |
  * | only the script | the current visitors, at the position of the script |
  */
 
@@ -37,15 +36,12 @@ const initialTimeoutMs = 10_000;
  */
 const styles = `
 :host { display: inline-grid; width: 320px; max-width: 100%; min-height: 240px; vertical-align: bottom }
-:host([count]) { display: inline-block; position: relative; width: auto; min-width: 7em; min-height: 0; vertical-align: baseline }
 slot, iframe { display: block; grid-area: 1 / 1; min-width: 0 }
 iframe { width: 100%; height: 100%; border: 0; border-radius: 16px; color: light-dark(#000, #fff); transition: color 1ms }
-:host([count]) slot { display: inline }
-:host([count]) iframe { position: absolute; inset: 0 auto auto 0; width: 1px; height: 1px }
 `;
 
 class NaraEmbed extends HTMLElement implements NaraEmbedElement {
-  static readonly observedAttributes = ["nara", "village", "count", "lang"];
+  static readonly observedAttributes = ["nara", "village", "lang"];
   readonly #content = document.createElement("slot");
   readonly #frame = document.createElement("iframe");
   #address: string | undefined;
@@ -90,7 +86,7 @@ class NaraEmbed extends HTMLElement implements NaraEmbedElement {
     const village = this.getAttribute("village") || location.hostname || "file";
     const path =
       nara === null
-        ? `village/${encodeURIComponent(village)}${this.hasAttribute("count") ? "?count" : ""}`
+        ? `village/${encodeURIComponent(village)}`
         : `embed/${encodeURIComponent(nara)}`;
     // Fall back to the document's language, because `closest` does not cross the boundary of a
     // shadow root.
@@ -100,7 +96,6 @@ class NaraEmbed extends HTMLElement implements NaraEmbedElement {
     if (this.#address === href) return;
     this.#address = href;
     this.#setVisible(false);
-    this.#content.name = "";
     this.#frame.remove();
     this.#news = "";
     this.#hasReceivedMessage = false;
@@ -154,27 +149,13 @@ class NaraEmbed extends HTMLElement implements NaraEmbedElement {
     // still downloading a translation at that time.
     this.#postToFrame(false);
     const { height, news } = data as FromFrame;
-    if (this.hasAttribute("count")) this.#showText(news);
-    else {
-      this.#frame.style.minHeight = `${Math.min(height, maxHeight)}px`;
-      this.#setVisible(true);
-    }
+    this.#frame.style.minHeight = `${Math.min(height, maxHeight)}px`;
+    this.#setVisible(true);
     if (news === this.#news) return;
     if (this.#news === "") this.dispatchEvent(new Event("ready"));
     this.#news = news;
     this.dispatchEvent(new CustomEvent<EmbedNews>("news", { detail: { text: news } }));
   };
-
-  /**
-   * Replaces the fallback content with the text. The text is outside the iframe, so it uses the
-   * website's font. Naming the slot unassigns the element's children, so the slot displays its own
-   * content.
-   */
-  #showText(text: string): void {
-    if (text === "") return;
-    this.#content.name = "text";
-    this.#content.textContent = text;
-  }
 
   #setVisible(isFrameVisible: boolean): void {
     // Hide the iframe with opacity, because browsers suspend rendering in an iframe with

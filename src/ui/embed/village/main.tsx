@@ -4,7 +4,7 @@
  * created for that website. The guest is independent of any nara that the visitor has in the app
  * (docs/explanation/embedding.md).
  *
- * The URL is `/village/VILLAGE`, or `/village/VILLAGE?count` to report only the number of visitors.
+ * The URL is `/village/VILLAGE`.
  */
 
 import { createEffect, createMemo, createSignal, on, onCleanup, Show } from "solid-js";
@@ -37,13 +37,8 @@ import { hereText, neighboursIn } from "./shown-in-village.ts";
 /** How long the guest waves after the website has called `wave()`. */
 const waveMs = 4000;
 
-/**
- * Shows this visitor's guest, and the guests of the other current visitors.
- *
- * @param props.isCount if true, renders nothing and only posts the number of visitors to the
- *   website
- */
-const Village = (props: { readonly name: string; readonly isCount: boolean }) => {
+/** Shows this visitor's guest, and the guests of the other current visitors. */
+const Village = (props: { readonly name: string }) => {
   const page = usePage();
   const { client, flags } = page;
   const texts = useTexts("village");
@@ -66,7 +61,6 @@ const Village = (props: { readonly name: string; readonly isCount: boolean }) =>
     const howMany = isHere() ? hereText(texts, neighboursIn(client.view)) : "";
     postToHostPage(howMany, Math.max(minHeight(), dialogHeight()));
   });
-  if (props.isCount) return null;
 
   createEffect(() => isHere() && applyAura(document.documentElement.style, client.view.me.aura));
   createEffect(() => {
@@ -203,7 +197,7 @@ void translateDocument(window, languageOfFrame(window)).then((catalogue) => {
     () => (
       <PageContextProvider.Provider value={createPageContext(host, catalogue)}>
         <Boundary>
-          <Village name={village} isCount={new URLSearchParams(location.search).has("count")} />
+          <Village name={village} />
         </Boundary>
       </PageContextProvider.Provider>
     ),
