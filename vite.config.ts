@@ -27,9 +27,8 @@ const serviceWorker = VitePWA({
   manifest: false,
   injectManifest: {
     globPatterns: ["**/*.{css,html,js,svg}"],
-    // Do not precache files that are needed only by embeds on other websites, or for a domain
-    // change.
-    globIgnores: ["embed*", "**/village*", "handover-worker.js"],
+    // Do not precache files that are needed only by embeds on other websites.
+    globIgnores: ["embed*", "**/village*"],
     rollupFormat: "iife",
   },
   integration: {

@@ -35,7 +35,6 @@ const workerFilesForPages = [
   "src/worker/protocol.ts",
   "src/worker/page/connect.ts",
   "src/worker/page/app-updates.ts",
-  "src/worker/handover/run-step.ts",
   "src/worker/base/own-server.ts",
   "src/worker/base/worker-names.ts",
 ];
@@ -120,7 +119,6 @@ export const orderedFolders: Readonly<Record<string, readonly string[]>> = {
     "host",
     "page",
     "service-worker",
-    "handover",
     "",
   ],
   "src/ui/": [
@@ -136,7 +134,6 @@ export const orderedFolders: Readonly<Record<string, readonly string[]>> = {
     "features/scene",
     "features/devices",
     "features/settings",
-    "features/handover",
     "features/friends",
     // Covers all unlisted features, so that Home can show a new feature's card without an entry
     // here.

@@ -181,7 +181,6 @@ test("with --lan, the banner has the address for phones, its QR code, and what n
   const text = banner(server, {
     host: "0.0.0.0",
     publicUrl: [],
-    origin: [],
     lanAddresses: ["192.168.1.20", "10.0.0.7"],
   });
   expect(text).toMatch(/open http:\/\/192\.168\.1\.20:8080\/\n.*try http:\/\/10\.0\.0\.7:8080\//);

@@ -11,7 +11,6 @@ import { createLog, jsonLine, toSingleLine } from "./base/context.ts";
 import { limits } from "./base/limits.ts";
 import { type Options, parseOptions } from "./options/options.ts";
 import type { RunningServer } from "./server.ts";
-import { findDomainChange } from "./web/domain-change.ts";
 
 /** The program's access to its process, injected so that tests can replace it. */
 export interface ProcessPorts {
@@ -117,11 +116,10 @@ type BannerDeps = Pick<RunningServer, "url" | "plazaAddresses" | "residents" | "
 /** Returns the text that is printed after startup. */
 export function banner(
   { url, plazaAddresses, residents, webApis }: BannerDeps,
-  options: Pick<Options, "host" | "publicUrl" | "origin" | "lanAddresses">,
+  options: Pick<Options, "host" | "publicUrl" | "lanAddresses">,
 ): string {
   const { host, lanAddresses } = options;
   const [publicUrl] = options.publicUrl;
-  const retired = findDomainChange(options)?.retired ?? [];
   const names = residents.length === 0 ? "none" : residents.join(", ");
   const where = ["0.0.0.0", "::"].includes(host) ? " on all interfaces" : "";
   const lines = [
@@ -129,7 +127,6 @@ export function banner(
     `The server is running${where}${publicUrl === undefined ? "." : ` at ${url}`}`,
     "",
     `Open ${publicUrl ?? url} and you are a nara.`,
-    ...retired.map((origin) => `Users of ${origin} are migrated to ${publicUrl} with their naras.`),
     "",
     ...linesForPhones(lanAddresses.map((address) => withHost(url, address))),
     `plaza      ${plazaAddresses.join("  ")}`,

@@ -37,7 +37,7 @@ import { bootstrapPeerOf, prepareResidents } from "./residents/village-residents
 import { watchCapacity } from "./store/capacity.ts";
 import { ensureFormat, renewFormat } from "./store/format.ts";
 import { tables } from "./store/store.ts";
-import { findDomainChange } from "./web/domain-change.ts";
+import { findDomains } from "./web/domains.ts";
 import { openPatCounter } from "./web/embed-routes.ts";
 import { createStaticPages } from "./web/static-pages.ts";
 import { startWebApis } from "./web/web-apis.ts";
@@ -101,8 +101,7 @@ async function startComponents(
   const clock = createClosableClock();
   atStop(clock.close);
   const context = createContext(log, clock);
-  const domainChange = findDomainChange(options);
-  const pages = unwrapOrThrow(createStaticPages(pageFolder, publicUrl[0], embedOn, domainChange));
+  const pages = unwrapOrThrow(createStaticPages(pageFolder, publicUrl[0], embedOn));
   const certificate = certificateFiles && unwrapOrThrow(readCertificate(certificateFiles));
 
   // Storage and clustering.
@@ -233,10 +232,13 @@ async function startComponents(
   const web = createWebServer({
     ...shared,
     pages,
-    domainChange,
     pats,
     strangers: options.strangers,
-    operator: { contact: options.contact, termsUrl: options.termsUrl },
+    operator: {
+      contact: options.contact,
+      termsUrl: options.termsUrl,
+      domains: findDomains(publicUrl),
+    },
     tls: certificate?.secureContext,
     admitToPlaza: villages.admit,
     admitTunnel: relay?.serveTunnels(api, residents.bootstrapPeersOf),

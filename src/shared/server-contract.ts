@@ -1,16 +1,23 @@
 /**
  * The paths and formats that the server and its pages share, apart from the server API: operator
- * information, the stranger policy, the erasure marker, push payloads, and the handover to a new
- * domain.
+ * information, the stranger policy, the erasure marker, and push payloads.
  */
 
 import type { Notice } from "../nara/base/server-api.ts";
 
-/** The JSON document at `operatorPath`. The server has already validated both values. */
+/** The JSON document at `operatorPath`. The server has already validated all values. */
 export interface OperatorInfo {
   /** An email address, or an http or https URL. */
   readonly contact?: string | undefined;
   readonly termsUrl?: string | undefined;
+  /** Absent unless the server has a secondary domain. */
+  readonly domains?: Domains | undefined;
+}
+
+/** The public origins of a server. Pages on a secondary origin refer users to the main one. */
+export interface Domains {
+  readonly main: string;
+  readonly secondary: readonly string[];
 }
 
 export const operatorPath = "operator.json";
@@ -66,64 +73,4 @@ export interface PushPayload {
   readonly from: { readonly key?: string | undefined; readonly name: string };
   readonly toKey: string;
   readonly language: string;
-}
-
-/** Announces to pages that the server has moved to a new domain (docs/explanation/devices.md). */
-export interface DomainChange {
-  /** The new origin. */
-  readonly current: string;
-  /** The previous origins. */
-  readonly retired: readonly string[];
-}
-
-/**
- * The path of the handover page, which transfers a nara from a retired origin to the current origin
- * by navigating back and forth between them.
- * Both origins must run the same version of this page. The path is therefore not a route of the
- * app, because the service worker serves those routes from its cache.
- */
-export const handoverPath = "/handover";
-/**
- * The endpoint from which a cached app fetches the `DomainChange`. An empty response means that the
- * domain has not changed.
- */
-export const domainChangePath = "/handover/origins";
-/** The name of the `<meta>` element in which the server embeds the `DomainChange` into the page. */
-export const domainChangeMeta = "domain-change";
-
-export const formatDomainChange = ({ current, retired }: DomainChange): string =>
-  [current, ...retired].join(" ");
-
-/**
- * Parses the output of `formatDomainChange`. Returns undefined for any other text, such as a
- * captive portal's page.
- */
-export function parseDomainChange(text: string): DomainChange | undefined {
-  const [current = "", ...retired] = text.split(" ");
-  return /^https?:\/\/[^/]+$/.test(current) ? { current, retired } : undefined;
-}
-
-/**
- * The URL fragment of the handover page. It is untrusted, because any website can link to that
- * page.
- */
-export interface HandoverFragment {
-  /** The user's original destination, including query and fragment. */
-  readonly path: string;
-  /** The origin from which the tab has just navigated here. */
-  readonly from?: string;
-  /** A handover message, as JSON (src/worker/handover/handover.ts). */
-  readonly message?: string;
-  /** Present if the handover failed at the origin from which the tab has just navigated. */
-  readonly failed?: string;
-}
-
-export const handoverUrl = (origin: string, fragment: HandoverFragment): string =>
-  `${origin}${handoverPath}#${new URLSearchParams({ ...fragment })}`;
-
-export function parseHandoverFragment(hash: string): HandoverFragment {
-  const params = Object.fromEntries(new URLSearchParams(hash.slice(1)));
-  // Require a leading slash to prevent an open redirect: appended to an origin, a path such as
-  // `@evil.example` would change the host.
-  return { ...params, path: params.path?.startsWith("/") ? params.path : "/" };
 }

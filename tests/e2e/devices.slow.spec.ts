@@ -5,7 +5,14 @@
 import { readFileSync } from "node:fs";
 import { expect, type Page, test } from "@playwright/test";
 import { axeViolationsOf } from "./support/axe.ts";
-import { continueAs, openSetting, ownName, shownCode, useHereButton } from "./support/devices.ts";
+import {
+  addAuthenticator,
+  continueAs,
+  openSetting,
+  ownName,
+  shownCode,
+  useHereButton,
+} from "./support/devices.ts";
 import { expectOwnName, openView, shortName, visit, visitAfterBirth } from "./support/nara-page.ts";
 import { startServer, type TestServer } from "./support/server.ts";
 import { type SilentProxy, startSilentProxy } from "./support/silent-proxy.ts";
@@ -153,7 +160,7 @@ test("signing out shows a warning, and clears all data in every tab", async ({ p
   const otherTab = await context.newPage();
   await visit(otherTab, proxy.url);
   await openSetting(page, "Sign out");
-  await expect(page.getByText("You have no passkey or recovery link.")).toBeVisible();
+  await expect(page.getByText("You have no recovery link, and no passkey")).toBeVisible();
   await button(page, "Sign out anyway").scrollIntoViewIfNeeded();
   await inspect(page, "sign-out");
   const reloads = [page, otherTab].map((tab) => tab.waitForEvent("load"));
@@ -219,7 +226,7 @@ test("linking discards a new nara without data, and turning sync off warns on bo
   await laptop.context().close();
 
   await phone.goto(`${url}/sign-in#${code}`);
-  await expect(phone.getByText("This code is wrong, used or expired.")).toBeVisible();
+  await expect(phone.getByText("This code is wrong, used, expired")).toBeVisible();
 });
 
 test("a recovery link asks for confirmation before it replaces a nara that has user data", async ({
@@ -281,21 +288,6 @@ async function exportData(page: Page): Promise<unknown> {
   await button(page, "Save a backup").click();
   const [soul, json = ""] = readFileSync(await (await download).path(), "utf8").split("\n");
   return { soul, userData: JSON.parse(json) };
-}
-
-async function addAuthenticator(page: Page): Promise<void> {
-  const session = await page.context().newCDPSession(page);
-  await session.send("WebAuthn.enable");
-  await session.send("WebAuthn.addVirtualAuthenticator", {
-    options: {
-      protocol: "ctap2",
-      transport: "internal",
-      hasResidentKey: true,
-      hasUserVerification: true,
-      isUserVerified: true,
-      hasPrf: true,
-    },
-  });
 }
 
 /**

@@ -116,6 +116,19 @@ test("only a website of --origin may read a web API", async () => {
   );
 });
 
+test("a secondary domain serves the app and the embeds, and sets the recovery cookie", async () => {
+  const headers = { host: "two.example", origin: "https://two.example" };
+  for (const path of ["/", "/service-worker.js", "/embed.js", "/village/blog.example"])
+    expect(await statusAt(server, path, { headers }), path).toBe(200);
+  const request = { method: "PUT", headers, body: "a1".repeat(32) };
+  const response = await fetchPath(server, "/recovery/cookie/443", request);
+  expect(response.headers).toHaveProperty("set-cookie");
+});
+
+test("a tab that was left at /handover opens the app", async () => {
+  expect((await fetchPath(server, "/handover")).headers).toHaveProperty("location", "/#");
+});
+
 test("link previews use the first --public-url", async () => {
   expect((await fetchPath(server, "/nara/alice")).text).toContain(
     "https://nara.example/card/alice.png",

@@ -20,8 +20,10 @@ export const devices = {
     scanThere: "Scan this code with your other device to use your nara there too.",
     preparing: "Getting a code…",
     newCode: "Get a new code",
-    typeThere: (isSecondWay: boolean) =>
-      `${isSecondWay ? "Or open" : "Open"} this page on your other device, choose “I already have a nara” and enter this code:`,
+    /** @param host where the QR code leads. Undefined if there is no QR code */
+    typeThere: (host: string | undefined) =>
+      `${host === undefined ? "Open this page" : `Or open ${host}`} on your other device, choose “I already have a nara” and enter this code:`,
+    openHere: (host: string) => `Open ${host} on this device`,
     warning:
       "The code works once and expires in five minutes. Don't share it: anyone who has it can take your nara.",
     enterCode:
@@ -33,6 +35,14 @@ export const devices = {
       "Your latest changes haven't been backed up, so they won't be on your other device yet.",
     noSync:
       "Sync is off, so your friends, letters and album won't come along. To bring them, save a backup and restore it on your other device.",
+  },
+  mainDomain: {
+    title: "Main address",
+    address: <Part>(origin: Part) => ["This site's main address is ", origin, "."],
+    withSync:
+      "To use your nara there, choose “Add a device”. You'll need to set up passkeys and notifications again.",
+    withoutSync:
+      "To use your nara there, save a backup, open that address and choose “I already have a nara”.",
   },
   signIn: {
     title: "I already have a nara",
@@ -82,10 +92,11 @@ export const devices = {
     withLink:
       "Use a recovery link to get your nara back on any device, friends and letters included.",
     needsSync: "Passkeys and recovery links only work with sync on. Save a backup instead.",
-    passkeys: (count: number) =>
-      `You've created ${count === 1 ? "a passkey" : `${count} passkeys`}.`,
+    passkeys: (count: number, domain: string) =>
+      `You've created ${count === 1 ? "a passkey" : `${count} passkeys`} for ${domain}.`,
     addPasskey: "Create a passkey",
-    passkeyAdded: "Your passkey is ready. Save the recovery link too, just in case.",
+    passkeyAdded:
+      "Your passkey is ready. It only works at this address, so save the recovery link too.",
     showLink: "Show recovery link",
     keepLink:
       "Keep this link somewhere safe, such as a password manager. Anyone who has it can use your nara and read your letters.",
@@ -103,7 +114,7 @@ export const devices = {
       unsynced: "Your latest changes are only on this device. Without a backup, you'll lose them.",
       onlyLink: "Save this link first. You'll need it to sign back in.",
       noWayBack:
-        "You have no passkey or recovery link. Without another device or a backup, you won't be able to sign back in.",
+        "You have no recovery link, and no passkey that's known to work at this address. Without another device or a backup, you may not be able to sign back in.",
       unknown:
         "You'll lose any changes this device hasn't synced. To check, choose “Use here” first.",
     },
@@ -153,8 +164,7 @@ export const devices = {
     noConnection: "Can't reach the server. Check your connection and try again.",
     busy: "The server is busy. Try again in a few minutes.",
     codeUsed: "This code has already been used. Get a new one.",
-    unknownCode: (host: string) =>
-      `This code is wrong, used or expired. Get a new one, and make sure both devices are on ${host}.`,
+    unknownCode: "This code is wrong, used, expired or from another site. Get a new one.",
     badLink: "This link is incomplete. Make sure you copied all of it.",
     notFound:
       "There's no online backup of this nara. Sync may have been turned off. Use another device or a backup file.",

@@ -21,8 +21,9 @@ export const devices: typeof english.devices = {
     scanThere: "Escanea este código con tu otro dispositivo para usar tu nara también allí.",
     preparing: "Generando un código…",
     newCode: "Generar otro código",
-    typeThere: (isSecondWay) =>
-      `${isSecondWay ? "O abre" : "Abre"} esta página en tu otro dispositivo, elige «Ya tengo un nara» y escribe este código:`,
+    typeThere: (host) =>
+      `${host === undefined ? "Abre esta página" : `O abre ${host}`} en tu otro dispositivo, elige «Ya tengo un nara» y escribe este código:`,
+    openHere: (host) => `Abrir ${host} en este dispositivo`,
     warning:
       "El código es de un solo uso y caduca en cinco minutos. No lo compartas: quien lo tenga puede quedarse con tu nara.",
     enterCode:
@@ -34,6 +35,14 @@ export const devices: typeof english.devices = {
       "Tus últimos cambios aún no se han sincronizado, así que tardarán en aparecer en tu otro dispositivo.",
     noSync:
       "La sincronización está desactivada, así que tus amigos, tus cartas y tu álbum no se transferirán. Para llevártelos, guarda una copia y restáurala en el otro dispositivo.",
+  },
+  mainDomain: {
+    title: "Dirección principal",
+    address: (origin) => ["La dirección principal de este sitio es ", origin, "."],
+    withSync:
+      "Para usar tu nara allí, elige «Añadir un dispositivo». Tendrás que volver a configurar las llaves de acceso y las notificaciones.",
+    withoutSync:
+      "Para usar tu nara allí, guarda una copia, abre esa dirección y elige «Ya tengo un nara».",
   },
   signIn: {
     title: "Ya tengo un nara",
@@ -79,10 +88,11 @@ export const devices: typeof english.devices = {
       "Con un enlace de recuperación puedes recuperar a tu nara en cualquier dispositivo, con tus amigos y tus cartas.",
     needsSync:
       "Las llaves de acceso y los enlaces de recuperación necesitan la sincronización. Actívala o guarda una copia.",
-    passkeys: (count) => `Has creado ${count === 1 ? "una llave" : `${count} llaves`} de acceso.`,
+    passkeys: (count, domain) =>
+      `Has creado ${count === 1 ? "una llave" : `${count} llaves`} de acceso para ${domain}.`,
     addPasskey: "Crear una llave de acceso",
     passkeyAdded:
-      "Tu llave de acceso está lista. Guarda también el enlace de recuperación, por si acaso.",
+      "Tu llave de acceso está lista. Solo funciona en esta dirección, así que guarda también el enlace de recuperación.",
     showLink: "Mostrar el enlace de recuperación",
     keepLink:
       "Guarda este enlace en un lugar seguro, como un gestor de contraseñas. Quien lo tenga puede usar tu nara y leer tus cartas.",
@@ -101,7 +111,7 @@ export const devices: typeof english.devices = {
         "Tus últimos cambios solo están en este dispositivo. Sin una copia de seguridad, los perderás.",
       onlyLink: "Guarda primero este enlace. Lo necesitarás para volver a entrar.",
       noWayBack:
-        "No tienes llave de acceso ni enlace de recuperación. Sin otro dispositivo o una copia de seguridad, no podrás volver a entrar.",
+        "No tienes enlace de recuperación, ni consta ninguna llave de acceso para esta dirección. Sin otro dispositivo o una copia de seguridad, quizá no puedas volver a entrar.",
       unknown:
         "Se perderán los cambios que este dispositivo no haya sincronizado. Para comprobarlo, elige antes «Usar aquí».",
     },
@@ -152,8 +162,8 @@ export const devices: typeof english.devices = {
     noConnection: "No se puede conectar con el servidor. Revisa tu conexión y vuelve a intentarlo.",
     busy: "El servidor está ocupado. Vuelve a intentarlo en unos minutos.",
     codeUsed: "Este código ya se usó. Genera uno nuevo.",
-    unknownCode: (host) =>
-      `Este código es incorrecto, ya se usó o caducó. Genera uno nuevo y comprueba que tienes abierto ${host} en los dos dispositivos.`,
+    unknownCode:
+      "Este código es incorrecto, ya se usó, caducó o es de otro sitio. Genera uno nuevo.",
     badLink: "El enlace está incompleto. Comprueba que lo copiaste entero.",
     notFound:
       "Este nara no tiene copia en línea. Puede que se haya desactivado la sincronización. Usa otro dispositivo o una copia de seguridad.",

@@ -123,9 +123,6 @@ type Entry = readonly [key: string, value: string | undefined];
 /** Returns the prefix of all keys that a nara writes to the `DeviceStore`. */
 export const devicePrefixOf = (publicKey: string): string => `data of ${publicKey} `;
 
-/** Returns whether a key of the `DeviceStore` was written with `setLocal`. */
-export const isLocalKey = (key: string): boolean => /^data of \S+ local /.test(key);
-
 export function createUserData({ device, publicKey, clock, texts, warn }: UserDataDeps): UserData {
   const recordPrefix = `${devicePrefixOf(publicKey)}record `;
   const localPrefix = `${devicePrefixOf(publicKey)}local `;

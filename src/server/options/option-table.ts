@@ -248,7 +248,7 @@ export const optionTable = {
     value: "URL",
     defaultValue: "",
     isList: true,
-    help: "public URLs of this server, comma-separated, such as https://nara.example; the first is canonical, and users of the others are moved to it",
+    help: "public URLs of this server, comma-separated, such as https://nara.example; all of them work, and the first is the main one",
     schema: origins,
   },
   origin: {

@@ -14,8 +14,6 @@ import { serveStatic } from "hono/serve-static";
 import { LRUCache } from "lru-cache";
 import { err, ok, type Result } from "../../nara/base/result.ts";
 import { type View, viewAt } from "../../shared/addresses.ts";
-import { type DomainChange, handoverPath } from "../../shared/server-contract.ts";
-import { withDomainChange } from "./domain-change.ts";
 import { handleOembed, viewInPreview, withLinkPreview } from "./link-preview.ts";
 import { streamInChunks } from "./web-routes.ts";
 
@@ -55,11 +53,10 @@ export function createStaticPages(
   folder: string,
   publicUrl: string | undefined,
   embedOn: readonly string[],
-  domainChange: DomainChange | undefined,
 ): Result<Hono> {
   const indexFile = join(folder, "index.html");
   if (!existsSync(indexFile)) return err(`the page is not built: ${folder} has no index.html`);
-  const indexHtml = withDomainChange(readFileSync(indexFile, "utf8"), domainChange);
+  const indexHtml = readFileSync(indexFile, "utf8");
   const files = new Map(readFiles(folder));
   const headers = pageHeaders(indexHtml, embedOn);
   const originOf = (request: HonoRequest): string => publicUrl ?? requestedOrigin(request);
@@ -83,11 +80,8 @@ export function createStaticPages(
     if (view === undefined) return next();
     return serve(() => pageOf(view, originOf(context.req)), "index.html")(context, next);
   });
-  const handoverPage = toStaticFile(Buffer.from(indexHtml));
-  app.get(
-    handoverPath,
-    serve(() => handoverPage, "index.html"),
-  );
+  // Browsers may restore a tab at this former page. The empty fragment replaces that tab's own.
+  app.get("/handover", ({ redirect }) => redirect("/#"));
   const fileNamed = (name: string): StaticFile | undefined => files.get(name);
   app.get("/embed/:name", serve(fileNamed, "embed.html"));
   app.get("/village/:name", serve(fileNamed, "village.html"));

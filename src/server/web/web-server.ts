@@ -14,7 +14,6 @@ import { maxWrappedSoulBytes } from "../../nara/base/limits.ts";
 import { copyText } from "../../nara/codec/json-reader.ts";
 import type { EmbeddedNara } from "../../nara/view/view.ts";
 import {
-  type DomainChange,
   type OperatorInfo,
   operatorPath,
   type StrangerPolicy,
@@ -37,7 +36,6 @@ import type { VillageId } from "../plaza/plaza.ts";
 import type { Store } from "../store/store.ts";
 import { createCards } from "./cards.ts";
 import { createRecoveryRoutes, createRendezvous } from "./device-routes.ts";
-import { createDomainChangeRoutes } from "./domain-change.ts";
 import { createEmbedNews, createPatRoute, type PatCounter } from "./embed-routes.ts";
 import { errorPage, isForEmbeds } from "./static-pages.ts";
 import type { WebRoutes } from "./web-routes.ts";
@@ -47,7 +45,6 @@ export interface WebServerDeps extends ServerContext {
   readonly rules: RequestRules;
   readonly store: Store;
   readonly pages: Hono;
-  readonly domainChange: DomainChange | undefined;
   readonly pats: PatCounter;
   readonly strangers: StrangerPolicy;
   readonly operator: OperatorInfo;
@@ -143,7 +140,6 @@ function createRoutes(deps: WebServerDeps): WebRoutes {
   routes.route("/", createEmbedNews(deps));
   routes.route("/", createPatRoute(deps, deps.pats));
   routes.route("/", createRendezvous(deps));
-  routes.route("/", createDomainChangeRoutes(deps.domainChange));
   routes.route("/", createRecoveryRoutes(deps.store));
   routes.route("/", createCards(deps));
   routes.route("/", deps.pages);

@@ -25,7 +25,6 @@ import {
 import { createSessionStorage } from "../base/page-storage.ts";
 import { createTakeOver } from "../base/page-visibility.ts";
 import { Boundary, Deferred } from "../components/boundary.tsx";
-import { AfterNaraChoice } from "../features/handover/handover-hooks.tsx";
 import { guardNote } from "../features/notebook/note-status.ts";
 import { Views, WithLazyViews } from "./views.tsx";
 
@@ -77,9 +76,7 @@ const Screen = () => {
     <Switch
       fallback={
         <Deferred isFirst fallback={startingScreen}>
-          <AfterNaraChoice>
-            <Views fallback={startingScreen} />
-          </AfterNaraChoice>
+          <Views fallback={startingScreen} />
         </Deferred>
       }
     >

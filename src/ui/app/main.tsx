@@ -5,7 +5,6 @@
 import { createRoot } from "solid-js";
 import { render } from "solid-js/web";
 import { findInvitationCode, withDecodedHash } from "../../shared/addresses.ts";
-import { handoverPath } from "../../shared/server-contract.ts";
 import { mainWorkerName } from "../../worker/base/worker-names.ts";
 import { connectToHost } from "../../worker/page/connect.ts";
 import { readLastAppearance } from "../base/appearance-cache.ts";
@@ -13,7 +12,6 @@ import { createInstaller, isInAppBrowser, isIosApp } from "../base/installer.ts"
 import { isSignInAddress } from "../base/navigation.tsx";
 import { preferredLanguage, translateDocument } from "../base/page-context.ts";
 import { createPageStorage } from "../base/page-storage.ts";
-import { leaveRetiredOrigin, startHandoverPage } from "../features/handover/handover-hooks.tsx";
 import { App } from "./app.tsx";
 
 const address = withDecodedHash(location.href);
@@ -33,10 +31,8 @@ void translateDocument(window, preferredLanguage(window)).then(async (catalogue)
   const root = document.getElementById("page");
   if (root === null) return;
   const { language } = catalogue;
-  if (location.pathname === handoverPath) return startHandoverPage(root, language);
   const hasNaraElsewhere = isSignInAddress() || isIosApp(window);
   const hasNara = readLastAppearance(createPageStorage(window)) !== undefined;
-  if (await leaveRetiredOrigin(!hasNara || isSignInAddress())) return;
   if (!hasNara && !isIosApp(window) && isInAppBrowser(navigator.userAgent)) {
     // If the module fails to load, skip the suggestion and create the nara in the in-app browser.
     const screen = await import("./in-app-browser.tsx").catch(() => undefined);

@@ -285,3 +285,7 @@ export const applyMessage = (replica: HostReplica, message: ToPage): ApplyResult
       return { kind: "same" };
   }
 };
+
+/** Counts the passkeys that are known to work on this page's domain. */
+export const countPasskeysHere = ({ view }: NaraClient): number =>
+  view.recoveryKeys.passkeyDomains.filter((domain) => domain === location.hostname).length;

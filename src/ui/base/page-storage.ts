@@ -5,7 +5,6 @@
 
 export interface PageStorage {
   read(name: string): string | undefined;
-  readAll(): Readonly<Record<string, string>>;
   /**
    * Stores a value, or deletes it if `text` is undefined. Returns false if storage is denied or
    * full.
@@ -25,7 +24,7 @@ const prefix = "nara-tab:";
 export function createPageStorage(page: {
   readonly localStorage: Pick<Storage, "getItem" | "setItem" | "removeItem">;
 }): PageStorage {
-  const readAll: PageStorage["readAll"] = () => {
+  const readAll = (): Record<string, string> => {
     try {
       const own = Object.entries(page.localStorage).filter(([key]) => key.startsWith(prefix));
       return Object.fromEntries(own.map(([key, text]) => [key.slice(prefix.length), String(text)]));
@@ -53,7 +52,6 @@ export function createPageStorage(page: {
         return undefined;
       }
     },
-    readAll,
     write,
     clearExcept(names) {
       for (const name of [...seen.keys(), ...Object.keys(readAll())])

@@ -1,3 +1,4 @@
+import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { err, ok } from "../../nara/base/result.ts";
 import { english } from "../../nara/base/texts.ts";
@@ -8,7 +9,7 @@ import { eventFilesService } from "../hosted-nara/event-files.ts";
 import { outboxService } from "../hosted-nara/outbox.ts";
 import { visitsService } from "../hosted-nara/visits.ts";
 import { createMemoryValues } from "../testing/memory-values.ts";
-import { createTestHost, openPage, runCommand } from "../testing/test-host.ts";
+import { createProfile, createTestHost, openPage, runCommand } from "../testing/test-host.ts";
 import { createHostCommands } from "./commands.ts";
 
 test("no host command shadows a service command", () => {
@@ -54,6 +55,17 @@ test.each([
     );
   },
 );
+
+test("the souls that commit 844327d5 pinned never expire, even after switching between them", async () => {
+  const { entries } = JSON.parse(readFileSync("tests/fixtures/844327d5/pinned-souls.json", "utf8"));
+  const host = createTestHost(createProfile(entries));
+  const page = await openPage(host);
+  for (const { name } of entries["replaced soul"]) {
+    await host.pass(2 * 86_400_000);
+    expect(await runCommand(host, page, "bringBackReplaced", [undefined])).toEqual(ok(undefined));
+    expect(await runCommand(host, page, "exportSoul", [])).toMatchObject(ok({ name }));
+  }
+});
 
 test("a command that throws returns an error result", async () => {
   const host = createTestHost();

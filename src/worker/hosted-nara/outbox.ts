@@ -19,7 +19,19 @@ import { builtInService } from "../../nara/runtime/service.ts";
 import { command, shortText } from "../../nara/runtime/service-api.ts";
 import { postcardsService } from "../../nara/services/postcards/postcards.ts";
 import type { KeyValueStore } from "../storage/database.ts";
-import { outboxKey, storedOutbox } from "../storage/storage.ts";
+
+const outboxKey = "unsent postcards";
+const storedOutbox = v.object({
+  /** The id of the nara that queued the postcards. */
+  naraId: v.string(),
+  /** The texts of the postcards that are waiting to be sent. */
+  messages: v.array(v.string()),
+  /**
+   * The texts of the postcards that were sent or have failed. After a restart, all of them count as
+   * failed, because their return can no longer be tracked.
+   */
+  left: v.optional(v.array(v.string()), []),
+});
 
 export interface QueuedPostcard {
   /** The postcard's text, which is also its unique key in the outbox. */

@@ -31,8 +31,8 @@ export interface ReplacedSoul extends NamedSoul {
   readonly settings: Settings;
   readonly replacedAtMs: number;
   /**
-   * True if the entry never expires. Set when a domain change, and not the user, caused the
-   * replacement.
+   * True if the entry never expires. Nothing pins a new soul, but devices may hold pinned entries
+   * from a domain change, and such an entry may be the only copy of its soul.
    */
   readonly isPinned?: boolean;
 }
@@ -182,5 +182,4 @@ export async function archiveReplacedSoul(
 export const isSameIdentity = (a: Identity, b: Identity): boolean =>
   isSameSoul(namedSoulOf(a), namedSoulOf(b));
 
-export const isSameSoul = (a: NamedSoul, b: NamedSoul): boolean =>
-  a.soul === b.soul && a.name === b.name;
+const isSameSoul = (a: NamedSoul, b: NamedSoul): boolean => a.soul === b.soul && a.name === b.name;

@@ -50,19 +50,6 @@ export interface HostStorage extends KeyValueStore, DeviceStore {
 export const soulKey = "soul";
 export const namedSoul = v.object({ soul: v.string(), name: v.string() });
 
-export const outboxKey = "unsent postcards";
-export const storedOutbox = v.object({
-  /** The id of the nara that queued the postcards. */
-  naraId: v.string(),
-  /** The texts of the postcards that are waiting to be sent. */
-  messages: v.array(v.string()),
-  /**
-   * The texts of the postcards that were sent or have failed. After a restart, all of them count as
-   * failed, because their return can no longer be tracked.
-   */
-  left: v.optional(v.array(v.string()), []),
-});
-
 export function createHostStorage(database: Database): HostStorage {
   const memory = new Map<string, unknown>();
   /** The keys whose in-memory value has not been persisted yet. */

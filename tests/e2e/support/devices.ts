@@ -20,3 +20,18 @@ export async function continueAs(page: Page, name: string): Promise<void> {
   await page.getByRole("button", { name: `Continue as ${name}` }).click();
   await expectOwnName(page, name);
 }
+
+export async function addAuthenticator(page: Page): Promise<void> {
+  const session = await page.context().newCDPSession(page);
+  await session.send("WebAuthn.enable");
+  await session.send("WebAuthn.addVirtualAuthenticator", {
+    options: {
+      protocol: "ctap2",
+      transport: "internal",
+      hasResidentKey: true,
+      hasUserVerification: true,
+      isUserVerified: true,
+      hasPrf: true,
+    },
+  });
+}

@@ -18,7 +18,11 @@ import { collection } from "../../user-data/records.ts";
 import { wrappedSouls } from "./sync.ts";
 
 export interface RecoveryKeysView {
-  readonly passkeys: number;
+  /**
+   * The domain of each passkey. A passkey works only on the domain where it was created, so a
+   * passkey whose domain is unknown is omitted.
+   */
+  readonly passkeyDomains: readonly string[];
   readonly hasLink: boolean;
   /**
    * Whether the user has responded, on any device, to the one-time prompt to set up a passkey or
@@ -27,6 +31,8 @@ export interface RecoveryKeysView {
   readonly isOfferClosed: boolean;
 }
 
+/** The WebAuthn relying party id of each passkey, by the id of its wrapped soul. */
+const passkeyDomains = collection("passkey-domains", v.string());
 const closedOffers = collection("closed-offers", v.boolean(), { isAutomatic: true });
 
 export const recoveryKeysService = builtInService({
@@ -46,27 +52,28 @@ export const recoveryKeysService = builtInService({
         ),
       );
     const [cookieKey, linkKey] = [deriveKey("cookie"), deriveKey("link")];
-    const [cookieId, linkId] = [sha256Hex(cookieKey), sha256Hex(linkKey)];
+    const linkId = sha256Hex(linkKey);
 
     const view = (): RecoveryKeysView => {
       const ids = userData.entries(wrappedSouls).map(([id]) => id);
-      const passkeys = ids.filter((id) => id !== cookieId && id !== linkId).length;
       return {
-        passkeys,
+        passkeyDomains: ids.flatMap((id) => userData.get(passkeyDomains, id) ?? []),
         hasLink: ids.includes(linkId),
         isOfferClosed: userData.get(closedOffers, "recovery") ?? false,
       };
     };
 
-    const addKey = (key: string) =>
+    const addKey = (key: string, passkeyDomain?: string) =>
       userData.transact((transaction) => {
         const id = sha256Hex(key);
         if (userData.get(wrappedSouls, id) === undefined)
           transaction.set(wrappedSouls, id, wrapSoul(identity, key, nara.random));
+        if (passkeyDomain !== undefined) transaction.set(passkeyDomains, id, passkeyDomain);
         return ok(key);
       });
 
     userData.watch(wrappedSouls, () => nara.viewChanged());
+    userData.watch(passkeyDomains, () => nara.viewChanged());
     userData.watch(closedOffers, () => nara.viewChanged());
     return {
       views: { recoveryKeys: view },
@@ -75,11 +82,14 @@ export const recoveryKeysService = builtInService({
       commands: {
         addCookieKey: command({ takes: [], sends: false, run: () => addKey(cookieKey) }),
         addLinkKey: command({ takes: [], sends: false, run: () => addKey(linkKey) }),
-        /** Adds a passkey. The argument is the output of the WebAuthn PRF extension, in hex. */
+        /** Adds a passkey, given the output of its WebAuthn PRF extension in hex, and its domain. */
         addPasskey: command({
-          takes: [v.pipe(v.string(), v.regex(/^[0-9a-f]{64}$/))],
+          takes: [
+            v.pipe(v.string(), v.regex(/^[0-9a-f]{64}$/)),
+            v.pipe(v.string(), v.nonEmpty(), v.maxLength(253)),
+          ],
           sends: false,
-          run: addKey,
+          run: (key: string, domain: string) => addKey(key, domain),
         }),
         closeRecoveryOffer: command({
           takes: [],

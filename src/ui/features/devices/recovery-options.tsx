@@ -9,8 +9,9 @@ import { bytesToHex } from "@noble/hashes/utils.js";
 import { createEffect, createResource, createSignal, onMount, Show } from "solid-js";
 import type { Catalogue } from "../../../locales/catalogue.ts";
 import type { Result } from "../../../nara/base/result.ts";
-import type { NaraClient } from "../../base/nara-client.ts";
+import { countPasskeysHere, type NaraClient } from "../../base/nara-client.ts";
 import { linkWithSecret } from "../../base/navigation.tsx";
+import { fetchOperatorInfo, findMainOrigin } from "../../base/operator-info.ts";
 import { usePage, useTexts } from "../../base/page-context.ts";
 import { runAfter } from "../../base/scoped.ts";
 import { createFeedback, Feedback } from "../../components/feedback.tsx";
@@ -23,6 +24,35 @@ export const canSync = ({ view: { sync } }: NaraClient): boolean =>
   sync.isEnabled && sync.state !== "unsupported";
 
 /**
+ * Returns the sign-in URL for a link code or a recovery key. On a secondary domain, the URL leads
+ * to the main domain, because the operator may give up the secondary one.
+ */
+async function createSignInLink(secret: string, texts: ErrorTexts): Promise<Result<string>> {
+  const operator = await fetchOperatorInfo();
+  if (operator === undefined) return { ok: false, error: texts.noConnection };
+  const { origin, pathname, hash } = new URL(linkWithSecret("signIn", secret));
+  return { ok: true, value: (findMainOrigin(operator) ?? origin) + pathname + hash };
+}
+
+/**
+ * Syncs after a recovery key was added. The key is usable only after sync has uploaded a copy of
+ * the soul encrypted with that key.
+ */
+async function upload(client: NaraClient, added: Result<string>): Promise<Result<string>> {
+  const synced = added.ok ? await client.request("syncNow", []) : added;
+  return synced.ok ? added : synced;
+}
+
+/** Returns the recovery link, once the server can restore the nara with it. */
+export async function createRecoveryLink(
+  client: NaraClient,
+  texts: ErrorTexts,
+): Promise<Result<string>> {
+  const key = await upload(client, await client.request("addLinkKey", []));
+  return key.ok ? createSignInLink(key.value, texts) : key;
+}
+
+/**
  * Lets the user create a passkey or view the recovery link. Used in Settings and in the one-time
  * prompt on the home page.
  */
@@ -33,28 +63,22 @@ export const RecoveryOptions = () => {
   const [hasPasskeySupport] = createResource(canUsePasskeys);
   const [link, setLink] = createSignal<string>();
 
-  /**
-   * Syncs after a recovery key was added. The key is usable only after sync has uploaded a copy of
-   * the soul encrypted with that key.
-   */
-  const upload = async (added: Result<string>): Promise<Result<string>> => {
-    const synced = added.ok ? await client.request("syncNow", []) : added;
-    return synced.ok ? added : synced;
-  };
   const addPasskey = async (): Promise<Result<string>> => {
     const key = await createPasskey(client.view.me.name, errors);
-    return key.ok ? upload(await client.request("addPasskey", [key.value])) : key;
+    return key.ok
+      ? upload(client, await client.request("addPasskey", [key.value, location.hostname]))
+      : key;
   };
   const showLink = async (): Promise<void> => {
-    const key = await feedback.waitFor(client.request("addLinkKey", []).then(upload));
-    if (key.ok) setLink(linkWithSecret("signIn", key.value));
+    const created = await feedback.waitFor(createRecoveryLink(client, errors));
+    if (created.ok) setLink(created.value);
   };
 
   return (
     <Show when={canSync(client)} fallback={<p>{texts.needsSync}</p>}>
       <p>{hasPasskeySupport() ? texts.withPasskey : texts.withLink}</p>
-      <Show when={client.view.recoveryKeys.passkeys}>
-        {(count) => <p class="help">{texts.passkeys(count())}</p>}
+      <Show when={countPasskeysHere(client)}>
+        {(count) => <p class="help">{texts.passkeys(count(), location.hostname)}</p>}
       </Show>
       <p class="buttons">
         <Show when={hasPasskeySupport()}>
@@ -90,7 +114,7 @@ export const RecoverySheet = () => (
 
 // The following functions derive a recovery key from a passkey with the PRF extension (WebAuthn
 // Level 3, §10.1.4). The server never verifies an assertion, so the challenges are arbitrary, and
-// nothing about the credential is stored.
+// only the domain of the credential is stored.
 
 type ErrorTexts = Catalogue["devices"]["errors"];
 
@@ -176,8 +200,8 @@ const codeTtlMs = 5 * 60_000;
  */
 export const AddDevice = () => {
   const page = usePage();
-  const texts = useTexts("devices").add;
-  const [code, setCode] = createSignal<string>();
+  const { add: texts, errors } = useTexts("devices");
+  const [code, setCode] = createSignal<{ readonly text: string; readonly link: URL }>();
   const [isSynced, setSynced] = createSignal(true);
   const shown = createFeedback();
   const entered = createFeedback();
@@ -195,8 +219,11 @@ export const AddDevice = () => {
     return sendSoul(page, linkCode);
   };
   const showCode = async (): Promise<void> => {
-    const next = newLinkCode();
-    if ((await shown.waitFor(send(next))).ok) setCode(next);
+    const text = newLinkCode();
+    const link = await shown.waitFor(
+      send(text).then((sent) => (sent.ok ? createSignInLink(text, errors) : sent)),
+    );
+    if (link.ok) setCode({ text, link: new URL(link.value) });
   };
   const sendToEntered = async (to: string): Promise<void> => {
     const sent = await entered.waitFor(send(to), texts.sending);
@@ -206,11 +233,21 @@ export const AddDevice = () => {
 
   const ShowCode = () => (
     <>
+      <Show when={code()?.link.origin !== location.origin && code()?.link}>
+        {(link) => (
+          <p class="buttons">
+            <a class="button" href={link().href} target="_blank" rel="noopener">
+              {texts.openHere(link().host)}
+            </a>
+          </p>
+        )}
+      </Show>
       <Show when={canPhoneOpenLink} fallback={<LoopbackNotice />}>
         <p>{texts.scanThere}</p>
       </Show>
       <Show
         when={code()}
+        keyed
         fallback={
           <p class="buttons">
             <button type="button" disabled={shown.busy()} onClick={() => void showCode()}>
@@ -219,12 +256,9 @@ export const AddDevice = () => {
           </p>
         }
       >
-        {(present) => (
-          <ShownCode
-            code={present()}
-            scanned={canPhoneOpenLink ? linkWithSecret("signIn", present()) : undefined}
-          >
-            {texts.typeThere(canPhoneOpenLink)}
+        {({ text, link }) => (
+          <ShownCode code={text} scanned={canPhoneOpenLink ? link.href : undefined}>
+            {texts.typeThere(canPhoneOpenLink ? link.host : undefined)}
           </ShownCode>
         )}
       </Show>

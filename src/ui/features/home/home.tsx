@@ -15,7 +15,6 @@ import { Deferred } from "../../components/boundary.tsx";
 import { Creature } from "../../components/creature.tsx";
 import { Dialog } from "../../components/layout.tsx";
 import { Requests } from "../friends/requests.tsx";
-import { MovedNoticeSlot } from "../handover/handover-hooks.tsx";
 import { LetterCard } from "../post/letters/unread-letters.tsx";
 import { PresentAtDoor } from "../residents/residents.tsx";
 import { fetchReplacedNaras } from "../settings/backups.ts";
@@ -72,7 +71,6 @@ export const Home = () => {
               </p>
             </Show>
             <Requests requests={client.view.friends.requests.slice(-1)} />
-            <MovedNoticeSlot />
             <UndoNotice />
             <div class="offers">
               <NotificationOffer />
@@ -145,8 +143,7 @@ const UndoNotice = () => {
   const replaced = fetchReplacedNaras(client);
   const recent = () => {
     const nara = replaced()?.[0];
-    // A pinned nara was replaced when the app moved to another domain. The user chose explicitly
-    // between the two naras then (see handover.tsx), so offer no undo.
+    // The undo period does not apply to a pinned nara, which Settings offers indefinitely.
     if (nara === undefined || nara.isPinned || now() - nara.replacedAtMs >= undoNoticeDurationMs)
       return undefined;
     return flags.has(`undo-notice-closed-${nara.replacedAtMs}`) ? undefined : nara;

@@ -17,6 +17,7 @@ import {
   Show,
   Switch,
 } from "solid-js";
+import { countPasskeysHere } from "../../base/nara-client.ts";
 import { Link, LinkButton, useViews } from "../../base/navigation.tsx";
 import { useNotifications } from "../../base/notifications.ts";
 import { type PageContext, usePage, useTexts } from "../../base/page-context.ts";
@@ -86,12 +87,12 @@ export const RecoveryOffer = () => {
   });
   const isLocalOnly = (): boolean => view.sync.state === "off" || view.sync.state === "unsupported";
   const isOffered = (): boolean => {
-    const { passkeys, hasLink, isOfferClosed } = view.recoveryKeys;
+    const { hasLink, isOfferClosed } = view.recoveryKeys;
     // Wait for the first sync, because the user may have closed the offer on another device.
     const isUpToDate =
       view.sync.syncedAtMs !== undefined || view.sync.state === "empty" || isLocalOnly();
     const isDue = view.friends.all.length > 0 || isLaterDay() === true;
-    return isUpToDate && isDue && !isOfferClosed && !hasLink && passkeys === 0;
+    return isUpToDate && isDue && !isOfferClosed && !hasLink && countPasskeysHere(client) === 0;
   };
   // Errors are ignored here. The offer then stays visible, and the page's storage notice shows the
   // cause.

@@ -5,9 +5,9 @@
 
 import { createResource, For, Show } from "solid-js";
 import { buzzLevel } from "../../../locales/formats.ts";
-import { type OperatorInfo, operatorPath } from "../../../shared/server-contract.ts";
-import { fetchText, hasServer } from "../../../worker/base/own-server.ts";
+import type { OperatorInfo } from "../../../shared/server-contract.ts";
 import { Link } from "../../base/navigation.tsx";
+import { fetchOperatorInfo } from "../../base/operator-info.ts";
 import { usePage, useTexts } from "../../base/page-context.ts";
 import { Creature } from "../../components/creature.tsx";
 import { Dialog } from "../../components/layout.tsx";
@@ -105,8 +105,8 @@ export const About = () => {
 /** Shows the server operator's contact and terms of use, if they are configured. */
 const OperatorLinks = () => {
   const texts = useTexts("moderation");
-  const [resource] = createResource(hasServer, fetchOperator);
-  const operator = (): OperatorInfo => (resource.state === "ready" ? resource() : {});
+  const [resource] = createResource(fetchOperatorInfo);
+  const operator = (): OperatorInfo => resource() ?? {};
   return (
     <Show when={operator().contact ?? operator().termsUrl}>
       <section class="field operator-links">
@@ -134,15 +134,6 @@ const OperatorLinks = () => {
     </Show>
   );
 };
-
-/**
- * Fetches the operator's information. The JSON is not validated, because it comes from the same
- * server as the app's code.
- */
-async function fetchOperator(): Promise<OperatorInfo> {
-  const response = await fetchText(operatorPath);
-  return response?.status === 200 ? JSON.parse(response.text) : {};
-}
 
 const toHref = (contact: string): string =>
   /^https?:/i.test(contact) ? contact : `mailto:${contact}`;

@@ -50,8 +50,7 @@ export const readSoulFile = (fileName: string, text: string): BackupFile => ({
 
 /**
  * Fetches the replaced naras that can still be restored in this browser, newest first. A nara
- * expires one day after it was replaced. The exception is a nara that was replaced because the app
- * moved to another domain, which never expires.
+ * expires one day after it was replaced, unless it is pinned.
  */
 export const fetchReplacedNaras = (
   client: NaraClient,

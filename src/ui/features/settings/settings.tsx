@@ -3,7 +3,7 @@
  * here, but in the inspector (features/under-the-hood).
  */
 import { useSearchParams } from "@solidjs/router";
-import { createEffect, createMemo, createSignal, For, on, Show } from "solid-js";
+import { createEffect, createMemo, createResource, createSignal, For, on, Show } from "solid-js";
 import { languages } from "../../../locales/catalogue.ts";
 import type { Language } from "../../../locales/languages.ts";
 import { cleanText, excessCharacters } from "../../../nara/codec/written-text.ts";
@@ -12,6 +12,7 @@ import { nicknameLimit } from "../../../worker/protocol.ts";
 import { blockedName } from "../../base/friend-names.ts";
 import { useViews } from "../../base/navigation.tsx";
 import { useNotifications } from "../../base/notifications.ts";
+import { fetchOperatorInfo, findMainOrigin } from "../../base/operator-info.ts";
 import { storeLanguage, usePage, useTexts } from "../../base/page-context.ts";
 import {
   Confirmation,
@@ -25,7 +26,7 @@ import { Face } from "../../components/creature.tsx";
 import { type CommandFeedback, createFeedback, Feedback } from "../../components/feedback.tsx";
 import { Dialog } from "../../components/layout.tsx";
 import { hiddenWords } from "../../components/nara-name.tsx";
-import { AddDevice, RecoveryOptions } from "../devices/recovery-options.tsx";
+import { AddDevice, canSync, RecoveryOptions } from "../devices/recovery-options.tsx";
 import { saveBackup } from "./backups.ts";
 import { ReplacedNaras, StartOver } from "./replace-nara.tsx";
 import { formatMinute, parseMinute } from "./settings-input.ts";
@@ -49,6 +50,7 @@ export const Settings = () => {
     <Dialog id="settings" class="settings" title={texts.title}>
       <StorageNotice />
       <ReplacedNaras onDone={() => open("home")} />
+      <MainDomain />
       <Nickname />
       <Preferences />
       <BlockedNaras />
@@ -92,6 +94,42 @@ export const Settings = () => {
         </Fold>
       </section>
     </Dialog>
+  );
+};
+
+/** On a secondary domain, names the main domain and offers a way to take the nara there. */
+const MainDomain = () => {
+  const page = usePage();
+  const { mainDomain: texts, add, offer } = useTexts("devices");
+  const feedback = createFeedback();
+  const [mainOrigin] = createResource(() => fetchOperatorInfo().then(findMainOrigin));
+  return (
+    <Show when={mainOrigin()}>
+      {(origin) => (
+        <section class="group" aria-label={texts.title}>
+          <h3>{texts.title}</h3>
+          <div class="stack">
+            <p>
+              {texts.address(<strong translate="no">{origin()}</strong>)}{" "}
+              {canSync(page.client) ? texts.withSync : texts.withoutSync}
+            </p>
+            <Show when={!canSync(page.client)}>
+              <div class="buttons">
+                <button type="button" onClick={() => void saveBackup(page, feedback)}>
+                  {offer.saveBackup}
+                </button>
+                <Feedback feedback={feedback} />
+              </div>
+            </Show>
+          </div>
+          <Show when={canSync(page.client)}>
+            <Fold title={add.title}>
+              <AddDevice />
+            </Fold>
+          </Show>
+        </section>
+      )}
+    </Show>
   );
 };
 

@@ -73,7 +73,7 @@ export const SignIn = (props: SignInProps) => {
     const [key, code] = [parseRecoveryKey(secret), parseLinkCode(secret)];
     if (key !== undefined) return recoverSoul(page, key);
     if (code === undefined) return { ok: false, error: errors.badLink };
-    const error = isAdoptingGuest ? adoption.nothingThere : errors.unknownCode(location.host);
+    const error = isAdoptingGuest ? adoption.nothingThere : errors.unknownCode;
     return (
       (await receiveSoul(page, code, AbortSignal.timeout(codeTimeoutMs))) ?? { ok: false, error }
     );

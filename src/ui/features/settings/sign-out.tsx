@@ -5,12 +5,12 @@
 import { createResource, createSignal, Show } from "solid-js";
 import type { Result } from "../../../nara/base/result.ts";
 import { shortName } from "../../../shared/short-name.ts";
-import { linkWithSecret } from "../../base/navigation.tsx";
+import { countPasskeysHere } from "../../base/nara-client.ts";
 import { usePage, useTexts } from "../../base/page-context.ts";
 import { Toggle } from "../../components/controls.tsx";
 import { createFeedback, Feedback } from "../../components/feedback.tsx";
 import { ShownCode } from "../devices/codes.tsx";
-import { canSync } from "../devices/recovery-options.tsx";
+import { canSync, createRecoveryLink } from "../devices/recovery-options.tsx";
 import { NoteLossWarning } from "../notebook/data-loss-warnings.tsx";
 import { fetchReplacedNaras, saveBackup } from "./backups.ts";
 
@@ -23,7 +23,7 @@ type Risk = "none" | "onlyCopy" | "unsynced" | "onlyLink" | "noWayBack" | "unkno
 export const SignOut = () => {
   const page = usePage();
   const { client } = page;
-  const { signOut: texts, offer, recovery } = useTexts("devices");
+  const { signOut: texts, offer, recovery, errors } = useTexts("devices");
   const feedback = createFeedback();
   const replaced = fetchReplacedNaras(client);
   const [isSynced, { refetch }] = createResource(
@@ -35,15 +35,15 @@ export const SignOut = () => {
     const { sync, recoveryKeys } = client.view;
     if (!canSync(client) || sync.state === "empty") return "onlyCopy";
     if (!isSynced()) return "unsynced";
-    if (recoveryKeys.passkeys > 0) return "none";
+    if (countPasskeysHere(client) > 0) return "none";
     // `hasLink` means only that a recovery link was shown once. The user may not have saved it.
     return recoveryKeys.hasLink ? "onlyLink" : "noWayBack";
   };
   const [link] = createResource(
     () => risk() === "onlyLink",
     async () => {
-      const key = await feedback.request("addLinkKey", []);
-      return key.ok ? linkWithSecret("signIn", key.value) : undefined;
+      const created = await feedback.waitFor(createRecoveryLink(client, errors));
+      return created.ok ? created.value : undefined;
     },
   );
   const signOut = async (): Promise<Result<void>> => {
