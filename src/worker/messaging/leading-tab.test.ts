@@ -1,5 +1,5 @@
 /** Tests leader election and failover between tabs in a browser without SharedWorker. */
-import { expect, test, vi } from "vitest";
+import { expect, test } from "vitest";
 import { newSyncEvent } from "../../nara/events/sync-event.ts";
 import { createHostLink, type HostLink } from "../page/host-link.ts";
 import { createProfile } from "../testing/test-host.ts";
@@ -25,12 +25,6 @@ test("when the leading tab closes, the next one resumes the nara without a chau"
 test("the next tab resumes with the ledger of the latest copy", async () => {
   const { openTab, host } = setUp();
   const first = await openTab();
-  const passUntilRestored = async (): Promise<void> => {
-    await host.pass(100);
-    // The import code is loaded dynamically, outside virtual time.
-    await vi.dynamicImportSettled();
-    await host.pass(100);
-  };
   const addEvent = (timeNs: number) => host.naras.first().memories.push(tease(timeNs));
   addEvent(1);
   const second = await openTab();
@@ -38,13 +32,13 @@ test("the next tab resumes with the ledger of the latest copy", async () => {
   await host.pass(60_000);
   addEvent(3);
   first.link.leave();
-  await passUntilRestored();
-  expect(host.naras.all.at(-1)?.memories).toEqual([tease(1), tease(2)]);
+  await host.pass(100);
+  expect(await host.naras.all.at(-1)?.memoriesAfterImports()).toEqual([tease(1), tease(2)]);
   const third = await openTab();
   second.link.leave();
-  await passUntilRestored();
+  await host.pass(100);
   expect(third.state()).toMatchObject({ status: "running" });
-  expect(host.naras.all.at(-1)?.memories).toEqual([tease(1), tease(2)]);
+  expect(await host.naras.all.at(-1)?.memoriesAfterImports()).toEqual([tease(1), tease(2)]);
 });
 
 test("a tab that returns from the back/forward cache follows the new leading tab", async () => {
@@ -96,7 +90,7 @@ test("a nara does not resume from another nara's copy", async () => {
   first.link.leave();
   await host.pass(100);
   expect(host.naras.all).toHaveLength(3);
-  expect(host.naras.all.at(-1)?.memories).toEqual([]);
+  expect(await host.naras.all.at(-1)?.memoriesAfterImports()).toEqual([]);
 });
 
 test("a tab that opens while the leading one still loads its worker gets the same nara", async () => {

@@ -46,6 +46,8 @@ export interface FakeNara {
   change(delta: NaraViewDelta): void;
   /** The fake ledger, to which tests may add events. Imports skip duplicates. */
   readonly memories: SyncEvent[];
+  /** Waits for all imports that have begun, which run outside virtual time, and returns the ledger. */
+  memoriesAfterImports(): Promise<readonly SyncEvent[]>;
 }
 
 export interface FakeNaras {
@@ -104,6 +106,7 @@ function createFakeNara(
   const calls: string[] = [];
   const listeners = new Set<(delta: NaraViewDelta) => void>();
   const memories: SyncEvent[] = [];
+  const imports: unknown[] = [];
   let hangs = false;
   let checksLeft = Number.POSITIVE_INFINITY;
   let settings = first;
@@ -160,7 +163,11 @@ function createFakeNara(
       () => false,
     ),
     exportEvents: async () => eventFiles.commands.exportEvents.run(),
-    importEvents: async (dump) => eventFiles.commands.importEvents.run(dump),
+    async importEvents(dump) {
+      const imported = eventFiles.commands.importEvents.run(dump);
+      imports.push(imported);
+      return imported;
+    },
   };
   return {
     hosted,
@@ -168,6 +175,7 @@ function createFakeNara(
     settings: () => settings,
     calls,
     memories,
+    memoriesAfterImports: () => Promise.all(imports).then(() => memories),
     life: hosted.life,
     openOnOtherDevice: () => onReplaced?.(),
     eraseElsewhere: () => onErased?.(),
