@@ -105,7 +105,7 @@ export async function startServer(options: NaraServerOptions = {}): Promise<Nara
   if (!parsed.ok) throw new TypeError(`Invalid options: ${withOptionNames(parsed.error)}`);
   const { logFormat, verbose } = parsed.value;
   const printLog = createLog(logFormat, verbose, (line) => console.error(line));
-  const started = await launchServer(parsed.value, log ?? printLog, services);
+  const started = await launchServer(parsed.value, log ?? printLog, { services });
   if (!started.ok)
     throw new Error(`Cannot start the server: ${withOptionNames(toSingleLine(started.error))}`);
   const { url, plazaAddresses, residents, webApis, stop } = started.value;

@@ -14,13 +14,19 @@ import { loadServices } from "./residents/plugins.ts";
 import { type RunningServer, startServer } from "./server.ts";
 
 /** The build puts the web app in a folder next to the server's. */
-const pageFolder = join(dirname(fileURLToPath(import.meta.url)), "..", "page");
+const builtPageFolder = join(dirname(fileURLToPath(import.meta.url)), "..", "page");
 
-/** @param services custom services for the residents, in addition to those of `--plugin` */
+interface LaunchOptions {
+  /** Custom services for the residents, in addition to those of `--plugin`. */
+  readonly services?: readonly Service[] | undefined;
+  /** The built web app. Required if the server runs from its sources. */
+  readonly pageFolder?: string;
+}
+
 export async function launchServer(
   options: Options,
   log: Log,
-  services: readonly Service[] = [],
+  { services = [], pageFolder = builtPageFolder }: LaunchOptions = {},
 ): Promise<Result<RunningServer>> {
   const extraServices = await loadServices(services, options.plugin);
   if (!extraServices.ok) return extraServices;

@@ -20,6 +20,7 @@ import {
 import { attacker, expectBoundedMemory, expectPage } from "./support/bystander.ts";
 import { foldersForFile } from "./support/fixtures.ts";
 import { httpRequest, keyOf, requestFrame, seedOf, startRelay, until } from "./support/relay.ts";
+import { inProcess } from "./support/server.ts";
 
 const newFolder = foldersForFile();
 
@@ -30,7 +31,7 @@ async function start(...settings: Parameters<typeof startRelay>) {
 }
 
 test("the recipient is notified of new mail, and nobody else can forge the notification", async () => {
-  const relay = await start();
+  const relay = await start([], inProcess);
   const [alice, bob, onMail] = [await relay.join("alice"), await relay.join("bob"), vi.fn()];
   bob.server.onMail(onMail);
   const { method, target, fields } = mailNotificationHead;
@@ -47,7 +48,7 @@ test("the recipient is notified of new mail, and nobody else can forge the notif
 });
 
 test("the directory reports every name that another key could not claim", async () => {
-  const relay = await start();
+  const relay = await start([], inProcess);
   const { server } = await relay.join("alice");
   await relay.announce({ gopher: "127.0.0.1:1" });
   expect(await server.request("directory.owners", { names: ["alice", "gopher", "free"] })).toEqual(
@@ -58,19 +59,19 @@ test("the directory reports every name that another key could not claim", async 
 test("synced data survives a restart, but not --sync off", async () => {
   const options = ["--data-dir", newFolder()];
   const data = "A".repeat(apiLimits.segmentBytes);
-  const first = await start(options);
+  const first = await start(options, inProcess);
   await unwrap(append((await first.join("alice")).server, data));
   await first.stop();
-  const second = await start(options);
+  const second = await start(options, inProcess);
   expect(await readSegments((await second.join("alice")).server)).toEqual([data]);
   await second.stop();
-  const { server } = await (await start([...options, "--sync", "off"])).join("alice");
+  const { server } = await (await start([...options, "--sync", "off"], inProcess)).join("alice");
   expect(await server.request("sync.list", {})).toEqual(err("unsupported"));
   await unwrap(allowSenders(server));
 });
 
 test("a man in the middle who has relayed the challenge can neither forge nor replay requests", async () => {
-  const relay = await start();
+  const relay = await start([], inProcess);
   const { server } = await relay.join("alice");
   await unwrap(append(server, "mine"));
   const params = { id: newId(), data: "gone", replaces: await segmentIds(server) };
@@ -102,7 +103,7 @@ test("a name that cannot be stored is not granted", async () => {
   const folder = newFolder();
   mkdirSync(join(folder, "store"));
   writeFileSync(join(folder, "store", "names"), "a file in place of the table's folder");
-  const relay = await start(["--data-dir", folder]);
+  const relay = await start(["--data-dir", folder], inProcess);
   expect((await relay.handshake("alice")).outcome).toBe(
     "1013 the server cannot store your name right now",
   );

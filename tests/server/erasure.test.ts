@@ -20,6 +20,7 @@ import {
   startRelay,
   until,
 } from "./support/relay.ts";
+import { inProcess } from "./support/server.ts";
 
 const newFolder = foldersForFile();
 const name = "alice-erased";
@@ -27,7 +28,7 @@ const alice = { name, id: "4vJ9JU1bJJE96FWSJKvHsmmFADCg4gpZQff4P3bkLKi", publicK
 const recoveryId = sha256Hex("recovery key");
 
 async function start(folder: string, ...options: string[]) {
-  const relay = await startRelay(["--data-dir", folder, ...options]);
+  const relay = await startRelay(["--data-dir", folder, ...options], inProcess);
   onTestFinished(relay.stop);
   return relay;
 }

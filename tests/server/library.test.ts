@@ -16,6 +16,7 @@ import { createMemoryDevice } from "../../src/nara/testing/memory-device.ts";
 import { unwrap } from "../../src/nara/testing/unwrap.ts";
 import { freePort } from "../e2e/support/free-port.ts";
 import { eventually, foldersForFile, serverForFile, serverForTest } from "./support/fixtures.ts";
+import { inProcess } from "./support/server.ts";
 
 const server = await serverForFile("--residents 1");
 const newFolder = foldersForFile();
@@ -136,7 +137,7 @@ test("start rejects if another key owns the name", async () => {
 });
 
 test("a nara starts on a server that has no mesh", async () => {
-  const { url } = await serverForTest(`--residents 0 --plaza-tcp ${await freePort()}`);
+  const { url } = await serverForTest(`--residents 0 --plaza-tcp ${await freePort()}`, inProcess);
   const nara = await naraForTest({ server: url });
   await nara.start();
   expect(nara.view().plaza.state).toBe("open");

@@ -10,12 +10,12 @@ import { parseOptions } from "../../src/server/options/options.ts";
 import { createNodeHost, createResidentNara } from "../../src/server/residents/node-host.ts";
 import { startServer } from "../../src/server/server.ts";
 import { startRelay, until } from "./support/relay.ts";
-import { buildFolder } from "./support/server.ts";
+import { buildFolder, inProcess } from "./support/server.ts";
 
 const unusedUrl = `http://127.0.0.1:${closedPort}`;
 
 meshAcceptance("two tunnels of one relay", async () => {
-  const relay = await startRelay();
+  const relay = await startRelay([], inProcess);
   const [alice, bob] = await Promise.all([relay.join("alice"), relay.join("bob")]);
   return {
     alice: alice.client,

@@ -13,11 +13,11 @@ import {
   startRelay,
   until,
 } from "./support/relay.ts";
-import { freeRange } from "./support/server.ts";
+import { freeRange, inProcess } from "./support/server.ts";
 
 describe("kinds of addresses", () => {
   async function startWithTwoNaras(line: string) {
-    const relay = await startRelay(line.split(" "));
+    const relay = await startRelay(line.split(" "), inProcess);
     onTestFinished(relay.stop);
     const [alice, bob] = [await relay.join("alice"), await relay.join("bob")];
     expect([await alice.fetchText(bob.address), await bob.fetchText(alice.address)]).toEqual([
@@ -49,7 +49,7 @@ describe("kinds of addresses", () => {
   test("a nara has the same port after a restart", async () => {
     const { first, last } = await freeRange();
     const addressAfterStart = async (): Promise<string> => {
-      const relay = await startRelay(["--mesh-ports", `${first}-${last}`]);
+      const relay = await startRelay(["--mesh-ports", `${first}-${last}`], inProcess);
       return relay
         .join("alice")
         .then(({ address }) => address)
@@ -60,7 +60,7 @@ describe("kinds of addresses", () => {
 
   test("a nara for which no port is free is told to retry later", async () => {
     const { first } = await freeRange();
-    const relay = await startRelay(["--mesh-ports", `${first}-${first}`]);
+    const relay = await startRelay(["--mesh-ports", `${first}-${first}`], inProcess);
     onTestFinished(relay.stop);
     await relay.join("alice");
     expect((await relay.handshake("bob")).outcome).toMatch(/^4503 \w/);

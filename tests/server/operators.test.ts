@@ -24,7 +24,7 @@ import {
   openWebSocket,
 } from "./support/plaza-client.ts";
 import { heyThereOf, keyOf, type RunningRelay, startRelay } from "./support/relay.ts";
-import { runServer, type StartOptions } from "./support/server.ts";
+import { inProcess, runServer, type StartOptions } from "./support/server.ts";
 import { fetchPath, statusAt } from "./support/web-client.ts";
 
 const newFolder = foldersForFile();
@@ -47,7 +47,7 @@ const welcome = /^\{"/;
 const nameIsTaken = /^\d{4} .*another/;
 
 test("a name announced by a nara without a mesh address is not granted to another key", async () => {
-  const relay = await relayForTest("");
+  const relay = await relayForTest("", inProcess);
   await relay.announce({ alice: "" });
   expect(await outcomeOf(relay, "alice", "mallory")).toMatch(nameIsTaken);
   expect(await outcomeOf(relay, "alice")).toMatch(welcome);
@@ -79,11 +79,11 @@ describe("the data folder", () => {
 
   test("after a restart, another key cannot claim a name by announcing it first", async () => {
     const line = `--data-dir ${newFolder()}`;
-    const before = await relayForTest(line);
+    const before = await relayForTest(line, inProcess);
     expect(await outcomeOf(before, "alice")).toMatch(welcome);
     await before.stop();
 
-    const after = await relayForTest(line);
+    const after = await relayForTest(line, inProcess);
     await after.publishHeyThere(heyThereOf("alice", "203.0.113.66", "mallory"));
     await soon(async () => expect(await after.metric("announcements")).toBe(1));
     expect(await outcomeOf(after, "alice", "mallory")).toMatch(nameIsTaken);
@@ -210,7 +210,7 @@ describe("the blocklist", () => {
 
   test("blocks a name and a key immediately on plaza, village and tunnel, until they are removed", async () => {
     const folder = newFolder();
-    const relay = await relayForTest(`--data-dir ${folder}`);
+    const relay = await relayForTest(`--data-dir ${folder}`, inProcess);
     const joinPlazas = (name: string, keyOwner: string) =>
       Promise.all(
         ["/mqtt", village].map(async (at) => {
@@ -250,7 +250,7 @@ describe("the blocklist", () => {
 
   test("blocks an IP address and a CIDR range immediately, also behind a proxy, until they are removed", async () => {
     const file = join(newFolder(), "blocked");
-    const relay = await relayForTest(`--blocklist ${file} --trust-proxy 127.0.0.9`);
+    const relay = await relayForTest(`--blocklist ${file} --trust-proxy 127.0.0.9`, inProcess);
     const { server } = relay;
     const behindProxy = (client: string) => ({
       from: "127.0.0.9",
@@ -289,6 +289,7 @@ describe("the blocklist", () => {
     writeFileSync(file, `troll\n${signerNamed("eve").publicKey}\n`);
     const server = await serverForTest(
       `--blocklist ${file} --plaza mqtt://127.0.0.1:${broker.mqttPort}`,
+      inProcess,
     );
     const page = await joinPlaza(server, "alice", { filter: "nara/#" });
     const elsewhere = await joinPlaza(broker, "tool");

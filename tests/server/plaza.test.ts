@@ -19,6 +19,7 @@ import {
   publishBytes,
   subscribeBytes,
 } from "./support/plaza-client.ts";
+import { inProcess } from "./support/server.ts";
 
 const login = { user: "operator", password: "very-secret" };
 const broker = await startTestBroker(login);
@@ -228,7 +229,7 @@ test("pages exchange messages with the clients of an external broker, and get no
 
 test("residents connect to an external broker over WebSocket with the credentials in its URL", async () => {
   const url = broker.webSocketUrl.replace("//", `//${login.user}:${login.password}@`);
-  const server = await serverForTest(`--plaza ${url} --residents 1`);
+  const server = await serverForTest(`--plaza ${url} --residents 1`, inProcess);
   const published = () => broker.seen().map(({ payload }) => Buffer.from(payload).toString());
   await eventually(() =>
     expect(published().join()).toContain(`"emitter":"${residentsOf(server)}"`),
@@ -239,6 +240,7 @@ test("residents connect to an external broker over WebSocket with the credential
 test("a wrong broker password fails the startup, and is not logged", async () => {
   const line = await startupErrorOf(
     `--plaza ${broker.tcpUrl} --plaza-user operator --plaza-pass guess`,
+    inProcess,
   );
   expect(line).toContain("password");
   expect(line).not.toContain("guess");

@@ -15,7 +15,7 @@ import {
   startupErrorOf,
 } from "./support/fixtures.ts";
 import { joinPlaza } from "./support/plaza-client.ts";
-import { freeRange, type StartedServer } from "./support/server.ts";
+import { freeRange, inProcess, type StartedServer } from "./support/server.ts";
 import { fetchPath, statusAt, watch } from "./support/web-client.ts";
 
 const newFolder = foldersForFile();
@@ -107,7 +107,7 @@ test("without persistence, exported events and appearances survive a restart, an
 });
 
 test("residents with --read-only receive messages, but send nothing", async () => {
-  const server = await serverForTest("--residents 1 --read-only");
+  const server = await serverForTest("--residents 1 --read-only", inProcess);
   const client = await joinPlaza(server, "carol", { at: "tcp", filter: "nara/#" });
   const news = await watch(server, "/embed/carol/news");
   const heyThere = signerNamed("carol").heyThere(nowNs());

@@ -13,10 +13,11 @@ import {
   startRelay,
   until,
 } from "./support/relay.ts";
+import { inProcess } from "./support/server.ts";
 
 let relay: RunningRelay;
 beforeAll(async () => {
-  relay = await startRelay(["--residents", "2", "--passive-residents"]);
+  relay = await startRelay(["--residents", "2", "--passive-residents"], inProcess);
   await until(async () => (await relay.metric("residents")) === 2);
 });
 afterAll(() => relay.stop());
@@ -155,7 +156,7 @@ test("a second tunnel with the same key replaces the first and takes over its ad
 });
 
 test("the directory lists tunnels, residents and announced naras, but not the requester or naras that have left", async () => {
-  const own = await startRelay(["--residents", "1"]);
+  const own = await startRelay(["--residents", "1"], inProcess);
   onTestFinished(own.stop);
   await until(() => own.metric("residents"));
   const [alice, bob, carol] = [
@@ -206,7 +207,7 @@ test("the relay rejects other requests to itself", async () => {
 });
 
 test("a server that stops closes its tunnels with code 1001 and a reason", async () => {
-  const own = await startRelay();
+  const own = await startRelay([], inProcess);
   const { closed } = await own.openRawTunnel("alice");
   expect(await own.server.stop()).toBe(0);
   expect(await closed).toMatch(/^1001 \w/);

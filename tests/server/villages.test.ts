@@ -9,12 +9,13 @@ import { heyThereTopic } from "../../src/nara/events/presence.ts";
 import { eventually, foldersForFile, residentsOf } from "./support/fixtures.ts";
 import { chatTopic, joinPlaza } from "./support/plaza-client.ts";
 import { heyThereOf, httpRequest, keyOf, type RunningRelay, startRelay } from "./support/relay.ts";
+import { inProcess } from "./support/server.ts";
 
 const newFolder = foldersForFile();
 const anywhere = { villagePreference: { village: 0, near: "" } };
 
 async function relayFor({ onTestFinished }: TestContext, line: string) {
-  const relay = await startRelay(line.split(" "));
+  const relay = await startRelay(line.split(" "), inProcess);
   onTestFinished(relay.stop);
   return relay;
 }

@@ -17,6 +17,7 @@ import {
   startupErrorOf,
 } from "./support/fixtures.ts";
 import { type ConnectOptions, joinPlaza, openWebSocket } from "./support/plaza-client.ts";
+import { inProcess } from "./support/server.ts";
 import { fetchPath, statusAt } from "./support/web-client.ts";
 
 const newFolder = foldersForFile();
@@ -153,7 +154,10 @@ test("the log suggests --trust-proxy when an untrusted proxy forwards requests",
 
 test("with a certificate, the whole HTTP port uses TLS, and --plaza verifies the certificate", async () => {
   const { certFile, keyFile } = writeTestCertificate(newFolder());
-  const secure = await serverForTest(`--tls-cert ${certFile} --tls-key ${keyFile} --metrics`);
+  const secure = await serverForTest(
+    `--tls-cert ${certFile} --tls-key ${keyFile} --metrics`,
+    inProcess,
+  );
   const ca = readFileSync(certFile);
   expect(secure.url).toMatch(/^https:/);
   for (const path of ["/", "/healthz", "/metrics"]) {
@@ -166,8 +170,8 @@ test("with a certificate, the whole HTTP port uses TLS, and --plaza verifies the
   expect(await statusAt(secure, "/", { ca, headers: forged })).toBe(403);
 
   const plaza = `--plaza wss://127.0.0.1:${secure.port}/mqtt`;
-  expect(await startupErrorOf(plaza)).toContain("certificate");
-  await joinPlaza(await serverForTest(`${plaza} --plaza-insecure`), "bob");
+  expect(await startupErrorOf(plaza, inProcess)).toContain("certificate");
+  await joinPlaza(await serverForTest(`${plaza} --plaza-insecure`, inProcess), "bob");
 });
 
 test("a missing certificate or a mismatched key is rejected with the file name", async () => {
@@ -175,6 +179,10 @@ test("a missing certificate or a mismatched key is rejected with the file name",
     writeTestCertificate(newFolder()),
     writeTestCertificate(newFolder()),
   ];
-  expect(await startupErrorOf(`--tls-cert ${certFile} --tls-key ${keyFile}`)).toContain(keyFile);
-  expect(await startupErrorOf(`--tls-cert /no/cert --tls-key ${keyFile}`)).toContain("/no/cert");
+  expect(await startupErrorOf(`--tls-cert ${certFile} --tls-key ${keyFile}`, inProcess)).toContain(
+    keyFile,
+  );
+  expect(await startupErrorOf(`--tls-cert /no/cert --tls-key ${keyFile}`, inProcess)).toContain(
+    "/no/cert",
+  );
 });

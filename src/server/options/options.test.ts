@@ -2,6 +2,7 @@ import { expect, test } from "vitest";
 import { memoryProfile } from "../../nara/identity/host.ts";
 import { defaultPreferences } from "../../nara/identity/preferences.ts";
 import { parseIpRanges } from "../base/network-address.ts";
+import { optionRows } from "./option-table.ts";
 import { type Options, parseOptions } from "./options.ts";
 
 const optionsOf = (line: string, environment: Record<string, string> = {}): Options => {
@@ -286,6 +287,7 @@ test("the help text contains options with their default values and their environ
   ]) {
     expect(help).toContain(part);
   }
+  for (const [name] of optionRows) expect(help).toMatch(new RegExp(`--${name}[ ,]`));
   expect(help).toContain("NARA_TAB_PLAZA_USER");
 });
 

@@ -5,6 +5,7 @@ import { spawn } from "node:child_process";
 import { createServer } from "node:net";
 import { join, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
+import { type RunningCommand, runInProcess } from "./in-process.ts";
 
 export const buildFolder = resolve(
   process.env.SERVER_BUILD ?? fileURLToPath(new URL("../../../dist", import.meta.url)),
@@ -12,6 +13,10 @@ export const buildFolder = resolve(
 
 export interface StartOptions {
   readonly env?: Readonly<Record<string, string>>;
+  /** The default options to omit, such as `--port`. */
+  readonly without?: readonly string[];
+  /** Runs the server from its sources in the test process. The options below then do not apply. */
+  readonly inProcess?: boolean;
   readonly cwd?: string;
   /** Options for Node itself, such as `--max-old-space-size=128`. */
   readonly nodeOptions?: readonly string[];
@@ -19,9 +24,10 @@ export interface StartOptions {
   readonly wrapper?: readonly string[];
   /** The `dist` folder to run. */
   readonly build?: string;
-  /** The default options to omit, such as `--port`. */
-  readonly without?: readonly string[];
 }
+
+/** Saves over a second per server, in tests that do not examine its process, memory or CPU limits. */
+export const inProcess: StartOptions = { inProcess: true };
 
 export interface ServerProcess {
   readonly pid: number;
@@ -115,10 +121,10 @@ async function withDefaults(options: readonly string[], { without = [] }: StartO
   return [...defaults, ...options];
 }
 
-function launch(
+function runInChildProcess(
   options: readonly string[],
   { env, cwd, nodeOptions = [], wrapper = [], build = buildFolder }: StartOptions,
-): ServerProcess & { readonly ready: Promise<RegExpExecArray> } {
+): RunningCommand {
   const main = join(build, "server", "main.js");
   const [command = "", ...args] = [...wrapper, process.execPath, ...nodeOptions, main, ...options];
   const child = spawn(command, args, { env: { ...env }, cwd, stdio: ["ignore", "pipe", "pipe"] });
@@ -126,26 +132,37 @@ function launch(
   process.once("exit", kill);
   const ended = new Promise<number | null>((end) => child.once("close", end));
   void ended.then(() => process.off("exit", kill));
+  const { pid, stdout, stderr } = child;
+  return { pid, stdout, stderr, ended, kill: (signal) => child.kill(signal) };
+}
+
+function launch(
+  options: readonly string[],
+  overrides: StartOptions,
+): ServerProcess & { readonly ready: Promise<RegExpExecArray> } {
+  const { ended, ...command } = overrides.inProcess
+    ? runInProcess(options, overrides.env ?? {}, join(buildFolder, "page"))
+    : runInChildProcess(options, overrides);
   let stdout = "";
   let stderr = "";
-  child.stderr.setEncoding("utf8").on("data", (text: string) => {
+  command.stderr.setEncoding("utf8").on("data", (text: string) => {
     stderr += text;
   });
   const ready = new Promise<RegExpExecArray>((start) =>
-    child.stdout.setEncoding("utf8").on("data", (text: string) => {
+    command.stdout.setEncoding("utf8").on("data", (text: string) => {
       stdout += text;
       const address = /(https?):\/\/[^\s/]+:(\d+)/.exec(stdout);
       if (address !== null && /Ctrl\+C|"The server is running/.test(stdout)) start(address);
     }),
   );
   return {
-    pid: child.pid ?? Number.NaN,
+    pid: command.pid ?? Number.NaN,
     stdout: () => stdout,
     stderr: () => stderr,
     ready,
     ended,
     stop: (signal = "SIGTERM") => {
-      child.kill(signal);
+      command.kill(signal);
       return ended;
     },
   };
