@@ -22,9 +22,6 @@ export const integrityOf = (folder: string, file: string): string =>
 /**
  * Returns the build id: a hash of the page's sources, excluding tests. Servers that were built from
  * the same sources therefore have the same id.
- *
- * The id is always above 2^48. Legacy builds used their build time as the id, and their worker only
- * gives way to a page with a higher id (docs/explanation/updates.md).
  */
 export function computeBuildId(): number {
   const sources = ["src", "scripts"]
@@ -36,7 +33,7 @@ export function computeBuildId(): number {
     .concat("index.html", "village.html", "vite.config.ts", "package-lock.json");
   const hash = createHash("sha256").update(process.env.VITE_PLAZA_URL ?? "");
   for (const path of sources.sort()) hash.update(readFileSync(path));
-  return 2 ** 48 + hash.digest().readUIntBE(0, 6);
+  return hash.digest().readUIntBE(0, 6);
 }
 
 /**

@@ -105,20 +105,17 @@ test("invalid handshake messages are rejected without throwing", () => {
   );
 });
 
-test("a welcome carries the nara's address, its village and its bootstrap peers", () => {
+test("a welcome must carry the nara's address, village, bootstrap peers and session key", () => {
   const peer = { name: "\u{20000}".repeat(63), publicKey: encodeBase64(alice.keyPair.publicKey) };
   const welcome = {
     address: `${"x".repeat(250)}:7500`,
     village: 3,
     bootstrapPeers: new Array(8).fill(peer),
+    sessionKey: new Uint8Array(32).fill(9),
   };
   expect(parseWelcome(encodeWelcome(welcome))).toEqual({ ok: true, value: welcome });
-  const { address } = welcome;
-  const invalid = [{ name: "bob", key: "short" }, { name: "bob" }, null, 7];
-  for (const bootstrapPeers of [undefined, "bob", invalid]) {
-    expect(parseWelcome(JSON.stringify({ version: 2, address, bootstrapPeers }))).toEqual({
-      ok: true,
-      value: { address, village: 1, bootstrapPeers: [] },
-    });
+  for (const field of ["address", "village", "guides", "session"]) {
+    const incomplete = { ...JSON.parse(encodeWelcome(welcome)), [field]: undefined };
+    expect(parseWelcome(JSON.stringify(incomplete)).ok).toBe(false);
   }
 });

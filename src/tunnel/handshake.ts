@@ -79,7 +79,7 @@ export interface ChallengeResponse {
   readonly publicKey: Uint8Array;
   /** The signature that the caller must verify. The other fields are untrusted until then. */
   readonly claim: SignatureClaim;
-  /** Undefined if the nara does not use this server's plaza, or does not support villages. */
+  /** Undefined if the nara does not use this server's plaza. */
   readonly villagePreference: VillagePreference | undefined;
 }
 
@@ -95,7 +95,7 @@ export interface Welcome {
    */
   readonly bootstrapPeers: readonly BootstrapPeer[];
   /** The ephemeral X25519 key for the server API (relay-requests.ts). */
-  readonly sessionKey?: Uint8Array | undefined;
+  readonly sessionKey: Uint8Array;
 }
 
 /** The identity with which a nara responds to a challenge. */
@@ -110,17 +110,6 @@ export const base64Of = (byteCount: number) =>
   v.pipe(
     v.string(),
     v.check((text) => decodeBase64(text)?.length === byteCount),
-  );
-/**
- * Returns a schema for a list that is truncated to `maxLength` and whose invalid entries are
- * dropped.
- */
-export const lenientList = <Entry>(entry: v.GenericSchema<unknown, Entry>, maxLength: number) =>
-  v.pipe(
-    v.fallback(v.array(v.unknown()), []),
-    v.transform((list) =>
-      list.slice(0, maxLength).filter((item): item is Entry => v.is(entry, item)),
-    ),
   );
 /** Signed fields must not contain line breaks, which are the separators in the signed text. */
 const singleLine = v.regex(/^[^\n\r]*$/);
@@ -143,12 +132,12 @@ const villagePreferenceSchema = v.object({ village: wholeNumber(0), near: v.stri
 const welcomeSchema = v.object({
   ...versionSchema.entries,
   address: v.pipe(v.string(), v.maxLength(255)),
-  village: v.fallback(wholeNumber(1), firstVillage),
-  guides: v.optional(
-    lenientList(v.object({ name: v.string(), key: base64Of(32) }), maxBootstrapPeers),
-    [],
+  village: wholeNumber(1),
+  guides: v.pipe(
+    v.array(v.object({ name: v.string(), key: base64Of(32) })),
+    v.maxLength(maxBootstrapPeers),
   ),
-  session: v.optional(v.string()),
+  session: v.pipe(base64Of(32), v.transform(decodeBase64), v.instance(Uint8Array)),
 });
 
 const parseMessage = <Value>(schema: v.GenericSchema<unknown, Value>, text: string) =>
@@ -165,7 +154,7 @@ export const encodeWelcome = ({ address, village, bootstrapPeers, sessionKey }: 
     guides: bootstrapPeers
       .slice(0, maxBootstrapPeers)
       .map(({ name, publicKey }) => ({ name, key: publicKey })),
-    session: sessionKey && encodeBase64(sessionKey),
+    session: encodeBase64(sessionKey),
   });
 
 /**
@@ -250,7 +239,7 @@ export function parseWelcome(text: string): Result<Welcome> {
     address,
     village,
     bootstrapPeers: guides.map(({ name, key }) => ({ name, publicKey: key })),
-    sessionKey: session === undefined ? undefined : decodeBase64(session),
+    sessionKey: session,
   });
 }
 

@@ -15,7 +15,7 @@ import type { MeshHint } from "../nara/base/ports.ts";
 import { parseJsonAs } from "../nara/base/schemas.ts";
 import { fromUtf8, utf8 } from "../nara/codec/utf8.ts";
 import type { RequestHead } from "./frames.ts";
-import { base64Of, lenientList } from "./handshake.ts";
+import { base64Of } from "./handshake.ts";
 
 /** Requests with this authority are for the relay itself. */
 export const relayAuthority = "";
@@ -32,7 +32,13 @@ const entrySchema = v.object({
   key: base64Of(32),
   address: v.pipe(v.string(), v.nonEmpty(), v.maxLength(255)),
 });
-const directorySchema = v.object({ naras: lenientList(entrySchema, maxListedNaras) });
+/** The list is truncated to `maxListedNaras`, and its invalid entries are dropped. */
+const directorySchema = v.object({
+  naras: v.pipe(
+    v.array(v.unknown()),
+    v.transform((list) => list.slice(0, maxListedNaras).filter((item) => v.is(entrySchema, item))),
+  ),
+});
 
 /**
  * Returns the request target for looking up one nara, or for a random sample of naras if `name` is

@@ -1,5 +1,7 @@
 /** Pages update themselves to the build of their server (docs/explanation/updates.md). */
 import { expect, type Page } from "@playwright/test";
+import { startFirefox } from "./engines/firefox.ts";
+import { nameOfNara, read } from "./engines/tab-actions.ts";
 import { naraNameOn, visit } from "./support/nara-page.ts";
 import { appIsCached, test } from "./support/two-builds.ts";
 
@@ -61,6 +63,29 @@ test("a link with a secret is consumed only by the new build", async ({ page, ga
   await page.goto(`${gateway.url}/sign-in#not-a-code`);
   await expect(page.getByText("This link is incomplete")).toBeVisible();
   expect(loads).toHaveLength(2);
+});
+
+test("an open tab updates itself in Firefox, and keeps its nara and URL", async ({
+  gateway,
+  next,
+}) => {
+  const firefox = await startFirefox();
+  try {
+    const url = `${gateway.url}/about#fragment`;
+    const tab = await firefox.openTab(url);
+    const name = await nameOfNara(tab);
+    await expect
+      .poll(() => read(tab, "navigator.serviceWorker.controller?.state"))
+      .toBe("activated");
+
+    gateway.forwardTo(next.url);
+    await firefox.openTab(gateway.url);
+    await expect.poll(() => read(tab, "document.head.innerHTML")).toContain("next.js");
+    expect(await nameOfNara(tab)).toBe(name);
+    expect(await read(tab, "location.href")).toBe(url);
+  } finally {
+    await firefox.close();
+  }
 });
 
 test.describe("without a service worker, as in an embed", () => {

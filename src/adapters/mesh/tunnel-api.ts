@@ -103,11 +103,10 @@ export function createTunnelApi(clock: Pick<Clock, "after">, seed: Uint8Array | 
     } satisfies ServerApi,
     /**
      * Marks the API as connected.
-     * @param sessionKey the server's X25519 public key from its welcome message. Older servers send
-     *   none.
+     * @param sessionKey the server's X25519 public key from its welcome message
      */
-    onOpen(tunnel: Pick<Tunnel, "request">, sessionKey: Uint8Array | undefined): void {
-      const cipher = seed && sessionKey && deriveClientCipher(seed, sessionKey);
+    onOpen(tunnel: Pick<Tunnel, "request">, sessionKey: Uint8Array): void {
+      const cipher = seed && deriveClientCipher(seed, sessionKey);
       setLink(
         cipher ? { state: "connected", tunnel, cipher, sequence: 0 } : { state: "unsupported" },
       );

@@ -66,12 +66,11 @@ const reloadWaitMs = 3000;
 const helloTimeoutMs = 10_000;
 
 const messageSchema = v.union([
-  // A hello from another build. Only these fields are stable across builds, and legacy pages omit
-  // `loadedAtMs`.
+  // A hello from another build. Only these fields are stable across builds.
   v.object({
     type: v.literal("hello"),
     protocol: v.pipe(wholeNumber(), v.notValue(buildId)),
-    loadedAtMs: v.optional(wholeNumber(), 0),
+    loadedAtMs: wholeNumber(),
   }),
   v.object({
     type: v.literal("hello"),

@@ -48,8 +48,6 @@ export function connectToHost(
     bringsNara,
     invitation,
     language,
-    // The prefix must not be "page ". Legacy builds use that prefix, and service-worker.ts reloads
-    // their pages by force.
     pageLock: `tab ${[...crypto.getRandomValues(new Uint32Array(4))].join("-")}`,
     // Only a visible page may treat the worker as unresponsive, because timers in hidden pages are
     // throttled and unreliable.

@@ -28,8 +28,6 @@ const basePath = new URL(".", location.href).pathname;
 
 const files = [...self.__WB_MANIFEST];
 
-// Register this before the precache route, because the first fetch listener that responds wins.
-rescueLegacyPages(self);
 precacheAndRoute(files, {
   // The query string never affects which file is served.
   ignoreURLParametersMatching: [/./],
@@ -127,77 +125,3 @@ self.addEventListener("message", (event) => {
     memories = undefined;
   }
 });
-
-/**
- * Pages of legacy builds, which lack automatic updates, hold a Web Lock with this prefix. Current
- * pages use a different prefix (connect.ts).
- */
-const legacyLockPrefix = "page ";
-/**
- * When to reload the remaining legacy pages by force, measured from the activation. The first delay
- * gives pages time to reload by themselves, which preserves their current URL. The second reload
- * catches pages that were still loading.
- */
-const reloadDelaysMs = [3000, 15_000];
-/**
- * A temporary query parameter that forces a reload. Navigating to an unchanged URL with a fragment
- * would not load a new document.
- */
-const reloadParameter = "reload-legacy-page";
-
-/**
- * Migrates legacy pages to the current build. Legacy builds updated only on the user's request, and
- * may still be in browser caches. This function works around two of their bugs:
- * - A page reloads after an activation only if it is showing a running nara, so other pages are
- *   reloaded by force.
- * - A page removes the secret of a sign-in link from its URL immediately, so the fragment is
- *   restored on reload.
- */
-function rescueLegacyPages(worker: ServiceWorkerGlobalScope): void {
-  /**
-   * The original URLs of the legacy pages. An entry is removed once its fragment has been restored.
-   */
-  const openedAt = new Set<string>();
-  /**
-   * The ids of the pages that this service worker has served, which are therefore not legacy pages.
-   */
-  const currentPageIds = new Set<string>();
-
-  const findLegacyPages = async (): Promise<readonly WindowClient[]> => {
-    // Chromium does not reveal which client holds a lock. If any legacy lock is held, treat all
-    // pages that were not served here as legacy.
-    const { held = [] } = (await worker.navigator.locks?.query()) ?? {};
-    if (!held.some(({ name }) => name?.startsWith(legacyLockPrefix))) return [];
-    const pages = await worker.clients.matchAll({ type: "window", includeUncontrolled: true });
-    return pages.filter(({ id }) => !currentPageIds.has(id));
-  };
-
-  const reloadRemainingPages = async (): Promise<void> => {
-    for (const page of await findLegacyPages()) {
-      const url = new URL(page.url);
-      url.searchParams.set(reloadParameter, "");
-      // The navigation fails if the user cancels it to save a draft.
-      page.navigate(url).catch(() => {});
-    }
-  };
-
-  worker.addEventListener("activate", (event) => {
-    // Do not pass the forced reloads to `waitUntil`. That would delay the end of the activation,
-    // which pages wait for before they reload by themselves.
-    for (const delayMs of reloadDelaysMs) setTimeout(reloadRemainingPages, delayMs);
-    // `Client.url` is the URL at which a page was loaded, regardless of later history changes, so
-    // it still has the fragment.
-    event.waitUntil(findLegacyPages().then((pages) => pages.map(({ url }) => openedAt.add(url))));
-  });
-
-  worker.addEventListener("fetch", (event) => {
-    if (event.request.mode !== "navigate") return;
-    currentPageIds.add(event.resultingClientId);
-    const url = new URL(event.request.url);
-    const withFragment = [...openedAt].find((opened) => opened.startsWith(`${url}#`));
-    if (withFragment !== undefined) openedAt.delete(withFragment);
-    else if (url.searchParams.has(reloadParameter)) url.searchParams.delete(reloadParameter);
-    else return;
-    event.respondWith(Response.redirect(withFragment ?? url));
-  });
-}

@@ -102,19 +102,12 @@ export function hostAcceptance(kind: HostKind, createTestHost: () => TestHost): 
       expect(host.naras.running()).toHaveLength(1);
     });
 
-    test.each([{ loadedAtMs: hello.loadedAtMs }, {}])(
-      "a page of another build that was loaded before the host gets only the version: %o",
-      async (time) => {
-        const host = createTestHost();
-        const page = await connectPage(host, {
-          ...helloOfLaterPage,
-          loadedAtMs: undefined,
-          ...time,
-        });
-        expect(page.received).toMatchObject([{ type: "welcome", protocol: buildId }]);
-        expect(host.closed()).toBe(0);
-      },
-    );
+    test("a page of another build that was loaded before the host gets only the version", async () => {
+      const host = createTestHost();
+      const page = await connectPage(host, { ...helloOfLaterPage, loadedAtMs: hello.loadedAtMs });
+      expect(page.received).toMatchObject([{ type: "welcome", protocol: buildId }]);
+      expect(host.closed()).toBe(0);
+    });
 
     test("a host starts the same soul again for the next page", async () => {
       const host = createTestHost();

@@ -5,8 +5,7 @@ import type { Tab } from "./engine.ts";
 export async function nameOfNara(tab: Tab): Promise<string> {
   let name: unknown;
   const readName = async (): Promise<unknown> => {
-    // Fall back to the text, because older builds do not put the name in the attribute.
-    name = await read(tab, `((me) => me.dataset.me || me.textContent)(${find("[data-me]")})`);
+    name = await read(tab, `${find("[data-me]")}.dataset.me`);
     return name;
   };
   await expect.poll(readName).toBeTruthy();
