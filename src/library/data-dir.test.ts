@@ -1,5 +1,6 @@
 import {
   appendFileSync,
+  cpSync,
   mkdtempSync,
   readFileSync,
   rmSync,
@@ -10,7 +11,10 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
 import { mintIdentity } from "../nara/identity/identity.ts";
+import { createMemoryDevice } from "../nara/testing/memory-device.ts";
+import { unwrap } from "../nara/testing/unwrap.ts";
 import { openDataDir } from "./data-dir.ts";
+import { createTestNetwork } from "./testing.ts";
 
 function newFolder(): string {
   const parent = mkdtempSync(join(tmpdir(), "nara-data-dir-"));
@@ -75,4 +79,34 @@ test("a folder is rejected while it is in use, and if it belongs to another nara
   await close();
   const other = mintIdentity(new Uint8Array(32));
   await expect(openDataDir(folder, other)).rejects.toThrow(`belongs to ${identity.name}`);
+});
+
+test("a folder of commit 844327d5 loads", async () => {
+  const folder = newFolder();
+  cpSync(new URL("../../tests/fixtures/844327d5/library", import.meta.url), folder, {
+    recursive: true,
+  });
+  const { identity, device, close } = await openDataDir(folder);
+  onTestFinished(close);
+  // Copy the entries to memory, because virtual time does not wait for the disk.
+  const copy = createMemoryDevice();
+  await copy.write([...(await device.list(""))]);
+  const ben = await createTestNetwork().join({ soul: identity.soulText, device: copy });
+
+  expect(ben.view()).toMatchObject({
+    preferences: { nickname: "Ben" },
+    friends: {
+      all: [
+        {
+          name: "ana-fern",
+          game: { state: "their turn", mine: "scissors" },
+          score: { won: 1, lost: 1 },
+        },
+      ],
+    },
+  });
+  const history = await unwrap(ben.historyWith(ben.view().friends.all[0]!.key));
+  const letters = history.filter(({ type }) => type === "letter");
+  expect(letters.map(({ text }) => text)).toEqual(["Dear Ana", "Dear Ben"]);
+  expect((await unwrap(ben.readNote())).note?.text).toBe("water the fern");
 });

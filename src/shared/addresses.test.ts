@@ -45,7 +45,7 @@ const key = `${"A".repeat(43)}=`;
 const fields = [secret, 1, key, name, "Zoë ]?>", "id", "#AA0000", "#00BB00", 1, 2, 3];
 const codes = {
   short: `${name}.${BigInt(`0x${secret}`).toString(36).padStart(25, "0")}`,
-  "full (as in version 0.2)": Buffer.from(JSON.stringify(fields)).toString("base64url"),
+  full: Buffer.from(JSON.stringify(fields)).toString("base64url"),
 };
 
 const wrap = (link: string, lineBreak: string): string => link.replace(/.{30}/g, `$&${lineBreak}`);

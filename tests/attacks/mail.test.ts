@@ -92,6 +92,7 @@ test("the ticket that the server knows is not enough to become a friend or to im
     const forged = {
       id,
       atMs: 1,
+      sequence: 1,
       from,
       secret: "f".repeat(32),
       content: { type: "letter", text: "forged" },
@@ -152,7 +153,7 @@ test.each(["an invitation", "an acceptance", "a friend request"])(
       const seal = async (content: object) =>
         (await mallory.sealedBox.seal(
           anaKey,
-          JSON.stringify({ id: secret, atMs: 1, from, secret, content }),
+          JSON.stringify({ id: secret, atMs: 1, sequence: 1, from, secret, content }),
         ))!;
       if (forgery === "an invitation")
         await during(ana.acceptInvitation(fullCodeOf({ from, secret, expiresAtMs })));

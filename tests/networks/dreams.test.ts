@@ -15,7 +15,7 @@ async function startDreamNetwork() {
   /** Opens the nara and runs the commands that a page runs when the user opens it on `day`. */
   const visit = async (name: string, day: number, options?: Parameters<typeof open>[1]) => {
     const nara = await open(name, options);
-    await done(nara.growPlant([day]));
+    await done(nara.growPlant(day));
     await done(nara.beginVisit(day), 4);
     await done(nara.rememberCompany());
     return nara;

@@ -1,10 +1,8 @@
 /** Tests that the clout shown to a user is stable, and changes only in response to an event. */
 
-import * as v from "valibot";
 import { expect, test } from "vitest";
 import { defaultPreferences } from "../../src/nara/identity/preferences.ts";
 import type { Nara } from "../../src/nara/nara.ts";
-import { ownCloutView } from "../../src/nara/services/own-clout/own-clout.ts";
 import { createSimulatedCrypto } from "../../src/nara/testing/simulated-crypto.ts";
 import { unwrap } from "../../src/nara/testing/unwrap.ts";
 import type { OwnCloutView } from "../../src/nara/view/view.ts";
@@ -126,10 +124,4 @@ test("a nara without a mesh requests events on the plaza, and waits for slow res
   await network.clock.pass({ seconds: 30 });
   expect(ana.view().clout?.isCurrent).toBe(true);
   for (const points of numbersOf(shown)) expect(points).toBeCloseTo(last.points, 0);
-});
-
-test("clout stored by an earlier version is parsed with its value, but without its recorded loss", () => {
-  const value = { points: 3.2, countedAtMs: 1, place: 2, naras: 8, isCurrent: true };
-  const stored = { ...value, change: { points: -0.3, cause: "leaving", atMs: 1 } };
-  expect(v.parse(ownCloutView, stored)).toEqual(value);
 });

@@ -1,18 +1,15 @@
 /** Tests the sync of user data between the devices of one user (docs/explanation/sync.md). */
 
-import { readFileSync } from "node:fs";
 import * as v from "valibot";
 import { expect, test } from "vitest";
 import type { DeviceStore } from "../../src/nara/base/ports.ts";
 import { err } from "../../src/nara/base/result.ts";
 import type { ApiError, ServerApi } from "../../src/nara/base/server-api.ts";
-import { utf8 } from "../../src/nara/codec/utf8.ts";
 import type { Nara } from "../../src/nara/nara.ts";
 import { messageRecordId, messages } from "../../src/nara/services/friends/conversations.ts";
 import { createMemoryDevice } from "../../src/nara/testing/memory-device.ts";
 import { unwrap } from "../../src/nara/testing/unwrap.ts";
 import { collection } from "../../src/nara/user-data/records.ts";
-import { limits } from "../../src/server/base/limits.ts";
 import { tables } from "../../src/server/store/store.ts";
 import type { MemoryServerOptions } from "../../src/server/testing/memory-server.ts";
 import { createInspectableStore } from "../support/inspectable-store.ts";
@@ -287,32 +284,4 @@ test("restoring an old backup reverts nothing, and an invalid backup is rejected
   expect(phone.view().friends).toMatchObject({ all: [], invitations: [] });
   await expect(done(phone.importUserData(backup.slice(0, -9)))).rejects.toThrow("damaged");
   await expect(done(ben.importUserData(backup))).rejects.toThrow("different nara");
-});
-
-test("device data, pending mail and an older backup from version 0.2 are migrated", async () => {
-  const old = JSON.parse(
-    readFileSync(new URL("../fixtures/user-data-0.2.json", import.meta.url), "utf8"),
-  );
-  const { open, done, write, lettersOf, store, clock } = await startServer();
-  await clock.pass({ minutes: 3 });
-  for (const name of ["mail", "mailboxes"] as const)
-    for (const [key, value] of Object.entries<string>(old.server[name]))
-      await store.table({ name, ...limits.store[name] }).put(key, utf8(value));
-  const deviceStore = createMemoryDevice();
-  await deviceStore.write(Object.entries(old.device));
-
-  const ana = await open("ana", { deviceStore, device: "upgraded phone" });
-  expect((await unwrap(ana.readNote())).note?.text).toBe("water the fern");
-  await done(ana.importUserData(old.backup));
-  expect(ana.view().friends).toMatchObject({
-    all: [{ name: "ben", standing: "friend", unreadLetters: 1, game: { outcome: "lost" } }],
-    blocked: [{ name: "carl" }],
-    invitations: [],
-  });
-  await write(ana, "four");
-  const ben = await open("ben", { deviceStore, device: "upgraded laptop" });
-  for (const nara of [ana, ben])
-    expect(await lettersOf(nara)).toEqual(["one", "two", "three", "four"]);
-  expect(friendOf(ben).game).toMatchObject({ outcome: "won" });
-  expect(await deviceStore.list("friends of")).toEqual([]);
 });

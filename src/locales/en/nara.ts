@@ -266,7 +266,7 @@ export const userData = {
   tooLarge: "That's too long to save. Try shortening it.",
   quota:
     "Your online backup is full, so recent changes are only on this device. Save a backup file.",
-  damagedBackup: "This backup is damaged. Try another one.",
+  damagedBackup: "This backup is damaged or in an unsupported format. Try another one.",
   foreignBackup: "This backup belongs to a different nara. Try another one.",
 };
 

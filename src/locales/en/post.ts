@@ -84,7 +84,6 @@ export const album = {
   stampFor: (name: string) => `Stamp for ${name}`,
   stampFrom: (name: string) => `Stamp from ${name}`,
   quoteOf: (writer: string, message: string) => `${writer} wrote: “${message}”`,
-  anonymousQuote: (message: string) => `The postcard said: “${message}”`,
   stampGiven: (stamp: string) => `You replied with ${stamp}`,
   stampReceived: (name: string, stamp: string) => `${name} replied to your postcard with ${stamp}`,
   gameTitle: (name: string) => `Game with ${name}`,

@@ -235,7 +235,7 @@ export const userData: typeof english.userData = {
   tooLarge: "Es demasiado largo para guardarlo. Acórtalo.",
   quota:
     "Tu copia en línea está llena: los últimos cambios solo están en este dispositivo. Guarda una copia en un archivo.",
-  damagedBackup: "Esta copia está dañada. Prueba con otra.",
+  damagedBackup: "Esta copia está dañada o su formato no es compatible. Prueba con otra.",
   foreignBackup: "Esta copia es de otro nara. Prueba con otra.",
 };
 

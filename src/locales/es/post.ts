@@ -70,7 +70,6 @@ export const album: typeof english.album = {
   stampFor: (name) => `Sello para ${name}`,
   stampFrom: (name) => `Sello de ${name}`,
   quoteOf: (writer, message) => `${writer} escribió: «${message}»`,
-  anonymousQuote: (message) => `La postal decía: «${message}»`,
   stampGiven: (stamp) => `Respondiste con ${stamp}`,
   stampReceived: (name, stamp) => `${name} respondió a tu postal con ${stamp}`,
   gameTitle: (name) => `Partida con ${name}`,

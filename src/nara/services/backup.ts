@@ -1,7 +1,4 @@
-/**
- * Exports all user data for a backup file, and imports it again. Also registers the migrations for
- * the storage formats of version 0.2.
- */
+/** Exports all user data for a backup file, and imports it again. */
 
 import * as v from "valibot";
 import { err, ok, type Result } from "../base/result.ts";
@@ -10,17 +7,8 @@ import type { Texts } from "../base/texts.ts";
 import { builtInService } from "../runtime/service.ts";
 import { command } from "../runtime/service-api.ts";
 import { recordSchema } from "../user-data/records.ts";
-import type { Transaction } from "../user-data/user-data.ts";
-import { migrateFriends } from "./friends/migration.ts";
-import { migrateNotes } from "./stash/note.ts";
 
-const snapshotSchema = v.union([
-  v.object({ owner: v.string(), records: v.array(recordSchema) }),
-  // The export format of version 0.2.
-  v.object({ sealedNote: v.string(), friends: v.string() }),
-]);
-
-const dryRun: Transaction = { set() {}, delete() {}, setLocal() {} };
+const snapshotSchema = v.object({ owner: v.string(), records: v.array(recordSchema) });
 
 /**
  * Parses an export, and checks that it belongs to the nara with `publicKey`. Does not need a
@@ -34,17 +22,13 @@ export function parseSnapshot(
   const { damagedBackup, foreignBackup } = texts.userData;
   const snapshot = parseJsonAs(snapshotSchema, json);
   if (snapshot === undefined) return err(damagedBackup);
-  if ("records" in snapshot)
-    return snapshot.owner === publicKey ? ok(snapshot) : err(foreignBackup);
-  return migrateFriends(snapshot.friends, dryRun) ? ok(snapshot) : err(damagedBackup);
+  return snapshot.owner === publicKey ? ok(snapshot) : err(foreignBackup);
 }
 
 export const backupService = builtInService({
   name: "backup",
   setup(nara) {
     const { userData, me } = nara;
-    userData.addMigration(`friends of ${me.publicKey}`, migrateFriends);
-    userData.addMigration(`note of ${me.id}`, migrateNotes(nara));
 
     const exportUserData = () =>
       userData.transact(() => {
@@ -54,13 +38,7 @@ export const backupService = builtInService({
 
     const importUserData = (json: string) => {
       const parsed = parseSnapshot(json, me.publicKey, nara.texts());
-      if (!parsed.ok) return parsed;
-      const snapshot = parsed.value;
-      if ("records" in snapshot) return userData.merge(snapshot.records);
-      return userData.update((transaction) => {
-        migrateNotes(nara)(snapshot.sealedNote, transaction);
-        migrateFriends(snapshot.friends, transaction);
-      });
+      return parsed.ok ? userData.merge(parsed.value.records) : parsed;
     };
 
     return {

@@ -39,7 +39,7 @@ import {
 export interface Transaction {
   /**
    * Sets a record. `timestampMs` defaults to now, and the latest timestamp wins. Pass an old
-   * timestamp for migrated data, which must not overwrite newer changes.
+   * timestamp for a default value, which must not overwrite newer changes.
    */
   set<Value>(
     collection: Collection<Value>,
@@ -48,16 +48,10 @@ export interface Transaction {
     timestampMs?: number,
   ): void;
   /** Deletes a record. */
-  delete(collection: Collection<unknown>, id: string, timestampMs?: number): void;
+  delete(collection: Collection<unknown>, id: string): void;
   /** Writes a value that is neither synced nor exported, such as a cache. Undefined deletes it. */
   setLocal(name: string, value: string | undefined): void;
 }
-
-/**
- * Converts a stored document of an older version to records. Returns false if the document is
- * corrupt.
- */
-export type Migration = (document: string, transaction: Transaction) => boolean;
 
 /**
  * The API for reading and writing user data. Errors are localised messages for the user.
@@ -89,13 +83,6 @@ export interface UserData {
    * another device.
    */
   watch(collection: Collection<unknown>, listener: (ids: readonly string[]) => void): Cancel;
-  /**
-   * Registers a migration. During `load`, it converts the entry `deviceKey` of the `DeviceStore`,
-   * which is then deleted.
-   *
-   * @internal
-   */
-  addMigration(deviceKey: string, migration: Migration): void;
 
   /**
    * All records by key, including tombstones, for replication and backups.
@@ -130,7 +117,6 @@ export function createUserData({ device, publicKey, clock, texts, warn }: UserDa
   const idsByCollection = new Map<string, Set<string>>();
   const parsedValues = new WeakMap<DataRecord, unknown>();
   const local = new Map<string, string>();
-  const migrations = new Map<string, Migration>();
   const changes = createListeners<readonly DataRecord[]>({ error: warn });
   let isLoaded = false;
   const mutex = pLimit(1);
@@ -199,45 +185,32 @@ export function createUserData({ device, publicKey, clock, texts, warn }: UserDa
         if (collection.validatesWrites) assertStorable(collection, value);
         set(collection, id, value, timestampMs);
       },
-      delete: (collection, id, timestampMs) => set(collection, id, null, timestampMs),
+      delete: (collection, id) => set(collection, id, null),
       setLocal: (name, value) => void entries.push([localPrefix + name, value]),
     };
-    return {
-      transaction,
-      commit: (...more: Entry[]) => commit([...staged.values()], [...entries, ...more]),
-    };
+    return { transaction, commit: () => commit([...staged.values()], entries) };
   };
 
-  const loadFrom = async (store: DeviceStore): Promise<Result<void>> => {
+  const loadFrom = async (store: DeviceStore): Promise<void> => {
     const entries = [...(await store.list(devicePrefixOf(publicKey)))];
     const stored = entries.filter(([key]) => key.startsWith(recordPrefix));
     const valid = stored.flatMap(([, json]) => parseJsonAs(recordSchema, json) ?? []);
     if (valid.length < stored.length) warn(`${stored.length - valid.length} records are corrupt`);
     cacheLocal(entries);
     publish(valid.filter((record) => supersedes(record, records.get(record.key))));
-    for (const [key, migrate] of migrations) {
-      const document = new Map(await store.list(key)).get(key);
-      if (document === undefined) continue;
-      const batch = begin();
-      if (!migrate(document, batch.transaction)) {
-        warn(`the entry "${key}" is corrupt, and was not migrated`);
-        continue;
-      }
-      const committed = await batch.commit([key, undefined]);
-      if (!committed.ok) return committed;
-    }
-    return ok(undefined);
   };
 
   const exclusively = <Output>(task: () => Promise<Result<Output>>): Promise<Result<Output>> =>
     mutex(async () => {
       if (isLoaded || device === undefined) return task();
-      const loaded = await loadFrom(device).catch((error: unknown) => {
+      try {
+        await loadFrom(device);
+      } catch (error) {
         warn(`failed to read user data: ${errorMessage(error)}`);
         return err(texts().userData.readFailed);
-      });
-      isLoaded = loaded.ok;
-      return loaded.ok ? task() : loaded;
+      }
+      isLoaded = true;
+      return task();
     });
 
   const transact: UserData["transact"] = (run) =>
@@ -280,7 +253,6 @@ export function createUserData({ device, publicKey, clock, texts, warn }: UserDa
         const matching = changed.filter(({ key }) => key.startsWith(prefix));
         if (matching.length > 0) listener(matching.map(({ key }) => key.slice(prefix.length)));
       }),
-    addMigration: (deviceKey, migration) => void migrations.set(deviceKey, migration),
     records,
     merge: (incoming) => exclusively(() => commit(incoming)),
     onChange: changes.add,

@@ -8,6 +8,7 @@ import {
   createMemo,
   For,
   type JSX,
+  on,
   onMount,
   type ParentComponent,
   Show,
@@ -40,7 +41,6 @@ import { AuraSheet, Home } from "../features/home/home.tsx";
 import { collectAlbumItems } from "../features/post/album-items.ts";
 import { showOnAppIcon, UnreadCount } from "../features/post/letters/unread-letters.tsx";
 import { recordMeetings } from "../features/residents/residents.tsx";
-import { recordGardenVisit } from "../features/scene/garden.ts";
 import { StorageNotice } from "../features/settings/storage-notice.tsx";
 
 export const WithLazyViews = createLazyComponent(() => import("./lazy-views.tsx"));
@@ -230,9 +230,11 @@ export const Announcements = () => {
   const today = createMemo(() => dayOf(page.now()));
   recordMeetings(today);
   // A visit to any view counts, because both the plant and the first dream depend on the visit days.
-  createEffect(() => {
-    if (client.storage() === "working")
-      void recordGardenVisit(client, page.pageStorage, client.view.me.id, today());
-  });
+  // Errors are ignored, because `StorageNotice` reports storage failures.
+  createEffect(
+    on([client.storage, today, () => client.view.me.id], ([storage, day]) => {
+      if (storage === "working") void client.request("growPlant", [day]);
+    }),
+  );
   return <StorageNotice />;
 };

@@ -1,3 +1,4 @@
+import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import type { NeighbourView } from "../../nara/view/view.ts";
 import {
@@ -11,6 +12,7 @@ import {
   readLastAppearance,
   rememberedNaras,
 } from "./appearance-cache.ts";
+import { createPageStorage } from "./page-storage.ts";
 
 const fox: NeighbourView = { ...sampleView(1, 1e12).neighbours[0]!, online: "ONLINE" };
 const beforeNewspaper = (neighbour: NeighbourView): NeighbourView => ({
@@ -126,4 +128,17 @@ test("the stored appearance of the user's nara is read, and ignored if it is cor
   for (const damaged of ["{", "null", "{}", '{"name":"alice","aura":{"primary":1}}']) {
     expect(readLastAppearance(pageThatStores(damaged))).toBeUndefined();
   }
+});
+
+test("the local storage of commit 844327d5 loads", () => {
+  const file = new URL(
+    "../../../tests/fixtures/844327d5/browser/local-storage.json",
+    import.meta.url,
+  );
+  const stored = JSON.parse(readFileSync(file, "utf8"));
+  const pageStorage = createPageStorage({
+    localStorage: { getItem: (key) => stored[key] ?? null, setItem() {}, removeItem() {} },
+  });
+  expect(readLastAppearance(pageStorage)?.name).toBe("ana-fern");
+  expect(rememberedNaras(pageStorage)).not.toEqual([]);
 });

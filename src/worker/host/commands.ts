@@ -80,7 +80,7 @@ const soulSchema = v.object({ soul: shortText, name: shortText });
 const backupSchema = v.object({ ...soulSchema.entries, userData: v.optional(v.string()) });
 type Backup = v.InferOutput<typeof backupSchema>;
 
-type CommandDeps = StoredUserDataDeps & Pick<NaraRunnerDeps, "random">;
+type CommandDeps = StoredUserDataDeps & Pick<NaraRunnerDeps, "random" | "store">;
 type MaybeAsync<Output> = Result<Output> | Promise<Result<Output>>;
 
 /**

@@ -1,5 +1,4 @@
 import { expect, test } from "vitest";
-import { msOf } from "../../nara/base/nanoseconds.ts";
 import { err } from "../../nara/base/result.ts";
 import { newSyncEvent } from "../../nara/events/sync-event.ts";
 import { bindSoul, formatSoul } from "../../nara/identity/soul.ts";
@@ -288,14 +287,6 @@ test("replacing a nara fails when the archive of replaced naras is full", async 
   expect(await replacedNaras(host, page)).toEqual(replaced);
   const { id } = replaced.at(-1)!;
   expect(await runCommand(host, page, "bringBackReplaced", [id])).toEqual(okResult);
-});
-
-test("a replaced nara that was stored in the legacy format is listed", async () => {
-  const profile = createProfile();
-  const replacedAtMs = msOf(profile.clock.nowNs());
-  profile.values.stored.set("replaced soul", { soul: zorroSoul, name: "zorro", replacedAtMs });
-  const host = createTestHost(profile);
-  expect(await replacedNames(host, await openPage(host))).toEqual(["zorro"]);
 });
 
 test("after a day, a replaced soul is deleted", async () => {

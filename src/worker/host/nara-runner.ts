@@ -52,7 +52,7 @@ import {
   type SoulStore,
 } from "../storage/soul-store.ts";
 import type { HostStorage } from "../storage/storage.ts";
-import { deleteUserData, migrateDevice } from "../storage/stored-user-data.ts";
+import { deleteUserData } from "../storage/stored-user-data.ts";
 
 export interface NaraRunnerDeps {
   /**
@@ -239,7 +239,6 @@ export function createNaraRunner(deps: NaraRunnerDeps, { onState, onDelta }: Run
     { life, memories }: Continuation = {},
     villageVisit?: VillageVisit,
   ): Promise<void> => {
-    await migrateDevice(deps, identity);
     const stored = await store.readSettings();
     const naraFactory = await deps.naraFactory;
     const isErased = (await deps.storage.get(tombstoneKeyOf(identity))) !== undefined;

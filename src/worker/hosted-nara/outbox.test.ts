@@ -85,7 +85,7 @@ test("invalid postcards and those above the limit are rejected, but a storage fa
 
 test("the view includes previously stored postcards, and changes are sent as deltas", async () => {
   const clock = createVirtualClock();
-  const stored = { naraId: "earlier", messages: ["one"] };
+  const stored = { naraId: "earlier", messages: ["one"], left: [] };
   const service = outboxService(
     createMemoryValues({ "unsent postcards": stored }),
     async () => false,

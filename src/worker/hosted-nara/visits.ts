@@ -61,11 +61,8 @@ const lastVisit = v.object({
   endedAtMs: v.number(),
   /** Sorted with the online neighbours first. */
   neighbours: v.array(neighbour),
-  /**
-   * The latest interactions of the user's nara, oldest first. The fallback discards the
-   * incompatible entries of earlier versions.
-   */
-  news: v.fallback(v.array(line), []),
+  /** The latest interactions of the user's nara, oldest first. */
+  news: v.array(line),
 });
 export type LastVisit = v.InferOutput<typeof lastVisit>;
 

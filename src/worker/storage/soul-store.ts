@@ -76,10 +76,7 @@ export function createSoulStore(storage: HostStorage, texts: CurrentTexts) {
       storage.update(replacedSoulsKey, (stored) => change(parseReplacedSouls(stored))),
     /** Returns the settings, with defaults for those that are missing or invalid. */
     readSettings: async (): Promise<Settings> => parseSettings(await storage.get(settingsKey)),
-    // Merge instead of replacing. Version 0.2 stored the user's preferences under this key too, and
-    // they must survive until `migrateDevice` (stored-user-data.ts) has succeeded.
-    writeSettings: (next: Settings): Promise<void> =>
-      storage.update(settingsKey, (stored) => ({ ...Object(stored), ...next })),
+    writeSettings: (next: Settings): Promise<void> => storage.set(settingsKey, next),
   };
 }
 
@@ -90,12 +87,8 @@ function readSoul(stored: unknown, texts: Texts): StoredSoul {
   return { status: "unreadable", stored: printable(stored), message: texts.host.notASoul };
 }
 
-/**
- * Parses the list of replaced souls. Also accepts a single entry, which is what earlier versions
- * stored.
- */
 function parseReplacedSouls(stored: unknown): readonly ReplacedSoul[] {
-  return [stored].flat().flatMap((entry) => {
+  return (Array.isArray(stored) ? stored : []).flatMap((entry: unknown) => {
     const parsed = v.safeParse(replacedSoul, entry);
     if (!parsed.success) return [];
     return [{ ...parsed.output, settings: parseSettings(parsed.output.settings) }];

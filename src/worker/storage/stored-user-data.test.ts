@@ -1,15 +1,12 @@
-/**
- * Tests the migration with fixtures that version 0.2 wrote. In them, a user nicknamed "Annie"
- * played a game, started over as ana-fern ("Ana"), and played again.
- */
+/** Tests the host with a browser's stored data (tests/fixtures/844327d5/browser/README.md). */
 import { readFileSync } from "node:fs";
 import { assert, expect, test, vi } from "vitest";
 import { createNobleCrypto } from "../../adapters/crypto/noble-crypto.ts";
-import { msOf } from "../../nara/base/nanoseconds.ts";
+import { nsOfMs } from "../../nara/base/nanoseconds.ts";
 import { encodeBase64 } from "../../nara/codec/base64.ts";
 import { defaultPreferences } from "../../nara/identity/preferences.ts";
 import { createIdleNara } from "../../nara/testing/idle-nara.ts";
-import { createRecord } from "../../nara/user-data/records.ts";
+import { createVirtualClock } from "../../nara/testing/virtual-clock.ts";
 import { withDelta } from "../../nara/view/view-parts.ts";
 import { readSoulFile } from "../../ui/features/settings/backups.ts";
 import { createFakeNaras } from "../testing/fake-naras.ts";
@@ -25,11 +22,20 @@ import {
 import { createHostStorage } from "./storage.ts";
 
 const fixture = (name: string): string =>
-  readFileSync(new URL(`../../../tests/fixtures/browser-0.2/${name}`, import.meta.url), "utf8");
-const oldEntries = JSON.parse(fixture("indexed-db.json"));
-// Refresh the timestamp, because replaced souls expire after a day.
-oldEntries["replaced soul"][0].replacedAtMs = msOf(createProfile().clock.nowNs());
-const oldBackup = readSoulFile("ana-fern.soul.txt", fixture("ana-fern.soul.txt"));
+  readFileSync(
+    new URL(`../../../tests/fixtures/844327d5/browser/${name}`, import.meta.url),
+    "utf8",
+  );
+const entries = JSON.parse(fixture("indexed-db.json"));
+const backup = readSoulFile("ana-fern.soul.txt", fixture("ana-fern.soul.txt"));
+
+/** Returns the stored profile an hour after it was written, when its replaced nara has not expired. */
+const storedProfile = (): Profile => ({
+  ...createProfile(entries),
+  clock: createVirtualClock({
+    startNs: nsOfMs(entries["replaced soul"][0].replacedAtMs + 3_600_000),
+  }),
+});
 
 /** Starts a host whose naras have real user data, but no network. */
 async function openBrowser(profile: Profile) {
@@ -75,62 +81,41 @@ async function openBrowser(profile: Profile) {
 }
 
 const ana = { ...defaultPreferences, nickname: "Ana", teasesOthers: false };
-const friendKey: string = JSON.parse(JSON.parse(oldBackup.userData!).friends).friends[0].card.key;
-const letters = {
-  value: { entries: [{ text: "Dear Ana" }, { text: "Dear Ben", state: "delivered" }] },
-};
+const album = { value: expect.arrayContaining([expect.objectContaining({ text: "Greetings" })]) };
 
-test("the data of version 0.2 is migrated before the first view, including that of replaced naras", async () => {
-  const { host, page, view } = await openBrowser(createProfile(oldEntries));
-  expect(
-    page.received.find((message) => "state" in message && "view" in message.state),
-  ).toMatchObject({
-    state: {
-      settings: { publicWebApi: true },
-      view: { preferences: ana, friends: { all: [{ key: friendKey }] } },
-    },
+async function expectAnasData({ host, page, view }: Awaited<ReturnType<typeof openBrowser>>) {
+  expect(view()).toMatchObject({
+    me: { name: "ana-fern" },
+    preferences: ana,
+    friends: { all: [{ nickname: "Ben", game: { state: "my turn" }, score: { won: 1, lost: 1 } }] },
+    plant: { steps: 2 },
+    recoveryKeys: { hasLink: true },
   });
-  expect(await runCommand(host, page, "conversationWith", [friendKey, 9])).toMatchObject(letters);
-  expect(await runCommand(host, page, "listAlbumItems", [])).toMatchObject({
-    value: oldEntries.souvenirs,
+  const history = await runCommand(host, page, "historyWith", [view().friends.all[0]!.key]);
+  expect(history).toMatchObject({
+    value: expect.arrayContaining([
+      expect.objectContaining({ text: "Dear Ana", isMine: false }),
+      expect.objectContaining({ text: "Dear Ben", state: "delivered" }),
+    ]),
   });
-  expect(JSON.stringify(Object.fromEntries(host.values.stored))).not.toMatch(
-    /"manners"|"souvenirs"|friends of|note of/,
-  );
-
-  await runCommand(host, page, "bringBackReplaced", [undefined]);
-  expect(view().preferences).toEqual({
-    ...defaultPreferences,
-    nickname: "Annie",
-    followsTrends: false,
+  expect(await runCommand(host, page, "listAlbumItems", [])).toMatchObject(album);
+  expect(await runCommand(host, page, "readNote", [])).toMatchObject({
+    value: { note: { text: "buy milk" } },
   });
-  expect(await runCommand(host, page, "listAlbumItems", [])).toMatchObject({
-    value: [oldEntries.souvenirs[1]],
-  });
-});
+}
 
-test("a failed migration deletes nothing", async () => {
-  const profile = createProfile(oldEntries);
-  vi.spyOn(profile.values, "write").mockRejectedValue(new Error("QuotaExceededError"));
-  await openBrowser(profile);
-  expect(Object.fromEntries(profile.values.stored)).toEqual(oldEntries);
-});
+test("the device data of commit 844327d5 loads, including its replaced nara", async () => {
+  const browser = await openBrowser(storedProfile());
+  const { host, page, view } = browser;
+  await expectAnasData(browser);
+  expect(stateOf(page)).toMatchObject({ settings: { publicWebApi: true } });
 
-test("any later change overrides migrated preferences, and defaults create no records", async () => {
-  const { host, page, view } = await openBrowser(createProfile(oldEntries));
-  const records = [createRecord("preferences/nickname", { nickname: "Later" }, 1)];
-  await runCommand(host, page, "importUserData", [
-    JSON.stringify({ owner: view().me.publicKey, records }),
-  ]);
-  await runCommand(host, page, "setPreferences", [{ stealth: true }]);
-  expect(view().preferences).toEqual({ ...ana, nickname: "Later", stealth: true });
-
-  const visitor = await openBrowser(createProfile({ settings: { manners: defaultPreferences } }));
-  expect(await visitor.host.values.list("data of ")).toEqual([]);
+  expect(await runCommand(host, page, "bringBackReplaced", [undefined])).toEqual(okResult);
+  expect(view()).toMatchObject({ preferences: { nickname: "Annie" }, friends: { all: [] } });
 });
 
 test("a rename atomically copies the preferences, the album and the sync setting", async () => {
-  const { host, page, view } = await openBrowser(createProfile(oldEntries));
+  const { host, page, view } = await openBrowser(storedProfile());
   await runCommand(host, page, "setSyncEnabled", [false]);
   vi.spyOn(host.values, "write").mockRejectedValueOnce(new Error("QuotaExceededError"));
   expect((await runCommand(host, page, "rename", ["quiet-fern"])).ok).toBe(false);
@@ -142,29 +127,24 @@ test("a rename atomically copies the preferences, the album and the sync setting
     sync: { isEnabled: false },
     friends: { all: [] },
   });
-  expect(await runCommand(host, page, "listAlbumItems", [])).toMatchObject({
-    value: oldEntries.souvenirs,
-  });
+  expect(await runCommand(host, page, "listAlbumItems", [])).toMatchObject(album);
 });
 
-test("a backup file of version 0.2 is restored", async () => {
-  const { host, page } = await openBrowser(createProfile());
-  expect(await runCommand(host, page, "importSoul", [oldBackup])).toEqual(okResult);
-  expect(await runCommand(host, page, "conversationWith", [friendKey, 9])).toMatchObject(letters);
-  expect(await runCommand(host, page, "exportUserData", [])).toMatchObject({
-    value: expect.stringContaining("buy milk"),
-  });
+test("a backup file of commit 844327d5 is restored", async () => {
+  const browser = await openBrowser(createProfile());
+  expect(await runCommand(browser.host, browser.page, "importSoul", [backup])).toEqual(okResult);
+  await expectAnasData(browser);
 });
 
 test.each([
-  ["that is truncated", oldBackup.userData?.slice(0, -9), /damaged/],
-  ["with damaged friends", '{"sealedNote":"","friends":"{}"}', /damaged/],
+  ["that is truncated", backup.userData?.slice(0, -9), /damaged/],
+  ["in another format", '{"sealedNote":"","friends":"{}"}', /unsupported format/],
   ["of another nara", '{"owner":"other","records":[]}', /different nara/],
 ])("a backup %s is rejected before anything changes", async (_, userData, error) => {
   const { host, page } = await openBrowser(createProfile());
   const before = new Map(host.values.stored);
   for (const name of ["inspectSoul", "importSoul"] as const)
-    expect(await runCommand(host, page, name, [{ ...oldBackup, userData }])).toMatchObject({
+    expect(await runCommand(host, page, name, [{ ...backup, userData }])).toMatchObject({
       error: expect.stringMatching(error),
     });
   expect(host.values.stored).toEqual(before);

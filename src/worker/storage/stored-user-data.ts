@@ -1,30 +1,21 @@
 /**
- * Accesses stored user data without a running nara: to copy it on a rename, to summarise it, to
- * delete it after an erasure, and to migrate it from version 0.2.
+ * Accesses stored user data without a running nara: to copy it on a rename, to summarise it, and
+ * to delete it after an erasure.
  */
 
-import * as v from "valibot";
 import type { Clock, Log } from "../../nara/base/ports.ts";
 import type { Result } from "../../nara/base/result.ts";
 import type { CurrentTexts } from "../../nara/base/texts.ts";
-import { type Identity, identityOf } from "../../nara/identity/identity.ts";
-import { defaultPreferences } from "../../nara/identity/preferences.ts";
+import type { Identity } from "../../nara/identity/identity.ts";
 import { friendships } from "../../nara/services/friends/contacts.ts";
-import {
-  type AlbumItem,
-  albumItemSchema,
-  albumItems,
-} from "../../nara/services/user-data/album.ts";
+import { albumItems } from "../../nara/services/user-data/album.ts";
 import { preferences } from "../../nara/services/user-data/preferences.ts";
 import { splitKey, syncSetting } from "../../nara/user-data/records.ts";
 import { createUserData, devicePrefixOf, type UserData } from "../../nara/user-data/user-data.ts";
-import { parseSettings } from "./settings.ts";
-import { replacedSoulsKey, type SoulStore, settingsKey } from "./soul-store.ts";
-import { type HostStorage, namedSoul } from "./storage.ts";
+import type { HostStorage } from "./storage.ts";
 
 export interface StoredUserDataDeps {
   readonly storage: HostStorage;
-  readonly store: SoulStore;
   readonly naraFactory: Promise<{ publicKeyOf(identity: Identity): string }>;
   readonly clock: Clock;
   readonly texts: CurrentTexts;
@@ -75,63 +66,6 @@ export async function deleteUserData(
     .list(prefix)
     .then((entries) => storage.write(Array.from(entries, ([key]) => [key, undefined])))
     .catch(() => {});
-}
-
-const oldAlbumKey = "souvenirs";
-const oldSettings = v.object({ manners: v.record(v.string(), v.unknown()) });
-const oldReplacedSoul = v.object({ ...namedSoul.entries, settings: oldSettings });
-
-/**
- * Migrates data from version 0.2, which stored the preferences in the settings, and shared one
- * album between all naras of a browser.
- *
- * The current nara gets the whole album, because that is what the user saw. Each replaced nara gets
- * its own album items. The old entries are deleted last, so that a failed migration is retried on
- * the next start.
- */
-export async function migrateDevice(deps: StoredUserDataDeps, current: Identity): Promise<void> {
-  const { storage, store } = deps;
-  const settings = await storage.get(settingsKey);
-  const storedAlbum = await storage.get(oldAlbumKey);
-  if (!v.is(oldSettings, settings) && storedAlbum === undefined) return;
-  const album = [storedAlbum].flat().filter((entry) => v.is(albumItemSchema, entry));
-  const replaced = [await storage.get(replacedSoulsKey)].flat();
-  // Abort if the storage is unhealthy, because a failed read is indistinguishable from a missing
-  // entry.
-  if (storage.state() !== "working") return;
-
-  if (!(await migrateNara(deps, current, settings, album)).ok) return;
-  for (const soul of replaced.filter((entry) => v.is(oldReplacedSoul, entry))) {
-    const identity = identityOf(soul);
-    if (!identity.ok || identity.value.id === current.id) continue;
-    const own = album.filter(({ nara }) => nara.id === identity.value.id);
-    if (!(await migrateNara(deps, identity.value, soul.settings, own)).ok) return;
-  }
-  // Rewrite the old entries through their parsers, which drop the migrated preferences.
-  await store.changeReplaced((souls) => souls);
-  await storage.update(settingsKey, parseSettings);
-  await storage.set(oldAlbumKey, undefined);
-}
-
-/**
- * Writes one nara's migrated records. They get timestamp 0, so that any later change wins. Default
- * values are skipped, because storing any record turns on the sync with the server.
- */
-async function migrateNara(
-  deps: StoredUserDataDeps,
-  identity: Identity,
-  settings: unknown,
-  album: readonly AlbumItem[],
-): Promise<Result<void>> {
-  const stored = v.is(oldSettings, settings) ? settings.manners : {};
-  return (await openUserData(deps, identity)).update((transaction) => {
-    for (const [name, initial] of Object.entries(defaultPreferences)) {
-      const parsed = v.safeParse(preferences.schema, { [name]: stored[name] });
-      if (parsed.success && stored[name] !== initial)
-        transaction.set(preferences, name, parsed.output, 0);
-    }
-    for (const item of album) transaction.set(albumItems, item.id, item, 0);
-  });
 }
 
 const openUserData = async (

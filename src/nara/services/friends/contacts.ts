@@ -83,7 +83,7 @@ export interface Pats {
   patCount: number;
 }
 
-export const patsSchema = v.object({
+const patsSchema = v.object({
   pats: v.array(v.object({ atMs: timeSchema, count: v.number(), isRead: v.boolean() })),
   patCount: v.number(),
 }) satisfies v.GenericSchema<unknown, Pats>;

@@ -8,15 +8,15 @@
  */
 
 import * as v from "valibot";
-import { signedMailSchema, timeSchema, tokenSchema } from "../../base/schemas.ts";
+import { signedMailSchema, timeSchema } from "../../base/schemas.ts";
 import { sendResults } from "../../base/server-api.ts";
-import { compareHands, type Hand, hands } from "../../events/gestures.ts";
+import { compareHands, type Hand } from "../../events/gestures.ts";
 import { collection } from "../../user-data/records.ts";
 import type { Transaction, UserData } from "../../user-data/user-data.ts";
 import type { Score } from "../rock-paper-scissors/rock-paper-scissors.ts";
 import { contentSchema, type MessageContent, maxSequence, sequenceSchema } from "./mail.ts";
 
-export const messageSchema = v.object({
+const messageSchema = v.object({
   sequence: sequenceSchema,
   /** The wall-clock time, for display only. */
   atMs: timeSchema,
@@ -24,14 +24,9 @@ export const messageSchema = v.object({
   content: contentSchema,
   /**
    * The mail as its sender signed it, as proof for an abuse report. Present only in received
-   * letters, except those stored by older versions.
+   * letters.
    */
   signed: v.optional(signedMailSchema),
-  /**
-   * The user's hand (rock, paper or scissors), while it is still hidden from the friend. Present
-   * only in games that the user started with version 0.2 of the app.
-   */
-  hidden: v.optional(v.object({ hand: v.picklist(hands), nonce: tokenSchema })),
 });
 export type FriendMessage = v.InferOutput<typeof messageSchema> & { readonly id: string };
 
@@ -148,19 +143,13 @@ export function indexConversations(userData: UserData) {
     stateOf,
     /** Returns the current value of a conversation's Lamport clock. */
     sequenceOf,
-    /**
-     * Appends an outgoing message with the next sequence number.
-     *
-     * @param after The sequence number of a message that was written in the same transaction, and
-     *   is therefore not indexed yet.
-     */
+    /** Appends an outgoing message with the next sequence number. */
     append(
       transaction: Transaction,
       friendKey: string,
       { id, ...draft }: Omit<FriendMessage, "sequence" | "isMine">,
-      after = 0,
     ): FriendMessage {
-      const sequence = Math.min(Math.max(sequenceOf(friendKey), after) + 1, maxSequence);
+      const sequence = Math.min(sequenceOf(friendKey) + 1, maxSequence);
       const message = { ...draft, sequence, isMine: true };
       transaction.set(messages, messageRecordId(friendKey, id), message);
       return { ...message, id };
@@ -223,8 +212,8 @@ export interface GameRecord {
 }
 
 interface Hands {
-  mine?: Hand | undefined;
-  theirs?: Hand | undefined;
+  mine?: Hand;
+  theirs?: Hand;
 }
 
 export const noScore: Score = { won: 0, lost: 0, drawn: 0 };
@@ -234,7 +223,7 @@ export function listGames({ mine, theirs }: Conversation): readonly GameRecord[]
   const games = new Map<string, Hands & { lastMove: FriendMessage }>();
   for (const move of [...mine.move, ...theirs.move].sort(compareMessages)) {
     if (move.content.type !== "move") continue;
-    const { game: id = move.id, hand = move.hidden?.hand } = move.content;
+    const { game: id = move.id, hand } = move.content;
     const side = move.isMine ? "mine" : "theirs";
     const earlier = games.get(id);
     // A user can make two moves in one game, on two offline devices. Only the first move counts.

@@ -6,7 +6,7 @@
  * | code | content | used |
  * |---|---|---|
  * | short | `NAME.SECRET`. The server stores the rest, encrypted with the secret | in links |
- * | full | the whole invitation, as a JSON array in base64url | in friend requests, without a server, and in links of version 0.2 |
+ * | full | the whole invitation, as a JSON array in base64url | in friend requests, and without a server |
  *
  * Both formats are self-delimiting, so the parser ignores trailing text.
  */

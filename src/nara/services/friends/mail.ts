@@ -55,21 +55,8 @@ const moveSchema = v.object({
   type: v.literal("move"),
   /** The id of the opening move. Absent in the opening move itself. */
   game: v.optional(tokenSchema),
-  /**
-   * Absent only in an opening move from version 0.2 of the app, which reveals the hand in a later
-   * move.
-   */
-  hand: v.optional(v.picklist(hands)),
+  hand: v.picklist(hands),
 });
-
-/**
- * Version 0.2 played rock-paper-scissors with a commit-reveal scheme. Its three message types,
- * whether stored or in flight, are parsed as moves.
- */
-const legacyMoveSchema = v.pipe(
-  v.object({ ...moveSchema.entries, type: v.picklist(["challenge", "answer", "reveal"]) }),
-  v.transform((move): v.InferOutput<typeof moveSchema> => ({ ...move, type: "move" })),
-);
 
 /** The content types that are stored in a conversation. */
 export const contentSchema = v.variant("type", [
@@ -77,11 +64,10 @@ export const contentSchema = v.variant("type", [
   v.object({
     type: v.literal("letter"),
     text: v.string(),
-    /** A dream picture, with `text` as its caption. Version 0.2 shows only the text. */
+    /** A dream picture, with `text` as its caption. */
     dream: v.optional(dreamPictureSchema),
   }),
   moveSchema,
-  legacyMoveSchema,
 ]);
 export type MessageContent = v.InferOutput<typeof contentSchema>;
 
@@ -89,34 +75,30 @@ const mailSchema = v.object({
   id: tokenSchema,
   atMs: timeSchema,
   from: cardSchema,
-  /** Absent in mail from version 0.2, which ordered conversations by `atMs`. */
-  sequence: v.optional(sequenceSchema),
-  /** The secret of an accepted invitation (see `Friend.secret`). On the wire, "" means absent. */
+  sequence: sequenceSchema,
+  /** The secret of an accepted invitation (see `Friend.secret`). An empty string means absent. */
   secret: v.fallback(v.optional(tokenSchema), undefined),
   content: v.variant("type", [
     contentSchema,
+    /** An alias of `move`. It is never sent, but occurs in mail that is stored on servers. */
+    v.pipe(
+      v.object({ ...moveSchema.entries, type: v.literal("answer") }),
+      v.transform((move) => ({ ...move, type: "move" as const })),
+    ),
     /** A receipt: its sender has stored the mail with these ids. */
     v.object({ type: v.literal("receipt"), ids: v.array(tokenSchema) }),
     /** A friend request: an invitation that only the recipient can accept. */
     v.object({ type: v.literal("ask"), secret: tokenSchema, expiresAtMs: timeSchema }),
   ]),
 });
-export type Mail = v.InferOutput<typeof mailSchema> & { readonly sequence: number };
-
-/**
- * Converts content to its wire form. The second move of a game is sent with the legacy type
- * `answer`, because the friend may still run version 0.2 of the app. That version discards the type
- * `move`, so the game would never finish.
- */
-export const toWireContent = (content: Mail["content"]) =>
-  content.type === "move" && content.game !== undefined ? { ...content, type: "answer" } : content;
+export type Mail = v.InferOutput<typeof mailSchema>;
 
 /** Parses mail, and sanitises the text of a letter. Returns undefined if the mail is malformed. */
 export function parseMail(json: string): Mail | undefined {
   const mail = parseJsonAs(mailSchema, json);
   if (mail?.content.type === "letter")
     mail.content.text = cutText(cleanText(mail.content.text), letterLimit);
-  return mail && { ...mail, sequence: mail.sequence ?? mail.atMs };
+  return mail;
 }
 
 /** The push notification that each content type triggers, if any. */

@@ -6,7 +6,6 @@ import { msOf } from "../../base/nanoseconds.ts";
 import { ok } from "../../base/result.ts";
 import type { SignedMail } from "../../base/schemas.ts";
 import { type ApiParams, apiLimits } from "../../base/server-api.ts";
-import { sha256Hex } from "../../codec/sha256.ts";
 import { createBackgroundTask } from "../../runtime/background-task.ts";
 import type { ServiceContext } from "../../runtime/service.ts";
 import type { Transaction, UserData } from "../../user-data/user-data.ts";
@@ -287,7 +286,6 @@ function applyMail(mail: Mail, context: MailContext): boolean {
   const message = { sequence, atMs: Math.min(mail.atMs, receivedAtMs), isMine: false, content };
   const proof = content.type === "letter" && { signed: context.signed };
   transaction.set(messages, messageRecordId(from.key, id), { ...message, ...proof });
-  if (content.type === "move" && content.game) finishLegacyGame(mail, content.game, context);
   return true;
 }
 
@@ -311,20 +309,4 @@ function redeemInvitation({ from, secret }: Mail, context: MailContext): boolean
   for (const [id, { askedKey }] of userData.entries(invitations))
     if (askedKey === from.key) transaction.delete(invitations, id);
   return true;
-}
-
-/**
- * Completes a rock-paper-scissors game that the user started with version 0.2 of the app. That
- * version withheld the user's hand from the opening move, so the hand is sent once the friend has
- * moved.
- */
-function finishLegacyGame({ from, sequence }: Mail, game: string, context: MailContext): void {
-  const { conversations, transaction, receivedAtMs: atMs } = context;
-  const { byId } = conversations.with(from.key);
-  const hidden = byId.get(game)?.hidden;
-  if (hidden === undefined) return;
-  // The id is deterministic, so two devices that receive the same move create the same message.
-  const id = sha256Hex(`reveal ${hidden.nonce}`).slice(0, 32);
-  const content = { type: "move", game, hand: hidden.hand } as const;
-  if (!byId.has(id)) conversations.append(transaction, from.key, { id, atMs, content }, sequence);
 }

@@ -25,7 +25,7 @@ import {
   messageStates,
 } from "./conversations.ts";
 import { ticketOf } from "./invitation.ts";
-import { directMail, type Mail, type NaraCard, newToken, noticeOf, toWireContent } from "./mail.ts";
+import { directMail, type Mail, type NaraCard, newToken, noticeOf } from "./mail.ts";
 import type { Mailbox } from "./mailbox.ts";
 import { isOnlineHere } from "./remote-friends.ts";
 
@@ -74,14 +74,7 @@ export function createOutbox(nara: ServiceContext, deps: OutboxDeps) {
    * local fields that must not be sent.
    */
   const seal = (toKey: string, { id, atMs, sequence, content }: Outgoing, secret?: string) => {
-    const mail = {
-      id,
-      atMs,
-      sequence,
-      content: toWireContent(content),
-      secret: secret ?? "",
-      from: deps.myCard(),
-    };
+    const mail = { id, atMs, sequence, content, secret, from: deps.myCard() };
     return nara.sealedBox.seal(toKey, JSON.stringify(mail));
   };
 

@@ -8,7 +8,6 @@
 
 import * as v from "valibot";
 import { err, ok, type Result } from "../../base/result.ts";
-import { decodeBase64 } from "../../codec/base64.ts";
 import {
   decodeGo,
   encodeGo,
@@ -20,10 +19,8 @@ import {
 } from "../../codec/go-types.ts";
 import { plazaLimits } from "../../codec/json-reader.ts";
 import { fromUtf8, utf8 } from "../../codec/utf8.ts";
-import { nonceLength } from "../../identity/seal.ts";
-import type { ServiceContext } from "../../runtime/service.ts";
 import { collection } from "../../user-data/records.ts";
-import type { Migration, UserData } from "../../user-data/user-data.ts";
+import type { UserData } from "../../user-data/user-data.ts";
 
 /**
  * A version of the user's private note.
@@ -151,21 +148,3 @@ export const storeNotes = (userData: UserData, current: () => OwnNotes): Promise
     for (const savedAtMs of note?.replaces ?? [])
       transaction.delete(noteVersions, String(savedAtMs));
   });
-
-/**
- * Migrates the format of version 0.2, which stored one base64 line (nonce and ciphertext) per
- * version of the note.
- */
-export const migrateNotes =
-  (owner: Pick<ServiceContext, "me" | "open">): Migration =>
-  (document, transaction) => {
-    const notes = document.split("\n").flatMap((line) => {
-      const bytes = decodeBase64(line) ?? new Uint8Array();
-      const [nonce, ciphertext] = [bytes.subarray(0, nonceLength), bytes.subarray(nonceLength)];
-      const opened = owner.open({ nonce, ciphertext });
-      const parsed = opened.ok ? parseNote(opened.value, owner.me.id, 0) : opened;
-      return parsed.ok ? parsed.value : [];
-    });
-    for (const note of notes) transaction.set(noteVersions, String(note.savedAtMs), note, 0);
-    return notes.length > 0;
-  };

@@ -12,7 +12,7 @@ import { collection } from "../../user-data/records.ts";
 
 const aura = v.object({ primary: v.string(), secondary: v.string() });
 
-export const albumItemSchema = v.object({
+const albumItemSchema = v.object({
   /** A unique id that starts with the item's kind. */
   id: v.string(),
   kind: v.picklist(["postcard", "resident-postcard", "stamp", "game", "checkpoint"]),
@@ -30,17 +30,11 @@ export const albumItemSchema = v.object({
   atMs: v.number(),
   /** When a postcard was sent, or 0 for other kinds. */
   sentAtMs: v.number(),
-  /**
-   * The text of a postcard. Empty for items without one. Games and checkpoints that were stored by
-   * earlier versions of the app have an English description here.
-   */
+  /** The text of a postcard. Empty for items without one. */
   text: v.string(),
-  /**
-   * For a postcard that the user replied to, the verified key of its author. Absent in items from
-   * earlier versions of the app, whose author is unverified and therefore not shown.
-   */
+  /** For a postcard that the user replied to, the verified key of its author. */
   authorKey: v.optional(v.string()),
-  /** A checkpoint's statistics. Absent for other kinds, and in items stored by earlier versions. */
+  /** A checkpoint's statistics. Absent for other kinds. */
   figures: v.optional(
     v.object({ restarts: v.number(), uptimeS: v.number(), firstSeenAtMs: v.number() }),
   ),

@@ -23,14 +23,14 @@ export const plantService = builtInService({
     return {
       views: { plant: () => ({ steps: Math.max(0, userData.ids(plantDays).length - 1) }) },
       commands: {
-        /** Records visits on these days (days since 1970-01-01). Idempotent. */
+        /** Records a visit on this day (days since 1970-01-01). Idempotent. */
         growPlant: command({
-          takes: [v.array(v.pipe(v.number(), v.integer()))],
+          takes: [v.pipe(v.number(), v.integer())],
           sends: false,
-          run: (days: readonly number[]) =>
+          run: (day: number) =>
             userData.update((transaction) => {
               // The fixed timestamp 0 makes all devices create identical records.
-              for (const day of days) transaction.set(plantDays, String(day), true, 0);
+              transaction.set(plantDays, String(day), true, 0);
             }),
         }),
       },

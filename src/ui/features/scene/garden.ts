@@ -3,10 +3,7 @@
  * visits, and flowers every third step. The garden is purely decorative, and the plant's age is
  * stored as user data (docs/explanation/living-scene.md).
  */
-import * as v from "valibot";
 import { disc, outlined, shape } from "../../../shared/creature/accessories.ts";
-import type { NaraClient } from "../../base/nara-client.ts";
-import { type PageStorage, parseJson } from "../../base/page-storage.ts";
 
 export type PlantStage = "seed" | "sprout" | "leaves" | "flower";
 
@@ -20,37 +17,10 @@ export interface Garden {
   readonly flowers: readonly FlowerColour[];
 }
 
-const legacyKey = "garden";
-const legacyGrowthSchema = v.object({
-  naraId: v.string(),
-  day: v.number(),
-  steps: v.pipe(v.number(), v.minValue(0), v.maxValue(10_000)),
-});
 const stepsToFlower = 3;
 const flowerColours = ["pink", "yellow", "red", "blue", "violet"] as const;
 type FlowerColour = (typeof flowerColours)[number];
 const maxFlowers = 3;
-
-/**
- * Records today's visit. Also migrates the data of version 0.2, which stored only the day of the
- * last visit and the number of steps. The migration records one past visit for the seed and one for
- * each step.
- */
-export async function recordGardenVisit(
-  { request }: Pick<NaraClient, "request">,
-  pageStorage: PageStorage,
-  naraId: string,
-  today: number,
-): Promise<void> {
-  const legacy = parseJson(pageStorage.read(legacyKey));
-  const isMine = v.is(legacyGrowthSchema, legacy) && legacy.naraId === naraId;
-  const earlier = isMine
-    ? Array.from({ length: legacy.steps + 1 }, (_, ago) => legacy.day - ago)
-    : [];
-  // Errors are ignored here, because the page has a general notice for storage failures.
-  const saved = await request("growPlant", [[...earlier, today]]);
-  if (saved.ok && isMine) pageStorage.write(legacyKey, undefined);
-}
 
 export const gardenOf = (naraId: string, steps: number): Garden => {
   const bloomed = Math.floor(steps / stepsToFlower);

@@ -67,15 +67,6 @@ test("stored games and checkpoints are shown in the language of the page", () =>
   expect(describeAlbumItem(spanish, postcard, String).text).toBe(card.message);
 });
 
-test("translates a game stored by an older version, and shows the stored text of a checkpoint without statistics", () => {
-  const checkpoint: AlbumItem = { ...postcard, kind: "checkpoint", text: "7 restarts." };
-  const items = [{ ...game(1), text: "your rock blunts the scissors of bob." }, checkpoint];
-  expect(items.map((item) => describeAlbumItem(spanish, item, String).text)).toEqual([
-    expect.stringMatching(/^Tu piedra/),
-    "7 restarts.",
-  ]);
-});
-
 test("a checkpoint has a postmark for each nara that signed it", () => {
   const [checkpoint] = sampleChain(["alice", "bob"], 1_800_000_000_000);
   const { marks, kind } = createCheckpointItem(checkpoint!, view);
@@ -107,13 +98,6 @@ const titleAndText = (item: AlbumItem) => [
 test("stores the user's stamp reply together with the text of the postcard", () => {
   expect(stampsOf([], [undefined, "🌙"]).map(titleAndText)).toEqual([
     ["Stamp for crow", "crow wrote: “rain”\nYou replied with 🌙"],
-  ]);
-});
-
-test("a quote stored by an older version names no author, because the author was not verified", () => {
-  const earlier = stampsOf([], ["🌙"]).map(({ authorKey, ...item }) => item);
-  expect(earlier.map(titleAndText)).toEqual([
-    ["Stamp for crow", "The postcard said: “rain”\nYou replied with 🌙"],
   ]);
 });
 

@@ -254,10 +254,10 @@ export const describeAlbumItem = (
     const [from, to] = [shownName(stampReply.from), shownName(stampReply.to)];
     if (stampReply.from !== nara.name)
       return words(texts.stampFrom(from), texts.stampReceived(from, stampReply.stamp));
-    const quote = item.authorKey ? texts.quoteOf(to, text) : texts.anonymousQuote(text);
+    const quote = item.authorKey && text && texts.quoteOf(to, text);
     const reply = texts.stampGiven(stampReply.stamp);
-    return words(texts.stampFor(to), text === "" ? reply : `${quote}\n${reply}`);
+    return words(texts.stampFor(to), quote ? `${quote}\n${reply}` : reply);
   }
-  const agreed = figures ? texts.certificateText(figures.uptimeS * 1000) : text;
+  const agreed = figures ? texts.certificateText(figures.uptimeS * 1000) : "";
   return words(texts.certificateTitle(marks.length), agreed);
 };
