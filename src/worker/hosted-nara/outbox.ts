@@ -30,7 +30,7 @@ const storedOutbox = v.object({
    * The texts of the postcards that were sent or have failed. After a restart, all of them count as
    * failed, because their return can no longer be tracked.
    */
-  left: v.optional(v.array(v.string()), []),
+  left: v.array(v.string()),
 });
 
 export interface QueuedPostcard {
@@ -87,7 +87,7 @@ export const outboxService = (values: KeyValueStore, canReachPeers: () => Promis
       const load = async (): Promise<void> => {
         const stored = await values.get(outboxKey).catch(() => undefined);
         if (!v.is(storedOutbox, stored)) return;
-        const { naraId, left = [], messages } = stored;
+        const { naraId, left, messages } = stored;
         if (left.length + messages.length === 0) return;
         // Postcards that were queued under another identity still belong to the user, but must not
         // be sent automatically.

@@ -37,8 +37,8 @@ export interface ReplacedSoul extends NamedSoul {
   readonly isPinned?: boolean;
 }
 
-export const replacedSoulsKey = "replaced soul";
-export const settingsKey = "settings";
+const replacedSoulsKey = "replaced soul";
+const settingsKey = "settings";
 /** The maximum length of an unreadable value that is shown to the user. */
 const maxShownCharacters = 4096;
 
