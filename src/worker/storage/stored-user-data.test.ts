@@ -130,6 +130,26 @@ test("a rename atomically copies the preferences, the album and the sync setting
   expect(await runCommand(host, page, "listAlbumItems", [])).toMatchObject(album);
 });
 
+test("a rename copies the whole album, including dreams, presents and residents' postcards", async () => {
+  const { host, page, view } = await openBrowser(storedProfile());
+  await runCommand(host, page, "beginVisit", [30_000]);
+  await runCommand(host, page, "meetResidents", [30_000, ["pim"]]);
+  await runCommand(host, page, "openPresent", ["pim"]);
+  const readAlbum = async () => ({
+    items: await runCommand(host, page, "listAlbumItems", []),
+    dreams: await runCommand(host, page, "listDreams", []),
+    presents: view().acquaintances,
+  });
+  const before = await readAlbum();
+  expect(before).toMatchObject({
+    dreams: { value: expect.arrayContaining([expect.anything()]) },
+    presents: { presentCount: 1 },
+  });
+
+  expect(await runCommand(host, page, "rename", ["quiet-fern"])).toEqual(okResult);
+  expect(await readAlbum()).toEqual(before);
+});
+
 test("a backup file of commit 844327d5 is restored", async () => {
   const browser = await openBrowser(createProfile());
   expect(await runCommand(browser.host, browser.page, "importSoul", [backup])).toEqual(okResult);

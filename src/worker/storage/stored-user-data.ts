@@ -7,8 +7,10 @@ import type { Clock, Log } from "../../nara/base/ports.ts";
 import type { Result } from "../../nara/base/result.ts";
 import type { CurrentTexts } from "../../nara/base/texts.ts";
 import type { Identity } from "../../nara/identity/identity.ts";
+import { meetings, openedPresents } from "../../nara/services/acquaintances/acquaintances.ts";
+import { dreams } from "../../nara/services/dreams/dreams.ts";
 import { friendships } from "../../nara/services/friends/contacts.ts";
-import { albumItems } from "../../nara/services/user-data/album.ts";
+import { albumItems, residentPostcards } from "../../nara/services/user-data/album.ts";
 import { preferences } from "../../nara/services/user-data/preferences.ts";
 import { splitKey, syncSetting } from "../../nara/user-data/records.ts";
 import { createUserData, devicePrefixOf, type UserData } from "../../nara/user-data/user-data.ts";
@@ -22,11 +24,14 @@ export interface StoredUserDataDeps {
   readonly log: Log;
 }
 
+/** Everything that the album shows. The meetings determine which presents are due. */
+const album = [albumItems, residentPostcards, dreams, openedPresents, meetings];
+
 /**
  * The collections that survive a rename. Friends, letters and the stashed text stay with the old
  * nara, because they are bound to its key.
  */
-const copiedOnRename = [preferences, albumItems, syncSetting].map(({ name }) => name);
+const copiedOnRename = [preferences, syncSetting, ...album].map(({ name }) => name);
 
 /**
  * Copies user data to a renamed nara. User data is stored per public key, and a rename changes the

@@ -57,9 +57,9 @@ const dueAtDays: Readonly<Record<CharacterId, readonly [number, number, number]>
 };
 
 /** The set of meetings. Record ids have the form `CHARACTER DAY`. */
-const meetings = collection("meetings", v.literal(true), { isAutomatic: true });
+export const meetings = collection("meetings", v.literal(true), { isAutomatic: true });
 /** The set of opened presents. Record ids have the form `CHARACTER PART`. */
-const openedPresents = collection("presents", v.literal(true));
+export const openedPresents = collection("presents", v.literal(true));
 
 /** Returns the number of presents that the user has opened. */
 export const countPresents = (userData: Pick<UserData, "ids">): number =>

@@ -49,7 +49,7 @@ export interface DreamsView {
  * Immutable records. The id is a hash of the dream, so if two offline devices each create a dream
  * on the same day, both survive the merge.
  */
-const dreams = collection("dreams", dreamSchema);
+export const dreams = collection("dreams", dreamSchema);
 /** Holds the single record `day`: the day on which the user last dismissed a dream. */
 const dismissals = collection("dream-dismissals", v.number(), { isAutomatic: true });
 /**

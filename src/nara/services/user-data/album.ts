@@ -59,7 +59,9 @@ export const albumItems = collection("souvenirs", albumItemSchema);
  * server. These postcards arrive without any user action, so they have a separate collection that
  * does not turn on sync (`isAutomatic`).
  */
-const residentPostcards = collection("resident-postcards", albumItemSchema, { isAutomatic: true });
+export const residentPostcards = collection("resident-postcards", albumItemSchema, {
+  isAutomatic: true,
+});
 const collections = [albumItems, residentPostcards];
 
 const newestFirst = (a: AlbumItem, b: AlbumItem): number =>
