@@ -160,7 +160,7 @@ test("signing out shows a warning, and clears all data in every tab", async ({ p
   const otherTab = await context.newPage();
   await visit(otherTab, proxy.url);
   await openSetting(page, "Sign out");
-  await expect(page.getByText("You have no recovery link, and no passkey")).toBeVisible();
+  await expect(page.getByText("We couldn't find a recovery link")).toBeVisible();
   await button(page, "Sign out anyway").scrollIntoViewIfNeeded();
   await inspect(page, "sign-out");
   const reloads = [page, otherTab].map((tab) => tab.waitForEvent("load"));

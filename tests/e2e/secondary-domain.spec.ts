@@ -43,7 +43,7 @@ test("a user takes their nara to the main domain, where their passkey does not c
   });
 
   await test.step("without sync, Settings offers a backup file", async () => {
-    await expect(mainAddress(page)).toContainText(main);
+    await expect(page.getByRole("link", { name: main })).toHaveAttribute("href", `${main}/sign-in`);
     await page.getByLabel("Back up and sync").click();
     await button(page, "Turn off and delete").click();
     const download = page.waitForEvent("download");
@@ -53,11 +53,11 @@ test("a user takes their nara to the main domain, where their passkey does not c
   });
 
   await test.step("the link and the QR code sign in on the main domain", async () => {
-    await mainAddress(page).getByText("Add a device", { exact: true }).click();
+    await page.getByText("Add a device", { exact: true }).click();
     const link = `${main}/sign-in#${await shownCode(page)}`;
     const qrCode = await mainAddress(page).getByRole("img").getAttribute("src");
     expect(qrCode).toContain(encodeURIComponent(encodeQR(link, "svg", { border: 4 })));
-    await expect(mainAddress(page).getByRole("link")).toHaveAttribute("href", link);
+    await expect(page.getByRole("link", { name: "on this device" })).toHaveAttribute("href", link);
     await page.goto(link);
     await continueAs(page, name);
   });
@@ -66,5 +66,6 @@ test("a user takes their nara to the main domain, where their passkey does not c
   await expect(page.getByText("Save this link first.")).toBeVisible();
   expect(await shownCode(page)).toContain(`${main}/sign-in#`);
   await expect(button(page, "Sign out anyway")).toBeVisible();
+  await expect(page.getByText("sign out there too")).toBeVisible();
   await expect(mainAddress(page)).toHaveCount(0);
 });

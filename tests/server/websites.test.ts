@@ -126,10 +126,6 @@ test("a secondary domain serves the app and the embeds, and sets the recovery co
   expect(response.headers).toHaveProperty("set-cookie");
 });
 
-test("a tab that was left at /handover opens the app", async () => {
-  expect((await fetchPath(server, "/handover")).headers).toHaveProperty("location", "/#");
-});
-
 test("link previews use the first --public-url", async () => {
   expect((await fetchPath(server, "/nara/alice")).text).toContain(
     "https://nara.example/card/alice.png",

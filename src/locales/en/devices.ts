@@ -42,7 +42,7 @@ export const devices = {
     withSync:
       "To use your nara there, choose “Add a device”. You'll need to set up passkeys and notifications again.",
     withoutSync:
-      "To use your nara there, save a backup, open that address and choose “I already have a nara”.",
+      "To use your nara there, save a backup, follow that link and choose “Use a backup file”.",
   },
   signIn: {
     title: "I already have a nara",
@@ -106,6 +106,8 @@ export const devices = {
     anyway: "Sign out anyway",
     explanation:
       "This removes your nara and all its data from this device. Your other devices stay signed in.",
+    otherAddresses:
+      "If you've used your nara at another address of this site, sign out there too. A passkey only works at the address where you created it.",
     syncing: "Backing up…",
     risks: {
       none: "Everything's backed up. You'll need your passkey or recovery link to sign back in.",
@@ -114,7 +116,7 @@ export const devices = {
       unsynced: "Your latest changes are only on this device. Without a backup, you'll lose them.",
       onlyLink: "Save this link first. You'll need it to sign back in.",
       noWayBack:
-        "You have no recovery link, and no passkey that's known to work at this address. Without another device or a backup, you may not be able to sign back in.",
+        "We couldn't find a recovery link, or a passkey for this address. Without another device or a backup, you may not be able to sign back in.",
       unknown:
         "You'll lose any changes this device hasn't synced. To check, choose “Use here” first.",
     },

@@ -42,7 +42,7 @@ export const devices: typeof english.devices = {
     withSync:
       "Para usar tu nara allí, elige «Añadir un dispositivo». Tendrás que volver a configurar las llaves de acceso y las notificaciones.",
     withoutSync:
-      "Para usar tu nara allí, guarda una copia, abre esa dirección y elige «Ya tengo un nara».",
+      "Para usar tu nara allí, guarda una copia, abre ese enlace y elige «Usar una copia de seguridad».",
   },
   signIn: {
     title: "Ya tengo un nara",
@@ -102,6 +102,8 @@ export const devices: typeof english.devices = {
     anyway: "Cerrar sesión de todos modos",
     explanation:
       "Tu nara y todos sus datos se borrarán de este dispositivo. La sesión seguirá abierta en los demás.",
+    otherAddresses:
+      "Si has usado tu nara en otra dirección de este sitio, cierra la sesión allí también. Una llave de acceso solo funciona en la dirección donde la creaste.",
     syncing: "Sincronizando…",
     risks: {
       none: "Todo está guardado. Para volver a entrar necesitarás tu llave de acceso o tu enlace de recuperación.",

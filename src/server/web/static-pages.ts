@@ -80,8 +80,6 @@ export function createStaticPages(
     if (view === undefined) return next();
     return serve(() => pageOf(view, originOf(context.req)), "index.html")(context, next);
   });
-  // Browsers may restore a tab at this former page. The empty fragment replaces that tab's own.
-  app.get("/handover", ({ redirect }) => redirect("/#"));
   const fileNamed = (name: string): StaticFile | undefined => files.get(name);
   app.get("/embed/:name", serve(fileNamed, "embed.html"));
   app.get("/village/:name", serve(fileNamed, "village.html"));

@@ -38,7 +38,7 @@ async function createSignInLink(secret: string, texts: ErrorTexts): Promise<Resu
  * Syncs after a recovery key was added. The key is usable only after sync has uploaded a copy of
  * the soul encrypted with that key.
  */
-async function upload(client: NaraClient, added: Result<string>): Promise<Result<string>> {
+async function syncRecoveryKey(client: NaraClient, added: Result<string>): Promise<Result<string>> {
   const synced = added.ok ? await client.request("syncNow", []) : added;
   return synced.ok ? added : synced;
 }
@@ -48,7 +48,7 @@ export async function createRecoveryLink(
   client: NaraClient,
   texts: ErrorTexts,
 ): Promise<Result<string>> {
-  const key = await upload(client, await client.request("addLinkKey", []));
+  const key = await syncRecoveryKey(client, await client.request("addLinkKey", []));
   return key.ok ? createSignInLink(key.value, texts) : key;
 }
 
@@ -66,7 +66,7 @@ export const RecoveryOptions = () => {
   const addPasskey = async (): Promise<Result<string>> => {
     const key = await createPasskey(client.view.me.name, errors);
     return key.ok
-      ? upload(client, await client.request("addPasskey", [key.value, location.hostname]))
+      ? syncRecoveryKey(client, await client.request("addPasskey", [key.value, location.hostname]))
       : key;
   };
   const showLink = async (): Promise<void> => {

@@ -7,6 +7,7 @@ import { createEffect, createMemo, createResource, createSignal, For, on, Show }
 import { languages } from "../../../locales/catalogue.ts";
 import type { Language } from "../../../locales/languages.ts";
 import { cleanText, excessCharacters } from "../../../nara/codec/written-text.ts";
+import { addressOf } from "../../../shared/addresses.ts";
 import { hasServer } from "../../../worker/base/own-server.ts";
 import { nicknameLimit } from "../../../worker/protocol.ts";
 import { blockedName } from "../../base/friend-names.ts";
@@ -46,11 +47,12 @@ export const Settings = () => {
   const { open } = useViews();
   const [search] = useSearchParams();
   const backup = createFeedback();
+  const [mainOrigin] = createResource(() => fetchOperatorInfo().then(findMainOrigin));
   return (
     <Dialog id="settings" class="settings" title={texts.title}>
       <StorageNotice />
       <ReplacedNaras onDone={() => open("home")} />
-      <MainDomain />
+      <Show when={mainOrigin()}>{(origin) => <MainDomain origin={origin()} />}</Show>
       <Nickname />
       <Preferences />
       <BlockedNaras />
@@ -76,9 +78,11 @@ export const Settings = () => {
           <Fold title={useTexts("titles").views.recovery()}>
             <RecoveryOptions />
           </Fold>
-          <Fold title={devices.add.title}>
-            <AddDevice />
-          </Fold>
+          <Show when={!mainOrigin() || !canSync(page.client)}>
+            <Fold title={devices.add.title}>
+              <AddDevice />
+            </Fold>
+          </Show>
         </Show>
         <Fold title={devices.signIn.title}>
           <SignIn onDone={() => open("home")} />
@@ -98,38 +102,38 @@ export const Settings = () => {
 };
 
 /** On a secondary domain, names the main domain and offers a way to take the nara there. */
-const MainDomain = () => {
+const MainDomain = (props: { readonly origin: string }) => {
   const page = usePage();
   const { mainDomain: texts, add, offer } = useTexts("devices");
   const feedback = createFeedback();
-  const [mainOrigin] = createResource(() => fetchOperatorInfo().then(findMainOrigin));
+  // The main domain's home page would create a new nara.
+  const signInLink = (
+    <a href={props.origin + addressOf("signIn")} target="_blank" rel="noopener" translate="no">
+      {props.origin}
+    </a>
+  );
   return (
-    <Show when={mainOrigin()}>
-      {(origin) => (
-        <section class="group" aria-label={texts.title}>
-          <h3>{texts.title}</h3>
-          <div class="stack">
-            <p>
-              {texts.address(<strong translate="no">{origin()}</strong>)}{" "}
-              {canSync(page.client) ? texts.withSync : texts.withoutSync}
-            </p>
-            <Show when={!canSync(page.client)}>
-              <div class="buttons">
-                <button type="button" onClick={() => void saveBackup(page, feedback)}>
-                  {offer.saveBackup}
-                </button>
-                <Feedback feedback={feedback} />
-              </div>
-            </Show>
+    <section class="group" aria-label={texts.title}>
+      <h3>{texts.title}</h3>
+      <div class="stack">
+        <p>
+          {texts.address(signInLink)} {canSync(page.client) ? texts.withSync : texts.withoutSync}
+        </p>
+        <Show when={!canSync(page.client)}>
+          <div class="buttons">
+            <button type="button" onClick={() => void saveBackup(page, feedback)}>
+              {offer.saveBackup}
+            </button>
+            <Feedback feedback={feedback} />
           </div>
-          <Show when={canSync(page.client)}>
-            <Fold title={add.title}>
-              <AddDevice />
-            </Fold>
-          </Show>
-        </section>
-      )}
-    </Show>
+        </Show>
+      </div>
+      <Show when={canSync(page.client)}>
+        <Fold title={add.title}>
+          <AddDevice />
+        </Fold>
+      </Show>
+    </section>
   );
 };
 

@@ -6,6 +6,7 @@ import { createResource, createSignal, Show } from "solid-js";
 import type { Result } from "../../../nara/base/result.ts";
 import { shortName } from "../../../shared/short-name.ts";
 import { countPasskeysHere } from "../../base/nara-client.ts";
+import { fetchOperatorInfo } from "../../base/operator-info.ts";
 import { usePage, useTexts } from "../../base/page-context.ts";
 import { Toggle } from "../../components/controls.tsx";
 import { createFeedback, Feedback } from "../../components/feedback.tsx";
@@ -29,6 +30,11 @@ export const SignOut = () => {
   const [isSynced, { refetch }] = createResource(
     async () => (await client.request("syncNow", [])).ok,
   );
+  // Browsers store data per origin, so signing out does not reach the server's other domains.
+  const [mayHaveOtherDomains] = createResource(async () => {
+    const operator = await fetchOperatorInfo();
+    return operator === undefined || operator.domains !== undefined;
+  });
 
   const risk = (): Risk => {
     if (client.host().status !== "running") return "unknown";
@@ -56,6 +62,9 @@ export const SignOut = () => {
   return (
     <>
       <p>{texts.explanation}</p>
+      <Show when={mayHaveOtherDomains()}>
+        <p>{texts.otherAddresses}</p>
+      </Show>
       <Show when={isSynced() !== undefined} fallback={<p role="status">{texts.syncing}</p>}>
         <p role="status" classList={{ notice: risk() !== "none" }}>
           {texts.risks[risk()]}
