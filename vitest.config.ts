@@ -7,7 +7,7 @@ import { defineConfig } from "vitest/config";
 const slowTests = "**/*.slow.test.ts";
 
 /** Builds the server, for the projects whose tests start it. */
-const globalSetup = ["tests/server/support/build.ts"];
+const globalSetup = ["tests/e2e/support/build-if-needed.ts"];
 
 /** Tests that simulate whole networks, in virtual time. */
 const networkTests = "tests/{attacks,networks}/*.test.ts";

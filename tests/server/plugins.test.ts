@@ -145,17 +145,19 @@ test("startServer runs services, ignores the environment, and leaves nothing beh
       await once(connect(new URL(url).port, "127.0.0.1").on("error", () => {}).unref(), "connect");
     await nara.stop();
     await Promise.all([server.stop(), server.stop(), other[Symbol.asyncDispose]()]);
-    // Node emits this event only when no timer, socket or watcher keeps the process alive.
+    const timers = process.getActiveResourcesInfo().filter((type) => type === "Timeout");
+    // Handles close asynchronously. Node emits this event when no socket or watcher is left.
     await once(process, "beforeExit");
     const isResident = server.residents[0] === from;
     const files = readdirSync(".");
     const hasNewListeners = listeners() !== before;
-    console.log(JSON.stringify({ heard, isResident, status, files, hasNewListeners }));`;
+    console.log(JSON.stringify({ heard, isResident, status, files, timers, hasNewListeners }));`;
   expect(await runProgram("embedded", program, { NARA_TAB_HOST: "not a host" })).toEqual({
     heard: ["broadcast", "request"],
     isResident: true,
     status: 200,
     files: ["data"],
+    timers: [],
     hasNewListeners: false,
   });
 });

@@ -431,12 +431,12 @@ test("a nara can visit a website village, and gets its ledger back when it retur
     plazaUrl: "wss://plaza.example/mqtt/blog.example",
     relayUrl: undefined,
   });
-  expect(await visiting?.memoriesAfterImports()).toEqual([]);
+  expect(await visiting?.ledgerAfterImports()).toEqual([]);
 
   expect(await goTo(undefined)).toEqual(okResult);
   expect(stateOf(page)).toMatchObject({ status: "running", village: undefined });
   const [back] = host.naras.running();
-  expect(await back?.memoriesAfterImports()).toEqual(memories);
+  expect(await back?.ledgerAfterImports()).toEqual(memories);
   expect(host.naras.all.map(({ calls }) => calls)).toEqual([
     ["start", "stop"],
     ["start", "stop"],

@@ -33,12 +33,12 @@ test("the next tab resumes with the ledger of the latest copy", async () => {
   addEvent(3);
   first.link.leave();
   await host.pass(100);
-  expect(await host.naras.all.at(-1)?.memoriesAfterImports()).toEqual([tease(1), tease(2)]);
+  expect(await host.naras.all.at(-1)?.ledgerAfterImports()).toEqual([tease(1), tease(2)]);
   const third = await openTab();
   second.link.leave();
   await host.pass(100);
   expect(third.state()).toMatchObject({ status: "running" });
-  expect(await host.naras.all.at(-1)?.memoriesAfterImports()).toEqual([tease(1), tease(2)]);
+  expect(await host.naras.all.at(-1)?.ledgerAfterImports()).toEqual([tease(1), tease(2)]);
 });
 
 test("a tab that returns from the back/forward cache follows the new leading tab", async () => {
@@ -90,7 +90,7 @@ test("a nara does not resume from another nara's copy", async () => {
   first.link.leave();
   await host.pass(100);
   expect(host.naras.all).toHaveLength(3);
-  expect(await host.naras.all.at(-1)?.memoriesAfterImports()).toEqual([]);
+  expect(await host.naras.all.at(-1)?.ledgerAfterImports()).toEqual([]);
 });
 
 test("a tab that opens while the leading one still loads its worker gets the same nara", async () => {

@@ -47,7 +47,7 @@ export interface FakeNara {
   /** The fake ledger, to which tests may add events. Imports skip duplicates. */
   readonly memories: SyncEvent[];
   /** Waits for all imports that have begun, which run outside virtual time, and returns the ledger. */
-  memoriesAfterImports(): Promise<readonly SyncEvent[]>;
+  ledgerAfterImports(): Promise<readonly SyncEvent[]>;
 }
 
 export interface FakeNaras {
@@ -175,7 +175,7 @@ function createFakeNara(
     settings: () => settings,
     calls,
     memories,
-    memoriesAfterImports: () => Promise.all(imports).then(() => memories),
+    ledgerAfterImports: () => Promise.all(imports).then(() => memories),
     life: hosted.life,
     openOnOtherDevice: () => onReplaced?.(),
     eraseElsewhere: () => onErased?.(),

@@ -16,7 +16,7 @@ export interface RunningCommand {
   kill(signal: NodeJS.Signals): void;
 }
 
-/** Starts the command. Every signal stops it gracefully, and an uncaught error fails the test run. */
+/** Starts the command. An uncaught error in it fails the test run. */
 export function runInProcess(
   args: readonly string[],
   environment: ProcessPorts["environment"],
@@ -46,5 +46,9 @@ export function runInProcess(
     },
     (options, log) => launchServer(options, log, { pageFolder }),
   );
-  return { stdout, stderr, ended, kill: () => events.emit("signal") };
+  const kill = (signal: NodeJS.Signals): void => {
+    if (signal !== "SIGTERM") throw new Error(`${signal} requires a child process.`);
+    events.emit("signal");
+  };
+  return { stdout, stderr, ended, kill };
 }

@@ -1,21 +1,17 @@
-/**
- * Runs the built server as a child process. Set `SERVER_BUILD` to use a different `dist` folder.
- */
+/** Runs the server for a test: the build in a child process, or the sources with `inProcess`. */
 import { spawn } from "node:child_process";
 import { createServer } from "node:net";
-import { join, resolve } from "node:path";
+import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { type RunningCommand, runInProcess } from "./in-process.ts";
 
-export const buildFolder = resolve(
-  process.env.SERVER_BUILD ?? fileURLToPath(new URL("../../../dist", import.meta.url)),
-);
+export const buildFolder = fileURLToPath(new URL("../../../dist", import.meta.url));
 
 export interface StartOptions {
   readonly env?: Readonly<Record<string, string>>;
   /** The default options to omit, such as `--port`. */
   readonly without?: readonly string[];
-  /** Runs the server from its sources in the test process. The options below then do not apply. */
+  /** Runs the server from its sources in the test process. Excludes the options below. */
   readonly inProcess?: boolean;
   readonly cwd?: string;
   /** Options for Node itself, such as `--max-old-space-size=128`. */
@@ -67,12 +63,11 @@ export async function startServer(
 }
 
 /**
- * Runs a command that should exit by itself. If a server starts instead, it is killed and `code` is
- * null.
+ * Runs a command that should exit by itself. If a server starts instead, it is stopped.
  */
 export async function runServer(options: readonly string[], overrides: StartOptions = {}) {
   const server = launch(await withDefaults(options, overrides), overrides);
-  if (!options.includes("--help")) void server.ready.then(() => server.stop("SIGKILL"));
+  if (!options.includes("--help")) void server.ready.then(() => server.stop());
   return { code: await server.ended, stdout: server.stdout(), stderr: server.stderr() };
 }
 
@@ -140,6 +135,9 @@ function launch(
   options: readonly string[],
   overrides: StartOptions,
 ): ServerProcess & { readonly ready: Promise<RegExpExecArray> } {
+  const { cwd, nodeOptions, wrapper, build } = overrides;
+  if (overrides.inProcess && (cwd ?? nodeOptions ?? wrapper ?? build))
+    throw new Error("cwd, nodeOptions, wrapper and build require a child process.");
   const { ended, ...command } = overrides.inProcess
     ? runInProcess(options, overrides.env ?? {}, join(buildFolder, "page"))
     : runInChildProcess(options, overrides);

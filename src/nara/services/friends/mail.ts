@@ -80,7 +80,7 @@ const mailSchema = v.object({
   secret: v.fallback(v.optional(tokenSchema), undefined),
   content: v.variant("type", [
     contentSchema,
-    /** An alias of `move`. It is never sent, but occurs in mail that is stored on servers. */
+    /** Commit 844327d5 sent a game's second move as `answer`, and its mailboxes may hold some. */
     v.pipe(
       v.object({ ...moveSchema.entries, type: v.literal("answer") }),
       v.transform((move) => ({ ...move, type: "move" as const })),
