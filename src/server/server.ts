@@ -35,7 +35,7 @@ import { createHeapGuard, watchHeap } from "./residents/heap-guard.ts";
 import { chooseResidents } from "./residents/souls.ts";
 import { bootstrapPeerOf, prepareResidents } from "./residents/village-residents.ts";
 import { watchCapacity } from "./store/capacity.ts";
-import { ensureFormat, renewFormat } from "./store/format.ts";
+import { ensureFormat } from "./store/format.ts";
 import { tables } from "./store/store.ts";
 import { findDomains } from "./web/domains.ts";
 import { openPatCounter } from "./web/embed-routes.ts";
@@ -108,7 +108,6 @@ async function startComponents(
   const cluster = unwrapOrThrow(await openCluster(context, options));
   atStop(cluster.close);
   unwrapOrThrow(await ensureFormat(cluster.store));
-  await renewFormat(cluster.store);
   const erasures = await openErasures({ ...context, ...cluster });
   atStop(erasures.stop);
   const { bus, leases } = cluster;

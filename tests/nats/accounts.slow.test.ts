@@ -3,11 +3,9 @@ import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { nkeys } from "@nats-io/transport-node";
 import { expect, onTestFinished, test } from "vitest";
-import { unwrap } from "../../src/nara/testing/unwrap.ts";
 import { createContext } from "../../src/server/base/context.ts";
 import { openCluster } from "../../src/server/cluster/cluster.ts";
 import { parseOptions } from "../../src/server/options/options.ts";
-import { ensureFormat } from "../../src/server/store/format.ts";
 import { tables } from "../../src/server/store/store.ts";
 import { writeTestCertificate } from "../server/support/certificate.ts";
 import { foldersForFile, serverForTest, startupErrorOf } from "../server/support/fixtures.ts";
@@ -38,7 +36,6 @@ async function open(line: string) {
   const cluster = await openCluster(context, parsed.value.options);
   if (!cluster.ok) throw new Error(cluster.error);
   onTestFinished(cluster.value.close);
-  await unwrap(ensureFormat(cluster.value.store));
   return { ...cluster.value, logged };
 }
 

@@ -160,12 +160,3 @@ test.for(["SIGKILL", "SIGSTOP"] as const)(
     await Promise.all(tables.map(createAll));
   },
 );
-
-test("data without a format version is rejected in NATS, and left intact", async () => {
-  const { url } = await startNode();
-  const { store } = await join(url);
-  const names = store.table({ name: "names", ttlMs: 3_600_000, maxEntries: 10 });
-  await names.put("alice", Uint8Array.of(1));
-  expect(await startupErrorOf(`--nats ${url}`)).toContain("no format version");
-  expect(await names.list("")).toEqual(["alice"]);
-});

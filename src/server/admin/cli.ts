@@ -15,7 +15,7 @@ import { connectToServer, type RemoteServer } from "../cluster/command-socket.ts
 import { argumentTypes, quoted } from "../options/given-options.ts";
 import type { Options } from "../options/options.ts";
 import { openDataFolder, storeFolderIn } from "../store/folder-store.ts";
-import { ensureFormat } from "../store/format.ts";
+import { readUsableFormat } from "../store/format.ts";
 import type { AdminArgs, AdminCommand, ProcessDeps } from "./command.ts";
 import { eraseCommand, inspectCommand } from "./erasure-commands.ts";
 import { exportCommand, importCommand } from "./export-import.ts";
@@ -118,7 +118,7 @@ export async function runCommand(
   };
   const deps = { ...terminal, store, bus, clock, options, showProgress };
   const execute = async (): Promise<Result<void>> => {
-    const checked = command.replacesData ? ok(undefined) : await ensureFormat(store);
+    const checked = command.replacesData ? ok(undefined) : await readUsableFormat(store);
     return checked.ok ? command.run({ operands, switches }, deps) : checked;
   };
 

@@ -183,16 +183,6 @@ test("--replace rolls back data of a newer version", async () => {
   expect((await ensureFormat(target)).ok).toBe(true);
 });
 
-test("data without a format version is overwritten only with --replace", async () => {
-  const { source, target, exportFrom, importInto } = setUp();
-  await exportFrom(source);
-  await target.table(tables.mail).put("existing", value);
-  expect(await importInto(target)).toEqual(errorWith("no format version"));
-  expect(await target.table(tables.mail).list("")).toEqual(["existing"]);
-  expect((await importInto(target, "replace")).ok).toBe(true);
-  expect((await ensureFormat(target)).ok).toBe(true);
-});
-
 test("an export contains each entry once, and the format version", async () => {
   const { source, file, exportFrom } = setUp();
   await source.table(tables.reserveSegments).put("segment", value);

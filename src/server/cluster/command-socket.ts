@@ -42,7 +42,6 @@ function createProcedures({ store, bus }: RemoteServer) {
     startScan: (spec: TableSpec) =>
       scans.push(store.table(spec).scan()[Symbol.asyncIterator]()) - 1,
     continueScan: (scan: number) => scans[scan]?.next(),
-    isEmpty: store.isEmpty,
     usage: store.usage,
     publish: bus.publish,
     request: bus.request,
@@ -96,7 +95,6 @@ export function connectToServer(connection: Socket): RemoteServer {
   return {
     store: {
       table,
-      isEmpty: () => call("isEmpty"),
       usage: () => call("usage"),
       outage: () => (connection.destroyed ? "the server has stopped" : undefined),
       // A half-close is enough, because the server handles everything that was sent before it.

@@ -124,13 +124,6 @@ async function findDeniedSubject(nats: NatsConnection) {
   return errors.find((error) => error instanceof PermissionViolationError);
 }
 
-/** Returns whether a table has any entry, without creating or updating its bucket. */
-export const hasEntries = ({ streams }: JetStreamManager, spec: TableSpec): Promise<boolean> =>
-  streams.info(streamOf(spec)).then(
-    ({ state }) => state.messages > 0,
-    (error) => (hasCode(error, codes.noStream) ? false : Promise.reject(error)),
-  );
-
 /**
  * Creates a table's bucket, or updates its limits to those of this release. Several servers may
  * call it concurrently.

@@ -33,7 +33,6 @@ import {
   AccountLimitError,
   type Bucket,
   hasCode,
-  hasEntries,
   prepareBucket,
   streamOf,
   subjectPrefixOf,
@@ -79,15 +78,8 @@ export function createNatsStore(link: NatsLink, log: Log) {
     tables.set(spec.name, opened);
     return opened;
   };
-  const isEmpty = async (): Promise<boolean> => {
-    const specs = Object.values(catalogue);
-    const { withRetries } = table(catalogue.meta);
-    const results = specs.map((spec) => withRetries((manager) => hasEntries(manager, spec)));
-    return (await Promise.all(results)).every((result) => result === false);
-  };
   return {
     table,
-    isEmpty,
     /**
      * Waits until all buckets exist. Returns an error message if a limit or permission of the
      * account prevents that.
@@ -100,7 +92,7 @@ export function createNatsStore(link: NatsLink, log: Log) {
       // The data may be from another release. Do not apply this release's limits to its buckets,
       // because that could delete entries. The caller checks the format again, and reports the
       // error.
-      if (!(await readUsableFormat({ table, isEmpty })).ok) return undefined;
+      if (!(await readUsableFormat({ table })).ok) return undefined;
       const errors = await Promise.all(
         Object.values(catalogue).map((spec) => table(spec).prepared),
       );
@@ -132,7 +124,6 @@ interface NatsTable extends Table, Pick<Store, "outage"> {
    * it.
    */
   readonly prepared: Promise<string | undefined>;
-  withRetries<Output>(operation: Operation<Output>): Promise<Output | undefined>;
   settled(): Promise<unknown>;
   usage(): Promise<TableUsage>;
 }
@@ -368,7 +359,6 @@ function openTable(
     scan,
     usage: () => attempt((manager, bucket) => bucket.usage(manager)),
     outage: () => outage,
-    withRetries,
     settled,
   };
 }

@@ -9,7 +9,6 @@ import type { LogLine, Random } from "../../nara/base/ports.ts";
 import { createVirtualClock } from "../../nara/testing/virtual-clock.ts";
 import type { Options } from "../options/options.ts";
 import { createFolderStore, openStore, storeFolderIn } from "../store/folder-store.ts";
-import { ensureFormat } from "../store/format.ts";
 import { createMemoryStore } from "../store/local-store.ts";
 import { chooseResidents, mintResidents } from "./souls.ts";
 
@@ -141,7 +140,6 @@ test("a souls file with other residents does not overwrite the stored souls", as
 test("a read-only default folder provides its souls", async () => {
   const [folder, clock] = [newFolder(), createVirtualClock()];
   const writable = createFolderStore({ folder: storeFolderIn(folder), clock, log: () => {} });
-  await ensureFormat(writable);
   const { names } = await choose(fromStore(2), writable);
   await writable.close();
   chmodSync(storeFolderIn(folder), 0o500);
@@ -149,7 +147,6 @@ test("a read-only default folder provides its souls", async () => {
   chmodSync(storeFolderIn(folder), 0o700);
   if (!opened.ok) throw new Error(opened.error);
   onTestFinished(opened.value.close);
-  expect((await ensureFormat(opened.value)).ok).toBe(true);
   expect((await choose(fromStore(2), opened.value)).names).toEqual(names);
 });
 

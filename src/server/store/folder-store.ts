@@ -7,7 +7,7 @@ import { createHash } from "node:crypto";
 import { closeSync, fstatSync, openSync, readSync } from "node:fs";
 import { access, constants, mkdir, readdir, readFile, rm } from "node:fs/promises";
 import type { Socket } from "node:net";
-import { basename, join } from "node:path";
+import { join } from "node:path";
 import { setImmediate } from "node:timers/promises";
 import pLimit from "p-limit";
 import * as v from "valibot";
@@ -23,7 +23,7 @@ import {
   replaceOwnFile,
 } from "../base/file-system.ts";
 import { limits } from "../base/limits.ts";
-import { ensureFormat, readUsableFormat } from "./format.ts";
+import { readUsableFormat } from "./format.ts";
 import { createLocalStore, createMemoryStore, type TableMedium } from "./local-store.ts";
 import { openVillageSouls } from "./records.ts";
 import { decodeJson, type Store } from "./store.ts";
@@ -95,7 +95,6 @@ async function copyFirstSouls(clock: Clock, dataFolder: string, target: Store): 
   const souls = format.ok ? (await openVillageSouls(source, firstVillage)).souls : undefined;
   await source.close();
   if (souls === undefined) return;
-  await ensureFormat(target);
   await (await openVillageSouls(target, firstVillage)).write(souls);
 }
 
@@ -188,7 +187,7 @@ export function createFolderStore({ folder, clock, log }: FolderStoreDeps): Stor
     });
   }
 
-  const store = createLocalStore(clock, (name): TableMedium => {
+  return createLocalStore(clock, (name): TableMedium => {
     const table = join(folder, name);
     const limit = pLimit(maxOpenFiles);
     const fileOf = (key: string): string => join(table, fileNameOf(key));
@@ -232,14 +231,6 @@ export function createFolderStore({ folder, clock, log }: FolderStoreDeps): Stor
         attempt("delete", false, () => rm(fileOf(key), { force: true }).then(() => true)),
     };
   });
-  const isEmpty = async (): Promise<boolean> => {
-    const paths = await readdir(folder, { recursive: true }).catch((error) => {
-      if (errorCode(error) !== "ENOENT") throw error;
-      return [];
-    });
-    return !paths.some((path) => ownFileName.test(basename(path)));
-  };
-  return { ...store, isEmpty };
 }
 
 /**

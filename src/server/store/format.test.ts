@@ -14,7 +14,6 @@ const value = Uint8Array.of(1);
 test.for([
   [currentFormat - 1, "older version"],
   [currentFormat + 1, "newer version"],
-  [undefined, "no format version"],
 ] as const)("data in format %s is rejected, and none of it expires", async ([format, error]) => {
   const folder = mkdtempSync(join(tmpdir(), "nara-format-"));
   onTestFinished(() => rmSync(folder, { recursive: true }));
@@ -22,7 +21,7 @@ test.for([
   const open = () => createFolderStore({ folder, clock, log: () => {} });
   const longLivedMail = { ...tables.mail, ttlMs: 2 * tables.mail.ttlMs };
   const before = open();
-  if (format !== undefined) await writeFormat(before, format);
+  await writeFormat(before, format);
   await before.table(longLivedMail).put("letter", value);
   const storedFormat = await readFormat(before);
   await before.close();
@@ -37,11 +36,18 @@ test.for([
   expect(await after.table(longLivedMail).get("letter")).toEqual(value);
 });
 
+test("data that has lost its format version remains usable", async () => {
+  const store = createMemoryStore(createVirtualClock());
+  await store.table(tables.mail).put("letter", value);
+  expect(await ensureFormat(store)).toEqual(ok(undefined));
+  expect(await readFormat(store)).toEqual(ok(currentFormat));
+  expect(await store.table(tables.mail).get("letter")).toEqual(value);
+});
+
 test("servers that start together on an empty store all accept it", async () => {
   const store = createMemoryStore(createVirtualClock());
-  const first = [ensureFormat(store), ensureFormat(store)];
-  const slow = ensureFormat({ ...store, isEmpty: () => Promise.all(first).then(store.isEmpty) });
-  for (const result of [...first, slow]) expect(await result).toEqual(ok(undefined));
+  for (const result of [ensureFormat(store), ensureFormat(store)])
+    expect(await result).toEqual(ok(undefined));
   expect(await readFormat(store)).toEqual(ok(currentFormat));
 });
 

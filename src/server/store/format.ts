@@ -18,26 +18,24 @@ export const currentFormat = 2;
  */
 export type StoredFormat = number | "importing";
 
-type VersionedStore = Pick<Store, "table" | "isEmpty">;
-
 const formatKey = "format";
 
-/** Reads the format, which is undefined for an empty store. Data without a format is an error. */
-export async function readFormat(store: VersionedStore): Promise<Result<StoredFormat | undefined>> {
+/**
+ * Reads the format. It is undefined in a new store, and after NATS has lost its storage while
+ * servers kept running.
+ */
+export async function readFormat(
+  store: Pick<Store, "table">,
+): Promise<Result<StoredFormat | undefined>> {
   let text: string | undefined;
   try {
-    text = await readFormatEntry(store);
-    if (text === undefined && (await store.isEmpty())) return ok(undefined);
-    // Another server of the cluster may have initialised the store since the first read.
-    text ??= await readFormatEntry(store);
+    // Use a scan, because `get` cannot distinguish an unreadable entry from a missing one.
+    for await (const { key, value } of store.table(tables.meta).scan())
+      if (key === formatKey) text = fromUtf8(value);
   } catch (error) {
     return err(`the format version of the data cannot be read: ${errorMessage(error)}`);
   }
-  if (text === undefined)
-    return err(
-      "the data has no format version, so it is damaged or too old. To recover it, see docs/how-to/administration.md#format-versions",
-    );
-  if (text === "importing") return ok(text);
+  if (text === undefined || text === "importing") return ok(text);
   return /^\d+$/.test(text) ? ok(Number(text)) : err("the data has an unknown format");
 }
 
@@ -62,14 +60,14 @@ export function validateFormat(
 }
 
 /** Like `readFormat`, but also returns an error if this release cannot use the format. */
-export async function readUsableFormat(store: VersionedStore): ReturnType<typeof readFormat> {
+export async function readUsableFormat(store: Pick<Store, "table">): ReturnType<typeof readFormat> {
   const format = await readFormat(store);
   const error = format.ok ? validateFormat(format.value) : undefined;
   return error === undefined ? format : err(error);
 }
 
 /**
- * Checks that this release can use the data, and writes the format version to an empty store. Call
+ * Checks that this release can use the data, and writes the format version if it is missing. Call
  * it before any other table is opened, because opening a table deletes its expired entries.
  */
 export async function ensureFormat(store: Store): Promise<Result<void>> {
@@ -81,21 +79,4 @@ export async function ensureFormat(store: Store): Promise<Result<void>> {
   return result === "stored"
     ? ok(undefined)
     : err("the format version of the data cannot be written; the storage may be full");
-}
-
-/**
- * Renews the TTL of the format version, which must outlive the data. A failure is ignored, so that
- * the server starts even on a full disk.
- */
-export async function renewFormat(store: Store): Promise<void> {
-  const value = utf8(String(currentFormat));
-  await store.table(tables.meta).replace(formatKey, value, value);
-}
-
-/** Uses a scan, because `get` cannot distinguish an unreadable entry from a missing one. */
-async function readFormatEntry(store: VersionedStore): Promise<string | undefined> {
-  let text: string | undefined;
-  for await (const { key, value } of store.table(tables.meta).scan())
-    if (key === formatKey) text = fromUtf8(value);
-  return text;
 }

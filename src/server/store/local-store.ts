@@ -53,8 +53,6 @@ export function createLocalStore(clock: Clock, mediumOf: (name: string) => Table
       if (isClosed) void table.close();
       return table;
     },
-    // A store whose medium outlives the process must override this, to cover unopened tables.
-    isEmpty: async () => [...tables.values()].every((table) => table.usage().entries === 0),
     usage: async () => new Map([...tables].map(([name, table]) => [name, table.usage()])),
     outage: () => undefined,
     async close() {

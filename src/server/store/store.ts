@@ -81,12 +81,6 @@ export interface Store {
   readonly maxTableBytes?: number;
   /** Opens a table. Later calls with the same name return the same table, and ignore the spec. */
   table(spec: TableSpec): Table;
-  /**
-   * Returns whether no table has an entry. Unlike opening a table, it deletes no expired
-   * entries, so it is safe on data in any format.
-   * @throws if the storage cannot be read
-   */
-  isEmpty(): Promise<boolean>;
   /** Returns the approximate usage of each open table, by name. Unreachable tables are omitted. */
   usage(): Promise<ReadonlyMap<string, TableUsage>>;
   /**
