@@ -19,8 +19,8 @@ import {
 } from "./support/api.ts";
 import { attacker, expectBoundedMemory, expectPage } from "./support/bystander.ts";
 import { foldersForFile } from "./support/fixtures.ts";
+import { inProcess } from "./support/in-process.ts";
 import { httpRequest, keyOf, requestFrame, seedOf, startRelay, until } from "./support/relay.ts";
-import { inProcess } from "./support/server.ts";
 
 const newFolder = foldersForFile();
 

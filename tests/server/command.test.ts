@@ -7,8 +7,9 @@ import { networkInterfaces } from "node:os";
 import { join, resolve } from "node:path";
 import { expect, test } from "vitest";
 import { foldersForFile, residentsOf, serverForTest, startupErrorOf } from "./support/fixtures.ts";
+import { inProcess } from "./support/in-process.ts";
 import { joinPlaza, openWebSocket } from "./support/plaza-client.ts";
-import { buildFolder, freeRange, inProcess, runServer } from "./support/server.ts";
+import { buildFolder, freeRange, runServer } from "./support/server.ts";
 import { getText, rawSocket, statusAt } from "./support/web-client.ts";
 
 const newFolder = foldersForFile();

@@ -10,6 +10,7 @@ import { tablesWithTraces } from "../support/traces.ts";
 import { admin, adminError } from "./support/admin.ts";
 import { allowSenders, append, mailTo, send, takeMail } from "./support/api.ts";
 import { eventually, filesIn, foldersForFile, residentsOf } from "./support/fixtures.ts";
+import { inProcess } from "./support/in-process.ts";
 import { joinPlaza } from "./support/plaza-client.ts";
 import {
   chauOf,
@@ -20,7 +21,6 @@ import {
   startRelay,
   until,
 } from "./support/relay.ts";
-import { inProcess } from "./support/server.ts";
 
 const newFolder = foldersForFile();
 const name = "alice-erased";

@@ -16,7 +16,7 @@ import { createMemoryDevice } from "../../src/nara/testing/memory-device.ts";
 import { unwrap } from "../../src/nara/testing/unwrap.ts";
 import { freePort } from "../e2e/support/free-port.ts";
 import { eventually, foldersForFile, serverForFile, serverForTest } from "./support/fixtures.ts";
-import { inProcess } from "./support/server.ts";
+import { inProcess } from "./support/in-process.ts";
 
 const server = await serverForFile("--residents 1");
 const newFolder = foldersForFile();

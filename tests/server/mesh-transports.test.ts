@@ -9,8 +9,9 @@ import { meshAcceptance } from "../../src/nara/testing/mesh-acceptance.ts";
 import { parseOptions } from "../../src/server/options/options.ts";
 import { createNodeHost, createResidentNara } from "../../src/server/residents/node-host.ts";
 import { startServer } from "../../src/server/server.ts";
+import { inProcess } from "./support/in-process.ts";
 import { startRelay, until } from "./support/relay.ts";
-import { buildFolder, inProcess } from "./support/server.ts";
+import { buildFolder } from "./support/server.ts";
 
 const unusedUrl = `http://127.0.0.1:${closedPort}`;
 

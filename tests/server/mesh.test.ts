@@ -5,6 +5,7 @@
 import { randomBytes } from "node:crypto";
 import { afterAll, beforeAll, beforeEach, describe, expect, onTestFinished, test } from "vitest";
 import type { MeshRequest, MeshResponse } from "../../src/nara/base/ports.ts";
+import { inProcess } from "./support/in-process.ts";
 import {
   httpRequest,
   type JoinedNara,
@@ -13,7 +14,7 @@ import {
   startRelay,
   until,
 } from "./support/relay.ts";
-import { freeRange, inProcess } from "./support/server.ts";
+import { freeRange } from "./support/server.ts";
 
 describe("kinds of addresses", () => {
   async function startWithTwoNaras(line: string) {

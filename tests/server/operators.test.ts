@@ -17,6 +17,7 @@ import {
   signerNamed,
   startupErrorOf,
 } from "./support/fixtures.ts";
+import { inProcess } from "./support/in-process.ts";
 import {
   type ConnectOptions,
   chatTopic,
@@ -24,7 +25,7 @@ import {
   openWebSocket,
 } from "./support/plaza-client.ts";
 import { heyThereOf, keyOf, type RunningRelay, startRelay } from "./support/relay.ts";
-import { inProcess, runServer, type StartOptions } from "./support/server.ts";
+import { runServer, type StartOptions } from "./support/server.ts";
 import { fetchPath, statusAt } from "./support/web-client.ts";
 
 const newFolder = foldersForFile();

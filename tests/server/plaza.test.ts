@@ -11,6 +11,7 @@ import {
   serverForTest,
   startupErrorOf,
 } from "./support/fixtures.ts";
+import { inProcess } from "./support/in-process.ts";
 import {
   chatTopic,
   connectBytes,
@@ -19,7 +20,6 @@ import {
   publishBytes,
   subscribeBytes,
 } from "./support/plaza-client.ts";
-import { inProcess } from "./support/server.ts";
 
 const login = { user: "operator", password: "very-secret" };
 const broker = await startTestBroker(login);

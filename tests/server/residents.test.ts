@@ -14,8 +14,9 @@ import {
   signerNamed,
   startupErrorOf,
 } from "./support/fixtures.ts";
+import { inProcess } from "./support/in-process.ts";
 import { joinPlaza } from "./support/plaza-client.ts";
-import { freeRange, inProcess, type StartedServer } from "./support/server.ts";
+import { freeRange, type StartedServer } from "./support/server.ts";
 import { fetchPath, statusAt, watch } from "./support/web-client.ts";
 
 const newFolder = foldersForFile();

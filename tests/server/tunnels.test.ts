@@ -3,6 +3,7 @@
  * a nara sends to the relay itself.
  */
 import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
+import { inProcess } from "./support/in-process.ts";
 import {
   challengeResponseTo,
   clientIpOf,
@@ -13,7 +14,6 @@ import {
   startRelay,
   until,
 } from "./support/relay.ts";
-import { inProcess } from "./support/server.ts";
 
 let relay: RunningRelay;
 beforeAll(async () => {

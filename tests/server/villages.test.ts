@@ -7,9 +7,9 @@ import { expect, type TestContext, test } from "vitest";
 import { createNara } from "../../src/library/node.ts";
 import { heyThereTopic } from "../../src/nara/events/presence.ts";
 import { eventually, foldersForFile, residentsOf } from "./support/fixtures.ts";
+import { inProcess } from "./support/in-process.ts";
 import { chatTopic, joinPlaza } from "./support/plaza-client.ts";
 import { heyThereOf, httpRequest, keyOf, type RunningRelay, startRelay } from "./support/relay.ts";
-import { inProcess } from "./support/server.ts";
 
 const newFolder = foldersForFile();
 const anywhere = { villagePreference: { village: 0, near: "" } };

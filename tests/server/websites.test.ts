@@ -16,8 +16,8 @@ import {
   serverForTest,
   startupErrorOf,
 } from "./support/fixtures.ts";
+import { inProcess } from "./support/in-process.ts";
 import { type ConnectOptions, joinPlaza, openWebSocket } from "./support/plaza-client.ts";
-import { inProcess } from "./support/server.ts";
 import { fetchPath, statusAt } from "./support/web-client.ts";
 
 const newFolder = foldersForFile();

@@ -1,27 +1,22 @@
 /** Runs the `nara-tab` command inside the test process, which saves the time to load its modules. */
 import { EventEmitter, once } from "node:events";
-import { PassThrough, type Readable } from "node:stream";
+import { join } from "node:path";
+import { PassThrough } from "node:stream";
 import { finished } from "node:stream/promises";
 import { launchServer } from "../../../src/server/launch.ts";
-import { type ProcessPorts, run } from "../../../src/server/run.ts";
+import { run } from "../../../src/server/run.ts";
+import { buildFolder, type RunningCommand, type StartOptions } from "./server.ts";
 
-/** A running command, in this process or in a child process. */
-export interface RunningCommand {
-  /** Undefined if the command has no process of its own. */
-  readonly pid?: number | undefined;
-  readonly stdout: Readable;
-  readonly stderr: Readable;
-  /** Resolves with the exit code after all output was read, or with null after a fatal signal. */
-  readonly ended: Promise<number | null>;
-  kill(signal: NodeJS.Signals): void;
-}
+/** Saves over a second per server, in tests that do not examine its process, memory or CPU limits. */
+export const inProcess: StartOptions = { runCommand: runInProcess };
 
 /** Starts the command. An uncaught error in it fails the test run. */
-export function runInProcess(
+function runInProcess(
   args: readonly string[],
-  environment: ProcessPorts["environment"],
-  pageFolder: string,
+  { env = {}, cwd, nodeOptions, wrapper, build }: StartOptions,
 ): RunningCommand {
+  if (cwd ?? nodeOptions ?? wrapper ?? build)
+    throw new Error("cwd, nodeOptions, wrapper and build require a child process.");
   const [stdout, stderr] = [new PassThrough(), new PassThrough()];
   const events = new EventEmitter();
   const ended = once(events, "exit").then(async ([code]): Promise<number> => {
@@ -34,7 +29,7 @@ export function runInProcess(
   void run(
     {
       args,
-      environment,
+      environment: env,
       print: printTo(stdout),
       printError: printTo(stderr),
       openStreams: () => ({ stdin: new PassThrough().end(), stdout }),
@@ -44,7 +39,7 @@ export function runInProcess(
       onExportSignal() {},
       onUncaughtError() {},
     },
-    (options, log) => launchServer(options, log, { pageFolder }),
+    (options, log) => launchServer(options, log, { pageFolder: join(buildFolder, "page") }),
   );
   const kill = (signal: NodeJS.Signals): void => {
     if (signal !== "SIGTERM") throw new Error(`${signal} requires a child process.`);

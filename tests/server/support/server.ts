@@ -2,8 +2,8 @@
 import { spawn } from "node:child_process";
 import { createServer } from "node:net";
 import { join } from "node:path";
+import type { Readable } from "node:stream";
 import { fileURLToPath } from "node:url";
-import { type RunningCommand, runInProcess } from "./in-process.ts";
 
 export const buildFolder = fileURLToPath(new URL("../../../dist", import.meta.url));
 
@@ -11,8 +11,8 @@ export interface StartOptions {
   readonly env?: Readonly<Record<string, string>>;
   /** The default options to omit, such as `--port`. */
   readonly without?: readonly string[];
-  /** Runs the server from its sources in the test process. Excludes the options below. */
-  readonly inProcess?: boolean;
+  /** Replaces the child process, which the options below configure. See in-process.ts. */
+  readonly runCommand?: (args: readonly string[], options: StartOptions) => RunningCommand;
   readonly cwd?: string;
   /** Options for Node itself, such as `--max-old-space-size=128`. */
   readonly nodeOptions?: readonly string[];
@@ -22,8 +22,16 @@ export interface StartOptions {
   readonly build?: string;
 }
 
-/** Saves over a second per server, in tests that do not examine its process, memory or CPU limits. */
-export const inProcess: StartOptions = { inProcess: true };
+/** A running command, in this process or in a child process. */
+export interface RunningCommand {
+  /** Undefined if the command has no process of its own. */
+  readonly pid?: number | undefined;
+  readonly stdout: Readable;
+  readonly stderr: Readable;
+  /** Resolves with the exit code after all output was read, or with null after a fatal signal. */
+  readonly ended: Promise<number | null>;
+  kill(signal: NodeJS.Signals): void;
+}
 
 export interface ServerProcess {
   readonly pid: number;
@@ -135,12 +143,8 @@ function launch(
   options: readonly string[],
   overrides: StartOptions,
 ): ServerProcess & { readonly ready: Promise<RegExpExecArray> } {
-  const { cwd, nodeOptions, wrapper, build } = overrides;
-  if (overrides.inProcess && (cwd ?? nodeOptions ?? wrapper ?? build))
-    throw new Error("cwd, nodeOptions, wrapper and build require a child process.");
-  const { ended, ...command } = overrides.inProcess
-    ? runInProcess(options, overrides.env ?? {}, join(buildFolder, "page"))
-    : runInChildProcess(options, overrides);
+  const { runCommand = runInChildProcess } = overrides;
+  const { ended, ...command } = runCommand(options, overrides);
   let stdout = "";
   let stderr = "";
   command.stderr.setEncoding("utf8").on("data", (text: string) => {
