@@ -55,6 +55,18 @@ test("results are in the order of the events", async () => {
   );
 });
 
+test("a forged signature is rejected between genuine ones", async () => {
+  const { verifier, keyring } = setUp();
+  keyring.pin("bob", undefined, key);
+  const forged = signSyncEvent(social("dave"), "bob", crypto.keyPair(new Uint8Array(32).fill(8)));
+  const results = await verifier.verify([social("carol"), forged, hello], { path: "direct" });
+  expect(results).toMatchObject([
+    { event: { kind: "social" } },
+    { reason: "invalid_signature" },
+    { event: { kind: "hey-there" } },
+  ]);
+});
+
 test("all signatures are verified together, and none without a known key", async () => {
   const { verifier, keyring, batchSizes } = setUp();
   const events = Array.from({ length: 20 }, (_, index) => social(`nara-${index}`));
