@@ -36,8 +36,19 @@ test("preferences apply without a restart, and persist across a reload", async (
   const panel = await openSheet(page, "/settings");
   expect(await axeViolationsOf(page)).toEqual([]);
   await panel.getByRole("checkbox", { name: /^Quiet hours/ }).check();
-  await panel.getByLabel("From").fill("21:30");
-  await panel.getByLabel("To", { exact: true }).fill("21:30");
+  await expect(panel.getByLabel("From")).toBeVisible();
+  // Enter both times in one task, so that the first is saved only after the second was entered.
+  await panel.locator("input[type=time]").evaluateAll((inputs: HTMLInputElement[]) => {
+    for (const input of inputs) {
+      input.value = "21:30";
+      input.dispatchEvent(new Event("change"));
+    }
+  });
+  const secondTab = await context.newPage();
+  await secondTab.goto(`${server.url}/settings`);
+  await expect(secondTab.getByLabel("From", { exact: true })).toHaveValue("21:30");
+  await secondTab.close();
+  await expect(panel.getByLabel("To", { exact: true })).toHaveValue("21:30");
   await expect(panel.getByText("Choose different start and end times.")).toBeVisible();
   await panel.getByLabel("To", { exact: true }).fill("06:00");
   await openView(page, "/under-the-hood/connection");

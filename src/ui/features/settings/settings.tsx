@@ -179,15 +179,21 @@ const Preferences = () => {
   const texts = useTexts("settings");
   const { feedback, setPreferences } = createSettingChanges();
   const preferences = () => client.view.preferences;
-  // Hold the entered hours in a separate signal, because an invalid entry is shown but not saved.
-  const [hours, setHours] = createSignal(night);
-  createEffect(() => setHours({ ...(preferences().quietHours ?? night) }));
-  const changeTime = (end: keyof typeof night, typed: string): void => {
-    const quietHours = setHours({ ...hours(), [end]: parseMinute(typed) ?? hours()[end] });
-    if (quietHours.fromMinute === quietHours.toMinute) feedback.show(texts.sameTimes);
-    else void setPreferences({ quietHours });
+  // The entered hours take precedence until they are saved, so that neither an invalid entry nor
+  // the latest one is overwritten when an earlier save completes.
+  const [draft, setDraft] = createSignal<typeof night>();
+  const hours = () => draft() ?? preferences().quietHours ?? night;
+  const hasSameTimes = () => hours().fromMinute === hours().toMinute;
+  const changeTime = async (end: keyof typeof night, typed: string): Promise<void> => {
+    const quietHours = setDraft({ ...hours(), [end]: parseMinute(typed) ?? hours()[end] });
+    if (hasSameTimes()) return;
+    await setPreferences({ quietHours });
+    if (draft() === quietHours) setDraft(undefined);
   };
-  const toggleQuietHours = (isOn: boolean) => setPreferences({ quietHours: isOn ? night : null });
+  const toggleQuietHours = (isOn: boolean) => {
+    setDraft(undefined);
+    return setPreferences({ quietHours: isOn ? night : null });
+  };
   return (
     <section class="group">
       <h3>{texts.preferences}</h3>
@@ -213,11 +219,14 @@ const Preferences = () => {
               <input
                 type="time"
                 value={formatMinute(hours()[end])}
-                onChange={({ currentTarget }) => changeTime(end, currentTarget.value)}
+                onChange={({ currentTarget }) => void changeTime(end, currentTarget.value)}
               />
             </label>
           )}
         </For>
+        <p class="feedback" role="status">
+          {hasSameTimes() && texts.sameTimes}
+        </p>
       </Show>
       <Feedback feedback={feedback} />
     </section>
