@@ -53,7 +53,8 @@ test("a user takes their nara to the main domain, where their passkey does not c
   });
 
   await test.step("the link and the QR code sign in on the main domain", async () => {
-    await page.getByText("Add a device", { exact: true }).click();
+    await mainAddress(page).getByText("Add a device", { exact: true }).click();
+    await expect(page.getByText("Add a device", { exact: true })).toHaveCount(1);
     const link = `${main}/sign-in#${await shownCode(page)}`;
     const qrCode = await mainAddress(page).getByRole("img").getAttribute("src");
     expect(qrCode).toContain(encodeURIComponent(encodeQR(link, "svg", { border: 4 })));
