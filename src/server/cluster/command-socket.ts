@@ -81,6 +81,7 @@ export function connectToServer(connection: Socket): RemoteServer {
       replace: remote("replace"),
       delete: remote("delete"),
       list: remote("list"),
+      usage: remote("usage"),
       async *scan() {
         const scan = await call("startScan", spec);
         for (;;) {
@@ -94,7 +95,9 @@ export function connectToServer(connection: Socket): RemoteServer {
 
   return {
     store: {
+      isDurable: true,
       table,
+      scrub: async () => {},
       usage: () => call("usage"),
       outage: () => (connection.destroyed ? "the server has stopped" : undefined),
       // A half-close is enough, because the server handles everything that was sent before it.

@@ -79,7 +79,10 @@ export function createNatsStore(link: NatsLink, log: Log) {
     return opened;
   };
   return {
+    isDurable: true,
     table,
+    /** NATS reclaims the space of deleted entries on its own schedule. */
+    scrub: async () => {},
     /**
      * Waits until all buckets exist. Returns an error message if a limit or permission of the
      * account prevents that.
@@ -125,7 +128,6 @@ interface NatsTable extends Table, Pick<Store, "outage"> {
    */
   readonly prepared: Promise<string | undefined>;
   settled(): Promise<unknown>;
-  usage(): Promise<TableUsage>;
 }
 
 function openTable(

@@ -14,7 +14,6 @@ import {
   type Store,
   type Table,
   type TableSpec,
-  type TableUsage,
   type WriteResult,
 } from "./store.ts";
 
@@ -53,7 +52,14 @@ export function createLocalStore(clock: Clock, mediumOf: (name: string) => Table
       if (isClosed) void table.close();
       return table;
     },
-    usage: async () => new Map([...tables].map(([name, table]) => [name, table.usage()])),
+    isDurable: true,
+    usage: async () =>
+      new Map(
+        await Promise.all(
+          [...tables].map(async ([name, table]) => [name, await table.usage()] as const),
+        ),
+      ),
+    scrub: async () => {},
     outage: () => undefined,
     async close() {
       isClosed = true;
@@ -66,7 +72,7 @@ function openTable(
   { name, ttlMs, maxEntries }: TableSpec,
   medium: TableMedium,
   clock: Clock,
-): Table & Pick<Store, "close"> & { usage(): TableUsage } {
+): Table & Pick<Store, "close"> {
   /** The time of the last write of each key, oldest first. */
   const times = new Map<string, number>();
   /** An index for `list`: all keys, grouped by their prefix up to the first space or slash. */
@@ -168,7 +174,7 @@ function openTable(
   }
 
   return {
-    usage: () => ({
+    usage: async () => ({
       entries: times.size,
       ratio: Math.max(times.size / maxEntries, medium.usedRatio?.() ?? 0),
     }),
@@ -244,5 +250,5 @@ export function createMemoryStore(clock: Clock): Store {
       },
     };
   });
-  return { ...store, maxTableBytes };
+  return { ...store, isDurable: false, maxTableBytes };
 }

@@ -20,7 +20,16 @@ export const maxKeyBytes = 400;
 /** The estimated memory overhead of a pending operation, in addition to its value. */
 export const bookkeepingBytes = 1024;
 
-/** The result of a write. Any result other than "stored" leaves the table unchanged. */
+/**
+ * The store could not answer, so nothing is known about the entry. The adapter has already logged
+ * the cause, and the message never contains a key or a value.
+ */
+export class StoreError extends Error {}
+
+/**
+ * The result of a write. "stored" means that it survives a crash. "exists" and "full" leave the
+ * table unchanged. After "failed", the write may or may not have been applied.
+ */
 export type WriteResult = "stored" | "exists" | "full" | "failed";
 
 export interface StoredEntry {
@@ -32,11 +41,13 @@ export interface StoredEntry {
 
 /**
  * A key-value table. A key is any string of up to 400 UTF-8 bytes, and is compared exactly.
- * Operations on the same key take effect in call order, even if they are not awaited. Only `scan`
- * can throw.
+ * Operations on the same key take effect in call order, even if they are not awaited.
+ *
+ * A failure never looks like a missing entry. Methods with a `WriteResult` return "failed", and all
+ * others reject with a `StoreError`.
  */
 export interface Table {
-  /** Returns the value, or undefined if the entry is missing, expired or unreadable. */
+  /** Returns the value, or undefined if the entry is missing or has expired. */
   get(key: string): Promise<Uint8Array | undefined>;
   /**
    * Adds or replaces an entry.
@@ -53,7 +64,7 @@ export interface Table {
    * value differs or the entry is missing.
    */
   replace(key: string, expected: Uint8Array, value: Uint8Array): Promise<WriteResult>;
-  /** Deletes an entry, and returns whether this call removed it. */
+  /** Deletes an entry, and returns whether it existed. Either way, it is gone. */
   delete(key: string): Promise<boolean>;
   /**
    * Returns the keys that start with `prefix`, in any order. The lookup is indexed if `prefix`
@@ -64,10 +75,10 @@ export interface Table {
    * Yields all entries in write order, including those that are written during the scan. Every
    * entry that exists when the scan ends has therefore been yielded, and a key may appear again
    * with a newer value.
-   *
-   * @throws if an entry cannot be read
    */
   scan(): AsyncIterable<StoredEntry>;
+  /** Returns how full the table is, without scanning it. */
+  usage(): Promise<TableUsage>;
 }
 
 export interface TableUsage {
@@ -77,6 +88,8 @@ export interface TableUsage {
 }
 
 export interface Store {
+  /** Whether the data survives a restart of the server. */
+  readonly isDurable: boolean;
   /** The byte limit of each table. Undefined if only the disk limits the size. */
   readonly maxTableBytes?: number;
   /** Opens a table. Later calls with the same name return the same table, and ignore the spec. */
@@ -88,7 +101,14 @@ export interface Store {
    * Operations block during an outage.
    */
   outage(): string | undefined;
-  /** Waits for all pending writes. Later writes fail. */
+  /**
+   * Removes the bytes of deleted and replaced entries from the store's files, where the adapter
+   * controls them.
+   *
+   * @throws {StoreError}
+   */
+  scrub(): Promise<void>;
+  /** Waits for all pending writes. Later operations fail. */
   close(): Promise<void>;
 }
 
@@ -135,12 +155,14 @@ export function createKeyQueues(opened: Promise<unknown> = Promise.resolve()) {
   /** The tail of each non-empty queue. */
   const queues = new Map<string, Promise<unknown>>();
   return {
-    /** Runs `operation` after all earlier operations on the key. `operation` must not reject. */
+    /** Runs `operation` after all earlier operations on the key have succeeded or failed. */
     enqueue<Output>(key: string, operation: () => Promise<Output>): Promise<Output> {
-      const result = (queues.get(key) ?? opened).then(operation).finally(() => {
-        if (queues.get(key) === result) queues.delete(key);
-      });
-      queues.set(key, result);
+      const result = (queues.get(key) ?? opened).then(operation);
+      const dequeue = (): void => {
+        if (queues.get(key) === tail) queues.delete(key);
+      };
+      const tail = result.then(dequeue, dequeue);
+      queues.set(key, tail);
       return result;
     },
     /** Waits for the operations that are already queued for keys that start with `prefix`. */
