@@ -13,6 +13,7 @@ const groups = new Map<string, () => Promise<{ run(options: BenchOptions): Promi
   ["mesh", () => import("./mesh.ts")],
   ["page", () => import("./page.ts")],
   ["letters", () => import("./letters.ts")],
+  ["store", () => import("./store.ts")],
   ["attacks", () => import("./attacks.ts")],
   ["beliefs", () => import("./beliefs.ts")],
   ["villages", () => import("./villages.ts")],

@@ -18,9 +18,9 @@ import {
 import { usage } from "../src/server/options/given-options.ts";
 import { optionRows } from "../src/server/options/option-table.ts";
 import type { Growth } from "../src/server/store/capacity.ts";
-import { type TableId, tables } from "../src/server/store/store.ts";
+import { defaultMaxUsers, maxEntriesOf, tables } from "../src/server/store/tables.ts";
 
-type Limit = Growth | number | Rate | { readonly ttlMs: number; readonly maxEntries: number };
+type Limit = Growth | number | Rate;
 type Units = readonly (readonly [size: number, name: string])[];
 
 const byteUnits: Units = [
@@ -67,7 +67,8 @@ test("the options page matches the option table", async () => {
 
 test("the limits page lists each limit with its comment", async () => {
   const file = "src/server/base/limits.ts";
-  const source = readFileSync(new URL(`../${file}`, import.meta.url), "utf8");
+  const read = (path: string) => readFileSync(new URL(`../${path}`, import.meta.url), "utf8");
+  const source = read(file) + read("src/server/store/tables.ts");
   // The comments are in the same order as the limits, so one iterator serves all lookups.
   const comments = source.matchAll(/\/\*\* (.+) \*\/\s+(\w+)[:,]/g);
   const commentOn = (name: string): string => {
@@ -78,13 +79,15 @@ test("the limits page lists each limit with its comment", async () => {
   const rows = Object.entries(limits).flatMap(([group, members]) => [
     row(`**${group}**`, "", `**${commentOn(group)}**`),
     ...Object.entries<Limit>(members).map(([name, limit]) =>
-      row(
-        `\`${group === "store" ? tables[name as TableId].name : name}\``,
-        limitText(name, limit),
-        commentOn(name),
-      ),
+      row(`\`${name}\``, limitText(name, limit), commentOn(name)),
     ),
   ]);
+  const tableRows = Object.entries(tables).map(([id, spec]) => {
+    const entries = maxEntriesOf(spec, defaultMaxUsers);
+    const isFixed = typeof spec.maxEntries === "number";
+    const capacity = isFixed ? `${entries}` : `${entries / defaultMaxUsers} per user`;
+    return row(`\`${spec.name}\``, capacity, inUnits(spec.ttlMs, timeUnits), commentOn(id));
+  });
 
   await expect(
     page("Limits of the server", file, [
@@ -93,6 +96,15 @@ test("the limits page lists each limit with its comment", async () => {
       row("limit", "value", "meaning"),
       "|---|---|---|",
       ...rows,
+      "",
+      "## Tables",
+      "",
+      `A full table rejects new entries. \`--max-users\` sets the number of users, which is ${defaultMaxUsers} by default. A lower`,
+      "number only shrinks `names` and `registrations`, and deletes nothing.",
+      "",
+      row("table", "entries", "TTL", "content"),
+      "|---|---|---|---|",
+      ...tableRows,
     ]),
   ).toMatchFileSnapshot("../docs/reference/limits.md");
 });
@@ -131,7 +143,6 @@ function page(title: string, source: string, lines: readonly string[]): string {
 
 function limitText(name: string, limit: Limit): string {
   if (typeof limit === "number") return amountText(name, limit);
-  if ("ttlMs" in limit) return `${limit.maxEntries} for ${inUnits(limit.ttlMs, timeUnits)}`;
   if ("entries" in limit) return `${limit.entries} entries, ${inUnits(limit.bytes, byteUnits)}`;
   const { perSecond, burst } = limit;
   const rate =

@@ -108,6 +108,8 @@ async function startComponents(
   const cluster = unwrapOrThrow(await openCluster(context, options));
   atStop(cluster.close);
   unwrapOrThrow(await ensureFormat(cluster.store));
+  // Entries expire only in open tables, so also open those that the options leave unused.
+  for (const spec of Object.values(tables)) cluster.store.table(spec);
   const erasures = await openErasures({ ...context, ...cluster });
   atStop(erasures.stop);
   const { bus, leases } = cluster;
@@ -115,7 +117,7 @@ async function startComponents(
   const isInCluster = options.nats.length > 0;
   const occupancy = createOccupancy(context.clock, bus);
   atStop(occupancy.stop);
-  atStop(serveStatus(bus, occupancy));
+  atStop(serveStatus(bus, occupancy, options.maxUsers));
   const first = unwrapOrThrow(await chooseResidents({ ...context, store }, options));
   atStop(() => first.release?.());
   const { identities } = first;

@@ -10,13 +10,8 @@ import { openNatsLink } from "../../src/server/cluster/nats-link.ts";
 import { createNatsStore } from "../../src/server/cluster/nats-store.ts";
 import { currentFormat, writeFormat } from "../../src/server/store/format.ts";
 import { tables } from "../../src/server/store/store.ts";
-import { admin, adminError } from "../server/support/admin.ts";
-import {
-  filesIn,
-  foldersForFile,
-  residentsOf,
-  startupErrorOf,
-} from "../server/support/fixtures.ts";
+import { admin, adminError, entriesIn } from "../server/support/admin.ts";
+import { foldersForFile, residentsOf, startupErrorOf } from "../server/support/fixtures.ts";
 import { type RunningRelay, startRelay } from "../server/support/relay.ts";
 import { startNatsCluster, startNatsServer } from "./nats-server.ts";
 
@@ -53,7 +48,7 @@ const lettersOf = async (nara: Nara, friend: Nara) =>
   (await unwrap(nara.historyWith(keyOf(friend))))
     .flatMap(({ type, text }) => (type === "letter" ? text : []))
     .toSorted();
-const vapidKeysIn = (folder: string) => Object.values(filesIn(join(folder, "store", "push-keys")));
+const vapidKeysIn = (folder: string) => entriesIn(folder, tables.pushKeys);
 
 test("users in two villages lose no data in a migration to a cluster and back, and keep their names", async () => {
   const [first, last, file] = [newFolder(), newFolder(), join(newFolder(), "export.gz")];
@@ -130,8 +125,7 @@ test("users in two villages lose no data in a migration to a cluster and back, a
   await admin("import", file, ...inLast);
   const single = await startWith(inLast);
   await expectNothingLost([single, single]);
-  const withoutHead = (files: string[]) => files.map((text) => text.split("\n")[1]);
-  expect(withoutHead(vapidKeysIn(last))).toEqual(withoutHead(vapidKeysIn(first)));
+  expect(await vapidKeysIn(last)).toEqual(await vapidKeysIn(first));
   await single.stop();
 
   // Importing the same file restores the cluster, and undoes later changes.

@@ -15,7 +15,7 @@ import { openErasures, writeTombstones } from "../../src/server/erasure/erasures
 import { createEmbeddedNaras } from "../../src/server/residents/embedded-naras.ts";
 import { openResidentState } from "../../src/server/residents/resident-state.ts";
 import { createDailyQuota } from "../../src/server/store/capacity.ts";
-import { createMemoryStore } from "../../src/server/store/local-store.ts";
+import { createMemoryStore } from "../../src/server/store/memory-store.ts";
 import { readProvenKey } from "../../src/server/store/records.ts";
 import { encodeJson, type Store, tables } from "../../src/server/store/store.ts";
 import { createMemoryServer } from "../../src/server/testing/memory-server.ts";

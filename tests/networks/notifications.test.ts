@@ -14,7 +14,7 @@ import { openPushNotifier, type PushResponse } from "../../src/server/api/push.t
 import { limits } from "../../src/server/base/limits.ts";
 import { createMetrics } from "../../src/server/base/metrics.ts";
 import { createDailyQuota } from "../../src/server/store/capacity.ts";
-import { createMemoryStore } from "../../src/server/store/local-store.ts";
+import { createMemoryStore } from "../../src/server/store/memory-store.ts";
 import { createNetwork } from "../support/network.ts";
 import { startPostNetwork } from "../support/post-network.ts";
 

@@ -5,12 +5,12 @@
 import { existsSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
-import { createSystemClock } from "../../src/adapters/clock.ts";
-import { openDataFolder, openStore } from "../../src/server/store/folder-store.ts";
-import { currentFormat, readFormat, writeFormat } from "../../src/server/store/format.ts";
-import { admin, adminError, runAdmin } from "./support/admin.ts";
+import { currentFormat, writeFormat } from "../../src/server/store/format.ts";
+import { tables } from "../../src/server/store/tables.ts";
+import { createTemporaryDatabase } from "../../src/server/testing/temporary-database.ts";
+import { admin, adminError, entriesIn, runAdmin } from "./support/admin.ts";
 import { allowSenders, mailTo, send, takeMail } from "./support/api.ts";
-import { filesIn, foldersForFile, residentsOf, startupErrorOf } from "./support/fixtures.ts";
+import { foldersForFile, residentsOf, startupErrorOf } from "./support/fixtures.ts";
 import { startRelay } from "./support/relay.ts";
 
 const newFolder = foldersForFile();
@@ -19,15 +19,6 @@ async function startIn(folder: string, ...options: string[]) {
   const relay = await startRelay(["--data-dir", folder, ...options]);
   onTestFinished(relay.stop);
   return relay;
-}
-
-/**
- * Opens the store and holds the data folder's lock, as a command does, until the store is closed.
- */
-async function lockStore(folder: string) {
-  const access = await openDataFolder({ clock: createSystemClock(), log: () => {} }, folder);
-  if (!access.ok || access.value.type !== "direct") throw new Error("the folder is in use");
-  return access.value.store;
 }
 
 test("--help lists the commands, and a usage error prints one clear line", async () => {
@@ -54,11 +45,11 @@ test("a running server is backed up through a pipe and restored, also with a lon
     runAdmin(["import", "-", "--data-dir", target, ...switches], bytes);
 
   const startedTooEarly = await startIn(target, "--residents", "1");
-  expect((await restore("--replace")).stderr).toMatch(/Stop it first.*Nothing was changed/);
+  expect((await restore("--replace")).stderr).toMatch(/Stop it first/);
   await startedTooEarly.stop();
-  const souls = filesIn(join(target, "store", "souls"));
+  const souls = await entriesIn(target, tables.souls);
   expect((await restore()).stderr).toMatch(/not empty.*add --replace/);
-  expect(filesIn(join(target, "store", "souls"))).toEqual(souls);
+  expect(await entriesIn(target, tables.souls)).toEqual(souls);
   expect((await restore("--replace")).code).toBe(0);
   expect(await admin("status", "--data-dir", target)).toMatch(/^servers +none running$/m);
 
@@ -67,24 +58,9 @@ test("a running server is backed up through a pipe and restored, also with a lon
   expect(await takeMail((await restored.join("bob")).server)).toHaveLength(1);
 });
 
-test("a server waits for a command that has locked its folder, instead of starting without its data", async () => {
-  const folder = newFolder();
-  const command = await lockStore(folder);
-  await writeFormat(command, currentFormat);
-  const lines: string[] = [];
-  const log = ({ text }: { text: string }): void => {
-    lines.push(text);
-    void command.close();
-  };
-  const opened = await openStore({ clock: createSystemClock(), log }, folder, false, () => {});
-  if (opened.ok) onTestFinished(opened.value.close);
-  expect(lines).toEqual([expect.stringContaining("waiting for an administration command")]);
-  expect(opened.ok && (await readFormat(opened.value))).toEqual({ ok: true, value: currentFormat });
-});
-
 test("the server and the commands reject data of a newer format", async () => {
-  const folder = newFolder();
-  const store = await lockStore(folder);
+  const { folder, open } = createTemporaryDatabase();
+  const store = await open();
   await writeFormat(store, currentFormat + 1);
   await store.close();
   expect(await startupErrorOf(`--data-dir ${folder}`)).toContain("written by a newer version");

@@ -11,7 +11,8 @@ import { dayMs, limits } from "../../src/server/base/limits.ts";
 import { createMemoryBus } from "../../src/server/cluster/bus.ts";
 import { createVillageAssignments } from "../../src/server/plaza/villages.ts";
 import { createDailyQuota, type QuotaTable } from "../../src/server/store/capacity.ts";
-import { createMemoryStore } from "../../src/server/store/local-store.ts";
+import { createMemoryStore } from "../../src/server/store/memory-store.ts";
+import { defaultMaxUsers, maxEntriesOf, tables } from "../../src/server/store/tables.ts";
 import { createMemoryServer } from "../../src/server/testing/memory-server.ts";
 import {
   allowSenders,
@@ -245,8 +246,9 @@ test("entries expire before the daily quota of one client IP fills their table",
     ...limits.daily,
     homes: limits.daily.names,
   })) {
-    const { ttlMs, maxEntries } = limits.store[name as QuotaTable];
-    expect(entries * (ttlMs / dayMs + 1), name).toBeLessThan(0.8 * maxEntries);
+    const spec = tables[name as QuotaTable];
+    const maxEntries = maxEntriesOf(spec, defaultMaxUsers);
+    expect(entries * (spec.ttlMs / dayMs + 1), name).toBeLessThan(0.8 * maxEntries);
   }
 });
 

@@ -1,6 +1,3 @@
-/** Tests the server API over real tunnels. */
-import { mkdirSync, rmSync, writeFileSync } from "node:fs";
-import { join } from "node:path";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { deriveClientCipher } from "../../src/adapters/mesh/tunnel-api.ts";
 import { err, ok } from "../../src/nara/base/result.ts";
@@ -97,18 +94,6 @@ test("a man in the middle who has relayed the challenge can neither forge nor re
   expect(await submit(5, genuine)).toBe("cancel");
   expect(await (await openTunnel()).submit(1, genuine)).toBe("cancel");
   expect(await readSegments((await relay.join("alice")).server)).toEqual(["mine"]);
-});
-
-test("a name that cannot be stored is not granted", async () => {
-  const folder = newFolder();
-  mkdirSync(join(folder, "store"));
-  writeFileSync(join(folder, "store", "names"), "a file in place of the table's folder");
-  const relay = await start(["--data-dir", folder], inProcess);
-  expect((await relay.handshake("alice")).outcome).toBe(
-    "1013 the server cannot store your name right now",
-  );
-  rmSync(join(folder, "store", "names"));
-  await relay.join("alice");
 });
 
 test("a flood of 160 KB mail requests fits into a small heap, and newcomers are served", async () => {

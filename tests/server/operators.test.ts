@@ -2,6 +2,8 @@
  * Tests behaviour that operators rely on: the data folder, logs, the blocklist, shared IP
  * addresses, hosting platforms and full disks.
  */
+
+import { execFileSync } from "node:child_process";
 import { randomBytes } from "node:crypto";
 import { chmodSync, readdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
@@ -99,30 +101,26 @@ describe("the data folder", () => {
     expect(readdirSync(cwd)).toEqual([]);
   });
 
-  test("a second server does not touch a locked folder, and fails to start if --data-dir names it", async () => {
+  test("a second server does not start on a locked folder", async () => {
     const [settings, rendezvous] = [{ cwd: newFolder(), ...defaultFolder }, newRendezvousPath()];
     const first = await serverForTest("", settings);
     await fetchPath(first, rendezvous, { method: "PUT", body: "sealed" });
-    expect(await startupErrorOf("--data-dir .nara", settings)).toMatch(
-      /another server.*--data-dir/,
-    );
-    const second = await serverForTest("", settings);
-    expect(await statusAt(second, rendezvous)).toBe(204);
-    await soon(() => expect(second.stderr()).toContain("another server"));
+    expect(await startupErrorOf("", settings)).toMatch(/another server.*--data-dir/);
     expect((await fetchPath(first, rendezvous)).text).toBe("sealed");
   });
 
-  test("in a read-only folder the server stores in memory, and fails to start if --data-dir names it", async () => {
+  test("a volume or a database that cannot be written stops the start, with the remedy", async () => {
     // Root ignores file permissions unless it drops the CAP_DAC_OVERRIDE capability.
     const wrapper = process.getuid?.() === 0 ? ["setpriv", "--bounding-set=-dac_override"] : [];
     const settings = { cwd: newFolder(), wrapper, ...defaultFolder };
+    const remedy = /permission denied.*chown.*--data-dir/;
     chmodSync(settings.cwd, 0o555);
-    expect(await startupErrorOf("--data-dir .", settings)).toMatch(/cannot be written.*--data-dir/);
-    const relay = await relayForTest("--residents 1", settings);
-    await soon(() => expect(relay.server.stderr()).toContain("cannot be written"));
-    expect(await outcomeOf(relay, "alice")).toMatch(welcome);
-    expect(await outcomeOf(relay, "alice", "mallory")).toMatch(nameIsTaken);
-    expect(await relay.server.stop()).toBe(0);
+    expect(await startupErrorOf("", settings)).toMatch(remedy);
+
+    chmodSync(settings.cwd, 0o755);
+    await (await serverForTest(`--data-dir ${join(settings.cwd, ".nara")}`, inProcess)).stop();
+    chmodSync(join(settings.cwd, ".nara", "store.db"), 0o400);
+    expect(await startupErrorOf("", settings)).toMatch(remedy);
   });
 });
 
@@ -147,15 +145,23 @@ describe("a write that fails half-way", () => {
     expect(Object.keys(filesIn(cwd)).join()).not.toContain(".part");
   });
 
-  test("leaves the store unchanged, and the upload of a wrapped soul gets an error", async () => {
-    const [folder, small, large] = [newFolder(), newRendezvousPath(), newRendezvousPath()];
-    const server = await serverForTest(`--data-dir ${folder}`, { wrapper });
-    expect(await statusAt(server, small, { method: "PUT", body: "sealed" })).toBe(201);
-    const before = filesIn(folder);
-    expect(await statusAt(server, large, { method: "PUT", body: randomBytes(1000) })).toBe(503);
-    expect(filesIn(folder)).toEqual(before);
-    expect(await statusAt(server, large)).toBe(204);
-    expect((await fetchPath(server, small)).text).toBe("sealed");
+  test("in the database is an error for the user, the log and /readyz, and loses nothing", async () => {
+    const line = `--data-dir ${newFolder()}`;
+    const relay = await relayForTest(line);
+    const { server } = relay;
+    const [earlier, later] = [newRendezvousPath(), newRendezvousPath()];
+    expect(await statusAt(server, earlier, { method: "PUT", body: "sealed" })).toBe(201);
+    execFileSync("prlimit", ["--pid", `${server.pid}`, "--fsize=512"]);
+
+    expect(await statusAt(server, later, { method: "PUT", body: "sealed" })).toBe(503);
+    expect(await outcomeOf(relay, "alice")).toMatch(/^1013 /);
+    expect(await statusAt(server, "/readyz")).toBe(503);
+    await soon(() => expect(server.stderr()).toMatch(/store\.db cannot be used.*free space/));
+    await relay.stop();
+
+    const restarted = await serverForTest(line, inProcess);
+    expect(await statusAt(restarted, later)).toBe(204);
+    expect((await fetchPath(restarted, earlier)).text).toBe("sealed");
   });
 });
 

@@ -13,7 +13,7 @@ import { createClientIps } from "../../src/server/entry/client-ips.ts";
 import { emptyBlocklist } from "../../src/server/entry/testing.ts";
 import { createPushEgress } from "../../src/server/relay/egress.ts";
 import { createPublicAddressFilter } from "../../src/server/relay/egress-policy.ts";
-import { createMemoryStore } from "../../src/server/store/local-store.ts";
+import { createMemoryStore } from "../../src/server/store/memory-store.ts";
 import { createNetwork } from "../support/network.ts";
 import { startPushService } from "../support/push-service.ts";
 import { serverForTest } from "./support/fixtures.ts";

@@ -41,11 +41,8 @@ test("by default there are seven residents, whose souls are stored in a private 
   const settings = { cwd: newFolder(), without: ["--data-dir", "--residents"] };
   const before = await serverForTest("", settings);
   expect(new Set(residentsOf(before)).size).toBe(7);
-  expect(statSync(join(settings.cwd, ".nara/store/souls")).mode & 0o077).toBe(0);
-  const beside = await serverForTest("--residents 1", settings);
-  expect(residentsOf(before)).not.toContain(residentsOf(beside)[0]);
-  await eventually(() => expect(beside.stderr()).toContain("another server"));
-  await Promise.all([before.stop(), beside.stop()]);
+  expect(statSync(join(settings.cwd, ".nara/store.db")).mode & 0o077).toBe(0);
+  await before.stop();
   expect(residentsOf(await serverForTest("", settings))).toEqual(residentsOf(before));
 });
 

@@ -1,7 +1,7 @@
 /** An in-memory server store that tests can search, wipe and roll back. */
 import type { Clock } from "../../src/nara/base/ports.ts";
 import { fromUtf8 } from "../../src/nara/codec/utf8.ts";
-import { createLocalStore } from "../../src/server/store/local-store.ts";
+import { createMemoryStore } from "../../src/server/store/memory-store.ts";
 import type { Table, TableSpec } from "../../src/server/store/store.ts";
 
 type Snapshot = { table: Table; key: string; value: Uint8Array }[];
@@ -9,19 +9,11 @@ type Snapshot = { table: Table; key: string; value: Uint8Array }[];
 export function createInspectableStore(clock: Clock) {
   const everWritten: string[] = [];
   const tables = new Set<Table>();
-  const store = createLocalStore(clock, () => {
-    const values = new Map<string, Uint8Array>();
-    return {
-      load: async () => [],
-      read: async (key) => values.get(key),
-      async write(key, value) {
-        values.set(key, value);
-        everWritten.push(key, fromUtf8(value));
-        return true;
-      },
-      remove: async (key) => values.delete(key),
-    };
-  });
+  const store = createMemoryStore(clock);
+  const record = (key: string, value: Uint8Array): Uint8Array => {
+    everWritten.push(key, fromUtf8(value));
+    return value;
+  };
 
   const snapshot = async (): Promise<Snapshot> => {
     const entries: Snapshot = [];
@@ -34,8 +26,14 @@ export function createInspectableStore(clock: Clock) {
   return {
     ...store,
     table(spec: TableSpec): Table {
-      tables.add(store.table(spec));
-      return store.table(spec);
+      const table = store.table(spec);
+      tables.add(table);
+      return {
+        ...table,
+        put: (key, value, writtenMs) => table.put(key, record(key, value), writtenMs),
+        create: (key, value) => table.create(key, record(key, value)),
+        replace: (key, expected, value) => table.replace(key, expected, record(key, value)),
+      };
     },
     /** Every key and value that was ever written, including deleted ones. */
     everWritten,

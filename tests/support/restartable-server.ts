@@ -10,7 +10,7 @@ import {
   openResidentState,
   type ResidentState,
 } from "../../src/server/residents/resident-state.ts";
-import { createMemoryStore } from "../../src/server/store/local-store.ts";
+import { createMemoryStore } from "../../src/server/store/memory-store.ts";
 import { tables } from "../../src/server/store/store.ts";
 import { createNetwork, seedOf } from "./network.ts";
 

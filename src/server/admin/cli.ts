@@ -2,19 +2,18 @@
  * Parses an admin command from the command line, opens the server's data, and runs the command.
  * docs/how-to/administration.md describes the commands.
  */
-import { existsSync, lchownSync, readdirSync, statSync } from "node:fs";
-import { dirname, join, resolve } from "node:path";
+import { existsSync, lchownSync, statSync } from "node:fs";
+import { dirname, resolve } from "node:path";
 import { parseArgs } from "node:util";
 import type { Log } from "../../nara/base/ports.ts";
 import { err, ok, type Result } from "../../nara/base/result.ts";
 import { createContext, type ServerContext } from "../base/context.ts";
-import { errorCode, errorReason } from "../base/file-system.ts";
 import { createMemoryBus } from "../cluster/bus.ts";
 import { openCluster } from "../cluster/cluster.ts";
-import { connectToServer, type RemoteServer } from "../cluster/command-socket.ts";
+import { createCommandBus } from "../cluster/command-socket.ts";
 import { argumentTypes, quoted } from "../options/given-options.ts";
 import type { Options } from "../options/options.ts";
-import { openDataFolder, storeFolderIn } from "../store/folder-store.ts";
+import { connectToServer, openDataFolder, pathsIn, shareDataFolder } from "../store/data-folder.ts";
 import { readUsableFormat } from "../store/format.ts";
 import type { AdminArgs, AdminCommand, ProcessDeps } from "./command.ts";
 import { eraseCommand, inspectCommand } from "./erasure-commands.ts";
@@ -140,55 +139,43 @@ export async function runCommand(
 const usage = (name: string, { operands, switches = [] }: AdminCommand<ProcessDeps>): string =>
   [name, ...operands, ...switches.map((flag) => `[--${flag}]`)].join(" ");
 
-export interface DataConnection extends RemoteServer {
+interface DataConnection extends Pick<ProcessDeps, "store" | "bus"> {
   close(): Promise<void>;
 }
 
 /**
- * Opens the store and the message bus between servers: in NATS, through a running server, or
- * directly in the data folder.
- * @param mayCreate if false, a missing data folder is an error, because its path is probably wrong
+ * Opens the store and the bus to the running servers, in NATS or in the data folder.
+ * @param isExclusive locks the data folder, and creates it if it is missing
  */
 async function connectToData(
   context: ServerContext,
   options: Options,
-  mayCreate: boolean,
+  isExclusive: boolean,
 ): Promise<Result<DataConnection>> {
-  if (options.nats.length > 0) return openCluster(context, options);
-  const { dataDir } = options;
-  if (dataDir === undefined)
+  // The capacity limits newcomers. It must not stop the operator from importing or erasing.
+  const maxUsers = Number.POSITIVE_INFINITY;
+  if (options.nats.length > 0) return openCluster(context, { ...options, maxUsers });
+  const { dataDir: folder, soulsFile = [] } = options;
+  if (folder === undefined)
     return err("these options configure no persistent storage. Specify --data-dir or --nats");
-  try {
-    statSync(storeFolderIn(dataDir));
-  } catch (error) {
-    if (errorCode(error) !== "ENOENT")
-      return err(
-        `${dataDir} cannot be read (${errorReason(error)}). Run the command as the server's user, or as root`,
-      );
-    if (!mayCreate)
-      return err(
-        `there is no data in ${resolve(dataDir)}. Specify the server's --data-dir or --nats`,
-      );
-  }
 
-  const owner = ownerOf(resolve(dataDir));
-  const missing = [dataDir, options.soulsFile ?? []].flat().filter((path) => !existsSync(path));
-  const access = await openDataFolder(context, dataDir);
-  if (!access.ok) return access;
-  if (access.value.type === "through-server") {
-    const server = connectToServer(access.value.connection);
-    return ok({ ...server, close: server.store.close });
-  }
-  const { store } = access.value;
+  const owner = ownerOf(resolve(folder));
+  const missing = [folder, Object.values(pathsIn(folder)), soulsFile]
+    .flat()
+    .filter((path) => !existsSync(path));
+  const open = isExclusive ? openDataFolder : shareDataFolder;
+  const store = await open({ ...context, folder, maxUsers });
+  if (!store.ok) return store;
+  const bus = isExclusive ? createMemoryBus() : createCommandBus(() => connectToServer(folder));
   const close = async (): Promise<void> => {
-    await store.close();
+    await bus.close();
+    await store.value.close();
     // If the command ran as root, restore the ownership, or the server could not read the new
     // files.
     if (process.getuid?.() !== 0 || owner.uid === 0) return;
     for (const path of missing.filter(existsSync)) lchownSync(path, owner.uid, owner.gid);
-    changeOwner(storeFolderIn(dataDir), owner);
   };
-  return ok({ store, bus: createMemoryBus(), close });
+  return ok({ store: store.value, bus, close });
 }
 
 interface Owner {
@@ -199,13 +186,3 @@ interface Owner {
 /** Returns the owner of `path`, or that of its nearest existing ancestor. */
 const ownerOf = (path: string): Owner =>
   existsSync(path) ? statSync(path) : ownerOf(dirname(path));
-
-/** Changes the owner of a folder recursively, without following symbolic links. */
-function changeOwner(folder: string, owner: Owner): void {
-  lchownSync(folder, owner.uid, owner.gid);
-  for (const entry of readdirSync(folder, { withFileTypes: true })) {
-    const path = join(folder, entry.name);
-    if (entry.isDirectory()) changeOwner(path, owner);
-    else lchownSync(path, owner.uid, owner.gid);
-  }
-}

@@ -11,24 +11,23 @@ import { dayMs } from "../base/limits.ts";
 import { createMemoryBus } from "../cluster/bus.ts";
 import { parseOptions } from "../options/options.ts";
 import { mintResidents } from "../residents/souls.ts";
-import { createFolderStore } from "../store/folder-store.ts";
 import { currentFormat, ensureFormat, writeFormat } from "../store/format.ts";
+import { createMemoryStore } from "../store/memory-store.ts";
 import { formatSouls, openVillageSouls } from "../store/records.ts";
 import { type Store, tables } from "../store/store.ts";
 import { bytesOf } from "../store/store-acceptance.ts";
+import { createTemporaryDatabase } from "../testing/temporary-database.ts";
 import { exportCommand, exportedTables, importCommand } from "./export-import.ts";
 
 const value = bytesOf("value");
 const errorWith = (text: string) => err(expect.stringContaining(text));
 
-/** Creates two folder stores, and export and import commands that share one file. */
+/** Creates two stores, and export and import commands that share one file. */
 function setUp(...args: string[]) {
   const folder = fs.mkdtempSync(join(tmpdir(), "nara-export-"));
   onTestFinished(() => fs.rmSync(folder, { recursive: true }));
   const clock = createVirtualClock();
   const file = join(folder, "backup.gz");
-  const open = (name: string) =>
-    createFolderStore({ folder: join(folder, name), clock, log: () => {} });
   const parsed = parseOptions(["--data-dir", folder, ...args], {});
   if (!parsed.ok || parsed.value.type !== "run") throw new Error("wrong options");
   const deps = {
@@ -46,9 +45,8 @@ function setUp(...args: string[]) {
     folder,
     file,
     clock,
-    open,
-    source: open("source"),
-    target: open("target"),
+    source: createMemoryStore(clock),
+    target: createMemoryStore(clock),
     exportFrom: (store: Store) => exportCommand.run(argsWith(), { ...deps, store }),
     importInto: (store: Store, ...switches: string[]) =>
       importCommand.run(argsWith(switches), { ...deps, store }),
@@ -116,17 +114,16 @@ test.for([
   expect(await target.table(tables[to]).get("new")).toEqual(value);
 });
 
-test("an unreadable entry or table fails the export, and the previous file is preserved", async () => {
-  const { source, folder, file, open, exportFrom } = setUp();
-  await source.table(tables.mail).put("letter", value);
+test("a damaged entry fails the export, and the previous file is preserved", async () => {
+  const { file, exportFrom } = setUp();
+  const { open, damage } = createTemporaryDatabase();
+  const source = await open();
+  await source.table(tables.mail).put("letter", bytesOf("precious"));
   await exportFrom(source);
+  await source.close();
   const earlier = fs.readFileSync(file);
-  const mail = join(folder, "source", "mail");
-  const entry = join(mail, fs.readdirSync(mail)[0] ?? "");
-  fs.rmSync(entry);
-  fs.mkdirSync(entry);
-  expect(await exportFrom(source)).toEqual(errorWith("table mail is damaged or cannot be read"));
-  expect(await exportFrom(open("source"))).toEqual(errorWith("table mail cannot be read"));
+  damage((bytes) => bytes.fill("x", bytes.indexOf("precious"), bytes.indexOf("precious") + 1));
+  expect(await exportFrom(await open())).toEqual(errorWith("table mail is damaged"));
   expect(fs.readFileSync(file)).toEqual(earlier);
   expect(fs.existsSync(`${file}.part`)).toBe(false);
 });

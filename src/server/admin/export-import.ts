@@ -260,7 +260,7 @@ interface Summary {
 
 /**
  * The number of concurrent writes. With values of up to 1 MB, this stays below the 48 MB of pending
- * writes that a table allows.
+ * writes that the store allows.
  */
 const concurrency = 32;
 
@@ -321,8 +321,8 @@ async function verifyTarget(mayReplace: boolean, deps: ProcessDeps) {
 
   const used: string[] = [];
   for (const spec of exportedTables) {
-    const { length } = await store.table(spec).list("");
-    if (length > 0) used.push(`${spec.name}: ${length}`);
+    const { entries } = await store.table(spec).usage();
+    if (entries > 0) used.push(`${spec.name}: ${entries}`);
   }
   const { soulsFile } = deps.options;
   if (soulsFile && existsSync(soulsFile)) used.push(soulsFile);
@@ -353,8 +353,10 @@ async function replaceData(
       const writtenMs = Math.min(entry.writtenMs, nowMs);
       const result = await store.table(spec).put(entry.key, entry.value, writtenMs);
       // An export from a running server also contains entries that were deleted during the export,
-      // so it can exceed a table's capacity.
-      const isOversized = (summary.entriesByTable.get(spec.name) ?? 0) > spec.maxEntries;
+      // so it can exceed a table's fixed capacity.
+      const isOversized =
+        typeof spec.maxEntries === "number" &&
+        (summary.entriesByTable.get(spec.name) ?? 0) > spec.maxEntries;
       if (result === "full" && isOversized) overflow.push(spec.name);
       else if (result !== "stored")
         throw new Error(`the table ${spec.name} cannot be written; the storage may be full`);
@@ -387,7 +389,6 @@ async function deleteAllEntries({ store, showProgress }: ProcessDeps): Promise<v
       await table.delete(key);
       showProgress(`Deleting the old ${spec.name} (${index + 1} of ${keys.length} entries)`);
     });
-    for await (const _ of table.scan()) throw new Error(`the table ${spec.name} cannot be emptied`);
   }
 }
 

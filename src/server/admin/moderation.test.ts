@@ -3,7 +3,7 @@ import { utf8 } from "../../nara/codec/utf8.ts";
 import { createVirtualClock } from "../../nara/testing/virtual-clock.ts";
 import { createMemoryBus } from "../cluster/bus.ts";
 import { openBlocklist } from "../entry/blocklist.ts";
-import { createMemoryStore } from "../store/local-store.ts";
+import { createMemoryStore } from "../store/memory-store.ts";
 import { tables } from "../store/store.ts";
 import type { AdminCommand } from "./command.ts";
 import { blockCommand, unblockCommand } from "./moderation.ts";

@@ -11,14 +11,21 @@ import type { Bus } from "../cluster/bus.ts";
 import type { Occupancy } from "../cluster/occupancy.ts";
 import { currentFormat } from "../store/format.ts";
 import { decodeJson, encodeJson, tables } from "../store/store.ts";
+import { maxEntriesOf } from "../store/tables.ts";
 import type { AdminCommand, AdminDeps, ProcessDeps } from "./command.ts";
 
 const subject = "status";
-const statusSchema = v.object({ version: v.string(), servers: v.number(), visitors: v.number() });
+const statusSchema = v.object({
+  version: v.string(),
+  servers: v.number(),
+  visitors: v.number(),
+  maxUsers: v.number(),
+});
 
-/** Responds to status requests with this server's version and the cluster-wide counts. */
-export const serveStatus = (bus: Bus, occupancy: Occupancy): Cancel =>
-  bus.subscribe(subject, async () => encodeJson({ version, ...occupancy.gauges() })).cancel;
+/** Responds to status requests with this server's version and capacity, and the cluster's counts. */
+export const serveStatus = (bus: Bus, occupancy: Occupancy, maxUsers: number): Cancel =>
+  bus.subscribe(subject, async () => encodeJson({ version, maxUsers, ...occupancy.gauges() }))
+    .cancel;
 
 const requestStatus = (bus: AdminDeps["bus"]) =>
   bus.request(subject, new Uint8Array(), limits.connection.deadlineMs);
@@ -42,27 +49,40 @@ async function hasLiveLease(store: AdminDeps["store"]): Promise<boolean> {
 export const statusCommand: AdminCommand<ProcessDeps> = {
   operands: [],
   help: "show the running servers and storage usage",
-  async run(_, { store, bus, options: { dataDir }, print }) {
+  async run(_, { store, bus, options, print }) {
+    const { dataDir } = options;
+    const { description, maxUsers = options.maxUsers } = await describeServers(store, bus);
     print(`data     ${dataDir === undefined ? "NATS" : resolve(dataDir)}, format ${currentFormat}`);
-    print(`servers  ${await describeServers(store, bus)}`);
+    print(`servers  ${description}`);
     const printRow = (name: string, ...cells: string[]): void =>
       print(name.padEnd(20) + cells.map((cell) => cell.padStart(10)).join(""));
     print("");
     printRow("table", "entries", "capacity", "used");
     for (const spec of Object.values(tables).toSorted((a, b) => a.name.localeCompare(b.name))) {
-      const { length } = await store.table(spec).list("");
-      const used = `${Math.floor((100 * length) / spec.maxEntries)}%`;
-      printRow(spec.name, `${length}`, `${spec.maxEntries}`, used);
+      const { entries } = await store.table(spec).usage();
+      const capacity = maxEntriesOf(spec, maxUsers);
+      printRow(
+        spec.name,
+        `${entries}`,
+        `${capacity}`,
+        `${Math.floor((100 * entries) / capacity)}%`,
+      );
     }
     return ok(undefined);
   },
 };
 
-async function describeServers(store: AdminDeps["store"], bus: AdminDeps["bus"]): Promise<string> {
+async function describeServers(
+  store: AdminDeps["store"],
+  bus: AdminDeps["bus"],
+): Promise<{ readonly description: string; readonly maxUsers?: number }> {
   const response = await requestStatus(bus);
   if (!response.ok && response.error === "no-responders")
-    return (await hasLiveLease(store)) ? "reconnecting, or just crashed" : "none running";
+    return {
+      description: (await hasLiveLease(store)) ? "reconnecting, or just crashed" : "none running",
+    };
   const status = decodeJson(statusSchema, response.ok ? response.value : undefined);
-  if (status === undefined) return "not responding";
-  return `${status.servers} running (version ${status.version}), users: ${status.visitors}`;
+  if (status === undefined) return { description: "not responding" };
+  const description = `${status.servers} running (version ${status.version}), users: ${status.visitors}`;
+  return { description, maxUsers: status.maxUsers };
 }

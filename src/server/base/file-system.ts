@@ -107,22 +107,6 @@ export async function replaceFile(
   }
 }
 
-/**
- * Replaces a file atomically, like `replaceFile`, but without handling links, modes and owners. Use
- * it for files that only the server manages. It is faster under load, because it makes only a third
- * as many asynchronous system calls.
- */
-export async function replaceOwnFile(file: string, content: Uint8Array): Promise<void> {
-  const tempFile = `${file}${tempSuffix}`;
-  try {
-    await fs.writeFile(tempFile, content, { mode: 0o600, flush: true });
-    await fs.rename(tempFile, file);
-  } catch (error) {
-    await Promise.allSettled([fs.rm(tempFile, { force: true })]);
-    throw error;
-  }
-}
-
 /** Resolves symbolic links like `realpath`, but also if the target does not exist yet. */
 async function followLinks(file: string): Promise<string> {
   try {
@@ -182,18 +166,19 @@ export async function lockFile(
   } catch (error) {
     if (errorCode(error) !== "EADDRINUSE") return noLock;
   }
-  if ((await connectToHolder(path))?.destroy()) return undefined;
   try {
+    if ((await connectToHolder(path))?.destroy()) return undefined;
     rmSync(socket, { force: true });
     return await listenAt(socket, onConnection);
   } catch {
-    // Another process has won the race for the stale socket.
+    // The socket belongs to another user, or another process has won the race for it.
     return undefined;
   }
 }
 
 /**
- * Connects to the process that holds the lock for `path`. Resolves with undefined if there is none.
+ * Connects to the process that holds the lock for `path`. Resolves with undefined if there is none,
+ * and rejects if that is unknown.
  */
 export const connectToHolder = (path: string): Promise<Socket | undefined> =>
   withShortPath(
@@ -202,7 +187,11 @@ export const connectToHolder = (path: string): Promise<Socket | undefined> =>
       new Promise<Socket>((fulfil, reject) => {
         const connection = connect(socket, () => fulfil(connection)).on("error", reject);
       }),
-  ).catch(() => undefined);
+  ).catch((error) =>
+    ["ENOENT", "ECONNREFUSED", "ENOTSOCK"].includes(errorCode(error) ?? "")
+      ? undefined
+      : Promise.reject(error),
+  );
 
 function socketPathFor(path: string): string {
   const isLink = existsSync(path) && lstatSync(path).isSymbolicLink();

@@ -1,5 +1,5 @@
 /**
- * The resource limits, rate limits and TTLs of the server (docs/explanation/server.md). Each limit
+ * The resource limits and rate limits of the server (docs/explanation/server.md). Each limit
  * is far above what a well-behaved nara needs. Field sizes of protocols and retry delays are
  * defined next to the code that uses them.
  *
@@ -17,12 +17,9 @@
  */
 const kb = 1024;
 const mb = 1024 * kb;
-const secondMs = 1000;
-const minuteMs = 60 * secondMs;
+export const secondMs = 1000;
+export const minuteMs = 60 * secondMs;
 export const dayMs = 24 * 60 * minuteMs;
-const renewalMs = 30 * dayMs;
-/** The TTL of user data: a year after the last visit, plus a month because renewal is monthly. */
-const userDataMs = 365 * dayMs + renewalMs;
 
 export const limits = {
   /** Per client IP: one IPv4 address or one IPv6 /56. Sized for 100 users behind one NAT. */
@@ -82,7 +79,7 @@ export const limits = {
     /** Maximum size of the reported text in an abuse report. Longer texts are truncated. */
     reportedBytes: 16 * kb,
     /** Minimum interval between two renewals of the TTL of a user's data. */
-    renewalMs,
+    renewalMs: 30 * dayMs,
   },
   /** Weights of expensive operations in the request rate limit, in requests. */
   cost: {
@@ -120,7 +117,11 @@ export const limits = {
     minMemoryBytes: mb,
     /** Hard limit for the buffered bytes of all client IPs together. Only a distributed flood reaches it. */
     maxMemoryBytes: 640 * mb,
-    /** Pending writes per table when storage is slow, and pending bus traffic per direction. */
+    /** Interval at which expired entries are deleted, and at which a database that has failed to write is tried again. */
+    expiryIntervalMs: 10 * secondMs,
+    /** Time for which writes wait while the database is being rebuilt, or is locked by another program. */
+    databaseLockMs: minuteMs,
+    /** Pending writes when storage is slow (on NATS, per table), and pending bus traffic per direction. */
     backlogBytes: 48 * mb,
     /** Interval for reloading the tombstones of erased naras, in case a notification was lost. */
     tombstoneReloadMs: 5 * minuteMs,
@@ -226,60 +227,5 @@ export const limits = {
     deadlineMs: 10 * secondMs,
     /** Maximum size of a response body. */
     responseBytes: 16 * kb,
-  },
-  /** Capacity and TTL of each table of the store. A full table rejects new entries. */
-  store: {
-    /** Name reservations: the public key that owns each name. The TTL runs from the nara's last visit. */
-    names: { ttlMs: 7 * dayMs, maxEntries: 50_000 },
-    /** Names that have connected in the last day, for the metric of daily active users. */
-    activeUsers: { ttlMs: dayMs, maxEntries: 250_000 },
-    /** Village assignments. The TTL runs from the nara's last visit. */
-    homes: { ttlMs: 90 * dayMs, maxEntries: 250_000 },
-    /** Long-term reservations of name and village, for naras that have a mailbox or synced data. */
-    registrations: { ttlMs: userDataMs, maxEntries: 150_000 },
-    /** Encrypted segments of synced user data, up to 96 KB each and 256 per user. */
-    segments: { ttlMs: userDataMs, maxEntries: 500_000 },
-    /** Overflow for segments that replace larger ones while `segments` is full. */
-    reserveSegments: { ttlMs: userDataMs, maxEntries: 50_000 },
-    /** Recovery entries: souls that are encrypted with a recovery key. */
-    recovery: { ttlMs: userDataMs, maxEntries: 300_000 },
-    /** Tombstones: hashes of the names and public keys of erased naras. */
-    erasures: { ttlMs: userDataMs, maxEntries: 150_000 },
-    /** The appearance of naras that residents have met, for embeds and pictures. */
-    metLooks: { ttlMs: 90 * dayMs, maxEntries: 50_000 },
-    /** The appearance of naras that a website has embedded. */
-    embeddedLooks: { ttlMs: 365 * dayMs, maxEntries: 50_000 },
-    /** The souls of the residents of each village. */
-    souls: { ttlMs: 3650 * dayMs, maxEntries: 50_000 },
-    /** Leases that decide which server runs the residents of a village. Another server takes over when one expires. */
-    leases: { ttlMs: 20 * secondMs, maxEntries: 50_000 },
-    /** The number of uncollected pats of each nara. The TTL runs from the last pat. */
-    pats: { ttlMs: 365 * dayMs, maxEntries: 50_000 },
-    /** Keyed hashes of the client IPs that have patted a nara today, for deduplication. */
-    patters: { ttlMs: dayMs, maxEntries: 50_000 },
-    /** The persisted state of the first village's residents, in chunks of up to 1 MB. A chunk is deleted when its content is pruned. */
-    backup: { ttlMs: 3650 * dayMs, maxEntries: 10_000 },
-    /** The persisted state of the residents of all other villages. */
-    villageBackups: { ttlMs: 90 * dayMs, maxEntries: 200_000 },
-    /** Who may send mail to each nara, up to 256 KB each. The TTL runs from the nara's last visit. */
-    mailboxes: { ttlMs: userDataMs, maxEntries: 150_000 },
-    /** Undelivered encrypted mail, up to 16 KB per message. */
-    mail: { ttlMs: 30 * dayMs, maxEntries: 200_000 },
-    /** The push subscriptions of each user. The TTL runs from the last visit. */
-    pushSubscriptions: { ttlMs: userDataMs, maxEntries: 150_000 },
-    /** Hashes of device and sender for recent notifications. An entry suppresses further notifications for that pair. */
-    notified: { ttlMs: 60 * minuteMs, maxEntries: 50_000 },
-    /** The VAPID key pair with which the server signs push notifications. */
-    pushKeys: { ttlMs: 3650 * dayMs, maxEntries: 10 },
-    /** Encrypted souls in transit to a device that is being linked, up to 1 KB each. */
-    rendezvous: { ttlMs: 5 * minuteMs, maxEntries: 2000 },
-    /** Abuse reports that the operator has not dismissed. */
-    reports: { ttlMs: 30 * dayMs, maxEntries: 5000 },
-    /** Names, public keys and networks that the operator has blocked. */
-    blocks: { ttlMs: 3650 * dayMs, maxEntries: 10_000 },
-    /** Last wills: chaus that the server publishes for naras that have disconnected and do not return. */
-    chaus: { ttlMs: 2 * minuteMs, maxEntries: 10_000 },
-    /** Metadata of the store, such as its format version. */
-    meta: { ttlMs: 3650 * dayMs, maxEntries: 10 },
   },
 };

@@ -6,7 +6,8 @@
 
 import { err, ok, type Result } from "../../nara/base/result.ts";
 import type { ServerContext } from "../base/context.ts";
-import { openStore } from "../store/folder-store.ts";
+import { openDataFolder } from "../store/data-folder.ts";
+import { createMemoryStore } from "../store/memory-store.ts";
 import type { Store } from "../store/store.ts";
 import { type Bus, createMemoryBus } from "./bus.ts";
 import { serveCommand } from "./command-socket.ts";
@@ -20,28 +21,29 @@ export interface ClusterSettings extends NatsCredentialOptions {
   readonly nats: readonly string[];
   /** The data folder of a single server. If undefined, all data is stored in memory. */
   readonly dataDir: string | undefined;
-  /** Whether the operator has chosen `dataDir`, as opposed to it being the default. */
-  readonly isDataDirNamed: boolean;
+  /** The capacity from which the limits of the tables derive. */
+  readonly maxUsers: number;
 }
 
-/**
- * Returns an error if NATS is unusable, or if a data folder that the operator has chosen is
- * unusable.
- */
+/** Returns an error, with the remedy, if NATS or the data folder is unusable. */
 export async function openCluster(
   context: ServerContext,
-  { nats, dataDir, isDataDirNamed, ...credentials }: ClusterSettings,
+  { nats, dataDir, maxUsers, ...credentials }: ClusterSettings,
 ): Promise<Result<ReturnType<typeof createCluster>>> {
   if (nats.length === 0) {
     const bus = createMemoryBus();
-    const store = await openStore(context, dataDir, isDataDirNamed, (connection, store) =>
-      serveCommand(connection, { store, bus }),
-    );
+    const store =
+      dataDir === undefined
+        ? ok(createMemoryStore(context.clock, maxUsers))
+        : await openDataFolder(
+            { ...context, folder: dataDir, maxUsers },
+            (connection) => void serveCommand(connection, bus),
+          );
     return store.ok ? ok(createCluster(store.value, bus, singleServerLeases)) : store;
   }
   const link = await openNatsLink({ ...context, urls: nats, credentials });
   if (!link.ok) return link;
-  const store = createNatsStore(link.value, context.log);
+  const store = createNatsStore(link.value, context.log, maxUsers);
   const error = await store.prepare();
   if (error !== undefined) {
     await store.close().then(link.value.close);

@@ -1,12 +1,12 @@
 import { expect, test } from "vitest";
 import { createSystemRandom } from "../../adapters/random.ts";
 import { createVirtualClock } from "../../nara/testing/virtual-clock.ts";
-import { limits } from "../base/limits.ts";
-import { createMemoryStore } from "../store/local-store.ts";
+import { createMemoryStore } from "../store/memory-store.ts";
 import type { Store } from "../store/store.ts";
+import { tables } from "../store/tables.ts";
 import { createLeases } from "./leases.ts";
 
-const { ttlMs } = limits.store.leases;
+const { ttlMs } = tables.leases;
 
 /**
  * Creates the leases of two servers that share a store. `cutOffFor` delays the writes of `here`.

@@ -4,7 +4,6 @@
  */
 
 import type { ServerContext } from "../base/context.ts";
-import { limits } from "../base/limits.ts";
 import { compareAndSwap, type Store, tables } from "../store/store.ts";
 
 export interface Lease {
@@ -50,7 +49,7 @@ export function createLeases(
   store: Store,
 ): Leases {
   const table = store.table(tables.leases);
-  const heldMs = limits.store.leases.ttlMs - marginMs;
+  const heldMs = tables.leases.ttlMs - marginMs;
 
   const hold = (name: string, token: Uint8Array, takenAtMs: number): Lease => {
     let untilMs = takenAtMs + heldMs;

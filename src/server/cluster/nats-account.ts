@@ -25,7 +25,7 @@ export class AccountLimitError extends Error {}
 export interface Bucket {
   /** Returns whether `bytes` more bytes fit. This queries NATS, unless storage is unlimited. */
   hasCapacity(manager: JetStreamManager, bytes: number): Promise<boolean>;
-  usage(manager: JetStreamManager): Promise<TableUsage>;
+  usage(manager: JetStreamManager, maxEntries: number): Promise<TableUsage>;
 }
 
 /** JetStream error codes, from `errors.json` of nats-server. */
@@ -40,12 +40,6 @@ const codes = {
 const duplicateWindowMs = 120_000;
 /** The default `max_payload` of NATS. The largest stored values need all of it. */
 const requiredPayloadBytes = 1024 * 1024;
-/**
- * Headroom between a table's capacity and its stream's `max_msgs`. The store enforces the capacity
- * itself, because NATS 2.14 even rejects updates of existing entries once a replicated stream
- * reaches `max_msgs`.
- */
-const spareMessages = 2000;
 const probeTimeoutMs = 500;
 
 /**
@@ -139,7 +133,9 @@ export async function prepareBucket(
   const stream = streamOf(spec);
   const wanted = {
     max_age: nanos(spec.ttlMs),
-    max_msgs: spec.maxEntries + spareMessages,
+    // The store enforces the capacity itself. NATS deletes entries when this limit is lowered, and
+    // NATS 2.14 even rejects updates of existing entries at the limit.
+    max_msgs: -1,
     duplicate_window: nanos(Math.min(duplicateWindowMs, spec.ttlMs)),
   };
   const account = await readAccount(manager, node);
@@ -167,13 +163,14 @@ export async function prepareBucket(
       const tier = (await readAccount(current, node)).tierOf(replicas);
       return tier === undefined || fits(tier.usedBytes + bytes, tier.maxBytes);
     },
-    async usage(current) {
-      const { state, config } = await current.streams.info(stream);
+    async usage(current, maxEntries) {
+      const { state, config, cluster } = await current.streams.info(stream);
+      if (cluster !== undefined && !cluster.leader) throw new Error("the stream has no leader");
       const tier = isAccountLimited
         ? (await readAccount(current, node)).tierOf(replicas)
         : undefined;
       const ratio = Math.max(
-        state.messages / spec.maxEntries,
+        state.messages / maxEntries,
         usedRatio(state.bytes, config.max_bytes),
         tier ? usedRatio(tier.usedBytes, tier.maxBytes) : 0,
       );

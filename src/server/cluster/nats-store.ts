@@ -21,14 +21,17 @@ import { readUsableFormat } from "../store/format.ts";
 import {
   bookkeepingBytes,
   tables as catalogue,
+  collectUsage,
   createKeyQueues,
   maxKeyBytes,
   type Store,
+  StoreError,
   type Table,
   type TableSpec,
   type TableUsage,
   type WriteResult,
 } from "../store/store.ts";
+import { defaultMaxUsers, maxEntriesOf } from "../store/tables.ts";
 import {
   AccountLimitError,
   type Bucket,
@@ -64,7 +67,7 @@ const maxConcurrentOperations = 32;
  */
 const uncountedWrites = { share: 1 / 16, max: 100 };
 
-export function createNatsStore(link: NatsLink, log: Log) {
+export function createNatsStore(link: NatsLink, log: Log, maxUsers = defaultMaxUsers) {
   const warn = createWarn(log, () => performance.now());
   const tables = new Map<string, NatsTable>();
   let isClosed = false;
@@ -72,9 +75,11 @@ export function createNatsStore(link: NatsLink, log: Log) {
    * The pending usage query. Concurrent callers share it, so that a flood on `/metrics` does not
    * reach NATS.
    */
-  let counting: Promise<PromiseSettledResult<readonly [string, TableUsage]>[]> | undefined;
+  let counting: Promise<ReadonlyMap<string, TableUsage>> | undefined;
   const table = (spec: TableSpec) => {
-    const opened = tables.get(spec.name) ?? openTable(spec, link, log, warn, () => isClosed);
+    const opened =
+      tables.get(spec.name) ??
+      openTable(spec, maxEntriesOf(spec, maxUsers), link, log, warn, () => isClosed);
     tables.set(spec.name, opened);
     return opened;
   };
@@ -83,6 +88,7 @@ export function createNatsStore(link: NatsLink, log: Log) {
     table,
     /** NATS reclaims the space of deleted entries on its own schedule. */
     scrub: async () => {},
+    compact: async () => {},
     /**
      * Waits until all buckets exist. Returns an error message if a limit or permission of the
      * account prevents that.
@@ -102,14 +108,12 @@ export function createNatsStore(link: NatsLink, log: Log) {
       return errors.find(Boolean);
     },
     async usage() {
-      counting ??= Promise.allSettled(
-        [...tables].map(async ([name, table]) => [name, await table.usage()] as const),
+      counting ??= collectUsage(
+        new Map([...tables].map(([name, { usageNow }]) => [name, { usage: usageNow }])),
       );
-      const counts = await counting;
+      const usage = await counting;
       counting = undefined;
-      return new Map(
-        counts.flatMap((count) => (count.status === "fulfilled" ? [count.value] : [])),
-      );
+      return usage;
     },
     outage: () => [link, ...tables.values()].map((part) => part.outage()).find(Boolean),
     async close() {
@@ -128,10 +132,13 @@ interface NatsTable extends Table, Pick<Store, "outage"> {
    */
   readonly prepared: Promise<string | undefined>;
   settled(): Promise<unknown>;
+  /** Like `usage`, but fails instead of waiting for NATS. */
+  usageNow(): Promise<TableUsage>;
 }
 
 function openTable(
   spec: TableSpec,
+  maxEntries: number,
   link: NatsLink,
   log: Log,
   warn: Warn,
@@ -168,8 +175,8 @@ function openTable(
   }
 
   /**
-   * Retries `operation` until it succeeds. Resolves with undefined if it fails after the store was
-   * closed.
+   * Retries `operation` until it succeeds.
+   * @throws {StoreError} if it fails after the store was closed
    */
   const withRetries = <Output>(operation: Operation<Output>) =>
     semaphore(async () => {
@@ -190,25 +197,28 @@ function openTable(
           await sleep(retryDelayMs);
         }
       } while (!isClosed());
-      return undefined;
+      throw new StoreError("the store is closed");
     });
 
-  /** Runs `operation`, or returns undefined if the store is closed or the backlog is full. */
+  /** @throws {StoreError} if the store is closed or the backlog is full */
   async function admit<Output>(bytes: number, operation: () => Promise<Output>) {
-    if (isClosed() || pendingBytes > limits.server.backlogBytes) return undefined;
+    if (isClosed()) throw new StoreError("the store is closed");
+    if (pendingBytes > limits.server.backlogBytes) {
+      const reason = `too many operations on the table ${spec.name} are waiting for NATS`;
+      warn("store", reason);
+      throw new StoreError(reason);
+    }
     pendingBytes += bytes + bookkeepingBytes;
-    const result = await operation();
-    pendingBytes -= bytes + bookkeepingBytes;
-    return result;
+    return operation().finally(() => {
+      pendingBytes -= bytes + bookkeepingBytes;
+    });
   }
+  /** Resolves with undefined if the key is too long to exist. */
   const onKey = async <Output>(key: string, bytes: number, run: () => Promise<Output>) =>
     Buffer.byteLength(key) > maxKeyBytes ? undefined : admit(bytes, () => enqueue(key, run));
 
   const subjectOf = (key: string): string => root + tokensOf(key).join(".");
-  /**
-   * Reads an entry. Resolves with null if it does not exist, and with undefined if the store was
-   * closed.
-   */
+  /** Reads an entry. Resolves with null if it does not exist. */
   const read = (key: string) =>
     withRetries(({ streams }) => streams.getMessage(stream, { last_by_subj: subjectOf(key) }));
 
@@ -249,18 +259,17 @@ function openTable(
    */
   const hasCapacityFor = async ({ length }: Uint8Array): Promise<boolean> =>
     spec.name === catalogue.leases.name ||
-    (await withRetries((manager, { hasCapacity }) => hasCapacity(manager, length))) !== false;
+    withRetries((manager, { hasCapacity }) => hasCapacity(manager, length));
 
   /**
    * Calls `run` with whether a new entry fits. When few slots are free, writes are serialised, so
    * that they cannot exceed the capacity.
    */
-  async function withSlot(run: (hasSlot: boolean) => Promise<WriteResult | undefined>) {
+  async function withSlot(run: (hasSlot: boolean) => Promise<WriteResult>) {
     const next = await countMutex(async () => {
       if (writesUntilCount-- > 0) return () => run(true);
       const info = await withRetries(({ streams }) => streams.info(stream));
-      if (info === undefined) return () => undefined;
-      const free = spec.maxEntries - info.state.messages;
+      const free = maxEntries - info.state.messages;
       writesUntilCount = Math.min(uncountedWrites.max, Math.floor(free * uncountedWrites.share));
       if (free <= 0) return () => run(false);
       const result = await run(true);
@@ -272,7 +281,6 @@ function openTable(
   async function replace(key: string, expected: Uint8Array, value: Uint8Array) {
     for (;;) {
       const entry = await read(key);
-      if (entry === undefined) return "failed";
       if (entry === null || Buffer.compare(entry.data, expected) !== 0) return "exists";
       const result = await publish(key, value, entry.seq);
       // The entry was written since it was read. Its value may still be the expected one, so
@@ -281,19 +289,22 @@ function openTable(
     }
   }
 
-  async function remove(key: string) {
+  async function remove(key: string): Promise<boolean> {
     const entry = await read(key);
-    if (!entry) return false;
+    if (entry === null) return false;
     let attempts = 0;
-    return withRetries(({ streams }) => {
+    const isDeleted = await withRetries(({ streams }) => {
       attempts += 1;
-      return streams.deleteMessage(stream, entry.seq, false).catch((error) => {
+      return streams.deleteMessage(stream, entry.seq, false).catch(async (error) => {
         if (!hasCode(error, codes.noMessage)) throw error;
-        // The entry is gone. On a retry, an earlier attempt has probably deleted it, and the
-        // response was lost.
-        return attempts > 1;
+        // NATS uses the same code if it has failed to delete the message.
+        if ((await streams.getMessage(stream, { seq: entry.seq })) !== null) throw error;
+        return false;
       });
     });
+    // If the message was already gone, another server may have replaced it. Or an earlier attempt
+    // has deleted it, and the response was lost.
+    return isDeleted || (await remove(key)) || attempts > 1;
   }
 
   async function list(prefix: string) {
@@ -324,9 +335,8 @@ function openTable(
     });
 
   async function* scan() {
-    await settled();
+    await admit(0, () => settled());
     for (let entry = await readFrom(1); entry !== null; entry = await readFrom(entry.seq + 1)) {
-      if (entry === undefined) throw new Error(`the table ${spec.name} cannot be read`);
       const key = keyOf(entry.subject.slice(root.length));
       yield { key, value: new Uint8Array(entry.data), writtenMs: entry.time.getTime() };
     }
@@ -335,17 +345,22 @@ function openTable(
   async function write(
     key: string,
     value: Uint8Array,
-    store: (copy: Uint8Array) => Promise<WriteResult | undefined>,
+    store: (copy: Uint8Array) => Promise<WriteResult>,
   ) {
     const copy = new Uint8Array(value);
-    return (await onKey(key, copy.length, () => store(copy))) ?? "failed";
+    return (await onKey(key, copy.length, () => store(copy)).catch(() => undefined)) ?? "failed";
   }
+
+  const readUsage: Operation<TableUsage> = (manager, { usage }) => usage(manager, maxEntries);
 
   // Create the bucket now rather than on first use, because a bucket with three replicas can only
   // be created while three nodes are up.
   const prepared = new Promise<string | undefined>((resolve) => {
     onAccountLimit = resolve;
-    if (!isClosed()) void withRetries(async () => undefined).then(resolve);
+    if (!isClosed())
+      void withRetries(async () => undefined).then(resolve, (error) =>
+        resolve(errorMessage(error)),
+      );
   });
   return {
     prepared,
@@ -357,9 +372,10 @@ function openTable(
     create: (key, value) => write(key, value, (copy) => publish(key, copy, 0)),
     replace: (key, expected, value) => write(key, value, (copy) => replace(key, expected, copy)),
     delete: async (key) => (await onKey(key, 0, () => remove(key))) ?? false,
-    list: async (prefix) => (await admit(0, () => list(prefix))) ?? [],
+    list: (prefix) => admit(0, () => list(prefix)),
     scan,
-    usage: () => attempt((manager, bucket) => bucket.usage(manager)),
+    usage: () => admit(0, () => withRetries(readUsage)),
+    usageNow: () => attempt(readUsage),
     outage: () => outage,
     settled,
   };

@@ -26,6 +26,7 @@ import { limits } from "../base/limits.ts";
 import { loopbackRanges, parseIpRanges, privateRanges } from "../base/network-address.ts";
 import { parseNatsUrl } from "../cluster/nats-link.ts";
 import { parseEgressList } from "../relay/egress-policy.ts";
+import { defaultMaxUsers } from "../store/tables.ts";
 
 export interface OptionRow {
   /** The placeholder for the value in `--help`, such as `FILE`. Undefined for a boolean flag. */
@@ -340,6 +341,12 @@ export const optionTable = {
     help: "folder for persistent data; off: store everything in memory",
     schema: folderOrOff,
     isPath: true,
+  },
+  "max-users": {
+    value: "N",
+    defaultValue: String(defaultMaxUsers),
+    help: "number of users whose data the server stores; further newcomers are refused",
+    schema: wholeNumber(1, 100_000_000),
   },
   souls: {
     value: "FILE",

@@ -356,7 +356,6 @@ test.for([
 ] as const)("with '%s', the data folder is %s, and has the blocklist", ([line, dataDir]) => {
   expect(optionsOf(line)).toMatchObject({
     dataDir,
-    isDataDirNamed: line.includes("--data-dir"),
     blocklist: dataDir && `${dataDir}/blocklist`,
   });
 });

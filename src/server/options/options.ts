@@ -74,7 +74,6 @@ interface DerivedOptions {
   readonly villageSize: number | undefined;
   /** Undefined if the server stores nothing on its local disk. */
   readonly dataDir: string | undefined;
-  readonly isDataDirNamed: boolean;
   /** The file of `--souls`, whose souls override the stored ones. Undefined in a cluster. */
   readonly soulsFile: string | undefined;
   /** How the server allocates mesh addresses to its naras. Undefined if the mesh is disabled. */
@@ -276,7 +275,6 @@ function optionsFrom(
     },
     dataDir,
     persistResidents: values.persistResidents && (isInCluster || dataDir !== undefined),
-    isDataDirNamed: given.has("data-dir"),
     soulsFile: isInCluster ? undefined : souls,
     blocklist: values.blocklist ?? (dataDir && join(dataDir, "blocklist")),
     mesh: addressingFrom(values),

@@ -3,7 +3,7 @@ import { createScriptedNara } from "../../../tests/support/scripted-nara.ts";
 import { fromUtf8 } from "../../nara/codec/utf8.ts";
 import { createSimulatedCrypto } from "../../nara/testing/simulated-crypto.ts";
 import { createVirtualClock } from "../../nara/testing/virtual-clock.ts";
-import { createMemoryStore } from "../store/local-store.ts";
+import { createMemoryStore } from "../store/memory-store.ts";
 import { createLastWills, reconnectGraceMs } from "./last-wills.ts";
 
 function openServer() {

@@ -19,7 +19,6 @@ import {
   validateIncomingEvent,
 } from "../../nara/events/sync-event.ts";
 import type { ServerContext } from "../base/context.ts";
-import { limits } from "../base/limits.ts";
 import { type Store, tables } from "../store/store.ts";
 
 export type LastWills = ReturnType<typeof createLastWills>;
@@ -76,7 +75,7 @@ export function createLastWills(deps: LastWillsDeps) {
   const schedule = async (delayMs: number, text: string, owner?: NaraKey): Promise<void> => {
     const chau = parseChau(text);
     if (chau === undefined || keyOf(owner ?? chau.author) !== keyOf(chau.author)) return;
-    if (!(await isValidAndNewer(chau)) || pending.size >= limits.store.chaus.maxEntries) return;
+    if (!(await isValidAndNewer(chau)) || pending.size >= tables.chaus.maxEntries) return;
     cancel(chau.author);
     pending.set(keyOf(chau.author), { chau, stopTimer: clock.after(delayMs, () => publish(chau)) });
     void table.put(keyOf(chau.author), utf8(text));

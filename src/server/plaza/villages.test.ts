@@ -8,7 +8,7 @@ import { createLeases } from "../cluster/leases.ts";
 import { createOccupancy } from "../cluster/occupancy.ts";
 import type { ClientIp } from "../entry/client-ips.ts";
 import { emptyBlocklist } from "../entry/testing.ts";
-import { createMemoryStore } from "../store/local-store.ts";
+import { createMemoryStore } from "../store/memory-store.ts";
 import type { VillageId } from "./plaza.ts";
 import { openBridge } from "./uplink.ts";
 import { createVillages } from "./villages.ts";

@@ -27,6 +27,7 @@ import { limits } from "../base/limits.ts";
 import { authorityOfMeshIp } from "../base/network-address.ts";
 import { maxPresenceEventBytes, type NaraKey, parsePresenceEvent } from "../plaza/last-wills.ts";
 import type { VillageAssignments } from "../plaza/villages.ts";
+import { tables } from "../store/tables.ts";
 import { insideDomain } from "./addresses.ts";
 import type { ConnectedNaras, NaraInVillage } from "./connected-naras.ts";
 import type { NameOwners } from "./names.ts";
@@ -171,7 +172,7 @@ export function watchAnnouncements(
   const createCache = () =>
     new LRUCache<string, Announcement>({
       max: limits.server.cacheEntries,
-      ttl: limits.store.names.ttlMs,
+      ttl: tables.names.ttlMs,
       ttlAutopurge: true,
       dispose: (entry, _id, reason) =>
         (reason === "evict" || reason === "expire") && unindex(entry),

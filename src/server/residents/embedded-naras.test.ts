@@ -6,7 +6,7 @@ import { defaultPreferences } from "../../nara/identity/preferences.ts";
 import { zeroStatus } from "../../nara/neighbours/status.ts";
 import { createVirtualClock } from "../../nara/testing/virtual-clock.ts";
 import { createMemoryBus } from "../cluster/bus.ts";
-import { createMemoryStore } from "../store/local-store.ts";
+import { createMemoryStore } from "../store/memory-store.ts";
 import type { Store } from "../store/store.ts";
 import { createEmbeddedNaras, type QueriedResident } from "./embedded-naras.ts";
 

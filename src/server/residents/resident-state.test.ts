@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { msOf } from "../../nara/base/nanoseconds.ts";
 import { createVirtualClock } from "../../nara/testing/virtual-clock.ts";
-import { createMemoryStore } from "../store/local-store.ts";
+import { createMemoryStore } from "../store/memory-store.ts";
 import { type Table, tables } from "../store/store.ts";
 import { createChunkedList } from "./resident-state.ts";
 

@@ -8,8 +8,7 @@ import { createSystemRandom } from "../../adapters/random.ts";
 import type { LogLine, Random } from "../../nara/base/ports.ts";
 import { createVirtualClock } from "../../nara/testing/virtual-clock.ts";
 import type { Options } from "../options/options.ts";
-import { createFolderStore, openStore, storeFolderIn } from "../store/folder-store.ts";
-import { createMemoryStore } from "../store/local-store.ts";
+import { createMemoryStore } from "../store/memory-store.ts";
 import { chooseResidents, mintResidents } from "./souls.ts";
 
 /** Creates a deterministic `Random` that returns different bytes on each call. */
@@ -135,19 +134,6 @@ test("a souls file with other residents does not overwrite the stored souls", as
   other.release();
   expect((await choose(fromFile(file), store)).names).toEqual(other.names);
   expect((await choose(fromStore(2), store)).names).toEqual(stored.names);
-});
-
-test("a read-only default folder provides its souls", async () => {
-  const [folder, clock] = [newFolder(), createVirtualClock()];
-  const writable = createFolderStore({ folder: storeFolderIn(folder), clock, log: () => {} });
-  const { names } = await choose(fromStore(2), writable);
-  await writable.close();
-  chmodSync(storeFolderIn(folder), 0o500);
-  const opened = await openStore({ clock, log: () => {} }, folder, false, () => {});
-  chmodSync(storeFolderIn(folder), 0o700);
-  if (!opened.ok) throw new Error(opened.error);
-  onTestFinished(opened.value.close);
-  expect((await choose(fromStore(2), opened.value)).names).toEqual(names);
 });
 
 test("stored souls are not replaced after a transient read failure", async () => {

@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { createVirtualClock } from "../../nara/testing/virtual-clock.ts";
 import { limits } from "../base/limits.ts";
 import { watchCapacity } from "./capacity.ts";
-import { createMemoryStore } from "./local-store.ts";
+import { createMemoryStore } from "./memory-store.ts";
 
 function start() {
   const clock = createVirtualClock();

@@ -1,12 +1,9 @@
-import { mkdtempSync, rmSync } from "node:fs";
-import { tmpdir } from "node:os";
-import { join } from "node:path";
-import { expect, onTestFinished, test } from "vitest";
+import { expect, test } from "vitest";
 import { err, ok } from "../../nara/base/result.ts";
 import { createVirtualClock } from "../../nara/testing/virtual-clock.ts";
-import { createFolderStore } from "./folder-store.ts";
+import { createTemporaryDatabase } from "../testing/temporary-database.ts";
 import { currentFormat, ensureFormat, readFormat, writeFormat } from "./format.ts";
-import { createMemoryStore } from "./local-store.ts";
+import { createMemoryStore } from "./memory-store.ts";
 import { type Store, tables } from "./store.ts";
 
 const value = Uint8Array.of(1);
@@ -15,23 +12,20 @@ test.for([
   [currentFormat - 1, "older version"],
   [currentFormat + 1, "newer version"],
 ] as const)("data in format %s is rejected, and none of it expires", async ([format, error]) => {
-  const folder = mkdtempSync(join(tmpdir(), "nara-format-"));
-  onTestFinished(() => rmSync(folder, { recursive: true }));
-  const clock = createVirtualClock();
-  const open = () => createFolderStore({ folder, clock, log: () => {} });
+  const { open, clock } = createTemporaryDatabase();
   const longLivedMail = { ...tables.mail, ttlMs: 2 * tables.mail.ttlMs };
-  const before = open();
+  const before = await open();
   await writeFormat(before, format);
   await before.table(longLivedMail).put("letter", value);
   const storedFormat = await readFormat(before);
   await before.close();
   await clock.advance(tables.mail.ttlMs);
 
-  const store = open();
+  const store = await open();
   expect(await ensureFormat(store)).toEqual(err(expect.stringContaining(error)));
   await store.close();
 
-  const after = open();
+  const after = await open();
   expect(await readFormat(after)).toEqual(storedFormat);
   expect(await after.table(longLivedMail).get("letter")).toEqual(value);
 });

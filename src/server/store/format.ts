@@ -18,7 +18,7 @@ export const currentFormat = 2;
  */
 export type StoredFormat = number | "importing";
 
-const formatKey = "format";
+export const formatKey = "format";
 
 /**
  * Reads the format. It is undefined in a new store, and after NATS has lost its storage while

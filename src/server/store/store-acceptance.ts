@@ -1,6 +1,6 @@
 /** The contract tests that every `Store` adapter must pass. */
 import { describe, expect, onTestFinished, test } from "vitest";
-import type { Store, TableSpec } from "./store.ts";
+import { type Store, StoreError } from "./store.ts";
 
 export interface StoreUnderTest {
   readonly store: Store;
@@ -8,7 +8,7 @@ export interface StoreUnderTest {
   pass(ms: number): Promise<void>;
 }
 
-export const parcels: TableSpec = { name: "parcels", ttlMs: 4_000, maxEntries: 20 };
+export const parcels = { name: "parcels", ttlMs: 4_000, maxEntries: 20 };
 export const bytesOf = (text: string): Uint8Array => new TextEncoder().encode(text);
 
 export function storeAcceptance(name: string, start: () => Promise<StoreUnderTest>): void {
@@ -36,6 +36,7 @@ export function storeAcceptance(name: string, start: () => Promise<StoreUnderTes
       const { store, table } = await open(4);
       for (const key of ["a", "b", "b", "c"]) await table.put(key, one);
       await table.delete("a");
+      expect(await table.usage()).toEqual({ entries: 2, ratio: 0.5 });
       expect([...(await store.usage())]).toEqual([
         [expect.stringMatching(/^parcels/), { entries: 2, ratio: 0.5 }],
       ]);
@@ -147,6 +148,17 @@ export function storeAcceptance(name: string, start: () => Promise<StoreUnderTes
       await store.close();
       expect(await Promise.race([earlier, "unfinished"])).toBe("stored");
       expect(await table.put("alice", two)).toBe("failed");
+    });
+
+    test("an operation that cannot run rejects, instead of reporting a missing entry", async () => {
+      const { store, table } = await open();
+      await table.put("alice", one);
+      await store.close();
+      await expect(table.get("alice")).rejects.toThrow(StoreError);
+      await expect(table.list("")).rejects.toThrow(StoreError);
+      await expect(table.delete("alice")).rejects.toThrow(StoreError);
+      await expect(table.usage()).rejects.toThrow(StoreError);
+      await expect(table.scan()[Symbol.asyncIterator]().next()).rejects.toThrow(StoreError);
     });
   });
 }

@@ -1,20 +1,13 @@
 /**
  * The interface to all of the server's persistent data: key-value tables whose entries have a TTL.
- * There are adapters for memory, a folder and NATS, and each must pass store-acceptance.ts.
+ * There are adapters for memory, SQLite and NATS, and each must pass store-acceptance.ts.
  */
 import type * as v from "valibot";
 import { parseJsonAs } from "../../nara/base/schemas.ts";
 import { fromUtf8, utf8 } from "../../nara/codec/utf8.ts";
-import { limits } from "../base/limits.ts";
+import type { TableSpec } from "./tables.ts";
 
-export interface TableSpec {
-  /** Consists of a–z, digits and "-", because it is used as the name of a folder or NATS bucket. */
-  readonly name: string;
-  /** The time after its last write at which an entry is deleted. */
-  readonly ttlMs: number;
-  /** A full table rejects new keys. Entries are never evicted before they expire. */
-  readonly maxEntries: number;
-}
+export { type TableId, type TableSpec, tables } from "./tables.ts";
 
 export const maxKeyBytes = 400;
 /** The estimated memory overhead of a pending operation, in addition to its value. */
@@ -98,33 +91,37 @@ export interface Store {
   usage(): Promise<ReadonlyMap<string, TableUsage>>;
   /**
    * Describes the current outage for /readyz, or returns undefined if the store is available.
-   * Operations block during an outage.
+   * Operations block or fail during an outage.
    */
   outage(): string | undefined;
   /**
    * Removes the bytes of deleted and replaced entries from the store's files, where the adapter
-   * controls them.
+   * controls them. This is cheap, but can miss stale copies in unused space.
    *
    * @throws {StoreError}
    */
   scrub(): Promise<void>;
+  /**
+   * Like `scrub`, but misses nothing, because it rewrites the whole store. Writes wait meanwhile.
+   *
+   * @throws {StoreError}
+   */
+  compact(): Promise<void>;
   /** Waits for all pending writes. Later operations fail. */
   close(): Promise<void>;
 }
 
-export type TableId = keyof typeof limits.store;
-
-/**
- * The catalogue of all tables, derived from `limits.store`. Export, erasure and metrics iterate
- * over it. A table's name is its id in kebab case, and is part of the stored format, so renaming an
- * id changes the format version.
- */
-export const tables = Object.fromEntries(
-  Object.entries(limits.store).map(([id, capacity]): [string, TableSpec] => [
-    id,
-    { name: id.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`), ...capacity },
-  ]),
-) as Readonly<Record<TableId, TableSpec>>;
+/** Implements `Store.usage` for the given tables. */
+export async function collectUsage(
+  tables: ReadonlyMap<string, Pick<Table, "usage">>,
+): ReturnType<Store["usage"]> {
+  const results = await Promise.allSettled(
+    [...tables].map(async ([name, table]) => [name, await table.usage()] as const),
+  );
+  return new Map(
+    results.flatMap((result) => (result.status === "fulfilled" ? [result.value] : [])),
+  );
+}
 
 export const encodeJson = (value: unknown): Uint8Array => utf8(JSON.stringify(value));
 
@@ -149,15 +146,14 @@ export const compareAndSwap = (
 /**
  * Creates one serial queue per key (a keyed mutex): operations on the same key run one at a time,
  * in call order.
- * @param opened no operation starts before this promise resolves
  */
-export function createKeyQueues(opened: Promise<unknown> = Promise.resolve()) {
+export function createKeyQueues() {
   /** The tail of each non-empty queue. */
   const queues = new Map<string, Promise<unknown>>();
   return {
     /** Runs `operation` after all earlier operations on the key have succeeded or failed. */
     enqueue<Output>(key: string, operation: () => Promise<Output>): Promise<Output> {
-      const result = (queues.get(key) ?? opened).then(operation);
+      const result = (queues.get(key) ?? Promise.resolve()).then(operation);
       const dequeue = (): void => {
         if (queues.get(key) === tail) queues.delete(key);
       };
@@ -167,7 +163,6 @@ export function createKeyQueues(opened: Promise<unknown> = Promise.resolve()) {
     },
     /** Waits for the operations that are already queued for keys that start with `prefix`. */
     settled: (prefix = ""): Promise<unknown> =>
-      Promise.all([opened, ...[...queues].map(([key, last]) => key.startsWith(prefix) && last)]),
-    isIdle: () => queues.size === 0,
+      Promise.all([...queues].map(([key, last]) => key.startsWith(prefix) && last)),
   };
 }

@@ -13,7 +13,7 @@ import { createMetrics } from "../base/metrics.ts";
 import { type BusSubscription, createMemoryBus } from "../cluster/bus.ts";
 import { createNameOwners } from "../relay/names.ts";
 import { createDailyQuota } from "../store/capacity.ts";
-import { createMemoryStore } from "../store/local-store.ts";
+import { createMemoryStore } from "../store/memory-store.ts";
 
 export interface MemoryConnection extends ServerApi {
   /** Claims the nara's name, as a handshake does, and connects if the name is granted. */

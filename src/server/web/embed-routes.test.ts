@@ -3,7 +3,7 @@ import { createSystemRandom } from "../../adapters/random.ts";
 import { fromUtf8 } from "../../nara/codec/utf8.ts";
 import { createVirtualClock } from "../../nara/testing/virtual-clock.ts";
 import { limits } from "../base/limits.ts";
-import { createMemoryStore } from "../store/local-store.ts";
+import { createMemoryStore } from "../store/memory-store.ts";
 import { tables } from "../store/store.ts";
 import { openPatCounter } from "./embed-routes.ts";
 
@@ -42,8 +42,8 @@ test("one client IP cannot fill the table, and its limit does not affect others"
   await pats.add("alice", ana);
   await pats.add("alice", ben);
   expect([await pats.take(`nara ${pattedNaras}`), await pats.take("alice")]).toEqual([1, 1]);
-  const days = limits.store.pats.ttlMs / limits.store.patters.ttlMs;
-  expect(pattedNaras * days).toBeLessThan(limits.store.pats.maxEntries / 2);
+  const days = tables.pats.ttlMs / tables.patters.ttlMs;
+  expect(pattedNaras * days).toBeLessThan(tables.pats.maxEntries(1) / 2);
 });
 
 test("the store does not reveal who has patted whom, and forgets the client IP after a day", async () => {

@@ -104,7 +104,7 @@ export function openPatCounter({ clock, random, store }: PatCounterDeps) {
    * stored.
    */
   const getDailySecret = async (): Promise<Uint8Array | undefined> => {
-    const key = `secret ${Math.floor(msOf(clock.nowNs()) / limits.store.patters.ttlMs)}`;
+    const key = `secret ${Math.floor(msOf(clock.nowNs()) / tables.patters.ttlMs)}`;
     await patters.create(key, random.bytes(32));
     return patters.get(key);
   };

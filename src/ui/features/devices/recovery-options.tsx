@@ -189,7 +189,7 @@ function keyOf(credential: PublicKeyCredential | null, texts: ErrorTexts): Resul
 const randomBytes = () => crypto.getRandomValues(new Uint8Array(32));
 
 /**
- * The TTL of an uploaded soul on the server (`limits.store.rendezvous`). After this time, the code
+ * The TTL of an uploaded soul on the server (`tables.rendezvous`). After this time, the code
  * is hidden.
  */
 const codeTtlMs = 5 * 60_000;

@@ -1,5 +1,5 @@
 import { createVirtualClock } from "../../nara/testing/virtual-clock.ts";
-import { createMemoryStore } from "./local-store.ts";
+import { createMemoryStore } from "./memory-store.ts";
 import { storeAcceptance } from "./store-acceptance.ts";
 
 storeAcceptance("memory", async () => {

@@ -1,0 +1,190 @@
+/**
+ * The data folder of a single server (`--data-dir`).
+ *
+ * | path | content |
+ * |---|---|
+ * | `store.db`, `store.db-wal`, `store.db-shm` | the SQLite database |
+ * | `store.lock` | the socket with which a server or an import locks the folder |
+ * | `store/` | the entry files of earlier versions, which are imported once |
+ * | `store.damaged/` | the files of `store/` that were not intact entries |
+ *
+ * A new database is written as `store.db.part`, so `store.db` is always complete. Renaming `store/`
+ * to `store.imported/` commits an import. If it is interrupted before that, the next start repeats
+ * it. If it is interrupted afterwards, the next start finishes it.
+ */
+import { accessSync, constants, cpSync, lstatSync, mkdirSync } from "node:fs";
+import { open, rename, rm } from "node:fs/promises";
+import type { Socket } from "node:net";
+import { dirname, join, resolve } from "node:path";
+import { setImmediate } from "node:timers/promises";
+import { err, ok, type Result } from "../../nara/base/result.ts";
+import { fromUtf8 } from "../../nara/codec/utf8.ts";
+import { connectToHolder, errorCode, lockFile } from "../base/file-system.ts";
+import { listEntryFiles, readEntryFile } from "./entry-files.ts";
+import { formatKey, validateFormat } from "./format.ts";
+import { createDatabase, describeFailure, type InsertEntry } from "./sqlite-file.ts";
+import { openSqliteStore, type SqliteStoreDeps } from "./sqlite-store.ts";
+import { type Store, StoreError } from "./store.ts";
+import { tables } from "./tables.ts";
+
+export interface DataFolderDeps extends Omit<SqliteStoreDeps, "file"> {
+  readonly folder: string;
+}
+
+export const pathsIn = (folder: string) => ({
+  database: resolve(folder, "store.db"),
+  log: resolve(folder, "store.db-wal"),
+  logIndex: resolve(folder, "store.db-shm"),
+  draft: resolve(folder, "store.db.part"),
+  entryFiles: resolve(folder, "store"),
+  imported: resolve(folder, "store.imported"),
+  damaged: resolve(folder, "store.damaged"),
+});
+
+const progressEveryMs = 2000;
+const filesPerTurn = 100;
+
+/**
+ * Locks the data folder and opens its store, which is created or imported if necessary. Closing the
+ * store releases the lock. An error is one line for the operator, with the remedy.
+ *
+ * @param onConnection serves a process that has called `connectToServer`
+ */
+export async function openDataFolder(
+  deps: DataFolderDeps,
+  onConnection?: (connection: Socket) => void,
+): Promise<Result<Store>> {
+  const folder = resolve(deps.folder);
+  const paths = pathsIn(folder);
+  try {
+    mkdirSync(folder, { recursive: true, mode: 0o700 });
+    accessSync(folder, constants.W_OK);
+  } catch (error) {
+    return err(describeFailure(folder, error));
+  }
+  const lock = await lockFile(paths.entryFiles, onConnection);
+  if (lock === undefined)
+    return err(
+      `another server or an import is using ${folder}. Stop it first, or choose another folder with --data-dir`,
+    );
+  if (!lock.protects)
+    return err(
+      `${folder} cannot be locked, because its disk is full or does not support Unix sockets. Free some space, or choose a folder on a local disk with --data-dir`,
+    );
+
+  let store: ReturnType<typeof openSqliteStore> | undefined;
+  const close = async (): Promise<void> => {
+    await store?.close();
+    lock.release();
+  };
+  try {
+    await ensureDatabase(deps);
+    store = openSqliteStore({ ...deps, file: paths.database });
+    await store.probe();
+    return ok({ ...store, close });
+  } catch (error) {
+    await close();
+    return err(describeFailure(pathOf(error) ?? paths.database, error));
+  }
+}
+
+/** Opens the existing store of a data folder for a command, whether or not a server is using it. */
+export async function shareDataFolder(deps: DataFolderDeps): Promise<Result<Store>> {
+  const paths = pathsIn(deps.folder);
+  try {
+    if (exists(paths.entryFiles) || exists(paths.imported)) {
+      const imported = await openDataFolder(deps);
+      if (!imported.ok) return imported;
+      await imported.value.close();
+    }
+    if (exists(paths.database)) return ok(openSqliteStore({ ...deps, file: paths.database }));
+    return err(
+      `there is no data in ${resolve(deps.folder)}. Specify the server's --data-dir or --nats`,
+    );
+  } catch (error) {
+    if (errorCode(error) !== "EACCES") return err(describeFailure(paths.database, error));
+    return err(
+      `${resolve(deps.folder)} cannot be read (permission denied). Run the command as the server's user, or as root`,
+    );
+  }
+}
+
+/** Connects to the server that uses a data folder. Resolves with undefined if none is running. */
+export const connectToServer = (folder: string): Promise<Socket | undefined> =>
+  connectToHolder(pathsIn(folder).entryFiles);
+
+async function ensureDatabase(deps: DataFolderDeps): Promise<void> {
+  const { database, log, draft, entryFiles, imported } = pathsIn(deps.folder);
+  if (exists(database)) {
+    if (exists(entryFiles))
+      throw new StoreError(
+        `both ${database} and the folder ${entryFiles} of an earlier version hold data. Move away the one that you do not need`,
+      );
+  } else {
+    if (exists(log) && lstatSync(log).size > 0)
+      throw new StoreError(
+        `${database} is missing, but its write-ahead log is not. Put the file back, or move the data folder aside`,
+      );
+    if (exists(entryFiles)) {
+      await createDatabase(draft, (insert) => importEntryFiles(deps, insert));
+      await renameDurably(entryFiles, imported);
+    } else if (!exists(imported)) await createDatabase(draft);
+    await renameDurably(draft, database);
+  }
+  // The old files must not be kept, because erasure and expiry would not reach them.
+  await rm(imported, { recursive: true, force: true });
+}
+
+async function importEntryFiles({ folder, clock, log }: DataFolderDeps, insert: InsertEntry) {
+  const { database, entryFiles, damaged } = pathsIn(folder);
+  const announce = (text: string): void => log({ level: "warn", service: "store", text });
+  const files = listEntryFiles(entryFiles);
+  let progressDueMs = clock.monotonicMs();
+  let setAside = 0;
+  for (const [index, file] of files.entries()) {
+    if (index % filesPerTurn === 0) await setImmediate();
+    if (clock.monotonicMs() >= progressDueMs) {
+      progressDueMs = clock.monotonicMs() + progressEveryMs;
+      announce(`importing ${entryFiles} into ${database}: ${index} of ${files.length} entries`);
+    }
+    const entry = readEntryFile(entryFiles, file);
+    if (entry === undefined) {
+      const path = join(file.tableName, file.fileName);
+      mkdirSync(damaged, { recursive: true, mode: 0o700 });
+      cpSync(join(entryFiles, path), join(damaged, path), { recursive: true });
+      setAside += 1;
+      continue;
+    }
+    if (file.tableName === tables.meta.name && entry.key === formatKey) assertFormat(entry.value);
+    insert(file.tableName, entry);
+  }
+  announce(
+    `read all ${files.length - setAside} entries; the old files are deleted once the database is saved`,
+  );
+  if (setAside > 0)
+    announce(
+      `damaged or unknown files are kept in ${damaged} (${setAside}). Check and delete them`,
+    );
+}
+
+/** Data in another format stays as it is, so that the version that wrote it can still use it. */
+function assertFormat(value: Uint8Array): void {
+  const format = Number(fromUtf8(value));
+  const error = Number.isInteger(format) ? validateFormat(format) : undefined;
+  if (error !== undefined) throw new StoreError(error);
+}
+
+/** Renames, and flushes the folder, so that a power loss cannot reorder the steps of an import. */
+async function renameDurably(from: string, to: string): Promise<void> {
+  await rename(from, to);
+  // Windows cannot flush a folder.
+  if (process.platform === "win32") return;
+  const folder = await open(dirname(to));
+  await folder.sync().finally(() => folder.close());
+}
+
+/** Unlike `existsSync`, this throws if it cannot tell. */
+const exists = (path: string): boolean => lstatSync(path, { throwIfNoEntry: false }) !== undefined;
+
+const pathOf = (error: unknown): string | undefined =>
+  error instanceof Error && "path" in error ? String(error.path) : undefined;

@@ -1,0 +1,203 @@
+/**
+ * The SQLite database as a file: its schema, how it is created, opened and rebuilt, and what its
+ * errors mean for the operator.
+ */
+import { once } from "node:events";
+import { accessSync, constants, statSync, writeFileSync } from "node:fs";
+import { createRequire } from "node:module";
+import { Worker } from "node:worker_threads";
+import { crc32 } from "node:zlib";
+import { errorMessage } from "../../nara/base/result.ts";
+import { errorCode, errorReason } from "../base/file-system.ts";
+import { limits } from "../base/limits.ts";
+import { type StoredEntry, StoreError } from "./store.ts";
+
+/** The part of `DatabaseSync` (`node:sqlite`) that the store uses. */
+export interface SqliteDatabase {
+  readonly isTransaction: boolean;
+  exec(sql: string): void;
+  prepare<Row>(sql: string): {
+    get(...values: SqlValue[]): Row | undefined;
+    all(...values: SqlValue[]): Row[];
+    run(...values: SqlValue[]): { readonly changes: number };
+  };
+  /** Before Node 24, this takes effect only when all statements are garbage-collected. */
+  close(): void;
+}
+type SqlValue = string | number | Uint8Array;
+
+/** The version of `schema`. The format of the entries themselves is versioned in format.ts. */
+const schemaVersion = 1;
+
+/**
+ * Every write gives its entry a higher `id`, which is the order of scans. Keys are BLOBs because
+ * they may contain NUL. SQLite detects damage to its own structures, and `checksum` detects damage
+ * to a value. `counts` exists because `count(*)` reads a whole index.
+ */
+const schema = `
+  CREATE TABLE entries (
+    id INTEGER PRIMARY KEY AUTOINCREMENT,
+    table_name TEXT NOT NULL,
+    key BLOB NOT NULL,
+    written_ms INTEGER NOT NULL,
+    checksum INTEGER NOT NULL,
+    value BLOB NOT NULL
+  ) STRICT;
+  CREATE UNIQUE INDEX by_key ON entries (table_name, key);
+  CREATE INDEX by_age ON entries (table_name, written_ms);
+  CREATE INDEX by_table ON entries (table_name);
+
+  CREATE TABLE counts (table_name TEXT PRIMARY KEY, entries INTEGER NOT NULL) STRICT, WITHOUT ROWID;
+  CREATE TRIGGER count_insert AFTER INSERT ON entries BEGIN
+    INSERT INTO counts VALUES (new.table_name, 1) ON CONFLICT DO UPDATE SET entries = entries + 1;
+  END;
+  CREATE TRIGGER count_delete AFTER DELETE ON entries BEGIN
+    UPDATE counts SET entries = entries - 1 WHERE table_name = old.table_name;
+  END;
+`;
+
+/** A commit is on the disk when it returns, and deleted rows are overwritten with zeros. */
+const connectionSettings = `
+  PRAGMA busy_timeout = ${limits.connection.deadlineMs};
+  PRAGMA synchronous = FULL;
+  PRAGMA secure_delete = ON;
+`;
+
+export type InsertEntry = (tableName: string, entry: StoredEntry) => void;
+
+/** Returns a function that inserts an entry, whose key must not exist. */
+export function prepareInsert(database: SqliteDatabase): InsertEntry {
+  // Some versions of `node:sqlite` bind an empty array as NULL.
+  const statement = database.prepare(
+    "INSERT INTO entries VALUES (NULL, ?, ifnull(?, x''), ?, ?, ifnull(?, x''))",
+  );
+  return (tableName, { key, value, writtenMs }) =>
+    void statement.run(tableName, Buffer.from(key), Math.floor(writtenMs), crc32(value), value);
+}
+
+/**
+ * Creates a database that only its owner can read, and lets `fill` insert its first entries. An
+ * existing file is overwritten. The file is only usable if the promise resolves.
+ */
+export async function createDatabase(
+  file: string,
+  fill?: (insert: InsertEntry) => Promise<void>,
+): Promise<void> {
+  writeFileSync(file, "", { mode: 0o600 });
+  const database = connect(file);
+  try {
+    database.exec(`${connectionSettings} PRAGMA journal_mode = MEMORY; BEGIN; ${schema}`);
+    await fill?.(prepareInsert(database));
+    writeSchemaVersion(database);
+    database.exec("COMMIT");
+  } finally {
+    if (database.isTransaction) database.exec("ROLLBACK");
+    database.close();
+  }
+}
+
+/**
+ * Opens an existing database. A file that this version cannot use stays unchanged.
+ * @throws an error that `describeFailure` explains
+ */
+export function openDatabase(file: string): SqliteDatabase {
+  // SQLite would silently open a protected file as read-only, and take an empty one for a new one.
+  accessSync(file, constants.R_OK | constants.W_OK);
+  if (statSync(file).size === 0) throw new StoreError(describeDamage(file, "it is empty"));
+  const database = connect(file);
+  try {
+    database.exec(connectionSettings);
+    const header = database.prepare<{ user_version: number }>("PRAGMA user_version").get();
+    if (!header?.user_version)
+      throw new StoreError(describeDamage(file, "it is not a database of nara-tab"));
+    if (header.user_version !== schemaVersion)
+      throw new StoreError(`${file} was written by a newer version of nara-tab. Update nara-tab`);
+    database.exec("PRAGMA journal_mode = WAL");
+    return database;
+  } catch (error) {
+    database.close();
+    throw error;
+  }
+}
+
+/** Always writes to the file, so it also tests whether writes work. */
+export const writeSchemaVersion = (database: SqliteDatabase): void =>
+  database.exec(`PRAGMA user_version = ${schemaVersion}`);
+
+/**
+ * Rebuilds the database in another thread. Meanwhile, other connections can read, but not write.
+ *
+ * When SQLite rebalances its trees, it can leave a stale copy of a row in the unused part of a page.
+ * `secure_delete` misses these copies (about one row in a thousand), and only a rebuild removes them.
+ */
+export async function rebuildDatabase(file: string): Promise<void> {
+  const script = `
+    const { driver, file, sql } = require("node:worker_threads").workerData;
+    const database = new (require(driver).DatabaseSync)(file);
+    try { database.exec(sql); } finally { database.close(); }
+  `;
+  const sql = `${connectionSettings} VACUUM; PRAGMA wal_checkpoint(TRUNCATE)`;
+  const workerData = { driver: resolveDriver(), file, sql };
+  await once(new Worker(script, { eval: true, execArgv: [], workerData }), "exit");
+}
+
+const require = createRequire(import.meta.url);
+
+const connect = (file: string): SqliteDatabase => new (require(resolveDriver()).DatabaseSync)(file);
+
+/** `node:sqlite` is missing in Node 20, and experimental in Node 22. The package has the same API. */
+function resolveDriver(): string {
+  if (Number.parseInt(process.versions.node, 10) >= 24) return "node:sqlite";
+  try {
+    return require.resolve("@photostructure/sqlite");
+  } catch {
+    throw new StoreError(
+      `Node ${process.version} needs the optional dependency @photostructure/sqlite. Install it, or use Node 24 or later`,
+    );
+  }
+}
+
+type Failure = "busy" | "damaged" | "full" | "forbidden" | "other";
+
+/** The keys are system error codes, and SQLite's primary result codes (sqlite.org/rescode.html). */
+const failures: Readonly<Record<string, Failure>> = {
+  5: "busy",
+  8: "forbidden",
+  11: "damaged",
+  13: "full",
+  14: "forbidden",
+  26: "damaged",
+  EACCES: "forbidden",
+  EBUSY: "busy",
+  EDQUOT: "full",
+  ENOSPC: "full",
+  EPERM: "forbidden",
+  EROFS: "forbidden",
+};
+
+const resultCodeOf = (error: unknown): number | undefined =>
+  error instanceof Error && "errcode" in error ? Number(error.errcode) & 0xff : undefined;
+
+export const classifyFailure = (error: unknown): Failure =>
+  failures[resultCodeOf(error) ?? errorCode(error) ?? ""] ?? "other";
+
+/** Describes an error of SQLite or of the file system in one line, with the remedy. */
+export function describeFailure(path: string, error: unknown): string {
+  if (error instanceof StoreError) return error.message;
+  const reason = (resultCodeOf(error) === undefined && errorReason(error)) || errorMessage(error);
+  switch (classifyFailure(error)) {
+    case "busy":
+      return `${path} has been locked for too long. Close other programs that use it`;
+    case "damaged":
+      return describeDamage(path, reason);
+    case "full":
+      return `${path} cannot be written, because the disk is full. Free some space`;
+    case "forbidden":
+      return `${path} cannot be used (${reason}). Give this user write access to the data folder (chown -R ${process.getuid?.() ?? "USER"} FOLDER), or choose another folder with --data-dir`;
+    case "other":
+      return `${path} cannot be used (${reason}). Check the path, the disk and its free space`;
+  }
+}
+
+const describeDamage = (file: string, reason: string): string =>
+  `${file} is damaged (${reason}), so nothing is written to it. Move the data folder aside, and restore a backup with "nara-tab import FILE"`;

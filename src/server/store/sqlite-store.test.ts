@@ -1,0 +1,159 @@
+import { readFileSync, statSync } from "node:fs";
+import { setImmediate } from "node:timers/promises";
+import { expect, onTestFinished, test } from "vitest";
+import { sha256Hex } from "../../nara/codec/sha256.ts";
+import { limits } from "../base/limits.ts";
+import { createTemporaryDatabase } from "../testing/temporary-database.ts";
+import { openDatabase } from "./sqlite-file.ts";
+import { StoreError } from "./store.ts";
+import { bytesOf, parcels, storeAcceptance } from "./store-acceptance.ts";
+import { tables } from "./tables.ts";
+
+const value = bytesOf("value");
+const textOf = (file: string): string =>
+  readFileSync(file, "latin1") + readFileSync(`${file}-wal`, "latin1");
+
+storeAcceptance("SQLite", async () => {
+  const { open, clock } = createTemporaryDatabase();
+  return { store: await open(), pass: clock.advance };
+});
+
+test("entries survive a restart, and only their owner can read the files", async () => {
+  const { open, file } = createTemporaryDatabase();
+  const before = await open();
+  void before.table(parcels).put("alice", value);
+  await before.close();
+  expect(await (await open()).table(parcels).get("alice")).toEqual(value);
+  for (const path of [file, `${file}-wal`]) expect(statSync(path).mode & 0o777).toBe(0o600);
+});
+
+test("a server and a command see each other's writes, and only one of them creates a key", async () => {
+  const { open, share } = createTemporaryDatabase();
+  const [server, command] = [(await open()).table(parcels), (await share()).table(parcels)];
+  const results = await Promise.all([
+    server.create("alice", value),
+    command.create("alice", value),
+  ]);
+  expect(results.toSorted()).toEqual(["exists", "stored"]);
+  expect(await command.delete("alice")).toBe(true);
+  expect(await server.usage()).toEqual({ entries: 0, ratio: 0 });
+});
+
+test("a lower capacity deletes nothing, and a higher one admits more", async () => {
+  const { open } = createTemporaryDatabase();
+  const putWith = async (maxUsers: number, ...names: string[]) => {
+    const store = await open(maxUsers);
+    const writes = names.map((name) => store.table(tables.names).put(name, value));
+    return Promise.all(writes).finally(store.close);
+  };
+  expect(await putWith(2, "a", "b", "c")).toEqual(["stored", "stored", "full"]);
+  expect(await putWith(1, "a", "b", "c")).toEqual(["stored", "stored", "full"]);
+  expect(await putWith(3, "c", "d")).toEqual(["stored", "full"]);
+});
+
+test("expired entries are deleted from the file, however many there are", async () => {
+  const { open, file, clock } = createTemporaryDatabase();
+  const table = (await open()).table({ ...parcels, maxEntries: 1000 });
+  await Promise.all(Array.from({ length: 700 }, (_, index) => table.put(`${index}`, value)));
+  const database = openDatabase(file);
+  onTestFinished(() => database.close());
+  await clock.advance(limits.server.expiryIntervalMs);
+  await expect.poll(() => database.prepare("SELECT id FROM entries").all()).toEqual([]);
+});
+
+test("while another program holds the lock, reads work, and writes wait and finally fail", async () => {
+  const { open, file, clock } = createTemporaryDatabase();
+  const store = await open();
+  const table = store.table(tables.names);
+  const other = openDatabase(file);
+  onTestFinished(() => other.close());
+
+  other.exec("BEGIN IMMEDIATE");
+  const waiting = table.put("alice", value);
+  await setImmediate();
+  expect(await table.get("bob")).toBeUndefined();
+  other.exec("COMMIT");
+  expect(await waiting).toBe("stored");
+
+  other.exec("BEGIN IMMEDIATE");
+  const failing = table.put("alice", bytesOf("other"));
+  await expect
+    .poll(() => clock.advance(limits.server.databaseLockMs).then(store.outage))
+    .toContain("locked for too long");
+  expect(await failing).toBe("failed");
+  other.exec("COMMIT");
+  await expect
+    .poll(() => clock.advance(limits.server.expiryIntervalMs).then(store.outage))
+    .toBeUndefined();
+  expect(await table.get("alice")).toEqual(value);
+});
+
+test("a damaged value is an error that affects no other entry", async () => {
+  const { open, damage, lines } = createTemporaryDatabase();
+  const before = await open();
+  await before.table(parcels).put("alice", bytesOf("precious"));
+  await before.close();
+  damage((bytes) => bytes.fill("x", bytes.indexOf("precious"), bytes.indexOf("precious") + 1));
+
+  const store = await open();
+  const table = store.table(parcels);
+  await expect(table.get("alice")).rejects.toThrow(StoreError);
+  const writes = [table.create("alice", value), table.create("bob", value)];
+  expect(await Promise.all(writes)).toEqual(["failed", "stored"]);
+  expect(await table.list("")).toEqual(["alice", "bob"]);
+  expect(lines).toEqual([expect.stringMatching(/parcels is damaged.*backup/)]);
+  expect(store.outage()).toBeUndefined();
+  expect(await table.delete("alice")).toBe(true);
+});
+
+test("after a damaged page is found, the store reports an outage and writes nothing", async () => {
+  const { open, damage, file, clock } = createTemporaryDatabase();
+  const before = await open();
+  await before.table(tables.names).put("alice", bytesOf("precious"));
+  await before.close();
+  const pageBytes = 4096;
+  damage((bytes) => {
+    const start = pageBytes * Math.floor(bytes.indexOf("precious") / pageBytes);
+    return bytes.fill(0xff, start, start + pageBytes);
+  });
+
+  const store = await open();
+  await expect(store.table(tables.names).get("alice")).rejects.toThrow(/is damaged.*backup/);
+  const content = textOf(file);
+  await clock.advance(limits.server.expiryIntervalMs);
+  expect(await store.table(tables.mail).put("letter", value)).toBe("failed");
+  await expect(store.compact()).rejects.toThrow(StoreError);
+  expect(store.outage()).toContain("is damaged");
+  expect(textOf(file)).toBe(content);
+});
+
+test("scrubbing removes a deleted entry from the database and its write-ahead log", async () => {
+  const { open, file } = createTemporaryDatabase();
+  const store = await open();
+  await store.table(parcels).put("secret key", bytesOf("secret value".repeat(2000)));
+  await store.table(parcels).delete("secret key");
+  expect(textOf(file)).toContain("secret");
+  await store.scrub();
+  expect(textOf(file)).not.toContain("secret");
+});
+
+test("compacting removes the stale copies that scrubbing misses, and loses no concurrent write", async () => {
+  const { open, file } = createTemporaryDatabase();
+  const store = await open();
+  const table = store.table(tables.names);
+  // Entries of different sizes in scattered order make SQLite rebalance its trees.
+  const keys = Array.from({ length: 3000 }, (_, index) => {
+    const hash = sha256Hex(`${index}`);
+    return `${hash} ${index % 3 === 0 ? "kept" : "secret"}`.padEnd(
+      Number.parseInt(hash.slice(-2), 16),
+    );
+  });
+  await Promise.all(keys.map((key) => table.put(key, value)));
+  await Promise.all(keys.filter((key) => key.includes("secret")).map(table.delete));
+  await store.scrub();
+  expect(textOf(file).includes("secret")).toBe(true);
+
+  await Promise.all([store.compact(), table.put("meanwhile", value)]);
+  expect(textOf(file).includes("secret")).toBe(false);
+  expect(await table.list("")).toHaveLength(1001);
+});

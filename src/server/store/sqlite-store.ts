@@ -1,0 +1,224 @@
+/**
+ * The SQLite adapter of `Store`, for a single server. It keeps nothing in memory, and every
+ * statement uses an index. Administration commands open the same file while the server runs.
+ */
+import { setImmediate } from "node:timers/promises";
+import { crc32 } from "node:zlib";
+import { msOf } from "../../nara/base/nanoseconds.ts";
+import type { Cancel, Clock } from "../../nara/base/ports.ts";
+import type { ServerContext } from "../base/context.ts";
+import { limits } from "../base/limits.ts";
+import { createConnection, type SqliteConnection } from "./sqlite-connection.ts";
+import { openDatabase, prepareInsert, type SqliteDatabase } from "./sqlite-file.ts";
+import {
+  collectUsage,
+  maxKeyBytes,
+  type Store,
+  type StoredEntry,
+  StoreError,
+  type Table,
+  type WriteResult,
+} from "./store.ts";
+import { maxEntriesOf, type TableSpec } from "./tables.ts";
+
+export interface SqliteStoreDeps extends Pick<ServerContext, "clock" | "log"> {
+  /** A file that `createDatabase` has created. */
+  readonly file: string;
+  readonly maxUsers: number;
+}
+
+/** Scans and expiry yield to the event loop after this many entries. */
+const entriesPerTurn = 100;
+
+/** @throws an error that `describeFailure` explains */
+export function openSqliteStore(deps: SqliteStoreDeps): Store & Pick<SqliteConnection, "probe"> {
+  const { clock, file } = deps;
+  const database = openDatabase(file);
+  const statements = prepareStatements(database);
+  const connection = createConnection(deps, database, file);
+  const tables = new Map<string, ReturnType<typeof openTable>>();
+
+  const stopMaintenance = repeat(clock, async () => {
+    if (connection.outage() !== undefined) await connection.probe();
+    for (const table of tables.values()) await table.deleteExpired();
+  });
+
+  return {
+    isDurable: true,
+    table(spec) {
+      const table = tables.get(spec.name) ?? openTable(spec, { ...deps, connection, statements });
+      tables.set(spec.name, table);
+      return table;
+    },
+    usage: () => collectUsage(tables),
+    outage: connection.outage,
+    probe: connection.probe,
+    scrub: connection.scrub,
+    compact: connection.compact,
+    close() {
+      stopMaintenance();
+      return connection.close();
+    },
+  };
+}
+
+/** Runs `maintain` periodically. Its failures are already logged, and the next run is the retry. */
+function repeat(clock: Clock, maintain: () => Promise<void>): Cancel {
+  let running: Promise<unknown> | undefined;
+  const run = async (): Promise<void> => {
+    cancel = clock.after(limits.server.expiryIntervalMs, run);
+    running ??= Promise.allSettled([maintain()]);
+    await running;
+    running = undefined;
+  };
+  let cancel = clock.after(limits.server.expiryIntervalMs, run);
+  return () => cancel();
+}
+
+interface Row {
+  readonly id: number;
+  readonly key: Uint8Array;
+  readonly written_ms: number;
+  readonly checksum: number;
+  readonly value: Uint8Array;
+}
+
+/** `INDEXED BY` makes a statement fail to compile, rather than become slow, without its index. */
+function prepareStatements(database: SqliteDatabase) {
+  const from = (index: string) => `FROM entries INDEXED BY ${index} WHERE table_name = ?`;
+  const withKey = `${from("by_key")} AND key = ifnull(?, x'')`;
+  const expired = `${from("by_age")} AND written_ms <= ?`;
+  return {
+    get: database.prepare<Row>(`SELECT * ${withKey} AND written_ms > ?`),
+    list: database.prepare<Pick<Row, "key">>(
+      `SELECT key ${from("by_key")} AND key >= ifnull(?, x'') AND key < ? AND written_ms > ? ORDER BY id`,
+    ),
+    next: database.prepare<Row>(
+      `SELECT * ${from("by_table")} AND id > ? AND written_ms > ? ORDER BY id LIMIT 1`,
+    ),
+    count: database.prepare<{ entries: number }>("SELECT entries FROM counts WHERE table_name = ?"),
+    countExpired: database.prepare<{ entries: number }>(`SELECT count(*) AS entries ${expired}`),
+    insert: prepareInsert(database),
+    delete: database.prepare<Pick<Row, "written_ms">>(`DELETE ${withKey} RETURNING written_ms`),
+    deleteExpired: database.prepare(
+      `DELETE FROM entries WHERE id IN (SELECT id ${expired} LIMIT ?)`,
+    ),
+  };
+}
+
+interface TableDeps extends SqliteStoreDeps {
+  readonly connection: SqliteConnection;
+  readonly statements: ReturnType<typeof prepareStatements>;
+}
+
+function openTable(
+  spec: TableSpec,
+  { clock, file, maxUsers, connection, statements }: TableDeps,
+): Table & { deleteExpired(): Promise<void> } {
+  const { name } = spec;
+  const maxEntries = maxEntriesOf(spec, maxUsers);
+  /** The last uncommitted operation on each key. */
+  const uncommitted = new Map<string, Promise<unknown>>();
+
+  /** Entries that were written at or before this time have expired. */
+  const expiryMs = (): number => msOf(clock.nowNs()) - spec.ttlMs;
+  const count = (): number => statements.count.get(name)?.entries ?? 0;
+  const countExpired = (): number => statements.countExpired.get(name, expiryMs())?.entries ?? 0;
+  const deleteExpired = (max: number): number =>
+    statements.deleteExpired.run(name, expiryMs(), max).changes;
+
+  function valueOfRow({ id, checksum, value }: Row): Uint8Array {
+    if (crc32(value) === checksum) return value;
+    throw new StoreError(
+      `an entry of the table ${name} is damaged. Restore a backup, or give the entry up: sqlite3 ${file} "DELETE FROM entries WHERE id = ${id}"`,
+    );
+  }
+
+  function select(key: string): Uint8Array | undefined {
+    const row = statements.get.get(name, Buffer.from(key), expiryMs());
+    return row && valueOfRow(row);
+  }
+
+  function selectAfter(id: number): readonly [id: number, entry: StoredEntry] | undefined {
+    const row = statements.next.get(name, id, expiryMs());
+    return row && [row.id, { key: keyOf(row), value: valueOfRow(row), writtenMs: row.written_ms }];
+  }
+
+  function upsert(entry: StoredEntry): WriteResult {
+    const isNew = statements.delete.all(name, Buffer.from(entry.key)).length === 0;
+    if (isNew && count() >= maxEntries && deleteExpired(1) === 0) return "full";
+    statements.insert(name, entry);
+    return "stored";
+  }
+
+  async function commit<Output>(key: string, change: () => Output, bytes = 0): Promise<Output> {
+    const result = connection.write(change, bytes);
+    uncommitted.set(key, result);
+    try {
+      return await result;
+    } finally {
+      if (uncommitted.get(key) === result) uncommitted.delete(key);
+    }
+  }
+
+  async function write(
+    key: string,
+    value: Uint8Array,
+    mayWrite: () => boolean,
+    writtenMs = msOf(clock.nowNs()),
+  ): Promise<WriteResult> {
+    if (Buffer.byteLength(key) > maxKeyBytes) return "failed";
+    const entry = { key, value: new Uint8Array(value), writtenMs };
+    const change = () => (mayWrite() ? upsert(entry) : "exists");
+    return commit(key, change, value.length).catch(() => "failed");
+  }
+
+  const settled = (prefix: string): Promise<unknown> =>
+    Promise.allSettled(
+      [...uncommitted].flatMap(([key, last]) => (key.startsWith(prefix) ? last : [])),
+    );
+
+  return {
+    // A read queues behind the uncommitted writes to its key, which keeps the call order.
+    get: async (key) =>
+      uncommitted.has(key) ? commit(key, () => select(key)) : connection.read(() => select(key)),
+    put: (key, value, writtenMs) => write(key, value, () => true, writtenMs),
+    create: (key, value) => write(key, value, () => select(key) === undefined),
+    replace: (key, expected, value) =>
+      write(key, value, () => {
+        const stored = select(key);
+        return stored !== undefined && Buffer.compare(stored, expected) === 0;
+      }),
+    delete: (key) =>
+      commit(key, () =>
+        statements.delete.all(name, Buffer.from(key)).some((row) => row.written_ms > expiryMs()),
+      ),
+    async list(prefix) {
+      await settled(prefix);
+      const start = Buffer.from(prefix);
+      // The byte 0xff never occurs in UTF-8.
+      const end = Buffer.concat([start, Buffer.of(0xff)]);
+      return connection.read(() => statements.list.all(name, start, end, expiryMs())).map(keyOf);
+    },
+    async *scan() {
+      await settled("");
+      for (let id = 0, scanned = 1; ; scanned += 1) {
+        const next = connection.read(() => selectAfter(id));
+        if (next === undefined) return;
+        id = next[0];
+        yield next[1];
+        if (scanned % entriesPerTurn === 0) await setImmediate();
+      }
+    },
+    async usage() {
+      const entries = connection.read(() => count() - countExpired());
+      return { entries, ratio: Math.min(1, entries / maxEntries) };
+    },
+    async deleteExpired() {
+      for (let left = connection.read(countExpired); left > 0; left -= entriesPerTurn)
+        await connection.write(() => deleteExpired(entriesPerTurn));
+    },
+  };
+}
+
+const keyOf = ({ key }: Pick<Row, "key">): string => Buffer.from(key).toString();
