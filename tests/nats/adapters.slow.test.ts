@@ -134,6 +134,15 @@ test("a table gets the limits of the most recently started server, and keeps its
   expect([await large.put("b", hello), await large.get("a")]).toEqual(["stored", hello]);
 });
 
+test("a server with a much lower capacity deletes no entry", async () => {
+  const { url } = await startNode();
+  const large = (await join(url)).store.table(letters);
+  await Promise.all(Array.from({ length: 2500 }, (_, index) => large.put(`${index}`, hello)));
+  const small = (await join(url)).store.table({ ...letters, maxEntries: 1 });
+  expect(await small.put("new", hello)).toBe("full");
+  expect(await small.usage()).toEqual({ entries: 2500, ratio: 1 });
+});
+
 test.for(["SIGKILL", "SIGSTOP"] as const)(
   "when a node receives %s, each key is created by exactly one server, and none is lost",
   async (signal) => {
