@@ -11,12 +11,12 @@ import type { Service } from "../nara/runtime/service.ts";
 import type { Options } from "./options/options.ts";
 import { createNodeHost, createResidentNara } from "./residents/node-host.ts";
 import { loadServices } from "./residents/plugins.ts";
-import { type RunningServer, startServer } from "./server.ts";
+import { type RunningServer, type ServerDeps, startServer } from "./server.ts";
 
 /** The build puts the web app in a folder next to the server's. */
 const builtPageFolder = join(dirname(fileURLToPath(import.meta.url)), "..", "page");
 
-interface LaunchOptions {
+interface LaunchOptions extends Pick<ServerDeps, "cluster"> {
   /** Custom services for the residents, in addition to those of `--plugin`. */
   readonly services?: readonly Service[] | undefined;
   /** The built web app. Required if the server runs from its sources. */
@@ -26,7 +26,7 @@ interface LaunchOptions {
 export async function launchServer(
   options: Options,
   log: Log,
-  { services = [], pageFolder = builtPageFolder }: LaunchOptions = {},
+  { services = [], pageFolder = builtPageFolder, cluster }: LaunchOptions = {},
 ): Promise<Result<RunningServer>> {
   const extraServices = await loadServices(services, options.plugin);
   if (!extraServices.ok) return extraServices;
@@ -35,6 +35,7 @@ export async function launchServer(
     options,
     log,
     pageFolder,
+    cluster,
     createResident: (identity, ports, memory) =>
       createResidentNara({
         identity,

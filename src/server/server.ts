@@ -16,7 +16,7 @@ import { createApi } from "./api/api.ts";
 import { openPushNotifier } from "./api/push.ts";
 import { createClosableClock, createContext } from "./base/context.ts";
 import type { MetricsSample } from "./base/metrics.ts";
-import { openCluster } from "./cluster/cluster.ts";
+import { type Cluster, openCluster } from "./cluster/cluster.ts";
 import { createOccupancy } from "./cluster/occupancy.ts";
 import { openBlocklist } from "./entry/blocklist.ts";
 import { type ClientIpLimits, createClientIps } from "./entry/client-ips.ts";
@@ -36,7 +36,7 @@ import { chooseResidents } from "./residents/souls.ts";
 import { bootstrapPeerOf, prepareResidents } from "./residents/village-residents.ts";
 import { watchCapacity } from "./store/capacity.ts";
 import { ensureFormat } from "./store/format.ts";
-import { tables } from "./store/store.ts";
+import { StoreError, tables } from "./store/store.ts";
 import { findDomains } from "./web/domains.ts";
 import { openPatCounter } from "./web/embed-routes.ts";
 import { createStaticPages } from "./web/static-pages.ts";
@@ -50,6 +50,8 @@ export interface ServerDeps {
   readonly pageFolder: string;
   /** Overrides the limits per client IP. For benchmarks. */
   readonly clientIpLimits?: ClientIpLimits;
+  /** Replaces the store, the bus and the leases that the options select. For fault injection. */
+  readonly cluster?: Cluster | undefined;
   createResident(identity: Identity, ports: Ports, memory: MemoryProfile): Nara;
 }
 
@@ -89,14 +91,16 @@ export async function startServer(deps: ServerDeps): Promise<Result<RunningServe
   } catch (error) {
     await stop();
     if (error instanceof StartupError) return err(error.message);
+    if (error instanceof StoreError) return err(`the store cannot be used: ${error.message}`);
     throw error;
   }
 }
 
 async function startComponents(
-  { options, log, pageFolder, clientIpLimits, createResident }: ServerDeps,
+  deps: ServerDeps,
   atStop: (stop: () => unknown) => void,
 ): Promise<Omit<RunningServer, "stop">> {
+  const { options, log, pageFolder, clientIpLimits, createResident } = deps;
   const { host, publicUrl, embedOn, certificateFiles, mesh } = options;
   const clock = createClosableClock();
   atStop(clock.close);
@@ -105,7 +109,7 @@ async function startComponents(
   const certificate = certificateFiles && unwrapOrThrow(readCertificate(certificateFiles));
 
   // Storage and clustering.
-  const cluster = unwrapOrThrow(await openCluster(context, options));
+  const cluster = deps.cluster ?? unwrapOrThrow(await openCluster(context, options));
   atStop(cluster.close);
   unwrapOrThrow(await ensureFormat(cluster.store));
   // Entries expire only in open tables, so also open those that the options leave unused.

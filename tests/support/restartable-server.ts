@@ -12,6 +12,7 @@ import {
 } from "../../src/server/residents/resident-state.ts";
 import { createMemoryStore } from "../../src/server/store/memory-store.ts";
 import { tables } from "../../src/server/store/store.ts";
+import { withFaults } from "./faulty-store.ts";
 import { createNetwork, seedOf } from "./network.ts";
 
 export const fourNames = ["alice", "bob", "carol", "dave"];
@@ -34,7 +35,7 @@ export function createServer(options: ServerOptions = {}) {
   const crypto = createSimulatedCrypto();
   const network = createNetwork({ crypto, plazaLatencyMs: 20, meshLatencyMs: 20 });
   const { clock, broker, mesh } = network;
-  const store = createMemoryStore(clock);
+  const store = withFaults(createMemoryStore(clock));
   const keysOf = (souls: string) =>
     names.map((name) => {
       const { publicKey } = crypto.keyPair(seedOf(`${name} ${souls}`));
@@ -83,6 +84,7 @@ export function createServer(options: ServerOptions = {}) {
     crypto,
     logged,
     write,
+    store,
     table: store.table(tables.backup),
     residents: (): readonly Nara[] => residents,
     async start({ souls = "soul", joining = names.length, staggerMs = 400 } = {}) {

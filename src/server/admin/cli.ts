@@ -14,6 +14,7 @@ import { createCommandBus } from "../cluster/command-socket.ts";
 import { argumentTypes, quoted } from "../options/given-options.ts";
 import type { Options } from "../options/options.ts";
 import { connectToServer, openDataFolder, pathsIn, shareDataFolder } from "../store/data-folder.ts";
+import { onStoreError } from "../store/failures.ts";
 import { readUsableFormat } from "../store/format.ts";
 import type { AdminArgs, AdminCommand, ProcessDeps } from "./command.ts";
 import { eraseCommand, inspectCommand } from "./erasure-commands.ts";
@@ -21,7 +22,7 @@ import { exportCommand, importCommand } from "./export-import.ts";
 import { blockCommand, reportsCommand, unblockCommand } from "./moderation.ts";
 import { statusCommand } from "./status.ts";
 
-const adminCommands: Readonly<Record<string, AdminCommand<ProcessDeps>>> = {
+const adminCommands = {
   status: statusCommand,
   reports: reportsCommand,
   block: blockCommand,
@@ -30,7 +31,12 @@ const adminCommands: Readonly<Record<string, AdminCommand<ProcessDeps>>> = {
   erase: eraseCommand,
   export: exportCommand,
   import: importCommand,
-};
+} satisfies Record<string, AdminCommand<ProcessDeps>>;
+
+export type AdminCommandName = keyof typeof adminCommands;
+
+const isCommandName = (name: string): name is AdminCommandName =>
+  Object.hasOwn(adminCommands, name);
 
 export interface CommandLine {
   /** Undefined if there is no command, in which case the server starts. */
@@ -60,7 +66,7 @@ export function parseCommandLine(args: readonly string[]): Result<CommandLine> {
   const config = { args: [...args], options: argumentTypes, strict: false, tokens: true } as const;
   const { tokens, positionals } = parseArgs(config);
   const [name = "", ...operands] = positionals;
-  const command = Object.hasOwn(adminCommands, name) ? adminCommands[name] : undefined;
+  const command = isCommandName(name) ? adminCommands[name] : undefined;
   if (command === undefined) {
     // Report an unknown command only if it is the first argument. A later word may be the value of
     // a mistyped option, and the option parser reports that mistake.
@@ -116,10 +122,7 @@ export async function runCommand(
     terminal.printError(line);
   };
   const deps = { ...terminal, store, bus, clock, options, showProgress };
-  const execute = async (): Promise<Result<void>> => {
-    const checked = command.replacesData ? ok(undefined) : await readUsableFormat(store);
-    return checked.ok ? command.run({ operands, switches }, deps) : checked;
-  };
+  const execute = () => executeCommand({ name, command, operands, switches }, deps);
 
   // Store operations block during an outage, so poll for one and fail instead of hanging.
   let watchdog: NodeJS.Timeout | undefined;
@@ -134,6 +137,18 @@ export async function runCommand(
   } finally {
     clearInterval(watchdog);
   }
+}
+
+/** Runs a command on an open store. A failure of the store becomes the command's error. */
+export async function executeCommand(
+  { name, command, ...args }: Invocation,
+  deps: ProcessDeps,
+): Promise<Result<void>> {
+  const checked = command.replacesData ? ok(undefined) : await readUsableFormat(deps.store);
+  if (!checked.ok) return checked;
+  return command
+    .run(args, deps)
+    .catch(onStoreError(({ message }) => err(`${name} did not finish: ${message}`)));
 }
 
 const usage = (name: string, { operands, switches = [] }: AdminCommand<ProcessDeps>): string =>

@@ -26,13 +26,17 @@ export const reportsCommand: AdminCommand = {
   help: "list abuse reports, or show one; --dismiss deletes it",
   async run({ operands: [id], switches }, { store, print }) {
     const table = store.table(tables.reports);
-    const read = async (key: string) => decodeJson(reportSchema, await table.get(key));
+    const read = async (key: string) => {
+      const stored = await table.get(key);
+      return stored && (decodeJson(reportSchema, stored) ?? "damaged");
+    };
     if (id === undefined) {
       if (switches.has("dismiss")) return err("usage: nara-tab reports ID --dismiss");
       const lines = [];
       for (const key of await table.list("")) {
         const report = await read(key);
-        if (report !== undefined) lines.push(summarise(key, report));
+        if (report === "damaged") lines.push(`Report ${key} is damaged.`);
+        else if (report !== undefined) lines.push(summarise(key, report));
       }
       // Each line starts with its ISO timestamp, so sorting orders the reports by time.
       for (const line of lines.sort()) print(escapeControls(line));
@@ -42,9 +46,10 @@ export const reportsCommand: AdminCommand = {
     const report = /^[0-9a-f]{16}$/.test(id) ? await read(id) : undefined;
     if (report === undefined) return err(`there is no report ${id}`);
     if (switches.has("dismiss")) {
-      if (!(await table.delete(id))) return err(`report ${id} could not be deleted`);
+      await table.delete(id);
       print(`Dismissed report ${id}.`);
-    } else for (const line of formatReport(report)) print(escapeControls(line));
+    } else if (report === "damaged") return err(`report ${id} is damaged; --dismiss deletes it`);
+    else for (const line of formatReport(report)) print(escapeControls(line));
     return ok(undefined);
   },
 };
@@ -156,8 +161,7 @@ export const unblockCommand: AdminCommand = {
         `${parsed.value} is not in the list that "nara-tab block" prints; also check the --blocklist file`,
       );
     for (const block of blocks) {
-      if (!(await table.delete(block.target)))
-        return err(`failed to delete the block of ${block.target}`);
+      await table.delete(block.target);
       bus.publish(blocksChangedSubject, new Uint8Array());
       print(`Unblocked ${formatBlock(block)}.`);
     }
@@ -177,8 +181,11 @@ export function parseTarget(text: string): Result<string> {
 /** Returns all stored blocks, oldest first, with each name before its key. */
 async function listBlocks(table: Table): Promise<StoredBlock[]> {
   const blocks: StoredBlock[] = [];
-  for (const target of await table.list(""))
-    blocks.push({ atMs: 0, ...decodeJson(blockSchema, await table.get(target)), target });
+  for (const target of await table.list("")) {
+    const stored = await table.get(target);
+    // The key alone makes a block, so a block with a damaged value is listed too.
+    if (stored !== undefined) blocks.push({ atMs: 0, ...decodeJson(blockSchema, stored), target });
+  }
   return blocks.sort((a, b) => a.atMs - b.atMs || Number(!!a.keyOf) - Number(!!b.keyOf));
 }
 

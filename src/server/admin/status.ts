@@ -81,7 +81,7 @@ async function describeServers(
     return {
       description: (await hasLiveLease(store)) ? "reconnecting, or just crashed" : "none running",
     };
-  const status = decodeJson(statusSchema, response.ok ? response.value : undefined);
+  const status = response.ok ? decodeJson(statusSchema, response.value) : undefined;
   if (status === undefined) return { description: "not responding" };
   const description = `${status.servers} running (version ${status.version}), users: ${status.visitors}`;
   return { description, maxUsers: status.maxUsers };

@@ -13,10 +13,12 @@ import {
   apiMethods,
 } from "../../nara/base/server-api.ts";
 import { firstVillage } from "../../tunnel/handshake.ts";
+import type { Warn } from "../base/context.ts";
 import { limits } from "../base/limits.ts";
 import type { Metrics } from "../base/metrics.ts";
 import type { Bus } from "../cluster/bus.ts";
 import { writeTombstones } from "../erasure/erasures.ts";
+import { onStoreError, retryOnStoreError } from "../store/failures.ts";
 import { type ApiCaller, type ApiHandlers, toWriteResponse } from "./handler.ts";
 import { createMailHandlers, createMailNotifications, type MailDeps } from "./mail.ts";
 import { createRegistrar, type RegistrarDeps } from "./registrations.ts";
@@ -31,6 +33,7 @@ export interface ApiDeps
   readonly bus: Bus;
   readonly clock: Clock;
   readonly metrics: Metrics;
+  readonly warn: Warn;
   /** If false, sync and recovery are unavailable, and their stored data is deleted. */
   readonly isSyncEnabled: boolean;
   /**
@@ -61,7 +64,7 @@ export function createApi(deps: ApiDeps) {
     },
     ...deps.pushHandlers,
   };
-  if (!isSyncEnabled) void deleteSyncedData(store);
+  if (!isSyncEnabled) void retryOnStoreError(deps.clock, () => deleteSyncedData(store));
 
   const dispatch = async <Method extends ApiMethod>(
     caller: ApiCaller,
@@ -72,10 +75,14 @@ export function createApi(deps: ApiDeps) {
     if (handler === undefined) return err("unsupported");
     const parsed = v.safeParse(apiMethods[method].params, params, { abortEarly: true });
     if (!parsed.success) return err("invalid");
-    // Fail fast during an outage of the store: requests would pile up, and entries could appear to
-    // be missing.
+    // Fail fast during an outage of the store, because requests would pile up.
     if (store.outage() !== undefined) return err("unavailable");
-    return handler(parsed.output as never, caller);
+    return handler(parsed.output as never, caller).catch(
+      onStoreError(({ message }) => {
+        deps.warn("api", `${method} failed: ${message}`);
+        return err("unavailable" as const);
+      }),
+    );
   };
 
   return {

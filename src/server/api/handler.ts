@@ -36,7 +36,10 @@ export interface ApiCaller extends VerifiedNara {
  */
 export type Register = (caller: ApiCaller) => void;
 
-/** Handlers by method name. They receive validated parameters, and must not reject. */
+/**
+ * Handlers by method name. They receive validated parameters, and may reject only with a
+ * `StoreError`, which the caller receives as "unavailable".
+ */
 export type ApiHandlers<Methods extends ApiMethod = ApiMethod> = {
   readonly [Method in Methods]: (
     params: ApiParams<Method>,

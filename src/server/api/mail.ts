@@ -29,9 +29,11 @@ import type { NaraSet } from "../erasure/purge.ts";
 import { dayOf, growthOf } from "../store/capacity.ts";
 import {
   createKeyQueues,
+  decodeEntry,
   decodeJson,
   encodeJson,
   type Store,
+  StoreError,
   tables,
   type WriteResult,
 } from "../store/store.ts";
@@ -86,6 +88,8 @@ const mailboxSchema = v.object({
   }),
 });
 type StoredMailbox = v.InferOutput<typeof mailboxSchema>;
+const decodeMailbox = (stored: Uint8Array | undefined) =>
+  decodeEntry(tables.mailboxes, mailboxSchema, stored);
 const mailSchema = v.object({ slot: v.string(), sealed: v.string(), left_ms: v.number() });
 type OutgoingMail = ApiParams<"mail.send">["mails"][number];
 
@@ -137,7 +141,7 @@ export function createMailHandlers(
     if (pending.includes(`${to} ${slot}`)) return "exists";
     const earlier = pending.find((key) => key.includes(` ${caller.key} `));
     if (earlier === undefined && pending.length >= limits.mail.friendRequests) return "full";
-    if (earlier !== undefined && !(await deleteMail(caller, earlier))) return "failed";
+    if (earlier !== undefined) await deleteMail(caller, earlier);
     return writeMail(caller, to, slot, sealed);
   };
 
@@ -153,17 +157,15 @@ export function createMailHandlers(
     if (!isFocused && unseen !== undefined) await deps.notify?.(unseen);
   };
 
-  /** Deletes a message, and resolves with whether it no longer exists. */
-  const deleteMail = async ({ quota }: ApiCaller, key: string): Promise<boolean> => {
+  const deleteMail = async ({ quota }: ApiCaller, key: string): Promise<void> => {
     const stored = await mails.get(key);
-    if (!(await mails.delete(key))) return stored === undefined;
+    if (stored === undefined || !(await mails.delete(key))) return;
     // Refund the daily write quota. The refund goes to the recipient's IP, although the sender's IP
     // was charged. This evens out, because the recipient answers every letter with a receipt, whose
     // deletion refunds the sender's IP.
     const mail = decodeJson(mailSchema, stored);
-    if (stored && mail && dayOf(mail.left_ms) === dayOf(msOf(clock.nowNs())))
+    if (mail && dayOf(mail.left_ms) === dayOf(msOf(clock.nowNs())))
       quota.refund("mail", growthOf(undefined, stored));
-    return true;
   };
 
   return {
@@ -190,25 +192,34 @@ export function createMailHandlers(
     async "mail.send"(params, caller) {
       const results: SendResult[] = [];
       const recipients = new Map<string, UnseenMail | undefined>();
+      let failure: StoreError | undefined;
       for (const mail of params.mails) {
-        const stored = await mailboxes.get(mail.to);
-        if (!caller.mayRequest(costOf(stored))) break;
-        if (deps.erasures.hasKey(mail.to)) {
-          results.push("erased");
-          continue;
+        try {
+          const stored = await mailboxes.get(mail.to);
+          if (!caller.mayRequest(costOf(stored))) break;
+          if (deps.erasures.hasKey(mail.to)) {
+            results.push("erased");
+            continue;
+          }
+          const mailbox = decodeMailbox(stored);
+          const result =
+            mailbox && (await enqueue(mail.to, () => storeMail(caller, mail, mailbox)));
+          if (result === "failed") break;
+          const isSent = result === "stored" || result === "exists";
+          results.push(isSent ? "sent" : (result ?? "no-mailbox"));
+          // Send a notification for duplicate mail too, because the server that stored the original
+          // may have crashed before notifying.
+          const unseen =
+            mailbox && result === "stored" ? toUnseenMail(caller, mail, mailbox) : undefined;
+          if (isSent) recipients.set(mail.to, recipients.get(mail.to) ?? unseen);
+        } catch (error) {
+          // An unreadable mailbox fails the request, but the other mail is still delivered.
+          if (!(error instanceof StoreError)) throw error;
+          failure = error;
         }
-        const mailbox = decodeJson(mailboxSchema, stored);
-        const result = mailbox && (await enqueue(mail.to, () => storeMail(caller, mail, mailbox)));
-        if (result === "failed") break;
-        const isSent = result === "stored" || result === "exists";
-        results.push(isSent ? "sent" : (result ?? "no-mailbox"));
-        // Send a notification for duplicate mail too, because the server that stored the original
-        // may have crashed before notifying.
-        const unseen =
-          mailbox && result === "stored" ? toUnseenMail(caller, mail, mailbox) : undefined;
-        if (isSent) recipients.set(mail.to, recipients.get(mail.to) ?? unseen);
       }
       for (const [to, unseen] of recipients) caller.waitUntil(announce(to, unseen));
+      if (failure !== undefined) throw failure;
       return results.length === params.mails.length ? ok(results) : err("unavailable");
     },
 
@@ -226,7 +237,7 @@ export function createMailHandlers(
       const key = await deps.ownerOf(name);
       const stored = key === undefined ? undefined : await mailboxes.get(key);
       if (!caller.mayRequest(limits.cost.lookUp + costOf(stored))) return err("unavailable");
-      const invitation = decodeJson(mailboxSchema, stored)?.mailbox.tickets.find(
+      const invitation = decodeMailbox(stored)?.mailbox.tickets.find(
         (candidate) => candidate.ticket === ticket && candidate.expires_ms > msOf(clock.nowNs()),
       );
       return ok(invitation?.encrypted ?? null);
@@ -236,7 +247,8 @@ export function createMailHandlers(
       const skipped = new Set(skip.map((slot) => `${owner} ${slot}`));
       const page: ApiResult<"mail.fetch"> = [];
       for (const key of await mails.list(`${owner} `)) {
-        const mail = skipped.has(key) ? undefined : decodeJson(mailSchema, await mails.get(key));
+        const stored = skipped.has(key) ? undefined : await mails.get(key);
+        const mail = stored && decodeJson(mailSchema, stored);
         if (mail) page.push({ slot: mail.slot, sealed: mail.sealed, receivedAtMs: mail.left_ms });
         if (page.length === apiLimits.mailsPerRequest) break;
       }
@@ -245,8 +257,7 @@ export function createMailHandlers(
 
     async "mail.acknowledge"({ slots }, caller) {
       if (!caller.mayRequest(slots.length)) return err("unavailable");
-      for (const slot of slots)
-        if (!(await deleteMail(caller, `${caller.key} ${slot}`))) return err("unavailable");
+      for (const slot of slots) await deleteMail(caller, `${caller.key} ${slot}`);
       return ok({});
     },
   };

@@ -15,7 +15,7 @@ import { generateRequestDetails, generateVAPIDKeys } from "web-push";
 import { msOf } from "../../nara/base/nanoseconds.ts";
 import type { Clock } from "../../nara/base/ports.ts";
 import { err, ok, type Result } from "../../nara/base/result.ts";
-import { backoffMs } from "../../nara/base/retry.ts";
+import { backoffMs, retry } from "../../nara/base/retry.ts";
 import { quietHoursSchema } from "../../nara/base/schemas.ts";
 import {
   type ApiParams,
@@ -29,12 +29,15 @@ import type { PushPayload } from "../../shared/server-contract.ts";
 import type { ServerContext } from "../base/context.ts";
 import { limits } from "../base/limits.ts";
 import { growthOf } from "../store/capacity.ts";
+import { ignoreStoreError, onStoreError, storeBackoff } from "../store/failures.ts";
 import {
   compareAndSwap,
   createKeyQueues,
+  decodeEntry,
   decodeJson,
   encodeJson,
   type Store,
+  StoreError,
   tables,
   type WriteResult,
 } from "../store/store.ts";
@@ -63,6 +66,7 @@ export async function openPushNotifier(deps: PushNotifierDeps) {
 
   const attempt = async ({ id, endpoint, mail }: PushDelivery): Promise<PushResult> => {
     const { to, from, notice, arrivedAtMs } = mail;
+    if ((await notified.get(id)) !== undefined) return { type: "suppressed" };
     if (!mail.mayRequest(limits.cost.push))
       return { type: "transient", reason: "the sender's rate limit" };
     // The device may have unsubscribed since the last attempt.
@@ -74,7 +78,8 @@ export async function openPushNotifier(deps: PushNotifierDeps) {
     const result = await client.push(target, payload, arrivedAtMs);
     metrics.add("push_attempts", 1, result.type);
     if (result.type === "accepted") await notified.put(id, new Uint8Array());
-    if (result.type === "gone") await subscriptions.markGone(to.key, endpoint);
+    if (result.type === "gone")
+      await subscriptions.markGone(to.key, endpoint).catch(ignoreStoreError);
     return result;
   };
 
@@ -98,7 +103,9 @@ export async function openPushNotifier(deps: PushNotifierDeps) {
     const { mail } = delivery;
     const isCurrent = (): boolean => delivery.mail === mail && !isStopped;
     for (let retries = 0; isCurrent(); retries++) {
-      const result = await attempt(delivery);
+      const result = await attempt(delivery).catch(
+        onStoreError(({ message }): PushResult => ({ type: "transient", reason: message })),
+      );
       if (result.type === "gone") logFailure(delivery, result.reason, "the subscription is gone");
       if (result.type === "rejected") logFailure(delivery, result.reason, "giving up");
       if (result.type !== "transient") return;
@@ -126,7 +133,7 @@ export async function openPushNotifier(deps: PushNotifierDeps) {
     const delivery: PushDelivery = { id, endpoint, mail };
     deliveries.set(id, delivery);
     let handled: UnseenMail | undefined;
-    while (delivery.mail !== handled && (await notified.get(id)) === undefined) {
+    while (delivery.mail !== handled) {
       handled = delivery.mail;
       await sendWithRetries(delivery);
     }
@@ -148,8 +155,23 @@ export async function openPushNotifier(deps: PushNotifierDeps) {
      */
     async notify(unseen: UnseenMail): Promise<void> {
       const mail = { ...unseen, arrivedAtMs: nowMs() };
-      const targets = await subscriptions.list(mail.to.key);
-      await Promise.all(targets.map((target) => deliver(mail, endpointOf(target))));
+      const deliverToAll = async (): Promise<boolean> => {
+        const targets = await subscriptions
+          .list(mail.to.key)
+          .catch(
+            onStoreError(({ message }) => void warn("push", `a notification failed: ${message}`)),
+          );
+        if (targets === undefined) return false;
+        await Promise.all(targets.map((target) => deliver(mail, endpointOf(target))));
+        return true;
+      };
+      const maxRetries = limits.push.retries;
+      await retry(deliverToAll, {
+        ...storeBackoff,
+        clock,
+        maxRetries,
+        isCancelled: () => isStopped,
+      });
     },
     stop() {
       isStopped = true;
@@ -184,7 +206,8 @@ function createPushSubscriptions(store: Store, clock: Pick<Clock, "nowNs">) {
     { subscribe, unsubscribe, quietHours }: ApiParams<"push.update">,
   ): Promise<WriteResult | "gone"> => {
     const stored = await table.get(key);
-    const before = decodeJson(entrySchema, stored) ?? { quietHours: null, devices: [] };
+    // The owner replaces a damaged entry. Their other devices subscribe again at their next visit.
+    const before = (stored && decodeJson(entrySchema, stored)) ?? { quietHours: null, devices: [] };
     const remaining = before.devices.filter((device) => !unsubscribe.includes(endpointOf(device)));
     const renewed = remaining.find(
       (device) => subscribe && endpointOf(device) === endpointOf(subscribe),
@@ -194,7 +217,10 @@ function createPushSubscriptions(store: Store, clock: Pick<Clock, "nowNs">) {
       .filter((device) => device !== renewed)
       .concat(subscribe ? { ...subscribe, isGone } : [])
       .slice(-apiLimits.pushDevices);
-    if (devices.length === 0) return !stored || (await table.delete(key)) ? "stored" : "failed";
+    if (devices.length === 0) {
+      if (stored !== undefined) await table.delete(key);
+      return "stored";
+    }
     const value = encodeJson({
       devices,
       quietHours: quietHours === undefined ? before.quietHours : quietHours,
@@ -215,7 +241,7 @@ function createPushSubscriptions(store: Store, clock: Pick<Clock, "nowNs">) {
     /** Returns a user's subscriptions, without tombstones. */
     async list(key: string): Promise<PushTarget[]> {
       const { devices = [], quietHours = null } =
-        decodeJson(entrySchema, await table.get(key)) ?? {};
+        decodeEntry(tables.pushSubscriptions, entrySchema, await table.get(key)) ?? {};
       return devices.flatMap(({ isGone, ...device }) => (isGone ? [] : { ...device, quietHours }));
     },
 
@@ -226,7 +252,7 @@ function createPushSubscriptions(store: Store, clock: Pick<Clock, "nowNs">) {
     markGone: (key: string, endpoint: string) =>
       enqueue(key, async () => {
         const stored = await table.get(key);
-        const entry = decodeJson(entrySchema, stored);
+        const entry = decodeEntry(tables.pushSubscriptions, entrySchema, stored);
         const device = entry?.devices.find((candidate) => endpointOf(candidate) === endpoint);
         if (stored === undefined || device === undefined) return;
         device.isGone = true;
@@ -257,7 +283,7 @@ export interface WebPushDeps {
 
 /** The outcome of one attempt. `retryAtMs` is in Unix milliseconds. */
 export type PushResult =
-  | { readonly type: "accepted" | "expired" }
+  | { readonly type: "accepted" | "expired" | "suppressed" }
   | { readonly type: "gone" | "rejected"; readonly reason: string }
   | {
       readonly type: "transient";
@@ -346,10 +372,9 @@ function ttlMsOf({ quietHours, timeZone }: PushTarget, atMs: number): number {
  */
 async function loadVapidKeys(store: Store): Promise<v.InferOutput<typeof keysSchema>> {
   const table = store.table(tables.pushKeys);
-  const keys = generateVAPIDKeys();
-  // If several servers start together, the first write wins.
-  await table.create("vapid", encodeJson(keys));
-  const stored = decodeJson(keysSchema, await table.get("vapid"));
-  if (stored === undefined) await table.put("vapid", encodeJson(keys));
-  return stored ?? keys;
+  // An existing pair stays, so if several servers start together, the first write wins.
+  await table.create("vapid", encodeJson(generateVAPIDKeys()));
+  const keys = decodeEntry(tables.pushKeys, keysSchema, await table.get("vapid"));
+  if (keys === undefined) throw new StoreError("the keys for push notifications cannot be written");
+  return keys;
 }

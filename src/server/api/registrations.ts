@@ -9,8 +9,9 @@ import { msOf } from "../../nara/base/nanoseconds.ts";
 import type { Clock } from "../../nara/base/ports.ts";
 import { limits } from "../base/limits.ts";
 import { growthOf } from "../store/capacity.ts";
+import { ignoreStoreError } from "../store/failures.ts";
 import { registrationSchema } from "../store/records.ts";
-import { decodeJson, encodeJson, type Store, tables } from "../store/store.ts";
+import { decodeEntry, encodeJson, type Store, tables } from "../store/store.ts";
 import type { ApiCaller, Register } from "./handler.ts";
 import { renewSegments } from "./sync.ts";
 
@@ -36,30 +37,33 @@ export function createRegistrar({ store, clock, villageOf }: RegistrarDeps): Reg
   const renew = async ({ name, key, quota }: ApiCaller): Promise<number | undefined> => {
     const nowMs = msOf(clock.nowNs());
     const stored = await table.get(name);
-    const previous = decodeJson(registrationSchema, stored);
-    if (previous !== undefined) {
-      if (nowMs < previous.renewedAtMs + limits.api.renewalMs) return previous.renewedAtMs;
-      if (!(await renewSegments(store, key))) return undefined;
-    }
+    const previous = decodeEntry(tables.registrations, registrationSchema, stored);
+    if (previous && nowMs < previous.renewedAtMs + limits.api.renewalMs)
+      return previous.renewedAtMs;
     const village = (await villageOf(name)) ?? previous?.village;
-    const value = encodeJson({ key, village, renewedAtMs: nowMs });
-    const growth = growthOf(stored, value);
-    const result = await quota.write("registrations", growth, () => table.put(name, value));
-    if (result !== "stored") return undefined;
-    // The nara may have synced data long before this first registration, if a quota rejected
-    // earlier attempts. Renew that data now, so that it does not expire before the registration.
-    if (previous === undefined) await renewSegments(store, key);
-    return nowMs;
+    const write = async (replaced: Uint8Array | undefined, renewedAtMs: number) => {
+      const value = encodeJson({ key, village, renewedAtMs });
+      const growth = growthOf(replaced, value);
+      const result = await quota.write("registrations", growth, () => table.put(name, value));
+      return result === "stored" ? value : undefined;
+    };
+    // The nara may have synced data long before its first registration, if a quota rejected earlier
+    // attempts. A new registration is therefore due at once, until that data has been renewed.
+    const due = stored ?? (await write(undefined, nowMs - limits.api.renewalMs));
+    const isRenewed = due && (await renewSegments(store, key)) && (await write(due, nowMs));
+    return isRenewed ? nowMs : undefined;
   };
 
   return (caller) => {
     if (running.has(caller.name) || msOf(clock.nowNs()) < (dueAtMs.get(caller) ?? 0)) return;
     running.add(caller.name);
     caller.waitUntil(
-      renew(caller).then((renewedAtMs) => {
-        running.delete(caller.name);
-        if (renewedAtMs !== undefined) dueAtMs.set(caller, renewedAtMs + limits.api.renewalMs);
-      }),
+      renew(caller)
+        .catch(ignoreStoreError)
+        .then((renewedAtMs) => {
+          running.delete(caller.name);
+          if (renewedAtMs !== undefined) dueAtMs.set(caller, renewedAtMs + limits.api.renewalMs);
+        }),
     );
   };
 }

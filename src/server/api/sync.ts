@@ -15,7 +15,7 @@ import { growthOf } from "../store/capacity.ts";
 import {
   compareAndSwap,
   createKeyQueues,
-  decodeJson,
+  decodeEntry,
   encodeJson,
   type Store,
   tables,
@@ -69,11 +69,11 @@ export function createSyncHandlers({ store, register, metrics }: SyncDeps): Sync
     const result = await caller.quota.write("segments", growth, async () => {
       const stored = isRetry ? "stored" : await storeSegment();
       if (stored !== "stored") return stored;
+      // A deletion that rejects may have been applied, so the new segment must then stay.
       const deleted = await Promise.all(replaced.map(({ table, key }) => table.delete(key)));
       if (deleted.every(Boolean)) return "stored";
-      // The quota assumes that the replaced segments are deleted. If none of them was, delete the
-      // new segment again. Otherwise concurrent appends on several servers could add segments for
-      // free.
+      // An append on another server has deleted some of them first, and was credited for them. If
+      // it has deleted all, undo this append. Otherwise such races could add segments for free.
       if (!isRetry && !deleted.some(Boolean))
         await Promise.all([main.delete(newKey), reserve.delete(newKey)]);
       return "failed";
@@ -131,13 +131,19 @@ async function listSegments(store: Store, scope: string) {
 
 const entrySchema = v.object({ owner: v.string(), wrappedSoul: v.string(), month: v.number() });
 
+const isErasedMarker = (stored: Uint8Array | undefined): boolean =>
+  stored !== undefined && fromUtf8(stored) === erasedMarker;
+
+const decodeRecoveryEntry = (stored: Uint8Array | undefined) =>
+  isErasedMarker(stored) ? undefined : decodeEntry(tables.recovery, entrySchema, stored);
+
 /** Returns the wrapped soul with this id in base64, or undefined if there is none. */
 export const readWrappedSoul = async (store: Store, id: string): Promise<string | undefined> =>
-  decodeJson(entrySchema, await store.table(tables.recovery).get(id))?.wrappedSoul;
+  decodeRecoveryEntry(await store.table(tables.recovery).get(id))?.wrappedSoul;
 
 /** Returns whether the recovery entry with this id belonged to a nara that has been erased. */
 export const isErasedEntry = async (store: Store, id: string): Promise<boolean> =>
-  fromUtf8((await store.table(tables.recovery).get(id)) ?? new Uint8Array()) === erasedMarker;
+  isErasedMarker(await store.table(tables.recovery).get(id));
 
 /**
  * Creates the handler that stores a wrapped soul under the hash of its recovery key. Only an
@@ -148,10 +154,10 @@ export function createRecoveryHandlers({ store, clock }: SyncDeps): ApiHandlers<
   return {
     async "recovery.set"({ id, wrappedSoul }, { key: owner, quota }) {
       const stored = await table.get(id);
-      const entry = decodeJson(entrySchema, stored);
+      const entry = decodeRecoveryEntry(stored);
       if (wrappedSoul === null) {
-        const isGone = entry?.owner !== owner || (await table.delete(id));
-        return isGone ? ok({}) : err("unavailable");
+        if (entry?.owner === owner) await table.delete(id);
+        return ok({});
       }
       if (entry !== undefined && entry.owner !== owner) return err("invalid");
       const month = currentMonth(clock);
@@ -166,5 +172,5 @@ export function createRecoveryHandlers({ store, clock }: SyncDeps): ApiHandlers<
 /** Deletes all segments and wrapped souls, for `--sync off`. */
 export async function deleteSyncedData(store: Store): Promise<void> {
   for (const table of [store.table(tables.recovery), ...segmentTables(store)])
-    for (const key of await table.list("")) await table.delete(key);
+    for await (const { key } of table.scan()) await table.delete(key);
 }

@@ -54,6 +54,8 @@ export async function openCluster(
   return ok({ ...cluster, close: () => cluster.close().then(link.value.close) });
 }
 
+export type Cluster = ReturnType<typeof createCluster>;
+
 const createCluster = (store: Store, bus: Bus, leases: Leases) => ({
   store,
   bus,

@@ -18,7 +18,9 @@ export interface Lease {
 export interface Leases {
   /**
    * Acquires a lease, and renews it until it is released. Returns undefined if another server holds
-   * it.
+   * it, or if it could not be written.
+   *
+   * @throws {StoreError}
    */
   take(name: string): Promise<Lease | undefined>;
 }

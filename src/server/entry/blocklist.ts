@@ -15,6 +15,7 @@ import { blockedReason } from "../../shared/server-contract.ts";
 import { readTextFile } from "../base/file-system.ts";
 import { type IpRange, isInRanges, parseIpRange, parseIpRanges } from "../base/network-address.ts";
 import type { Bus } from "../cluster/bus.ts";
+import { ignoreStoreError } from "../store/failures.ts";
 import { type Store, tables } from "../store/store.ts";
 
 export type Blocklist = Awaited<ReturnType<typeof openBlocklist>>;
@@ -74,10 +75,12 @@ export async function openBlocklist(
   const mutex = pLimit(1);
   /** Loads are serialised, so that an older list cannot replace a newer one. */
   const loadTable = () => mutex(async () => update("table", [...(await table.list(""))].sort()));
-  const subscription = bus.subscribe(blocksChangedSubject, () => void loadTable());
-  const polling = setInterval(() => store.outage() === undefined && loadTable(), pollIntervalMs);
+  /** After a failure, the previous list stays in effect until the next poll. */
+  const reload = () => void loadTable().catch(ignoreStoreError);
+  const subscription = bus.subscribe(blocksChangedSubject, reload);
   await subscription.ready;
   await loadTable();
+  const polling = setInterval(() => store.outage() === undefined && reload(), pollIntervalMs);
 
   const file = options.blocklist;
   const loadFile = (): void => {

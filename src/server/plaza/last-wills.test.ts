@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { outage, withFaults } from "../../../tests/support/faulty-store.ts";
 import { createScriptedNara } from "../../../tests/support/scripted-nara.ts";
 import { fromUtf8 } from "../../nara/codec/utf8.ts";
 import { createSimulatedCrypto } from "../../nara/testing/simulated-crypto.ts";
@@ -9,7 +10,7 @@ import { createLastWills, reconnectGraceMs } from "./last-wills.ts";
 function openServer() {
   const clock = createVirtualClock();
   const crypto = createSimulatedCrypto();
-  const store = createMemoryStore(clock);
+  const store = withFaults(createMemoryStore(clock));
   const open = (village = "") => {
     const published: string[] = [];
     const publish = (chau: Uint8Array) => published.push(fromUtf8(chau));
@@ -18,7 +19,7 @@ function openServer() {
   const nara = createScriptedNara("alice", crypto);
   const newChau = () => fromUtf8(nara.chau(clock.nowNs()));
   const alice = { name: "alice", publicKey: nara.publicKey };
-  return { clock, open, lastWills: open(), alice, nara, newChau, chau: newChau() };
+  return { clock, store, open, lastWills: open(), alice, nara, newChau, chau: newChau() };
 }
 
 test("a last will is published once, after its delay", async () => {
@@ -81,4 +82,14 @@ test("on shutdown, pending last wills are published immediately and new ones are
   await lastWills.publishAfter(1000, newChau());
   await clock.advance(60_000);
   expect(lastWills.published).toEqual([chau]);
+});
+
+test("a last will that is cancelled during an outage is not published after a restart", async () => {
+  const { clock, store, open, lastWills, chau, alice } = openServer();
+  await lastWills.publishAfter(1000, chau);
+  await store.during(outage, async () => lastWills.cancel(alice));
+  await clock.pass({ seconds: 5 });
+  const restarted = open();
+  await clock.advance(2 * reconnectGraceMs);
+  expect(restarted.published).toEqual([]);
 });

@@ -7,6 +7,7 @@
  */
 import { nsOfMs } from "../../nara/base/nanoseconds.ts";
 import type { Cancel, SignatureClaim } from "../../nara/base/ports.ts";
+import { retry } from "../../nara/base/retry.ts";
 import { decodeBase64 } from "../../nara/codec/base64.ts";
 import { fromUtf8, utf8 } from "../../nara/codec/utf8.ts";
 import {
@@ -19,6 +20,7 @@ import {
   validateIncomingEvent,
 } from "../../nara/events/sync-event.ts";
 import type { ServerContext } from "../base/context.ts";
+import { ignoreStoreError, onStoreError, storeBackoff } from "../store/failures.ts";
 import { type Store, tables } from "../store/store.ts";
 
 export type LastWills = ReturnType<typeof createLastWills>;
@@ -32,6 +34,7 @@ export interface LastWillsDeps extends Pick<ServerContext, "clock" | "crypto"> {
 
 interface PendingWill {
   readonly chau: PresenceEvent;
+  readonly text: string;
   readonly stopTimer: Cancel;
 }
 
@@ -41,6 +44,8 @@ interface PendingWill {
  * s).
  */
 export const reconnectGraceMs = 45_000;
+/** The retries span about as much time as a last will is pending. */
+const maxWriteRetries = 5;
 
 export function createLastWills(deps: LastWillsDeps) {
   const { clock, crypto, village } = deps;
@@ -63,9 +68,21 @@ export function createLastWills(deps: LastWillsDeps) {
     const earlier = pending.get(keyOf(chau.author))?.chau;
     return isValid === true && chau.event.tsNs > (earlier?.event.tsNs ?? 0n);
   };
+  /** Brings a stored entry in line with the pending will, which may change between attempts. */
+  const persist = (key: string): void => {
+    const attempt = async (): Promise<boolean> => {
+      const will = pending.get(key);
+      if (will !== undefined) return (await table.put(key, utf8(will.text))) !== "failed";
+      return table.delete(key).then(
+        () => true,
+        onStoreError(() => false),
+      );
+    };
+    void retry(attempt, { ...storeBackoff, clock, maxRetries: maxWriteRetries });
+  };
   const cancel = (nara: NaraKey): void => {
     pending.get(keyOf(nara))?.stopTimer();
-    if (pending.delete(keyOf(nara))) void table.delete(keyOf(nara));
+    if (pending.delete(keyOf(nara))) persist(keyOf(nara));
   };
   const publish = ({ author, event }: PresenceEvent): void => {
     cancel(author);
@@ -77,8 +94,12 @@ export function createLastWills(deps: LastWillsDeps) {
     if (chau === undefined || keyOf(owner ?? chau.author) !== keyOf(chau.author)) return;
     if (!(await isValidAndNewer(chau)) || pending.size >= tables.chaus.maxEntries) return;
     cancel(chau.author);
-    pending.set(keyOf(chau.author), { chau, stopTimer: clock.after(delayMs, () => publish(chau)) });
-    void table.put(keyOf(chau.author), utf8(text));
+    pending.set(keyOf(chau.author), {
+      chau,
+      text,
+      stopTimer: clock.after(delayMs, () => publish(chau)),
+    });
+    persist(keyOf(chau.author));
   };
   /**
    * Verifies the last will of a nara that has disconnected, and publishes it after a delay. An
@@ -100,7 +121,9 @@ export function createLastWills(deps: LastWillsDeps) {
       if (stored !== undefined) await publishAfter(reconnectGraceMs, fromUtf8(stored));
     }
   };
-  void resume();
+  // Do not retry: a nara that reconnects meanwhile could not cancel a will that is not loaded yet.
+  // Without its last will, a nara that has left is only noticed later.
+  void resume().catch(ignoreStoreError);
 
   return {
     publishAfter,

@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { forEachFault, withFaults } from "../../../tests/support/faulty-store.ts";
 import { createNobleCrypto } from "../../adapters/crypto/noble-crypto.ts";
 import { createSystemRandom } from "../../adapters/random.ts";
 import { createVirtualClock } from "../../nara/testing/virtual-clock.ts";
@@ -18,7 +19,11 @@ const clientIp = { mayRequest: () => true, acquireSlot: () => () => {} } as unkn
 /** Creates a cluster in memory. `log` records on which server the residents start and stop. */
 function createServers() {
   const clock = createVirtualClock();
-  const [store, bus, log] = [createMemoryStore(clock), createMemoryBus(), [] as string[]];
+  const [store, bus, log] = [
+    withFaults(createMemoryStore(clock)),
+    createMemoryBus(),
+    [] as string[],
+  ];
   const context = { clock, random: createSystemRandom(), crypto: createNobleCrypto() };
   const start = (name: string, leases = createLeases(context, store)) => {
     const villages = createVillages({
@@ -48,7 +53,7 @@ function createServers() {
     };
     return { villages, seat };
   };
-  return { clock, log, start };
+  return { clock, store, log, start };
 }
 
 test.for([2, "blog.example"])(
@@ -114,3 +119,14 @@ test("a full server evicts an empty village for a new one, but never an occupied
   await clock.pass({ seconds: 1 });
   expect(log).toEqual(["2 starts at a", "2 stops at a", "3 starts at a"]);
 });
+
+test("the residents start once the store has recovered from a failure", () =>
+  forEachFault(async (fault) => {
+    const { clock, store, log, start } = createServers();
+    await store.during(fault, () => {
+      start("a").seat(2);
+      return clock.pass({ seconds: 4 });
+    });
+    await clock.pass({ seconds: 30 });
+    expect(log).toEqual(["2 starts at a"]);
+  }));

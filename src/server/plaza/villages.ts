@@ -20,17 +20,18 @@
  * will is a signed chau that the server publishes for a nara that has disappeared.
  */
 
+import * as v from "valibot";
 import type { Cancel } from "../../nara/base/ports.ts";
 import { err, ok, type Result } from "../../nara/base/result.ts";
-import { fromUtf8, utf8 } from "../../nara/codec/utf8.ts";
 import { firstVillage, type VillagePreference } from "../../tunnel/handshake.ts";
 import { limits } from "../base/limits.ts";
 import type { Lease, Leases } from "../cluster/leases.ts";
 import type { Occupancy } from "../cluster/occupancy.ts";
 import { type ClientIp, limitMessages } from "../entry/client-ips.ts";
 import { type Connection, closeCode } from "../entry/connection.ts";
+import { onStoreError, storeFailureText } from "../store/failures.ts";
 import { readRegistration } from "../store/records.ts";
-import { type Store, tables } from "../store/store.ts";
+import { decodeEntry, encodeJson, type Store, tables, type WriteResult } from "../store/store.ts";
 import {
   createPlaza,
   labelOf,
@@ -144,8 +145,15 @@ export function createVillages(deps: VillagesDeps) {
       return { status: "standby" };
     }
     poolOf(id).hosted.add(village);
-    log({ level: "info", service: "plaza", text: `hosting the residents of ${labelOf(id)}` });
-    return { status: "hosting", lease, residents: await start(id, plaza) };
+    try {
+      const residents = await start(id, plaza);
+      log({ level: "info", service: "plaza", text: `hosting the residents of ${labelOf(id)}` });
+      return { status: "hosting", lease, residents };
+    } catch (error) {
+      poolOf(id).hosted.delete(village);
+      await lease.release();
+      throw error;
+    }
   };
   const endHosting = async (
     { id }: Village,
@@ -181,7 +189,11 @@ export function createVillages(deps: VillagesDeps) {
       village.releaseSlot();
       void village.plaza.stop();
     } else if (state.status === "standby" && start && isOccupied(id)) {
-      transition(village, tryHosting(village, start));
+      const retryLater = onStoreError(({ message }): VillageState => {
+        warn("plaza", `the residents of ${labelOf(id)} cannot start yet: ${message}`);
+        return { status: "standby" };
+      });
+      transition(village, tryHosting(village, start).catch(retryLater));
     }
   };
   const reconcileAll = (): void => {
@@ -379,11 +391,11 @@ export function createVillageAssignments({ store, villages, villageSize }: Villa
    */
   const assignedVillageOf = async (name: string): Promise<number | undefined> => {
     if (villageSize === undefined) return undefined;
-    const stored = await table.get(name);
-    return (stored && Number(fromUtf8(stored))) || (await readRegistration(store, name))?.village;
+    const assigned = decodeEntry(tables.homes, v.number(), await table.get(name));
+    return assigned ?? (await readRegistration(store, name))?.village;
   };
-  const storeAssignment = (name: string, village: number): Promise<unknown> =>
-    table.put(name, utf8(String(village)));
+  const storeAssignment = (name: string, village: number): Promise<WriteResult> =>
+    table.put(name, encodeJson(village));
 
   /**
    * Chooses the village of a nara without an assignment. `claimed` is the village that the nara
@@ -436,11 +448,13 @@ export function createVillageAssignments({ store, villages, villageSize }: Villa
         assigned ?? chooseVillage(villageSize, preference.village, friendVillage),
         clientIp,
       );
-      const stored = seat.ok && storeAssignment(name, seat.value.village);
+      if (!seat.ok) return seat;
+      const stored = storeAssignment(name, seat.value.village);
       // Wait for the write only if the assignment is new. Otherwise it merely renews the TTL, which
       // must not slow down a mass reconnect.
-      if (assigned === undefined) await stored;
-      return seat;
+      if (assigned !== undefined || (await stored) !== "failed") return seat;
+      seat.value.leave();
+      return err(storeFailureText);
     },
   };
 }

@@ -21,6 +21,7 @@ import { type Connection, closeCode } from "../entry/connection.ts";
 import type { RequestRules } from "../entry/request-rules.ts";
 import type { Erasures } from "../erasure/erasures.ts";
 import type { VillageAssignments, Villages } from "../plaza/villages.ts";
+import { onStoreError, storeFailureText } from "../store/failures.ts";
 import { type Store, tables } from "../store/store.ts";
 import {
   type Addressing,
@@ -155,6 +156,11 @@ export function createRelay(deps: RelayDeps, settings: RelaySettings) {
             { ...sessionDeps, api, bootstrapPeersOf, directoryFor: directoryOf(bootstrapPeersOf) },
             connection,
             host,
+          ).catch(
+            onStoreError(({ message }) => {
+              deps.warn("mesh", `a handshake failed: ${message}`);
+              connection.close(closeCode.tryLater, storeFailureText);
+            }),
           );
       },
     names,

@@ -22,6 +22,7 @@ import { withDeadline } from "../../nara/mesh/client.ts";
 import type { SendRequest } from "../../tunnel/tunnel.ts";
 import { limits } from "../base/limits.ts";
 import type { ClientIp, MemoryHold } from "../entry/client-ips.ts";
+import { ignoreStoreError } from "../store/failures.ts";
 import type { Directory } from "./directory.ts";
 
 /** A permit of that semaphore, for decoding one list of events. */
@@ -130,7 +131,8 @@ export function createResidentMesh(deps: ResidentMeshDeps) {
         verified = Promise.allSettled([verified, ingested]).then(() => {});
       },
       hints: (name) => (name ? deps.directory.find(name) : deps.directory.list()),
-      findOwners: deps.directory.findOwners,
+      // Undefined means that there was no response, so the resident retries.
+      findOwners: (names) => deps.directory.findOwners(names).catch(ignoreStoreError),
       serve: serving.serve,
       address: () => status.address,
       unreachableReason: () => status.unreachableReason,

@@ -57,6 +57,7 @@ import { type Connection, closeCode } from "../entry/connection.ts";
 import type { Erasures } from "../erasure/erasures.ts";
 import { type LastWills, maxPresenceEventBytes, type NaraKey } from "../plaza/last-wills.ts";
 import type { VillageAssignments } from "../plaza/villages.ts";
+import { onStoreError } from "../store/failures.ts";
 import {
   type ConnectedNaras,
   type NaraInVillage,
@@ -295,7 +296,9 @@ function openTunnel(
             resolve(token.isCancelled ? err("gone") : route(head, body, token)),
           );
         });
-      return chargeRequest(clientIp, body.length, token, scheduleRoute);
+      return chargeRequest(clientIp, body.length, token, scheduleRoute).catch(
+        onStoreError((): ExchangeResult => err("failed")),
+      );
     },
   });
   connection.onMessage = (bytes, isBinary) =>

@@ -19,6 +19,7 @@ import { firstVillage } from "../../tunnel/handshake.ts";
 import { dayMs, limits } from "../base/limits.ts";
 import type { Bus } from "../cluster/bus.ts";
 import type { VillageAssignments } from "../plaza/villages.ts";
+import { ignoreStoreError } from "../store/failures.ts";
 import { type KnownNara, readAppearance } from "../store/records.ts";
 import { encodeJson, type Store, type Table, tables } from "../store/store.ts";
 
@@ -76,7 +77,7 @@ export function createEmbeddedNaras({ store, bus, assignments }: EmbeddedNarasDe
       /** Adds a resident as a source for lookups. */
       add: (resident: QueriedResident) =>
         void residents.set(resident, followLastActions(resident.runtime.ledger)),
-      /** Stores the appearance of each known nara, if it has changed. */
+      /** Stores the appearance of each known nara, if it has changed or could not be stored. */
       async write() {
         const neighbours = [...residents.keys()].flatMap((resident) => resident.neighbours());
         for (const name of new Set(neighbours.map(({ name }) => name))) {
@@ -84,7 +85,7 @@ export function createEmbeddedNaras({ store, bus, assignments }: EmbeddedNarasDe
           if (!nara?.aura.primary || met.has(nara)) continue;
           // Skip a nara that is assigned to another village: whoever uses its name here is an
           // impostor.
-          if ((await villageOf(name)) === village) void met.put(nara);
+          if ((await villageOf(name).catch(ignoreStoreError)) === village) void met.put(nara);
         }
       },
       stop: subscription.cancel,
@@ -166,9 +167,9 @@ function openAppearanceTable(table: Table) {
     JSON.stringify({ ...pickAppearance(nara), buzz: 0, isKeyProven: nara.isKeyProven });
   return {
     has: (nara: KnownNara): boolean => written.get(nara.name) === textOf(nara),
-    put(nara: KnownNara): Promise<unknown> {
+    async put(nara: KnownNara): Promise<void> {
       written.set(nara.name, textOf(nara));
-      return table.put(nara.name, utf8(textOf(nara)));
+      if ((await table.put(nara.name, utf8(textOf(nara)))) === "failed") written.delete(nara.name);
     },
   };
 }

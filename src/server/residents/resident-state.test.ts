@@ -1,5 +1,8 @@
 import { expect, test } from "vitest";
+import { forEachFault } from "../../../tests/support/faulty-store.ts";
+import { createServer } from "../../../tests/support/restartable-server.ts";
 import { msOf } from "../../nara/base/nanoseconds.ts";
+import { sleep } from "../../nara/base/retry.ts";
 import { createVirtualClock } from "../../nara/testing/virtual-clock.ts";
 import { createMemoryStore } from "../store/memory-store.ts";
 import { type Table, tables } from "../store/store.ts";
@@ -11,10 +14,9 @@ const hourMs = 3_600_000;
 function openTable() {
   const clock = createVirtualClock();
   const inner = createMemoryStore(clock).table(tables.backup);
-  const state = { puts: [] as number[], putsLeft: Infinity, canRead: true };
+  const state = { puts: [] as number[], putsLeft: Infinity };
   const table: Table = {
     ...inner,
-    get: async (key) => (state.canRead ? inner.get(key) : undefined),
     async put(key, value) {
       if (state.putsLeft-- <= 0) return "failed";
       state.puts.push(value.length);
@@ -47,18 +49,6 @@ test("only changed chunks are written, also after a restart, and empty ones are 
   expect((await open()).items).toEqual([...old, ago(0)]);
 });
 
-test("chunks that are unreadable at one startup are preserved for the next", async () => {
-  const { state, open, ago } = openTable();
-  const old = [ago(100), ago(0)];
-  await (await open()).write(old);
-  state.canRead = false;
-  const list = await open();
-  expect(list.damaged).toBe(2);
-  await list.write([`${ago(0)} new`]);
-  state.canRead = true;
-  expect((await open()).items).toEqual([...old, `${ago(0)} new`]);
-});
-
 test("every stored value stays below 1 MiB, however many items share a period", async () => {
   const { state, open, ago } = openTable();
   const items = Array.from(
@@ -87,3 +77,19 @@ test("a write that fails while periods are being merged loses nothing, and the n
   expect((await open()).items).toEqual(items);
   expect((await table.list("")).length).toBeLessThan(items.length);
 });
+
+test("state that cannot be read at startup is restored once the store has recovered", () =>
+  forEachFault(async (fault) => {
+    const server = createServer({ names: ["alice"] });
+    const [before] = await server.start({ staggerMs: 10_000 });
+    await server.stop();
+    const { starting } = await server.store.during(fault, async () => {
+      const starting = server.start({ staggerMs: 10_000 });
+      await sleep(server.clock, 1500);
+      return { starting };
+    });
+    const [after] = await starting;
+    const [restored, stored] = [after, before].map((nara) => nara.dumpEvents().map(({ id }) => id));
+    expect(stored).not.toEqual([]);
+    expect(restored).toEqual(expect.arrayContaining(stored!));
+  }));

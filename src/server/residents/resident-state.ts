@@ -7,7 +7,7 @@
  * Invariants:
  * - Each village has one stored state, which holds each event once and one summary per nara.
  * - The summaries are never older than the events, so a restored event is not counted twice.
- * - Stored data is never overwritten before it has been restored.
+ * - Stored data is never overwritten before it has been restored. A failed read is retried.
  */
 
 import { createHash } from "node:crypto";
@@ -35,6 +35,7 @@ import {
 } from "../../nara/trust/acquaintances.ts";
 import { firstVillage } from "../../tunnel/handshake.ts";
 import { dayMs } from "../base/limits.ts";
+import { onStoreError, retryOnStoreError } from "../store/failures.ts";
 import { type Store, type Table, tables } from "../store/store.ts";
 
 type SavedResident = Pick<Nara, "name" | "runtime" | "dumpEvents" | "restoreEvents">;
@@ -77,11 +78,12 @@ export function openResidentState(deps: ResidentStateDeps) {
   const otherVillagesTable = deps.store.table(tables.villageBackups);
   const [villageTable, prefix] =
     village === firstVillage ? [firstVillageTable, "main"] : [otherVillagesTable, `${village}`];
-  let isAbandoned = false;
+  const abandoned = new AbortController();
+  const { signal } = abandoned;
   const table: Table = {
     ...villageTable,
-    put: async (key, value) => (isAbandoned ? "failed" : villageTable.put(key, value)),
-    delete: async (key) => !isAbandoned && villageTable.delete(key),
+    put: async (key, value) => (signal.aborted ? "failed" : villageTable.put(key, value)),
+    delete: async (key) => !signal.aborted && villageTable.delete(key),
   };
   const summaryList = createChunkedList<Acquaintance>({
     table,
@@ -143,9 +145,15 @@ export function openResidentState(deps: ResidentStateDeps) {
     return [...newestFirst.filter(embedsKey), ...newestFirst.filter((event) => !embedsKey(event))];
   };
 
-  const summaries = readSummaries();
+  /** Yields nothing if the state is abandoned first, which is safe because no write follows. */
+  const readWithRetries = async <Item>(read: () => Promise<readonly Item[]>) =>
+    (await retryOnStoreError(clock, read, signal)) ?? [];
+
+  const summaries = readWithRetries(readSummaries);
   /** Set to undefined when all residents are restored, to free the memory. */
-  let events: Promise<readonly SyncEvent[]> | undefined = summaries.then(readEvents);
+  let events: Promise<readonly SyncEvent[]> | undefined = summaries.then(() =>
+    readWithRetries(readEvents),
+  );
   let notRestored = keys.length;
   const writeMutex = pLimit(1);
 
@@ -225,11 +233,11 @@ export function openResidentState(deps: ResidentStateDeps) {
       return writeMutex(() => write([...residents]));
     },
     /**
-     * Stops all writes, including one in progress. Call it when another server has taken over the
-     * village.
+     * Stops all retries and writes, including one in progress. Call it after the last write, or
+     * when another server has taken over the village.
      */
     abandon() {
-      isAbandoned = true;
+      abandoned.abort();
     },
   };
 }
@@ -295,24 +303,18 @@ export function createChunkedList<Item>(deps: ChunkedListDeps<Item>) {
    * The digest of the stored items of each period. A period without a digest must be written again.
    */
   const stored = new Map<string, string | undefined>();
-  /**
-   * The keys that could not be read. They are never overwritten or deleted, so that the next
-   * startup can retry them.
-   */
-  const unread = new Set<string>();
   const periodIn = (key: string): string => key.slice(prefix.length + 1, key.lastIndexOf("/"));
   const digestOf = (items: readonly Item[]): string =>
     createHash("sha256").update(items.map(versionOf).sort().join()).digest("base64");
 
   const writePeriod = async (period: string, items: readonly Item[]): Promise<boolean> => {
     const start = `${prefix}/${period}/`;
-    const surplus = new Set((await table.list(start)).filter((key) => !unread.has(key)));
+    const surplus = new Set(await table.list(start));
     let part = 0;
     for (const text of joinIntoChunks(
       items.toSorted((a, b) => timeOf(a) - timeOf(b)),
       encode,
     )) {
-      while (unread.has(`${start}${part}`)) part += 1;
       const key = `${start}${part++}`;
       if ((await table.put(key, utf8(text))) !== "stored") return false;
       surplus.delete(key);
@@ -323,15 +325,14 @@ export function createChunkedList<Item>(deps: ChunkedListDeps<Item>) {
 
   return {
     /**
-     * Reads all items, oldest chunk first, and counts corrupt lines and unreadable chunks. After a
-     * crash, an item may appear twice. Call it once, before `write`.
+     * Reads all items, oldest chunk first, and counts corrupt lines. After a crash, an item may
+     * appear twice. It must have succeeded before `write` is called.
      */
     async read(): Promise<{ readonly items: readonly Item[]; readonly damaged: number }> {
       const periods = new Map<string, Item[]>();
       let damaged = 0;
       for (const key of (await table.list(`${prefix}/`)).toSorted()) {
         const bytes = await table.get(key);
-        if (bytes === undefined) unread.add(key);
         const items = listAt(periods, periodIn(key));
         for (const line of fromUtf8(bytes ?? new Uint8Array()).split("\n")) {
           const item = line === "" ? undefined : decode(line);
@@ -341,7 +342,7 @@ export function createChunkedList<Item>(deps: ChunkedListDeps<Item>) {
       }
       for (const [period, items] of periods)
         stored.set(period, damaged ? undefined : digestOf(items));
-      return { items: [...periods.values()].flat(), damaged: damaged + unread.size };
+      return { items: [...periods.values()].flat(), damaged };
     },
     /**
      * Replaces the list. Must not be called concurrently. Returns false if a chunk could not be
@@ -359,7 +360,7 @@ export function createChunkedList<Item>(deps: ChunkedListDeps<Item>) {
         const digest = digestOf(inPeriod);
         if (stored.get(period) === digest) continue;
         stored.set(period, undefined);
-        if (!(await writePeriod(period, inPeriod))) return false;
+        if (!(await writePeriod(period, inPeriod).catch(onStoreError(() => false)))) return false;
         if (inPeriod.length === 0) stored.delete(period);
         else stored.set(period, digest);
       }

@@ -9,6 +9,7 @@ import type { LogLine, Random } from "../../nara/base/ports.ts";
 import { createVirtualClock } from "../../nara/testing/virtual-clock.ts";
 import type { Options } from "../options/options.ts";
 import { createMemoryStore } from "../store/memory-store.ts";
+import { StoreError, tables } from "../store/store.ts";
 import { chooseResidents, mintResidents } from "./souls.ts";
 
 /** Creates a deterministic `Random` that returns different bytes on each call. */
@@ -136,15 +137,11 @@ test("a souls file with other residents does not overwrite the stored souls", as
   expect((await choose(fromStore(2), store)).names).toEqual(stored.names);
 });
 
-test("stored souls are not replaced after a transient read failure", async () => {
-  const store = newStore();
-  const { names } = await choose(fromStore(2), store);
-  const table: typeof store.table = (spec) => ({
-    ...store.table(spec),
-    get: async () => undefined,
-  });
-  expect((await choose(fromStore(2), { ...store, table })).warnings).toHaveLength(1);
-  expect((await choose(fromStore(2), store)).names).toEqual(names);
+test("damaged souls are an error, and are not replaced", async () => {
+  const [store, damaged] = [newStore(), Uint8Array.of(63)];
+  await store.table(tables.souls).put("1", damaged);
+  await expect(choose(fromStore(2), store)).rejects.toThrow(StoreError);
+  expect(await store.table(tables.souls).get("1")).toEqual(damaged);
 });
 
 test("the stale lock of a crashed server is ignored", async () => {

@@ -16,7 +16,7 @@ import { lockFile } from "../base/file-system.ts";
 import { defaultResidents } from "../options/option-table.ts";
 import type { Options } from "../options/options.ts";
 import { openVillageSouls, readSoulsFile, writeSoulsFile } from "../store/records.ts";
-import type { Store } from "../store/store.ts";
+import { type Store, StoreError } from "../store/store.ts";
 
 export interface SoulsDeps {
   readonly store: Store;
@@ -28,13 +28,17 @@ export interface SoulsDeps {
 export interface FirstResidents {
   readonly identities: readonly Identity[];
   /**
-   * Stores the souls. Call it only when startup can no longer fail, because the next startup
+   * Stores the souls. Call it as the last step of startup that can fail, because the next startup
    * assumes that every stored soul has run before.
+   *
+   * @throws {StoreError}
    */
   save?(): Promise<void>;
   /** Releases the lock on the souls file. Call it when the residents have stopped. */
   release?(): void;
 }
+
+const unwrittenText = "the souls of the residents cannot be written";
 
 /**
  * Chooses the residents of the first village, from the souls file, the store or new souls. Returns
@@ -57,6 +61,7 @@ export async function chooseResidents(
       identities: await soulsOfVillage(deps, firstVillage, countFor(given), { given }),
     });
 
+  const entry = await openVillageSouls(store, firstVillage);
   const lock = file ? await lockFile(file) : undefined;
   if (file && !lock) {
     warn(`another server uses ${file}, so the residents of this one have new souls`);
@@ -67,7 +72,6 @@ export async function chooseResidents(
   if (file && isReadableByOthers(file))
     warn(`other users can read the souls in ${file}. Protect them with: chmod 600 ${file}`);
 
-  const entry = await openVillageSouls(store, firstVillage);
   const known = given.length > 0 ? given : (entry.souls ?? []);
   const all = [
     ...known,
@@ -80,7 +84,7 @@ export async function chooseResidents(
       all.some(({ soulText }) => soulText === stored.soulText),
     );
     if (all.length > 0 && isSuperset && (await entry.write(all)) !== "stored")
-      warn("the souls cannot be stored, so the residents may get new identities after a restart");
+      throw new StoreError(unwrittenText);
     if (!file || all.length === given.length) return;
     const isMissing = !existsSync(file);
     const written = await writeSoulsFile(file, all.slice(given.length), "append");
@@ -129,10 +133,11 @@ export async function soulsOfVillage(
     await deps.clock.yieldToEventLoop();
     await claim(mintResidents(count - souls.length, deps.random, souls));
   }
+  const result = await entry.write(souls);
   // If another server has written its souls first, use those.
-  const hasLostRace =
-    (await entry.write(souls)) === "exists" && (await openVillageSouls(deps.store, village)).souls;
-  return hasLostRace ? soulsOfVillage(deps, village, count, { claimName }) : souls.slice(0, count);
+  if (result === "exists") return soulsOfVillage(deps, village, count, { claimName });
+  if (result !== "stored") throw new StoreError(unwrittenText);
+  return souls.slice(0, count);
 }
 
 /**

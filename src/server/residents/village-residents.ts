@@ -17,6 +17,7 @@ import {
   type Ports,
 } from "../../nara/base/ports.ts";
 import { ok } from "../../nara/base/result.ts";
+import { retry } from "../../nara/base/retry.ts";
 import { encodeBase64 } from "../../nara/codec/base64.ts";
 import { heyThereTopic } from "../../nara/events/presence.ts";
 import { encodeSyncEvent, newestFirst, withKnownId } from "../../nara/events/sync-event.ts";
@@ -34,7 +35,8 @@ import type { Options } from "../options/options.ts";
 import type { ServerPlaza, VillageId } from "../plaza/plaza.ts";
 import type { VillageAssignments, VillageResidents } from "../plaza/villages.ts";
 import type { Relay } from "../relay/relay.ts";
-import type { Store } from "../store/store.ts";
+import { storeBackoff } from "../store/failures.ts";
+import { type Store, StoreError } from "../store/store.ts";
 import type { EmbeddedNaras } from "./embedded-naras.ts";
 import { createEntertainers, createWelcome, startDailyLife } from "./entertainers.ts";
 import { createEventFiles } from "./event-files.ts";
@@ -102,8 +104,11 @@ export async function prepareResidents(deps: VillageResidentsDeps) {
   });
   const firstRoster = withKeys(deps.identities);
 
-  const claimName = async (resident: Identity): Promise<boolean> =>
-    (await relay?.names.claim(bootstrapPeerOf(crypto, resident))) !== "taken";
+  const claimName = async (resident: Identity): Promise<boolean> => {
+    const claim = await relay?.names.claim(bootstrapPeerOf(crypto, resident));
+    if (claim === "failed") throw new StoreError("the name of a resident cannot be written");
+    return claim !== "taken";
+  };
   const count = Math.min(residentCount, limits.village.residents);
   /** Caches the list of each village's residents, because every new tunnel needs that list. */
   const rosterCache = new LRUCache<number, Promise<Roster>>({
@@ -112,8 +117,14 @@ export async function prepareResidents(deps: VillageResidentsDeps) {
     ttlAutopurge: true,
     memoMethod: (village) => soulsOfVillage(deps, village, count, { claimName }).then(withKeys),
   });
-  const rosterOf = async (village: number) =>
-    village === firstVillage ? firstRoster : rosterCache.memo(village);
+  const rosterOf = async (village: number): Promise<Roster> => {
+    try {
+      return village === firstVillage ? firstRoster : await rosterCache.memo(village);
+    } catch (error) {
+      rosterCache.delete(village);
+      throw error;
+    }
+  };
 
   const running = new Set<RunningVillage>();
   /**
@@ -180,7 +191,11 @@ function runVillage(
   onJoined?: (resident: Nara) => void,
 ) {
   const { clock, crypto, random, options, relay } = deps;
-  for (const { name } of keys) void deps.assignments.storeAssignment(name, village);
+  let isStopped = false;
+  for (const { name } of keys) {
+    const assign = async () => (await deps.assignments.storeAssignment(name, village)) !== "failed";
+    void retry(assign, { ...storeBackoff, clock, isCancelled: () => isStopped });
+  }
   const capped = (memory: MemoryProfile): MemoryProfile =>
     village === firstVillage
       ? memory
@@ -244,11 +259,13 @@ function runVillage(
         setMemory: (memory) => setMemory(capped(memory)),
       })),
     async stop(isReplaced: boolean) {
+      isStopped = true;
       for (const timer of timers) clearTimeout(timer);
       for (const stop of tasks) stop();
       if (isReplaced) storedState?.abandon();
       await residents.stop(isReplaced);
       if (!isReplaced) await writeState();
+      storedState?.abandon();
       for (const stop of afterChau) stop();
     },
   };

@@ -6,6 +6,7 @@ import { msOf } from "../../nara/base/nanoseconds.ts";
 import type { Cancel, Clock } from "../../nara/base/ports.ts";
 import type { ServerContext } from "../base/context.ts";
 import { dayMs, limits } from "../base/limits.ts";
+import { ignoreStoreError, onStoreError } from "./failures.ts";
 import type { Store, WriteResult } from "./store.ts";
 
 export type QuotaTable = keyof typeof limits.daily;
@@ -69,14 +70,14 @@ export function createDailyQuota(
     refund,
     /**
      * Runs `write` if the growth is within the quota, and otherwise returns "full". The quota is
-     * only charged if the write succeeds.
+     * only charged if the write succeeds. A `StoreError` counts as "failed".
      */
     async write(table: QuotaTable, growth: Growth, write: () => Promise<WriteResult>) {
       const { entries, bytes } = growth;
       // Growth is reserved before the write, and shrinkage is credited after it.
       const reserved = { entries: Math.max(0, entries), bytes: Math.max(0, bytes) };
       if (!add(table, reserved)) return "full";
-      const result = await write();
+      const result = await write().catch(onStoreError(() => "failed"));
       const freed = { entries: reserved.entries - entries, bytes: reserved.bytes - bytes };
       refund(table, result === "stored" ? freed : reserved);
       return result;
@@ -101,7 +102,8 @@ export function watchCapacity(
 
   const check = async (): Promise<void> => {
     cancel = clock.after(checkIntervalMs, check);
-    for (const [table, { entries, ratio }] of await store.usage()) {
+    const usage = await store.usage().catch(ignoreStoreError);
+    for (const [table, { entries, ratio }] of usage ?? []) {
       const threshold = thresholds.find((candidate) => ratio >= candidate);
       if (threshold === undefined) loggedThresholds.delete(table);
       else if (threshold > (loggedThresholds.get(table) ?? 0)) {

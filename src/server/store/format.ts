@@ -29,9 +29,8 @@ export async function readFormat(
 ): Promise<Result<StoredFormat | undefined>> {
   let text: string | undefined;
   try {
-    // Use a scan, because `get` cannot distinguish an unreadable entry from a missing one.
-    for await (const { key, value } of store.table(tables.meta).scan())
-      if (key === formatKey) text = fromUtf8(value);
+    const stored = await store.table(tables.meta).get(formatKey);
+    text = stored && fromUtf8(stored);
   } catch (error) {
     return err(`the format version of the data cannot be read: ${errorMessage(error)}`);
   }

@@ -14,7 +14,14 @@ import { parseSoul } from "../../nara/identity/soul.ts";
 import type { EmbeddedNara } from "../../nara/view/view.ts";
 import { errorReason, readTextFile, replaceFile } from "../base/file-system.ts";
 import { limits } from "../base/limits.ts";
-import { compareAndSwap, decodeJson, type Store, tables } from "./store.ts";
+import {
+  compareAndSwap,
+  DamagedEntryError,
+  decodeEntry,
+  decodeJson,
+  type Store,
+  tables,
+} from "./store.ts";
 
 /**
  * Returns the public key that has proven ownership of a name with a signature, if the store knows
@@ -43,7 +50,11 @@ export const registrationSchema = v.object({
 });
 
 export const readRegistration = async (store: Store, name: string) =>
-  decodeJson(registrationSchema, await store.table(tables.registrations).get(name));
+  decodeEntry(
+    tables.registrations,
+    registrationSchema,
+    await store.table(tables.registrations).get(name),
+  );
 
 export interface KnownNara extends EmbeddedNara {
   /**
@@ -75,7 +86,8 @@ export async function readAppearance(store: Store, name: string): Promise<KnownN
   const stored =
     (await store.table(tables.metLooks).get(name)) ??
     (await store.table(tables.embeddedLooks).get(name));
-  const appearance = decodeJson(appearanceSchema, stored);
+  // Both tables are caches, so a damaged entry is a cache miss, and the next write replaces it.
+  const appearance = stored && decodeJson(appearanceSchema, stored);
   return appearance && { ...appearance, isOnline: false, lastAction: null };
 }
 
@@ -131,16 +143,17 @@ function parseResident(words: readonly string[]): Result<Identity> {
 
 /**
  * Reads the souls of a village's residents. The returned `write` replaces them by compare-and-swap,
- * so it cannot overwrite an entry that exists but could not be read.
+ * so it cannot overwrite the souls that another server has stored since.
  */
 export async function openVillageSouls(store: Store, village: number) {
   const table = store.table(tables.souls);
   const key = String(village);
   const stored = await table.get(key);
   const parsed = stored && parseSouls(fromUtf8(stored));
+  if (parsed && !parsed.ok) throw new DamagedEntryError(tables.souls);
   return {
     /** Undefined if the village has no entry. */
-    souls: parsed && (parsed.ok ? parsed.value : []),
+    souls: parsed?.value,
     write: (souls: readonly Identity[]) =>
       compareAndSwap(table, key, stored, utf8(formatSouls(souls))),
   };

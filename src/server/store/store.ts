@@ -125,11 +125,34 @@ export async function collectUsage(
 
 export const encodeJson = (value: unknown): Uint8Array => utf8(JSON.stringify(value));
 
-/** Parses and validates a JSON entry. Returns undefined if the entry is missing or invalid. */
+/** Parses and validates JSON. Returns undefined if it is invalid. */
 export const decodeJson = <Value>(
   schema: v.GenericSchema<unknown, Value>,
-  bytes: Uint8Array | undefined,
-): Value | undefined => bytes && parseJsonAs(schema, fromUtf8(bytes));
+  bytes: Uint8Array,
+): Value | undefined => parseJsonAs(schema, fromUtf8(bytes));
+
+/** An entry exists, but cannot be decoded. The adapter cannot know that, and has logged nothing. */
+export class DamagedEntryError extends StoreError {
+  constructor(table: Pick<TableSpec, "name">) {
+    super(`an entry of the table ${table.name} is damaged. Restore the data from a backup`);
+  }
+}
+
+/**
+ * Decodes the result of `get` as JSON. Returns undefined only if the entry is missing.
+ *
+ * @throws {DamagedEntryError}
+ */
+export function decodeEntry<Value>(
+  table: Pick<TableSpec, "name">,
+  schema: v.GenericSchema<unknown, Value>,
+  stored: Uint8Array | undefined,
+): Value | undefined {
+  if (stored === undefined) return undefined;
+  const value = decodeJson(schema, stored);
+  if (value === undefined) throw new DamagedEntryError(table);
+  return value;
+}
 
 /**
  * Writes an entry only if it still has the value `previous`. If `previous` is undefined, the entry

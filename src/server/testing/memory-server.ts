@@ -47,6 +47,7 @@ export function createMemoryServer(clock: VirtualClock, options: MemoryServerOpt
     metrics: createMetrics(),
     crypto: createAwaitedCrypto(createNodeCrypto(createSystemClock()), clock),
     log: () => {},
+    warn: () => {},
     isSyncEnabled: true,
     ownerOf: names.ownerOf,
     lookUp: unknown,

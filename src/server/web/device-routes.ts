@@ -31,7 +31,8 @@ const keyPattern = /^[0-9a-f]{64}$/;
  * | `POST /recovery/cookie/PORT` | the key and its wrapped soul as JSON; 204 without a cookie, 410 without a soul |
  * | `DELETE /recovery/cookie/PORT` | 204, and deletes the cookie |
  *
- * The body of a 410 is `erased` if the nara has been erased.
+ * The body of a 410 is `erased` if the nara has been erased. If the store fails, the status is
+ * 503, and never 410.
  *
  * Cookies are not isolated by port (RFC 6265 §8.5), so the path contains the page's port. Reading
  * uses POST because browsers then always send `Origin`, which request-rules.ts validates to prevent

@@ -7,6 +7,7 @@ import { createHmac } from "node:crypto";
 import { RESPONSE_ALREADY_SENT } from "@hono/node-server/utils/response";
 import { Hono } from "hono";
 import pLimit from "p-limit";
+import * as v from "valibot";
 import { msOf } from "../../nara/base/nanoseconds.ts";
 import type { Clock, Random } from "../../nara/base/ports.ts";
 import { fromUtf8, utf8 } from "../../nara/codec/utf8.ts";
@@ -14,7 +15,8 @@ import { isValidPeerName } from "../../nara/identity/names.ts";
 import type { EmbeddedNara } from "../../nara/view/view.ts";
 import { limits } from "../base/limits.ts";
 import { type Connection, openEventStream } from "../entry/connection.ts";
-import { type Store, type Table, tables } from "../store/store.ts";
+import { ignoreStoreError, onStoreError } from "../store/failures.ts";
+import { decodeEntry, type Store, type Table, tables } from "../store/store.ts";
 import type { WebRoutes } from "./web-routes.ts";
 
 export interface EmbedDeps {
@@ -41,7 +43,7 @@ export function createEmbedNews({ clock, findNara }: EmbedDeps): WebRoutes {
     `event: time\ndata: ${msOf(clock.nowNs())}\n\n${event}`;
 
   const poll = async (name: string, connections: ReadonlySet<Connection>, lastEvent: string) => {
-    const event = await eventAbout(name);
+    const event = await eventAbout(name).catch(onStoreError(() => lastEvent));
     if (connections.size === 0) return void watchers.delete(name);
     if (event !== lastEvent) for (const watcher of connections) watcher.send(withTime(event));
     const intervalMs = Math.max(
@@ -74,7 +76,7 @@ export function createEmbedNews({ clock, findNara }: EmbedDeps): WebRoutes {
   });
 }
 
-/** Counts pats by the nara's public key in base64. Its promises never reject. */
+/** Counts pats by the nara's public key in base64. */
 export type PatCounter = ReturnType<typeof openPatCounter>;
 
 export interface PatCounterDeps {
@@ -97,7 +99,8 @@ export interface PatCounterDeps {
 export function openPatCounter({ clock, random, store }: PatCounterDeps) {
   const counts = store.table(tables.pats);
   const patters = store.table(tables.patters);
-  const countOf = async (key: string): Promise<number> => Number(await readText(counts, key)) || 0;
+  const countOf = async (key: string): Promise<number> =>
+    decodeEntry(tables.pats, v.number(), await counts.get(key)) ?? 0;
 
   /**
    * Returns today's HMAC key, and creates it if necessary. Returns undefined if it cannot be
@@ -141,7 +144,8 @@ export function openPatCounter({ clock, random, store }: PatCounterDeps) {
  * Creates the route `POST /embed/NAME/pat`, which responds with 204, or with 404 if no resident has
  * met the nara.
  * The response does not wait for the pat to be counted. A repeated pat is handled faster, so the
- * response time would tell a website which naras its visitor has already patted.
+ * response time would tell a website which naras its visitor has already patted. A pat that
+ * the store fails to count is therefore lost.
  */
 export function createPatRoute({ findNara }: EmbedDeps, pats: PatCounter): WebRoutes {
   // The sandboxed iframe has an opaque origin, so CORS must allow all origins.
@@ -154,7 +158,7 @@ export function createPatRoute({ findNara }: EmbedDeps, pats: PatCounter): WebRo
     // `limits.clientIp.minSlots`.
     const releaseSlot = clientIp.acquireSlot("pats", 0);
     if (releaseSlot === undefined) return body(null, 429, headers);
-    void pats.add(key, clientIp.network).then(releaseSlot);
+    void pats.add(key, clientIp.network).catch(ignoreStoreError).then(releaseSlot);
     return body(null, 204, headers);
   });
 }

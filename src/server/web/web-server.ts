@@ -33,7 +33,8 @@ import {
 import { createHttpServer, type HttpExchange, rejectRequest } from "../entry/http-server.ts";
 import type { AccessError, RequestRules } from "../entry/request-rules.ts";
 import type { VillageId } from "../plaza/plaza.ts";
-import type { Store } from "../store/store.ts";
+import { storeFailureText } from "../store/failures.ts";
+import { type Store, StoreError } from "../store/store.ts";
 import { createCards } from "./cards.ts";
 import { createRecoveryRoutes, createRendezvous } from "./device-routes.ts";
 import { createEmbedNews, createPatRoute, type PatCounter } from "./embed-routes.ts";
@@ -144,6 +145,10 @@ function createRoutes(deps: WebServerDeps): WebRoutes {
   routes.route("/", createCards(deps));
   routes.route("/", deps.pages);
   return routes.onError((error, { req }) => {
+    if (error instanceof StoreError) {
+      deps.warn("web", `a request failed: ${error.message}`);
+      return errorPage(503, `${storeFailureText}\n`, { ...noStore, "retry-after": "5" });
+    }
     log({ level: "error", service: "web", text: `${req.path}: ${error.stack}` });
     return errorPage(500, "Internal server error\n");
   });

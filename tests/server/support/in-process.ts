@@ -3,6 +3,7 @@ import { EventEmitter, once } from "node:events";
 import { join } from "node:path";
 import { PassThrough } from "node:stream";
 import { finished } from "node:stream/promises";
+import type { Cluster } from "../../../src/server/cluster/cluster.ts";
 import { launchServer } from "../../../src/server/launch.ts";
 import { run } from "../../../src/server/run.ts";
 import { buildFolder, type RunningCommand, type StartOptions } from "./server.ts";
@@ -10,10 +11,16 @@ import { buildFolder, type RunningCommand, type StartOptions } from "./server.ts
 /** Saves over a second per server, in tests that do not examine its process, memory or CPU limits. */
 export const inProcess: StartOptions = { runCommand: runInProcess };
 
+/** Like `inProcess`, but on a store and a bus that the test controls. */
+export const inProcessOn = (cluster: Cluster): StartOptions => ({
+  runCommand: (args, options) => runInProcess(args, options, cluster),
+});
+
 /** Starts the command. An uncaught error in it fails the test run. */
 function runInProcess(
   args: readonly string[],
   { env = {}, cwd, nodeOptions, wrapper, build }: StartOptions,
+  cluster?: Cluster,
 ): RunningCommand {
   if (cwd ?? nodeOptions ?? wrapper ?? build)
     throw new Error("cwd, nodeOptions, wrapper and build require a child process.");
@@ -39,7 +46,8 @@ function runInProcess(
       onExportSignal() {},
       onUncaughtError() {},
     },
-    (options, log) => launchServer(options, log, { pageFolder: join(buildFolder, "page") }),
+    (options, log) =>
+      launchServer(options, log, { pageFolder: join(buildFolder, "page"), cluster }),
   );
   const kill = (signal: NodeJS.Signals): void => {
     if (signal !== "SIGTERM") throw new Error(`${signal} requires a child process.`);

@@ -1,0 +1,47 @@
+/**
+ * Helpers for the places that handle a `StoreError` (docs/explanation/server.md, Store failures).
+ * All other code lets it propagate. Any other exception is a bug, and is rethrown.
+ */
+import type { Clock } from "../../nara/base/ports.ts";
+import { backoffMs, sleep } from "../../nara/base/retry.ts";
+import { StoreError } from "./store.ts";
+
+/** What clients are told. The cause is only logged. */
+export const storeFailureText = "the server's storage is unavailable";
+
+export const storeBackoff = { firstMs: 1000, maxMs: 60_000 };
+
+/**
+ * Creates a rejection handler that catches only a `StoreError`.
+ *
+ * @example handle(request).catch(onStoreError(() => err("unavailable")))
+ */
+export const onStoreError =
+  <const Fallback>(handle: (error: StoreError) => Fallback) =>
+  (error: unknown): Fallback => {
+    if (error instanceof StoreError) return handle(error);
+    throw error;
+  };
+
+/** The rejection handler for background work that runs again anyway, or may be skipped. */
+export const ignoreStoreError = onStoreError(() => undefined);
+
+/**
+ * Repeats an idempotent task with backoff for as long as it fails with a `StoreError`. Resolves with
+ * undefined if the signal aborts first.
+ */
+export async function retryOnStoreError<Output>(
+  clock: Pick<Clock, "after">,
+  task: () => Promise<Output>,
+  signal?: AbortSignal,
+): Promise<Output | undefined> {
+  for (let retries = 0; !signal?.aborted; retries++) {
+    try {
+      return await task();
+    } catch (error) {
+      if (!(error instanceof StoreError)) throw error;
+      await sleep(clock, backoffMs(storeBackoff, retries));
+    }
+  }
+  return undefined;
+}
