@@ -5,6 +5,7 @@ import {
   readFileSync,
   rmSync,
   statSync,
+  symlinkSync,
   writeFileSync,
 } from "node:fs";
 import { tmpdir } from "node:os";
@@ -70,6 +71,30 @@ test("an empty identity file is corrupt, and is not replaced by a new nara", asy
   await writeTo(folder);
   writeFileSync(join(folder, "identity.json"), "");
   await expect(openDataDir(folder)).rejects.toThrow("identity.json is corrupt");
+});
+
+test.for(["identity.json", "user-data.jsonl"])(
+  "%s on a missing volume is not mistaken for a new file",
+  async (name) => {
+    const folder = newFolder();
+    await writeTo(folder, ["a", "1"]);
+    rmSync(join(folder, name));
+    symlinkSync(join(folder, "..", "unmounted"), join(folder, name));
+    await expect(openDataDir(folder)).rejects.toThrow(`${name} cannot be read`);
+  },
+);
+
+test("user data without its identity does not get a new nara", async () => {
+  const folder = newFolder();
+  await writeTo(folder, ["a", "1"]);
+  rmSync(join(folder, "identity.json"));
+  await expect(openDataDir(folder)).rejects.toThrow("identity.json is missing");
+});
+
+test("a nara whose device cannot be read does not start", async () => {
+  const { soulText: soul } = mintIdentity(new Uint8Array(32));
+  const device = { ...createMemoryDevice(), list: () => Promise.reject(new Error("EIO")) };
+  await expect(createTestNetwork().join({ soul, device })).rejects.toThrow("Cannot read the data");
 });
 
 test("a folder is rejected while it is in use, and if it belongs to another nara", async () => {

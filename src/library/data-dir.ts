@@ -8,7 +8,7 @@
  * | `nara.lock` | the lock that keeps a second nara out of the folder |
  */
 
-import { existsSync } from "node:fs";
+import { lstatSync } from "node:fs";
 import { appendFile, mkdir } from "node:fs/promises";
 import { join } from "node:path";
 import pLimit from "p-limit";
@@ -43,8 +43,8 @@ export async function openDataDir(
   const lock = await lockFile(join(folder, "nara"));
   if (lock === undefined) throw new Error(`${folder} is in use by another nara.`);
   try {
-    const identity = await loadIdentity(join(folder, "identity.json"), given);
     const { close, ...device } = openLog(join(folder, "user-data.jsonl"));
+    const identity = await loadIdentity(join(folder, "identity.json"), given, device);
     return { identity, device, close: () => close().finally(lock.release) };
   } catch (error) {
     lock.release();
@@ -52,13 +52,22 @@ export async function openDataDir(
   }
 }
 
-async function loadIdentity(file: string, given: Identity | undefined): Promise<Identity> {
-  if (!existsSync(file)) {
+async function loadIdentity(
+  file: string,
+  given: Identity | undefined,
+  device: DeviceStore,
+): Promise<Identity> {
+  const json = readIfExists(file);
+  if (json === undefined) {
+    if (given === undefined && [...(await device.list(""))].length > 0)
+      throw new Error(
+        `${file} is missing, but its folder holds a nara's data. Restore it from a backup, or pass "soul".`,
+      );
     const identity = given ?? mintIdentity(createSystemRandom().bytes(32));
     await replaceFile(file, `${serialiseIdentity(identity)}\n`, ownerOnly.file);
     return identity;
   }
-  const stored = parseStoredIdentity(readOrEmpty(file));
+  const stored = parseStoredIdentity(json);
   if (stored === undefined) throw new Error(`${file} is corrupt. Restore it from a backup.`);
   if (given !== undefined && given.id !== stored.id)
     throw new Error(`${file} belongs to ${stored.name}, which does not match "soul".`);
@@ -68,7 +77,7 @@ async function loadIdentity(file: string, given: Identity | undefined): Promise<
 function openLog(file: string): DeviceStore & { close(): Promise<void> } {
   let entries = new Map<string, string>();
   // A crash during an append leaves a last line without a newline. That write was never confirmed.
-  for (const [index, line] of readOrEmpty(file).split("\n").slice(0, -1).entries()) {
+  for (const [index, line] of (readIfExists(file) ?? "").split("\n").slice(0, -1).entries()) {
     const batch = parseJsonAs(batchSchema, line);
     if (batch === undefined) throw new Error(`${file} is corrupt in line ${index + 1}.`);
     apply(entries, batch);
@@ -121,8 +130,10 @@ function apply(entries: Map<string, string>, batch: Batch): Map<string, string> 
   return entries;
 }
 
-function readOrEmpty(file: string): string {
-  const read = readTextFile(file, "");
+/** @throws if the file cannot be read, even if it is only a link to a missing file */
+function readIfExists(file: string): string | undefined {
+  if (lstatSync(file, { throwIfNoEntry: false }) === undefined) return undefined;
+  const read = readTextFile(file);
   if (!read.ok) throw new Error(`${file} ${read.error}.`);
   return read.value;
 }

@@ -67,6 +67,7 @@ export interface NaraControls<View = LibraryView> {
    * stops.
    *
    * @throws {@link ConnectionError} The nara is then stopped. To retry, create it again.
+   * @throws `Error` if the `device` cannot be read, which also stops the nara
    */
   start(options?: StartOptions): Promise<void>;
   /**
@@ -176,6 +177,8 @@ export function createLibraryNara<Custom extends Service>(
     }).finally(() => {
       for (const cleanUp of cleanups) cleanUp();
     });
+    if (!(await runtime.userData.load()).ok)
+      throw new Error(`Cannot read the data of ${nara.name} from its device.`);
     events.startMail();
     logOutages();
   };

@@ -1,4 +1,5 @@
 /** "Delete my nara", as the user, their other devices and a friend see it (docs/explanation/erasure.md). */
+import { readFile } from "node:fs/promises";
 import { expect, type Page, test } from "@playwright/test";
 import { axeViolationsOf } from "./support/axe.ts";
 import { continueAs, openSetting, shownCode, useHereButton } from "./support/devices.ts";
@@ -64,6 +65,9 @@ test("deleting a nara clears all its tabs, and its other devices, links and frie
   await test.step("another device reports the deletion, and can be cleared", async () => {
     await useHereButton(laptop).click();
     await expect(laptop.getByRole("heading", { name: /has been deleted/ })).toBeVisible();
+    const saving = laptop.waitForEvent("download");
+    await button(laptop, "Save its data").click();
+    expect(await readFile(await (await saving).path(), "utf8")).toContain(ben);
     await inspect(laptop, "other-device");
     const reload = laptop.waitForEvent("load");
     await button(laptop, "Remove from this device").click();
@@ -80,8 +84,23 @@ test("deleting a nara clears all its tabs, and its other devices, links and frie
     await friend.locator(".found button.danger").click();
     await expect(friend.getByRole("heading", { name: /has been deleted/ })).toBeVisible();
     await inspect(friend, "backup");
-    await friend.locator(".replaced button").click();
+    await button(friend, `Bring back ${ben}`).click();
     await expectOwnName(friend, ben);
+  });
+
+  await test.step("the deleted nara's data stays until the user removes it", async () => {
+    await friend.setViewportSize({ width: 390, height: 800 });
+    await openView(friend, "/settings");
+    await button(friend, "Remove").click();
+    await inspect(friend, "remove");
+    await button(friend, "Remove from this device").click();
+    await expect(friend.getByText("Replaced naras")).toBeHidden();
+  });
+
+  await test.step("adding a device warns that it cannot be revoked", async () => {
+    await openSetting(friend, "Add a device");
+    await friend.getByText("can't revoke its access").scrollIntoViewIfNeeded();
+    await inspect(friend, "add-device");
   });
 
   await test.step("a letter to the deleted nara is not delivered", async () => {

@@ -17,6 +17,8 @@ export const devices = {
       command,
       " and open the address it prints.",
     ],
+    cannotRevoke:
+      "Only add a device you trust. You can't revoke its access later, even if it's lost or stolen.",
     scanThere: "Scan this code with your other device to use your nara there too.",
     preparing: "Getting a code…",
     newCode: "Get a new code",
@@ -64,7 +66,7 @@ export const devices = {
     ready: (name: string) =>
       `This is ${name}. Only continue if it's yours. If someone sent you this link or code, they could read everything you write.`,
     replaces: (name: string) =>
-      `It will replace ${name} on this device. You have a day to undo this in Settings.`,
+      `It will replace ${name} on this device. You can bring it back in Settings.`,
     accept: (name: string) => `Continue as ${name}`,
     cancel: "Cancel",
   },
@@ -120,7 +122,8 @@ export const devices = {
       unknown:
         "You'll lose any changes this device hasn't synced. To check, choose “Use here” first.",
     },
-    alsoReplaced: "Any naras you replaced on this device will be removed too.",
+    alsoReplaced:
+      "This also removes the naras you replaced on this device, so save their data in Settings first:",
   },
   erase: {
     title: "Delete my nara",
@@ -138,6 +141,9 @@ export const devices = {
     title: (name: string) => `${name} has been deleted`,
     explanation:
       "This nara was deleted on another device or by whoever runs this site. It can't be used here again, even from a backup.",
+    stillHere:
+      "Any letters, note and album on this device may be the last copy. You can save them to a file.",
+    save: "Save its data",
     remove: "Remove from this device",
   },
   noNara: {

@@ -153,6 +153,8 @@ export const storage = {
   full: "Your browser is out of space and can't save changes. Free some up before you close this page, or you may lose your nara.",
   damaged:
     "Your browser's storage is damaged or holds a different nara. Save a backup before you close this page, or you may lose yours.",
+  unreadable:
+    "Some of your data couldn't be read, so it isn't shown. Nothing was deleted. Reload the page.",
   cleared: "Your browser has deleted your nara's data. Put it back to keep saving changes.",
   storeAgain: "Put it back",
   save: "Save a backup",

@@ -293,8 +293,7 @@ export const host = {
   hiddenName: (name: string) =>
     `Websites only show naras with generated names, so no one would see ${name}.`,
   tooLate: "That nara has already been deleted. If you have a backup, restore it instead.",
-  tooManyReplaced: (max: number) =>
-    `You've already replaced ${max} naras in the past day. Bring one back, or try again later.`,
+  removeFailed: "Couldn't remove that nara. Reload the page and try again.",
   signOutOffline:
     "You need to be online to sign out. Try again later, or clear this site's data and cookies in your browser.",
   eraseOffline: "Can't reach the server. Check your connection and try again.",

@@ -79,6 +79,7 @@ export const profile = {
   lately: "Lately",
   impostor: "Another nara tried to use this name. Yours is ignoring the impostor.",
   livesElsewhere: "It lives in another village.",
+  searchFailed: "Couldn't look up this nara. Try again later.",
   notMet: "You haven't met yet.",
   asleep: "Asleep right now.",
   lastVisit: (ago: string) => `Seen on your last visit, ${ago}.`,

@@ -140,12 +140,15 @@ export const name = {
   preview: "Preview",
   startOverAs: (name: string) => `Start over as ${name}`,
   undoHint:
-    "You have a day to undo this, but its memories will be gone. Your settings and a copy of your album come with you.",
+    "You can undo this in Settings, but its memories will be gone. Your settings and a copy of your album come with you.",
   replacedNaras: "Replaced naras",
   aboutReplaced:
-    "You have a day to bring back a nara you replaced here, without its memories. If it's open on another device, it'll close there.",
+    "A nara you replace stays on this device until you remove it. You can bring it back with its friends and letters, but without its memories. If it's open on another device, it'll close there.",
   bringBack: (name: string) => `Bring back ${name}`,
-  pinned: "stays on this device until you sign out",
+  remove: "Remove",
+  removeWarning: (name: string) =>
+    `This may be the only copy of ${name} and its friends, letters, note and album. Removing it can't be undone.`,
+  friendCount: (count: number) => `${count} ${count === 1 ? "friend" : "friends"}`,
   replacedWhen: (ago: string) => `replaced ${ago}`,
 };
 
@@ -163,7 +166,7 @@ export const backup = {
   brokenBond: "It used to have a different name, so others may not recognise it.",
   same: "You're already using this nara, so there's nothing to restore.",
   replaces: (name: string) =>
-    `This replaces ${name}. You have a day to undo it, though its memories will be gone. After that, you'll need its backup.`,
+    `This replaces ${name}. You can bring it back in Settings, though its memories will be gone.`,
   onlySoul:
     "Your friends, letters, note and album couldn't be read, so this backup doesn't include them.",
   friendsStay:

@@ -18,6 +18,8 @@ export const devices: typeof english.devices = {
       command,
       " y abre la dirección que aparezca.",
     ],
+    cannotRevoke:
+      "Añade solo dispositivos de confianza. No podrás revocar su acceso, aunque los pierdas o te los roben.",
     scanThere: "Escanea este código con tu otro dispositivo para usar tu nara también allí.",
     preparing: "Generando un código…",
     newCode: "Generar otro código",
@@ -63,8 +65,7 @@ export const devices: typeof english.devices = {
     title: "Nara encontrado",
     ready: (name) =>
       `Es ${name}. Continúa solo si es tuyo. Si alguien te ha enviado este enlace o código, podría leer todo lo que escribas.`,
-    replaces: (name) =>
-      `Reemplazará a ${name} en este dispositivo. Tienes un día para deshacerlo en Ajustes.`,
+    replaces: (name) => `Reemplazará a ${name} en este dispositivo. Puedes recuperarlo en Ajustes.`,
     accept: (name) => `Continuar como ${name}`,
     cancel: "Cancelar",
   },
@@ -117,7 +118,8 @@ export const devices: typeof english.devices = {
       unknown:
         "Se perderán los cambios que este dispositivo no haya sincronizado. Para comprobarlo, elige antes «Usar aquí».",
     },
-    alsoReplaced: "También se borrarán los naras que hayas reemplazado en este dispositivo.",
+    alsoReplaced:
+      "También se borrarán los naras que reemplazaste en este dispositivo, así que guarda antes sus datos en Ajustes:",
   },
   erase: {
     title: "Eliminar mi nara",
@@ -136,6 +138,9 @@ export const devices: typeof english.devices = {
     title: (name) => `Se ha eliminado a ${name}`,
     explanation:
       "Este nara se eliminó desde otro dispositivo, o lo eliminó quien administra este sitio. Ya no se puede usar aquí, ni siquiera con una copia de seguridad.",
+    stillHere:
+      "Las cartas, la nota y el álbum que haya en este dispositivo pueden ser la última copia. Puedes guardarlos en un archivo.",
+    save: "Guardar sus datos",
     remove: "Quitar de este dispositivo",
   },
   noNara: {

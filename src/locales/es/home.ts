@@ -131,6 +131,8 @@ export const storage: typeof english.storage = {
   full: "Tu navegador se ha quedado sin espacio y no puede guardar cambios. Libera espacio antes de cerrar esta página o podrías perder a tu nara.",
   damaged:
     "El almacenamiento de tu navegador está dañado o contiene otro nara. Guarda una copia antes de cerrar esta página o podrías perder el tuyo.",
+  unreadable:
+    "Algunos de tus datos no se muestran porque no se pudieron leer. No se ha borrado nada. Recarga la página.",
   cleared:
     "Tu navegador ha borrado los datos de tu nara. Recupéralos para seguir guardando cambios.",
   storeAgain: "Recuperar los datos",

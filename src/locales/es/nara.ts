@@ -260,8 +260,7 @@ export const host: typeof english.host = {
   hiddenName: (name) =>
     `En otras webs solo se ven los naras con nombre generado, así que nadie vería a ${name}.`,
   tooLate: "Ese nara ya se ha borrado. Si tienes una copia de seguridad, restáurala.",
-  tooManyReplaced: (max) =>
-    `Ya has reemplazado ${max} naras en un día. Recupera alguno o inténtalo más tarde.`,
+  removeFailed: "No se pudo quitar a ese nara. Recarga la página y vuelve a intentarlo.",
   signOutOffline:
     "Necesitas conexión para cerrar sesión. Inténtalo más tarde o borra los datos y las cookies de este sitio en el navegador.",
   eraseOffline: "No se puede conectar con el servidor. Revisa tu conexión e inténtalo de nuevo.",

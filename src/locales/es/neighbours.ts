@@ -67,6 +67,7 @@ export const profile: typeof english.profile = {
   lately: "Últimamente",
   impostor: "Otro nara intentó usar este nombre. El tuyo ignora al impostor.",
   livesElsewhere: "Vive en otra aldea.",
+  searchFailed: "No se pudo buscar a este nara. Inténtalo más tarde.",
   notMet: "Todavía no lo conoces.",
   asleep: "Ahora está durmiendo.",
   lastVisit: (ago) => `Lo viste en tu última visita, ${ago}.`,

@@ -136,12 +136,15 @@ export const name: typeof english.name = {
   preview: "Vista previa",
   startOverAs: (name) => `Empezar de cero como ${name}`,
   undoHint:
-    "Tienes un día para deshacerlo, pero sus recuerdos se perderán. Te llevas tus ajustes y una copia del álbum.",
+    "Puedes deshacerlo en Ajustes, pero sus recuerdos se perderán. Te llevas tus ajustes y una copia del álbum.",
   replacedNaras: "Naras reemplazados",
   aboutReplaced:
-    "Tienes un día para recuperar a un nara que hayas reemplazado aquí, aunque sin sus recuerdos. Si está abierto en otro dispositivo, allí se cerrará.",
+    "Un nara reemplazado se queda en este dispositivo hasta que lo quites. Puedes recuperarlo con sus amigos y cartas, aunque sin sus recuerdos. Si está abierto en otro dispositivo, allí se cerrará.",
   bringBack: (name) => `Recuperar a ${name}`,
-  pinned: "se queda en este dispositivo hasta que cierres sesión",
+  remove: "Quitar",
+  removeWarning: (name) =>
+    `Puede que esta sea la única copia de ${name} y de sus amigos, cartas, nota y álbum. Si la quitas, no podrás deshacerlo.`,
+  friendCount: (count) => `${count} ${count === 1 ? "amigo" : "amigos"}`,
   replacedWhen: (ago) => `reemplazado ${ago}`,
 };
 
@@ -158,7 +161,7 @@ export const backup: typeof english.backup = {
   brokenBond: "Antes se llamaba de otra forma, así que puede que no lo reconozcan.",
   same: "Ya estás usando este nara, así que no hay nada que restaurar.",
   replaces: (name) =>
-    `Reemplazará a ${name}. Tienes un día para deshacerlo, aunque perderá sus recuerdos. Después necesitarás su copia de seguridad.`,
+    `Reemplazará a ${name}. Puedes recuperarlo en Ajustes, aunque perderá sus recuerdos.`,
   onlySoul: "La copia no incluye tus amigos, cartas, nota ni álbum, porque no se pudieron leer.",
   friendsStay:
     "Tus amigos, cartas, nota y álbum se quedan con tu nara actual. Guarda una copia para no perderlos.",

@@ -7,6 +7,7 @@ import type { Texts } from "../base/texts.ts";
 import { builtInService } from "../runtime/service.ts";
 import { command } from "../runtime/service-api.ts";
 import { recordSchema } from "../user-data/records.ts";
+import type { UserData } from "../user-data/user-data.ts";
 
 const snapshotSchema = v.object({ owner: v.string(), records: v.array(recordSchema) });
 
@@ -25,16 +26,19 @@ export function parseSnapshot(
   return snapshot.owner === publicKey ? ok(snapshot) : err(foreignBackup);
 }
 
+/** Exports the user data of the nara with `publicKey`. Does not need a running nara. */
+export const exportSnapshot = (userData: UserData, publicKey: string): Promise<Result<string>> =>
+  userData.transact(() => {
+    const records = [...userData.records.values()].sort((a, b) => (a.key < b.key ? -1 : 1));
+    return ok(JSON.stringify({ owner: publicKey, records }));
+  });
+
 export const backupService = builtInService({
   name: "backup",
   setup(nara) {
     const { userData, me } = nara;
 
-    const exportUserData = () =>
-      userData.transact(() => {
-        const records = [...userData.records.values()].sort((a, b) => (a.key < b.key ? -1 : 1));
-        return ok(JSON.stringify({ owner: me.publicKey, records }));
-      });
+    const exportUserData = () => exportSnapshot(userData, me.publicKey);
 
     const importUserData = (json: string) => {
       const parsed = parseSnapshot(json, me.publicKey, nara.texts());

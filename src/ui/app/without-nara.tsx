@@ -9,12 +9,14 @@ import type { HostState } from "../../worker/protocol.ts";
 import { isIosApp } from "../base/installer.ts";
 import { homeHref, isKeepAddress, isSignInAddress } from "../base/navigation.tsx";
 import { usePage, useTexts } from "../base/page-context.ts";
+import { fetchReplacedNaras } from "../base/replaced-nara-list.ts";
 import { Fold } from "../components/controls.tsx";
 import { createFeedback, Feedback } from "../components/feedback.tsx";
 import { CardScreen } from "../components/layout.tsx";
 import { UnsavedText } from "../features/notebook/data-loss-warnings.tsx";
-import { fetchReplacedNaras } from "../features/settings/backups.ts";
-import { ImportSoul, ReplacedNaras } from "../features/settings/replace-nara.tsx";
+import { saveBackup } from "../features/settings/backups.ts";
+import { ImportSoul } from "../features/settings/replace-nara.tsx";
+import { ReplacedNaras } from "../features/settings/replaced-naras.tsx";
 import { SignIn } from "../features/settings/sign-in.tsx";
 import { SignOut } from "../features/settings/sign-out.tsx";
 
@@ -92,19 +94,22 @@ const OnOtherDevice = (props: { readonly name: string; readonly isSyncOff: boole
  * nara.
  */
 const Erased = (props: { readonly name: string }) => {
-  const { client } = usePage();
+  const page = usePage();
   const { erased: texts } = useTexts("devices");
   const feedback = createFeedback();
-  const replaced = fetchReplacedNaras(client);
+  const replaced = fetchReplacedNaras(page.client);
   return (
-    <CardScreen title={texts.title(shortName(props.name))}>
+    <CardScreen title={texts.title(shortName(props.name))} footer={<UnsavedText />}>
       <p role="status">{texts.explanation}</p>
-      <ReplacedNaras />
+      <p>{texts.stillHere}</p>
+      <button type="button" class="primary" onClick={() => void saveBackup(page, feedback)}>
+        {texts.save}
+      </button>
       {/*
        * Signing out would also delete the replaced naras that this browser can still restore, so it
        * is offered only if there are none.
        */}
-      <Show when={replaced()?.length === 0}>
+      <Show when={replaced.naras()?.length === 0}>
         <button
           type="button"
           class="danger"
@@ -115,6 +120,7 @@ const Erased = (props: { readonly name: string }) => {
         </button>
       </Show>
       <Feedback feedback={feedback} />
+      <ReplacedNaras list={replaced} />
     </CardScreen>
   );
 };

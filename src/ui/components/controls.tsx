@@ -130,10 +130,17 @@ export const TextField = (props: TextFieldProps) => {
  * A collapsible section. Its children are mounted only while it is open, so they can start work on
  * mount.
  */
-export const Fold = (props: ParentProps<{ readonly title: JSX.Element }>) => {
-  const [isOpen, setOpen] = createSignal(false);
+export const Fold = (
+  props: ParentProps<{ readonly title: JSX.Element; readonly startsOpen?: boolean }>,
+) => {
+  const { startsOpen = false } = props;
+  const [isOpen, setOpen] = createSignal(startsOpen);
   return (
-    <details class="fold" onToggle={({ currentTarget }) => setOpen(currentTarget.open)}>
+    <details
+      class="fold"
+      open={startsOpen}
+      onToggle={({ currentTarget }) => setOpen(currentTarget.open)}
+    >
       <summary>{props.title}</summary>
       <Show when={isOpen()}>
         <div class="stack">{props.children}</div>

@@ -48,7 +48,7 @@ export const createFakeHost = (first: HostState): FakeHost => {
     return {
       ...memoryHandlers(view),
       listAlbumItems: () => ok([]),
-      exportUserData: () => ok(""),
+      exportBackup: () => ok({ soul, name: view.me.name, userData: ok("") }),
       exportSoul: () => ok({ soul, name: view.me.name }),
       listCheckpoints: (name) =>
         ok(sampleChain([name, ...view.neighbours.map((nara) => nara.name)], Date.now())),
@@ -93,14 +93,14 @@ export const createFakeHost = (first: HostState): FakeHost => {
         ok([
           {
             ...inspectedNara("mellow-fern-020"),
-            nickname: "Fern",
-            friendCount: 2,
+            summary: ok({ nickname: "Fern", friendCount: 2 }),
+            isErased: false,
             replacedAtMs: Date.now() - 3_600_000,
           },
           {
             ...inspectedNara("brave-otter-7"),
-            nickname: undefined,
-            friendCount: 0,
+            summary: ok({ nickname: undefined, friendCount: 0 }),
+            isErased: true,
             replacedAtMs: Date.now() - 40_000_000,
           },
         ]),

@@ -6,7 +6,6 @@
  */
 
 import * as v from "valibot";
-import { msOf } from "../../nara/base/nanoseconds.ts";
 import { err, ok, type Result } from "../../nara/base/result.ts";
 import { auraOf } from "../../nara/identity/aura.ts";
 import {
@@ -29,14 +28,17 @@ import type { DeviceCommands, HostedNara } from "../hosted-nara/hosted-nara.ts";
 import { settingChange } from "../storage/settings.ts";
 import {
   isSameIdentity,
-  listReplacedSouls,
   type NamedSoul,
   namedSoulOf,
+  type ReplacedSoul,
 } from "../storage/soul-store.ts";
 import {
   copyForRename,
+  deleteUserData,
+  exportUserData,
   type StoredUserDataDeps,
   summariseUserData,
+  type UserDataSummary,
 } from "../storage/stored-user-data.ts";
 import type { NaraRunner, NaraRunnerDeps } from "./nara-runner.ts";
 
@@ -65,11 +67,14 @@ export interface InspectedSoul
 }
 
 export interface ReplacedNara extends InspectedSoul {
-  readonly nickname: string | undefined;
-  readonly friendCount: number;
+  readonly summary: Result<UserDataSummary>;
   readonly replacedAtMs: number;
-  /** True if the entry never expires. */
-  readonly isPinned?: boolean;
+  /** True if the server has erased the nara, so that it can only be saved or removed. */
+  readonly isErased: boolean;
+}
+
+interface ArchiveEntry extends ReplacedSoul {
+  readonly identity: Identity;
 }
 
 const soulSchema = v.object({ soul: shortText, name: shortText });
@@ -121,7 +126,7 @@ export function createDispatcher(runner: NaraRunner, deps: CommandDeps) {
 }
 
 export function createHostCommands(runner: NaraRunner, deps: CommandDeps) {
-  const { clock, random, store, texts } = deps;
+  const { random, store, texts } = deps;
 
   /**
    * Declares a command that runs in the runner's serial queue, as every command that accesses the
@@ -177,12 +182,47 @@ export function createHostCommands(runner: NaraRunner, deps: CommandDeps) {
    * Returns the replaced naras that can be restored. Excludes the current nara, which is in the
    * list if it was replaced and restored earlier.
    */
-  const replacedNaras = async () =>
-    (await listReplacedSouls(store, msOf(clock.nowNs()))).flatMap((replaced) => {
-      const identity = identityOf(replaced);
-      if (!identity.ok || describeSoul(identity.value).same) return [];
-      return [{ ...replaced, identity: identity.value }];
-    });
+  const readArchive = async (): Promise<Result<readonly ArchiveEntry[]>> => {
+    const souls = await store.readReplaced();
+    if (!souls.ok) return souls;
+    return ok(
+      souls.value.flatMap((replaced) => {
+        const identity = identityOf(replaced);
+        if (!identity.ok || describeSoul(identity.value).same) return [];
+        return [{ ...replaced, identity: identity.value }];
+      }),
+    );
+  };
+
+  /** Returns the replaced nara with this id, or the newest one if no id is given. */
+  const findReplaced = async (id: string | undefined): Promise<Result<ArchiveEntry>> => {
+    const archive = await readArchive();
+    if (!archive.ok) return archive;
+    const found = archive.value.find(({ identity }) => id === undefined || identity.id === id);
+    return found === undefined ? err(texts().host.tooLate) : ok(found);
+  };
+
+  /** Deletes a replaced nara's data, unless this device has its key under another name too. */
+  const deleteUnsharedData = async (removed: Identity): Promise<Result<void>> => {
+    const [current, archive] = [runner.identity(), await readArchive()];
+    if (!current.ok) return current;
+    if (!archive.ok) return archive;
+    const { publicKeyOf } = await deps.naraFactory;
+    const isShared = [current.value, ...archive.value.map(({ identity }) => identity)].some(
+      (other) => !isSameIdentity(other, removed) && publicKeyOf(other) === publicKeyOf(removed),
+    );
+    return isShared ? ok(undefined) : deleteUserData(deps, removed);
+  };
+
+  const backupOf = async (identity: Identity) => {
+    const nara = runner.nara();
+    // A running nara has its data in memory, even if the database has failed.
+    const isRunning = nara.ok && describeSoul(identity).same;
+    const userData = await (isRunning
+      ? nara.value.exportUserData()
+      : exportUserData(deps, identity));
+    return { ...namedSoulOf(identity), userData };
+  };
 
   return {
     /** Describes how the nara would look under a new name, without changing anything. */
@@ -207,6 +247,18 @@ export function createHostCommands(runner: NaraRunner, deps: CommandDeps) {
       const current = runner.identity();
       return current.ok ? ok(namedSoulOf(current.value)) : current;
     }),
+    /**
+     * Exports the soul and the user data of the replaced nara with this id, or of the current nara
+     * if no id is given. The nara need not be running.
+     */
+    exportBackup: queued([v.optional(shortText)], async (id: string | undefined) => {
+      if (id === undefined) {
+        const current = runner.identity();
+        return current.ok ? ok(await backupOf(current.value)) : current;
+      }
+      const replaced = await findReplaced(id);
+      return replaced.ok ? ok(await backupOf(replaced.value.identity)) : replaced;
+    }),
     /** Validates and describes a backup, without importing it. */
     inspectSoul: queued([backupSchema], async (backup: Backup) => {
       const identity = await validateBackup(backup);
@@ -230,30 +282,35 @@ export function createHostCommands(runner: NaraRunner, deps: CommandDeps) {
     }),
     /** Replaces the stored soul with a newly minted one. */
     startAnew: queued([], () => runner.changeIdentity(mintIdentity(random.bytes(32)))),
-    /** Lists the naras that were replaced in the last day or are pinned, newest first. */
+    /** Lists the replaced naras, newest first. */
     listReplacedNaras: queued([], async (): Promise<Result<readonly ReplacedNara[]>> => {
-      const described = (await replacedNaras()).map(
-        async ({ identity, replacedAtMs, isPinned }) => ({
-          ...describeSoul(identity),
-          ...(await summariseUserData(deps, identity)),
-          replacedAtMs,
-          ...(isPinned && { isPinned }),
-        }),
-      );
-      return ok(await Promise.all(described));
+      const archive = await readArchive();
+      if (!archive.ok) return archive;
+      const naras: ReplacedNara[] = [];
+      for (const { identity, replacedAtMs } of archive.value) {
+        const isErased = await store.isErased(identity);
+        if (!isErased.ok) return isErased;
+        const summary = await summariseUserData(deps, identity);
+        naras.push({ ...describeSoul(identity), summary, replacedAtMs, isErased: isErased.value });
+      }
+      return ok(naras);
     }),
     /**
      * Restores the replaced nara with this id, or the newest one if no id is given. The current
      * nara is archived in its place.
      */
     bringBackReplaced: queued([v.optional(shortText)], async (id: string | undefined) => {
-      const replaced = (await replacedNaras()).find(
-        ({ identity }) => id === undefined || identity.id === id,
-      );
-      if (replaced === undefined) return err(texts().host.tooLate);
-      return runner.changeIdentity(replaced.identity, {
-        continuation: { settings: replaced.settings },
-      });
+      const replaced = await findReplaced(id);
+      if (!replaced.ok) return replaced;
+      const { identity, settings } = replaced.value;
+      return runner.changeIdentity(identity, { continuation: { settings } });
+    }),
+    /** Deletes a replaced nara from this device. Its soul goes last, so the user can retry. */
+    removeReplaced: queued([shortText], async (id: string): Promise<Result<void>> => {
+      const replaced = await findReplaced(id);
+      if (!replaced.ok) return replaced;
+      const deleted = await deleteUnsharedData(replaced.value.identity);
+      return deleted.ok ? store.removeReplaced(replaced.value) : deleted;
     }),
     /**
      * Encrypts the soul for transfer to another device. `key` is the link code that the user enters

@@ -1,8 +1,9 @@
-import { expect, test } from "vitest";
+import { expect, test, vi } from "vitest";
 import { err } from "../../nara/base/result.ts";
 import { newSyncEvent } from "../../nara/events/sync-event.ts";
 import { bindSoul, formatSoul } from "../../nara/identity/soul.ts";
 import { sampleNeighbour } from "../../ui/testing/sample-view.ts";
+import { guestWorkerName } from "../base/worker-names.ts";
 import {
   createProfile,
   createTestHost,
@@ -256,7 +257,7 @@ test("a replaced nara can be restored, and its replacement is then archived in t
   expect(await replacedNames(host, page)).toEqual(["diego"]);
 });
 
-test("replaced naras are listed newest first, and each expires a day after its replacement", async () => {
+test("replaced naras are listed newest first, and never expire", async () => {
   const host = createTestHost(createProfile({ soul: { soul: zorroSoul, name: "zorro" } }));
   const page = await openPage(host);
   await runCommand(host, page, "rename", ["diego"]);
@@ -271,34 +272,54 @@ test("replaced naras are listed newest first, and each expires a day after its r
   await host.pass(dayMs / 4);
   await runCommand(host, page, "rename", ["fox"]);
   expect(await replacedNames(host, page)).toEqual(["zorro", "diego"]);
-  await host.pass((dayMs * 3) / 4);
-  expect(await replacedNames(host, page)).toEqual(["zorro"]);
+  await host.pass(1000 * dayMs);
+  expect(await replacedNames(host, page)).toEqual(["zorro", "diego"]);
 });
 
-test("replacing a nara fails when the archive of replaced naras is full", async () => {
+test("an embed does not retain the soul of a guest that has been adopted", async () => {
+  const host = createTestHost({ ...createProfile(), workerName: guestWorkerName("blog.example") });
+  const page = await openPage(host);
+  expect(await runCommand(host, page, "startAnew", [])).toEqual(okResult);
+  expect(await replacedNames(host, page)).toEqual([]);
+});
+
+test("the archive retains an entry that it cannot parse", async () => {
+  const damaged = { soul: zorroSoul };
+  const host = createTestHost(createProfile({ "replaced soul": [damaged] }));
+  await runCommand(host, await openPage(host), "startAnew", []);
+  expect(host.values.stored.get("replaced soul")).toEqual([expect.anything(), damaged]);
+});
+
+test.each([
+  ["soul", "QuotaExceededError"],
+  ["settings", "Internal error"],
+  ["erased ", "Internal error"],
+])("no nara starts if reading “%s” fails with %s", async (prefix, reason) => {
   const host = createTestHost(createProfile({ soul: { soul: zorroSoul, name: "zorro" } }));
-  const page = await openPage(host);
-  for (let count = 0; count < 50; count++) await runCommand(host, page, "startAnew", []);
-  const replaced = await replacedNaras(host, page);
-  expect([replaced.length, replaced.at(-1)?.name]).toEqual([50, "zorro"]);
-  expect(await runCommand(host, page, "startAnew", [])).toMatchObject({
-    error: expect.stringContaining("replaced 50 naras"),
-  });
-  expect(await replacedNaras(host, page)).toEqual(replaced);
-  const { id } = replaced.at(-1)!;
-  expect(await runCommand(host, page, "bringBackReplaced", [id])).toEqual(okResult);
+  host.values.failWith(reason, prefix);
+  expect(stateOf(await openPage(host))?.status).toBe("soul-unreadable");
+  expect(host.naras.all).toEqual([]);
 });
 
-test("after a day, a replaced soul is deleted", async () => {
-  const profile = createProfile({ soul: { soul: zorroSoul, name: "zorro" } });
-  const host = createTestHost(profile);
+test("a single failed read creates no nara, which would overwrite the recovery cookie", async () => {
+  const host = createTestHost();
+  vi.spyOn(host.values, "get").mockRejectedValueOnce(new Error("Internal error"));
+  expect(stateOf(await openPage(host))?.status).toBe("soul-unreadable");
+  expect(host.values.stored.size).toBe(0);
+});
+
+test("an unreadable archive is an error, and is not overwritten", async () => {
+  const archive = [{ soul: zorroSoul, name: "zorro", replacedAtMs: 1 }];
+  const host = createTestHost(createProfile({ "replaced soul": archive }));
   const page = await openPage(host);
-  await runCommand(host, page, "rename", ["diego"]);
-  await host.pass(dayMs);
-  expect(await runCommand(host, page, "bringBackReplaced", [undefined])).toMatchObject({
-    ok: false,
-  });
-  expect(profile.values.stored.get("replaced soul")).toEqual([]);
+  host.values.failWith("Internal error", "replaced soul");
+  for (const name of ["listReplacedNaras", "startAnew"] as const)
+    expect(await runCommand(host, page, name, [])).toEqual(
+      err(expect.stringContaining("Can't read")),
+    );
+  host.values.failWith(undefined);
+  await runCommand(host, page, "storeAgain", []);
+  expect(await replacedNames(host, page)).toEqual(["zorro"]);
 });
 
 test("renaming to the current name changes nothing", async () => {

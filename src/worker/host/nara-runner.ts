@@ -43,16 +43,13 @@ import {
 import type { RecoveryCookie } from "../storage/recovery-cookie.ts";
 import type { SettingChange, Settings } from "../storage/settings.ts";
 import {
-  archiveReplacedSoul,
   isSameIdentity,
   type LoadedIdentity,
-  listReplacedSouls,
   loadIdentity,
   namedSoulOf,
   type SoulStore,
 } from "../storage/soul-store.ts";
 import type { HostStorage } from "../storage/storage.ts";
-import { deleteUserData } from "../storage/stored-user-data.ts";
 
 export interface NaraRunnerDeps {
   /**
@@ -136,11 +133,6 @@ const stopTimeoutMs = 3000;
  */
 const finalSyncTimeoutMs = 10_000;
 const restoreBackoff = { firstMs: 1000, maxMs: 15_000 };
-/**
- * Returns the storage key of a nara's local tombstone. The server forgets an erasure after a year,
- * and the tombstone prevents this device from uploading the nara again after that.
- */
-const tombstoneKeyOf = ({ id }: Identity): string => `erased ${id}`;
 
 export type NaraRunner = ReturnType<typeof createNaraRunner>;
 
@@ -171,6 +163,9 @@ export function createNaraRunner(deps: NaraRunnerDeps, { onState, onDelta }: Run
     onState();
   };
 
+  const enterUnreadable = (message: string, stored = ""): void =>
+    enter({ status: "soul-unreadable", stored, message });
+
   const lockOf = async (identity: Identity): Promise<string> =>
     `${deps.workerName} ${(await deps.naraFactory).publicKeyOf(identity)}`;
 
@@ -185,13 +180,19 @@ export function createNaraRunner(deps: NaraRunnerDeps, { onState, onDelta }: Run
    * and does not create a nara: a new nara would overwrite the cookie.
    */
   const restoreAndRun = async (hello: StartingHello, retries = 0): Promise<void> => {
-    if ((await store.read()).status !== "none") return runStored(hello.copy);
+    const read = await store.read();
+    if (isStopped) return;
+    if (read.status === "unreadable") return enterUnreadable(read.message, read.stored);
+    if (read.status === "found") return runStored(hello.copy);
     const restored = await cookie.restore();
     if (isStopped) return;
     if (restored.ok) {
       restoredId = restored.value?.id;
-      if (restored.value !== undefined) await store.writeIfNone(namedSoulOf(restored.value));
-      else if (hello.bringsNara) return enter({ status: "no-nara", reason: "requested" });
+      if (restored.value !== undefined) {
+        const written = await store.writeIfNone(namedSoulOf(restored.value));
+        if (isStopped) return;
+        if (!written.ok) return enterUnreadable(written.error);
+      } else if (hello.bringsNara) return enter({ status: "no-nara", reason: "requested" });
       return runStored(hello.copy);
     }
     const waiting: Phase = { status: "no-nara", reason: restored.error };
@@ -207,7 +208,7 @@ export function createNaraRunner(deps: NaraRunnerDeps, { onState, onDelta }: Run
   const runStored = async (copy?: NaraCopy): Promise<void> => {
     const loaded = await load();
     if (isStopped) return;
-    if (!loaded.ok) return enter({ status: "soul-unreadable", ...loaded.error });
+    if (!loaded.ok) return enterUnreadable(loaded.error.message, loaded.error.stored);
     const identity = loaded.value;
     const lock = await lockOf(identity);
     const unlock = await locks.tryAcquire(lock);
@@ -233,16 +234,33 @@ export function createNaraRunner(deps: NaraRunnerDeps, { onState, onDelta }: Run
     if (!isStopped) await runStored();
   };
 
+  /**
+   * Reads what decides whether and where a nara runs. Defaults are no substitute: they could revive
+   * an erased nara, or connect to a plaza that the user has not chosen.
+   */
+  const readStartConditions = async (
+    identity: Identity,
+  ): Promise<Result<{ settings: Settings; isErased: boolean }>> => {
+    const settings = await store.readSettings();
+    if (!settings.ok) return settings;
+    const isErased = await store.isErased(identity);
+    return isErased.ok ? ok({ settings: settings.value, isErased: isErased.value }) : isErased;
+  };
+
   const run = async (
     identity: Identity,
     unlock: Cancel,
     { life, memories }: Continuation = {},
     villageVisit?: VillageVisit,
   ): Promise<void> => {
-    const stored = await store.readSettings();
+    const conditions = await readStartConditions(identity);
     const naraFactory = await deps.naraFactory;
-    const isErased = (await deps.storage.get(tombstoneKeyOf(identity))) !== undefined;
     if (isStopped) return unlock();
+    if (!conditions.ok) {
+      unlock();
+      return enterUnreadable(conditions.error);
+    }
+    const { settings: stored, isErased } = conditions.value;
     if (isErased) return enter({ status: "erased", identity, unlock });
     const plaza = validatePlazaUrl(stored.plazaUrl, origin, texts());
     const settings = { ...stored, plazaUrl: plaza.ok ? plaza.value : "" };
@@ -259,8 +277,6 @@ export function createNaraRunner(deps: NaraRunnerDeps, { onState, onDelta }: Run
       await waitAtMost(clock, stopTimeoutMs, nara.stop());
       return unlock();
     }
-    // Called for its side effect: it deletes expired replaced souls.
-    void listReplacedSouls(store, msOf(clock.nowNs()));
     const watches = [
       nara.watch((delta) => onDelta(delta, nara)),
       nara.strangers.onChange(onState),
@@ -278,11 +294,13 @@ export function createNaraRunner(deps: NaraRunnerDeps, { onState, onDelta }: Run
     return { ...startSettings(settings, origin, deps.deviceGib, village), invitedBy };
   };
 
-  const copyOf = async ({ identity, nara, villageVisit }: Running): Promise<NaraCopy> => ({
-    naraId: identity.id,
-    life: nara.life(),
-    memories: villageVisit?.memories ?? (await exportLedger(nara)),
-  });
+  const copyOf = async ({ identity, nara, villageVisit }: Running): Promise<Result<NaraCopy>> => {
+    const life = nara.life();
+    const exported = villageVisit ? ok({ dump: villageVisit.memories }) : await nara.exportEvents();
+    return exported.ok
+      ? ok({ naraId: identity.id, life, memories: exported.value.dump })
+      : exported;
+  };
 
   /** Wraps a task that needs a running nara, so that it returns an error in all other phases. */
   const whileRunning =
@@ -300,7 +318,8 @@ export function createNaraRunner(deps: NaraRunnerDeps, { onState, onDelta }: Run
     const old = phase;
     if (old.status !== "running" || old.nara !== nara) return;
     const { identity, unlock } = old;
-    const continuation = await copyOf(old);
+    const copy = await copyOf(old);
+    const continuation = copy.ok ? copy.value : { life: nara.life() };
     if (isStopped) return;
     old.stopWatching();
     const { state, isEnabled } = nara.view().sync;
@@ -315,8 +334,7 @@ export function createNaraRunner(deps: NaraRunnerDeps, { onState, onDelta }: Run
 
   /**
    * Stops a nara that the server reports as erased. The operator may have erased it without the
-   * user's consent, so local data is kept until the user signs out. That data also includes the
-   * user's archived naras.
+   * user's consent, so local data is kept until the user removes it.
    */
   const handleErasure = async (nara: HostedNara): Promise<void> => {
     const old = phase;
@@ -327,7 +345,7 @@ export function createNaraRunner(deps: NaraRunnerDeps, { onState, onDelta }: Run
   };
 
   const markErased = async ({ identity, unlock }: Running): Promise<void> => {
-    await deps.storage.set(tombstoneKeyOf(identity), true);
+    await store.markErased(identity);
     if (isStopped) unlock();
     else phase = { status: "erased", identity, unlock };
   };
@@ -391,7 +409,9 @@ export function createNaraRunner(deps: NaraRunnerDeps, { onState, onDelta }: Run
     if (village !== undefined && !isGeneratedName(old.identity.name)) {
       return err(texts().host.hiddenName(old.identity.name));
     }
-    const { memories } = await copyOf(old);
+    const copy = await copyOf(old);
+    if (!copy.ok) return copy;
+    const { memories } = copy.value;
     if (isStopped) return err(noNaraError(phase, texts()));
     await stopNara(old);
     const [continuation, villageVisit] =
@@ -432,8 +452,9 @@ export function createNaraRunner(deps: NaraRunnerDeps, { onState, onDelta }: Run
     const unlock = keepsLock ? old.unlock : await locks.tryAcquire(await lockOf(next));
     if (unlock === undefined) return err(texts().host.closeOtherTab(next.name));
     const replaced = isSame || !("identity" in old) ? undefined : old.identity;
+    // A guest is replaced once the app has adopted it. An embed could never remove an archived soul.
     const isDiscarded =
-      old.status === "erased" ||
+      villageOf(deps.workerName) !== undefined ||
       (discardsNewborn &&
         old.status === "running" &&
         deps.storage.state() === "working" &&
@@ -451,7 +472,6 @@ export function createNaraRunner(deps: NaraRunnerDeps, { onState, onDelta }: Run
       if (old.status === "running") await stopNara(old, isSame);
       if (!keepsLock) old.unlock();
     }
-    if (old.status === "erased" && !keepsLock) await deleteUserData(deps, old.identity);
     // Delete the obsolete cookie. A failure can be ignored, because the new nara overwrites the
     // cookie when it first syncs its user data with the server.
     if (replaced !== undefined || (old.status === "no-nara" && old.reason === "not-found"))
@@ -474,9 +494,11 @@ export function createNaraRunner(deps: NaraRunnerDeps, { onState, onDelta }: Run
   ): Promise<Result<undefined>> => {
     if (old !== undefined) {
       const replacedAtMs = msOf(clock.nowNs());
-      const settings = await store.readSettings();
-      const replaced = { ...namedSoulOf(old), settings, replacedAtMs };
-      const archived = await archiveReplacedSoul(store, replaced, namedSoulOf(next), texts());
+      // Fail while the old nara is still running, if the next one could not start.
+      const conditions = await readStartConditions(next);
+      if (!conditions.ok) return conditions;
+      const { settings } = conditions.value;
+      const archived = await store.addReplaced({ ...namedSoulOf(old), settings, replacedAtMs });
       if (!archived.ok) return archived;
     }
     await store.write(namedSoulOf(next));
@@ -577,10 +599,12 @@ export function createNaraRunner(deps: NaraRunnerDeps, { onState, onDelta }: Run
       "identity" in phase ? ok(phase.identity) : err(noNaraError(phase, texts())),
     /**
      * Returns a copy from which another host can resume the nara, or undefined if the nara is not
-     * running here.
+     * running here or cannot be copied. Pages then retain their previous copy.
      */
-    copy: async (): Promise<NaraCopy | undefined> =>
-      phase.status === "running" ? copyOf(phase) : undefined,
+    copy: async (): Promise<NaraCopy | undefined> => {
+      const copy = phase.status === "running" ? await copyOf(phase) : undefined;
+      return copy?.ok ? copy.value : undefined;
+    },
     /** Resolves when all currently queued tasks have finished. */
     settled: () => queue.run(async () => {}),
     /** Adds a task to the serial queue. The methods below must be called only from such a task. */
@@ -593,11 +617,6 @@ export function createNaraRunner(deps: NaraRunnerDeps, { onState, onDelta }: Run
     restart: whileRunning(restart),
     changeSetting: whileRunning(changeSetting),
   };
-}
-
-async function exportLedger(nara: HostedNara): Promise<Blob> {
-  const exported = await nara.exportEvents();
-  return exported.ok ? exported.value.dump : new Blob();
 }
 
 /**

@@ -125,6 +125,7 @@ type UnfilteredCommand =
   | "addPasskey"
   | "answerPostcard"
   | "conversationWith"
+  | "exportBackup"
   | "exportEvents"
   | "exportSoul"
   | "exportUserData"

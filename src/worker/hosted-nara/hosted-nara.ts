@@ -36,7 +36,7 @@ type MethodsUsedByHost =
   | ("syncNow" | "addCookieKey" | "unsubscribePush")
   | ("stopWithoutChau" | "life")
   | ("setMemory" | "setTransport")
-  | ("exportEvents" | "importEvents" | "importUserData");
+  | ("exportEvents" | "importEvents" | "exportUserData" | "importUserData");
 
 export interface HostedNara extends Pick<DeviceNara, MethodsUsedByHost> {
   readonly commands: Nara["runtime"]["commands"];

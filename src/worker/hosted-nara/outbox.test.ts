@@ -75,8 +75,9 @@ test("after a rename, unsent postcards are preserved but not sent automatically"
   ]);
 });
 
-test("invalid postcards and those above the limit are rejected, but a storage failure is tolerated", async () => {
-  const { outbox, values } = openPage();
+test("invalid postcards and those above the limit are rejected, but a failed write is tolerated", async () => {
+  const { outbox, values, clock } = openPage();
+  await clock.advance(0);
   values.failWith("no space");
   expect((await outbox.send(" ")).ok).toBe(false);
   for (let number = 0; number < 11; number++) await outbox.send(`postcard ${number}`);
@@ -101,4 +102,15 @@ test("the view includes previously stored postcards, and changes are sent as del
   expect(deltas).toContainEqual({ outbox: [{ id: "one", message: "one", state: "waiting" }] });
   void nara.stop();
   await clock.advance(5000);
+});
+
+test("postcards that could not be read are not overwritten", async () => {
+  const stored = { naraId: "id", messages: ["one"], left: [] };
+  const values = createMemoryValues({ "unsent postcards": stored });
+  values.failWith("Internal error");
+  const { outbox, clock } = openPage(undefined, values);
+  await clock.advance(0);
+  values.failWith(undefined);
+  expect(await outbox.send("two")).toEqual(err(expect.stringContaining("Can't read")));
+  expect(await values.get("unsent postcards")).toEqual(stored);
 });

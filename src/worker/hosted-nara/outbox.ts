@@ -85,7 +85,7 @@ export const outboxService = (values: KeyValueStore, canReachPeers: () => Promis
         store(queue.map((card) => (card.message === next.message ? next : card)));
 
       const load = async (): Promise<void> => {
-        const stored = await values.get(outboxKey).catch(() => undefined);
+        const stored = await values.get(outboxKey);
         if (!v.is(storedOutbox, stored)) return;
         const { naraId, left, messages } = stored;
         if (left.length + messages.length === 0) return;
@@ -97,7 +97,8 @@ export const outboxService = (values: KeyValueStore, canReachPeers: () => Promis
           ...messages.map((message) => ({ message, state }) as const),
         ]);
       };
-      const loaded = load();
+      /** If the stored postcards cannot be read, commands fail, so that they overwrite nothing. */
+      const loaded = load().then(ok, () => err(texts().userData.readFailed));
 
       const followJourneys = (): void => {
         for (const { message, state, cardId } of queue) {
@@ -147,7 +148,8 @@ export const outboxService = (values: KeyValueStore, canReachPeers: () => Promis
         const message = cleanText(text).trim();
         const error = validatePostcardMessage(message, texts());
         if (error !== undefined) return err(error);
-        await loaded;
+        const read = await loaded;
+        if (!read.ok) return read;
         if (isStopped) return err(texts().commandErrors.notSent);
         const others = without(message);
         if (others.length >= maxQueued) return err(texts().host.outboxFull(maxQueued));
@@ -157,7 +159,10 @@ export const outboxService = (values: KeyValueStore, canReachPeers: () => Promis
         }
         return ok(undefined);
       };
-      const discard = (message: string): Result<void> => ok(store(without(message)));
+      const discard = async (message: string): Promise<Result<void>> => {
+        const read = await loaded;
+        return read.ok ? ok(store(without(message))) : read;
+      };
 
       postcards.onChange(followJourneys);
       nara.plaza.onOpen(() => {

@@ -165,7 +165,7 @@ export type HostState =
        */
       readonly isRestored?: boolean;
     }
-  /** The server has erased this nara. Its data stays on this device until the user signs out. */
+  /** The server has erased this nara. Its data stays on this device until the user removes it. */
   | { readonly status: "erased"; readonly name: string }
   /**
    * There is no nara yet, and the user must sign in or create one. `requested` means that
@@ -176,7 +176,7 @@ export type HostState =
    * The user has signed out, and pages must clear their own storage. `no-nara` follows immediately.
    */
   | { readonly status: "signed-out"; readonly isErased: boolean }
-  /** The stored soul is unreadable. It is not overwritten until the user decides what to do. */
+  /** The soul or its settings are unreadable. Nothing is overwritten until the user decides. */
   | { readonly status: "soul-unreadable"; readonly stored: string; readonly message: string }
   /** Another host in this browser profile is running the nara. */
   | { readonly status: "elsewhere"; readonly name: string }

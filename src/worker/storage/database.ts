@@ -65,8 +65,16 @@ export function createIndexedDbStore(name: string, onClosed = (): void => {}): D
   };
   // Retry once on a new connection, because Safari can drop a connection without firing an event.
   const store: UseStore = (mode, use) => tryOnce(mode, use).catch(() => tryOnce(mode, use));
+  /**
+   * Even a read creates the database, which fails if the quota is exhausted. A full disk can also
+   * prevent opening an existing database, so rethrow unless the browser confirms that there is none.
+   */
+  const confirmMissing = async (error: unknown): Promise<undefined> => {
+    if (!isQuotaError(error) || (await indexedDB.databases()).some((found) => found.name === name))
+      throw error;
+  };
   return {
-    get: (key) => get<unknown>(key, store),
+    get: (key) => get<unknown>(key, store).catch(confirmMissing),
     list: (prefix) =>
       store("readonly", async (objects) => {
         const range = IDBKeyRange.bound(prefix, `${prefix}\uffff`);
@@ -75,7 +83,7 @@ export function createIndexedDbStore(name: string, onClosed = (): void => {}): D
           promisifyRequest<unknown[]>(objects.getAll(range)),
         ]);
         return keys.map((key, index): DatabaseEntry => [String(key), values[index]]);
-      }),
+      }).catch((error: unknown) => confirmMissing(error).then(() => [])),
     write: (entries) =>
       store("readwrite", (objects) => {
         try {
@@ -93,6 +101,8 @@ export function createIndexedDbStore(name: string, onClosed = (): void => {}): D
     update: (key, change) => update<unknown>(key, change, store),
   };
 }
+
+export const isQuotaError = (error: unknown): boolean => /Quota/i.test(String(error));
 
 export function createInMemoryStore(): KeyValueStore {
   const memory = new Map<string, unknown>();

@@ -61,7 +61,7 @@ async function open(
   return { browser, profile: { ...profile, cookie }, host, page: await openPage(host), enterSync };
 }
 
-test.each(["offline", 200, 410, 429, 503] as const)(
+test.each(["offline", 200, 403, 404, 410, 429, 503] as const)(
   "no new nara is created while reading the cookie fails with %s",
   async (failure) => {
     const { browser, host, page } = await open({ cookie: aliceKey, failure });
@@ -190,6 +190,7 @@ test("restoring the backup of an erased nara does not lose the current one", asy
   await host.pass(20);
   expect(await runCommand(host, page, "bringBackReplaced", [undefined])).toEqual(okResult);
   expect(host.naras.running().map(({ identity }) => identity.id)).toEqual([current.id]);
+  expect(await runCommand(host, page, "removeReplaced", [alice.id])).toEqual(okResult);
   expect(JSON.stringify([...host.values.stored])).not.toContain(alice.soulText);
 });
 

@@ -21,8 +21,8 @@ import type { TextResponse } from "../base/own-server.ts";
 import { createWorkQueue } from "../base/work-queue.ts";
 
 /**
- * `unavailable` means that the server could not be reached. `not-found` and `erased` mean that
- * there is a cookie, but the server has no soul for it.
+ * `unavailable` means that it is unknown whether there is a cookie. `not-found` and `erased` mean
+ * that there is a cookie, but the server has no soul for it.
  */
 export type RestoreError = "unavailable" | "not-found" | "erased";
 
@@ -113,10 +113,11 @@ export function createRecoveryCookie({
     follow,
     async restore() {
       const response = await queue.run(() => request("POST"));
-      if (response === undefined || !isFinal(response)) return err("unavailable");
+      if (response === undefined) return err("unavailable");
+      if (response.status === 204) return ok(undefined);
       if (response.status === 410)
         return err(response.text === erasedMarker ? "erased" : "not-found");
-      if (response.status !== 200) return ok(undefined);
+      if (response.status !== 200) return err("unavailable");
       const found = parseJsonAs(responseSchema, response.text);
       // The response is not from our server, but for example from a captive portal.
       if (found === undefined) return err("unavailable");

@@ -1,5 +1,5 @@
 /**
- * Persists the current soul, the archive of replaced souls, and the device settings.
+ * Persists the current soul, the archive of replaced souls, tombstones and the device settings.
  *
  * Stored values are validated when they are read. An invalid soul is reported, but never repaired
  * or overwritten automatically.
@@ -25,20 +25,20 @@ export type StoredSoul =
   | { readonly status: "found"; readonly value: NamedSoul }
   | { readonly status: "unreadable"; readonly stored: string; readonly message: string };
 
-/** An archived soul. The user can restore it for a day after it was replaced. */
+/** An archived soul. It may be the only copy, so it stays until the user removes it. */
 export interface ReplacedSoul extends NamedSoul {
   /** The device settings at the time of the replacement. */
   readonly settings: Settings;
   readonly replacedAtMs: number;
-  /**
-   * True if the entry never expires. Nothing pins a new soul, but devices may hold pinned entries
-   * from a domain change, and such an entry may be the only copy of its soul.
-   */
-  readonly isPinned?: boolean;
 }
 
 const replacedSoulsKey = "replaced soul";
 const settingsKey = "settings";
+/**
+ * Returns the key of a nara's local tombstone. The server forgets an erasure after a year, and the
+ * tombstone prevents this device from uploading the nara again after that.
+ */
+const tombstoneKeyOf = ({ id }: Identity): string => `erased ${id}`;
 /** The maximum length of an unreadable value that is shown to the user. */
 const maxShownCharacters = 4096;
 
@@ -46,16 +46,18 @@ const replacedSoul = v.object({
   ...namedSoul.entries,
   settings: v.optional(v.unknown()),
   replacedAtMs: v.number(),
-  isPinned: v.exactOptional(v.boolean()),
 });
 
 export type SoulStore = ReturnType<typeof createSoulStore>;
 
 /**
- * Creates the store. Its methods never reject: if a value could not be persisted, `storage.state()`
- * reports that.
+ * Creates the store. Its methods never reject. A failed read is an error with a message for the
+ * user. If a value could not be persisted, `storage.state()` reports that.
  */
 export function createSoulStore(storage: HostStorage, texts: CurrentTexts) {
+  const asResult = <Value>(access: Promise<Value>): Promise<Result<Value>> =>
+    access.then(ok, () => err(texts().host.cannotRead));
+
   return {
     read: (): Promise<StoredSoul> =>
       storage.get(soulKey).then(
@@ -64,18 +66,24 @@ export function createSoulStore(storage: HostStorage, texts: CurrentTexts) {
       ),
     write: (soul: NamedSoul): Promise<void> => storage.set(soulKey, { ...soul }),
     /** Writes the soul only if none is stored. Atomic across tabs. */
-    writeIfNone: (soul: NamedSoul): Promise<void> =>
-      storage.update(soulKey, (existing) => (existing === undefined ? { ...soul } : existing)),
-    /** Returns the replaced souls, skipping invalid entries. */
-    readReplaced: async (): Promise<readonly ReplacedSoul[]> =>
-      parseReplacedSouls(await storage.get(replacedSoulsKey)),
-    /** Updates the list of replaced souls with `change`. Atomic across tabs. */
-    changeReplaced: (
-      change: (replaced: readonly ReplacedSoul[]) => readonly ReplacedSoul[],
-    ): Promise<void> =>
-      storage.update(replacedSoulsKey, (stored) => change(parseReplacedSouls(stored))),
+    writeIfNone: (soul: NamedSoul) =>
+      asResult(
+        storage.update(soulKey, (existing) => (existing === undefined ? { ...soul } : existing)),
+      ),
+    /** Returns the valid replaced souls, newest first. */
+    readReplaced: () => asResult(storage.get(replacedSoulsKey).then(parseReplacedSouls)),
+    /** Archives a soul. Atomic across tabs. */
+    addReplaced: (soul: ReplacedSoul) =>
+      asResult(
+        storage.update(replacedSoulsKey, (stored) => [soul, ...entriesExcept(soul, stored)]),
+      ),
+    removeReplaced: (soul: NamedSoul) =>
+      asResult(storage.update(replacedSoulsKey, (stored) => entriesExcept(soul, stored))),
+    isErased: (identity: Identity) =>
+      asResult(storage.get(tombstoneKeyOf(identity)).then((stored) => stored !== undefined)),
+    markErased: (identity: Identity): Promise<void> => storage.set(tombstoneKeyOf(identity), true),
     /** Returns the settings, with defaults for those that are missing or invalid. */
-    readSettings: async (): Promise<Settings> => parseSettings(await storage.get(settingsKey)),
+    readSettings: () => asResult(storage.get(settingsKey).then(parseSettings)),
     writeSettings: (next: Settings): Promise<void> => storage.set(settingsKey, next),
   };
 }
@@ -87,8 +95,14 @@ function readSoul(stored: unknown, texts: Texts): StoredSoul {
   return { status: "unreadable", stored: printable(stored), message: texts.host.notASoul };
 }
 
+const archiveEntries = (stored: unknown): unknown[] => [stored ?? []].flat();
+
+/** Returns the archive's other entries unchanged, including those that cannot be parsed. */
+const entriesExcept = (soul: NamedSoul, stored: unknown): unknown[] =>
+  archiveEntries(stored).filter((entry) => !(v.is(namedSoul, entry) && isSameSoul(entry, soul)));
+
 function parseReplacedSouls(stored: unknown): readonly ReplacedSoul[] {
-  return (Array.isArray(stored) ? stored : []).flatMap((entry: unknown) => {
+  return archiveEntries(stored).flatMap((entry) => {
     const parsed = v.safeParse(replacedSoul, entry);
     if (!parsed.success) return [];
     return [{ ...parsed.output, settings: parseSettings(parsed.output.settings) }];
@@ -131,46 +145,6 @@ export async function loadIdentity(
 }
 
 export const namedSoulOf = ({ soulText, name }: Identity): NamedSoul => ({ soul: soulText, name });
-
-/** How long a replaced soul can be restored. */
-const replacedSoulTtlMs = 86_400_000;
-const maxReplaced = 50;
-
-/**
- * Returns the souls that were replaced in the last day or are pinned, newest first. Also deletes
- * the expired ones.
- */
-export async function listReplacedSouls(
-  store: SoulStore,
-  nowMs: number,
-): Promise<readonly ReplacedSoul[]> {
-  const isRecent = ({ replacedAtMs, isPinned }: ReplacedSoul): boolean =>
-    isPinned || Math.abs(nowMs - replacedAtMs) < replacedSoulTtlMs;
-  const replaced = await store.readReplaced();
-  if (!replaced.every(isRecent)) await store.changeReplaced((all) => all.filter(isRecent));
-  return replaced.filter(isRecent);
-}
-
-/**
- * Archives a soul that `next` replaces. Returns an error if the archive is full, instead of
- * evicting an older soul.
- */
-export async function archiveReplacedSoul(
-  store: SoulStore,
-  replaced: ReplacedSoul,
-  next: NamedSoul,
-  texts: Texts,
-): Promise<Result<undefined>> {
-  const isOther = (soul: NamedSoul): boolean => !isSameSoul(soul, replaced);
-  const recent = await listReplacedSouls(store, replaced.replacedAtMs);
-  if (recent.filter((soul) => isOther(soul) && !isSameSoul(soul, next)).length >= maxReplaced) {
-    return err(texts.host.tooManyReplaced(maxReplaced));
-  }
-  const isPinned = recent.some((soul) => soul.isPinned && !isOther(soul));
-  const entry = { ...replaced, ...(isPinned && { isPinned }) };
-  await store.changeReplaced((all) => [entry, ...all.filter(isOther)]);
-  return ok(undefined);
-}
 
 export const isSameIdentity = (a: Identity, b: Identity): boolean =>
   isSameSoul(namedSoulOf(a), namedSoulOf(b));

@@ -131,3 +131,24 @@ test("storage that is denied from the start is volatile until it is allowed", as
   await storage.check();
   expect([storage.isVolatile, database.stored.get("data a")]).toEqual([false, "1"]);
 });
+
+test("a soul that could not be read is not overwritten if the database recovers first", async () => {
+  const database = createMemoryValues({ soul: alice });
+  const storage = createHostStorage(database);
+  database.failWith("Internal error");
+  await expect(storage.get("soul")).rejects.toThrow();
+  database.failWith(undefined);
+  await storage.set("soul", bob);
+  expect([storage.state(), database.stored.get("soul")]).toEqual(["damaged", alice]);
+});
+
+test("unreadable user data is reported until it has been read, even if writes succeed", async () => {
+  const { database, storage } = await storageOfAlice();
+  database.failWith("Internal error", "data ");
+  await expect(storage.list("data ")).rejects.toThrow();
+  await storage.set("settings", "new");
+  expect(storage.state()).toBe("unreadable");
+  database.failWith(undefined);
+  await storage.list("data ");
+  expect(storage.state()).toBe("working");
+});

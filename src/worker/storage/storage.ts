@@ -7,6 +7,8 @@
  * - A write of user data (`DeviceStore`) is either persisted, or rejected and discarded. The
  *   exception is a browser that denies storage from the start: user data is then held in memory
  *   only.
+ * - A failed read rejects, unless the value is in memory or the nara has never been in the
+ *   database. No value that could not be read is reported as absent.
  *
  * Before each write and on `check`, the stored soul is compared with the soul that was last seen.
  * This detects eviction without polling, and ensures that an unknown soul is never overwritten.
@@ -17,7 +19,7 @@ import * as v from "valibot";
 import { createListeners } from "../../nara/base/listeners.ts";
 import type { DeviceStore } from "../../nara/base/ports.ts";
 import { identityOf } from "../../nara/identity/identity.ts";
-import type { Database, DatabaseEntry, KeyValueStore } from "./database.ts";
+import { type Database, type DatabaseEntry, isQuotaError, type KeyValueStore } from "./database.ts";
 
 /**
  * The health of the storage.
@@ -27,14 +29,14 @@ import type { Database, DatabaseEntry, KeyValueStore } from "./database.ts";
  * | `denied` | the browser forbids storage | a successful write or check |
  * | `full` | the quota is exceeded | a successful write or check |
  * | `damaged` | the database fails, or holds an unexpected soul | a successful write or check, or a restart |
+ * | `unreadable` | writes work, but reading user data has failed | a successful read of that data |
  * | `cleared` | the soul was deleted | only `storeAgain`, because the user may have deleted it on purpose |
  */
-export type StorageState = "working" | "denied" | "full" | "damaged" | "cleared";
+export type StorageState = "working" | "denied" | "full" | "damaged" | "unreadable" | "cleared";
 
 /**
  * The worker's storage for the soul, the settings and the user data, with health monitoring.
- * `get` rejects only if the database is damaged and the key is `soulKey`. Resolving with undefined
- * would make the worker create a new nara, although the old soul may still be stored.
+ * `get` and `update` reject if the value cannot be read. `set` never rejects.
  */
 export interface HostStorage extends KeyValueStore, DeviceStore {
   state(): StorageState;
@@ -51,9 +53,12 @@ export const soulKey = "soul";
 export const namedSoul = v.object({ soul: v.string(), name: v.string() });
 
 export function createHostStorage(database: Database): HostStorage {
+  /** Undefined marks a key that is known to be absent. An absent soul is never cached. */
   const memory = new Map<string, unknown>();
   /** The keys whose in-memory value has not been persisted yet. */
   const dirty = new Set<string>();
+  /** The prefixes whose latest `list` has failed. */
+  const unreadablePrefixes = new Set<string>();
   /** The soul that was last read from or written to the database. */
   let seenSoul: unknown;
   let state: StorageState = "working";
@@ -67,7 +72,7 @@ export function createHostStorage(database: Database): HostStorage {
   };
 
   const cache = (key: string, stored: unknown): void => {
-    if (stored === undefined) memory.delete(key);
+    if (key === soulKey && stored === undefined) memory.delete(key);
     else memory.set(key, stored);
     if (key === soulKey) seenSoul = stored;
   };
@@ -78,6 +83,10 @@ export function createHostStorage(database: Database): HostStorage {
   };
 
   const isVolatile = (): boolean => state === "denied" && seenSoul === undefined;
+
+  /** Returns whether the nara has never been in the database, so that all it has is in memory. */
+  const isOnlyInMemory = (): boolean =>
+    isVolatile() || (seenSoul === undefined && dirty.has(soulKey));
 
   const isDeleted = (storedSoul: unknown): boolean =>
     storedSoul === undefined && v.is(namedSoul, seenSoul) && identityOf(seenSoul).ok;
@@ -90,7 +99,7 @@ export function createHostStorage(database: Database): HostStorage {
       else cache(key, stored);
     } catch (error) {
       if (state !== "cleared") enter(classifyError(error));
-      if (key === soulKey && state === "damaged" && !memory.has(key)) throw error;
+      if (!memory.has(key) && !isOnlyInMemory()) throw error;
     }
     return memory.get(key);
   };
@@ -121,9 +130,11 @@ export function createHostStorage(database: Database): HostStorage {
     if (state === "cleared" || isVolatile())
       return [...memory].filter(([key]) => key.startsWith(prefix)).filter(isText);
     const entries = await database.list(prefix).catch((error: unknown) => {
+      unreadablePrefixes.add(prefix);
       enter(classifyError(error));
       throw error;
     });
+    if (unreadablePrefixes.delete(prefix)) changes.notify();
     for (const [key, value] of entries) if (!dirty.has(key)) cache(key, value);
     return entries.filter(isText);
   };
@@ -152,7 +163,7 @@ export function createHostStorage(database: Database): HostStorage {
           enter(classifyError(error));
         }
       }
-      defer(key, change(await read(key).catch(() => undefined)));
+      defer(key, change(await read(key)));
     });
 
   const clear = async (): Promise<boolean> => {
@@ -164,6 +175,7 @@ export function createHostStorage(database: Database): HostStorage {
     }
     memory.clear();
     dirty.clear();
+    unreadablePrefixes.clear();
     seenSoul = undefined;
     if (!isVolatile()) enter("working");
     return true;
@@ -172,20 +184,24 @@ export function createHostStorage(database: Database): HostStorage {
   return {
     clear: () => mutex(clear),
     get: (key) => mutex(() => read(key)),
-    set: (key, value) => update(key, () => value),
+    set: (key, value) =>
+      mutex(() => {
+        defer(key, value);
+        return check();
+      }),
     update,
     list: (prefix) => mutex(() => list(prefix)),
     write: (batch) => mutex(() => write(batch)),
     get isVolatile() {
       return isVolatile();
     },
-    state: () => state,
+    state: () => (state === "working" && unreadablePrefixes.size > 0 ? "unreadable" : state),
     onState: changes.add,
     check: () => mutex(() => check()),
     storeAgain: () =>
       mutex(async () => {
         if (state === "cleared") seenSoul = undefined;
-        for (const key of memory.keys()) dirty.add(key);
+        for (const [key, value] of memory) if (value !== undefined) dirty.add(key);
         enter(await flush([]).catch(classifyError));
       }),
   };
@@ -199,7 +215,7 @@ const isText = (entry: DatabaseEntry): entry is [string, string] => typeof entry
  * `TypeError`.
  */
 function classifyError(error: unknown): StorageState {
-  if (/Quota/i.test(String(error))) return "full";
+  if (isQuotaError(error)) return "full";
   const denials = /SecurityError|NotAllowedError|ReferenceError|TypeError|denied|not allow/;
   return denials.test(String(error)) ? "denied" : "damaged";
 }

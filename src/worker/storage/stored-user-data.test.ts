@@ -6,6 +6,7 @@ import { nsOfMs } from "../../nara/base/nanoseconds.ts";
 import { encodeBase64 } from "../../nara/codec/base64.ts";
 import { defaultPreferences } from "../../nara/identity/preferences.ts";
 import { createIdleNara } from "../../nara/testing/idle-nara.ts";
+import { unwrap } from "../../nara/testing/unwrap.ts";
 import { createVirtualClock } from "../../nara/testing/virtual-clock.ts";
 import { withDelta } from "../../nara/view/view-parts.ts";
 import { readSoulFile } from "../../ui/features/settings/backups.ts";
@@ -29,11 +30,11 @@ const fixture = (name: string): string =>
 const entries = JSON.parse(fixture("indexed-db.json"));
 const backup = readSoulFile("ana-fern.soul.txt", fixture("ana-fern.soul.txt"));
 
-/** Returns the stored profile an hour after it was written, when its replaced nara has not expired. */
+/** Returns the stored profile a week after it was written. */
 const storedProfile = (): Profile => ({
   ...createProfile(entries),
   clock: createVirtualClock({
-    startNs: nsOfMs(entries["replaced soul"][0].replacedAtMs + 3_600_000),
+    startNs: nsOfMs(entries["replaced soul"][0].replacedAtMs + 7 * 86_400_000),
   }),
 });
 
@@ -168,4 +169,46 @@ test.each([
       error: expect.stringMatching(error),
     });
   expect(host.values.stored).toEqual(before);
+});
+
+test("an erased nara can be saved, also after switching to another, until it is removed", async () => {
+  const { host, page, view } = await openBrowser(storedProfile());
+  const { id } = view().me;
+  host.naras.first().eraseElsewhere();
+  await host.pass(20);
+  const saved = await unwrap(runCommand(host, page, "exportBackup", [undefined]));
+  expect(saved).toMatchObject({
+    soul: backup.soul,
+    userData: { value: expect.stringContaining("Dear Ana") },
+  });
+
+  await runCommand(host, page, "bringBackReplaced", [undefined]);
+  expect(await unwrap(runCommand(host, page, "listReplacedNaras", []))).toMatchObject([
+    { id, isErased: true, summary: { value: { nickname: "Ana", friendCount: 1 } } },
+  ]);
+  expect(await unwrap(runCommand(host, page, "exportBackup", [id]))).toEqual(saved);
+
+  expect(await runCommand(host, page, "removeReplaced", [id])).toEqual(okResult);
+  const remaining = JSON.stringify([...host.values.stored]);
+  expect(remaining).toContain("Annie");
+  for (const text of [backup.soul, "Dear Ana"]) expect(remaining).not.toContain(text);
+});
+
+test("removing a replaced nara spares the data of the same soul under another name", async () => {
+  const { host, page, view } = await openBrowser(storedProfile());
+  const { id } = view().me;
+  await runCommand(host, page, "importSoul", [{ soul: backup.soul, name: "other-name" }]);
+  expect(await runCommand(host, page, "removeReplaced", [id])).toEqual(okResult);
+  expect(JSON.stringify([...host.values.stored])).toContain("Dear Ana");
+});
+
+test("a replaced nara with unreadable data is reported neither as empty nor as removed", async () => {
+  const { host, page } = await openBrowser(storedProfile());
+  host.values.failWith("Internal error", "data of ");
+  const [nara] = await unwrap(runCommand(host, page, "listReplacedNaras", []));
+  expect(nara!.summary.ok).toBe(false);
+  expect((await unwrap(runCommand(host, page, "exportBackup", [nara!.id]))).userData.ok).toBe(
+    false,
+  );
+  expect((await runCommand(host, page, "removeReplaced", [nara!.id])).ok).toBe(false);
 });

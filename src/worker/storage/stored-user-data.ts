@@ -1,15 +1,13 @@
-/**
- * Accesses stored user data without a running nara: to copy it on a rename, to summarise it, and
- * to delete it after an erasure.
- */
+/** Copies, summarises, exports and deletes stored user data without a running nara. */
 
 import type { Clock, Log } from "../../nara/base/ports.ts";
-import type { Result } from "../../nara/base/result.ts";
+import { err, ok, type Result } from "../../nara/base/result.ts";
 import type { CurrentTexts } from "../../nara/base/texts.ts";
 import type { Identity } from "../../nara/identity/identity.ts";
 import { meetings, openedPresents } from "../../nara/services/acquaintances/acquaintances.ts";
+import { exportSnapshot } from "../../nara/services/backup.ts";
 import { dreams } from "../../nara/services/dreams/dreams.ts";
-import { friendships } from "../../nara/services/friends/contacts.ts";
+import { listFriends } from "../../nara/services/friends/contacts.ts";
 import { albumItems, residentPostcards } from "../../nara/services/user-data/album.ts";
 import { preferences } from "../../nara/services/user-data/preferences.ts";
 import { splitKey, syncSetting } from "../../nara/user-data/records.ts";
@@ -51,26 +49,43 @@ export async function copyForRename(
   return (await openUserData(deps, to)).merge(records);
 }
 
-/** Returns details that help the user recognise a nara. Unreadable data is treated as empty. */
-export async function summariseUserData(deps: StoredUserDataDeps, identity: Identity) {
-  const userData = await openUserData(deps, identity);
-  await userData.load();
-  return {
-    nickname: userData.get(preferences, "nickname")?.nickname || undefined,
-    friendCount: userData.ids(friendships).length,
-  };
+/** Details that help the user recognise a nara. */
+export interface UserDataSummary {
+  readonly nickname: string | undefined;
+  readonly friendCount: number;
 }
 
-/** Deletes a nara's user data. Never rejects: a failure is reported through the storage state. */
-export async function deleteUserData(
-  { storage, naraFactory }: StoredUserDataDeps,
+export async function summariseUserData(
+  deps: StoredUserDataDeps,
   identity: Identity,
-): Promise<void> {
+): Promise<Result<UserDataSummary>> {
+  const userData = await openUserData(deps, identity);
+  const loaded = await userData.load();
+  if (!loaded.ok) return loaded;
+  return ok({
+    nickname: userData.get(preferences, "nickname")?.nickname || undefined,
+    friendCount: listFriends(userData).length,
+  });
+}
+
+export const exportUserData = async (
+  deps: StoredUserDataDeps,
+  identity: Identity,
+): Promise<Result<string>> =>
+  exportSnapshot(
+    await openUserData(deps, identity),
+    (await deps.naraFactory).publicKeyOf(identity),
+  );
+
+export async function deleteUserData(
+  { storage, naraFactory, texts }: StoredUserDataDeps,
+  identity: Identity,
+): Promise<Result<void>> {
   const prefix = devicePrefixOf((await naraFactory).publicKeyOf(identity));
-  await storage
+  return storage
     .list(prefix)
     .then((entries) => storage.write(Array.from(entries, ([key]) => [key, undefined])))
-    .catch(() => {});
+    .then(ok, () => err(texts().host.removeFailed));
 }
 
 const openUserData = async (

@@ -147,6 +147,7 @@ function createFakeNara(
     unsubscribePush: async () => ok(void calls.push("unsubscribe")),
     canReachPeers: async () => checksLeft-- > 0,
     userData: { load: async () => ok(undefined) },
+    exportUserData: async () => ok(""),
     importUserData: async () => ok(undefined),
     setMemory: (next) => {
       settings = { ...settings, memory: next };

@@ -3,43 +3,46 @@ import type { Database, KeyValueStore } from "../storage/database.ts";
 
 export interface MemoryValues extends Database, KeyValueStore {
   readonly stored: Map<string, unknown>;
-  /** Makes every later access fail with this message. Pass undefined to recover. */
-  failWith(reason: string | undefined): void;
+  /** Makes every later access to keys with this prefix fail. Pass undefined to recover. */
+  failWith(reason: string | undefined, prefix?: string): void;
 }
 
 export function createMemoryValues(entries: Readonly<Record<string, unknown>> = {}): MemoryValues {
   const stored = new Map(Object.entries(entries));
   let failure: string | undefined;
-  const simulateAccess = async (): Promise<void> => {
+  let failingPrefix = "";
+  const simulateAccess = async (...keys: string[]): Promise<void> => {
     await Promise.resolve();
-    if (failure !== undefined) throw new Error(failure);
+    if (failure !== undefined && keys.some((key) => key.startsWith(failingPrefix)))
+      throw new Error(failure);
   };
   return {
     stored,
-    failWith: (reason) => {
+    failWith: (reason, prefix = "") => {
+      failingPrefix = prefix;
       failure = reason;
     },
     get: async (key) => {
-      await simulateAccess();
+      await simulateAccess(key);
       return structuredClone(stored.get(key));
     },
     set: async (key, value) => {
-      await simulateAccess();
+      await simulateAccess(key);
       stored.set(key, structuredClone(value));
     },
     list: async (prefix) => {
-      await simulateAccess();
+      await simulateAccess(prefix);
       return structuredClone([...stored].filter(([key]) => key.startsWith(prefix)));
     },
     write: async (batch) => {
-      await simulateAccess();
+      await simulateAccess(...batch.map(([key]) => key));
       for (const [key, value] of batch) {
         if (value === undefined) stored.delete(key);
         else stored.set(key, structuredClone(value));
       }
     },
     update: async (key, change) => {
-      await simulateAccess();
+      await simulateAccess(key);
       stored.set(key, structuredClone(change(structuredClone(stored.get(key)))));
     },
   };

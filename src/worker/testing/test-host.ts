@@ -40,6 +40,7 @@ export interface TestHost {
 
 /** The state that all hosts of one browser profile share. */
 export interface Profile {
+  readonly workerName: string;
   readonly clock: VirtualClock;
   readonly values: MemoryValues;
   readonly locks: Locks;
@@ -52,6 +53,7 @@ export function createProfile(
   deviceGib?: number,
 ): Profile {
   return {
+    workerName: mainWorkerName,
     clock: createVirtualClock(),
     values: createMemoryValues(entries),
     locks: createMemoryLocks(),
@@ -73,7 +75,7 @@ export function createTestHost(
   const storage = createHostStorage(profile.values);
   const host = createHost({
     ...language,
-    workerName: mainWorkerName,
+    workerName: profile.workerName,
     loadedAtMs: hello.loadedAtMs + 1,
     clock: profile.clock,
     random: {

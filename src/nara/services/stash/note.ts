@@ -2,8 +2,10 @@
  * The versions of the user's note (the text that a nara stashes with its confidants), their
  * encoding, and conflict resolution. The encrypted form includes the owner's id, because two naras
  * with different names can share an encryption key.
- * Conflicts are resolved by last-writer-wins. If the winning version was written without knowledge
- * of the losing one, the losing version is offered to the user as the earlier note.
+ *
+ * The note is a multi-value register. A version is dropped only on evidence that the user has
+ * replaced it: a newer version names it or has the same text, or the user data has its tombstone.
+ * Of the remaining versions, the newest is the note, and the others are offered one at a time.
  */
 
 import * as v from "valibot";
@@ -19,7 +21,7 @@ import {
 } from "../../codec/go-types.ts";
 import { plazaLimits } from "../../codec/json-reader.ts";
 import { fromUtf8, utf8 } from "../../codec/utf8.ts";
-import { collection } from "../../user-data/records.ts";
+import { collection, recordKey } from "../../user-data/records.ts";
 import type { UserData } from "../../user-data/user-data.ts";
 
 /**
@@ -31,47 +33,55 @@ export interface Note {
   readonly text: string;
   /** When the version was written, by this nara's clock. It also identifies the version. */
   readonly savedAtMs: number;
-  /**
-   * The `savedAtMs` of the most recent versions that the writer had seen. Versions older than all
-   * of these also count as seen.
-   */
+  /** The `savedAtMs` of the versions that this one overwrote, and of their nearest ancestors. */
   readonly replaces?: readonly number[];
 }
 
-export interface OwnNotes {
-  readonly note?: Note;
-  /** A concurrent version that lost to `note`, and that the user has not overwritten yet. */
-  readonly earlier?: Note;
-}
-
-const maxReplaced = 32;
+/** The versions that the user has not replaced, newest first. The user sees the first two. */
+export type CurrentVersions = readonly Note[];
 
 /**
- * Returns the state after the user saves `text`. The new version supersedes both `note` and
- * `earlier`.
+ * Bounds `Note.replaces`. A device that lacks the tombstones may offer a more distant ancestor to
+ * the user again, which loses nothing.
  */
-export function withText({ note, earlier }: OwnNotes, text: string, nowMs: number): OwnNotes {
-  const versionsOf = (version: Note) => [...(version.replaces ?? []), version.savedAtMs];
-  // A first note lists the time 0, so that no older version counts as seen (see `Note.replaces`).
-  const seen = [...(note ? versionsOf(note) : [0]), ...(earlier ? versionsOf(earlier) : [])];
-  const replaces = [...new Set(seen)].sort((a, b) => a - b).slice(-maxReplaced);
-  return { note: { text, savedAtMs: Math.max(nowMs, Math.max(...seen) + 1), replaces } };
+const maxReplaced = 32;
+
+/** Creates the version that saves `text`. It replaces only the versions that the user sees. */
+export function createVersion(current: CurrentVersions, text: string, nowMs: number): Note {
+  const shown = current.slice(0, 2);
+  const parents = shown.map(({ savedAtMs }) => savedAtMs);
+  const ancestors = shown.flatMap(({ replaces = [] }) => replaces).sort((a, b) => b - a);
+  return {
+    text,
+    savedAtMs: Math.max(nowMs, Math.max(0, ...parents) + 1),
+    replaces: [...new Set([...parents, ...ancestors])].slice(0, maxReplaced),
+  };
 }
 
-/** Merges a received copy into the state. Returns `notes` itself if nothing changes. */
-export function withCopy(notes: OwnNotes, copy: Note): OwnNotes {
-  const known = [notes.note, notes.earlier].filter((version) => version !== undefined);
-  if (known.some(({ savedAtMs }) => savedAtMs === copy.savedAtMs)) return notes;
-  const [note = copy, ...older] = [...known, copy].sort((a, b) => b.savedAtMs - a.savedAtMs);
-  const earlier = older.find((version) => !isReplacedBy(note, version));
-  if (note === notes.note && earlier === notes.earlier) return notes;
-  return earlier === undefined ? { note } : { note, earlier };
+/**
+ * Removes duplicates and replaced versions. The newest version always stays, because its tombstone
+ * can arrive before its successor.
+ */
+export function selectCurrent(
+  versions: readonly Note[],
+  records: UserData["records"],
+): CurrentVersions {
+  const hasTombstone = (version: Note): boolean =>
+    records.get(recordKey(noteVersions, idOf(version)))?.value === null;
+  return [...new Map(versions.map((version) => [version.savedAtMs, version])).values()]
+    .sort((a, b) => b.savedAtMs - a.savedAtMs)
+    .filter(
+      (version, index) => index === 0 || !(hasTombstone(version) || isReplaced(version, versions)),
+    );
 }
 
-const isReplacedBy = ({ text, replaces = [] }: Note, older: Note): boolean =>
-  text === older.text ||
-  replaces.includes(older.savedAtMs) ||
-  older.savedAtMs < Math.min(...replaces);
+const isReplaced = (older: Note, among: readonly Note[]): boolean =>
+  among.some(
+    ({ text, savedAtMs, replaces = [] }) =>
+      savedAtMs > older.savedAtMs && (text === older.text || replaces.includes(older.savedAtMs)),
+  );
+
+const idOf = ({ savedAtMs }: Note): string => String(savedAtMs);
 
 const wire = struct({
   owner_id: text,
@@ -139,12 +149,17 @@ export const noteVersions = collection<Note>(
   }),
 );
 
-/** Stores the current versions, and deletes those that the user has replaced. */
-export const storeNotes = (userData: UserData, current: () => OwnNotes): Promise<Result<void>> =>
+/** Stores the versions, and leaves a tombstone for each version that one of them replaces. */
+export const storeVersions = (
+  userData: UserData,
+  versions: readonly Note[],
+): Promise<Result<void>> =>
   userData.update((transaction) => {
-    const { note, earlier } = current();
-    for (const version of [note, earlier])
-      if (version) transaction.set(noteVersions, String(version.savedAtMs), version);
-    for (const savedAtMs of note?.replaces ?? [])
-      transaction.delete(noteVersions, String(savedAtMs));
+    // The timestamp 0 loses to every tombstone, so a confidant's stale copy cannot revive a version.
+    for (const version of versions) transaction.set(noteVersions, idOf(version), version, 0);
+    for (const version of [...versions, ...storedVersions(userData)])
+      if (isReplaced(version, versions)) transaction.delete(noteVersions, idOf(version));
   });
+
+export const storedVersions = (userData: UserData): Note[] =>
+  userData.entries(noteVersions).map(([, version]) => version);

@@ -269,8 +269,16 @@ test("an earlier note is offered until the next save, and does not come back", a
 });
 
 test("no version of a long series of saves comes back as an earlier note", async () => {
-  const { own, sent } = await writeAmong(...reliable);
+  const { own, sent, clock } = await writeAmong(...reliable);
   for (let save = 0; save < 100; save++) void own.write(`version ${save}`);
+  await clock.advance(0);
   for (const { sealed } of sent) own.receiveCopy({ ...sealed, storedAtS: 1 }, "bob");
   expect([own.note()?.text, own.earlier()]).toEqual(["version 99", undefined]);
+});
+
+test("a confidant's concurrent version is offered, however many saves have followed", async () => {
+  const { own, copyOf } = await writeAmong(...reliable);
+  for (let save = 0; save < 100; save++) void own.write(`version ${save}`);
+  own.receiveCopy(copyOf("offline", 1), "bob");
+  expect(own.earlier()?.text).toBe("offline");
 });

@@ -4,8 +4,8 @@
  * This module holds the state: the note, the recovery phase, and what each neighbour holds. It
  * works as a reconciliation loop: after each state change, `step` sends the requests that
  * `planRequests` (note-plan.ts) returns.
- * Invariant: the newest version wins. Every copy is merged by `withCopy` (note.ts), whatever its
- * source.
+ * Invariant: the newest version wins. Every copy is merged by `selectCurrent` (note.ts), whatever
+ * its source.
  */
 
 import { BoundedMap } from "../../base/bounded-map.ts";
@@ -18,14 +18,15 @@ import { utf8Length } from "../../codec/utf8.ts";
 import type { ServiceContext } from "../../runtime/service.ts";
 import type { ConfidantClient, ReturnedNote } from "./messages.ts";
 import {
+  type CurrentVersions,
+  createVersion,
   type Note,
   notePlaintext,
   noteVersions,
-  type OwnNotes,
   parseNote,
-  storeNotes,
-  withCopy,
-  withText,
+  selectCurrent,
+  storedVersions,
+  storeVersions,
 } from "./note.ts";
 import {
   type Candidate,
@@ -89,8 +90,8 @@ const maxRecipients = 1000;
 
 export function createOwnNote(deps: OwnNoteDeps) {
   const { nara, confidantClient } = deps;
-  const { me, clock } = nara;
-  let notes: OwnNotes = {};
+  const { me, clock, userData } = nara;
+  let versions: CurrentVersions = [];
   let phase: NotePhase = deps.mayHaveNote ? "searching" : "settled";
   let link: MeshLink = "new";
   /** The candidates by name. Ids are not used as keys, because anyone can claim an id. */
@@ -110,29 +111,28 @@ export function createOwnNote(deps: OwnNoteDeps) {
 
   const situation = (): NoteSituation => ({
     phase,
-    version: notes.note?.savedAtMs,
+    version: versions[0]?.savedAtMs,
     peers: [...peers.values()],
   });
   const sealed = (note: Note) => nara.seal(notePlaintext(note, me.id));
-  const hasWork = (): boolean => notes.note !== undefined || phase !== "settled";
+  const hasWork = (): boolean => versions[0] !== undefined || phase !== "settled";
 
   // ── The note and the device ────────────────────────────────────────────────────────────────
 
-  /** Merges a copy, and returns whether that changed the notes. */
-  const mergeCopy = (copy: Note): boolean => {
-    if (notes.note === undefined && phase === "searching") phase = "recovering";
-    const before = notes;
-    notes = withCopy(notes, copy);
-    hasOtherWriters ||= notes !== before;
-    return notes !== before;
+  /** Merges copies, and returns whether one of them is a new current version. */
+  const mergeCopies = (copies: readonly Note[]): boolean => {
+    const before = versions;
+    versions = selectCurrent([...copies, ...before], userData.records);
+    const hasNew = versions.some((version) => !before.includes(version));
+    if (hasNew && before.length === 0 && phase === "searching") phase = "recovering";
+    hasOtherWriters ||= hasNew;
+    return hasNew;
   };
 
-  nara.userData.watch(noteVersions, () => {
-    for (const [, copy] of nara.userData.entries(noteVersions)) mergeCopy(copy);
+  userData.watch(noteVersions, () => {
+    mergeCopies(storedVersions(userData));
     step();
   });
-
-  const storeOnDevice = () => storeNotes(nara.userData, () => notes);
 
   // ── The neighbours ─────────────────────────────────────────────────────────────────────────
 
@@ -182,7 +182,7 @@ export function createOwnNote(deps: OwnNoteDeps) {
     const { name } = request.to;
     const peer = peers.get(name);
     if (peer !== undefined) peers.set(name, { ...peer, pending: request });
-    const { note } = notes;
+    const [note] = versions;
     const state = await (request.type === "store" && note
       ? store(request.to, note)
       : fetchCopy(request.to));
@@ -229,7 +229,7 @@ export function createOwnNote(deps: OwnNoteDeps) {
       nara.log.info(`${from} sent an invalid note: ${copy.error}`);
       return { status: "empty", atMs };
     }
-    if (mergeCopy(copy.value)) void storeOnDevice();
+    if (mergeCopies([copy.value])) void storeVersions(userData, versions);
     return { status: "holding", version: copy.value.savedAtMs, atMs };
   };
 
@@ -270,8 +270,8 @@ export function createOwnNote(deps: OwnNoteDeps) {
   };
 
   return {
-    note: () => notes.note,
-    earlier: () => notes.earlier,
+    note: () => versions[0],
+    earlier: () => versions[1],
     isSearching: () => phase === "searching" && link !== "lost",
     situation,
     step,
@@ -286,13 +286,14 @@ export function createOwnNote(deps: OwnNoteDeps) {
       if (utf8Length(text) > maxNoteBytes) {
         return err(`a note may have at most ${maxNoteBytes} bytes`);
       }
-      notes = withText(notes, text, msOf(clock.nowNs()));
+      const known = [createVersion(versions, text, msOf(clock.nowNs())), ...versions];
+      versions = selectCurrent(known, userData.records);
       if (phase === "recovering") phase = "settled";
-      const stored = storeOnDevice();
+      const stored = storeVersions(userData, known);
       step();
       const isWithConfidant = waitForConfidant();
       if (durability !== "device") return isWithConfidant;
-      if (nara.userData.isPersistent || (await isWithConfidant).ok) return stored;
+      if (userData.isPersistent || (await isWithConfidant).ok) return stored;
       return err(nara.texts().commandErrors.noteNotReplicated);
     },
 
@@ -342,7 +343,7 @@ export function createOwnNote(deps: OwnNoteDeps) {
     /** Sends the note to neighbours that can fill the free slots, without waiting for responses. */
     stop(): void {
       link = "lost";
-      const { note } = notes;
+      const [note] = versions;
       if (note === undefined) return;
       for (const to of planAtStop(situation(), clock.monotonicMs()))
         void confidantClient.storeWith(to, sealed(note));

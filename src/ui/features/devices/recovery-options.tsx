@@ -278,6 +278,7 @@ export const AddDevice = () => {
       <Show when={!canSync(page.client) || !isSynced()}>
         <p class="notice">{canSync(page.client) ? texts.notSynced : texts.noSync}</p>
       </Show>
+      <p>{texts.cannotRevoke}</p>
       <EnterOrShowCode initial="show" enter={<EnterCode />} show={<ShowCode />} />
     </>
   );

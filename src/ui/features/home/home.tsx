@@ -10,6 +10,7 @@ import {
 } from "../../base/connection-status.ts";
 import { HoodLink, Link, useViews } from "../../base/navigation.tsx";
 import { usePage, useTexts } from "../../base/page-context.ts";
+import { fetchReplacedNaras } from "../../base/replaced-nara-list.ts";
 import { dayOf } from "../../base/time.ts";
 import { Deferred } from "../../components/boundary.tsx";
 import { Creature } from "../../components/creature.tsx";
@@ -17,7 +18,6 @@ import { Dialog } from "../../components/layout.tsx";
 import { Requests } from "../friends/requests.tsx";
 import { LetterCard } from "../post/letters/unread-letters.tsx";
 import { PresentAtDoor } from "../residents/residents.tsx";
-import { fetchReplacedNaras } from "../settings/backups.ts";
 import { Diary } from "./diary.tsx";
 import { createBirthSteps, Hero } from "./hero.tsx";
 import {
@@ -142,9 +142,8 @@ const UndoNotice = () => {
   const texts = useTexts("notices");
   const replaced = fetchReplacedNaras(client);
   const recent = () => {
-    const nara = replaced()?.[0];
-    // The undo period does not apply to a pinned nara, which Settings offers indefinitely.
-    if (nara === undefined || nara.isPinned || now() - nara.replacedAtMs >= undoNoticeDurationMs)
+    const nara = replaced.naras()?.[0];
+    if (nara === undefined || nara.isErased || now() - nara.replacedAtMs >= undoNoticeDurationMs)
       return undefined;
     return flags.has(`undo-notice-closed-${nara.replacedAtMs}`) ? undefined : nara;
   };

@@ -90,7 +90,11 @@ export const Profile = (props: { readonly subject: string }) => {
     () => lacksAppearance() && name(),
     (name) => findElsewhere(name, client),
   );
-  const found = () => (lacksAppearance() && elsewhere.state === "ready" ? elsewhere() : undefined);
+  const lookup = () => (lacksAppearance() && elsewhere.state === "ready" ? elsewhere() : undefined);
+  const found = () => {
+    const result = lookup();
+    return result === "failed" ? undefined : result;
+  };
   const appearance = () => {
     const remote = found();
     return remote && ["", remote.id].includes(known()?.id ?? "") ? remote : known();
@@ -135,6 +139,7 @@ export const Profile = (props: { readonly subject: string }) => {
   };
   const whereabouts = (): string => {
     const remote = found();
+    if (lookup() === "failed") return texts.searchFailed;
     if (remote === undefined) return elsewhere.loading ? texts.searching : texts.notMet;
     if (remote.seenAtMs !== undefined)
       return texts.lastVisit(common.timeAgo(now(), remote.seenAtMs));
@@ -393,28 +398,27 @@ interface FoundNara
 const findElsewhere = async (
   name: string,
   client: PageContext["client"],
-): Promise<FoundNara | undefined> => {
+): Promise<FoundNara | "failed" | undefined> => {
   const onServer = await fetchFromServer(name);
-  if (onServer !== null) return onServer;
+  if (onServer !== null && onServer !== "failed") return onServer;
   const result = await client.request("readLastVisit", []);
   const visit = result.ok ? result.value : null;
   const nara = visit?.neighbours.find((neighbour) => neighbour.name === name);
-  return nara && { ...nara, seenAtMs: visit?.endedAtMs };
+  return nara ? { ...nara, seenAtMs: visit?.endedAtMs } : (onServer ?? undefined);
 };
 
 /**
  * Fetches a nara's state by reading one event from the event stream that the server provides for
- * embeds. Resolves with null if no resident knows the nara, if the request fails, or if there is no
- * server.
+ * embeds. Resolves with null if no resident knows the nara, or if there is no server.
  */
-const fetchFromServer = (name: string): Promise<EmbeddedNara | null> =>
+const fetchFromServer = (name: string): Promise<EmbeddedNara | "failed" | null> =>
   new Promise((resolve) => {
     if (!hasServer) return resolve(null);
     const stream = new EventSource(`${iframePathOf(name)}/news`);
-    const finish = (nara: EmbeddedNara | null): void => {
+    const finish = (nara: EmbeddedNara | "failed" | null): void => {
       stream.close();
       resolve(nara);
     };
     stream.addEventListener("message", ({ data }) => finish(JSON.parse(data)));
-    stream.addEventListener("error", () => finish(null));
+    stream.addEventListener("error", () => finish("failed"));
   });

@@ -1,26 +1,28 @@
 /**
- * Writes and reads backup files. Also lists the naras that the user has replaced in this browser,
- * for example by restoring a backup.
+ * Writes and reads backup files.
  *
  * The first line of a backup file contains the soul, and the second line contains the user data.
  * The nara's name is in the file name.
  */
 
-import { createResource, type Resource } from "solid-js";
-import type { CommandResults } from "../../../worker/protocol.ts";
 import { downloadFile } from "../../base/downloads.ts";
-import type { NaraClient } from "../../base/nara-client.ts";
 import type { PageContext } from "../../base/page-context.ts";
 import type { CommandFeedback } from "../../components/feedback.tsx";
 
-export async function saveBackup(page: PageContext, feedback: CommandFeedback): Promise<void> {
-  const exported = await feedback.waitFor(page.client.request("exportSoul", []));
+/**
+ * Downloads a backup. If the user data cannot be read, saves the soul alone and says so.
+ * @param replacedId selects a replaced nara instead of the current one
+ */
+export async function saveBackup(
+  page: PageContext,
+  feedback: CommandFeedback,
+  replacedId?: string,
+): Promise<void> {
+  const exported = await feedback.request("exportBackup", [replacedId]);
   if (!exported.ok) return;
-  // If the user data cannot be exported, for example because the nara is not running, the soul is
-  // saved alone.
-  const userData = await page.client.request("exportUserData", []);
-  const lines = [exported.value.soul, ...(userData.ok ? [userData.value] : [])];
-  const file = soulFileName(exported.value.name);
+  const { soul, name, userData } = exported.value;
+  const lines = [soul, ...(userData.ok ? [userData.value] : [])];
+  const file = soulFileName(name);
   downloadFile(file, new Blob([`${lines.join("\n")}\n`], { type: "text/plain" }));
   const { downloaded, onlySoul } = page.catalogue.backup;
   feedback.show(userData.ok ? downloaded(file) : `${downloaded(file)} ${onlySoul}`);
@@ -47,17 +49,3 @@ export const readSoulFile = (fileName: string, text: string): BackupFile => ({
   // Browsers append " (1)" to the name of a file that is downloaded again.
   name: /^([a-z0-9][a-z0-9-]{0,62})\.soul(?: ?\(\d+\))?\.txt$/.exec(fileName)?.[1] ?? "",
 });
-
-/**
- * Fetches the replaced naras that can still be restored in this browser, newest first. A nara
- * expires one day after it was replaced, unless it is pinned.
- */
-export const fetchReplacedNaras = (
-  client: NaraClient,
-): Resource<CommandResults["listReplacedNaras"]> => {
-  const [replaced] = createResource(async () => {
-    const result = await client.request("listReplacedNaras", []);
-    return result.ok ? result.value : [];
-  });
-  return replaced;
-};

@@ -1,9 +1,9 @@
 /**
  * Forms that replace the current nara, either from a backup (a file with a soul and its user data)
- * or with a new nara. A replaced nara can be restored for one day.
+ * or with a new nara. The replaced nara stays on the device (replaced-naras.tsx).
  */
 
-import { createSignal, For, onMount, Show } from "solid-js";
+import { createSignal, onMount, Show } from "solid-js";
 import type { CommandResults } from "../../../worker/protocol.ts";
 import { useViews } from "../../base/navigation.tsx";
 import { usePage, useTexts } from "../../base/page-context.ts";
@@ -11,13 +11,7 @@ import { TextField } from "../../components/controls.tsx";
 import { Creature } from "../../components/creature.tsx";
 import { createFeedback, Feedback } from "../../components/feedback.tsx";
 import { FriendsStayWarning, NoteLossWarning } from "../notebook/data-loss-warnings.tsx";
-import {
-  type BackupFile,
-  fetchReplacedNaras,
-  maxSoulFileBytes,
-  readSoulFile,
-  saveBackup,
-} from "./backups.ts";
+import { type BackupFile, maxSoulFileBytes, readSoulFile, saveBackup } from "./backups.ts";
 import { nameError } from "./settings-input.ts";
 
 interface ImportSoulProps {
@@ -179,48 +173,5 @@ export const StartOver = () => {
       </Show>
       <Feedback feedback={feedback} />
     </form>
-  );
-};
-
-/**
- * Lists the replaced naras, each with a button that restores it. Renders nothing if there are none.
- */
-export const ReplacedNaras = (props: { readonly onDone?: () => void }) => {
-  const { client, now } = usePage();
-  const texts = useTexts("name");
-  const { timeAgo } = useTexts("common");
-  const replaced = fetchReplacedNaras(client);
-  const feedback = createFeedback();
-  const bringBack = async (id: string): Promise<void> => {
-    if ((await feedback.request("bringBackReplaced", [id])).ok) props.onDone?.();
-  };
-  return (
-    <Show when={replaced()?.length}>
-      <section class="found" aria-label={texts.replacedNaras}>
-        <Show when={replaced()?.some(({ isPinned }) => !isPinned)}>
-          <p>{texts.aboutReplaced}</p>
-        </Show>
-        <NoteLossWarning />
-        <FriendsStayWarning />
-        <For each={replaced()}>
-          {(nara) => (
-            <p class="replaced">
-              <Creature appearance={nara} asleep />
-              <span>
-                <button type="button" disabled={feedback.busy()} onClick={() => bringBack(nara.id)}>
-                  {texts.bringBack(nara.name)}
-                </button>
-                <small>
-                  {nara.isPinned
-                    ? texts.pinned
-                    : texts.replacedWhen(timeAgo(now(), nara.replacedAtMs))}
-                </small>
-              </span>
-            </p>
-          )}
-        </For>
-        <Feedback feedback={feedback} />
-      </section>
-    </Show>
   );
 };

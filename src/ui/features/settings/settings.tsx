@@ -15,6 +15,7 @@ import { useViews } from "../../base/navigation.tsx";
 import { useNotifications } from "../../base/notifications.ts";
 import { fetchOperatorInfo, findMainOrigin } from "../../base/operator-info.ts";
 import { storeLanguage, usePage, useTexts } from "../../base/page-context.ts";
+import { fetchReplacedNaras } from "../../base/replaced-nara-list.ts";
 import {
   Confirmation,
   createSettingChanges,
@@ -29,7 +30,8 @@ import { Dialog } from "../../components/layout.tsx";
 import { hiddenWords } from "../../components/nara-name.tsx";
 import { AddDevice, canSync, RecoveryOptions } from "../devices/recovery-options.tsx";
 import { saveBackup } from "./backups.ts";
-import { ReplacedNaras, StartOver } from "./replace-nara.tsx";
+import { StartOver } from "./replace-nara.tsx";
+import { ReplacedNaras } from "./replaced-naras.tsx";
 import { formatMinute, parseMinute } from "./settings-input.ts";
 import { SignIn } from "./sign-in.tsx";
 import { DeleteNara, SignOut } from "./sign-out.tsx";
@@ -46,12 +48,13 @@ export const Settings = () => {
   const devices = useTexts("devices");
   const { open } = useViews();
   const [search] = useSearchParams();
+  const replaced = fetchReplacedNaras(page.client);
   const backup = createFeedback();
   const [mainOrigin] = createResource(() => fetchOperatorInfo().then(findMainOrigin));
   return (
     <Dialog id="settings" class="settings" title={texts.title}>
       <StorageNotice />
-      <ReplacedNaras onDone={() => open("home")} />
+      <ReplacedNaras list={replaced} onRestored={() => open("home")} />
       <Show when={mainOrigin()}>{(origin) => <MainDomain origin={origin()} />}</Show>
       <Nickname />
       <Preferences />

@@ -13,7 +13,8 @@ import { createFeedback, Feedback } from "../../components/feedback.tsx";
 import { ShownCode } from "../devices/codes.tsx";
 import { canSync, createRecoveryLink } from "../devices/recovery-options.tsx";
 import { NoteLossWarning } from "../notebook/data-loss-warnings.tsx";
-import { fetchReplacedNaras, saveBackup } from "./backups.ts";
+import { saveBackup } from "./backups.ts";
+import { ReplacedNarasWarning } from "./replaced-naras.tsx";
 
 type Risk = "none" | "onlyCopy" | "unsynced" | "onlyLink" | "noWayBack" | "unknown";
 
@@ -26,7 +27,6 @@ export const SignOut = () => {
   const { client } = page;
   const { signOut: texts, offer, recovery, errors } = useTexts("devices");
   const feedback = createFeedback();
-  const replaced = fetchReplacedNaras(client);
   const [isSynced, { refetch }] = createResource(
     async () => (await client.request("syncNow", [])).ok,
   );
@@ -76,12 +76,10 @@ export const SignOut = () => {
             </ShownCode>
           )}
         </Show>
-        <Show when={replaced()?.length}>
-          <p class="help">{texts.alsoReplaced}</p>
-        </Show>
+        <ReplacedNarasWarning />
         <NoteLossWarning />
         <p class="buttons">
-          <Show when={risk() !== "none" && risk() !== "unknown"}>
+          <Show when={risk() !== "none"}>
             <button type="button" onClick={() => void saveBackup(page, feedback)}>
               {offer.saveBackup}
             </button>
@@ -104,9 +102,8 @@ export const SignOut = () => {
 /** Explains what deleting the nara destroys, and erases the nara once the user has confirmed. */
 export const DeleteNara = () => {
   const { client } = usePage();
-  const { erase: texts, signOut } = useTexts("devices");
+  const { erase: texts } = useTexts("devices");
   const feedback = createFeedback();
-  const replaced = fetchReplacedNaras(client);
   const [isConfirmed, setConfirmed] = createSignal(false);
   const name = (): string => client.view.preferences.nickname || shortName(client.view.me.name);
   const hasServerCopy = (): boolean => client.view.friends.mailbox !== "none";
@@ -115,9 +112,7 @@ export const DeleteNara = () => {
       <p>
         {texts[hasServerCopy() ? "everywhere" : "onlyHere"](name())} {texts.others}
       </p>
-      <Show when={replaced()?.length}>
-        <p class="help">{signOut.alsoReplaced}</p>
-      </Show>
+      <ReplacedNarasWarning />
       <Show when={hasServerCopy()}>
         <p class="notice">{texts.final}</p>
       </Show>

@@ -1,0 +1,122 @@
+/** The naras that the user has replaced on this device. Each stays until the user removes it. */
+
+import { createSignal, For, Show } from "solid-js";
+import type { ReplacedNara } from "../../../worker/protocol.ts";
+import { usePage, useTexts } from "../../base/page-context.ts";
+import { fetchReplacedNaras, type ReplacedNaraList } from "../../base/replaced-nara-list.ts";
+import { Confirmation, Fold } from "../../components/controls.tsx";
+import { Creature } from "../../components/creature.tsx";
+import { createFeedback, Feedback } from "../../components/feedback.tsx";
+import { NoteLossWarning } from "../notebook/data-loss-warnings.tsx";
+import { saveBackup } from "./backups.ts";
+
+/** How long after a replacement the list starts expanded. */
+const expandedForMs = 86_400_000;
+
+interface ReplacedNarasProps {
+  readonly list: ReplacedNaraList;
+  readonly onRestored?: () => void;
+}
+
+/** Lets the user restore, save or remove each replaced nara. Renders nothing if there are none. */
+export const ReplacedNaras = (props: ReplacedNarasProps) => {
+  const { client, now } = usePage();
+  const texts = useTexts("name");
+  const startsOpen = ({ replacedAtMs }: ReplacedNara): boolean =>
+    client.host().status !== "running" || now() - replacedAtMs < expandedForMs;
+  return (
+    <>
+      <Show when={props.list.error()}>
+        {(error) => <p class="notice">{`${texts.replacedNaras}: ${error()}`}</p>}
+      </Show>
+      <Show when={props.list.naras()?.[0]}>
+        {(newest) => (
+          <Fold title={texts.replacedNaras} startsOpen={startsOpen(newest())}>
+            <p class="help">{texts.aboutReplaced}</p>
+            <NoteLossWarning />
+            <For each={props.list.naras()}>{(nara) => <Entry {...props} nara={nara} />}</For>
+          </Fold>
+        )}
+      </Show>
+    </>
+  );
+};
+
+const Entry = ({
+  nara,
+  list,
+  onRestored,
+}: ReplacedNarasProps & { readonly nara: ReplacedNara }) => {
+  const page = usePage();
+  const texts = useTexts("name");
+  const { erased } = useTexts("devices");
+  const { timeAgo } = useTexts("common");
+  const feedback = createFeedback();
+  const [isConfirming, setConfirming] = createSignal(false);
+  const { id, name, summary } = nara;
+  const bringBack = async (): Promise<void> => {
+    if ((await feedback.request("bringBackReplaced", [id])).ok) onRestored?.();
+  };
+  const remove = async (): Promise<void> => {
+    if ((await feedback.request("removeReplaced", [id])).ok) list.refresh();
+  };
+  return (
+    <section class="found" aria-label={name}>
+      <p class="replaced">
+        <Creature appearance={nara} asleep />
+        <span>
+          <bdi translate="no">{(summary.ok && summary.value.nickname) || name}</bdi>
+          <small>
+            {texts.replacedWhen(timeAgo(page.now(), nara.replacedAtMs))} ·{" "}
+            {summary.ok ? texts.friendCount(summary.value.friendCount) : summary.error}
+          </small>
+        </span>
+      </p>
+      <Show when={!nara.isErased} fallback={<p>{erased.title(name)}.</p>}>
+        <button type="button" disabled={feedback.busy()} onClick={bringBack}>
+          {texts.bringBack(name)}
+        </button>
+      </Show>
+      <p class="buttons">
+        <button type="button" onClick={() => void saveBackup(page, feedback, id)}>
+          {erased.save}
+        </button>
+        <button type="button" onClick={() => setConfirming(true)}>
+          {texts.remove}
+        </button>
+      </p>
+      <Show when={isConfirming()}>
+        <Confirmation
+          warning={texts.removeWarning(name)}
+          action={erased.remove}
+          block="nearest"
+          onConfirm={remove}
+          onCancel={() => setConfirming(false)}
+        />
+      </Show>
+      <Feedback feedback={feedback} />
+    </section>
+  );
+};
+
+/** Names the replaced naras, beside an action that clears the device. */
+export const ReplacedNarasWarning = () => {
+  const { signOut } = useTexts("devices");
+  const { naras, error } = fetchReplacedNaras(usePage().client);
+  return (
+    <Show
+      when={
+        error() ??
+        naras()
+          ?.map(({ name }) => name)
+          .join(", ")
+      }
+    >
+      {(detail) => (
+        <p class="notice">
+          {signOut.alsoReplaced} {detail()}
+        </p>
+      )}
+    </Show>
+  );
+};
