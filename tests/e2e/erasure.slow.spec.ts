@@ -89,7 +89,6 @@ test("deleting a nara clears all its tabs, and its other devices, links and frie
   });
 
   await test.step("the deleted nara's data stays until the user removes it", async () => {
-    await friend.setViewportSize({ width: 390, height: 800 });
     await openView(friend, "/settings");
     await button(friend, "Remove").click();
     await inspect(friend, "remove");

@@ -5,6 +5,7 @@
 
 import { createResource, For, Match, type ParentProps, Show, Switch } from "solid-js";
 import { buzzLevel } from "../../../locales/formats.ts";
+import { isValidPeerName } from "../../../nara/identity/names.ts";
 import type { EmbeddedNara, FriendView } from "../../../nara/view/view.ts";
 import { hasServer } from "../../../worker/base/own-server.ts";
 import { isPersonalityKnown } from "../../base/appearance-cache.ts";
@@ -413,7 +414,7 @@ const findElsewhere = async (
  */
 const fetchFromServer = (name: string): Promise<EmbeddedNara | "failed" | null> =>
   new Promise((resolve) => {
-    if (!hasServer) return resolve(null);
+    if (!hasServer || !isValidPeerName(name)) return resolve(null);
     const stream = new EventSource(`${iframePathOf(name)}/news`);
     const finish = (nara: EmbeddedNara | "failed" | null): void => {
       stream.close();
