@@ -3,6 +3,7 @@ import { existsSync, readdirSync, readFileSync } from "node:fs";
 import buildIfNeeded from "../tests/e2e/support/build-if-needed.ts";
 import { firstOfFreePorts, freePort } from "../tests/e2e/support/free-port.ts";
 import { type Program, startProgram } from "../tests/e2e/support/program.ts";
+import { temporaryDataDir } from "../tests/support/temporary-data-dir.ts";
 
 export interface BuiltServer extends Program {
   readonly port: number;
@@ -27,7 +28,6 @@ export async function startBuiltServer(
     "dist/server/main.js",
     "--port",
     String(port),
-    ...(options.includes("--data-dir") || options.includes("--nats") ? [] : ["--data-dir", "off"]),
     "--mesh-ports",
     await freePortRange(200),
     ...(options.includes("--plaza") ? [] : ["--plaza-tcp", String(mqttPort)]),
@@ -35,7 +35,13 @@ export async function startBuiltServer(
   ];
   const [url, mqttUrl] = [`http://127.0.0.1:${port}`, `mqtt://127.0.0.1:${mqttPort}`];
   const startAgain = async (): Promise<BuiltServer> => {
-    const server = await startProgram(process.execPath, args, /http:\/\/[^\s/]+:\d+/);
+    const data = temporaryDataDir(options);
+    const server = await startProgram(
+      process.execPath,
+      [...args, ...data.options],
+      /http:\/\/[^\s/]+:\d+/,
+    );
+    void server.ended.then(data.remove);
     return { ...server, port, url, mqttPort, mqttUrl, startAgain };
   };
   return startAgain();

@@ -1,19 +1,26 @@
 /**
  * `npm run dev`: serves the page with hot reload, and starts a server with a plaza and residents.
  *
- * Command-line options are passed to the server. It holds its data in memory, unless you set
+ * Command-line options are passed to the server. It uses a temporary data folder, unless you set
  * `--data-dir`, `--nats` or `--config`. Only the page is hot-reloaded, so restart after changes
  * outside src/ui. `/scenes` previews every animation of the home screen, and `/dreams` previews all
  * dreams.
  */
 import { spawn } from "node:child_process";
+import { mkdtempSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
 import { createServer } from "vite";
 
 const options = process.argv.slice(2);
 const isStoreChosen =
   options.some((option) => /^--(data-dir|nats|config)(=|$)/.test(option)) ||
   ["DATA_DIR", "NATS", "CONFIG"].some((name) => process.env[`NARA_TAB_${name}`]);
-if (!isStoreChosen) options.push("--data-dir", "off");
+if (!isStoreChosen) {
+  const folder = mkdtempSync(join(tmpdir(), "nara-"));
+  process.once("exit", () => rmSync(folder, { recursive: true, force: true }));
+  options.push("--data-dir", folder);
+}
 const server = spawn(process.execPath, ["dist/server/main.js", ...options], {
   stdio: ["ignore", "pipe", "inherit"],
 });

@@ -28,7 +28,8 @@ export interface NaraCommands {
   dismissInvitation(linkOrCode: string): Promise<Result<void>>;
   /**
    * Sends an end-to-end encrypted letter to a friend. Succeeds when the letter is stored locally.
-   * The nara then retries until the friend has received it, also after a restart.
+   * The nara then retries until the friend has received it, also after a restart if it has sync,
+   * `dataDir` or `device`.
    */
   writeLetter(key: string, text: string): Promise<Result<FriendMessageView>>;
   /** Waves at a friend or teases it, even while the friend is offline. */
@@ -64,7 +65,10 @@ export interface NaraCommands {
   >;
   /** Changes and stores the given preferences, and leaves the others unchanged. */
   setPreferences(changes: Partial<NaraPreferences>): Promise<Result<void>>;
-  /** Resolves when the server has an encrypted copy of all changes made so far. */
+  /**
+   * Succeeds when the server has durably stored an encrypted copy of all changes made so far. Fails
+   * if sync is off, or if the server does not offer it.
+   */
   syncNow(): Promise<Result<void>>;
   /**
    * Turns the server's encrypted copy on or off. Without it, `dataDir` or `device` holds the only

@@ -1,7 +1,6 @@
 /** The error with which `nara.start` rejects, and the diagnosis of a failed connection. */
 import type { TunnelClient } from "../adapters/mesh/tunnel-client.ts";
 import type { PlazaView } from "../nara/view/view.ts";
-import { noMeshReason } from "../tunnel/handshake.ts";
 
 /**
  * Why a nara could not connect.
@@ -55,8 +54,7 @@ export function findConnectionFailure(
   tunnel: TunnelClient,
 ): ConnectionFailure | undefined {
   const reason = tunnel.unreachableReason();
-  // A server without a mesh rejects all tunnels. The nara then uses only the plaza.
-  if (reason !== undefined && reason !== noMeshReason) {
+  if (reason !== undefined) {
     if (tunnel.isErased()) return { code: "ERASED", reason };
     if (tunnel.needsUpdate()) return { code: "INCOMPATIBLE", reason };
     if (tunnel.lastCloseReason() !== "lost") return { code: "REJECTED", reason };

@@ -23,7 +23,8 @@ import { validateSharedOptions } from "./options.ts";
  * The options of `startServer`. Environment variables are ignored. Two defaults differ from those
  * of the command:
  *
- * - The server holds its data in memory, unless you set `dataDir` or `nats`.
+ * - The server holds its data in memory, and offers no sync, notifications or abuse reports, unless
+ *   you set `dataDir` or `nats`.
  * - It opens no MQTT or mesh ports, unless you set `plaza`, `plazaTcp`, `meshPorts` or `meshDomain`.
  */
 export interface NaraServerOptions extends CommandLineOptions {

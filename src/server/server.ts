@@ -23,6 +23,7 @@ import { type ClientIpLimits, createClientIps } from "./entry/client-ips.ts";
 import { hostAndPort, listenOn, readCertificate, renewCertificate } from "./entry/http-server.ts";
 import { createRequestRules } from "./entry/request-rules.ts";
 import { openErasures } from "./erasure/erasures.ts";
+import { capabilitiesOf } from "./options/capabilities.ts";
 import type { Options } from "./options/options.ts";
 import { createTcpServer, labelOf } from "./plaza/plaza.ts";
 import { openBridge, openUplink } from "./plaza/uplink.ts";
@@ -125,6 +126,7 @@ async function startComponents(
   const first = unwrapOrThrow(await chooseResidents({ ...context, store }, options));
   atStop(() => first.release?.());
   const { identities } = first;
+  const capabilities = capabilitiesOf(options, store, identities.length);
 
   // Access control and rate limits.
   const blocklist = await openBlocklist({ store, bus, log }, options);
@@ -165,31 +167,29 @@ async function startComponents(
   });
 
   // Services for clients: push notifications, embeds, the relay and the server API.
-  const sendPush =
-    mesh &&
-    createPushEgress({
-      ...shared,
-      allowed: options.allowEgress,
-      publicAddressFilter: publicAddressFilterOf(context.clock, { ...options, addressing: mesh }),
-      resolve: resolveHost,
-    });
-  const notifier = sendPush && (await openPushNotifier({ ...shared, publicUrl, send: sendPush }));
+  const sendPush = createPushEgress({
+    ...shared,
+    allowed: options.allowEgress,
+    publicAddressFilter: publicAddressFilterOf(context.clock, { ...options, addressing: mesh }),
+    resolve: resolveHost,
+  });
+  const notifier = capabilities.has("push")
+    ? await openPushNotifier({ ...shared, publicUrl, send: sendPush })
+    : undefined;
   atStop(() => notifier?.stop());
   const pats = openPatCounter(shared);
   const embeddedNaras = createEmbeddedNaras({ store, bus, assignments });
   const bootstrapPeers = identities.map((identity) => bootstrapPeerOf(context.crypto, identity));
-  const relay =
-    mesh &&
-    createRelay(
-      { ...shared, villages, assignments, embeddedNaras },
-      { ...options, addressing: mesh, residents: bootstrapPeers },
-    );
-  atStop(() => relay?.stop());
+  const relay = createRelay(
+    { ...shared, villages, assignments, embeddedNaras },
+    { ...options, addressing: mesh, residents: bootstrapPeers },
+  );
+  atStop(relay.stop);
   const api = createApi({
     ...shared,
-    isSyncEnabled: options.sync,
+    capabilities,
     rejectsFriendRequests: options.strangers === "hidden",
-    ownerOf: async (name) => relay?.names.ownerOf(name),
+    ownerOf: relay.names.ownerOf,
     villageOf: assignments.assignedVillageOf,
     lookUp: embeddedNaras.lookUp,
     takePats: pats.take,
@@ -221,7 +221,7 @@ async function startComponents(
   const sample = async (): Promise<MetricsSample> => {
     const usage = await store.usage();
     const gauges = {
-      ...relay?.gauges(),
+      ...relay.gauges(),
       ...villages.gauges(),
       ...occupancy.gauges(),
       ready: outages().length === 0 ? 1 : 0,
@@ -238,6 +238,7 @@ async function startComponents(
     ...shared,
     pages,
     pats,
+    capabilities,
     strangers: options.strangers,
     operator: {
       contact: options.contact,
@@ -246,7 +247,7 @@ async function startComponents(
     },
     tls: certificate?.secureContext,
     admitToPlaza: villages.admit,
-    admitTunnel: relay?.serveTunnels(api, residents.bootstrapPeersOf),
+    admitTunnel: relay.serveTunnels(api, residents.bootstrapPeersOf),
     findNara: async (name) => (blocklist.hasNara(name) ? undefined : embeddedNaras.find(name)),
     outages,
     metricsText: options.metrics ? async () => context.metrics.text(await sample()) : undefined,

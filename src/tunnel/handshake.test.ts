@@ -114,6 +114,8 @@ test("a welcome must carry the nara's address, village, bootstrap peers and sess
     sessionKey: new Uint8Array(32).fill(9),
   };
   expect(parseWelcome(encodeWelcome(welcome))).toEqual({ ok: true, value: welcome });
+  const withoutApi = { ...welcome, sessionKey: undefined };
+  expect(parseWelcome(encodeWelcome(withoutApi))).toEqual({ ok: true, value: withoutApi });
   for (const field of ["address", "village", "guides", "session"]) {
     const incomplete = { ...JSON.parse(encodeWelcome(welcome)), [field]: undefined };
     expect(parseWelcome(JSON.stringify(incomplete)).ok).toBe(false);

@@ -45,8 +45,6 @@ export const maxHandshakeBytes = 4 * 1024;
 const nonceBytes = 32;
 /** The error when the relay does not support this protocol version. */
 export const otherVersionReason = "the relay speaks another version";
-/** The close reason of a server that offers no tunnels. */
-export const noMeshReason = "this server has no mesh";
 /**
  * The number of the default village. Go naras always join it, and other naras join it until it is
  * full.
@@ -94,8 +92,8 @@ export interface Welcome {
    * Residents of the nara's village, which the nara trusts by configuration. `guides` on the wire.
    */
   readonly bootstrapPeers: readonly BootstrapPeer[];
-  /** The ephemeral X25519 key for the server API (relay-requests.ts). */
-  readonly sessionKey: Uint8Array;
+  /** The ephemeral X25519 key for the server API (relay-requests.ts), if the relay has that API. */
+  readonly sessionKey: Uint8Array | undefined;
 }
 
 /** The identity with which a nara responds to a challenge. */
@@ -137,7 +135,7 @@ const welcomeSchema = v.object({
     v.array(v.object({ name: v.string(), key: base64Of(32) })),
     v.maxLength(maxBootstrapPeers),
   ),
-  session: v.pipe(base64Of(32), v.transform(decodeBase64), v.instance(Uint8Array)),
+  session: v.nullable(v.pipe(base64Of(32), v.transform(decodeBase64), v.instance(Uint8Array))),
 });
 
 const parseMessage = <Value>(schema: v.GenericSchema<unknown, Value>, text: string) =>
@@ -154,7 +152,7 @@ export const encodeWelcome = ({ address, village, bootstrapPeers, sessionKey }: 
     guides: bootstrapPeers
       .slice(0, maxBootstrapPeers)
       .map(({ name, publicKey }) => ({ name, key: publicKey })),
-    session: encodeBase64(sessionKey),
+    session: sessionKey ? encodeBase64(sessionKey) : null,
   });
 
 /**
@@ -239,7 +237,7 @@ export function parseWelcome(text: string): Result<Welcome> {
     address,
     village,
     bootstrapPeers: guides.map(({ name, key }) => ({ name, publicKey: key })),
-    sessionKey: session,
+    sessionKey: session ?? undefined,
   });
 }
 

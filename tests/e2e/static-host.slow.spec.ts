@@ -62,6 +62,8 @@ test("two pages on a static host meet on the broker, and deep links and invitati
   await expect(alice.getByText("1 person has accepted.")).toBeVisible();
   await bob.goto(`${host.url}settings`);
   await expect(bob.getByText("Everything stays on this device.")).toBeVisible();
+  await bob.goto(`${host.url}post`);
+  await expect(bob.getByText("This site doesn't offer postcards.")).toBeVisible();
 
   await Promise.all([alice.close(), bob.close()]);
   host.stop();

@@ -180,7 +180,9 @@ test("disabling sync deletes the server's copy and applies to all devices, until
 });
 
 test("letters are delivered on a server without sync", async () => {
-  const { phone, ben, write, storedBytesOf } = await startFriends({ isSyncEnabled: false });
+  const { phone, ben, write, storedBytesOf } = await startFriends({
+    capabilities: new Set(["mailboxes"]),
+  });
   await write(ben, "one");
   expect(friendOf(ben).lastLetter?.state).toBe("delivered");
   expect([phone.view().sync.state, await storedBytesOf(phone)]).toEqual(["unsupported", 0]);
@@ -197,7 +199,7 @@ test("a rejected recovery key is an error, but does not block mail", async () =>
 
 test("mail that is only in memory is not acknowledged", async () => {
   const { open, close, done, during, write, lettersOf } = await startServer({
-    isSyncEnabled: false,
+    capabilities: new Set(["mailboxes"]),
   });
   const deviceStore = createMemoryDevice();
   const ana = await open("ana", { deviceStore: { ...deviceStore, isVolatile: true } });

@@ -156,7 +156,7 @@ test("a server with sync disabled deletes the synced data and the wrapped souls"
   const { join, store, clock } = start();
   const alice = await join("alice");
   await Promise.all([append(alice, "data"), alice.request("recovery.set", recoveryKey)]);
-  createMemoryServer(clock, { store, isSyncEnabled: false });
+  createMemoryServer(clock, { store, capabilities: new Set(["mailboxes"]) });
   await clock.settle();
   expect(await segmentIds(alice)).toEqual([]);
   expect(await readWrappedSoul(store, recoveryKey.id)).toBeUndefined();

@@ -15,8 +15,7 @@ import {
 import { createMemoryDevice } from "../../src/nara/testing/memory-device.ts";
 import { unwrap } from "../../src/nara/testing/unwrap.ts";
 import { freePort } from "../e2e/support/free-port.ts";
-import { eventually, foldersForFile, serverForFile, serverForTest } from "./support/fixtures.ts";
-import { inProcess } from "./support/in-process.ts";
+import { eventually, foldersForFile, serverForFile } from "./support/fixtures.ts";
 
 const server = await serverForFile("--residents 1");
 const newFolder = foldersForFile();
@@ -134,13 +133,6 @@ test("start rejects if another key owns the name", async () => {
   await owner.start();
   const impostor = await naraForTest({ soul: (await naraForTest()).soul, name: owner.name });
   await expect(impostor.start()).rejects.toMatchObject({ code: "REJECTED" });
-});
-
-test("a nara starts on a server that has no mesh", async () => {
-  const { url } = await serverForTest(`--residents 0 --plaza-tcp ${await freePort()}`, inProcess);
-  const nara = await naraForTest({ server: url });
-  await nara.start();
-  expect(nara.view().plaza.state).toBe("open");
 });
 
 test("start rejects with the error of a service that fails to start", async () => {

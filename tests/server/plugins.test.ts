@@ -117,7 +117,7 @@ test("a plugin outside the package is told where to move", async () => {
 test("a missing plugin stops the server, but not an administration command", async () => {
   const env = { NARA_TAB_PLUGIN: "missing.mjs" };
   expect(await startupErrorOf("", { env })).toContain("plugin missing.mjs cannot be read");
-  const { stderr } = await runServer(["status"], { env });
+  const { stderr } = await runServer(["status", "--data-dir", "off"], { env });
   expect(stderr).toContain("no persistent storage");
 });
 

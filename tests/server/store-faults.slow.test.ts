@@ -35,7 +35,9 @@ const newHash = (): string => randomBytes(32).toString("hex");
 
 /** Creates a store that outlives the servers that are started on it. */
 function createHost() {
-  const [store, bus] = [withFaults(createMemoryStore(createVirtualClock())), createMemoryBus()];
+  // The store outlives the servers that use it, so they may offer sync.
+  const store = withFaults({ ...createMemoryStore(createVirtualClock()), isDurable: true });
+  const bus = createMemoryBus();
   const overrides = inProcessOn({ store, bus, leases: singleServerLeases, close: async () => {} });
   return {
     store,

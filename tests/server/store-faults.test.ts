@@ -284,7 +284,7 @@ test("after a failed first registration, the next request still renews the user'
 test("--sync off deletes the synced data once the store has recovered", async () => {
   const { store, clock, alice } = await start(populated);
   await store.during(outage, () => {
-    createMemoryServer(clock, { store, isSyncEnabled: false });
+    createMemoryServer(clock, { store, capabilities: new Set(["mailboxes"]) });
     return clock.pass({ seconds: 5 });
   });
   await clock.pass({ minutes: 1 });

@@ -34,13 +34,14 @@ test("stopping fails pending requests and cancels their timers", async () => {
   expect(cancel).toHaveBeenCalledOnce();
 });
 
-test("only actual state changes are reported, and an invalid session key is reported as unsupported", () => {
+test("only actual state changes are reported, and a failure is never reported as unsupported", () => {
   const api = createTunnelApi(createVirtualClock(), key);
   const states: string[] = [];
   api.server.onStateChange(() => states.push(api.server.state()));
   api.onClosed("disconnected");
   api.onOpen(forger, new Uint8Array(32));
-  api.onClosed("unsupported");
+  expect(states).toEqual([]);
+  api.onOpen(forger, undefined);
   api.onOpen(forger, key);
   api.onClosed("disconnected");
   api.onClosed("stopped");

@@ -30,9 +30,9 @@ const connectTimeoutMs = 8000;
  */
 const requestOptions = { maxResponseBytes: maxApiBodyBytes };
 
-type Closed = "disconnected" | "unsupported" | "stopped";
+type Closed = "disconnected" | "stopped";
 type Link =
-  | { readonly state: Closed }
+  | { readonly state: Closed | "unsupported" }
   | {
       readonly state: "connected";
       readonly tunnel: Pick<Tunnel, "request">;
@@ -103,13 +103,13 @@ export function createTunnelApi(clock: Pick<Clock, "after">, seed: Uint8Array | 
     } satisfies ServerApi,
     /**
      * Marks the API as connected.
-     * @param sessionKey the server's X25519 public key from its welcome message
+     * @param sessionKey the server's X25519 public key from its welcome message, or undefined if
+     *   the relay has no API
      */
-    onOpen(tunnel: Pick<Tunnel, "request">, sessionKey: Uint8Array): void {
-      const cipher = seed && deriveClientCipher(seed, sessionKey);
-      setLink(
-        cipher ? { state: "connected", tunnel, cipher, sequence: 0 } : { state: "unsupported" },
-      );
+    onOpen(tunnel: Pick<Tunnel, "request">, sessionKey: Uint8Array | undefined): void {
+      const cipher = seed && sessionKey && deriveClientCipher(seed, sessionKey);
+      if (cipher) setLink({ state: "connected", tunnel, cipher, sequence: 0 });
+      else setLink({ state: seed && sessionKey ? "disconnected" : "unsupported" });
     },
     onClosed: (closed: Closed) => setLink({ state: closed }),
     handleMailNotification(): TunnelResponse {

@@ -39,7 +39,6 @@ import {
   displacedReason,
   erasedReason,
   firstVillage,
-  noMeshReason,
   otherVersionReason,
   parseWelcome,
   respondToChallenge,
@@ -185,7 +184,7 @@ export function createTunnelClient(
       onClosed: (reason, code = 0) => {
         tunnel = undefined;
         [lastError, lastCloseReason] = [reason, closeReasonByCode[code] ?? "lost"];
-        api.onClosed(reason === noMeshReason ? "unsupported" : "disconnected");
+        api.onClosed("disconnected");
         changes.notify();
         if (isStopped || reason === erasedReason) return;
         // Reset the backoff only after a stable connection. The relay allows one tunnel per soul,

@@ -93,6 +93,7 @@ export const devices = {
       "Use a passkey or recovery link to get your nara back on any device, friends and letters included.",
     withLink:
       "Use a recovery link to get your nara back on any device, friends and letters included.",
+    notOffered: "This site doesn't offer passkeys or recovery links. Save a backup instead.",
     needsSync: "Passkeys and recovery links only work with sync on. Save a backup instead.",
     passkeys: (count: number, domain: string) =>
       `You've created ${count === 1 ? "a passkey" : `${count} passkeys`} for ${domain}.`,
@@ -131,9 +132,12 @@ export const devices = {
       `This deletes ${name} from the server and this device, along with your friends list, letters, album and note. It will stop working on your other devices too.`,
     onlyHere: (name: string) =>
       `This deletes ${name} from this device, along with your friends list, letters, album and note. This site stores no copy, so other devices and backup files aren't affected.`,
+    untilRestart: (name: string) =>
+      `This deletes ${name} from the server and this device, along with your friends list, letters, album and note. This site keeps no lasting records, so another device or a backup file may bring it back later.`,
     final: "This can't be undone, not even with a backup, a passkey or a recovery link.",
     others: "Friends keep the letters they've already received.",
     confirm: "I understand that my nara will be gone for good",
+    confirmHere: "I understand that this may be the only copy of my nara",
     button: (name: string) => `Delete ${name}`,
     deleting: "Deleting…",
   },

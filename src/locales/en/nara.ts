@@ -262,6 +262,7 @@ export const friends = {
 export const userData = {
   readFailed: "Can't read your data right now. Nothing was deleted. Reload the page.",
   writeFailed: "Couldn't save that. Check that your device has free space and try again.",
+  onlyOnDevice: "Sync is off or unavailable here, so your changes are only on this device.",
   notStored: "Sync is off and this device has no storage, so your changes aren't saved anywhere.",
   tooLarge: "That's too long to save. Try shortening it.",
   quota:

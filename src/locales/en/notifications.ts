@@ -14,6 +14,7 @@ export const notifications = {
     "not-installed": "To get notifications, add your nara to your home screen first.",
     unsupported: "This browser doesn't support notifications.",
     denied: "Notifications are blocked. You can allow them in your browser settings.",
+    "not-offered": "This site doesn't offer notifications.",
     "no-server": "Notifications aren't available right now.",
   },
   overQuota: "Couldn't add this device. We'll try again later.",

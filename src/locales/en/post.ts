@@ -60,6 +60,7 @@ export const postcards = {
   replyWithStamp: "Reply with a stamp",
   sheetTitle: "Postcard",
   notFound: "This postcard isn't in your album. Only its sender can see it.",
+  notOffered: "This site doesn't offer postcards.",
   cannotReturn: "Postcards can't find their way back to you right now.",
   savedInAlbum: <Part>(albumLink: (words: string) => Part) => [
     "Every postcard that comes back goes in your ",
@@ -103,6 +104,8 @@ const pastDay = (atMs: number, daysAgo: number): string =>
 /** Letters, as shown in a conversation, in the inbox, and on the Home page. */
 export const letters = {
   title: "Letters",
+  noFriendsOrMailbox:
+    "Write to a friend while you're both online. Only the two of you can read it.",
   noFriends: "Write to a friend, even while they're away. Only the two of you can read it.",
   invite: "Invite a friend",
   writeFirst: "Write the first letter",

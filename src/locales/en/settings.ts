@@ -61,17 +61,23 @@ export const about = {
       answer:
         "Your nara goes to sleep and dreams about its day. Each day you come back, there's a new dream for your album. Stay away as long as you like: you won't miss anything.",
     },
-    {
-      question: "Are the neighbours real people?",
-      answer:
-        "The ones with a coloured name tag are. The rest are residents, characters who live in the village. Get to know them and they'll tell you their stories, and bring you the odd present.",
-    },
-    {
-      question: "Who can read my letters?",
-      answer:
-        "You and your friend, unless one of you reports a letter. The server only stores them encrypted. With sync on, a cookie brings your nara back if the browser deletes it. That cookie's secret passes through the server, so you do have to trust whoever runs this site.",
-    },
   ],
+  neighbours: {
+    question: "Are the neighbours real people?",
+    answer: "The ones with a coloured name tag are.",
+    residents:
+      "The rest are residents, characters who live in the village. Get to know them and they'll tell you their stories, and bring you the odd present.",
+  },
+  privacy: {
+    question: "Who can read my letters?",
+    answer: "Only you and your friend.",
+    answerWithReports: "You and your friend, unless one of you reports a letter.",
+    mailboxes: "The server only stores them encrypted.",
+    withSync:
+      "With sync on, a cookie brings your nara back if the browser deletes it. That cookie's secret passes through the server, so you do have to trust whoever runs this site.",
+    withoutSync:
+      "This site keeps no backup of your nara. It does supply the app, so you have to trust whoever runs it.",
+  },
   cannotInstall:
     "This site doesn't use https, so it can't be installed as an app. Ask whoever runs it to turn https on.",
 };

@@ -87,6 +87,8 @@ export const devices: typeof english.devices = {
       "Con una llave de acceso o un enlace de recuperación puedes recuperar a tu nara en cualquier dispositivo, con tus amigos y tus cartas.",
     withLink:
       "Con un enlace de recuperación puedes recuperar a tu nara en cualquier dispositivo, con tus amigos y tus cartas.",
+    notOffered:
+      "Este sitio no ofrece llaves de acceso ni enlaces de recuperación. Guarda una copia de seguridad.",
     needsSync:
       "Las llaves de acceso y los enlaces de recuperación necesitan la sincronización. Actívala o guarda una copia.",
     passkeys: (count, domain) =>
@@ -127,10 +129,13 @@ export const devices: typeof english.devices = {
       `Se eliminará a ${name} del servidor y de este dispositivo, junto con tu lista de amigos, tus cartas, tu álbum y tu nota. También dejará de funcionar en tus otros dispositivos.`,
     onlyHere: (name) =>
       `Se eliminará a ${name} de este dispositivo, junto con tu lista de amigos, tus cartas, tu álbum y tu nota. Este sitio no guarda ninguna copia, así que no afecta a otros dispositivos ni a tus copias de seguridad.`,
+    untilRestart: (name) =>
+      `Se eliminará a ${name} del servidor y de este dispositivo, junto con tu lista de amigos, tus cartas, tu álbum y tu nota. Este sitio no guarda datos de forma permanente, así que podría volver más adelante desde otro dispositivo o una copia de seguridad.`,
     final:
       "No se puede deshacer, ni siquiera con una copia de seguridad, una llave de acceso o un enlace de recuperación.",
     others: "Tus amigos conservarán las cartas que ya hayan recibido.",
     confirm: "Entiendo que perderé a mi nara para siempre",
+    confirmHere: "Entiendo que esta puede ser la única copia de mi nara",
     button: (name) => `Eliminar a ${name}`,
     deleting: "Eliminando…",
   },

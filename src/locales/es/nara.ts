@@ -230,6 +230,8 @@ export const userData: typeof english.userData = {
   readFailed: "No se pueden leer tus datos. No se ha borrado nada. Recarga la página.",
   writeFailed:
     "No se pudo guardar. Comprueba que tu dispositivo tenga espacio y vuelve a intentarlo.",
+  onlyOnDevice:
+    "La sincronización está desactivada o no está disponible aquí, así que tus cambios solo están en este dispositivo.",
   notStored:
     "La sincronización está desactivada y este dispositivo no tiene almacenamiento, así que tus cambios no se guardan.",
   tooLarge: "Es demasiado largo para guardarlo. Acórtalo.",

@@ -11,6 +11,7 @@ export const notifications: typeof english.notifications = {
     "not-installed": "Para recibir notificaciones, añade primero tu nara a la pantalla de inicio.",
     unsupported: "Este navegador no admite notificaciones.",
     denied: "Las notificaciones están bloqueadas. Puedes permitirlas en los ajustes del navegador.",
+    "not-offered": "Este sitio no ofrece notificaciones.",
     "no-server": "Las notificaciones no están disponibles ahora.",
   },
   overQuota: "No se pudo añadir este dispositivo. Lo intentaremos más tarde.",

@@ -47,6 +47,7 @@ export const postcards: typeof english.postcards = {
   replyWithStamp: "Responder con un sello",
   sheetTitle: "Postal",
   notFound: "Esta postal no está en tu álbum. Solo puede verla quien la envió.",
+  notOffered: "Este sitio no ofrece postales.",
   cannotReturn: "Ahora mismo las postales no pueden volver hasta ti.",
   savedInAlbum: (albumLink) => [
     "Las postales que vuelven se guardan en tu ",
@@ -84,6 +85,8 @@ const pastDay = (atMs: number, daysAgo: number): string =>
 
 export const letters: typeof english.letters = {
   title: "Cartas",
+  noFriendsOrMailbox:
+    "Escribe a tus amigos cuando estén en línea a la vez que tú. Nadie más puede leer las cartas.",
   noFriends: "Escribe a tus amigos, aunque no estén. Nadie más puede leer las cartas.",
   invite: "Invitar a alguien",
   writeFirst: "Escribe la primera carta",

@@ -58,17 +58,23 @@ export const about: typeof english.about = {
       answer:
         "Tu nara se duerme y sueña con lo que ha vivido. Cada día que vuelvas tendrás un sueño nuevo para tu álbum. Tarda lo que quieras: no te pierdes nada.",
     },
-    {
-      question: "¿Los vecinos son personas de verdad?",
-      answer:
-        "Los que llevan el nombre en una etiqueta de color, sí. Los demás son residentes, personajes que viven en la aldea. Cuando te tomen confianza, te contarán su historia y te traerán algún que otro regalo.",
-    },
-    {
-      question: "¿Quién puede leer mis cartas?",
-      answer:
-        "Tú y quien las recibe, salvo que se denuncie una carta. El servidor solo las guarda cifradas. Con la sincronización activada, una cookie recupera a tu nara si el navegador lo borra. El secreto de esa cookie pasa por el servidor, así que tienes que confiar en quien administra este sitio.",
-    },
   ],
+  neighbours: {
+    question: "¿Los vecinos son personas de verdad?",
+    answer: "Los que llevan el nombre en una etiqueta de color, sí.",
+    residents:
+      "Los demás son residentes, personajes que viven en la aldea. Cuando te tomen confianza, te contarán su historia y te traerán algún que otro regalo.",
+  },
+  privacy: {
+    question: "¿Quién puede leer mis cartas?",
+    answer: "Solo tú y quien las recibe.",
+    answerWithReports: "Tú y quien las recibe, salvo que se denuncie una carta.",
+    mailboxes: "El servidor solo las guarda cifradas.",
+    withSync:
+      "Con la sincronización activada, una cookie recupera a tu nara si el navegador lo borra. El secreto de esa cookie pasa por el servidor, así que tienes que confiar en quien administra este sitio.",
+    withoutSync:
+      "Este sitio no guarda ninguna copia de tu nara. Aun así, la app viene de él, así que tienes que confiar en quien lo administra.",
+  },
   cannotInstall:
     "Este sitio no usa https, así que no se puede instalar como app. Pide a quien lo administra que lo active.",
 };

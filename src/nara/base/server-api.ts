@@ -292,8 +292,8 @@ export type ApiError = (typeof apiErrors)[number];
 /** The client side of the API, which the browser worker or Node process provides to its nara. */
 export interface ServerApi {
   /**
-   * Returns the connection state. `unsupported` means that there is no API, because the server only
-   * serves static files or accepts no WebSocket tunnels.
+   * Returns the connection state. `unsupported` means that there is no API, because the nara has no
+   * relay, or its relay offers none. A failure is always `disconnected`.
    */
   state(): "connected" | "disconnected" | "unsupported";
   onStateChange(listener: () => void): () => void;

@@ -10,7 +10,9 @@ import type { MeshHint, MeshHints, MeshTransport } from "../base/ports.ts";
 import { type Neighbour, reachableNeighbours } from "../neighbours/neighbour.ts";
 import type { Keyring } from "../trust/keyring.ts";
 import { createMeshClient, type MeshClientDeps } from "./client.ts";
+import { createPeerLocator } from "./private-mesh.ts";
 import { createKeyResolver } from "./resolve-key.ts";
+import { isPrivateAddress } from "./wire/protocol.ts";
 
 export type Mesh = ReturnType<typeof createMesh>;
 
@@ -39,6 +41,8 @@ export function createMesh(deps: MeshDeps) {
     client,
     /** The addresses of other naras. */
     peers,
+    /** In a private mesh, adds the address of a peer to `peers`. Otherwise does nothing. */
+    locate: createPeerLocator(deps),
     resolveKey: async (name: string, candidate?: MeshHint) =>
       !deps.isReadOnly?.() && resolveKey(name, candidate),
     /** Looks up peers in the relay's directory. Without a relay, the result is empty. */
@@ -51,6 +55,9 @@ export function createMesh(deps: MeshDeps) {
     village: transport.village ?? (() => 1),
     /** Returns the address at which peers reach this nara (`MeshIP`), if it has one. */
     address: transport.address,
+    /** Returns the address for the hey_there and the Status. A private mesh announces none. */
+    announcedAddress: () =>
+      isPrivateAddress(transport.address()) ? undefined : transport.address(),
     /** Returns a human-readable reason why peers cannot reach this nara; undefined if they can. */
     unreachableReason: transport.unreachableReason,
     /**

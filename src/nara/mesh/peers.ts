@@ -1,8 +1,8 @@
 /**
  * The registry of the peers' mesh addresses. Each peer has up to two:
  *
- * - A proven address, which the peer has signed. For a resident, the address from the server counts
- *   as proven too.
+ * - A proven address, which the peer has signed. For a resident, and in a private mesh, the
+ *   address from the server counts as proven too.
  * - A hint, which a third party has reported. It is tried only after the proven address.
  *
  * A signed response does not prove an address, because anybody can proxy requests to the real peer
@@ -10,6 +10,7 @@
  */
 import { maxFieldBytes } from "../base/limits.ts";
 import { createTieredStore, type TierOf } from "../base/tiers.ts";
+import { isPrivateAddress } from "./wire/protocol.ts";
 
 export type PeerRegistry = ReturnType<typeof createPeerRegistry>;
 
@@ -33,7 +34,10 @@ interface Peer {
   readonly misses: number;
 }
 
-export function createPeerRegistry(tierOf: TierOf = () => "new") {
+export function createPeerRegistry(
+  tierOf: TierOf = () => "new",
+  ownAddress: () => string | undefined = () => undefined,
+) {
   const peers = createTieredStore<Peer>({ max: maxPeers, tierOf });
 
   const store = (name: string, peer: Peer): void => {
@@ -44,9 +48,13 @@ export function createPeerRegistry(tierOf: TierOf = () => "new") {
   const peerOf = (name: string): Peer => peers.get(name) ?? { misses: 0 };
 
   return {
-    /** Sets the proven address of a peer. A missing or empty `meshIp` removes it. */
+    /**
+     * Sets the proven address of a peer. A missing or empty `meshIp` removes it, unless it is
+     * private, and therefore never announced.
+     */
     setProven(name: string, meshIp: string | undefined): void {
       const proven = meshIp || undefined;
+      if (proven === undefined && isPrivateAddress(peerOf(name).proven)) return;
       if (proven !== undefined && proven.length > maxFieldBytes) return;
       const { hinted, misses } = peerOf(name);
       store(name, { proven, hinted: hinted === proven ? undefined : hinted, misses });
@@ -77,7 +85,8 @@ export function createPeerRegistry(tierOf: TierOf = () => "new") {
     /** Returns the addresses to try, the proven address first. */
     addressesOf(name: string): readonly string[] {
       const { proven, hinted } = peerOf(name);
-      return [proven, hinted].filter((address) => address !== undefined);
+      const known = [proven, hinted].filter((address) => address !== undefined);
+      return isPrivateAddress(ownAddress()) ? known.filter(isPrivateAddress) : known;
     },
     /** Returns the number of peers with a proven address. */
     provenCount(): number {

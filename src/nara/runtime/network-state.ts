@@ -73,7 +73,7 @@ export function createNetworkState(
     ledger.setCapacity(maxEvents);
     trimInSteps(ledger, clock);
   });
-  const peers = createPeerRegistry(tierOf);
+  const peers = createPeerRegistry(tierOf, ports.mesh.address);
   const neighbourStore = createNeighbourStore();
 
   const timeoutMsFor = (name: string): number => {

@@ -12,6 +12,7 @@ import {
   type ApiResult,
   apiMethods,
 } from "../../nara/base/server-api.ts";
+import type { Capabilities } from "../../shared/capabilities.ts";
 import { firstVillage } from "../../tunnel/handshake.ts";
 import type { Warn } from "../base/context.ts";
 import { limits } from "../base/limits.ts";
@@ -34,8 +35,8 @@ export interface ApiDeps
   readonly clock: Clock;
   readonly metrics: Metrics;
   readonly warn: Warn;
-  /** If false, sync and recovery are unavailable, and their stored data is deleted. */
-  readonly isSyncEnabled: boolean;
+  /** Selects the methods to serve. Without `sync`, the stored copies are deleted too. */
+  readonly capabilities: Capabilities;
   /**
    * Returns and resets the number of pats that the nara with this key has received. A pat is a
    * click on the nara where a website embeds it.
@@ -48,13 +49,14 @@ export interface ApiDeps
 export type Api = ReturnType<typeof createApi>;
 
 export function createApi(deps: ApiDeps) {
-  const { store, isSyncEnabled } = deps;
+  const { store, capabilities } = deps;
+  const isSyncEnabled = capabilities.has("sync");
   const notifications = createMailNotifications(deps.bus, deps.clock);
   const register = createRegistrar(deps);
   const handlers: Partial<ApiHandlers> = {
     ...createMailHandlers({ ...deps, notifications, register }),
     ...createDirectoryHandlers(deps),
-    ...createReportHandlers(deps),
+    ...(capabilities.has("reports") && createReportHandlers(deps)),
     ...(isSyncEnabled && createSyncHandlers({ ...deps, register })),
     ...(isSyncEnabled && createRecoveryHandlers({ ...deps, register })),
     "pats.take": async (_params, { key }) => ok(await deps.takePats(key)),

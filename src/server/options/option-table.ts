@@ -338,7 +338,7 @@ export const optionTable = {
   "data-dir": {
     value: "FOLDER|off",
     defaultValue: defaultDataDir,
-    help: "folder for persistent data; off: store everything in memory",
+    help: "folder for persistent data; off: lose everything at exit, and offer no sync, notifications or abuse reports",
     schema: folderOrOff,
     isPath: true,
   },

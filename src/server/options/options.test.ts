@@ -215,8 +215,6 @@ test("an invalid option is rejected in one line that names it", () => {
     ["--tls-cert cert.pem", /^--tls-cert requires --tls-key/],
     ["--tls-key key.pem", /^--tls-key requires --tls-cert/],
     ["--log-format xml", /^--log-format must be text or json/],
-    ["--transport gossip --mesh-ports off", /^--transport gossip requires the mesh/],
-    ["--nats nats://a --plaza-tcp 1883", /^--nats requires the mesh/],
     ["--lan --host 10.0.0.1", /^--lan and --host cannot be used together/],
     [
       "--allow-egress localhost",
@@ -308,9 +306,9 @@ test("with PORT, the server opens only that port, on all interfaces", () => {
   expect(errorOf("--verbose", { PORT: "http" })).toMatch(/^PORT must be/);
 });
 
-test("without mesh ports, the mesh is disabled if Go naras can connect", () => {
-  expect(optionsOf("--plaza mqtt://a.example", { PORT: "3000" }).mesh).toBeUndefined();
-  expect(optionsOf("--mesh-ports off").mesh).toBeUndefined();
+test("without mesh ports, the mesh is private if Go naras can connect", () => {
+  expect(optionsOf("--plaza mqtt://a.example", { PORT: "3000" }).mesh).toEqual({ mode: "private" });
+  expect(optionsOf("--mesh-ports off").mesh).toEqual({ mode: "private" });
   expect(optionsOf("--mesh-ports off --plaza-tcp off").mesh).toEqual({ mode: "inside" });
 });
 

@@ -76,8 +76,8 @@ interface DerivedOptions {
   readonly dataDir: string | undefined;
   /** The file of `--souls`, whose souls override the stored ones. Undefined in a cluster. */
   readonly soulsFile: string | undefined;
-  /** How the server allocates mesh addresses to its naras. Undefined if the mesh is disabled. */
-  readonly mesh: Addressing | undefined;
+  /** How the server allocates mesh addresses to its naras. */
+  readonly mesh: Addressing;
 }
 
 export type ServerCommand =
@@ -215,11 +215,6 @@ function findConflict(given: GivenOptions, values: Values): string | undefined {
     const conflict = conflictsWith.map(labelOf).find((label) => label !== undefined);
     if (conflict) return `${labelOf(name)} and ${conflict} cannot be used together`;
   }
-  const needsMesh =
-    values.transport === "gossip" ? `${labelOf("transport")} gossip` : labelOf("nats");
-  if (needsMesh !== undefined && addressingFrom(values) === undefined) {
-    return `${needsMesh} requires the mesh. With --plaza or --plaza-tcp, enable it with --mesh-ports or --mesh-domain`;
-  }
   if (values.api !== undefined && values.residents === 0) {
     return `${labelOf("api")} requires at least one resident. It cannot be used with --residents 0`;
   }
@@ -281,15 +276,13 @@ function optionsFrom(
   };
 }
 
-function addressingFrom(values: Values): Addressing | undefined {
+function addressingFrom(values: Values): Addressing {
   const { meshPort: port, meshDomain: domain, meshPorts: range } = values;
   if (domain !== undefined) return { mode: "hosts", domain, port };
   if (range !== undefined) return { mode: "ports", range };
-  // Without mesh ports, mesh addresses are unreachable from outside. A Go nara (the reference
-  // implementation) abandons a postcard at the first unreachable address. So disable the mesh if Go
-  // naras can join the plaza.
+  // Without mesh ports, Go naras cannot reach any address, so they must not learn one.
   const mayMeetGoNaras = values.plaza.length > 0 || values.plazaTcp !== undefined;
-  return mayMeetGoNaras ? undefined : { mode: "inside" };
+  return { mode: mayMeetGoNaras ? "private" : "inside" };
 }
 
 /**

@@ -8,6 +8,7 @@
  * | ports | `relay.example:7512` | One port per nara |
  * | hosts | `alice.relay.example` | One shared port, routed by the `Host` header |
  * | inside | `alice.nara-tab.invalid:7433` | None. Only naras of this server or cluster can reach the address |
+ * | private | `alice.private-mesh.invalid:7433` | None. Like `inside`, but naras do not announce the address |
  *
  * The relay is the server's reverse proxy for naras in browsers, and a tunnel is a nara's WebSocket
  * connection to the relay. Go naras are naras that run the reference implementation.
@@ -27,7 +28,8 @@ import { listenOn } from "../entry/http-server.ts";
 export type Addressing =
   | { readonly mode: "ports"; readonly range: PortRange }
   | { readonly mode: "hosts"; readonly domain: string; readonly port: number }
-  | { readonly mode: "inside" };
+  | { readonly mode: "inside" }
+  | { readonly mode: "private" };
 
 /** The WebSocket close code and reason with which a tunnel is rejected or closed. */
 export type TunnelError = readonly [code: number, reason: string];
@@ -56,7 +58,7 @@ export interface MeshAddresses {
 export const insideDomain = "nara-tab.invalid";
 
 /**
- * Creates the allocator for the modes `hosts` and `inside`.
+ * Creates the allocator for the modes `hosts`, `inside` and `private`.
  *
  * @param listener the shared HTTP server in `hosts` mode. It starts listening when the first
  *   address is allocated. If that fails, the next allocation retries

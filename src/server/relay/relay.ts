@@ -9,7 +9,7 @@
 
 import type { BootstrapPeer, Cancel, MeshTransport } from "../../nara/base/ports.ts";
 import { err } from "../../nara/base/result.ts";
-import { meshPort } from "../../nara/mesh/wire/protocol.ts";
+import { meshPort, privateDomain } from "../../nara/mesh/wire/protocol.ts";
 import { firstVillage } from "../../tunnel/handshake.ts";
 import type { Api } from "../api/api.ts";
 import { type ServerContext, waitUntil } from "../base/context.ts";
@@ -225,6 +225,7 @@ function createAddresses(
   forward: Routes["fromOutside"],
 ): MeshAddresses {
   if (addressing.mode === "inside") return createHostAddresses(insideDomain, meshPort);
+  if (addressing.mode === "private") return createHostAddresses(privateDomain, meshPort);
   if (addressing.mode === "hosts") {
     const server = createIngress({
       clientIps,

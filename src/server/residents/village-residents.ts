@@ -13,7 +13,6 @@ import {
   type Cancel,
   type ErasedNaras,
   maxBootstrapPeers,
-  noMesh,
   type Ports,
 } from "../../nara/base/ports.ts";
 import { ok } from "../../nara/base/result.ts";
@@ -58,8 +57,7 @@ export interface VillageResidentsDeps extends ServerContext {
   readonly identities: readonly Identity[];
   readonly assignments: Pick<VillageAssignments, "storeAssignment">;
   readonly embeddedNaras: Pick<EmbeddedNaras, "serveVillage">;
-  /** Undefined if the mesh is disabled. */
-  readonly relay: Relay | undefined;
+  readonly relay: Relay;
   readonly erasures: ErasedNaras;
   createResident(identity: Identity, ports: Ports, memory: MemoryProfile): Nara;
 }
@@ -105,7 +103,7 @@ export async function prepareResidents(deps: VillageResidentsDeps) {
   const firstRoster = withKeys(deps.identities);
 
   const claimName = async (resident: Identity): Promise<boolean> => {
-    const claim = await relay?.names.claim(bootstrapPeerOf(crypto, resident));
+    const claim = await relay.names.claim(bootstrapPeerOf(crypto, resident));
     if (claim === "failed") throw new StoreError("the name of a resident cannot be written");
     return claim !== "taken";
   };
@@ -208,7 +206,7 @@ function runVillage(
    * connection may go to another server, and is not checked.
    */
   const usesServer = (name: string): boolean =>
-    (relay?.hasVisitor(name) ?? true) && (isInCluster || plaza.clientNames().includes(name));
+    relay.hasVisitor(name) && (isInCluster || plaza.clientNames().includes(name));
   const entertainers = createEntertainers({
     clock,
     random,
@@ -216,7 +214,7 @@ function runVillage(
     residents: () => residents.joined(),
     isQuiet: () => isQuiet(options.preferences, minuteOfDay()),
     usesServer: (name) => usesBuiltInBroker || usesServer(name),
-    hasTunnel: (name) => relay?.hasVisitor(name) ?? false,
+    hasTunnel: relay.hasVisitor,
   });
   const welcome = createWelcome(entertainers);
   const lookUps = deps.embeddedNaras.serveVillage(village);
@@ -234,12 +232,12 @@ function runVillage(
     create: factoryOf(deps, capped(options.memoryMode)),
     prepare: async (resident) => storedState?.restore(resident),
     meshOf(identity) {
-      const mesh = relay?.connectResident(
+      const mesh = relay.connectResident(
         { ...bootstrapPeerOf(crypto, identity), village },
         async () => keys,
       );
-      if (mesh !== undefined) afterChau.push(mesh.leave);
-      return mesh ?? noMesh;
+      afterChau.push(mesh.leave);
+      return mesh;
     },
     onJoined(resident) {
       lookUps.add(resident);

@@ -7,6 +7,7 @@ import { err } from "../../nara/base/result.ts";
 import type { ServerApi } from "../../nara/base/server-api.ts";
 import { createAwaitedCrypto } from "../../nara/testing/awaited-crypto.ts";
 import type { VirtualClock } from "../../nara/testing/virtual-clock.ts";
+import { allCapabilities } from "../../shared/capabilities.ts";
 import { type ApiDeps, createApi } from "../api/api.ts";
 import type { ApiCaller } from "../api/handler.ts";
 import { createMetrics } from "../base/metrics.ts";
@@ -48,7 +49,7 @@ export function createMemoryServer(clock: VirtualClock, options: MemoryServerOpt
     crypto: createAwaitedCrypto(createNodeCrypto(createSystemClock()), clock),
     log: () => {},
     warn: () => {},
-    isSyncEnabled: true,
+    capabilities: new Set(allCapabilities),
     ownerOf: names.ownerOf,
     lookUp: unknown,
     villageOf: unknown,

@@ -14,13 +14,18 @@ import { maxWrappedSoulBytes } from "../../nara/base/limits.ts";
 import { copyText } from "../../nara/codec/json-reader.ts";
 import type { EmbeddedNara } from "../../nara/view/view.ts";
 import {
+  type Capabilities,
+  capabilitiesHeader,
+  formatCapabilities,
+} from "../../shared/capabilities.ts";
+import {
   type OperatorInfo,
   operatorPath,
   type StrangerPolicy,
   strangerPolicyHeader,
 } from "../../shared/server-contract.ts";
 import { maxFrameBytes } from "../../tunnel/frames.ts";
-import { firstVillage, noMeshReason, tunnelProtocol } from "../../tunnel/handshake.ts";
+import { firstVillage, tunnelProtocol } from "../../tunnel/handshake.ts";
 import type { ServerContext } from "../base/context.ts";
 import { limits } from "../base/limits.ts";
 import type { ClientIp, ClientIps } from "../entry/client-ips.ts";
@@ -47,13 +52,13 @@ export interface WebServerDeps extends ServerContext {
   readonly store: Store;
   readonly pages: Hono;
   readonly pats: PatCounter;
+  readonly capabilities: Capabilities;
   readonly strangers: StrangerPolicy;
   readonly operator: OperatorInfo;
   /** If set, the server uses HTTPS. */
   readonly tls: SecureContextOptions | undefined;
   admitToPlaza(village: VillageId, connection: Connection): void;
-  /** Undefined if this server offers no tunnels. */
-  readonly admitTunnel: ((connection: Connection, host: string) => void) | undefined;
+  admitTunnel(connection: Connection, host: string): void;
   /** Returns what the residents know about a nara, for embeds and pictures. */
   findNara(name: string): Promise<EmbeddedNara | undefined>;
   /**
@@ -117,12 +122,16 @@ function validateRequest(rules: RequestRules, request: IncomingMessage): AccessE
 
 function createRoutes(deps: WebServerDeps): WebRoutes {
   const { metricsText, outages, log } = deps;
-  // These responses must not be cached: pages read the server's current time and the value of
-  // `--strangers` from `/healthz`.
+  // These responses must not be cached: pages read the server's current time, its capabilities and
+  // the value of `--strangers` from `/healthz`.
   const noStore = { "cache-control": "no-store" };
   const routes: WebRoutes = new Hono();
   routes.all("/healthz", ({ text }) =>
-    text("ok\n", 200, { ...noStore, [strangerPolicyHeader]: deps.strangers }),
+    text("ok\n", 200, {
+      ...noStore,
+      [capabilitiesHeader]: formatCapabilities(deps.capabilities),
+      [strangerPolicyHeader]: deps.strangers,
+    }),
   );
   routes.all("/readyz", ({ text }) => {
     const lines = outages();
@@ -163,7 +172,6 @@ function createUpgrade({ rules, admitTunnel, admitToPlaza, warn }: WebServerDeps
     const error = rules.validate(request.headers);
     if (error !== undefined) return closeWithError(connection, error);
     if (village !== undefined) return admitToPlaza(village, connection);
-    if (admitTunnel === undefined) return connection.close(closeCode.noAddress, noMeshReason);
     const host = rules.requestedHost(request.headers);
     if (host.ok) admitTunnel(connection, host.value);
     else closeWithError(connection, host.error);

@@ -6,7 +6,13 @@ import { runningState } from "../testing/fake-host.ts";
 import { createInMemoryPageStorage } from "../testing/in-memory-page-storage.ts";
 import { sampleNeighbour, sampleSettings, sampleView } from "../testing/sample-view.ts";
 import { createAppearanceCache } from "./appearance-cache.ts";
-import { applyMessage, createNaraClient, emptyReplica, type HostReplica } from "./nara-client.ts";
+import {
+  applyMessage,
+  createNaraClient,
+  emptyReplica,
+  type HostReplica,
+  syncStateOf,
+} from "./nara-client.ts";
 
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());
@@ -236,3 +242,22 @@ test("a snapshot of a new epoch replaces the replica", () => {
   expect(known.epoch).toBe("b");
   expect(applyMessage(known, delta(1, "b")).kind).toBe("changed");
 });
+
+test.each([
+  { announced: undefined, own: "offline", shown: "offline" },
+  { announced: undefined, own: "unsupported", shown: "unsupported" },
+  { announced: ["mesh"], own: "offline", shown: "unsupported" },
+  { announced: ["sync"], own: "unsupported", shown: "offline" },
+  { announced: ["sync"], own: "synced", shown: "synced" },
+] as const)(
+  "unreachable sync differs from sync that is not offered: %o",
+  ({ announced, own, shown }) => {
+    const host = createQuietHost();
+    const client = createNaraClient(host, clientTexts);
+    const capabilities = announced && new Set(announced);
+    host.say({ type: "state", epoch: "a", seq: 0, state: runningState(0, now), capabilities });
+    const sync = { ...client.view.sync, state: own };
+    host.say({ type: "delta", epoch: "a", seq: 1, delta: { sync } });
+    expect(syncStateOf(client)).toBe(shown);
+  },
+);

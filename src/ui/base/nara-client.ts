@@ -10,8 +10,10 @@ import { batch, createComputed, createSignal, untrack } from "solid-js";
 import { createStore, reconcile } from "solid-js/store";
 import type { Catalogue } from "../../locales/catalogue.ts";
 import type { Result } from "../../nara/base/result.ts";
+import type { SyncState } from "../../nara/services/user-data/sync.ts";
 import type { CarriedPostcard } from "../../nara/view/view.ts";
 import type { NaraView, ViewPartName } from "../../nara/view/view-parts.ts";
+import type { Capabilities, Capability } from "../../shared/capabilities.ts";
 import type { HostError } from "../../worker/page/connect.ts";
 import {
   type CommandInputs,
@@ -61,6 +63,7 @@ export const createNaraClient = (
   const [view, setView] = createStore<Partial<NaraView>>({});
   const [settings, setSettings] = createSignal<Settings>();
   const [clockOffsetMs, setClockOffsetMs] = createSignal(0);
+  const [capabilities, setCapabilities] = createSignal<Capabilities>();
   const [storage, setStorage] = createSignal<StorageState>("working");
   const [writtenCards, setWrittenCards] = createSignal<readonly WrittenPostcard[]>([]);
   const notRunningYet = (): Error => new Error("no nara has run here yet");
@@ -148,7 +151,10 @@ export const createNaraClient = (
         failPendingCommands();
       const before = replica.host;
       replica = step.replica;
-      if (message.type === "state") setClockOffsetMs(message.clockOffsetMs ?? 0);
+      if (message.type === "state") {
+        setClockOffsetMs(message.clockOffsetMs ?? 0);
+        setCapabilities((known) => message.capabilities ?? known);
+      }
       if (message.type !== "welcome") show(replica.host, before);
       isHelloSent = false;
     }
@@ -164,6 +170,13 @@ export const createNaraClient = (
      * healthy.
      */
     hostError,
+    /** Returns whether the deployment is known to have a capability. Promises depend on this. */
+    offers: (capability: Capability): boolean => capabilities()?.has(capability) === true,
+    /**
+     * Returns whether the deployment is known not to have a capability. Only then is a control
+     * hidden. Until the server has been reached, both this and `offers` return false.
+     */
+    lacks: (capability: Capability): boolean => capabilities()?.has(capability) === false,
     /** The nara's clock minus the device's clock, in milliseconds. */
     clockOffsetMs,
     /**
@@ -289,3 +302,16 @@ export const applyMessage = (replica: HostReplica, message: ToPage): ApplyResult
 /** Counts the passkeys that are known to work on this page's domain. */
 export const countPasskeysHere = ({ view }: NaraClient): number =>
   view.recoveryKeys.passkeyDomains.filter((domain) => domain === location.hostname).length;
+
+/**
+ * Returns the sync state to show. The nara's own state describes only its current connection, which
+ * may be down, or lead to a website village without the server API.
+ */
+export function syncStateOf({ view: { sync }, offers, lacks }: NaraClient): SyncState {
+  if (lacks("sync")) return "unsupported";
+  return sync.state === "unsupported" && offers("sync") ? "offline" : sync.state;
+}
+
+/** Returns whether the user has sync enabled, and the deployment does not rule it out. */
+export const canSync = (client: NaraClient): boolean =>
+  client.view.sync.isEnabled && syncStateOf(client) !== "unsupported";

@@ -24,10 +24,11 @@ export function useNotifications() {
   const texts = page.catalogue.notifications;
   const [permission, setPermission] = createSignal(permissionNow());
   return {
-    isOn: (): boolean => client.view.notifications.endpoint !== undefined,
+    isOn: (): boolean => !client.lacks("push") && client.view.notifications.endpoint !== undefined,
     isOverQuota: (): boolean => client.view.notifications.error === "quota",
     /** Returns why notifications cannot be turned on, or undefined if they can. */
     obstacle(): keyof typeof texts.obstacles | undefined {
+      if (client.lacks("push")) return "not-offered";
       if (installer.way() === "ios") return "not-installed";
       if (permission() === undefined) return "unsupported";
       if (permission() === "denied") return "denied";

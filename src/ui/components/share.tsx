@@ -7,7 +7,6 @@
 import { createSignal, type JSX, type ParentProps, Show } from "solid-js";
 import { addressOf } from "../../shared/addresses.ts";
 import { shortName } from "../../shared/short-name.ts";
-import { hasServer } from "../../worker/base/own-server.ts";
 import { iframePathOf, naraSnippet, villageLine, withLanguage } from "../base/embedding.ts";
 import { LinkButton, linkTo } from "../base/navigation.tsx";
 import { usePage, useTexts } from "../base/page-context.ts";
@@ -75,15 +74,16 @@ export const CopyButton = (props: { readonly text: string }) => {
 };
 
 /**
- * Shows a preview of the embedded nara, and the HTML snippet to copy. Renders nothing in a build
- * for static file hosting, because embeds need the server.
+ * Shows a preview of the embedded nara, and the HTML snippet to copy. Renders nothing if the
+ * deployment has no embeds.
  */
 export const EmbedOffer = (props: ParentProps<{ readonly name: string }>) => {
-  const { language } = usePage().catalogue;
+  const { client, catalogue } = usePage();
+  const { language } = catalogue;
   const texts = useTexts("sharing");
   const villageHtml = villageLine(location.origin, texts.villageLink);
   return (
-    <Show when={hasServer}>
+    <Show when={!client.lacks("embeds")}>
       <details class="embed-offer">
         <summary class="button">{texts.embed}</summary>
         <iframe

@@ -5,6 +5,7 @@
 import { err, ok, type Result } from "../../nara/base/result.ts";
 import type { PlazaView } from "../../nara/view/view.ts";
 import type { NaraViewDelta } from "../../nara/view/view-parts.ts";
+import { allCapabilities } from "../../shared/capabilities.ts";
 import {
   buildId,
   type CommandResults,
@@ -41,7 +42,8 @@ export const createFakeHost = (first: HostState): FakeHost => {
   const send = (message: ToPage): void => {
     for (const listener of listeners) listener(structuredClone(message));
   };
-  const snapshot = (): void => send({ type: "state", epoch: "fake", seq, state });
+  const snapshot = (): void =>
+    send({ type: "state", epoch: "fake", seq, state, capabilities: new Set(allCapabilities) });
 
   const handlers = (): FakeCommands => {
     const view = state.status === "running" ? state.view : sampleView(0, Date.now());

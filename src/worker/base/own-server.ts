@@ -10,7 +10,7 @@
  */
 export const staticPlazaUrl: string = import.meta.env.VITE_PLAZA_URL ?? "";
 
-/** True if a nara server serves the page. Features such as embeds on other websites require one. */
+/** True if a nara server serves the page. Features depend on its capabilities, not on this. */
 export const hasServer: boolean = staticPlazaUrl === "";
 
 export interface TextResponse {

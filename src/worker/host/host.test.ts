@@ -71,3 +71,16 @@ test("a page gets pending changes of the view before the result of a command", a
   await runCommand(host, page, "exportSoul", []);
   expect(page.received.slice(before).map(({ type }) => type)).toEqual(["delta", "result"]);
 });
+
+test("pages follow the announced capabilities, and an outage withdraws none", async () => {
+  const profile = createProfile();
+  const page = await openPage(createTestHost(profile));
+  const shownAfter = (header: string | null) => {
+    profile.capabilities.update(header);
+    return page.received.findLast((message) => message.type === "state")?.capabilities;
+  };
+  expect(shownAfter(null)).toBeUndefined();
+  expect(shownAfter("mesh, sync, teleport")).toEqual(new Set(["mesh", "sync"]));
+  expect(shownAfter(null)).toEqual(new Set(["mesh", "sync"]));
+  expect(shownAfter("mesh")).toEqual(new Set(["mesh"]));
+});

@@ -27,6 +27,7 @@ import { wholeNumber } from "../../nara/base/schemas.ts";
 import type { Texts } from "../../nara/base/texts.ts";
 import { shortText } from "../../nara/runtime/service-api.ts";
 import { mergeDeltas, type NaraViewDelta } from "../../nara/view/view-parts.ts";
+import type { CapabilityTracker } from "../base/capability-tracker.ts";
 import { eventFileSchema } from "../hosted-nara/event-files.ts";
 import {
   buildId,
@@ -46,6 +47,7 @@ interface HostDeps extends NaraRunnerDeps, Pick<HostLanguage, "chooseLanguage"> 
    * corrected.
    */
   readonly time?: Pick<ServerTime, "offsetMs" | "onChange">;
+  readonly capabilities: Pick<CapabilityTracker, "current" | "onChange">;
   /** When the worker was loaded, in Unix milliseconds of the uncorrected device clock. */
   readonly loadedAtMs: number;
   /** Terminates the worker. */
@@ -137,7 +139,8 @@ export function createHost(deps: HostDeps) {
   const sendState = (page: ConnectedPage): void => {
     page.updates = "everything";
     const clockOffsetMs = deps.time?.offsetMs() ?? 0;
-    page.port.post({ type: "state", epoch, seq, state: filteredState(), clockOffsetMs });
+    const [state, capabilities] = [filteredState(), deps.capabilities.current()];
+    page.port.post({ type: "state", epoch, seq, state, clockOffsetMs, capabilities });
   };
 
   const sendFrame = (): void => {
@@ -177,6 +180,7 @@ export function createHost(deps: HostDeps) {
     if (isFirstResponse && runner.nara().ok) void runner.enqueue(runner.restart);
   });
   deps.storage.onState(sendStateToAll);
+  deps.capabilities.onChange(sendStateToAll);
 
   const dispatch = createDispatcher(runner, deps);
   const copies = createNaraCopies(clock, runner, () =>

@@ -354,7 +354,7 @@ export function createNaraRunner(deps: NaraRunnerDeps, { onState, onDelta }: Run
   const erase = async (old: Running): Promise<Result<void>> => {
     if (old.villageVisit !== undefined || old.nara.serverState() === "disconnected")
       return err(eraseUnavailableError(old.nara, texts()));
-    if (old.nara.serverState() === "unsupported") return signOut(true);
+    if (old.nara.serverState() === "unsupported") return signOut();
     old.stopWatching();
     phase = { status: "starting" };
     const erased = await old.nara.erase();
@@ -376,7 +376,7 @@ export function createNaraRunner(deps: NaraRunnerDeps, { onState, onDelta }: Run
   };
 
   /** Stops the nara, and deletes the cookie and all stored data. */
-  const signOut = async (isErased = phase.status === "erased"): Promise<Result<void>> => {
+  const signOut = async (): Promise<Result<void>> => {
     const old = phase;
     if (!("unlock" in old)) return err(noNaraError(old, texts()));
     // Only the server can delete the HttpOnly cookie. Abort if the request fails, because the
@@ -394,7 +394,7 @@ export function createNaraRunner(deps: NaraRunnerDeps, { onState, onDelta }: Run
     if (isStopped) return result;
     if (isCleared) {
       old.unlock();
-      enter({ status: "signed-out", isErased });
+      enter({ status: "signed-out", isErased: old.status === "erased" });
       enter({ status: "no-nara", reason: "requested" });
     } else await run(old.identity, old.unlock);
     return result;

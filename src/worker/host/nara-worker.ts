@@ -9,7 +9,9 @@ import { createSystemRandom } from "../../adapters/random.ts";
 import { createServerTime, fetchTime } from "../../adapters/server-time.ts";
 import type { Log } from "../../nara/base/ports.ts";
 import { recoveryCookiePath } from "../../shared/addresses.ts";
+import { capabilitiesHeader } from "../../shared/capabilities.ts";
 import { strangerPolicyHeader } from "../../shared/server-contract.ts";
+import { trackCapabilities } from "../base/capability-tracker.ts";
 import { chooseLocks, createNoopLocks, type Locks } from "../base/locks.ts";
 import { fetchText, hasServer } from "../base/own-server.ts";
 import { mainWorkerName } from "../base/worker-names.ts";
@@ -80,8 +82,12 @@ function createBrowserHost(scope: WorkerScope, locks: Locks): Host {
   );
   const storage = createHostStorage(createIndexedDbStore(scope.name, () => void storage.check()));
   const policy = trackStrangerPolicy(storage);
+  const capabilities = trackCapabilities(hasServer ? undefined : new Set());
   const fetchServerTime = () =>
-    fetchTime("/healthz", (headers) => policy.update(headers.get(strangerPolicyHeader)));
+    fetchTime("/healthz", (headers) => {
+      policy.update(headers.get(strangerPolicyHeader));
+      capabilities.update(headers.get(capabilitiesHeader));
+    });
   const time = createServerTime({
     device: systemTime,
     after,
@@ -112,6 +118,7 @@ function createBrowserHost(scope: WorkerScope, locks: Locks): Host {
           })
         : noRecoveryCookie,
     time,
+    capabilities,
     naraFactory: createNaraFactory(
       { ...shared, values: storage, texts, policy },
       scope.crypto.subtle,

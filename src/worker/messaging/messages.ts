@@ -27,6 +27,7 @@ import type { Language } from "../../locales/languages.ts";
 import type { Result } from "../../nara/base/result.ts";
 import type { EarlierLife } from "../../nara/runtime/settings.ts";
 import type { NaraView, NaraViewDelta } from "../../nara/view/view-parts.ts";
+import type { Capabilities } from "../../shared/capabilities.ts";
 import type { PageView } from "../hosted-nara/hosted-nara.ts";
 import type { RestoreError } from "../storage/recovery-cookie.ts";
 import type { Settings } from "../storage/settings.ts";
@@ -108,6 +109,8 @@ export type ToPage =
       readonly state: HostState;
       /** The offset from the device's clock to the nara's clock. Defaults to 0. */
       readonly clockOffsetMs?: number;
+      /** What the deployment offers. Undefined until its server has been reached. */
+      readonly capabilities?: Capabilities | undefined;
     }
   | {
       readonly type: "delta";
@@ -174,6 +177,7 @@ export type HostState =
   | { readonly status: "no-nara"; readonly reason: "requested" | RestoreError }
   /**
    * The user has signed out, and pages must clear their own storage. `no-nara` follows immediately.
+   * `isErased` is true only if the server has confirmed the erasure of the nara.
    */
   | { readonly status: "signed-out"; readonly isErased: boolean }
   /** The soul or its settings are unreadable. Nothing is overwritten until the user decides. */

@@ -129,6 +129,9 @@ test("erasing deletes the cookie and all data of the device", async () => {
   const { browser, host, page } = await open({ cookie: aliceKey });
   expect(await runCommand(host, page, "erase", [])).toEqual(okResult);
   expect(host.naras.first().calls).toEqual(["start", "erase"]);
+  expect(page.received).toContainEqual(
+    expect.objectContaining({ state: { status: "signed-out", isErased: true } }),
+  );
   expect([browser.cookie, host.values.stored.size]).toEqual([undefined, 0]);
   expect(stateOf(page)?.status).toBe("no-nara");
 });
@@ -159,10 +162,13 @@ test("a blocked user who tries to erase their nara gets the operator's contact",
   });
 });
 
-test("without a server, erasing clears the device", async () => {
+test("without a server, erasing clears the device, and claims no more than that", async () => {
   const { host, page } = await open();
   host.naras.first().server.state = "unsupported";
   expect(await runCommand(host, page, "erase", [])).toEqual(okResult);
+  expect(page.received).toContainEqual(
+    expect.objectContaining({ state: { status: "signed-out", isErased: false } }),
+  );
   expect(host.values.stored.size).toBe(0);
 });
 

@@ -6,6 +6,7 @@ import { randomInt } from "node:crypto";
 import { vi } from "vitest";
 import type { Result } from "../../nara/base/result.ts";
 import { createVirtualClock, type VirtualClock } from "../../nara/testing/virtual-clock.ts";
+import { type CapabilityTracker, trackCapabilities } from "../base/capability-tracker.ts";
 import type { Locks } from "../base/locks.ts";
 import { mainWorkerName } from "../base/worker-names.ts";
 import type { CommandInputs, CommandName, CommandResults } from "../host/commands.ts";
@@ -45,6 +46,7 @@ export interface Profile {
   readonly values: MemoryValues;
   readonly locks: Locks;
   readonly cookie: RecoveryCookie;
+  readonly capabilities: CapabilityTracker;
   readonly deviceGib: number | undefined;
 }
 
@@ -58,6 +60,7 @@ export function createProfile(
     values: createMemoryValues(entries),
     locks: createMemoryLocks(),
     cookie: noRecoveryCookie,
+    capabilities: trackCapabilities(),
     deviceGib,
   };
 }
@@ -89,6 +92,7 @@ export function createTestHost(
     store: createSoulStore(storage, language.texts),
     locks: profile.locks,
     cookie: profile.cookie,
+    capabilities: profile.capabilities,
     naraFactory: Promise.resolve(naras.naraFactory),
     deviceGib: profile.deviceGib,
     close: () => {

@@ -3,6 +3,8 @@ import { type ChildProcess, type SpawnOptions, spawn } from "node:child_process"
 
 export interface Program {
   readonly pid: number | undefined;
+  /** Resolves when the process has exited. */
+  readonly ended: Promise<unknown>;
   /** Returns the combined stdout and stderr so far. */
   output(): string;
   /** Sends SIGTERM, and waits until the process has exited. */
@@ -41,6 +43,7 @@ export async function startProgram(
   });
   return {
     pid: child.pid,
+    ended: new Promise((resolve) => child.once("close", resolve)),
     readyMatch,
     output: () => output,
     stop: () => terminate(child, "SIGTERM"),

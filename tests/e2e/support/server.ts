@@ -1,6 +1,7 @@
 /** Starts the server as `npm start` does, on a free port. */
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
+import { temporaryDataDir } from "../../support/temporary-data-dir.ts";
 import { type Program, startProgram } from "./program.ts";
 
 /** The folder with the built page and server. */
@@ -23,13 +24,13 @@ export async function startServerOf(
   ...options: readonly string[]
 ): Promise<TestServer> {
   const plaza = options.includes("--plaza") ? [] : ["--plaza-tcp", "off"];
-  const data =
-    options.includes("--data-dir") || options.includes("--nats") ? [] : ["--data-dir", "off"];
+  const data = temporaryDataDir(options);
   const program = await startProgram(
     process.execPath,
-    [join(build, "server", "main.js"), "--port", "0", ...plaza, ...data, ...options],
+    [join(build, "server", "main.js"), "--port", "0", ...plaza, ...data.options, ...options],
     /http:\/\/[^\s/]+:(\d+)/,
   );
+  void program.ended.then(data.remove);
   const host = `127.0.0.1:${program.readyMatch[1]}`;
   return { ...program, url: `http://${host}`, plazaUrl: `ws://${host}/mqtt` };
 }

@@ -4,6 +4,7 @@ import { createServer } from "node:net";
 import { join } from "node:path";
 import type { Readable } from "node:stream";
 import { fileURLToPath } from "node:url";
+import { temporaryDataDir } from "../../support/temporary-data-dir.ts";
 
 export const buildFolder = fileURLToPath(new URL("../../../dist", import.meta.url));
 
@@ -53,7 +54,7 @@ export interface StartedServer extends ServerProcess {
 
 /**
  * Starts a server and waits until it is ready. Unless `options` say otherwise, the server uses free
- * ports, has no residents and persists nothing.
+ * ports, has no residents, and has a data folder that is deleted when it exits.
  *
  * @throws if the server exits before it is ready.
  */
@@ -114,7 +115,6 @@ async function withDefaults(options: readonly string[], { without = [] }: StartO
     !names.some((name) => options.includes(name) || without.includes(name));
   const defaults: string[] = [];
   if (lacks("--port")) defaults.push("--port", "0");
-  if (lacks("--data-dir", "--nats")) defaults.push("--data-dir", "off");
   if (lacks("--residents")) defaults.push("--residents", "0");
   if (lacks("--plaza-tcp", "--plaza")) defaults.push("--plaza-tcp", "0");
   if (lacks("--mesh-ports", "--mesh-domain")) {
@@ -143,8 +143,10 @@ function launch(
   options: readonly string[],
   overrides: StartOptions,
 ): ServerProcess & { readonly ready: Promise<RegExpExecArray> } {
-  const { runCommand = runInChildProcess } = overrides;
-  const { ended, ...command } = runCommand(options, overrides);
+  const { runCommand = runInChildProcess, without = [] } = overrides;
+  const data = temporaryDataDir([...options, ...without]);
+  const { ended, ...command } = runCommand([...data.options, ...options], overrides);
+  void ended.then(data.remove);
   let stdout = "";
   let stderr = "";
   command.stderr.setEncoding("utf8").on("data", (text: string) => {

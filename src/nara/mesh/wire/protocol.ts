@@ -27,6 +27,12 @@ import { utf8Length } from "../../codec/utf8.ts";
 /** The default port of a mesh address (§1). */
 export const meshPort = 7433;
 
+/** The domain of the addresses in a private mesh, which are never announced (../private-mesh.ts). */
+export const privateDomain = "private-mesh.invalid";
+
+export const isPrivateAddress = (meshIp: string | undefined): boolean =>
+  meshIp?.endsWith(`.${privateDomain}:${meshPort}`) ?? false;
+
 /**
  * Returns the base URL for a mesh address (`MeshIP`), or "" for an empty address. An address with a
  * colon is read as `host:port`, so a bare IPv6 address yields an invalid URL, as in the reference

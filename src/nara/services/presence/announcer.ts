@@ -170,7 +170,7 @@ export function createAnnouncer(nara: ServiceContext, own: OwnState, neighbourho
     lastHeyThereMs = nowMs;
     own.noteAnnouncement();
     own.addBuzz(buzzOf.ownHeyThere);
-    announcedAddress = nara.mesh.address();
+    announcedAddress = nara.mesh.announcedAddress();
     nara.emit(heyThere, heyTherePayload({ ...me, meshIp: announcedAddress ?? "" }));
     heyThereListeners.notify();
     scheduleHeartbeat(goReconnectMs);
@@ -246,9 +246,10 @@ export function createAnnouncer(nara: ServiceContext, own: OwnState, neighbourho
     // The server stores the last will (see `createLastWill`) per connection, so a new connection
     // needs a new last will.
     lastWill.renew();
-    if (nara.mesh.address() === announcedAddress) return;
+    if (nara.mesh.announcedAddress() === announcedAddress) return;
     cancelAddressChange = nara.after(addressDebounceMs, () => {
-      if (!nara.plaza.isOpen() || !canSend() || nara.mesh.address() === announcedAddress) return;
+      if (!nara.plaza.isOpen() || !canSend() || nara.mesh.announcedAddress() === announcedAddress)
+        return;
       // Send a heartbeat first. An observer that has just reconnected would otherwise count the
       // hey_there as a restart.
       sendHeartbeat();
@@ -278,7 +279,7 @@ export function createAnnouncer(nara: ServiceContext, own: OwnState, neighbourho
   // this nara has no mesh address, the neighbour cannot request the key. So this nara publishes a
   // newspaper, which contains the key.
   nara.onContact((name) => {
-    if (nara.settings.preferences.readOnly || nara.mesh.address() !== undefined) return;
+    if (nara.settings.preferences.readOnly || nara.mesh.announcedAddress() !== undefined) return;
     if (mayPublishKey(name, 1)) publishNewspaper();
   });
   // Neighbours drop a message unless they have its author's key, so send a pending hey_there first.

@@ -78,6 +78,7 @@ export function handleMessages(
     if (from === me.name || latestHeyThere(from)?.id !== event.id) return;
     peers.setProven(from, meshIp);
     if (nowMs() - msOf(event.tsNs) > livenessTtlMs) return;
+    void nara.mesh.locate(from);
     // The sender may have restarted, so the uptime in its newspapers may start from zero again.
     replayDetector.forget(from);
     own.addBuzz(buzzOf.heyThere);
@@ -127,6 +128,7 @@ export function handleMessages(
     if (known === undefined || !hasSentStatus(known))
       updateStatus(from, ({ status }) => statusAfterHowdy(status, withCheckedTrend(payload.me)));
     peers.addHint(from, payload.me.meshIp);
+    void nara.mesh.locate(from);
     if (to === me.name) onHowdyToMe(payload);
     return undefined;
   };
@@ -182,6 +184,7 @@ export function handleMessages(
     if (signed === undefined || !peers.isProven(from))
       peers.setProven(from, signed ?? status.meshIp);
     peers.addHint(from, status.meshIp);
+    void nara.mesh.locate(from);
   };
 
   // Go naras that stay connected during a restart of this nara do not repeat their hey_there.

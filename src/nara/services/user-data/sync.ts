@@ -26,7 +26,7 @@ import { createReplication, type SyncResult } from "../../user-data/replication.
  * | offline | the server or the device's storage is failing. Sync is retried |
  * | quota | the server has no capacity for the latest changes. They are still stored on the device |
  * | off | the user has disabled sync, and the server's copy has been deleted |
- * | unsupported | there is no server, or its operator has disabled sync |
+ * | unsupported | there is no server, or it does not offer sync |
  *
  * @category View
  */
@@ -141,8 +141,10 @@ export const syncService = builtInService({
       const { commandErrors, userData: texts } = nara.texts();
       // Fail even if only a wrapped soul exceeded the quota. The caller may have just added a
       // recovery key, which does not work without its wrapped soul.
-      if (result === "durable") return state === "quota" ? err(texts.quota) : ok(undefined);
+      if (state === "quota") return err(texts.quota);
+      if (result === "durable" && state !== "off" && state !== "unsupported") return ok(undefined);
       const errors = {
+        durable: texts.onlyOnDevice,
         offline: commandErrors.notConnected,
         quota: texts.quota,
         volatile: texts.notStored,
@@ -193,10 +195,7 @@ export const syncService = builtInService({
         }),
       },
       commands: {
-        /**
-         * Resolves when the server has all changes made so far or, without sync, when the device
-         * has persisted them.
-         */
+        /** Succeeds when the server has all changes made so far. Fails without sync. */
         syncNow: command({ takes: [], sends: false, run: syncNow }),
         /**
          * Enables or disables sync on all devices. Disabling it deletes the user data and the

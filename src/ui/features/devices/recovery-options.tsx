@@ -9,7 +9,7 @@ import { bytesToHex } from "@noble/hashes/utils.js";
 import { createEffect, createResource, createSignal, onMount, Show } from "solid-js";
 import type { Catalogue } from "../../../locales/catalogue.ts";
 import type { Result } from "../../../nara/base/result.ts";
-import { countPasskeysHere, type NaraClient } from "../../base/nara-client.ts";
+import { canSync, countPasskeysHere, type NaraClient } from "../../base/nara-client.ts";
 import { linkWithSecret } from "../../base/navigation.tsx";
 import { fetchOperatorInfo, findMainOrigin } from "../../base/operator-info.ts";
 import { usePage, useTexts } from "../../base/page-context.ts";
@@ -18,10 +18,6 @@ import { createFeedback, Feedback } from "../../components/feedback.tsx";
 import { Dialog } from "../../components/layout.tsx";
 import { CodeForm, EnterOrShowCode, isOnLoopback, LoopbackNotice, ShownCode } from "./codes.tsx";
 import { newLinkCode, sendSoul } from "./link-code.ts";
-
-/** Returns whether sync is enabled and the server supports it. */
-export const canSync = ({ view: { sync } }: NaraClient): boolean =>
-  sync.isEnabled && sync.state !== "unsupported";
 
 /**
  * Returns the sign-in URL for a link code or a recovery key. On a secondary domain, the URL leads
@@ -75,7 +71,10 @@ export const RecoveryOptions = () => {
   };
 
   return (
-    <Show when={canSync(client)} fallback={<p>{texts.needsSync}</p>}>
+    <Show
+      when={canSync(client)}
+      fallback={<p>{client.lacks("sync") ? texts.notOffered : texts.needsSync}</p>}
+    >
       <p>{hasPasskeySupport() ? texts.withPasskey : texts.withLink}</p>
       <Show when={countPasskeysHere(client)}>
         {(count) => <p class="help">{texts.passkeys(count(), location.hostname)}</p>}

@@ -87,9 +87,7 @@ export const Invite = () => {
 
   return (
     <Dialog id="invite" class="invitation" title={texts.invite}>
-      <p class="story-line">
-        {view.friends.mailbox === "none" ? texts.bothOnline : texts.introduction}
-      </p>
+      <p class="story-line">{client.lacks("mailboxes") ? texts.bothOnline : texts.introduction}</p>
       <Show when={lacksNickname}>
         <TextField
           label={texts.yourName}
@@ -265,7 +263,7 @@ const Offer = (props: { readonly invitation: InvitationView; readonly link: stri
       </form>
       <p>
         {!flags.has("birth-shown") && `${texts.whatIsThis} `}
-        {client.view.friends.mailbox === "none" ? texts.bothOnline : texts.whatFriendsDo}
+        {client.lacks("mailboxes") ? texts.bothOnline : texts.whatFriendsDo}
       </p>
       {/*
        * On a phone, the link may open in a different browser from the one in which the user's nara

@@ -17,7 +17,7 @@ import {
   Show,
   Switch,
 } from "solid-js";
-import { countPasskeysHere } from "../../base/nara-client.ts";
+import { canSync, countPasskeysHere } from "../../base/nara-client.ts";
 import { Link, LinkButton, useViews } from "../../base/navigation.tsx";
 import { useNotifications } from "../../base/notifications.ts";
 import { type PageContext, usePage, useTexts } from "../../base/page-context.ts";
@@ -85,7 +85,7 @@ export const RecoveryOffer = () => {
     const midnightMs = new Date(client.nowMs()).setHours(0, 0, 0, 0);
     return visit.ok && visit.value !== null && visit.value.endedAtMs < midnightMs;
   });
-  const isLocalOnly = (): boolean => view.sync.state === "off" || view.sync.state === "unsupported";
+  const isLocalOnly = (): boolean => !canSync(client);
   const isOffered = (): boolean => {
     const { hasLink, isOfferClosed } = view.recoveryKeys;
     // Wait for the first sync, because the user may have closed the offer on another device.

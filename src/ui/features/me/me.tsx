@@ -79,7 +79,9 @@ export const Me = () => {
 
 /** The help dialog, which explains the app to newcomers. */
 export const About = () => {
+  const { offers, lacks } = usePage().client;
   const texts = useTexts("about");
+  const { neighbours, privacy } = texts;
   return (
     <Dialog id="about" title={useTexts("titles").views.about()}>
       <p class="story-line">{texts.whatItIs}</p>
@@ -91,6 +93,20 @@ export const About = () => {
           </section>
         )}
       </For>
+      <section class="field">
+        <h3>{neighbours.question}</h3>
+        <p>
+          {neighbours.answer} {offers("residents") && neighbours.residents}
+        </p>
+      </section>
+      <section class="field">
+        <h3>{privacy.question}</h3>
+        <p>
+          {lacks("reports") ? privacy.answer : privacy.answerWithReports}{" "}
+          {offers("mailboxes") && privacy.mailboxes}{" "}
+          {lacks("sync") ? privacy.withoutSync : privacy.withSync}
+        </p>
+      </section>
       <OperatorLinks />
       <Show when={!window.isSecureContext}>
         <p class="help">{texts.cannotInstall}</p>

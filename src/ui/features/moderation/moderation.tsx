@@ -5,7 +5,6 @@
 import { useLocation } from "@solidjs/router";
 import { createResource, createSignal, Match, type ParentProps, Show, Switch } from "solid-js";
 import type { ReportSelection } from "../../../nara/services/abuse-reports.ts";
-import { hasServer } from "../../../worker/base/own-server.ts";
 import { findBlocked, relationTo } from "../../base/friend-names.ts";
 import { Link, LinkButton } from "../../base/navigation.tsx";
 import { usePage, useTexts } from "../../base/page-context.ts";
@@ -74,12 +73,9 @@ export const UnreachableNotice = (props: { readonly nara: NamedKey }) => {
   );
 };
 
-/**
- * A link to the report dialog. Renders nothing in a build for static file hosting, which has no
- * operator to receive reports.
- */
+/** A link to the report dialog. Renders nothing if the deployment takes no reports. */
 export const ReportProfileLink = (props: { readonly nara: NamedKey }) => (
-  <Show when={hasServer}>
+  <Show when={!usePage().client.lacks("reports")}>
     <Link view="report" subject={props.nara.name} search={toSearch(props.nara)} class="button">
       {useTexts("moderation").report}
     </Link>
@@ -167,7 +163,7 @@ export const ReportSheet = (props: { readonly name: string }) => {
           <Show when={isOnlyForwarded}>
             <p class="notice">{texts.onlyForwarded}</p>
           </Show>
-          <Show when={hasServer && item.state === "ready"}>
+          <Show when={!client.lacks("reports") && item.state === "ready"}>
             <Show when={item()} fallback={<p>{texts.gone}</p>}>
               {(found) => <ReportForm nara={nara} item={found()} />}
             </Show>

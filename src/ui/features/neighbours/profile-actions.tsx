@@ -3,7 +3,6 @@
 import { createSignal, Show } from "solid-js";
 import type { Result } from "../../../nara/base/result.ts";
 import type { FriendView, NeighbourView } from "../../../nara/view/view.ts";
-import { hasServer } from "../../../worker/base/own-server.ts";
 import { teaseResult, waveResult } from "../../base/action-results.ts";
 import { iframePathOf } from "../../base/embedding.ts";
 import { relationTo, subjectOf, useFriendName } from "../../base/friend-names.ts";
@@ -222,7 +221,7 @@ export const StrangerActions = (props: StrangerActionsProps) => {
   const canRequest = (): boolean =>
     !friends.hidesStrangers &&
     !friends.requests.some(({ from }) => from.name === props.nara.name) &&
-    (props.isHere || friends.mailbox !== "none" || ownRequest() !== undefined);
+    (props.isHere || !client.lacks("mailboxes") || ownRequest() !== undefined);
 
   // A single button sends and withdraws the friend request, so that it keeps the focus when its
   // label changes.
@@ -250,7 +249,7 @@ export const StrangerActions = (props: StrangerActionsProps) => {
 
   return (
     <div class="profile-actions">
-      <Show when={!props.isHere && hasServer}>
+      <Show when={!props.isHere && !client.lacks("embeds")}>
         <button type="button" class="primary" aria-disabled={feedback.busy()} onClick={pat}>
           {texts.pat}
         </button>

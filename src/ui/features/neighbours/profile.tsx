@@ -7,7 +7,6 @@ import { createResource, For, Match, type ParentProps, Show, Switch } from "soli
 import { buzzLevel } from "../../../locales/formats.ts";
 import { isValidPeerName } from "../../../nara/identity/names.ts";
 import type { EmbeddedNara, FriendView } from "../../../nara/view/view.ts";
-import { hasServer } from "../../../worker/base/own-server.ts";
 import { isPersonalityKnown } from "../../base/appearance-cache.ts";
 import { shownOnline } from "../../base/connection-status.ts";
 import { iframePathOf } from "../../base/embedding.ts";
@@ -400,7 +399,7 @@ const findElsewhere = async (
   name: string,
   client: PageContext["client"],
 ): Promise<FoundNara | "failed" | undefined> => {
-  const onServer = await fetchFromServer(name);
+  const onServer = client.lacks("embeds") ? null : await fetchFromServer(name);
   if (onServer !== null && onServer !== "failed") return onServer;
   const result = await client.request("readLastVisit", []);
   const visit = result.ok ? result.value : null;
@@ -410,11 +409,11 @@ const findElsewhere = async (
 
 /**
  * Fetches a nara's state by reading one event from the event stream that the server provides for
- * embeds. Resolves with null if no resident knows the nara, or if there is no server.
+ * embeds. Resolves with null if no resident knows the nara.
  */
 const fetchFromServer = (name: string): Promise<EmbeddedNara | "failed" | null> =>
   new Promise((resolve) => {
-    if (!hasServer || !isValidPeerName(name)) return resolve(null);
+    if (!isValidPeerName(name)) return resolve(null);
     const stream = new EventSource(`${iframePathOf(name)}/news`);
     const finish = (nara: EmbeddedNara | "failed" | null): void => {
       stream.close();

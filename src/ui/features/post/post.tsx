@@ -84,7 +84,7 @@ const Postcards = () => {
   return (
     <section class="postcard-part" aria-label={texts.title} ref={section}>
       <h2>{texts.title}</h2>
-      <p class="story-line">{texts.introduction}</p>
+      <p class="story-line">{client.lacks("mesh") ? texts.notOffered : texts.introduction}</p>
       <Show when={cardToReplyTo()}>
         {(card) => (
           <ul>
@@ -92,7 +92,9 @@ const Postcards = () => {
           </ul>
         )}
       </Show>
-      <PostcardForm />
+      <Show when={!client.lacks("mesh")}>
+        <PostcardForm />
+      </Show>
       <Show when={client.view.outbox.length > 0}>
         <PageSection title={texts.underWayTitle}>
           <ul class="travellers">
@@ -248,14 +250,14 @@ const previewLimit: TextLimit = { characters: 100, bytes: 800 };
  * offers to invite a friend.
  */
 const LetterList = () => {
-  const { view } = usePage().client;
+  const { view, lacks } = usePage().client;
   const texts = useTexts("letters");
   return (
     <Show
       when={view.friends.all.length > 0}
       fallback={
         <div class="airmail no-letters">
-          <p>{texts.noFriends}</p>
+          <p>{lacks("mailboxes") ? texts.noFriendsOrMailbox : texts.noFriends}</p>
           <Link view="invite" class="button primary">
             {texts.invite}
           </Link>

@@ -8,9 +8,9 @@ import { languages } from "../../../locales/catalogue.ts";
 import type { Language } from "../../../locales/languages.ts";
 import { cleanText, excessCharacters } from "../../../nara/codec/written-text.ts";
 import { addressOf } from "../../../shared/addresses.ts";
-import { hasServer } from "../../../worker/base/own-server.ts";
 import { nicknameLimit } from "../../../worker/protocol.ts";
 import { blockedName } from "../../base/friend-names.ts";
+import { canSync, syncStateOf } from "../../base/nara-client.ts";
 import { useViews } from "../../base/navigation.tsx";
 import { useNotifications } from "../../base/notifications.ts";
 import { fetchOperatorInfo, findMainOrigin } from "../../base/operator-info.ts";
@@ -28,7 +28,7 @@ import { Face } from "../../components/creature.tsx";
 import { type CommandFeedback, createFeedback, Feedback } from "../../components/feedback.tsx";
 import { Dialog } from "../../components/layout.tsx";
 import { hiddenWords } from "../../components/nara-name.tsx";
-import { AddDevice, canSync, RecoveryOptions } from "../devices/recovery-options.tsx";
+import { AddDevice, RecoveryOptions } from "../devices/recovery-options.tsx";
 import { saveBackup } from "./backups.ts";
 import { StartOver } from "./replace-nara.tsx";
 import { ReplacedNaras } from "./replaced-naras.tsx";
@@ -77,15 +77,15 @@ export const Settings = () => {
             <Feedback feedback={backup} />
           </div>
         </div>
-        <Show when={hasServer}>
+        <Show when={!page.client.lacks("sync")}>
           <Fold title={useTexts("titles").views.recovery()}>
             <RecoveryOptions />
           </Fold>
-          <Show when={!mainOrigin() || !canSync(page.client)}>
-            <Fold title={devices.add.title}>
-              <AddDevice />
-            </Fold>
-          </Show>
+        </Show>
+        <Show when={!page.client.lacks("linking") && !(mainOrigin() && canSync(page.client))}>
+          <Fold title={devices.add.title}>
+            <AddDevice />
+          </Fold>
         </Show>
         <Fold title={devices.signIn.title}>
           <SignIn onDone={() => open("home")} />
@@ -317,7 +317,8 @@ const SyncSettings = () => {
   let section!: HTMLElement;
 
   const status = (): string => {
-    const { state, isEnabled, syncedAtMs = now() } = client.view.sync;
+    const state = syncStateOf(client);
+    const { isEnabled, syncedAtMs = now() } = client.view.sync;
     if (state === "unsupported") return texts.states.unsupported;
     // `state` lags behind `isEnabled` until the server has responded.
     if (!isEnabled) return state === "off" ? texts.states.off : texts.deleting;
@@ -333,7 +334,7 @@ const SyncSettings = () => {
   return (
     <section class="group" aria-label={texts.title} ref={section}>
       <h3>{texts.title}</h3>
-      <Show when={client.view.sync.state !== "unsupported"}>
+      <Show when={syncStateOf(client) !== "unsupported"}>
         <Toggle
           {...texts.toggle}
           isOn={client.view.sync.isEnabled}
@@ -341,7 +342,7 @@ const SyncSettings = () => {
         />
       </Show>
       <div class="stack">
-        <p class="help" classList={{ error: client.view.sync.state === "quota" }}>
+        <p class="help" classList={{ error: syncStateOf(client) === "quota" }}>
           {status()}
         </p>
         <Show when={isConfirming()}>

@@ -6,7 +6,6 @@
 
 import { createResource, createSignal, Match, onCleanup, onMount, Show, Switch } from "solid-js";
 import type { Result } from "../../../nara/base/result.ts";
-import { hasServer } from "../../../worker/base/own-server.ts";
 import { isEmptyNewborn } from "../../../worker/protocol.ts";
 import { iframePathOf, subscribeToNara } from "../../base/embedding.ts";
 import { hasSecretInAddress, isKeepAddress, useViews } from "../../base/navigation.tsx";
@@ -159,12 +158,12 @@ export const SignIn = (props: SignInProps) => {
       <Match when={isAdoptingGuest}>
         <Feedback feedback={feedback} />
       </Match>
-      <Match when={hasServer}>
+      <Match when={!page.client.lacks("linking")}>
         <Show when={props.isOnSameDevice}>
           <p>{texts.stillInSafari}</p>
           <EnterCode />
         </Show>
-        <Show when={hasPasskeySupport()}>
+        <Show when={hasPasskeySupport() && !page.client.lacks("sync")}>
           <button
             type="button"
             class="primary"
@@ -176,9 +175,11 @@ export const SignIn = (props: SignInProps) => {
         </Show>
         <Feedback feedback={feedback} />
         <div class="group">
-          <Fold title={texts.link}>
-            <EnterLink />
-          </Fold>
+          <Show when={!page.client.lacks("sync")}>
+            <Fold title={texts.link}>
+              <EnterLink />
+            </Fold>
+          </Show>
           <Fold title={texts.device}>
             <p>{texts.openThere}</p>
             <EnterOrShowCode

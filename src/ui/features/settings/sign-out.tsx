@@ -5,13 +5,13 @@
 import { createResource, createSignal, Show } from "solid-js";
 import type { Result } from "../../../nara/base/result.ts";
 import { shortName } from "../../../shared/short-name.ts";
-import { countPasskeysHere } from "../../base/nara-client.ts";
+import { canSync, countPasskeysHere } from "../../base/nara-client.ts";
 import { fetchOperatorInfo } from "../../base/operator-info.ts";
 import { usePage, useTexts } from "../../base/page-context.ts";
 import { Toggle } from "../../components/controls.tsx";
 import { createFeedback, Feedback } from "../../components/feedback.tsx";
 import { ShownCode } from "../devices/codes.tsx";
-import { canSync, createRecoveryLink } from "../devices/recovery-options.tsx";
+import { createRecoveryLink } from "../devices/recovery-options.tsx";
 import { NoteLossWarning } from "../notebook/data-loss-warnings.tsx";
 import { saveBackup } from "./backups.ts";
 import { ReplacedNarasWarning } from "./replaced-naras.tsx";
@@ -106,17 +106,24 @@ export const DeleteNara = () => {
   const feedback = createFeedback();
   const [isConfirmed, setConfirmed] = createSignal(false);
   const name = (): string => client.view.preferences.nickname || shortName(client.view.me.name);
-  const hasServerCopy = (): boolean => client.view.friends.mailbox !== "none";
+  const scope = () => {
+    if (!client.lacks("erasure")) return "everywhere";
+    return client.lacks("mailboxes") ? "onlyHere" : "untilRestart";
+  };
   return (
     <>
       <p>
-        {texts[hasServerCopy() ? "everywhere" : "onlyHere"](name())} {texts.others}
+        {texts[scope()](name())} {texts.others}
       </p>
       <ReplacedNarasWarning />
-      <Show when={hasServerCopy()}>
+      <Show when={scope() === "everywhere"}>
         <p class="notice">{texts.final}</p>
       </Show>
-      <Toggle label={texts.confirm} isOn={isConfirmed()} onChange={setConfirmed} />
+      <Toggle
+        label={scope() === "everywhere" ? texts.confirm : texts.confirmHere}
+        isOn={isConfirmed()}
+        onChange={setConfirmed}
+      />
       <p class="buttons">
         <button
           type="button"

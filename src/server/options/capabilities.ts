@@ -1,0 +1,25 @@
+/** Derives the server's capabilities. It both announces this set and serves its API by it. */
+import { allCapabilities, type Capabilities, type Capability } from "../../shared/capabilities.ts";
+import type { Store } from "../store/store.ts";
+import type { Options } from "./options.ts";
+
+export function capabilitiesOf(
+  { sync, readOnly }: Pick<Options, "sync" | "readOnly">,
+  { isDurable }: Pick<Store, "isDurable">,
+  residentCount: number,
+): Capabilities {
+  const isOffered: Record<Capability, boolean> = {
+    mesh: true,
+    residents: residentCount > 0 && !readOnly,
+    // Mail needs no durable store, because its sender repeats it until the receipt arrives.
+    mailboxes: true,
+    sync: sync && isDurable,
+    push: isDurable,
+    linking: true,
+    reports: isDurable,
+    erasure: isDurable,
+    // An embed shows what the residents have heard about a nara.
+    embeds: residentCount > 0,
+  };
+  return new Set(allCapabilities.filter((name) => isOffered[name]));
+}

@@ -1,0 +1,21 @@
+/** Gives a server a durable store, without which it offers no sync, notifications or reports. */
+import { mkdtempSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+
+export interface TemporaryDataDir {
+  /** The options to add to the command line. */
+  readonly options: readonly string[];
+  /** Deletes the folder. Call it after the server has exited. */
+  remove(): void;
+}
+
+/** Creates an empty data folder, unless the given options already select a store. */
+export function temporaryDataDir(given: readonly string[]): TemporaryDataDir {
+  if (given.includes("--data-dir") || given.includes("--nats")) return { options: [], remove() {} };
+  const folder = mkdtempSync(join(tmpdir(), "nara-"));
+  return {
+    options: ["--data-dir", folder],
+    remove: () => rmSync(folder, { recursive: true, force: true }),
+  };
+}
