@@ -128,7 +128,12 @@ async function measure(folder: string): Promise<Sample> {
     for (const client of clients) await storeMore(client.server);
 
     const before = resourcesOf(server);
-    for (const client of clients) await unwrap(client.server.request("nara.erase", {}));
+    for (const client of clients) {
+      // The server may close the tunnel as erased before the response arrives.
+      const response = await client.server.request("nara.erase", {});
+      if (!response.ok && !client.isErased())
+        throw new Error(`the erasure failed: ${response.error}`);
+    }
     const { cpuS, peakMegabytes } = resourcesOf(server);
     return {
       firstSyncMs,

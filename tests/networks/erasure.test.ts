@@ -7,17 +7,17 @@ import { err, ok } from "../../src/nara/base/result.ts";
 import { encodeBase64 } from "../../src/nara/codec/base64.ts";
 import { fromUtf8, utf8 } from "../../src/nara/codec/utf8.ts";
 import { encodeSyncEvent } from "../../src/nara/events/sync-event.ts";
-import { trendNameOf } from "../../src/nara/identity/appearance.ts";
 import { createVirtualClock } from "../../src/nara/testing/virtual-clock.ts";
 import { limits } from "../../src/server/base/limits.ts";
 import { createMemoryBus } from "../../src/server/cluster/bus.ts";
-import { openErasures, writeTombstones } from "../../src/server/erasure/erasures.ts";
+import { singleServerLeases } from "../../src/server/cluster/leases.ts";
+import { openErasures } from "../../src/server/erasure/erasures.ts";
 import { createEmbeddedNaras } from "../../src/server/residents/embedded-naras.ts";
 import { openResidentState } from "../../src/server/residents/resident-state.ts";
 import { createDailyQuota } from "../../src/server/store/capacity.ts";
 import { createMemoryStore } from "../../src/server/store/memory-store.ts";
 import { readProvenKey } from "../../src/server/store/records.ts";
-import { encodeJson, type Store, tables } from "../../src/server/store/store.ts";
+import { type Store, tables } from "../../src/server/store/store.ts";
 import { createMemoryServer } from "../../src/server/testing/memory-server.ts";
 import { createNetwork, realCrypto, seedOf } from "../support/network.ts";
 import { startPostNetwork } from "../support/post-network.ts";
@@ -41,7 +41,7 @@ test("after erasure of an active nara, neither the store nor the residents retai
   const network = createNetwork({ meshLatencyMs: 20 });
   const { clock } = network;
   const [raw, bus] = [createMemoryStore(clock), createMemoryBus()];
-  const erasures = await openErasures({ store: raw, bus, clock, log });
+  const erasures = await openErasures({ store: raw, bus, leases: singleServerLeases, clock, log });
   const { store } = erasures;
   const post = await startPostNetwork({ store, bus, erasures }, network);
   const bootstrapPeers = [2, 3, 4, 5].map((index) => ({
@@ -85,6 +85,7 @@ test("after erasure of an active nara, neither the store nor the residents retai
     "met-looks",
     "names",
     "recovery",
+    "recovery-index",
     "registrations",
     "segments",
   ]);
@@ -101,7 +102,8 @@ test("after erasure of an active nara, neither the store nor the residents retai
     await post.during(resident.restoreEvents(post.residents[0]!.dumpEvents()));
     resident.catchUp(0n);
   }
-  await clock.pass({ minutes: 10 });
+  // The sweep runs within this time.
+  await clock.pass({ minutes: 16 });
   await writeState();
 
   expect(tablesWithTraces(await contentsOf(raw), me)).toEqual([]);
@@ -147,54 +149,9 @@ test("a newspaper that is replayed under another name does not tie its key to th
     ]);
 });
 
-async function start() {
-  const clock = createVirtualClock();
-  const deps = { store: createMemoryStore(clock), bus: createMemoryBus(), clock, log };
-  const pats = deps.store.table(tables.pats);
-  await pats.put(alice.publicKey, utf8("3"));
-  return { ...deps, pats };
-}
-
-test("a server that was stopped during an erasure completes it at startup", async () => {
-  const deps = await start();
-  await writeTombstones(deps, alice);
-  await openErasures(deps);
-  await deps.clock.pass({ seconds: 1 });
-  expect(await deps.pats.list("")).toEqual([]);
-});
-
-test("a server that missed the erasure message reloads the tombstones, and discards deleted ones", async () => {
-  const deps = await start();
-  const erasures = await openErasures(deps);
-  await writeTombstones({ ...deps, bus: createMemoryBus() }, alice);
-  await deps.clock.pass({ seconds: limits.server.tombstoneReloadMs / 1000 + 1 });
-  expect([erasures.has(alice.name), await deps.pats.list("")]).toEqual([true, []]);
-  await deps.store
-    .table(tables.erasures)
-    .delete((await deps.store.table(tables.erasures).list("name "))[0]!);
-  await deps.clock.pass({ seconds: limits.server.tombstoneReloadMs / 1000 });
-  expect(erasures.hasName(alice.name)).toBe(false);
-});
-
-test("erasing a name that is also a word in stored data affects no other nara, but clears the trend named after it", async () => {
-  const deps = await start();
-  const { store } = await openErasures(deps);
-  const [mail, appearances] = [store.table(tables.mail), store.table(tables.metLooks)];
-  await mail.put(`${keyOf("bob")} request ${keyOf("carol")} 1`, utf8("{}"));
-  const bob = { name: "bob", publicKey: keyOf("bob"), trend: trendNameOf("request") };
-  await appearances.put("bob", encodeJson(bob));
-  await writeTombstones(deps, { name: "request", publicKey: keyOf("mallory") });
-  await deps.clock.pass({ seconds: 1 });
-  expect(await mail.list("")).toHaveLength(1);
-  expect(JSON.parse(fromUtf8((await appearances.get("bob"))!))).toMatchObject({
-    ...bob,
-    trend: "",
-  });
-});
-
 test("one client IP cannot fill the tombstone table", async () => {
-  const { clock, store, bus } = await start();
-  const server = createMemoryServer(clock, { store, bus });
+  const clock = createVirtualClock();
+  const server = createMemoryServer(clock);
   const quota = createDailyQuota(clock, { ...limits.daily, erasures: { entries: 2, bytes: 0 } });
   const results = [];
   for (const name of ["first", "second"]) {

@@ -1,13 +1,15 @@
 /** Tests erasure on a real server by searching its files afterwards (docs/reference/privacy.md). */
 
-import { dirname } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
 import { sha256Hex } from "../../src/nara/codec/sha256.ts";
 import { chauTopic, heyThereTopic } from "../../src/nara/events/presence.ts";
 import { unwrap } from "../../src/nara/testing/unwrap.ts";
+import { pathsIn } from "../../src/server/store/data-folder.ts";
+import { openDatabase } from "../../src/server/store/sqlite-file.ts";
+import { tables } from "../../src/server/store/tables.ts";
 import { erasedReason } from "../../src/tunnel/handshake.ts";
 import { tablesWithTraces } from "../support/traces.ts";
-import { admin, adminError } from "./support/admin.ts";
+import { admin, adminError, entriesIn } from "./support/admin.ts";
 import { allowSenders, append, mailTo, send, takeMail } from "./support/api.ts";
 import { eventually, filesIn, foldersForFile, residentsOf } from "./support/fixtures.ts";
 import { inProcess } from "./support/in-process.ts";
@@ -54,14 +56,23 @@ async function useApi(relay: RunningRelay) {
   return { ...first, bob };
 }
 
-const tracesIn = (folder: string, nara = alice) => tablesWithTraces(filesIn(folder), nara);
+/** Returns the names of the tables whose entries mention the nara. */
+async function tracesIn(folder: string, nara = alice) {
+  const contents: Record<string, string> = {};
+  for (const spec of Object.values(tables))
+    contents[spec.name] = JSON.stringify(await entriesIn(folder, spec));
+  return tablesWithTraces(contents, nara);
+}
+
+/** Searches the bytes of all files, including the database's unused space and write-ahead log. */
+const tracesInFiles = (folder: string) => tablesWithTraces(filesIn(folder), alice);
 
 test("an erased nara leaves no trace, cannot return, and nobody can claim its name", async () => {
   const folder = newFolder();
   const relay = await start(folder);
   const { client, server, bob } = await useApi(relay);
-  await eventually(() =>
-    expect(tracesIn(folder)).toEqual([
+  await eventually(async () =>
+    expect(await tracesIn(folder)).toEqual([
       "active-users",
       "homes",
       "mail",
@@ -69,6 +80,7 @@ test("an erased nara leaves no trace, cannot return, and nobody can claim its na
       "names",
       "push-subscriptions",
       "recovery",
+      "recovery-index",
       "registrations",
       "segments",
     ]),
@@ -79,8 +91,11 @@ test("an erased nara leaves no trace, cannot return, and nobody can claim its na
   // A friend's device may still list the erased key as an allowed sender.
   await unwrap(allowSenders(bob.server, "carol", name));
   expect(await send(bob.server, mailTo(name))).toEqual(["erased"]);
-  await eventually(() => expect(tracesIn(folder)).toEqual([]));
+  // The mail that alice has sent is hidden until the sweep removes it.
+  expect(await tracesIn(folder)).toEqual(["mail"]);
   expect(await takeMail(bob.server)).toEqual([]);
+  await admin("sweep", "--data-dir", folder);
+  expect(tracesInFiles(folder)).toEqual([]);
   expect(await unwrap(bob.server.request("sync.list", {}))).toHaveLength(1);
   expect(await send((await relay.join("carol")).server, mailTo("bob"))).toEqual(["sent"]);
   await relay.stop();
@@ -98,7 +113,7 @@ test("an erased nara leaves no trace, cannot return, and nobody can claim its na
   await restarted.publishHeyThere(heyThereOf(name, "", "mallory"));
   await restarted.publishHeyThere(heyThereOf("bob", ""));
   expect((await listener.waitForMessage('"emitter"')).text).toContain('"emitter":"bob"');
-  expect(tracesIn(folder)).toEqual([]);
+  expect(tracesInFiles(folder)).toEqual([]);
 });
 
 test("the operator inspects and erases naras, while the server runs and while it is stopped", async () => {
@@ -108,7 +123,7 @@ test("the operator inspects and erases naras, while the server runs and while it
   const { client } = await useApi(relay);
   const shown = await admin("inspect", name, ...data);
   expect(shown).toContain(`key      ${alice.publicKey}\nvillage  1`);
-  expect(shown).toMatch(/^mail +3 /m);
+  expect(shown).toMatch(/^mail +1 /m);
   expect(shown).not.toMatch(/AAAA|push\.example/);
   expect(await adminError("erase", name, ...data)).toContain("Add --yes");
   expect(await adminError("erase", "nobody", "--yes", ...data)).toContain("nothing is stored");
@@ -126,10 +141,30 @@ test("the operator inspects and erases naras, while the server runs and while it
   expect(await admin("inspect", name, ...data)).toMatch(/^erased .* reserved until/m);
   // The residents persist their state on shutdown, so search the files only after that.
   await relay.stop();
-  expect(tracesIn(folder)).toEqual([]);
+  await admin("sweep", ...data);
+  expect(tracesInFiles(folder)).toEqual([]);
 
   await admin("block", "bob", ...data);
   expect(await admin("erase", "bob", "--yes", ...data)).toMatch(/^blocks +2 .*not erased/m);
-  const withKey = Object.entries(filesIn(folder)).filter(([, text]) => text.includes(keyOf("bob")));
-  expect(withKey.map(([path]) => dirname(path))).toEqual(["store/blocks"]);
+  expect(await tracesIn(folder, { ...alice, publicKey: keyOf("bob") })).toEqual(["blocks"]);
+});
+
+test("the tunnel reports an erasure only after the nara's own entries are deleted", async () => {
+  const folder = newFolder();
+  const relay = await start(folder);
+  const { client, server } = await useApi(relay);
+  const database = openDatabase(pathsIn(folder).database);
+  onTestFinished(() => database.close());
+  const toggleDamage = () =>
+    database.exec("UPDATE entries SET checksum = ~checksum WHERE table_name = 'recovery'");
+
+  toggleDamage();
+  expect((await server.request("nara.erase", {})).ok).toBe(false);
+  await until(() => client.unreachableReason() !== undefined);
+  expect(client.isErased()).toBe(false);
+  expect((await relay.handshake(name)).outcome).toContain("cannot finish deleting");
+
+  toggleDamage();
+  expect((await relay.handshake(name)).outcome).toBe(`1008 ${erasedReason}`);
+  expect(await tracesIn(folder)).toEqual(["mail", "mailboxes"]);
 });

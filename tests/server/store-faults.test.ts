@@ -237,6 +237,7 @@ const commands: Readonly<Record<AdminCommandName, AtLeastOne<string[]>>> = {
   unblock: [["bob"]],
   inspect: [["alice"]],
   erase: [["alice", "--yes"]],
+  sweep: [[]],
   export: [[exportFile]],
   import: [[importFile, "--replace"]],
 };

@@ -298,6 +298,7 @@ export const host = {
   signOutOffline:
     "You need to be online to sign out. Try again later, or clear this site's data and cookies in your browser.",
   eraseOffline: "Can't reach the server. Check your connection and try again.",
+  eraseUnconfirmed: "The server hasn't confirmed the deletion. Try again in a moment.",
   eraseBlocked:
     "The operator of this server has blocked you, so you can't delete your nara here. Ask them to delete it.",
   operatorContact: "Contact:",

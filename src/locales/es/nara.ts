@@ -266,6 +266,8 @@ export const host: typeof english.host = {
   signOutOffline:
     "Necesitas conexión para cerrar sesión. Inténtalo más tarde o borra los datos y las cookies de este sitio en el navegador.",
   eraseOffline: "No se puede conectar con el servidor. Revisa tu conexión e inténtalo de nuevo.",
+  eraseUnconfirmed:
+    "El servidor no ha confirmado la eliminación. Inténtalo de nuevo en un momento.",
   eraseBlocked:
     "Quien administra este servidor te ha bloqueado, así que no puedes eliminar a tu nara desde aquí. Pídele que lo elimine.",
   operatorContact: "Contacto:",

@@ -17,7 +17,7 @@ import { connectToServer, openDataFolder, pathsIn, shareDataFolder } from "../st
 import { onStoreError } from "../store/failures.ts";
 import { readUsableFormat } from "../store/format.ts";
 import type { AdminArgs, AdminCommand, ProcessDeps } from "./command.ts";
-import { eraseCommand, inspectCommand } from "./erasure-commands.ts";
+import { eraseCommand, inspectCommand, sweepCommand } from "./erasure-commands.ts";
 import { exportCommand, importCommand } from "./export-import.ts";
 import { blockCommand, reportsCommand, unblockCommand } from "./moderation.ts";
 import { statusCommand } from "./status.ts";
@@ -29,6 +29,7 @@ const adminCommands = {
   unblock: unblockCommand,
   inspect: inspectCommand,
   erase: eraseCommand,
+  sweep: sweepCommand,
   export: exportCommand,
   import: importCommand,
 } satisfies Record<string, AdminCommand<ProcessDeps>>;

@@ -1,22 +1,25 @@
 /**
- * The commands `nara-tab inspect NAME` and `nara-tab erase NAME` (docs/how-to/administration.md).
+ * The commands `nara-tab inspect`, `erase` and `sweep` (docs/how-to/administration.md).
  */
 import { createInterface } from "node:readline";
 import { Readable } from "node:stream";
 import { err, ok, type Result } from "../../nara/base/result.ts";
 import { fromUtf8 } from "../../nara/codec/utf8.ts";
 import { isValidPeerName } from "../../nara/identity/names.ts";
-import { withoutNamePrefix } from "../entry/blocklist.ts";
+import { firstVillage } from "../../tunnel/handshake.ts";
+import { formatName, withoutNamePrefix } from "../entry/blocklist.ts";
+import { eraseNara, findOwnKeys } from "../erasure/erase.ts";
+import { applyRule } from "../erasure/rules.ts";
+import { sweepNow } from "../erasure/sweep.ts";
 import {
   createErasedSet,
   type ErasureTarget,
   readErasureTime,
-  writeTombstones,
-} from "../erasure/erasures.ts";
-import { findEntries, type NaraSet, purge } from "../erasure/purge.ts";
+  tombstonesOf,
+} from "../erasure/tombstones.ts";
 import { quoted } from "../options/given-options.ts";
 import { parseSouls, readProvenKey, readRegistration } from "../store/records.ts";
-import { type TableId, tables } from "../store/store.ts";
+import { type Store, type TableSpec, tables } from "../store/store.ts";
 import { type AdminCommand, formatDate, type ProcessDeps } from "./command.ts";
 import { readPendingSouls } from "./export-import.ts";
 
@@ -35,49 +38,57 @@ export const eraseCommand: AdminCommand<ProcessDeps> = {
   help: "permanently delete a nara's data; --yes skips the confirmation",
   async run({ operands: [operand = ""], switches }, deps) {
     const name = withoutNamePrefix(operand);
-    if (await isResident(deps, name)) return err(`${name} is a resident, and cannot be erased`);
+    const erasable = await ensureNotResident(deps, name);
+    if (!erasable.ok) return erasable;
     const nara = await inspect(deps, name);
     if (!nara.ok) return nara;
     const confirmed = switches.has("yes") ? ok(undefined) : await confirm(deps, name);
     if (!confirmed.ok) return confirmed;
-    const written = await writeTombstones(deps, nara.value);
-    if (written !== "stored") {
-      const reason = written === "full" ? "is full" : "cannot be written";
-      return err(`the table ${tables.erasures.name} ${reason}, so nothing was erased`);
-    }
-    // Running servers purge the data when they see the tombstones. Purge it here too, because no
-    // server may be running, and because the data must be gone when the command ends.
-    const tombstones = new Set(await deps.store.table(tables.erasures).list(""));
-    if (!(await purge(deps.store, createErasedSet(tombstones), deps)))
-      return err("some entries could not be deleted; run the command again");
+    const result = await eraseNara(deps, nara.value);
+    if (result === "full")
+      return err(`the table ${tables.erasures.name} is full, so nothing was erased`);
+    if (result === "failed")
+      return err("the store has failed, so the erasure is incomplete. Run the command again");
     deps.print(`Erased ${name}.`);
+    deps.print(
+      "Mentions in others' entries are hidden. A running server removes them within a day, and `nara-tab sweep` does so now.",
+    );
     return ok(undefined);
   },
 };
 
+export const sweepCommand: AdminCommand<ProcessDeps> = {
+  operands: [],
+  help: "remove all mentions of erased naras now; a running server does this within a day",
+  async run(_args, deps) {
+    const swept = await sweepNow(deps);
+    if (swept.ok) deps.print("Removed all mentions of erased naras.");
+    return swept;
+  },
+};
+
 /**
- * Prints a summary of what is stored about a nara, and returns its name and key. Returns an error
- * if nothing is stored.
+ * Prints a summary of a nara's own entries, and returns its name and key. Returns an error if it
+ * has none.
  */
 async function inspect(deps: ProcessDeps, name: string): Promise<Result<ErasureTarget>> {
   const { store, print } = deps;
   if (!isValidPeerName(name)) return err(`${quoted(name)} is not a valid nara name`);
   const nara = { name, publicKey: await readProvenKey(store, name) };
-  const usage = new Map<TableId, { label: string; entries: number; bytes: number }>();
-  for await (const { tableId, rule, value } of findEntries(store, toNaraSet(nara), deps)) {
-    const { entries = 0, bytes = 0 } = usage.get(tableId) ?? {};
-    usage.set(tableId, { label: rule.label, entries: entries + 1, bytes: bytes + value.length });
+  const usage = new Map<TableSpec, { label: string; entries: number; bytes: number }>();
+  for await (const { spec, label, value } of readOwnEntries(store, nara)) {
+    const { entries = 0, bytes = 0 } = usage.get(spec) ?? {};
+    usage.set(spec, { label, entries: entries + 1, bytes: bytes + value.length });
   }
   const erasedAtMs = await readErasureTime(store, name);
   if (usage.size === 0 && erasedAtMs === undefined)
-    return err(`nothing is stored about ${name}. Use its full name, not its nickname`);
+    return err(`nothing is stored under the name ${name}. Use its full name, not its nickname`);
 
   const registration = await readRegistration(store, name);
-  const assignment = await store.table(tables.homes).get(name);
   const facts = {
     name,
     key: nara.publicKey,
-    village: assignment ? fromUtf8(assignment) : registration?.village,
+    village: await readVillage(store, name),
     renewed: registration && formatDate(registration.renewedAtMs),
     erased:
       erasedAtMs &&
@@ -85,16 +96,48 @@ async function inspect(deps: ProcessDeps, name: string): Promise<Result<ErasureT
   };
   for (const [label, fact] of Object.entries(facts)) if (fact) print(`${label.padEnd(8)} ${fact}`);
   if (usage.size > 0) print(`\n${row("TABLE", "ENTRIES", "BYTES", "CONTENT")}`);
-  for (const [tableId, { entries, bytes, label }] of usage)
-    print(row(tables[tableId].name, entries, bytes, label));
+  for (const [spec, { entries, bytes, label }] of usage)
+    print(row(spec.name, entries, bytes, label));
   return ok(nara);
 }
 
-async function isResident(deps: ProcessDeps, name: string): Promise<boolean> {
+/** Yields the entries that an erasure deletes immediately, and the nara's blocks. */
+async function* readOwnEntries(store: Store, nara: ErasureTarget) {
+  const naras = createErasedSet(new Set(tombstonesOf(nara)));
+  for (const { spec, rule, own, key } of await findOwnKeys(store, nara)) {
+    const value = await store.table(spec).get(key);
+    if (value && applyRule(rule, key, value, naras) !== value)
+      yield { spec, label: own.label, value };
+  }
+  for (const key of [formatName(nara.name), nara.publicKey ?? []].flat()) {
+    const value = await store.table(tables.blocks).get(key);
+    if (value) yield { spec: tables.blocks, label: "blocks (not erased)", value };
+  }
+}
+
+async function readVillage(store: Store, name: string): Promise<number | undefined> {
+  const assignment = await store.table(tables.homes).get(name);
+  return assignment ? Number(fromUtf8(assignment)) : (await readRegistration(store, name))?.village;
+}
+
+/** Returns an error if the nara is a resident, or if unreadable souls leave that open. */
+async function ensureNotResident(deps: ProcessDeps, name: string): Promise<Result<void>> {
+  const table = deps.store.table(tables.souls);
+  const village = await readVillage(deps.store, name);
+  // The assignments of an inactive village's residents expire, so a nara without one could be a
+  // resident of any village.
+  const villages = village === undefined ? await table.list("") : [firstVillage, village];
   const lists = [readPendingSouls(deps)];
-  for await (const { value } of deps.store.table(tables.souls).scan())
-    lists.push(parseSouls(fromUtf8(value)));
-  return lists.some((souls) => souls.ok && souls.value.some((soul) => soul.name === name));
+  for (const key of new Set(villages.map(String))) {
+    const text = fromUtf8((await table.get(key)) ?? new Uint8Array());
+    if (text.includes(name)) lists.push(parseSouls(text));
+  }
+  for (const souls of lists) {
+    if (!souls.ok) return err(`the residents' souls cannot be read: ${souls.error}`);
+    if (souls.value.some((soul) => soul.name === name))
+      return err(`${name} is a resident, and cannot be erased`);
+  }
+  return ok(undefined);
 }
 
 async function confirm({ stdin, printError }: ProcessDeps, name: string): Promise<Result<void>> {
@@ -105,11 +148,6 @@ async function confirm({ stdin, printError }: ProcessDeps, name: string): Promis
   input.destroy();
   return typed.value?.trim() === name ? ok(undefined) : err("nothing was erased");
 }
-
-const toNaraSet = (nara: ErasureTarget): NaraSet => ({
-  hasName: (name) => name === nara.name,
-  hasKey: (publicKey) => publicKey === nara.publicKey,
-});
 
 const row = (table: string, entries: string | number, bytes: string | number, content: string) =>
   `${table.padEnd(18)} ${String(entries).padStart(7)} ${String(bytes).padStart(9)}  ${content}`;

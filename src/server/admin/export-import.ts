@@ -29,6 +29,8 @@ import { utf8 } from "../../nara/codec/utf8.ts";
 import { firstVillage } from "../../tunnel/handshake.ts";
 import { errorCode, errorReason, replaceFile } from "../base/file-system.ts";
 import { readBlocklistFile } from "../entry/blocklist.ts";
+import { createFilteredStore } from "../erasure/filtered-store.ts";
+import { readErasureRecords } from "../erasure/tombstones.ts";
 import {
   currentFormat,
   readFormat,
@@ -103,7 +105,9 @@ export const exportCommand: AdminCommand<ProcessDeps> = {
 };
 
 async function* readEntries(deps: ProcessDeps, nowMs: number): AsyncIterable<ExportedEntry> {
-  const { store, options } = deps;
+  const { options } = deps;
+  const { tombstones } = await readErasureRecords(deps.store);
+  const store = createFilteredStore(deps.store, tombstones);
   // The overflow table is scanned twice. Its second scan skips the entries in this set.
   const exportedReserve = new Set<string>();
   for (const spec of scanOrder)

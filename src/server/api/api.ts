@@ -18,7 +18,7 @@ import type { Warn } from "../base/context.ts";
 import { limits } from "../base/limits.ts";
 import type { Metrics } from "../base/metrics.ts";
 import type { Bus } from "../cluster/bus.ts";
-import { writeTombstones } from "../erasure/erasures.ts";
+import type { Erasures } from "../erasure/erasures.ts";
 import { onStoreError, retryOnStoreError } from "../store/failures.ts";
 import { type ApiCaller, type ApiHandlers, toWriteResponse } from "./handler.ts";
 import { createMailHandlers, createMailNotifications, type MailDeps } from "./mail.ts";
@@ -37,6 +37,7 @@ export interface ApiDeps
   readonly warn: Warn;
   /** Selects the methods to serve. Without `sync`, the stored copies are deleted too. */
   readonly capabilities: Capabilities;
+  readonly erasures: Pick<Erasures, "hasKey" | "erase">;
   /**
    * Returns and resets the number of pats that the nara with this key has received. A pat is a
    * click on the nara where a website embeds it.
@@ -61,8 +62,8 @@ export function createApi(deps: ApiDeps) {
     ...(isSyncEnabled && createRecoveryHandlers({ ...deps, register })),
     "pats.take": async (_params, { key }) => ok(await deps.takePats(key)),
     async "nara.erase"(_params, { name, key, quota }) {
-      const erase = () => writeTombstones(deps, { name, publicKey: key });
-      return toWriteResponse(await quota.write("erasures", { entries: 2, bytes: 0 }, erase));
+      const result = await deps.erasures.erase({ name, publicKey: key }, quota);
+      return result === "erased" ? ok({}) : toWriteResponse(result);
     },
     ...deps.pushHandlers,
   };

@@ -25,7 +25,7 @@ import {
 } from "../../nara/base/server-api.ts";
 import { limits } from "../base/limits.ts";
 import type { Bus } from "../cluster/bus.ts";
-import type { NaraSet } from "../erasure/purge.ts";
+import type { NaraSet } from "../erasure/tombstones.ts";
 import { dayOf, growthOf } from "../store/capacity.ts";
 import {
   createKeyQueues,

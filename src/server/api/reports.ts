@@ -20,7 +20,7 @@ import { parseMail } from "../../nara/services/friends/mail.ts";
 import { isSignedBy } from "../../nara/services/postcards/chain.ts";
 import type { ServerContext } from "../base/context.ts";
 import { limits } from "../base/limits.ts";
-import { wereErasedTogether } from "../erasure/erasures.ts";
+import { wereErasedTogether } from "../erasure/tombstones.ts";
 import { growthOf } from "../store/capacity.ts";
 import { readProvenKey } from "../store/records.ts";
 import { encodeJson, type Store, tables } from "../store/store.ts";

@@ -12,6 +12,7 @@ import { fromUtf8, utf8 } from "../../nara/codec/utf8.ts";
 import { erasedMarker } from "../../shared/server-contract.ts";
 import type { Metrics } from "../base/metrics.ts";
 import { growthOf } from "../store/capacity.ts";
+import { addRecoveryId, hasRecoveryId, removeRecoveryId } from "../store/recovery-index.ts";
 import {
   compareAndSwap,
   createKeyQueues,
@@ -151,26 +152,39 @@ export const isErasedEntry = async (store: Store, id: string): Promise<boolean> 
  */
 export function createRecoveryHandlers({ store, clock }: SyncDeps): ApiHandlers<"recovery.set"> {
   const table = store.table(tables.recovery);
-  return {
-    async "recovery.set"({ id, wrappedSoul }, { key: owner, quota }) {
-      const stored = await table.get(id);
-      const entry = decodeRecoveryEntry(stored);
-      if (wrappedSoul === null) {
-        if (entry?.owner === owner) await table.delete(id);
-        return ok({});
-      }
-      if (entry !== undefined && entry.owner !== owner) return err("invalid");
-      const month = currentMonth(clock);
-      if (entry?.wrappedSoul === wrappedSoul && entry.month === month) return ok({});
-      const value = encodeJson({ owner, wrappedSoul, month });
-      const write = () => compareAndSwap(table, id, stored, value);
-      return toWriteResponse(await quota.write("recovery", growthOf(stored, value), write));
-    },
+  /** A mutex per id, because an entry and its index entry change together. */
+  const { enqueue } = createKeyQueues();
+
+  const set: ApiHandlers["recovery.set"] = async ({ id, wrappedSoul }, { key: owner, quota }) => {
+    const stored = await table.get(id);
+    const entry = decodeRecoveryEntry(stored);
+    if (wrappedSoul === null) {
+      if (entry?.owner === owner) await table.delete(id);
+      await removeRecoveryId(store, owner, id);
+      return ok({});
+    }
+    if (entry !== undefined && entry.owner !== owner) return err("invalid");
+    const month = currentMonth(clock);
+    const isUnchanged = entry?.wrappedSoul === wrappedSoul && entry.month === month;
+    // An imported entry may be missing from the index.
+    if (isUnchanged && (await hasRecoveryId(store, owner, id))) return ok({});
+    const value = encodeJson({ owner, wrappedSoul, month });
+    const result = await quota.write("recovery", growthOf(stored, value), async () => {
+      const indexed = await addRecoveryId(store, owner, id);
+      return indexed === "stored" ? compareAndSwap(table, id, stored, value) : indexed;
+    });
+    // A rejected write is not charged to the quota, so it must not leave an index entry behind.
+    if (result !== "stored" && decodeRecoveryEntry(await table.get(id))?.owner !== owner)
+      await removeRecoveryId(store, owner, id);
+    return toWriteResponse(result);
   };
+
+  return { "recovery.set": (params, caller) => enqueue(params.id, () => set(params, caller)) };
 }
 
 /** Deletes all segments and wrapped souls, for `--sync off`. */
 export async function deleteSyncedData(store: Store): Promise<void> {
-  for (const table of [store.table(tables.recovery), ...segmentTables(store)])
+  const recoveryTables = [store.table(tables.recovery), store.table(tables.recoveryIndex)];
+  for (const table of [...recoveryTables, ...segmentTables(store)])
     for await (const { key } of table.scan()) await table.delete(key);
 }

@@ -125,6 +125,8 @@ export const limits = {
     backlogBytes: 48 * mb,
     /** Interval for reloading the tombstones of erased naras, in case a notification was lost. */
     tombstoneReloadMs: 5 * minuteMs,
+    /** Minimum interval between two sweeps, which remove the mentions of erased naras from the store. */
+    sweepIntervalMs: 6 * 60 * minuteMs,
     /** Maximum size of each table on a server that stores its data in memory. Further writes fail. */
     memoryTableBytes: 256 * mb,
     /** Cached pictures of naras (up to 400 KB each), and the length of the render queue. */

@@ -25,7 +25,7 @@ import { limits } from "../base/limits.ts";
 import type { Blocklist } from "../entry/blocklist.ts";
 import { type ClientIps, limitMessages } from "../entry/client-ips.ts";
 import { type Connection, closeCode, createTcpConnection } from "../entry/connection.ts";
-import type { NaraSet } from "../erasure/purge.ts";
+import type { NaraSet } from "../erasure/tombstones.ts";
 import type { Store } from "../store/store.ts";
 import { createBroker } from "./broker.ts";
 import { type SessionHost, startClientSession } from "./client-session.ts";

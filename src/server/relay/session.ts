@@ -107,12 +107,12 @@ export async function startSession(
   const nara = await authenticate(deps, connection, host);
   if (nara === undefined) return;
   const { name, publicKey } = nara;
-  const closeIfErased = (): void => {
-    if (deps.erasures.hasKey(publicKey)) connection.close(closeCode.policy, erasedReason);
-    else if (deps.erasures.hasName(name)) connection.close(...nameTakenError(name));
-  };
-  connection.onClose(deps.erasures.onChange(closeIfErased));
-  closeIfErased();
+  if (deps.erasures.has(name, publicKey)) return closeErased(deps, connection, nara);
+  connection.onClose(
+    deps.erasures.onChange(() => {
+      if (deps.erasures.has(name, publicKey)) void closeErased(deps, connection, nara);
+    }),
+  );
   if (!connection.isOpen()) return;
   if (deps.blocklist.hasNara(name, publicKey))
     return connection.close(closeCode.policy, deps.blocklist.reason);
@@ -134,6 +134,22 @@ export async function startSession(
       { name, publicKey, village },
       { bootstrapPeers, lastWills: plaza.lastWills },
     );
+}
+
+/**
+ * Closes the tunnel of a nara whose name or key has a tombstone. `erasedReason` makes the page say
+ * that the nara has been deleted, so it is sent only when that is true.
+ */
+async function closeErased(
+  { erasures }: SessionDeps,
+  connection: Connection,
+  nara: NaraKey,
+): Promise<void> {
+  if (!erasures.hasKey(nara.publicKey)) connection.close(...nameTakenError(nara.name));
+  else if ((await erasures.complete(nara)) === "erased")
+    connection.close(closeCode.policy, erasedReason);
+  else
+    connection.close(closeCode.tryLater, "the server cannot finish deleting this nara right now");
 }
 
 async function serveNara(

@@ -52,6 +52,8 @@ export const tables = {
   reserveSegments: { name: "reserve-segments", ttlMs: userDataMs, maxEntries: perUser(0.5) },
   /** Recovery entries: souls that are encrypted with a recovery key. */
   recovery: { name: "recovery", ttlMs: userDataMs, maxEntries: perUser(2) },
+  /** The index of recovery entries by owner, for erasure. */
+  recoveryIndex: { name: "recovery-index", ttlMs: userDataMs, maxEntries: perUser(2) },
   /** Tombstones: hashes of the names and public keys of erased naras. */
   erasures: { name: "erasures", ttlMs: userDataMs, maxEntries: perUser(2) },
   /** The appearance of naras that residents have met, for embeds and pictures. */

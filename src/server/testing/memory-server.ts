@@ -12,6 +12,7 @@ import { type ApiDeps, createApi } from "../api/api.ts";
 import type { ApiCaller } from "../api/handler.ts";
 import { createMetrics } from "../base/metrics.ts";
 import { type BusSubscription, createMemoryBus } from "../cluster/bus.ts";
+import { eraseNara } from "../erasure/erase.ts";
 import { createNameOwners } from "../relay/names.ts";
 import { createDailyQuota } from "../store/capacity.ts";
 import { createMemoryStore } from "../store/memory-store.ts";
@@ -32,7 +33,7 @@ export interface MemoryServerOptions extends Partial<ApiDeps> {
 }
 
 export function createMemoryServer(clock: VirtualClock, options: MemoryServerOptions = {}) {
-  const { store = createMemoryStore(clock), latencyMs } = options;
+  const { store = createMemoryStore(clock), bus = createMemoryBus(), latencyMs } = options;
   const unknown = async () => undefined;
   const names = createNameOwners({
     store,
@@ -44,7 +45,7 @@ export function createMemoryServer(clock: VirtualClock, options: MemoryServerOpt
   const api = createApi({
     store,
     clock,
-    bus: createMemoryBus(),
+    bus,
     metrics: createMetrics(),
     crypto: createAwaitedCrypto(createNodeCrypto(createSystemClock()), clock),
     log: () => {},
@@ -53,7 +54,10 @@ export function createMemoryServer(clock: VirtualClock, options: MemoryServerOpt
     ownerOf: names.ownerOf,
     lookUp: unknown,
     villageOf: unknown,
-    erasures: { hasKey: () => false },
+    erasures: {
+      hasKey: () => false,
+      erase: (nara, quota) => eraseNara({ store, bus, clock }, nara, quota),
+    },
     takePats: async () => 0,
     ...options,
   });

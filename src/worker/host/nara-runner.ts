@@ -362,7 +362,7 @@ export function createNaraRunner(deps: NaraRunnerDeps, { onState, onDelta }: Run
       // Restart the nara. If the erasure succeeded and only the response was lost, the nara finds
       // out when it reconnects.
       await run(old.identity, old.unlock);
-      return err(texts().host[erased.error === "quota" ? "eraseQuota" : "eraseOffline"]);
+      return err(texts().host[erased.error === "quota" ? "eraseQuota" : "eraseUnconfirmed"]);
     }
     await markErased(old);
     return signOut();

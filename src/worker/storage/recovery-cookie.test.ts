@@ -138,7 +138,7 @@ test("erasing deletes the cookie and all data of the device", async () => {
 
 test.each([
   { state: "disconnected", message: "Can't reach the server" },
-  { state: "connected", error: "unavailable", message: "Can't reach the server" },
+  { state: "connected", error: "unavailable", message: "hasn't confirmed" },
   { state: "connected", error: "quota", message: "Nothing was deleted" },
 ] as const)("the nara is preserved if the server does not erase it: %o", async (server) => {
   const { browser, host, page } = await open({ cookie: aliceKey });
