@@ -39,6 +39,15 @@ test("a server and a command see each other's writes, and only one of them creat
   expect(await server.usage()).toEqual({ entries: 0, ratio: 0 });
 });
 
+test("a long listing is complete, and lets other tasks run", async () => {
+  const table = (await createTemporaryDatabase().open()).table(tables.blocks);
+  const keys = Array.from({ length: 1100 }, (_, index) => String(index));
+  await Promise.all(keys.map((key) => table.put(key, value)));
+  const listing = table.list("");
+  expect(await Promise.race([listing, setImmediate("other task")])).toBe("other task");
+  expect((await listing).toSorted()).toEqual(keys.toSorted());
+});
+
 test("a lower capacity deletes nothing, and a higher one admits more", async () => {
   const { open } = createTemporaryDatabase();
   const putWith = async (maxUsers: number, ...names: string[]) => {

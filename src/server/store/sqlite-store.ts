@@ -29,6 +29,8 @@ export interface SqliteStoreDeps extends Pick<ServerContext, "clock" | "log"> {
 
 /** Scans and expiry yield to the event loop after this many entries. */
 const entriesPerTurn = 100;
+/** A listing yields after this many keys. One user's segments or mail fit, and are listed atomically. */
+const keysPerTurn = 1000;
 
 /** @throws an error that `describeFailure` explains */
 export function openSqliteStore(deps: SqliteStoreDeps): Store & Pick<SqliteConnection, "probe"> {
@@ -90,8 +92,8 @@ function prepareStatements(database: SqliteDatabase) {
   const expired = `${from("by_age")} AND written_ms <= ?`;
   return {
     get: database.prepare<Row>(`SELECT * ${withKey} AND written_ms > ?`),
-    list: database.prepare<Pick<Row, "key">>(
-      `SELECT key ${from("by_key")} AND key >= ifnull(?, x'') AND key < ? AND written_ms > ? ORDER BY id`,
+    list: database.prepare<Pick<Row, "id" | "key">>(
+      `SELECT id, key ${from("by_key")} AND key >= ifnull(?, x'') AND key < ? AND written_ms > ? ORDER BY key LIMIT ${keysPerTurn}`,
     ),
     next: database.prepare<Row>(
       `SELECT * ${from("by_table")} AND id > ? AND written_ms > ? ORDER BY id LIMIT 1`,
@@ -195,10 +197,21 @@ function openTable(
       ),
     async list(prefix) {
       await settled(prefix);
-      const start = Buffer.from(prefix);
+      let start = Buffer.from(prefix);
       // The byte 0xff never occurs in UTF-8.
       const end = Buffer.concat([start, Buffer.of(0xff)]);
-      return connection.read(() => statements.list.all(name, start, end, expiryMs())).map(keyOf);
+      const found: { readonly id: number; readonly key: string }[] = [];
+      for (;;) {
+        const rows = connection.read(() => statements.list.all(name, start, end, expiryMs()));
+        for (const row of rows) found.push({ id: row.id, key: keyOf(row) });
+        const last = rows[keysPerTurn - 1];
+        if (last === undefined) break;
+        start = Buffer.concat([last.key, Buffer.of(0)]);
+        await setImmediate();
+      }
+      // Short listings are in write order, so that mail is fetched oldest first.
+      if (found.length < keysPerTurn) found.sort((a, b) => a.id - b.id);
+      return found.map(({ key }) => key);
     },
     async *scan() {
       await settled("");
