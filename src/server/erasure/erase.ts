@@ -17,6 +17,7 @@ import {
   createErasedSet,
   type ErasureTarget,
   type NaraSet,
+  type PendingErasure,
   pendingKeyOf,
   readErasureTime,
   tombstoneSubject,
@@ -50,10 +51,7 @@ export function eraseNara(
     const tombstones = tombstonesOf(nara);
     const atMs = (await readErasureTime(store, nara.name)) ?? msOf(clock.nowNs());
     const erasure = { atMs, tombstones };
-    const commit = () =>
-      store.table(tables.erasures).create(pendingKeyOf(erasure), new Uint8Array());
-    const growth = { entries: tombstones.length, bytes: 0 };
-    const committed = await (quota?.write("erasures", growth, commit) ?? commit());
+    const committed = await commit(store, erasure, quota);
     if (committed === "full" || committed === "failed") return committed;
 
     // Servers must filter their writes before the entries are deleted. A server that misses this
@@ -63,6 +61,16 @@ export function eraseNara(
     if ((await writeTombstones(store, erasure)) === "failed") return "failed";
     return deleteOwnEntries(store, nara, createErasedSet(new Set(tombstones)));
   });
+}
+
+/** Writes the pending record, unless an earlier attempt has written it. */
+async function commit(store: Store, erasure: PendingErasure, quota?: DailyQuota) {
+  const [table, key] = [store.table(tables.erasures), pendingKeyOf(erasure)];
+  // Match by prefix, because a retry may know only the nara's name.
+  if ((await table.list(key)).length > 0) return "exists";
+  const write = () => table.create(key, new Uint8Array());
+  const growth = { entries: erasure.tombstones.length, bytes: 0 };
+  return quota?.write("erasures", growth, write) ?? write();
 }
 
 /**
