@@ -30,7 +30,12 @@ import { median, printMeasurement } from "./report.ts";
  * relay allows.
  */
 const unlimitedRate = { perSecond: 1e9, burst: 1e9 };
-const clientIpLimits = { ...limits.clientIp, requests: unlimitedRate, cpuMs: unlimitedRate };
+const clientIpLimits = {
+  ...limits.clientIp,
+  requests: unlimitedRate,
+  cpuMs: unlimitedRate,
+  handlerMs: unlimitedRate,
+};
 
 const maxAddedP50Ms = 0.5;
 const maxAddedP99Ms = 3;

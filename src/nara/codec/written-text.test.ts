@@ -1,4 +1,4 @@
-import { expect, test } from "vitest";
+import { expect, onTestFinished, test, vi } from "vitest";
 import {
   charactersOf,
   cleanNickname,
@@ -68,4 +68,22 @@ test("a long nickname is truncated at a grapheme boundary", () => {
   expect(cleanNickname("👩‍🚀".repeat(50))).toBe("👩‍🚀".repeat(32));
   expect(cleanNickname("🦊".repeat(50))).toBe("🦊".repeat(32));
   expect(cleanNickname(`${"a".repeat(31)} b`)).toBe("a".repeat(31));
+});
+
+test.each(["🇪🇸", "👨‍👩‍👧", "👍🏽", scotland, "क्षि", "\r\n", `e${"\u0301".repeat(300)}`])(
+  "a long text is split at the same boundaries as by Intl.Segmenter (%#)",
+  (character) => {
+    for (let offset = 112; offset <= 128; offset++) {
+      const text = `${"a".repeat(offset)}${character.repeat(40)}z`;
+      const segments = Array.from(new Intl.Segmenter().segment(text), ({ segment }) => segment);
+      expect(charactersOf(text)).toEqual(segments);
+    }
+  },
+);
+
+test("the segmenter, whose cost can be quadratic, never gets a long text", () => {
+  const segment = vi.spyOn(Intl.Segmenter.prototype, "segment");
+  onTestFinished(() => segment.mockRestore());
+  expect(excessCharacters("a".repeat(4000), { characters: 1000, bytes: 8000 })).toBe(3000);
+  expect(Math.max(...segment.mock.calls.map(([text]) => text.length))).toBeLessThan(200);
 });

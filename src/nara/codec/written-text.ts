@@ -47,21 +47,48 @@ export const rightToLeft = /[\u0590-\u08ff\ufb1d-\ufefc\u{10800}-\u{10fff}\u{1e8
 /** Returns whether the text has no visible characters. U+2800 is the blank Braille pattern. */
 export const isBlank = (text: string): boolean => /^[\s\p{DI}\u2800]*$/u.test(text);
 
-export const charactersOf = (text: string): string[] =>
-  Array.from(new Intl.Segmenter().segment(text), ({ segment }) => segment);
+export const charactersOf = (text: string): string[] => [...iterateCharacters(text)];
+
+/** The number of UTF-16 code units that are segmented at a time. */
+const windowLength = 128;
+
+/**
+ * Yields the characters of a text in linear time. Some versions of V8, such as that of Node 20,
+ * copy the segmenter's whole input for each segment, so the input is a short sliding window.
+ */
+function* iterateCharacters(text: string): Generator<string> {
+  const segmenter = new Intl.Segmenter();
+  let start = 0;
+  let length = windowLength;
+  while (start < text.length) {
+    const isLastWindow = start + length >= text.length;
+    let consumed = 0;
+    for (const { segment } of segmenter.segment(text.slice(start, start + length))) {
+      // A boundary depends on the next code point, which takes up to two code units.
+      if (!isLastWindow && consumed + segment.length + 2 > length) break;
+      yield segment;
+      consumed += segment.length;
+      if (consumed >= windowLength) break;
+    }
+    start += consumed;
+    // A single character can be longer than the window.
+    length = consumed === 0 ? 2 * length : windowLength;
+  }
+}
 
 /** Truncates the text to the limit, at a grapheme boundary. */
 export function cutText(text: string, limit: TextLimit): string {
-  let bytes = 0;
   // Segment only the prefix that could fit, plus one code point to tell whether its last grapheme
   // is complete.
-  return charactersOf(text.slice(0, limit.bytes + 2))
-    .slice(0, limit.characters)
-    .filter((character) => {
-      bytes += utf8Length(character);
-      return bytes <= limit.bytes;
-    })
-    .join("");
+  const prefix = text.slice(0, limit.bytes + 2);
+  const characters: string[] = [];
+  let bytes = 0;
+  for (const character of iterateCharacters(prefix)) {
+    bytes += utf8Length(character);
+    if (bytes > limit.bytes || characters.length === limit.characters) break;
+    characters.push(character);
+  }
+  return characters.join("");
 }
 
 /** Returns the number of trailing characters that exceed the limit. */

@@ -24,8 +24,8 @@ export interface ApiCaller extends VerifiedNara {
    */
   mayRequest(cost: number): boolean;
   /**
-   * Charges background work to the caller's memory limit until the work ends. `work` must not
-   * reject, and must not retain the request.
+   * Charges background work to the caller's memory and CPU limits until the work ends. `work` must
+   * not reject, and must not retain the request.
    */
   waitUntil(work: Promise<unknown>): void;
 }

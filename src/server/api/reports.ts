@@ -12,7 +12,6 @@ import { err, ok } from "../../nara/base/result.ts";
 import type { ApiParams } from "../../nara/base/server-api.ts";
 import { decodeGo } from "../../nara/codec/go-types.ts";
 import { sha256Hex } from "../../nara/codec/sha256.ts";
-import { cutText } from "../../nara/codec/written-text.ts";
 import { isValidPeerName } from "../../nara/identity/names.ts";
 import { postcard } from "../../nara/mesh/wire/protocol.ts";
 import { verifySignedMail } from "../../nara/runtime/sealed-box.ts";
@@ -56,8 +55,6 @@ export type AbuseReport = v.InferOutput<typeof reportSchema>;
 type ReportRequest = ApiParams<"report.send">;
 type VerifiedItem = Pick<AbuseReport, "text" | "proof">;
 
-const textLimit = { characters: limits.api.reportedBytes, bytes: limits.api.reportedBytes };
-
 export function createReportHandlers(deps: ReportDeps): ApiHandlers<"report.send"> {
   const table = deps.store.table(tables.reports);
   return {
@@ -76,7 +73,7 @@ export function createReportHandlers(deps: ReportDeps): ApiHandlers<"report.send
         reporter: { name, key },
         reported,
         proof: ownsName ? verified.proof : "wrong-name",
-        text: cutText(verified.text, textLimit),
+        text: truncate(verified.text),
         comment,
       };
       // The id is a hash of the content, which makes the request idempotent.
@@ -120,3 +117,7 @@ async function verifyItem(
       return { text: card.value.message, proof: role };
   return { text: card.value.message, proof: "none" };
 }
+
+/** Truncates a reported text to its size limit, at a code point boundary. */
+const truncate = (text: string): string =>
+  text.slice(0, new TextEncoder().encodeInto(text, new Uint8Array(limits.api.reportedBytes)).read);

@@ -36,8 +36,10 @@ export const limits = {
     publishedBytes: { perSecond: 128 * kb, burst: 8 * mb },
     /** Queued bytes for the external broker (`--plaza`). Further messages are dropped. */
     uplinkBytes: 512 * kb,
-    /** CPU time for processing incoming bytes. A client IP that exceeds it is disconnected and briefly banned. */
+    /** CPU time for parsing incoming bytes. A client IP that exceeds it is disconnected and briefly banned. */
     cpuMs: { perSecond: 300, burst: 600 },
+    /** CPU time for handling HTTP, mesh and API requests. Above it, the client IP's further requests are delayed. */
+    handlerMs: { perSecond: 400, burst: 3000 },
     /** Maximum share of each shared pool: mesh addresses, plaza connections, link codes and in-memory tables. */
     share: 0.75,
     /** Slots of each pool that a client IP may hold even if they exceed its share. */

@@ -1,7 +1,7 @@
 import { IncomingMessage } from "node:http";
 import { Socket } from "node:net";
 import { setImmediate as nextTurn } from "node:timers/promises";
-import { expect, onTestFinished, test, vi } from "vitest";
+import { expect, test, vi } from "vitest";
 import { createVirtualClock } from "../../nara/testing/virtual-clock.ts";
 import { limits } from "../base/limits.ts";
 import { createMetrics } from "../base/metrics.ts";
@@ -151,24 +151,6 @@ test("X-Forwarded-For from an untrusted peer is ignored, and a private peer trig
   expect(clientIpOf("8.8.8.8", "192.0.2.1")?.network).toBe("8.8.8.8");
   expect(clientIpOf("192.168.0.2", "192.0.2.1")?.network).toBe("192.168.0.2");
   expect(warnings).toEqual([expect.stringContaining("--trust-proxy 192.168.0.2")]);
-});
-
-test("process CPU time is only sampled when a client IP is near its CPU limit", () => {
-  const { clientIps } = setUp();
-  const clientIp = clientIps.forAddress("192.0.2.1");
-  const socket = new Socket();
-  clientIps.meterCpuTime(socket, clientIp);
-  let nowMs = performance.now();
-  const now = vi.spyOn(performance, "now").mockImplementation(() => ++nowMs);
-  const cpuUsage = vi.spyOn(process, "cpuUsage");
-  onTestFinished(() => {
-    for (const spy of [now, cpuUsage]) spy.mockRestore();
-  });
-  socket.emit("data", Buffer.alloc(1));
-  expect(cpuUsage).not.toHaveBeenCalled();
-  clientIp.chargeCpuTime(limits.clientIp.cpuMs.burst / 2);
-  socket.emit("data", Buffer.alloc(1));
-  expect(cpuUsage).toHaveBeenCalled();
 });
 
 test("a blocked address is rejected, even behind a proxy", () => {

@@ -24,10 +24,12 @@ import {
 } from "../base/network-address.ts";
 import { createDailyQuota, type DailyQuota } from "../store/capacity.ts";
 import type { Blocklist } from "./blocklist.ts";
+import { type CpuMeter, createCpuMeter, createStopwatch } from "./cpu-meter.ts";
+import { createScheduler, type Scheduler } from "./scheduler.ts";
 
 export type ClientIpLimits = typeof limits.clientIp;
 
-export interface ClientIp {
+export interface ClientIp extends Scheduler {
   /** The IPv4 address or IPv6 /56, for logging. */
   readonly network: string;
   /**
@@ -46,15 +48,10 @@ export interface ClientIp {
   mayRequest(cost?: number): boolean;
   mayPublish(bytes: number): boolean;
   /**
-   * Charges CPU time spent on incoming data. Above the limit, all connections are closed and the IP
-   * is banned.
+   * Charges CPU time spent on parsing incoming data. That work cannot be postponed, so above the
+   * limit, all connections are closed and the IP is banned.
    */
   chargeCpuTime(ms: number): void;
-  /**
-   * Returns whether most of the CPU budget is left. If so, a cheap but imprecise measurement of CPU
-   * time cannot cause a ban.
-   */
-  hasSpareCpuTime(): boolean;
   /** Returns whether the IP is banned. A ban lasts until the CPU budget has refilled. */
   isBanned(): boolean;
   /**
@@ -74,12 +71,7 @@ export interface ClientIp {
    *   already holds its share
    */
   acquireSlot(kind: string, total: number): Cancel | undefined;
-  /**
-   * Runs `work` in a later iteration of the event loop. For fairness, each iteration runs only a
-   * few tasks per client IP.
-   */
-  schedule(work: () => void): void;
-  /** A semaphore for API handlers, so that one client IP cannot fill the queues of the store. */
+  /** Like `run`, behind a semaphore, so that one client IP cannot fill the queues of the store. */
   runHandler<Output>(handler: () => Promise<Output>): Promise<Output>;
 }
 
@@ -102,6 +94,7 @@ export const limitMessages = {
   publishing: "too many messages from your address",
   memory: "buffer limit exceeded for your address",
   cpu: "data rate limit exceeded for your address",
+  handlers: "CPU time limit exceeded for your address",
   slots: "too many naras from your address",
   quota: "daily storage quota exceeded for your address",
 } as const;
@@ -111,19 +104,22 @@ export interface ClientIpDeps extends Pick<ClientIp, "network" | "code"> {
   /** The buffered bytes of all client IPs together. */
   readonly totalMemory: { bytes: number };
   readonly maxTableBytes?: number | undefined;
-  readonly clock: Pick<Clock, "nowNs">;
-  readonly nowMs: () => number;
+  readonly clock: Pick<Clock, "nowNs" | "monotonicMs" | "after">;
+  readonly meter: CpuMeter;
   onLimitExceeded(limit: keyof typeof limitMessages): void;
 }
 
 export function createClientIp(deps: ClientIpDeps): ClientIp {
-  const { limits: own, totalMemory, nowMs } = deps;
-  const requests = new TokenBucket(own.requests, { monotonicMs: nowMs });
-  const published = new TokenBucket(own.publishedBytes, { monotonicMs: nowMs });
-  const cpu = new TokenBucket(own.cpuMs, { monotonicMs: nowMs });
+  const { limits: own, totalMemory, clock } = deps;
+  const requests = new TokenBucket(own.requests, clock);
+  const published = new TokenBucket(own.publishedBytes, clock);
+  const cpu = new TokenBucket(own.cpuMs, clock);
   const sockets = new Set<Socket>();
   const slots = new Map<string, number>();
-  const tasks: (() => void)[] = [];
+  const scheduler = createScheduler({
+    ...deps,
+    onThrottled: () => deps.onLimitExceeded("handlers"),
+  });
   let handlers: ClientIp["runHandler"] | undefined;
   let memoryBytes = 0;
   let bannedUntilMs = 0;
@@ -142,36 +138,29 @@ export function createClientIp(deps: ClientIpDeps): ClientIp {
     slots.set(kind, (slots.get(kind) ?? 0) + count);
     if (slots.get(kind) === 0) slots.delete(kind);
   };
-  const runTimeSlice = (): void => {
-    const endMs = nowMs() + own.turnMs;
-    let done = 0;
-    while (done < Math.min(tasks.length, own.tasksPerTurn) && nowMs() < endMs) tasks[done++]?.();
-    tasks.splice(0, done);
-    if (tasks.length > 0) setImmediate(runTimeSlice);
-  };
 
   return {
+    ...scheduler,
     network: deps.network,
     code: deps.code,
     sockets,
-    quota: createDailyQuota(deps.clock, limits.daily, {
+    quota: createDailyQuota(clock, limits.daily, {
       maxTableBytes: deps.maxTableBytes,
       onExceeded: () => deps.onLimitExceeded("quota"),
     }),
     runHandler(handler) {
       handlers ??= pLimit(limits.api.concurrency);
-      return handlers(handler);
+      return handlers(() => scheduler.run(handler));
     },
     isWithinConnectionLimit: () => within("connections", sockets.size <= own.connections),
     mayRequest: (cost = 1) => within("requests", requests.take(cost)),
     mayPublish: (bytes) => within("publishing", published.take(bytes)),
     chargeCpuTime(ms) {
       if (within("cpu", cpu.take(ms))) return;
-      bannedUntilMs = nowMs() + (1000 * own.cpuMs.burst) / own.cpuMs.perSecond;
+      bannedUntilMs = clock.monotonicMs() + (1000 * own.cpuMs.burst) / own.cpuMs.perSecond;
       for (const socket of sockets) socket.destroy();
     },
-    hasSpareCpuTime: () => cpu.available() > 0.75 * own.cpuMs.burst,
-    isBanned: () => nowMs() < bannedUntilMs,
+    isBanned: () => clock.monotonicMs() < bannedUntilMs,
     hold() {
       let held = 0;
       return (bytes) => {
@@ -188,9 +177,6 @@ export function createClientIp(deps: ClientIpDeps): ClientIp {
       if (!within("slots", (slots.get(kind) ?? 0) < share)) return undefined;
       addSlots(kind, 1);
       return () => addSlots(kind, -1);
-    },
-    schedule(work) {
-      if (tasks.push(work) === 1) setImmediate(runTimeSlice);
     },
   };
 }
@@ -223,11 +209,6 @@ export interface ClientIpsDeps extends Pick<ServerContext, "clock" | "warn" | "m
  * another cause, such as a GC pause.
  */
 const maxChunkMs = 100;
-/**
- * Below this duration, wall time is used as CPU time. Preemption is unlikely in such a short time,
- * and reading the real CPU time needs a comparatively slow system call.
- */
-const shortChunkMs = 0.5;
 
 const unlimited = { perSecond: Number.MAX_VALUE, burst: Number.MAX_VALUE };
 /**
@@ -240,6 +221,7 @@ const trustedLimits: ClientIpLimits = {
   requests: unlimited,
   publishedBytes: unlimited,
   cpuMs: unlimited,
+  handlerMs: unlimited,
   share: 1,
 };
 
@@ -254,6 +236,8 @@ export function createClientIps(deps: ClientIpsDeps) {
   } = deps;
   const maxConnections = Math.min(limits.server.connections, readOpenFilesLimit() / 2);
   const connections = Math.min(clientIpLimits.connections, maxConnections / 4);
+  const startStopwatch = createStopwatch();
+  const meter = createCpuMeter(startStopwatch);
   const secret = randomBytes(16);
   const totalMemory = { bytes: 0 };
   const connected = new Map<string, ClientIp>();
@@ -268,7 +252,7 @@ export function createClientIps(deps: ClientIpsDeps) {
       totalMemory,
       maxTableBytes: deps.maxTableBytes,
       clock,
-      nowMs: clock.monotonicMs,
+      meter,
       onLimitExceeded(limit) {
         metrics.countRejection(limitMessages[limit]);
         warn("limits", limitMessages[limit].replace("your address", network));
@@ -312,7 +296,6 @@ export function createClientIps(deps: ClientIpsDeps) {
     for (const [socket, { address }] of clients) if (checkBlocked(address)) socket.destroy();
   });
 
-  const startStopwatch = createStopwatch();
   /**
    * The chunk of incoming data whose CPU time is being measured. The measurement ends when all
    * `data` listeners have run, or when the next chunk arrives.
@@ -379,8 +362,7 @@ export function createClientIps(deps: ClientIpsDeps) {
         endChunk();
         const clientIp = sender ?? clients.get(socket)?.clientIp ?? forAddress(peerOf(socket));
         if (sender?.isBanned()) socket.destroy();
-        const start = clientIp.hasSpareCpuTime() ? startWallClock : startStopwatch;
-        chunk = { clientIp, elapsedMs: start() };
+        chunk = { clientIp, elapsedMs: startStopwatch() };
         process.nextTick(endChunk);
       });
     },
@@ -404,32 +386,6 @@ export function createClientIps(deps: ClientIpsDeps) {
 
 /** A socket error only ends that connection, and the `close` event reports it. */
 const ignore = (): void => {};
-
-/** Starts measuring wall time, which is an upper bound of CPU time and needs no system call. */
-function startWallClock(): () => number {
-  const beganMs = performance.now();
-  return () => performance.now() - beganMs;
-}
-
-/**
- * Creates a stopwatch that estimates the main thread's CPU time as the lower of two overestimates:
- * wall time includes other processes, and process CPU time includes other threads.
- */
-function createStopwatch() {
-  let sample = { atMs: performance.now(), usage: process.cpuUsage() };
-  return () => {
-    const beganMs = performance.now();
-    // Reuse a recent sample, because the system call is expensive compared with a small request.
-    if (beganMs - sample.atMs > shortChunkMs) sample = { atMs: beganMs, usage: process.cpuUsage() };
-    const { usage } = sample;
-    return (): number => {
-      const elapsedMs = performance.now() - beganMs;
-      if (elapsedMs < shortChunkMs) return elapsedMs;
-      const { user, system } = process.cpuUsage(usage);
-      return Math.min(elapsedMs, (user + system) / 1000);
-    };
-  };
-}
 
 /**
  * Returns the remote address without IPv4 mapping or zone, or undefined if the socket is already

@@ -7,7 +7,7 @@
  * 3. The whole body is read, and counts towards the client IP's memory limit until the response is
  *    sent.
  * 4. The handler is scheduled fairly among client IPs, so that a flood from one does not delay
- *    others.
+ *    others, and its CPU time is charged (scheduler.ts).
  */
 import { constants, createPrivateKey, X509Certificate } from "node:crypto";
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from "node:http";
@@ -36,7 +36,8 @@ export interface HttpServerDeps {
   /** If set, the server uses HTTPS. */
   readonly tls?: SecureContextOptions | undefined;
   validate(request: IncomingMessage): AccessError | undefined;
-  handle(call: HttpExchange): void;
+  /** Its CPU time is charged to the client IP until it resolves. */
+  handle(call: HttpExchange): Promise<void>;
   /**
    * Handles a WebSocket upgrade. If `limit` is set, the client IP has exceeded a limit, and the
    * connection must be closed with that message.
@@ -91,8 +92,8 @@ export function createHttpServer(deps: HttpServerDeps): Server {
     if (error !== undefined) return rejectRequest(response, error.status, error.message);
     readBody(response, deps.maxBodyBytes, holdUntilClosed(clientIp, response), (body) => {
       const scheduleHandler = (): void =>
-        clientIp.schedule(
-          () => socket.destroyed || deps.handle({ request, response, body, clientIp }),
+        scheduleWhileOpen(clientIp, socket, () =>
+          deps.handle({ request, response, body, clientIp }),
         );
       if (earlier[0]?.closed === false) earlier[0].once("close", scheduleHandler);
       else scheduleHandler();
@@ -108,11 +109,24 @@ export function createHttpServer(deps: HttpServerDeps): Server {
     const clientIp = clientIps.forRequest(request);
     if (clientIp === undefined) return void socket.destroy();
     const limit = checkLimits(clientIp);
-    clientIp.schedule(() => socket.destroyed || upgrade(request, head, clientIp, limit));
+    scheduleWhileOpen(clientIp, socket, () => upgrade(request, head, clientIp, limit));
   });
 }
 
 const ignore = (): void => {};
+
+/**
+ * Schedules a handler. If the socket closes, the request no longer counts towards any limit, so it
+ * is removed from the queue.
+ */
+function scheduleWhileOpen(clientIp: ClientIp, socket: Socket, handle: () => unknown): void {
+  if (socket.destroyed) return;
+  const cancel = clientIp.schedule(() => {
+    socket.off("close", cancel);
+    return socket.destroyed || handle();
+  });
+  socket.once("close", cancel);
+}
 
 function checkLimits(clientIp: ClientIp): string | undefined {
   if (clientIp.isBanned()) return limitMessages.cpu;

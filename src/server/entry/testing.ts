@@ -3,9 +3,11 @@
 import { generateKeyPairSync, sign } from "node:crypto";
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { after } from "../../adapters/clock.ts";
 import { limits } from "../base/limits.ts";
 import type { Blocklist } from "./blocklist.ts";
 import { type ClientIpLimits, createClientIp } from "./client-ips.ts";
+import { createCpuMeter } from "./cpu-meter.ts";
 import type { CertificateFiles } from "./http-server.ts";
 
 /** Creates a client IP with a manual clock, and records which limits it exceeds. */
@@ -20,8 +22,8 @@ export function createTestClientIp(
     code: "code",
     limits: { ...limits.clientIp, ...overrides },
     totalMemory,
-    clock: { nowNs: () => 0n },
-    nowMs: () => time.ms,
+    clock: { nowNs: () => 0n, monotonicMs: () => time.ms, after },
+    meter: createCpuMeter(() => () => 0),
     onLimitExceeded: (limit) => exceeded.push(limit),
   });
   return { clientIp, time, exceeded };

@@ -140,7 +140,10 @@ function forwardForRemoteCaller(
 ): Promise<ExchangeResult> {
   const code = head.fields.find(([name]) => name === clientIpHeader)?.[1] ?? "";
   const token: CancelToken = { isCancelled: false };
-  return chargeRequest(clientIps.forCode(code), body.length, token, () => send(head, body, token));
+  const clientIp = clientIps.forCode(code);
+  return chargeRequest(clientIp, body.length, token, () =>
+    clientIp.run(() => send(head, body, token)),
+  );
 }
 
 /**

@@ -63,7 +63,7 @@ export const createIngress = (deps: IngressDeps): Server =>
       const host = hostOf(request);
       return deps.validateHeaders(host === headers.host ? headers : { ...headers, host });
     },
-    handle: (exchange) => void handleRequest(deps, exchange),
+    handle: (exchange) => handleRequest(deps, exchange),
   });
 
 async function handleRequest(deps: IngressDeps, exchange: HttpExchange): Promise<void> {

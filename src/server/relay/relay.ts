@@ -152,15 +152,22 @@ export function createRelay(deps: RelayDeps, settings: RelaySettings) {
         );
         if (isStopping) connection.close(closeCode.goingAway, goingAwayText);
         else
-          void startSession(
-            { ...sessionDeps, api, bootstrapPeersOf, directoryFor: directoryOf(bootstrapPeersOf) },
-            connection,
-            host,
-          ).catch(
-            onStoreError(({ message }) => {
-              deps.warn("mesh", `a handshake failed: ${message}`);
-              connection.close(closeCode.tryLater, storeFailureText);
-            }),
+          connection.clientIp.chargeUntil(
+            startSession(
+              {
+                ...sessionDeps,
+                api,
+                bootstrapPeersOf,
+                directoryFor: directoryOf(bootstrapPeersOf),
+              },
+              connection,
+              host,
+            ).catch(
+              onStoreError(({ message }) => {
+                deps.warn("mesh", `a handshake failed: ${message}`);
+                connection.close(closeCode.tryLater, storeFailureText);
+              }),
+            ),
           );
       },
     names,

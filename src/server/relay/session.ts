@@ -221,9 +221,9 @@ async function serveNara(
         newMail.cancel();
         // The nara may have withdrawn its last will in a request that is still queued. Read
         // `lastWill` from the same queue, so that the withdrawal is handled first.
-        clientIp.schedule(() => {
+        clientIp.schedule(async () => {
           if (lastWill !== undefined)
-            void lastWills.publishAfter(addressReservationMs, lastWill, nara);
+            await lastWills.publishAfter(addressReservationMs, lastWill, nara);
         });
         if (deps.erasures.has(name, nara.publicKey)) return;
         deps.names.renew(nara, clientIp.quota);
@@ -307,11 +307,9 @@ function openTunnel(
     async serve(head, body, token) {
       if (!clientIp.mayRequest()) return err("busy");
       const scheduleRoute = () =>
-        new Promise<ExchangeResult>((resolve) => {
-          clientIp.schedule(() =>
-            resolve(token.isCancelled ? err("gone") : route(head, body, token)),
-          );
-        });
+        clientIp.run<ExchangeResult>(async () =>
+          token.isCancelled ? err("gone") : route(head, body, token),
+        );
       return chargeRequest(clientIp, body.length, token, scheduleRoute).catch(
         onStoreError((): ExchangeResult => err("failed")),
       );
@@ -359,7 +357,7 @@ export function openApiSession(api: Api, nara: NaraInVillage, clientIp: ClientIp
     waitUntil(work) {
       const hold = clientIp.hold();
       hold(backgroundTaskBytes);
-      void work.finally(() => hold(0));
+      clientIp.chargeUntil(work.finally(() => hold(0)));
     },
   };
   const mayTransfer = ({ length }: Uint8Array): boolean =>

@@ -54,7 +54,7 @@ export async function startWebApis(deps: WebApisDeps) {
       clientIps,
       maxBodyBytes: maxBatchBytes,
       validate: ({ headers }) => rules.validate(headers),
-      handle: (exchange) => void api.then((joined) => handleRequest(joined, exchange)),
+      handle: (exchange) => api.then((joined) => handleRequest(joined, exchange)),
     });
     servers.push(server);
     const opened = await listenOn(server, {

@@ -98,13 +98,13 @@ export function createWebServer(deps: WebServerDeps): Server {
     maxBodyBytes: maxWrappedSoulBytes,
     upgrade: createUpgrade(deps),
     validate: (request) => validateRequest(rules, request),
-    handle(exchange) {
+    async handle(exchange) {
       const { request, response } = exchange;
       // Reject absolute URLs, which could name a different host than the validated `Host` header.
       if (!request.url?.startsWith("/"))
         return rejectRequest(response, 400, "invalid request target");
       exchanges.set(request, exchange);
-      void listener(request, response);
+      await listener(request, response);
     },
   });
 }
