@@ -16,7 +16,7 @@ import {
   type SignatureClaim,
 } from "../nara/base/ports.ts";
 import { err, ok, type Result } from "../nara/base/result.ts";
-import { parseJsonAs, wholeNumber } from "../nara/base/schemas.ts";
+import { keySchema, parseJsonAs, wholeNumber } from "../nara/base/schemas.ts";
 import { decodeBase64, encodeBase64 } from "../nara/codec/base64.ts";
 import { utf8 } from "../nara/codec/utf8.ts";
 
@@ -104,7 +104,7 @@ export interface TunnelIdentity {
 }
 
 /** Returns a schema for base64 text that decodes to exactly `byteCount` bytes. */
-export const base64Of = (byteCount: number) =>
+const base64Of = (byteCount: number) =>
   v.pipe(
     v.string(),
     v.check((text) => decodeBase64(text)?.length === byteCount),
@@ -132,7 +132,7 @@ const welcomeSchema = v.object({
   address: v.pipe(v.string(), v.maxLength(255)),
   village: wholeNumber(1),
   guides: v.pipe(
-    v.array(v.object({ name: v.string(), key: base64Of(32) })),
+    v.array(v.object({ name: v.string(), key: keySchema })),
     v.maxLength(maxBootstrapPeers),
   ),
   session: v.nullable(v.pipe(base64Of(32), v.transform(decodeBase64), v.instance(Uint8Array))),

@@ -12,10 +12,9 @@ import { sha256 } from "@noble/hashes/sha2.js";
 import { concatBytes, randomBytes } from "@noble/hashes/utils.js";
 import * as v from "valibot";
 import type { MeshHint } from "../nara/base/ports.ts";
-import { parseJsonAs } from "../nara/base/schemas.ts";
+import { keySchema, parseJsonAs } from "../nara/base/schemas.ts";
 import { fromUtf8, utf8 } from "../nara/codec/utf8.ts";
 import type { RequestHead } from "./frames.ts";
-import { base64Of } from "./handshake.ts";
 
 /** Requests with this authority are for the relay itself. */
 export const relayAuthority = "";
@@ -29,7 +28,7 @@ export const maxListedNaras = 16;
 export const maxDirectoryBytes = 16 * 1024;
 const entrySchema = v.object({
   name: v.string(),
-  key: base64Of(32),
+  key: keySchema,
   address: v.pipe(v.string(), v.nonEmpty(), v.maxLength(255)),
 });
 /** The list is truncated to `maxListedNaras`, and its invalid entries are dropped. */

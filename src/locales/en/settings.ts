@@ -116,6 +116,8 @@ export const sync = {
   states: {
     empty: "Nothing to back up yet",
     syncing: "Backing up…",
+    incomplete:
+      "Part of your online backup can't be read, so some things may be missing here. To repair it, open your nara on a device you've used before. If you have none, turn sync off and on to replace the backup with what's on this device.",
     offline: "Can't back up right now. Your nara will keep trying.",
     quota:
       "Your online backup is full, so recent changes are only on this device. Letters still arrive, but won't show as delivered until you free up space or turn off sync.",

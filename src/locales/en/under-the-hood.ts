@@ -328,6 +328,7 @@ export const drops = {
     outdated: "superseded by newer or better-verified events",
     stash_full: "no capacity for more stashes",
     redundant: "redundant",
+    set_aside: "couldn't be processed, set aside for a retry",
     no_handler: "no handler for this message",
   } satisfies Record<DropReason, string>,
 };

@@ -111,6 +111,8 @@ export const sync: typeof english.sync = {
   states: {
     empty: "Aún no hay nada que guardar",
     syncing: "Guardando la copia…",
+    incomplete:
+      "No se puede leer parte de tu copia en línea, así que aquí pueden faltar cosas. Para repararla, abre tu nara en un dispositivo que ya hayas usado. Si no tienes ninguno, desactiva y activa la sincronización para sustituir la copia por lo que hay en este dispositivo.",
     offline: "Ahora no se puede guardar la copia. Tu nara seguirá intentándolo.",
     quota:
       "Tu copia en línea está llena: los últimos cambios solo están en este dispositivo. Seguirás recibiendo cartas, pero no constarán como entregadas hasta que liberes espacio o desactives la sincronización.",

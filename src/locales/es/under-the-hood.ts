@@ -306,6 +306,7 @@ export const drops: typeof english.drops = {
     outdated: "superado por eventos más recientes o mejor verificados",
     stash_full: "sin capacidad para más notas ajenas",
     redundant: "redundante",
+    set_aside: "no se pudo procesar; se reintentará",
     no_handler: "ningún servicio lo procesa",
   },
 };

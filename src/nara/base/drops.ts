@@ -53,6 +53,7 @@ type NormalDrop =
   | "outdated"
   | "stash_full"
   | "redundant"
+  | "set_aside"
   | "no_handler";
 
 /** Why a message or event was dropped. src/locales/en/under-the-hood.ts explains each reason. */

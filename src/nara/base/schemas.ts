@@ -10,6 +10,17 @@ export const keySchema = v.pipe(
   v.string(),
   v.regex(/^[A-Za-z0-9+/]{42}[AEIMQUYcgkosw048]=$/, "this is not the key of a nara"),
 );
+/** Returns a schema for a list whose invalid items are omitted, so that they cannot hide the rest. */
+export const validItemsOf = <Item>(item: v.GenericSchema<unknown, Item>) =>
+  v.pipe(
+    v.array(v.unknown()),
+    v.transform((items) =>
+      items.flatMap((input) => {
+        const parsed = v.safeParse(item, input);
+        return parsed.success ? [parsed.output] : [];
+      }),
+    ),
+  );
 /** 16 bytes in hex, usually a random id. */
 export const tokenSchema = v.pipe(v.string(), v.regex(/^[0-9a-f]{32}$/));
 /** Unix milliseconds, within the range of `Date`. */

@@ -62,6 +62,16 @@ const names = v.object({ names: upTo(apiLimits.namesPerRequest, text(255)) });
 const slots = upTo(apiLimits.mailboxSize, text(100));
 
 /**
+ * Stands in a result for an item that the server could not read. The item is not absent, and the
+ * failure may be temporary or permanent. `unreadable` is its slot, id or name.
+ */
+const unreadableSchema = v.object({ unreadable: v.string() });
+export type Unreadable = v.InferOutput<typeof unreadableSchema>;
+export const isUnreadable = (item: unknown): item is Unreadable => v.is(unreadableSchema, item);
+const orUnreadable = <Item extends v.GenericSchema>(item: Item) =>
+  v.union([item, unreadableSchema]);
+
+/**
  * The kinds of push notification that a mail can trigger. The kind is not encrypted, so the server
  * can read it.
  */
@@ -95,10 +105,24 @@ export const pushDeviceSchema = v.object({
 });
 export type PushDevice = v.InferOutput<typeof pushDeviceSchema>;
 
+const remotePresenceSchema = v.object({
+  publicKey: keySchema,
+  isOnline: v.boolean(),
+  aura: v.object({ primary: v.string(), secondary: v.string() }),
+  trend: v.string(),
+  trendEmoji: v.string(),
+});
+export type RemotePresence = v.InferOutput<typeof remotePresenceSchema>;
+
 export const apiMethods = {
   /** Creates the caller's mailbox, or replaces its access lists. */
   "mailbox.update": {
     params: v.object({
+      /**
+       * The default is `replace`. A device that lacks some of its user's data uses `merge`, which
+       * retains the senders and tickets that it does not list.
+       */
+      mode: v.optional(v.picklist(["replace", "merge"])),
       senders: upTo(apiLimits.senders, keySchema),
       /** Senders whom the caller has blocked. Their mail is rejected. */
       muted: upTo(apiLimits.senders, keySchema),
@@ -162,7 +186,9 @@ export const apiMethods = {
    */
   "mail.fetch": {
     params: v.object({ skip: slots }),
-    result: v.array(v.object({ slot: text(100), sealed: v.string(), receivedAtMs: timeSchema })),
+    result: v.array(
+      orUnreadable(v.object({ slot: text(100), sealed: v.string(), receivedAtMs: timeSchema })),
+    ),
   },
   /** Deletes mail from the caller's mailbox. */
   "mail.acknowledge": { params: v.object({ slots }), result: empty },
@@ -175,7 +201,10 @@ export const apiMethods = {
   /** Returns the ids of the caller's segments (user-data/replication.ts), and renews their TTL. */
   "sync.list": { params: empty, result: v.array(tokenSchema) },
   /** Returns the data of a segment, or null if the segment no longer exists. */
-  "sync.read": { params: v.object({ id: tokenSchema }), result: v.nullable(v.string()) },
+  "sync.read": {
+    params: v.object({ id: tokenSchema }),
+    result: v.nullable(orUnreadable(v.string())),
+  },
   /**
    * Stores a segment, then deletes the segments in `replaces`. Only the net growth counts against
    * the quota.
@@ -248,7 +277,7 @@ export const apiMethods = {
    */
   "directory.owners": {
     params: names,
-    result: v.array(v.object({ name: v.string(), publicKey: keySchema })),
+    result: v.array(orUnreadable(v.object({ name: v.string(), publicKey: keySchema }))),
   },
   /**
    * Returns the online state and appearance of the named naras that live in other villages. This
@@ -256,15 +285,7 @@ export const apiMethods = {
    */
   "directory.presence": {
     params: names,
-    result: v.array(
-      v.object({
-        publicKey: keySchema,
-        isOnline: v.boolean(),
-        aura: v.object({ primary: v.string(), secondary: v.string() }),
-        trend: v.string(),
-        trendEmoji: v.string(),
-      }),
-    ),
+    result: v.array(orUnreadable(remotePresenceSchema)),
   },
 };
 

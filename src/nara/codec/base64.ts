@@ -52,6 +52,15 @@ export function decodeBase64Into(text: string, bytes: Uint8Array): boolean {
 }
 
 /**
+ * Decodes a public key. Returns undefined unless `text` is the canonical encoding of 32 bytes:
+ * keys are compared as strings, so a second spelling would be a second identity.
+ */
+export function decodePublicKey(text: string): Uint8Array<ArrayBuffer> | undefined {
+  const bytes = text.length === 44 && canonicalForm.test(text) ? decodeBase64(text) : undefined;
+  return bytes?.length === 32 ? bytes : undefined;
+}
+
+/**
  * Returns the canonical encoding of the bytes in `text`, or "" if `text` is invalid. Line breaks
  * and unused bits allow several encodings of the same bytes.
  */

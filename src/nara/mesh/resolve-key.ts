@@ -10,7 +10,7 @@
 import { BoundedMap } from "../base/bounded-map.ts";
 import type { Clock, MeshHint, MeshHints } from "../base/ports.ts";
 import { perMinute, TokenBucket } from "../base/token-bucket.ts";
-import { decodeBase64 } from "../codec/base64.ts";
+import { decodePublicKey } from "../codec/base64.ts";
 import { isValidPeerName } from "../identity/names.ts";
 import type { Keyring } from "../trust/keyring.ts";
 import type { MeshClient } from "./client.ts";
@@ -57,6 +57,7 @@ export function createKeyResolver(deps: KeyResolverDeps): ResolveKey {
 
   const pinIfConfirmed = async (hint: MeshHint): Promise<boolean> => {
     const { name, publicKey, meshIp } = hint;
+    if (decodePublicKey(publicKey) === undefined) return false;
     peers.addHint(name, meshIp);
     const response = await client.ping(name);
     if (!response.ok || response.value.publicKey !== publicKey) return false;
@@ -81,7 +82,7 @@ export function createKeyResolver(deps: KeyResolverDeps): ResolveKey {
       if (!response.ok) continue;
       const hint = response.value;
       if (hint.type === "redirect") queue.push(hint.name);
-      if (hint.type === "known" && decodeBase64(hint.publicKey)?.length === 32) {
+      if (hint.type === "known" && decodePublicKey(hint.publicKey) !== undefined) {
         const { publicKey, meshIp } = hint;
         return meshIp !== undefined && pinIfConfirmed({ name, publicKey, meshIp });
       }

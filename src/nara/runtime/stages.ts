@@ -8,7 +8,7 @@
 import type { DropReason } from "../base/drops.ts";
 import { maxFutureNs } from "../base/limits.ts";
 import { msOf } from "../base/nanoseconds.ts";
-import { decodeBase64, encodeBase64 } from "../codec/base64.ts";
+import { decodeBase64, decodePublicKey, encodeBase64 } from "../codec/base64.ts";
 import type { Keyring } from "../trust/keyring.ts";
 import {
   drop,
@@ -134,12 +134,9 @@ export function verified(keyFor: KeyFinder): Required<ReceiveStage> {
     const found = keyFor(message, tools.keyring);
     if ("reason" in found) return found.reason;
     if (context.verification?.publicKey === found.publicKey) return undefined;
-    const publicKey = decodeBase64(found.publicKey);
+    const publicKey = decodePublicKey(found.publicKey);
     const signature = decodeBase64(message.signature);
-    if (publicKey?.length !== 32 || signature?.length !== 64) return "invalid_signature";
-    // Reject non-canonical base64, because keys are compared as strings, and several strings can
-    // decode to the same key.
-    if (encodeBase64(publicKey) !== found.publicKey) return "invalid_signature";
+    if (publicKey === undefined || signature?.length !== 64) return "invalid_signature";
     const valid = tools.verify({ publicKey, signature, message: context.signedBytes });
     context.verification = { publicKey: found.publicKey, valid };
     return undefined;

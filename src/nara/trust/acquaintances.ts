@@ -6,6 +6,7 @@
  * backups. It is an extension that the reference does not have.
  */
 import { isTrustedTier } from "../base/tiers.ts";
+import { canonicalBase64 } from "../codec/base64.ts";
 import { bool, convertedType, omitEmpty, safeInt, struct, text } from "../codec/go-types.ts";
 import type { LifeSummary } from "../life/fold.ts";
 import { foldInput, type Lives } from "../life/lives.ts";
@@ -70,7 +71,7 @@ export const acquaintanceType = convertedType(
   }),
   (wire): Acquaintance => ({
     name: wire.name,
-    publicKey: wire.public_key,
+    publicKey: canonicalBase64(wire.public_key),
     id: wire.id || undefined,
     isTrusted: wire.trusted,
     life: {

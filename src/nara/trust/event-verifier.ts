@@ -15,7 +15,7 @@ import { maxFutureNs } from "../base/limits.ts";
 import { msOf } from "../base/nanoseconds.ts";
 import type { Clock, Crypto, SignatureClaim } from "../base/ports.ts";
 import type { TierOf } from "../base/tiers.ts";
-import { decodeBase64, decodeBase64Into, encodeBase64 } from "../codec/base64.ts";
+import { decodeBase64Into, decodePublicKey } from "../codec/base64.ts";
 import {
   isSigned,
   kindOf,
@@ -295,20 +295,15 @@ type PreparedEvent =
       readonly voucher?: string;
     };
 
-/**
- * Creates a memoized decoder for base64 keys. It returns undefined unless the text is the canonical
- * encoding of 32 bytes.
- */
+/** Creates a memoized `decodePublicKey`. */
 function createKeyDecoder(): (base64: string) => Uint8Array | undefined {
   const decodedKeys = new Map<string, Uint8Array | undefined>();
   return (base64) => {
     const known = decodedKeys.get(base64);
     if (known !== undefined || decodedKeys.has(base64)) return known;
-    const bytes = decodeBase64(base64);
-    // Require the canonical encoding, because keys are compared as strings.
-    const isKey = bytes?.length === 32 && encodeBase64(bytes) === base64;
+    const bytes = decodePublicKey(base64);
     if (decodedKeys.size >= maxDecodedKeys) decodedKeys.clear();
-    decodedKeys.set(base64, isKey ? bytes : undefined);
-    return isKey ? bytes : undefined;
+    decodedKeys.set(base64, bytes);
+    return bytes;
   };
 }

@@ -8,18 +8,24 @@
  * - A record is pending (waiting for upload) until the server has a segment with its current
  *   version. If the server loses that segment, the record becomes pending again.
  * - While sync is on, a segment is replaced only by a segment that contains all its live records.
+ *
+ * A gap is a segment that this device cannot read. It may hold the only copy of its records, so it
+ * stays on the server while the other segments sync. The device uploads a repair request for it,
+ * and a device that has read it before replaces it.
  */
 import { bytesToHex } from "@noble/hashes/utils.js";
 import * as v from "valibot";
 import type { Random } from "../base/ports.ts";
 import { err, ok, type Result } from "../base/result.ts";
 import { parseJsonAs } from "../base/schemas.ts";
-import type { ApiError, ServerApi } from "../base/server-api.ts";
+import { type ApiError, isUnreadable, type ServerApi } from "../base/server-api.ts";
 import type { TextCipher } from "../identity/seal.ts";
 import {
+  collection,
   type DataRecord,
   maxRecordBytes,
   recordBytes,
+  recordKey,
   recordSchema,
   syncSettingKey,
 } from "./records.ts";
@@ -33,7 +39,11 @@ export interface ReplicationDeps {
   readonly server: Pick<ServerApi, "request">;
   readonly cipher: TextCipher;
   readonly random: Pick<Random, "bytes">;
+  onGap(id: string, reason: string): void;
 }
+
+/** The ids of the segments that a device could not read. */
+const repairRequests = collection("segment-repairs", v.literal(true), { isAutomatic: true });
 
 /**
  * A manifest lists the keys and versions in a segment. Manifests are cached on the device, so that
@@ -66,6 +76,7 @@ export function createReplication(deps: ReplicationDeps) {
   const segments = new Map<string, KnownSegment>();
   const uploaded = new Map<string, { readonly segment: KnownSegment; readonly version: string }>();
   const pending = new Set<string>();
+  const gaps = new Set<string>();
   let listedIds: readonly string[] = [];
 
   const refresh = (key: string): void => {
@@ -81,6 +92,7 @@ export function createReplication(deps: ReplicationDeps) {
   const addSegment = (id: string, manifest: Manifest): void => {
     const segment: KnownSegment = { ...manifest, id, liveKeys: new Set() };
     segments.set(id, segment);
+    gaps.delete(id);
     for (const [key, version] of manifest.versions) {
       const previous = uploaded.get(key);
       if (previous !== undefined) {
@@ -100,6 +112,7 @@ export function createReplication(deps: ReplicationDeps) {
       refresh(key);
     }
     segments.delete(id);
+    gaps.delete(id);
   };
 
   /**
@@ -118,6 +131,14 @@ export function createReplication(deps: ReplicationDeps) {
       }
     });
 
+  const addGap = async (id: string, reason: string): Promise<SyncResult> => {
+    gaps.add(id);
+    deps.onGap(id, reason);
+    // The fixed timestamp 0 makes all devices create identical records.
+    const saved = await userData.update(({ set }) => set(repairRequests, id, true, 0));
+    return saved.ok ? saved : err("storage");
+  };
+
   const pullSegment = async (id: string): Promise<SyncResult> => {
     const cached = parseJsonAs(manifestSchema, userData.local.get(manifestPrefix + id));
     // Use the cached manifest only if the device still has all of the segment's records.
@@ -125,12 +146,14 @@ export function createReplication(deps: ReplicationDeps) {
       return ok(addSegment(id, cached));
     const response = await server.request("sync.read", { id });
     if (!response.ok) return response;
-    // The segment was replaced or lost since it was listed, or is temporarily unreadable. The retry
-    // will list the segments again.
+    // The segment was replaced or lost since it was listed. The retry will list the segments again.
     if (response.value === null) return err("unavailable");
-    // A corrupt segment has no live records, so the next upload replaces it.
-    const content = parseJsonAs(v.array(recordSchema), cipher.decrypt(response.value)) ?? [];
+    if (isUnreadable(response.value)) return addGap(id, "the server cannot read it");
+    const items = parseJsonAs(v.array(v.unknown()), cipher.decrypt(response.value));
+    if (items === undefined) return addGap(id, "it cannot be decrypted");
+    const content = items.filter(isStorableRecord);
     if (!(await userData.merge(content)).ok) return err("storage");
+    if (content.length < items.length) return addGap(id, "some of its records are invalid");
     return ok(addSegment(id, manifestOf(content)));
   };
 
@@ -145,6 +168,8 @@ export function createReplication(deps: ReplicationDeps) {
       const pulled = await pullSegment(id);
       if (!pulled.ok) return pulled;
     }
+    // A replaced gap is closed only now, when its replacement has been merged.
+    for (const id of gaps) if (!existing.has(id)) gaps.delete(id);
     await cacheManifests();
     return ok(undefined);
   };
@@ -213,15 +238,28 @@ export function createReplication(deps: ReplicationDeps) {
   return {
     /** Downloads and merges the segments that this device has not seen. */
     pull,
-    /** Uploads until no record is pending. */
+    /** Uploads until no record is pending, and replaces the segments that others cannot read. */
     async push(): Promise<SyncResult> {
       while (pending.size > 0) {
         const { keys, replaces } = planUpload();
         const result = await upload(keys, replaces);
         if (!result.ok) return result;
       }
+      for (const id of userData.ids(repairRequests)) {
+        const segment = segments.get(id);
+        const repaired = segment && (await upload(segment.liveKeys, [id]));
+        if (repaired?.ok === false) return repaired;
+      }
       return ok(undefined);
     },
+    /** Uploads only the repair requests, for a device that cannot tell whether sync is on. */
+    async requestRepairs(): Promise<SyncResult> {
+      const keys = [...gaps]
+        .map((id) => recordKey(repairRequests, id))
+        .filter((key) => pending.has(key));
+      return keys.length === 0 ? ok(undefined) : upload(keys, []);
+    },
+    hasGaps: () => gaps.size > 0,
     /** Deletes the server's copy, except for the setting that tells other devices that sync is off. */
     async deleteCopy(): Promise<SyncResult> {
       const isDeleted =
@@ -231,6 +269,9 @@ export function createReplication(deps: ReplicationDeps) {
     hasPending: () => pending.size > 0,
   };
 }
+
+const isStorableRecord = (item: unknown): item is DataRecord =>
+  v.is(recordSchema, item) && recordBytes(item) <= maxRecordBytes;
 
 const totalBytes = (content: readonly DataRecord[]): number =>
   content.reduce((sum, record) => sum + recordBytes(record), 0);

@@ -8,7 +8,7 @@
 import { nsOfMs } from "../../nara/base/nanoseconds.ts";
 import type { Cancel, SignatureClaim } from "../../nara/base/ports.ts";
 import { retry } from "../../nara/base/retry.ts";
-import { decodeBase64 } from "../../nara/codec/base64.ts";
+import { decodeBase64, decodePublicKey } from "../../nara/codec/base64.ts";
 import { fromUtf8, utf8 } from "../../nara/codec/utf8.ts";
 import {
   decodeSyncEvent,
@@ -184,9 +184,9 @@ export function parsePresenceEvent(text: string, nowNs: bigint): PresenceEvent |
   if (validateIncomingEvent(event, nowNs) !== undefined || event.id !== eventId(event))
     return undefined;
   const { From: name, PublicKey: key } = event.payload;
-  const publicKey = decodeBase64(key);
+  const publicKey = decodePublicKey(key);
   const signature = decodeBase64(event.sig);
-  if (publicKey?.length !== 32 || signature?.length !== 64) return undefined;
+  if (publicKey === undefined || signature?.length !== 64) return undefined;
   return {
     event,
     author: { name, publicKey: key },

@@ -9,7 +9,7 @@ import { isIP } from "node:net";
 import { LRUCache } from "lru-cache";
 import { maxBatchBytes } from "../../nara/base/limits.ts";
 import { err, ok, type Result } from "../../nara/base/result.ts";
-import { decodeBase64 } from "../../nara/codec/base64.ts";
+import { decodePublicKey } from "../../nara/codec/base64.ts";
 import { decodeGoStream } from "../../nara/codec/go-types.ts";
 import { fromUtf8 } from "../../nara/codec/utf8.ts";
 import { isValidPeerName } from "../../nara/identity/names.ts";
@@ -205,7 +205,7 @@ function parsePingResponse({ head, body }: TunnelResponse): PingedNara | undefin
   const decoded = decodeGoStream(pingResponse, fromUtf8(body));
   if (head.status !== 200 || !decoded.ok) return undefined;
   const { from: name, public_key: publicKey } = decoded.value;
-  const isNara = isValidPeerName(name) && decodeBase64(publicKey)?.length === 32;
+  const isNara = isValidPeerName(name) && decodePublicKey(publicKey) !== undefined;
   return isNara ? { name, publicKey, body } : undefined;
 }
 

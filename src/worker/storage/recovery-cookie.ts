@@ -62,6 +62,7 @@ export const noRecoveryCookie: RecoveryCookie = {
 type Action = "set" | "delete";
 const actionByState: Partial<Record<SyncState, Action>> = {
   synced: "set",
+  incomplete: "set",
   quota: "set",
   off: "delete",
 };

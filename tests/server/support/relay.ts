@@ -84,6 +84,15 @@ export function heyThereOf(name: string, address: string, owner = name, signer =
   return encodeSyncEvent(signSyncEvent(event, name, keyPairOf(signer)));
 }
 
+/** Returns a correctly signed hey_there whose key ends in a line break, which base64 ignores. */
+export function nonCanonicalHeyThereOf(name: string): string {
+  const event = newSyncEvent("hey-there", clock.nowNs(), {
+    From: name,
+    PublicKey: `${keyOf(name)}\n`,
+  });
+  return encodeSyncEvent(signSyncEvent(event, name, keyPairOf(name)));
+}
+
 export function chauOf(name: string, owner = name, signer = owner): string {
   const event = newSyncEvent("chau", clock.nowNs(), { From: name, PublicKey: keyOf(owner) });
   return encodeSyncEvent(signSyncEvent(event, name, keyPairOf(signer)));

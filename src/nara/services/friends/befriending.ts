@@ -22,6 +22,7 @@ import {
   isBlocked,
   listFriends,
   listOpenInvitations,
+  lookUpOwner,
   maxFriends,
   maxInvitations,
   profiles,
@@ -111,9 +112,9 @@ export function befriendingCommands(nara: ServiceContext, deps: BefriendingDeps)
     const flair = nara.neighbours().find((neighbour) => neighbour.name === name)?.status.flair;
     if (flair && !flair.includes(browserBadge)) return err(texts().notAUser(name));
     // Use the server's directory, which also knows naras that are offline or in another village.
-    const owners = await server.request("directory.owners", { names: [name] });
-    if (!owners.ok && server.state() !== "unsupported") return err(commandErrors.notConnected);
-    const key = owners.ok ? owners.value[0]?.publicKey : nara.keyring.keyOf(name);
+    const owner = await lookUpOwner(server, name);
+    if (!owner.ok && server.state() !== "unsupported") return err(commandErrors.notConnected);
+    const key = owner.ok ? owner.value : nara.keyring.keyOf(name);
     if (key === undefined || key === nara.me.publicKey) return err(commandErrors.cannotReach(name));
     if (isBlocked(userData, key)) return err(texts().isBlocked);
     const created = await createInvitation(friendRequestTtlMs, key);

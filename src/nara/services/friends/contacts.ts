@@ -8,7 +8,10 @@
  */
 
 import * as v from "valibot";
-import { keySchema, timeSchema, tokenSchema } from "../../base/schemas.ts";
+import { err, ok, type Result } from "../../base/result.ts";
+import { keySchema, timeSchema, tokenSchema, validItemsOf } from "../../base/schemas.ts";
+import { isUnreadable } from "../../base/server-api.ts";
+import { canonicalBase64 } from "../../codec/base64.ts";
 import type { ServiceContext } from "../../runtime/service.ts";
 import { collection } from "../../user-data/records.ts";
 import type { Transaction, UserData } from "../../user-data/user-data.ts";
@@ -25,6 +28,9 @@ export const maxBlocked = 500;
 export const invitationTtlMs = 7 * 86_400_000;
 /** Equals the time for which the server stores undelivered mail. */
 export const friendRequestTtlMs = 30 * 86_400_000;
+
+/** Stored user data may spell a key in any way that base64 allows. */
+const storedKeySchema = v.pipe(v.string(), v.transform(canonicalBase64), keySchema);
 
 const friendSchema = v.object({
   card: cardSchema,
@@ -49,7 +55,7 @@ export const profiles = collection("profiles", cardSchema);
  */
 export const invitations = collection(
   "invitations",
-  v.object({ expiresAtMs: timeSchema, askedKey: v.optional(keySchema) }),
+  v.object({ expiresAtMs: timeSchema, askedKey: v.optional(storedKeySchema) }),
 );
 /**
  * The set of redeemed invitations, with ids of the form `SECRET KEY`. A key can redeem an
@@ -67,7 +73,7 @@ export const blockedCards = collection("blocked-cards", cardSchema);
  * All incoming friend requests, in the single record `all`. A deleted record leaves a tombstone, so
  * with one record per request, Sybil identities could fill the storage quota.
  */
-export const friendRequests = collection("friend-requests", v.array(invitationSchema), {
+export const friendRequests = collection("friend-requests", validItemsOf(invitationSchema), {
   isAutomatic: true,
 });
 
@@ -116,10 +122,13 @@ export const listOpenInvitations = (userData: UserData, nowMs: number) =>
     .map(([secret, invitation]) => ({
       ...invitation,
       secret,
-      redeemedBy: userData
-        .ids(redemptions)
-        .filter((id) => id.startsWith(secret))
-        .map((id) => id.slice(secret.length + 1)),
+      redeemedBy: v.parse(
+        validItemsOf(storedKeySchema),
+        userData
+          .ids(redemptions)
+          .filter((id) => id.startsWith(secret))
+          .map((id) => id.slice(secret.length + 1)),
+      ),
     }))
     .sort((a, b) => a.expiresAtMs - b.expiresAtMs);
 
@@ -138,6 +147,17 @@ export const isBlocked = (userData: UserData, key: string): boolean =>
 export const readPats = (userData: UserData): Pats =>
   userData.get(receivedPats, "all") ?? { pats: [], patCount: 0 };
 
+/** Returns the key that owns a name on the server, or undefined if the name is free. */
+export async function lookUpOwner(
+  server: ServiceContext["server"],
+  name: string,
+): Promise<Result<string | undefined>> {
+  const owners = await server.request("directory.owners", { names: [name] });
+  if (!owners.ok) return owners;
+  const [owner] = owners.value;
+  return isUnreadable(owner) ? err("unreadable") : ok(owner?.publicKey);
+}
+
 /**
  * Checks that the name on a card belongs to its key. Cards are self-asserted, so call this before
  * storing a contact.
@@ -149,9 +169,9 @@ export async function verifyCard(
   { server, keyring }: ServiceContext,
   { name, key }: NaraCard,
 ): Promise<"valid" | "impostor" | "unknown" | "unavailable"> {
-  const owners = await server.request("directory.owners", { names: [name] });
-  if (!owners.ok && server.state() !== "unsupported") return "unavailable";
-  const knownKey = owners.ok ? owners.value[0]?.publicKey : (keyring.keyOf(name) ?? key);
+  const owner = await lookUpOwner(server, name);
+  if (!owner.ok && server.state() !== "unsupported") return "unavailable";
+  const knownKey = owner.ok ? owner.value : (keyring.keyOf(name) ?? key);
   if (knownKey === undefined) return "unknown";
   return knownKey === key ? "valid" : "impostor";
 }

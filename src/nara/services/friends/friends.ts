@@ -97,7 +97,7 @@ export const friendsService = builtInService({
     userData.onChange(nara.viewChanged);
 
     const takePats = async (): Promise<void> => {
-      if (!userData.isPersistent || !(await sync.ensurePulled())) return;
+      if (!userData.isPersistent || !(await sync.ensurePulled()) || sync.hasGaps()) return;
       const taken = await server.request("pats.take", {});
       if (!taken.ok || taken.value === 0) return;
       await userData.update((transaction) => {

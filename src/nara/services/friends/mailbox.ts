@@ -3,10 +3,11 @@
  * mailbox on the server. `createMailReceiver` fetches, applies and acknowledges incoming mail.
  */
 import { msOf } from "../../base/nanoseconds.ts";
-import { ok } from "../../base/result.ts";
+import { err, ok, type Result } from "../../base/result.ts";
 import type { SignedMail } from "../../base/schemas.ts";
-import { type ApiParams, apiLimits } from "../../base/server-api.ts";
+import { type ApiParams, apiLimits, isUnreadable } from "../../base/server-api.ts";
 import { createBackgroundTask } from "../../runtime/background-task.ts";
+import { createItemGuard } from "../../runtime/item-guard.ts";
 import type { ServiceContext } from "../../runtime/service.ts";
 import type { Transaction, UserData } from "../../user-data/user-data.ts";
 import type { Sync } from "../user-data/sync.ts";
@@ -83,7 +84,8 @@ export function createMailbox(nara: ServiceContext, sync: Sync, myCard: () => Na
       // that list exceeds the server's limit.
       .filter(({ revoked }) => revoked.length <= apiLimits.revokedPerTicket)
       .slice(-apiLimits.tickets);
-    return { senders, tickets, muted: senders.filter((key) => isBlocked(userData, key)) };
+    const muted = senders.filter((key) => isBlocked(userData, key));
+    return { mode: sync.hasGaps() ? "merge" : "replace", senders, tickets, muted };
   };
 
   const send = async (): Promise<typeof lastResult> => {
@@ -150,17 +152,19 @@ export function createMailReceiver(nara: ServiceContext, deps: MailReceiverDeps)
   const { userData, server } = nara;
   const { sync, mailbox, conversations } = deps;
   const unacknowledged = new Map<string, StoredMail>();
+  const guard = createItemGuard(nara, "incoming mail");
   const slotsOf = (mails: Iterable<StoredMail>): string[] =>
     [...mails].flatMap(({ slot }) => slot ?? []).slice(-apiLimits.mailboxSize);
 
-  /**
-   * Decrypts, verifies and applies one mail. Returns false if the directory lookup or the local
-   * write failed, so that the mail must be retried.
-   */
-  const receive = async (sealed: string, receivedAtMs: number, slot?: string): Promise<boolean> => {
-    const discard = (): true => {
+  /** Decrypts, verifies and applies one mail. After an error, the mail must be retried. */
+  const receive = async (
+    sealed: string,
+    receivedAtMs: number,
+    slot?: string,
+  ): Promise<Result<void>> => {
+    const discard = (): Result<void> => {
       if (slot !== undefined) unacknowledged.set(slot, { slot });
-      return true;
+      return ok(undefined);
     };
     const opened = await nara.sealedBox.open(sealed);
     const mail = opened && parseMail(opened.signed.text);
@@ -173,7 +177,7 @@ export function createMailReceiver(nara: ServiceContext, deps: MailReceiverDeps)
     // A friend is identified by key, even if another nara has since taken the name.
     const isKnown = findFriend(userData, friendKey)?.card.name === name;
     const verdict = isKnown ? "valid" : await verifyCard(nara, mail.from);
-    if (verdict === "unavailable") return false;
+    if (verdict === "unavailable") return err("its sender cannot be looked up");
     // The sender's name may not be in the server's directory yet. An honest sender gets no receipt
     // and retries later, by which time the server has registered the name.
     if (verdict !== "valid") return discard();
@@ -181,12 +185,14 @@ export function createMailReceiver(nara: ServiceContext, deps: MailReceiverDeps)
     const needsReceipt = await userData.transact((transaction) =>
       ok(applyMail(mail, { userData, conversations, transaction, receivedAtMs, signed })),
     );
-    if (!needsReceipt.ok) return false;
+    if (!needsReceipt.ok) return err("it cannot be saved");
     if (findFriend(userData, friendKey)) deps.onMailFrom(friendKey);
+    else if (sync.hasGaps() && mail.content.type !== "ask")
+      return err("its sender may be a friend in the unreadable part of the synced data");
     if (!needsReceipt.value) return discard();
     const message = { friendKey, id: mail.id };
     unacknowledged.set(slot ?? messageRecordId(friendKey, mail.id), { slot, message });
-    return true;
+    return ok(undefined);
   };
 
   const acknowledging = createBackgroundTask(nara, async () => {
@@ -207,19 +213,28 @@ export function createMailReceiver(nara: ServiceContext, deps: MailReceiverDeps)
   });
 
   const fetchAll = async (): Promise<boolean> => {
-    // `update` also pulls the synced user data. A sender may be a friend that was added on another
-    // device.
-    const state = await mailbox.update();
-    if (state === "unreachable") return false;
-    if (state === "none") return true;
+    // A sender may be a friend that was added on another device, so the synced user data is needed,
+    // which `update` pulls. The mail that is already waiting does not depend on the allowlist.
+    if ((await mailbox.update()) === "none") return true;
+    if (!sync.hasPulled()) return false;
+    const setAside: StoredMail[] = [];
     for (let count = 0; count < apiLimits.mailboxSize; count += apiLimits.mailsPerRequest) {
-      const page = await server.request("mail.fetch", { skip: slotsOf(unacknowledged.values()) });
+      const skip = slotsOf([...unacknowledged.values(), ...setAside]);
+      const page = await server.request("mail.fetch", { skip });
       if (!page.ok) return false;
-      for (const { sealed, receivedAtMs, slot } of page.value)
-        if (!(await receive(sealed, receivedAtMs, slot))) return false;
+      for (const mail of page.value) {
+        if (server.state() === "disconnected") return false;
+        const slot = isUnreadable(mail) ? mail.unreadable : mail.slot;
+        const isReceived = await guard.attempt(slot, async () =>
+          isUnreadable(mail)
+            ? err("the server cannot read it")
+            : receive(mail.sealed, mail.receivedAtMs, slot),
+        );
+        if (!isReceived) setAside.push({ slot });
+      }
       if (page.value.length < apiLimits.mailsPerRequest) break;
     }
-    return true;
+    return setAside.length === 0;
   };
   const acknowledge = (): void => void acknowledging.run();
   const fetching = createBackgroundTask(nara, () => fetchAll().finally(acknowledge));
@@ -229,7 +244,7 @@ export function createMailReceiver(nara: ServiceContext, deps: MailReceiverDeps)
     fetch: fetching.run,
     /** Processes directly delivered mail. Resolves to false if it cannot be processed now. */
     receiveDirect: (sealed: string): Promise<boolean> =>
-      receive(sealed, msOf(nara.clock.nowNs())).finally(acknowledge),
+      guard.attempt("direct", () => receive(sealed, msOf(nara.clock.nowNs()))).finally(acknowledge),
     stop(): void {
       fetching.stop();
       acknowledging.stop();

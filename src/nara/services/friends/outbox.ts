@@ -8,14 +8,17 @@
  * | sent | after an hour or a reconnect, because the server may have lost the mail |
  * | full, no-mailbox | with exponential backoff, after a reconnect, or when the friend sends mail |
  * | rejected, erased | only after a restart or when the friend sends mail, in case the friend's allowlist was stale |
+ * | a failed request | with backoff, and in a request of its own, so that a bad message cannot block others |
  */
 
 import { msOf } from "../../base/nanoseconds.ts";
+import { ok, type Result } from "../../base/result.ts";
 import { backoffMs } from "../../base/retry.ts";
 import { apiLimits, type SendResult } from "../../base/server-api.ts";
 import { browserBadge } from "../../identity/flair.ts";
 import { createBackgroundTask } from "../../runtime/background-task.ts";
 import { namePrefix } from "../../runtime/behaviour.ts";
+import { createItemGuard } from "../../runtime/item-guard.ts";
 import type { ServiceContext } from "../../runtime/service.ts";
 import { type Friend, isBlocked, listFriends } from "./contacts.ts";
 import {
@@ -61,6 +64,9 @@ export function createOutbox(nara: ServiceContext, deps: OutboxDeps) {
   const attempts = new Map<string, Attempt>();
   /** The ids of the messages that need a receipt, by the sender's public key. */
   const owedReceipts = new Map<string, Set<string>>();
+  const guard = createItemGuard(nara, "outgoing mail");
+  /** The ids of the messages whose last request failed. */
+  const failed = new Set<string>();
 
   const compose = (friendKey: string, content: Mail["content"]): Outgoing => ({
     id: newToken(nara.random),
@@ -113,17 +119,17 @@ export function createOutbox(nara: ServiceContext, deps: OutboxDeps) {
     return response.ok ? response.value : "unreachable";
   };
 
-  /**
-   * Sends a batch to the friend's mailbox. Returns one result per mail, or undefined if the request
-   * failed.
-   */
-  const sendToServer = async ({ card, secret }: Friend, batch: readonly Outgoing[]) => {
+  /** Sends a batch to the friend's mailbox. Returns one result per mail. */
+  const sendToServer = async (
+    { card, secret }: Friend,
+    batch: readonly Outgoing[],
+  ): Promise<Result<SendResult[]>> => {
     const ticket = secret === undefined ? undefined : ticketOf(secret);
     const mails = [];
     for (const mail of batch) {
       const sealed = await seal(card.key, mail, secret);
       // Encryption fails only if the friend's key is not a valid curve point.
-      if (sealed === undefined) return batch.map((): SendResult => "rejected");
+      if (sealed === undefined) return ok(batch.map(() => "rejected"));
       mails.push({
         to: card.key,
         id: mail.id,
@@ -132,8 +138,7 @@ export function createOutbox(nara: ServiceContext, deps: OutboxDeps) {
         sealed,
       });
     }
-    const response = await server.request("mail.send", { mails });
-    return response.ok ? response.value : undefined;
+    return server.request("mail.send", { mails });
   };
 
   const recordResults = (friendKey: string, batch: Outgoing[], results: readonly SendResult[]) =>
@@ -179,11 +184,12 @@ export function createOutbox(nara: ServiceContext, deps: OutboxDeps) {
   const sendTo = async (friend: Friend, hasServer: boolean): Promise<boolean> => {
     const { card, secret } = friend;
     let isReachable = acceptsDirectMail(friend);
-    for (const batch of chunks(dueMailFor(friend), apiLimits.mailsPerRequest)) {
-      const results = hasServer
+    const sendBatch = async (batch: Outgoing[]): Promise<Result<unknown>> => {
+      const response = hasServer
         ? await sendToServer(friend, batch)
-        : batch.map((): SendResult => "no-mailbox");
-      if (results === undefined) return false;
+        : ok(batch.map((): SendResult => "no-mailbox"));
+      if (!response.ok) return response;
+      const results = response.value;
       await recordResults(card.key, batch, results);
       for (const [index, mail] of batch.entries()) {
         if (isReachable && results[index] === "no-mailbox")
@@ -193,8 +199,32 @@ export function createOutbox(nara: ServiceContext, deps: OutboxDeps) {
         if (mail.content.type === "receipt")
           for (const id of mail.content.ids) owedReceipts.get(card.key)?.delete(id);
       }
+      return response;
+    };
+
+    const due = dueMailFor(friend);
+    const batches = [
+      ...chunks(
+        due.filter(({ id }) => !failed.has(id)),
+        apiLimits.mailsPerRequest,
+      ),
+      ...chunks(
+        due.filter(({ id }) => failed.has(id)),
+        1,
+      ),
+    ];
+    let isComplete = true;
+    for (const batch of batches) {
+      if (server.state() === "disconnected") return false;
+      const ids = batch.filter(({ content }) => content.type !== "receipt").map(({ id }) => id);
+      const isSent = await guard.attempt(ids[0] ?? card.key, () => sendBatch(batch));
+      for (const id of ids) {
+        if (isSent) failed.delete(id);
+        else failed.add(id);
+      }
+      isComplete &&= isSent;
     }
-    return true;
+    return isComplete;
   };
 
   const sendAll = async (): Promise<boolean> => {
@@ -203,9 +233,10 @@ export function createOutbox(nara: ServiceContext, deps: OutboxDeps) {
     if (state === "unreachable") return false;
     forgetAttempts(({ friendKey }) => conversations.with(friendKey).undelivered.size === 0);
     if (nara.settings.preferences.readOnly) return true;
+    let isComplete = true;
     for (const friend of listFriends(userData).filter(({ card }) => !isBlocked(userData, card.key)))
-      if (!(await sendTo(friend, state !== "none"))) return false;
-    return true;
+      if (!(await sendTo(friend, state !== "none"))) isComplete = false;
+    return isComplete;
   };
   const task = createBackgroundTask(nara, sendAll, () =>
     attempts.size > 0 ? backoff.firstMs : undefined,

@@ -4,8 +4,9 @@
  * looked up once, and only those found in another village are polled.
  */
 import * as v from "valibot";
-import { type ApiResult, apiLimits } from "../../base/server-api.ts";
+import { apiLimits, isUnreadable, type RemotePresence } from "../../base/server-api.ts";
 import { createBackgroundTask } from "../../runtime/background-task.ts";
+import { createItemGuard } from "../../runtime/item-guard.ts";
 import type { ServiceContext } from "../../runtime/service.ts";
 import { listFriends } from "./contacts.ts";
 import { cardSchema, type NaraCard } from "./mail.ts";
@@ -38,6 +39,7 @@ export function trackRemoteFriends(nara: ServiceContext) {
    */
   const remote = new Map<string, RemoteFriend>();
   const lookedUp = new Set<string>();
+  const guard = createItemGuard(nara, "the look-up of a friend");
 
   const lookUp = async (): Promise<boolean> => {
     const before = JSON.stringify([...remote]);
@@ -46,20 +48,28 @@ export function trackRemoteFriends(nara: ServiceContext) {
     for (const key of remote.keys())
       if (!absent.some((card) => card.key === key)) remote.delete(key);
     const due = absent.filter(({ key }) => remote.has(key) || !lookedUp.has(key));
+    let isComplete = true;
     while (due.length > 0) {
       const batch = due.splice(0, apiLimits.namesPerRequest);
       const names = batch.map(({ name }) => name);
       const response = await nara.server.request("directory.presence", { names });
       if (!response.ok) return response.error === "unsupported";
-      for (const { key } of batch) {
+      const failed = response.value.filter(isUnreadable).map(({ unreadable }) => unreadable);
+      const presences = response.value.flatMap((item) => (isUnreadable(item) ? [] : item));
+      for (const { key, name } of batch) {
+        if (failed.includes(name)) {
+          guard.setAside(key, "the server cannot read it");
+          isComplete = false;
+          continue;
+        }
         lookedUp.add(key);
-        const found = response.value.find(({ publicKey }) => publicKey === key);
+        const found = presences.find(({ publicKey }) => publicKey === key);
         if (found || remote.has(key))
           remote.set(key, found ? toRemoteFriend(found) : { isOnline: false });
       }
     }
     if (JSON.stringify([...remote]) !== before) nara.viewChanged();
-    return true;
+    return isComplete;
   };
   const task = createBackgroundTask(nara, lookUp, () =>
     remote.size > 0 ? pollIntervalMs : undefined,
@@ -84,7 +94,7 @@ export function trackRemoteFriends(nara: ServiceContext) {
   };
 }
 
-function toRemoteFriend(found: ApiResult<"directory.presence">[number]): RemoteFriend {
+function toRemoteFriend(found: RemotePresence): RemoteFriend {
   const { isOnline, aura, trend, trendEmoji } = found;
   const hasAura = v.is(cardSchema.entries.aura, aura) && aura.primary !== "";
   return { isOnline, aura: hasAura ? aura : undefined, hat: { trend, trendEmoji } };

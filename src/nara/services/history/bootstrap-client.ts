@@ -11,6 +11,7 @@ import { msOf } from "../../base/nanoseconds.ts";
 import type { BootstrapPeer } from "../../base/ports.ts";
 import { shuffled } from "../../base/random.ts";
 import { acquaintancesResponse } from "../../mesh/endpoints/resident-endpoints.ts";
+import { createItemGuard } from "../../runtime/item-guard.ts";
 import type { ServiceContext } from "../../runtime/service.ts";
 import { type Acquaintance, medianEntries, pinAcquaintance } from "../../trust/acquaintances.ts";
 
@@ -177,11 +178,30 @@ function checkNewNames(
   if (findOwners === undefined) return unchecked;
   let isChecking = false;
 
+  const guard = createItemGuard(nara, "the look-up of a name");
+  /** The names whose last request failed. Each is retried alone, so that it cannot block others. */
+  const failed = new Set<string>();
+
+  const nextBatch = (): string[] => {
+    for (const name of failed) if (!unchecked.has(name)) failed.delete(name);
+    const [first] = unchecked;
+    if (first !== undefined && failed.has(first)) return [first];
+    return [...unchecked].filter((name) => !failed.has(name)).slice(0, namesPerRequest);
+  };
+
   const checkBatch = async (): Promise<void> => {
-    const names = [...unchecked].slice(0, namesPerRequest);
+    const names = nextBatch();
     const owners = names.length === 0 ? [] : await findOwners(names);
-    if (owners === undefined)
+    if (owners === undefined) {
+      for (const name of names) {
+        if (failed.has(name) && nara.server.state() === "connected")
+          guard.setAside(name, "the server cannot answer");
+        failed.add(name);
+        // Move the name to the end of the queue.
+        if (unchecked.delete(name)) unchecked.add(name);
+      }
       return void nara.after(checkDelayMs.afterFailure, () => void checkBatch());
+    }
     for (const owner of owners) if (names.includes(owner.name)) keyring.pinFromServer(owner);
     for (const name of names) unchecked.delete(name);
     isChecking = unchecked.size > 0;

@@ -10,6 +10,7 @@ import { err, ok, type Result } from "../../base/result.ts";
 import { waitAtMost } from "../../base/retry.ts";
 import { createTextCipher } from "../../identity/seal.ts";
 import { createBackgroundTask } from "../../runtime/background-task.ts";
+import { createItemGuard } from "../../runtime/item-guard.ts";
 import { type ApiOf, builtInService } from "../../runtime/service.ts";
 import { command } from "../../runtime/service-api.ts";
 import { collection, syncSetting } from "../../user-data/records.ts";
@@ -23,6 +24,7 @@ import { createReplication, type SyncResult } from "../../user-data/replication.
  * | empty | the user has not created any data yet |
  * | syncing | changes are being exchanged |
  * | synced | the server has everything that this device has |
+ * | incomplete | changes are uploaded, but part of the server's copy is unreadable, so this device may lack data |
  * | offline | the server or the device's storage is failing. Sync is retried |
  * | quota | the server has no capacity for the latest changes. They are still stored on the device |
  * | off | the user has disabled sync, and the server's copy has been deleted |
@@ -34,6 +36,7 @@ export type SyncState =
   | "empty"
   | "syncing"
   | "synced"
+  | "incomplete"
   | "offline"
   | "quota"
   | "off"
@@ -68,6 +71,8 @@ export interface SyncView {
 export const wrappedSouls = collection("wrapped-souls", v.string());
 
 const intervalMs = 300_000;
+/** The interval while a segment is unreadable, which may be temporary. */
+const gapIntervalMs = 30_000;
 /** How long shutdown waits for the last changes to be uploaded. */
 const flushTimeoutMs = 2000;
 
@@ -78,7 +83,9 @@ export const syncService = builtInService({
   setup(nara) {
     const { userData, server } = nara;
     const cipher = createTextCipher(nara.identity.soul.seed, "nara:sync:v1", nara.random);
-    const replication = createReplication({ userData, server, cipher, random: nara.random });
+    const onGap = createItemGuard(nara, "a sync segment").setAside;
+    const recoveryGuard = createItemGuard(nara, "a recovery key");
+    const replication = createReplication({ userData, server, cipher, random: nara.random, onGap });
     const isEnabled = (): boolean | undefined => userData.get(syncSetting, "enabled");
     /** The wrapped souls that have been sent to the server on the current connection. */
     const registered = new Map<string, string | null>();
@@ -94,14 +101,19 @@ export const syncService = builtInService({
     };
 
     const registerWrappedSouls = async (): Promise<SyncResult> => {
+      let result: SyncResult = ok(undefined);
       for (const id of userData.ids(wrappedSouls)) {
         const wrappedSoul = isEnabled() ? (userData.get(wrappedSouls, id) ?? null) : null;
         if (registered.get(id) === wrappedSoul) continue;
         const response = await server.request("recovery.set", { id, wrappedSoul });
-        if (!response.ok) return response;
-        registered.set(id, wrappedSoul);
+        if (response.ok) registered.set(id, wrappedSoul);
+        else if (server.state() !== "connected") return response;
+        else {
+          recoveryGuard.setAside(id, response.error);
+          result = response;
+        }
       }
-      return ok(undefined);
+      return result;
     };
 
     const exchange = async (): Promise<SyncState> => {
@@ -109,14 +121,19 @@ export const syncService = builtInService({
       hasPulled = pulled.ok || pulled.error === "unsupported";
       if (!pulled.ok) return stateAfter(pulled.error);
       const isOn = isEnabled();
-      if (isOn === undefined) return "empty";
+      if (isOn === undefined) {
+        const requested = await replication.requestRepairs();
+        if (!requested.ok) return stateAfter(requested.error);
+        return replication.hasGaps() ? "incomplete" : "empty";
+      }
       // Run both steps before checking for errors, so that a quota error in one does not block the
       // other.
       const renewed = await registerWrappedSouls();
       const pushed = await (isOn ? replication.push() : replication.deleteCopy());
       if (!pushed.ok) return stateAfter(pushed.error);
       if (!renewed.ok) return stateAfter(renewed.error);
-      return isOn ? "synced" : "off";
+      if (!isOn) return "off";
+      return replication.hasGaps() ? "incomplete" : "synced";
     };
 
     const task = createBackgroundTask(
@@ -125,7 +142,10 @@ export const syncService = builtInService({
         enter(await exchange());
         return state !== "offline";
       },
-      () => (state === "unsupported" || state === "empty" ? undefined : intervalMs),
+      () => {
+        if (state === "unsupported" || state === "empty") return undefined;
+        return state === "incomplete" ? gapIntervalMs : intervalMs;
+      },
     );
 
     const flush = async (): Promise<FlushResult> => {
@@ -163,8 +183,16 @@ export const syncService = builtInService({
       },
       /** Returns whether the server's copy has been merged on the current connection. */
       hasPulled: (): boolean => hasPulled,
-      /** Syncs all changes made so far, and resolves with the result. */
-      flush,
+      /** Returns whether this device may lack records, because a segment is unreadable. */
+      hasGaps: replication.hasGaps,
+      /** Syncs all changes made so far, and resolves with the result for the user's records. */
+      async flush(): Promise<FlushResult> {
+        const result = await flush();
+        // The failure may concern only a recovery key, which must not hold up mail.
+        if (result !== "offline" || !hasPulled) return result;
+        const isDurable = isEnabled() ? !replication.hasPending() : userData.isPersistent;
+        return isDurable ? "durable" : result;
+      },
       async start() {
         // Load first, so that later services start with the user's data. If loading fails, the sync
         // task retries it.

@@ -30,6 +30,9 @@ import {
   TodaysDreamSlot,
 } from "./offers.tsx";
 
+/** The states of sync that need the user's attention. */
+const syncWarnings = ["quota", "incomplete"] as const;
+
 export const Home = () => {
   const { client, catalogue, flags, reducedMotion, startQueue } = usePage();
   const { isSheetOpen } = useViews();
@@ -64,11 +67,13 @@ export const Home = () => {
             <LetterCard />
             <PresentAtDoor />
             <PlazaNotice />
-            <Show when={client.view.sync.state === "quota"}>
-              <p class="notice" role="status">
-                {catalogue.sync.states.quota}{" "}
-                <Link view="settings">{catalogue.settings.title}</Link>
-              </p>
+            <Show when={syncWarnings.find((state) => state === client.view.sync.state)}>
+              {(state) => (
+                <p class="notice" role="status">
+                  {catalogue.sync.states[state()]}{" "}
+                  <Link view="settings">{catalogue.settings.title}</Link>
+                </p>
+              )}
             </Show>
             <Requests requests={client.view.friends.requests.slice(-1)} />
             <UndoNotice />

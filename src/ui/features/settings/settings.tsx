@@ -342,7 +342,10 @@ const SyncSettings = () => {
         />
       </Show>
       <div class="stack">
-        <p class="help" classList={{ error: syncStateOf(client) === "quota" }}>
+        <p
+          class="help"
+          classList={{ error: ["quota", "incomplete"].includes(syncStateOf(client)) }}
+        >
           {status()}
         </p>
         <Show when={isConfirming()}>
