@@ -17,7 +17,15 @@ import {
 import { attacker, expectBoundedMemory, expectPage } from "./support/bystander.ts";
 import { foldersForFile } from "./support/fixtures.ts";
 import { inProcess } from "./support/in-process.ts";
-import { httpRequest, keyOf, requestFrame, seedOf, startRelay, until } from "./support/relay.ts";
+import {
+  httpRequest,
+  keyOf,
+  nonCanonicalHeyThereOf,
+  requestFrame,
+  seedOf,
+  startRelay,
+  until,
+} from "./support/relay.ts";
 
 const newFolder = foldersForFile();
 
@@ -122,4 +130,15 @@ test("a flood of 160 KB mail requests fits into a small heap, and newcomers are 
   expectBoundedMemory(relay.server);
   for (const { client } of eves) client.stop();
   await until(async () => (await relay.metric("buffered_bytes")) < 64 * 1024);
+});
+
+test("a hey_there with a non-canonical key is ignored, and does not spoil look-ups", async () => {
+  const relay = await start([], inProcess);
+  const { server } = await relay.join("alice");
+  await relay.announce({ before: "127.0.0.1:1" });
+  await relay.publishHeyThere(nonCanonicalHeyThereOf("mallory"));
+  await relay.announce({ after: "127.0.0.1:1" });
+  expect(await server.request("directory.owners", { names: ["mallory", "alice"] })).toEqual(
+    ok([{ name: "alice", publicKey: keyOf("alice") }]),
+  );
 });

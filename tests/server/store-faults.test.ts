@@ -11,6 +11,7 @@ import { expect, test } from "vitest";
 import { createSystemRandom } from "../../src/adapters/random.ts";
 import { err, ok, type Result } from "../../src/nara/base/result.ts";
 import type { ApiMethod, ApiParams } from "../../src/nara/base/server-api.ts";
+import { isUnreadable } from "../../src/nara/base/server-api.ts";
 import { utf8 } from "../../src/nara/codec/utf8.ts";
 import { unwrap } from "../../src/nara/testing/unwrap.ts";
 import { createVirtualClock } from "../../src/nara/testing/virtual-clock.ts";
@@ -226,7 +227,11 @@ const requests: { readonly [Method in ApiMethod]: AtLeastOne<ApiParams<Method>> 
 
 test.for(Object.keys(requests) as ApiMethod[])("%s is correct or unavailable", async (method) => {
   for (const params of requests[method])
-    await expectCorrectOrError(({ alice }) => alice.request(method, params), "unavailable");
+    await expectCorrectOrError(async ({ alice }) => {
+      const result = await alice.request(method, params);
+      // An item that is marked as unreadable is an error too.
+      return result.ok && [result.value].flat().some(isUnreadable) ? err("unavailable") : result;
+    }, "unavailable");
 });
 
 /** The arguments of commands. The type requires every command. */

@@ -1,6 +1,12 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { base64ErrorIndex, canonicalBase64, decodeBase64, encodeBase64 } from "./base64.ts";
+import {
+  base64ErrorIndex,
+  canonicalBase64,
+  decodeBase64,
+  decodePublicKey,
+  encodeBase64,
+} from "./base64.ts";
 
 test("bytes are encoded with padding, and survive a round trip", () => {
   fc.assert(
@@ -66,4 +72,11 @@ test("there is an error index if and only if decoding fails", () => {
   for (const text of ["", "YWJj", "YWI=", "YQ==", "YW\nJj", "YQ=\n=", "YQ==\n", "***", "YQ", "A"]) {
     expect(base64ErrorIndex(text) === undefined, text).toBe(decodeBase64(text) !== undefined);
   }
+});
+
+test("a public key has exactly one spelling", () => {
+  const key = `${"A".repeat(43)}=`;
+  expect(decodePublicKey(key)).toEqual(new Uint8Array(32));
+  for (const other of [`${key}\n`, `\r${key}`, `${"A".repeat(42)}B=`, "A".repeat(44), ""])
+    expect(decodePublicKey(other)).toBeUndefined();
 });

@@ -6,12 +6,14 @@
 import * as v from "valibot";
 import type { Clock } from "../../nara/base/ports.ts";
 import { err, ok, type Result } from "../../nara/base/result.ts";
+import { keySchema } from "../../nara/base/schemas.ts";
 import {
   type ApiError,
   type ApiMethod,
-  type ApiResult,
   apiMethods,
+  type RemotePresence,
 } from "../../nara/base/server-api.ts";
+import { canonicalBase64 } from "../../nara/codec/base64.ts";
 import type { Capabilities } from "../../shared/capabilities.ts";
 import { firstVillage } from "../../tunnel/handshake.ts";
 import type { Warn } from "../base/context.ts";
@@ -20,7 +22,14 @@ import type { Metrics } from "../base/metrics.ts";
 import type { Bus } from "../cluster/bus.ts";
 import type { Erasures } from "../erasure/erasures.ts";
 import { onStoreError, retryOnStoreError } from "../store/failures.ts";
-import { type ApiCaller, type ApiHandlers, toWriteResponse } from "./handler.ts";
+import { StoreError } from "../store/store.ts";
+import {
+  type ApiCaller,
+  type ApiHandlers,
+  type SetAsideDeps,
+  setAside,
+  toWriteResponse,
+} from "./handler.ts";
 import { createMailHandlers, createMailNotifications, type MailDeps } from "./mail.ts";
 import { createRegistrar, type RegistrarDeps } from "./registrations.ts";
 import { createReportHandlers, type ReportDeps } from "./reports.ts";
@@ -102,9 +111,7 @@ export function createApi(deps: ApiDeps) {
 
 const isMethod = (name: string): name is ApiMethod => Object.hasOwn(apiMethods, name);
 
-type RemotePresence = ApiResult<"directory.presence">[number];
-
-interface LookUpDeps extends Pick<MailDeps, "ownerOf"> {
+interface LookUpDeps extends SetAsideDeps, Pick<MailDeps, "ownerOf"> {
   /**
    * Returns what the residents know about a nara. If the result has no `village`, the nara is in
    * the first village.
@@ -119,16 +126,16 @@ const createDirectoryHandlers = (
   deps: LookUpDeps,
 ): ApiHandlers<"directory.owners" | "directory.presence"> => ({
   "directory.owners": ({ names }, caller) =>
-    lookUpAll(names, caller, async (name) => {
+    lookUpAll(deps, names, caller, async (name) => {
       const publicKey = await deps.ownerOf(name);
-      return publicKey ? { name, publicKey } : undefined;
+      return publicKey ? { name, publicKey: toCanonicalKey(publicKey) } : undefined;
     }),
   "directory.presence": ({ names }, caller) =>
-    lookUpAll(names, caller, async (name) => {
+    lookUpAll(deps, names, caller, async (name) => {
       const found = await deps.lookUp(name);
       if (!found?.publicKey || (found.village ?? firstVillage) === caller.village) return undefined;
       return {
-        publicKey: found.publicKey,
+        publicKey: toCanonicalKey(found.publicKey),
         isOnline: found.isOnline,
         aura: {
           primary: dropIfTooLong(found.aura.primary),
@@ -141,12 +148,27 @@ const createDirectoryHandlers = (
 });
 
 async function lookUpAll<Found>(
+  deps: SetAsideDeps,
   names: readonly string[],
   caller: ApiCaller,
   lookUp: (name: string) => Promise<Found | undefined>,
 ) {
   if (!caller.mayRequest(limits.cost.lookUp)) return err("unavailable" as const);
-  return ok((await Promise.all(names.map(lookUp))).filter((found) => found !== undefined));
+  const lookUps = names.map((name) =>
+    lookUp(name).catch(setAside(deps, "directory", { unreadable: name })),
+  );
+  return ok((await Promise.all(lookUps)).filter((found) => found !== undefined));
+}
+
+/**
+ * Normalises a stored key. A client rejects the whole response if one key is not canonical.
+ *
+ * @throws {StoreError} if the text is not a key
+ */
+function toCanonicalKey(stored: string): string {
+  const key = canonicalBase64(stored);
+  if (!v.is(keySchema, key)) throw new StoreError("a stored public key is invalid");
+  return key;
 }
 
 /**

@@ -3,8 +3,10 @@ import { msOf } from "../../nara/base/nanoseconds.ts";
 import type { Clock } from "../../nara/base/ports.ts";
 import { err, ok, type Result } from "../../nara/base/result.ts";
 import type { ApiError, ApiMethod, ApiParams, ApiResult } from "../../nara/base/server-api.ts";
+import type { ServerContext } from "../base/context.ts";
 import { limits } from "../base/limits.ts";
 import type { DailyQuota } from "../store/capacity.ts";
+import { onStoreError } from "../store/failures.ts";
 import type { WriteResult } from "../store/store.ts";
 
 /** A nara whose public key has been verified. */
@@ -60,3 +62,20 @@ export const toWriteResponse = (result: WriteResult): Result<Record<string, neve
  */
 export const currentMonth = (clock: Pick<Clock, "nowNs">): number =>
   Math.floor(msOf(clock.nowNs()) / limits.api.renewalMs);
+
+export type SetAsideDeps = Pick<ServerContext, "metrics" | "warn">;
+
+/**
+ * Creates the rejection handler for one item of a batch. It counts and logs a `StoreError`, and
+ * returns `outcome` for that item, so that the other items continue.
+ */
+export const setAside = <const Outcome>(
+  { metrics, warn }: SetAsideDeps,
+  queue: "mail" | "sync" | "push" | "directory",
+  outcome: Outcome,
+) =>
+  onStoreError(({ message }) => {
+    metrics.add("set_aside_items", 1, queue);
+    warn(queue, `set aside a ${queue} item: ${message}`);
+    return outcome;
+  });

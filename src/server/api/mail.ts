@@ -27,13 +27,13 @@ import { limits } from "../base/limits.ts";
 import type { Bus } from "../cluster/bus.ts";
 import type { NaraSet } from "../erasure/tombstones.ts";
 import { dayOf, growthOf } from "../store/capacity.ts";
+import { ignoreStoreError, onStoreError } from "../store/failures.ts";
 import {
   createKeyQueues,
   decodeEntry,
   decodeJson,
   encodeJson,
   type Store,
-  StoreError,
   tables,
   type WriteResult,
 } from "../store/store.ts";
@@ -42,6 +42,8 @@ import {
   type ApiHandlers,
   currentMonth,
   type Register,
+  type SetAsideDeps,
+  setAside,
   toWriteResponse,
   type VerifiedNara,
 } from "./handler.ts";
@@ -59,7 +61,7 @@ export interface UnseenMail {
   readonly mayRequest: ApiCaller["mayRequest"];
 }
 
-export interface MailDeps {
+export interface MailDeps extends SetAsideDeps {
   /** Returns the public key that has proven ownership of a name. */
   ownerOf(name: string): Promise<string | undefined>;
   readonly store: Store;
@@ -102,6 +104,18 @@ export function createMailHandlers(
   /** A mutex per mailbox, because the pending mail is counted before more is added. */
   const { enqueue } = createKeyQueues();
 
+  const readMail = async (key: string) =>
+    decodeEntry(tables.mail, mailSchema, await mails.get(key));
+  const encodeMail = (slot: string, sealed: string) =>
+    encodeJson({ slot, sealed, left_ms: msOf(clock.nowNs()) });
+
+  /** Handles mail that is already pending. It replaces a stored copy that cannot be read. */
+  const storeDuplicate = (to: string, slot: string, sealed: string): Promise<WriteResult> =>
+    readMail(`${to} ${slot}`).then(
+      () => "exists",
+      onStoreError(() => mails.put(`${to} ${slot}`, encodeMail(slot, sealed))),
+    );
+
   const storeMail = async (
     caller: ApiCaller,
     { to, id, ticket, sealed }: OutgoingMail,
@@ -123,7 +137,7 @@ export function createMailHandlers(
     // A sender who used an invitation before it expired may keep sending while any of their mail is
     // still pending.
     if (!listed.has(sender) && !hasTicket && !pendingSenders.includes(sender)) return "rejected";
-    if (pending.includes(`${to} ${slot}`)) return "exists";
+    if (pending.includes(`${to} ${slot}`)) return storeDuplicate(to, slot, sealed);
     const isFull =
       pending.length >= limits.mail.mailbox ||
       pendingSenders.filter((key) => key === sender).length >= limits.mail.sender ||
@@ -138,7 +152,7 @@ export function createMailHandlers(
   ): Promise<WriteResult> => {
     const slot = `request ${caller.key} ${id}`;
     const pending = (await mails.list(`${to} `)).filter((key) => key.startsWith(`${to} request `));
-    if (pending.includes(`${to} ${slot}`)) return "exists";
+    if (pending.includes(`${to} ${slot}`)) return storeDuplicate(to, slot, sealed);
     const earlier = pending.find((key) => key.includes(` ${caller.key} `));
     if (earlier === undefined && pending.length >= limits.mail.friendRequests) return "full";
     if (earlier !== undefined) await deleteMail(caller, earlier);
@@ -146,7 +160,7 @@ export function createMailHandlers(
   };
 
   const writeMail = ({ quota }: ApiCaller, to: string, slot: string, sealed: string) => {
-    const value = encodeJson({ slot, sealed, left_ms: msOf(clock.nowNs()) });
+    const value = encodeMail(slot, sealed);
     return quota.write("mail", growthOf(undefined, value), () =>
       mails.create(`${to} ${slot}`, value),
     );
@@ -158,8 +172,9 @@ export function createMailHandlers(
   };
 
   const deleteMail = async ({ quota }: ApiCaller, key: string): Promise<void> => {
-    const stored = await mails.get(key);
-    if (stored === undefined || !(await mails.delete(key))) return;
+    // The value only determines the refund, so unreadable mail can be deleted too.
+    const stored = await mails.get(key).catch(ignoreStoreError);
+    if (!(await mails.delete(key)) || stored === undefined) return;
     // Refund the daily write quota. The refund goes to the recipient's IP, although the sender's IP
     // was charged. This evens out, because the recipient answers every letter with a receipt, whose
     // deletion refunds the sender's IP.
@@ -169,7 +184,7 @@ export function createMailHandlers(
   };
 
   return {
-    async "mailbox.update"({ senders, muted, tickets: current }, caller) {
+    async "mailbox.update"({ mode, senders, muted, tickets: current }, caller) {
       const { key, name, quota } = caller;
       const tickets = current.map(({ ticket, expiresAtMs, revoked, encrypted }) => ({
         ticket,
@@ -179,9 +194,17 @@ export function createMailHandlers(
       }));
       // The value changes once a month, so that an otherwise identical update renews the entry.
       const month = currentMonth(clock);
-      const value = encodeJson({ name, month, mailbox: { senders, tickets, muted } });
+      const lists = { senders, tickets, muted };
       const result = await enqueue(key, async () => {
-        const stored = await mailboxes.get(key);
+        const reading = mailboxes.get(key);
+        // A replacement does not depend on the stored lists, so it repairs an unreadable mailbox.
+        const stored = await (mode === "merge" ? reading : reading.catch(ignoreStoreError));
+        const earlier = mode === "merge" ? decodeMailbox(stored)?.mailbox : undefined;
+        const value = encodeJson({
+          name,
+          month,
+          mailbox: earlier ? mergeLists(earlier, lists) : lists,
+        });
         if (stored !== undefined && Buffer.compare(stored, value) === 0) return "stored";
         return quota.write("mailboxes", growthOf(stored, value), () => mailboxes.put(key, value));
       });
@@ -190,36 +213,28 @@ export function createMailHandlers(
     },
 
     async "mail.send"(params, caller) {
-      const results: SendResult[] = [];
       const recipients = new Map<string, UnseenMail | undefined>();
-      let failure: StoreError | undefined;
+      const sendOne = async (mail: OutgoingMail): Promise<SendResult | "failed" | "throttled"> => {
+        const stored = await mailboxes.get(mail.to);
+        if (!caller.mayRequest(costOf(stored))) return "throttled";
+        if (deps.erasures.hasKey(mail.to)) return "erased";
+        const mailbox = decodeMailbox(stored);
+        if (mailbox === undefined) return "no-mailbox";
+        const result = await enqueue(mail.to, () => storeMail(caller, mail, mailbox));
+        if (result !== "stored" && result !== "exists") return result;
+        // Send a notification for duplicate mail too, because the server that stored the original
+        // may have crashed before notifying.
+        const unseen = result === "stored" ? toUnseenMail(caller, mail, mailbox) : undefined;
+        recipients.set(mail.to, recipients.get(mail.to) ?? unseen);
+        return "sent";
+      };
+      const results: SendResult[] = [];
       for (const mail of params.mails) {
-        try {
-          const stored = await mailboxes.get(mail.to);
-          if (!caller.mayRequest(costOf(stored))) break;
-          if (deps.erasures.hasKey(mail.to)) {
-            results.push("erased");
-            continue;
-          }
-          const mailbox = decodeMailbox(stored);
-          const result =
-            mailbox && (await enqueue(mail.to, () => storeMail(caller, mail, mailbox)));
-          if (result === "failed") break;
-          const isSent = result === "stored" || result === "exists";
-          results.push(isSent ? "sent" : (result ?? "no-mailbox"));
-          // Send a notification for duplicate mail too, because the server that stored the original
-          // may have crashed before notifying.
-          const unseen =
-            mailbox && result === "stored" ? toUnseenMail(caller, mail, mailbox) : undefined;
-          if (isSent) recipients.set(mail.to, recipients.get(mail.to) ?? unseen);
-        } catch (error) {
-          // An unreadable mailbox fails the request, but the other mail is still delivered.
-          if (!(error instanceof StoreError)) throw error;
-          failure = error;
-        }
+        const result = await sendOne(mail).catch(setAside(deps, "mail", "failed"));
+        if (result === "throttled") break;
+        if (result !== "failed") results.push(result);
       }
       for (const [to, unseen] of recipients) caller.waitUntil(announce(to, unseen));
-      if (failure !== undefined) throw failure;
       return results.length === params.mails.length ? ok(results) : err("unavailable");
     },
 
@@ -244,12 +259,16 @@ export function createMailHandlers(
     },
 
     async "mail.fetch"({ skip }, { key: owner }) {
-      const skipped = new Set(skip.map((slot) => `${owner} ${slot}`));
+      const skipped = new Set(skip);
       const page: ApiResult<"mail.fetch"> = [];
       for (const key of await mails.list(`${owner} `)) {
-        const stored = skipped.has(key) ? undefined : await mails.get(key);
-        const mail = stored && decodeJson(mailSchema, stored);
-        if (mail) page.push({ slot: mail.slot, sealed: mail.sealed, receivedAtMs: mail.left_ms });
+        const slot = key.slice(owner.length + 1);
+        if (skipped.has(slot)) continue;
+        const item = await readMail(key).then(
+          (mail) => mail && { slot, sealed: mail.sealed, receivedAtMs: mail.left_ms },
+          setAside(deps, "mail", { unreadable: slot }),
+        );
+        if (item !== undefined) page.push(item);
         if (page.length === apiLimits.mailsPerRequest) break;
       }
       return ok(page);
@@ -257,9 +276,31 @@ export function createMailHandlers(
 
     async "mail.acknowledge"({ slots }, caller) {
       if (!caller.mayRequest(slots.length)) return err("unavailable");
-      for (const slot of slots) await deleteMail(caller, `${caller.key} ${slot}`);
-      return ok({});
+      const deletions = [];
+      for (const slot of slots)
+        deletions.push(
+          await deleteMail(caller, `${caller.key} ${slot}`).catch(setAside(deps, "mail", "failed")),
+        );
+      return deletions.includes("failed") ? err("unavailable") : ok({});
     },
+  };
+}
+
+type AccessLists = StoredMailbox["mailbox"];
+
+/** Adds the earlier senders and tickets that the current lists do not mention, up to the limits. */
+function mergeLists(earlier: AccessLists, current: AccessLists): AccessLists {
+  const isUnlisted = (key: string): boolean => !current.senders.includes(key);
+  const tickets = earlier.tickets.filter(({ ticket }) =>
+    current.tickets.every((other) => other.ticket !== ticket),
+  );
+  return {
+    senders: [...current.senders, ...earlier.senders.filter(isUnlisted)].slice(
+      0,
+      apiLimits.senders,
+    ),
+    tickets: [...current.tickets, ...tickets].slice(0, apiLimits.tickets),
+    muted: [...current.muted, ...earlier.muted.filter(isUnlisted)].slice(0, apiLimits.senders),
   };
 }
 

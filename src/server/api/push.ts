@@ -29,7 +29,7 @@ import type { PushPayload } from "../../shared/server-contract.ts";
 import type { ServerContext } from "../base/context.ts";
 import { limits } from "../base/limits.ts";
 import { growthOf } from "../store/capacity.ts";
-import { ignoreStoreError, onStoreError, storeBackoff } from "../store/failures.ts";
+import { ignoreStoreError, storeBackoff } from "../store/failures.ts";
 import {
   compareAndSwap,
   createKeyQueues,
@@ -41,7 +41,7 @@ import {
   tables,
   type WriteResult,
 } from "../store/store.ts";
-import { type ApiCaller, type ApiHandlers, currentMonth } from "./handler.ts";
+import { type ApiCaller, type ApiHandlers, currentMonth, setAside } from "./handler.ts";
 import type { UnseenMail } from "./mail.ts";
 
 export type PushNotifierDeps = WebPushDeps & Pick<ServerContext, "metrics" | "random" | "warn">;
@@ -104,7 +104,7 @@ export async function openPushNotifier(deps: PushNotifierDeps) {
     const isCurrent = (): boolean => delivery.mail === mail && !isStopped;
     for (let retries = 0; isCurrent(); retries++) {
       const result = await attempt(delivery).catch(
-        onStoreError(({ message }): PushResult => ({ type: "transient", reason: message })),
+        setAside<PushResult>(deps, "push", { type: "transient", reason: "a storage failure" }),
       );
       if (result.type === "gone") logFailure(delivery, result.reason, "the subscription is gone");
       if (result.type === "rejected") logFailure(delivery, result.reason, "giving up");
@@ -158,9 +158,7 @@ export async function openPushNotifier(deps: PushNotifierDeps) {
       const deliverToAll = async (): Promise<boolean> => {
         const targets = await subscriptions
           .list(mail.to.key)
-          .catch(
-            onStoreError(({ message }) => void warn("push", `a notification failed: ${message}`)),
-          );
+          .catch(setAside(deps, "push", undefined));
         if (targets === undefined) return false;
         await Promise.all(targets.map((target) => deliver(mail, endpointOf(target))));
         return true;

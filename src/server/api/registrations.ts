@@ -7,21 +7,22 @@
 
 import { msOf } from "../../nara/base/nanoseconds.ts";
 import type { Clock } from "../../nara/base/ports.ts";
-import { limits } from "../base/limits.ts";
+import { dayMs, limits } from "../base/limits.ts";
 import { growthOf } from "../store/capacity.ts";
 import { ignoreStoreError } from "../store/failures.ts";
 import { registrationSchema } from "../store/records.ts";
 import { decodeEntry, encodeJson, type Store, tables } from "../store/store.ts";
-import type { ApiCaller, Register } from "./handler.ts";
+import type { ApiCaller, Register, SetAsideDeps } from "./handler.ts";
 import { renewSegments } from "./sync.ts";
 
-export interface RegistrarDeps {
+export interface RegistrarDeps extends SetAsideDeps {
   readonly store: Store;
   readonly clock: Pick<Clock, "nowNs">;
   villageOf(name: string): Promise<number | undefined>;
 }
 
-export function createRegistrar({ store, clock, villageOf }: RegistrarDeps): Register {
+export function createRegistrar(deps: RegistrarDeps): Register {
+  const { store, clock, villageOf } = deps;
   const table = store.table(tables.registrations);
   const running = new Set<string>();
   /**

@@ -10,7 +10,6 @@ import { err, ok } from "../../nara/base/result.ts";
 import { apiLimits } from "../../nara/base/server-api.ts";
 import { fromUtf8, utf8 } from "../../nara/codec/utf8.ts";
 import { erasedMarker } from "../../shared/server-contract.ts";
-import type { Metrics } from "../base/metrics.ts";
 import { growthOf } from "../store/capacity.ts";
 import { addRecoveryId, hasRecoveryId, removeRecoveryId } from "../store/recovery-index.ts";
 import {
@@ -22,13 +21,19 @@ import {
   tables,
   type WriteResult,
 } from "../store/store.ts";
-import { type ApiHandlers, currentMonth, type Register, toWriteResponse } from "./handler.ts";
+import {
+  type ApiHandlers,
+  currentMonth,
+  type Register,
+  type SetAsideDeps,
+  setAside,
+  toWriteResponse,
+} from "./handler.ts";
 
-export interface SyncDeps {
+export interface SyncDeps extends SetAsideDeps {
   readonly store: Store;
   readonly clock: Pick<Clock, "nowNs">;
   readonly register: Register;
-  readonly metrics: Metrics;
 }
 
 type SyncHandlers = ApiHandlers<"sync.list" | "sync.read" | "sync.append">;
@@ -45,7 +50,8 @@ const segmentTables = (store: Store) =>
  * table, the reserve. Users can then still delete data, which they do by appending a smaller
  * replacement.
  */
-export function createSyncHandlers({ store, register, metrics }: SyncDeps): SyncHandlers {
+export function createSyncHandlers(deps: SyncDeps): SyncHandlers {
+  const { store, register, metrics } = deps;
   const [main, reserve] = segmentTables(store);
   /** A mutex per user, because an append counts the segments before it writes. */
   const { enqueue } = createKeyQueues();
@@ -94,7 +100,8 @@ export function createSyncHandlers({ store, register, metrics }: SyncDeps): Sync
     },
     async "sync.read"({ id }, caller) {
       const [segment] = await listSegments(store, `${caller.key} ${id}`);
-      const data = await segment?.table.get(segment.key);
+      const data = await segment?.table.get(segment.key).catch(setAside(deps, "sync", "failed"));
+      if (data === "failed") return ok({ unreadable: id });
       metrics.add("sync_bytes", data?.length ?? 0, "download");
       return ok(data === undefined ? null : fromUtf8(data));
     },
@@ -104,16 +111,21 @@ export function createSyncHandlers({ store, register, metrics }: SyncDeps): Sync
 
 /**
  * Renews the TTL of all of a user's segments by rewriting them. Resolves with whether that
- * succeeded.
+ * succeeded for every segment.
  */
-export async function renewSegments(store: Store, owner: string): Promise<boolean> {
-  for (const { table, key } of await listSegments(store, owner)) {
-    const data = await table.get(key);
+export async function renewSegments(
+  deps: SetAsideDeps & Pick<SyncDeps, "store">,
+  owner: string,
+): Promise<boolean> {
+  let isComplete = true;
+  for (const { table, key } of await listSegments(deps.store, owner)) {
     // Use compare-and-swap, so that a concurrently deleted segment is not resurrected.
-    const result = data && (await table.replace(key, data, data));
-    if (result === "failed" || result === "full") return false;
+    const result = await table
+      .get(key)
+      .then((data) => data && table.replace(key, data, data), setAside(deps, "sync", "failed"));
+    if (result === "failed" || result === "full") isComplete = false;
   }
-  return true;
+  return isComplete;
 }
 
 /**

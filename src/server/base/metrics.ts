@@ -25,6 +25,10 @@ export const counters = {
     help: "Push notification attempts, by result: accepted, expired, gone, rejected or transient.",
     label: "result",
   },
+  set_aside_items: {
+    help: "Failed attempts to process one item of a batch, by queue: mail, sync, push or directory.",
+    label: "queue",
+  },
   sync_bytes: {
     help: "Bytes of synced user data, by direction: upload or download.",
     label: "direction",

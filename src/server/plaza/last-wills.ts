@@ -117,7 +117,7 @@ export function createLastWills(deps: LastWillsDeps) {
   };
   const resume = async (): Promise<void> => {
     for (const key of await table.list(`${village}/`)) {
-      const stored = await table.get(key);
+      const stored = await table.get(key).catch(ignoreStoreError);
       if (stored !== undefined) await publishAfter(reconnectGraceMs, fromUtf8(stored));
     }
   };

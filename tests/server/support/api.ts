@@ -2,6 +2,7 @@
 
 import { randomBytes } from "node:crypto";
 import type { ApiParams, ServerApi } from "../../../src/nara/base/server-api.ts";
+import { isUnreadable } from "../../../src/nara/base/server-api.ts";
 import { unwrap } from "../../../src/nara/testing/unwrap.ts";
 import { keyOf } from "./relay.ts";
 
@@ -25,7 +26,10 @@ export const send = (server: ServerApi, ...mails: Mail[]) =>
 
 /** Fetches and acknowledges one page of mail. */
 export async function takeMail(server: ServerApi) {
-  const page = await unwrap(server.request("mail.fetch", { skip: [] }));
+  const page = (await unwrap(server.request("mail.fetch", { skip: [] }))).map((mail) => {
+    if (isUnreadable(mail)) throw new Error(`the mail ${mail.unreadable} is unreadable`);
+    return mail;
+  });
   await unwrap(server.request("mail.acknowledge", { slots: page.map(({ slot }) => slot) }));
   return page;
 }
