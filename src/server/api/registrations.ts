@@ -51,8 +51,12 @@ export function createRegistrar(deps: RegistrarDeps): Register {
     // The nara may have synced data long before its first registration, if a quota rejected earlier
     // attempts. A new registration is therefore due at once, until that data has been renewed.
     const due = stored ?? (await write(undefined, nowMs - limits.api.renewalMs));
-    const isRenewed = due && (await renewSegments(store, key)) && (await write(due, nowMs));
-    return isRenewed ? nowMs : undefined;
+    if (due === undefined) return undefined;
+    // A segment that fails twice may be damaged for good, and must not cost the user their name.
+    // The registration is renewed anyway, but is due again in a day.
+    const isComplete = (await renewSegments(deps, key)) || (await renewSegments(deps, key));
+    const renewedAtMs = isComplete ? nowMs : nowMs - limits.api.renewalMs + dayMs;
+    return (await write(due, renewedAtMs)) && renewedAtMs;
   };
 
   return (caller) => {

@@ -119,7 +119,6 @@ export function createConnection(
   }
 
   async function commitQueue(): Promise<void> {
-    await setImmediate();
     while (queue.length > 0) await commit(queue.splice(0, maxWritesPerCommit));
     committing = undefined;
   }
@@ -142,7 +141,9 @@ export function createConnection(
           }
         };
         queue.push({ apply, reject });
-        committing ??= commitQueue();
+        // A commit serves all writers. It starts in a callback, so that its CPU time is not charged
+        // to the first of them (entry/cpu-meter.ts).
+        committing ??= new Promise((done) => globalThis.setImmediate(() => done(commitQueue())));
       });
     } finally {
       queuedBytes -= bytes + bookkeepingBytes;

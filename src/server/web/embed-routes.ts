@@ -158,7 +158,7 @@ export function createPatRoute({ findNara }: EmbedDeps, pats: PatCounter): WebRo
     // `limits.clientIp.minSlots`.
     const releaseSlot = clientIp.acquireSlot("pats", 0);
     if (releaseSlot === undefined) return body(null, 429, headers);
-    void pats.add(key, clientIp.network).catch(ignoreStoreError).then(releaseSlot);
+    clientIp.chargeUntil(pats.add(key, clientIp.network).catch(ignoreStoreError).then(releaseSlot));
     return body(null, 204, headers);
   });
 }
