@@ -28,7 +28,9 @@ interface Task {
 }
 
 export function createCpuMeter(startStopwatch: Stopwatch): CpuMeter {
-  const owners = new WeakMap<Promise<unknown>, Task>();
+  // A property is much cheaper than an entry in a `WeakMap`.
+  const owner = Symbol("task");
+  type OwnedPromise = Promise<unknown> & { [owner]?: Task };
   let step: { readonly task: Task; readonly elapsedMs: () => number } | undefined;
   let totalReferences = 0;
   let removeHooks: ReturnType<typeof promiseHooks.createHook> | undefined;
@@ -44,8 +46,10 @@ export function createCpuMeter(startStopwatch: Stopwatch): CpuMeter {
     task.references += 1;
     totalReferences += 1;
     removeHooks ??= promiseHooks.createHook({
-      init: (promise) => step && owners.set(promise, step.task),
-      before: (promise) => switchTo(owners.get(promise)),
+      init: (promise: OwnedPromise) => {
+        if (step !== undefined) promise[owner] = step.task;
+      },
+      before: (promise: OwnedPromise) => switchTo(promise[owner]),
       after: () => switchTo(undefined),
     });
   };
