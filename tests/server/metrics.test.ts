@@ -37,7 +37,7 @@ test("metrics report users, pending mail and sync traffic, and the user count su
       "nara_relay_pending_mail 2",
       'nara_relay_sync_bytes_total{direction="upload"} 400',
       'nara_relay_sync_bytes_total{direction="download"} 800',
-      'nara_relay_store_usage_ratio{table="mail"} 0.00001',
+      `nara_relay_store_usage_ratio{table="mail"} ${2 / 300_000}`,
     ]),
   );
   await takeMail(bob.server);

@@ -8,7 +8,7 @@ type Snapshot = { table: Table; key: string; value: Uint8Array }[];
 
 export function createInspectableStore(clock: Clock) {
   const everWritten: string[] = [];
-  const tables = new Set<Table>();
+  const tables = new Map<string, Table>();
   const store = createMemoryStore(clock);
   const record = (key: string, value: Uint8Array): Uint8Array => {
     everWritten.push(key, fromUtf8(value));
@@ -17,7 +17,7 @@ export function createInspectableStore(clock: Clock) {
 
   const snapshot = async (): Promise<Snapshot> => {
     const entries: Snapshot = [];
-    for (const table of tables)
+    for (const table of tables.values())
       for (const key of await table.list(""))
         entries.push({ table, key, value: (await table.get(key))! });
     return entries;
@@ -27,13 +27,14 @@ export function createInspectableStore(clock: Clock) {
     ...store,
     table(spec: TableSpec): Table {
       const table = store.table(spec);
-      tables.add(table);
-      return {
+      const recording: Table = tables.get(spec.name) ?? {
         ...table,
         put: (key, value, writtenMs) => table.put(key, record(key, value), writtenMs),
         create: (key, value) => table.create(key, record(key, value)),
         replace: (key, expected, value) => table.replace(key, expected, record(key, value)),
       };
+      tables.set(spec.name, recording);
+      return recording;
     },
     /** Every key and value that was ever written, including deleted ones. */
     everWritten,
