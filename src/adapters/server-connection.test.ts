@@ -20,6 +20,7 @@ async function connect(address: string | undefined) {
     address: () => address,
     village: () => village,
     onChange: changes.add,
+    nameRefusal: () => undefined,
     unreachableReason: () => "no tunnel",
     lastCloseReason: () => lastCloseReason,
   };

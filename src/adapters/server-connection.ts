@@ -60,6 +60,7 @@ const noRelay: TunnelClient = {
   village: () => firstVillage,
   isDisplaced: () => false,
   isErased: () => false,
+  nameRefusal: () => undefined,
   needsUpdate: () => false,
   lastCloseReason: () => "rejected",
   bootstrapPeers: () => [],
@@ -137,13 +138,13 @@ const maxWaitForWelcomeMs = 60_000;
  * replaced if the welcome assigns a different village.
  *
  * If the relay rejects the nara, the plaza of the first village opens. If the relay is overloaded,
- * the connection closes.
+ * the connection closes. It also closes if the name is taken, because the nara would be an impostor.
  */
 export function plazaAfterWelcome(
   plazaIn: (village: number) => Plaza,
   mesh: Pick<
     TunnelClient,
-    "address" | "village" | "unreachableReason" | "lastCloseReason" | "onChange"
+    "address" | "village" | "unreachableReason" | "lastCloseReason" | "nameRefusal" | "onChange"
   >,
   clock: Pick<Clock, "after">,
 ): Plaza {
@@ -172,7 +173,7 @@ export function plazaAfterWelcome(
           const reason = mesh.unreachableReason();
           const isOverloaded =
             mesh.address() === undefined && mesh.lastCloseReason() === "overloaded";
-          if (isOverloaded && reason !== undefined) {
+          if ((isOverloaded || mesh.nameRefusal() === "taken") && reason !== undefined) {
             error = { reason, isRejected: true };
             return link.close();
           }

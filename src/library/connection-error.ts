@@ -9,7 +9,8 @@ import type { PlazaView } from "../nara/view/view.ts";
  * |---|---|
  * | `UNREACHABLE` | No nara server accepted the connection at this URL |
  * | `TIMEOUT` | The server did not complete the handshake in time |
- * | `REJECTED` | The server rejected the nara, for example because of a limit or its blocklist |
+ * | `REJECTED` | The server rejected the nara, for example because it is full. The message says why |
+ * | `NAME_TAKEN` | Another nara owns the name. See {@link StartOptions.acceptNewName} |
  * | `INCOMPATIBLE` | The server uses another version of the protocol |
  * | `ERASED` | This nara has been deleted from the server |
  * | `STOPPED` | `stop` was called before the nara had connected |
@@ -20,6 +21,7 @@ export type ConnectionErrorCode =
   | "UNREACHABLE"
   | "TIMEOUT"
   | "REJECTED"
+  | "NAME_TAKEN"
   | "INCOMPATIBLE"
   | "ERASED"
   | "STOPPED";
@@ -56,6 +58,7 @@ export function findConnectionFailure(
   const reason = tunnel.unreachableReason();
   if (reason !== undefined) {
     if (tunnel.isErased()) return { code: "ERASED", reason };
+    if (tunnel.nameRefusal() === "taken") return { code: "NAME_TAKEN", reason };
     if (tunnel.needsUpdate()) return { code: "INCOMPATIBLE", reason };
     if (tunnel.lastCloseReason() !== "lost") return { code: "REJECTED", reason };
   }

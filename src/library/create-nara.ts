@@ -4,14 +4,16 @@ import { createSystemClock } from "../adapters/clock.ts";
 import { chooseCrypto } from "../adapters/crypto/web-crypto.ts";
 import { createSystemRandom } from "../adapters/random.ts";
 import { connectToServer, socketUrl } from "../adapters/server-connection.ts";
-import type { DeviceStore, Log } from "../nara/base/ports.ts";
-import { type Identity, mintIdentity } from "../nara/identity/identity.ts";
+import type { DeviceStore, Log, Ports } from "../nara/base/ports.ts";
+import { type Identity, mintIdentity, withNextName } from "../nara/identity/identity.ts";
 import type { Service } from "../nara/runtime/service.ts";
+import { isProvisional } from "../nara/services/established-name.ts";
 import { inviterIn } from "../nara/services/friends/invitation.ts";
-import { findConnectionFailure } from "./connection-error.ts";
+import { ConnectionError, findConnectionFailure } from "./connection-error.ts";
 import { createLibraryNara, type LibraryNara } from "./library-nara.ts";
 import { codeIn, type NaraOptions, parseIdentity, validateNaraOptions } from "./options.ts";
-import { loadDeviceIdentity } from "./stored-identity.ts";
+import { createReplaceableNara, type Replacements } from "./replaceable-nara.ts";
+import { loadDeviceIdentity, saveDeviceIdentity } from "./stored-identity.ts";
 
 /** What differs between Node and browsers. */
 export interface LibraryPlatform {
@@ -23,6 +25,8 @@ export interface LibraryPlatform {
 export interface NaraStorage {
   readonly identity: Identity;
   readonly device: DeviceStore | undefined;
+  /** Replaces the stored identity. Absent if the identity is not stored. */
+  saveIdentity?(identity: Identity): Promise<void>;
   close?(): Promise<void>;
 }
 
@@ -31,11 +35,54 @@ export async function createNaraOn<Custom extends Service>(
   options: NaraOptions<Custom>,
 ): Promise<LibraryNara<Custom>> {
   validateNaraOptions(options);
-  const serverUrl = new URL(options.server).origin;
   const clock = createSystemClock();
-  const random = createSystemRandom();
   const crypto = await chooseCrypto(globalThis.crypto.subtle, clock);
-  const { identity, device, close } = await openStorage(platform, options);
+  const ports = { clock, crypto, random: createSystemRandom(), log: options.log ?? printProblems };
+  const storage = await openStorage(platform, options);
+  let closing: Promise<void> | undefined;
+  const close = async (): Promise<void> => {
+    closing ??= storage.close?.();
+    await closing;
+  };
+  const createAs = (identity: Identity) => ({
+    identity,
+    ...createWithSockets(platform, options, ports, { identity, device: storage.device, close }),
+  });
+  let current: ReturnType<typeof createAs>;
+
+  /** Creates the nara again under its next name, if its name is taken and may be replaced. */
+  const next: Replacements<Custom>["next"] = async (error, { acceptNewName }) => {
+    if (!(error instanceof ConnectionError) || error.code !== "NAME_TAKEN") return undefined;
+    const { identity, userData } = current;
+    const isAllowed =
+      acceptNewName ??
+      (options.soul === undefined && (await isProvisional(userData, identity.name)));
+    const renamed = isAllowed ? withNextName(identity) : undefined;
+    if (renamed === undefined) return undefined;
+    await storage.saveIdentity?.(renamed);
+    current = createAs(renamed);
+    if (storage.device === undefined) await current.userData.merge([...userData.records.values()]);
+    const text = `The name ${identity.name} is taken, so this nara is now ${renamed.name}.`;
+    ports.log({ level: "warn", service: nameLogService, text });
+    return current.nara;
+  };
+
+  try {
+    current = createAs(storage.identity);
+    return createReplaceableNara(current.nara, { next, close });
+  } catch (error) {
+    await close();
+    throw error;
+  }
+}
+
+function createWithSockets<Custom extends Service>(
+  platform: LibraryPlatform,
+  options: NaraOptions<Custom>,
+  { clock, random, crypto, log }: Pick<Ports, "clock" | "random" | "crypto" | "log">,
+  { identity, device, close }: NaraStorage,
+) {
+  const serverUrl = new URL(options.server).origin;
   let lastSocketError: Error | undefined;
   const connection = connectToServer({
     identity,
@@ -54,28 +101,28 @@ export async function createNaraOn<Custom extends Service>(
     clock,
     random,
   });
-  try {
-    return createLibraryNara({
-      identity,
-      device,
-      serverUrl,
-      nickname: options.nickname,
-      services: options.services,
-      ports: { clock, random, crypto, log: options.log ?? printErrors, ...connection },
-      transport: {
-        open: connection.mesh.reconnectNow,
-        findFailure: (plaza) => findConnectionFailure(plaza, connection.mesh),
-        lastSocketError: () => lastSocketError,
-        async close() {
-          connection.mesh.stop();
-          await close?.();
-        },
+  let isNameTaken = false;
+  connection.mesh.onChange(() => {
+    isNameTaken ||= connection.mesh.nameRefusal() === "taken";
+  });
+  return createLibraryNara<Custom>({
+    identity,
+    device,
+    serverUrl,
+    nickname: options.nickname,
+    services: options.services,
+    ports: { clock, random, crypto, log, ...connection },
+    transport: {
+      open: connection.mesh.reconnectNow,
+      findFailure: (plaza) => findConnectionFailure(plaza, connection.mesh),
+      lastSocketError: () => lastSocketError,
+      async close() {
+        connection.mesh.stop();
+        // A nara with another name may take over the storage.
+        if (!isNameTaken) await close?.();
       },
-    });
-  } catch (error) {
-    await close?.();
-    throw error;
-  }
+    },
+  });
 }
 
 async function openStorage(
@@ -90,9 +137,13 @@ async function openStorage(
   }
   if (given !== undefined) return { identity: given, device };
   const newborn = mintIdentity(createSystemRandom().bytes(32));
-  return { identity: device ? await loadDeviceIdentity(device, newborn) : newborn, device };
+  if (device === undefined) return { identity: newborn, device };
+  const identity = await loadDeviceIdentity(device, newborn);
+  return { identity, device, saveIdentity: (next) => saveDeviceIdentity(device, next) };
 }
 
-const printErrors: Log = ({ level, service, text }) => {
-  if (level === "error") console.error(`${service}: ${text}`);
+const nameLogService = "name";
+
+const printProblems: Log = ({ level, service, text }) => {
+  if (level === "error" || service === nameLogService) console.error(`${service}: ${text}`);
 };

@@ -16,7 +16,7 @@ import * as v from "valibot";
 import { createSystemRandom } from "../adapters/random.ts";
 import type { DeviceStore } from "../nara/base/ports.ts";
 import { parseJsonAs } from "../nara/base/schemas.ts";
-import { type Identity, mintIdentity } from "../nara/identity/identity.ts";
+import { type Identity, mintIdentity, withNextName } from "../nara/identity/identity.ts";
 import { lockFile, readTextFile, replaceFile } from "../server/base/file-system.ts";
 import type { NaraStorage } from "./create-nara.ts";
 import { parseStoredIdentity, serialiseIdentity } from "./stored-identity.ts";
@@ -44,8 +44,14 @@ export async function openDataDir(
   if (lock === undefined) throw new Error(`${folder} is in use by another nara.`);
   try {
     const { close, ...device } = openLog(join(folder, "user-data.jsonl"));
-    const identity = await loadIdentity(join(folder, "identity.json"), given, device);
-    return { identity, device, close: () => close().finally(lock.release) };
+    const identityFile = join(folder, "identity.json");
+    const identity = await loadIdentity(identityFile, given, device);
+    return {
+      identity,
+      device,
+      saveIdentity: (next) => saveIdentity(identityFile, next),
+      close: () => close().finally(lock.release),
+    };
   } catch (error) {
     lock.release();
     throw error;
@@ -64,15 +70,22 @@ async function loadIdentity(
         `${file} is missing, but its folder holds a nara's data. Restore it from a backup, or pass "soul".`,
       );
     const identity = given ?? mintIdentity(createSystemRandom().bytes(32));
-    await replaceFile(file, `${serialiseIdentity(identity)}\n`, ownerOnly.file);
+    await saveIdentity(file, identity);
     return identity;
   }
   const stored = parseStoredIdentity(json);
   if (stored === undefined) throw new Error(`${file} is corrupt. Restore it from a backup.`);
-  if (given !== undefined && given.id !== stored.id)
+  if (given !== undefined && !isSameNara(given, stored))
     throw new Error(`${file} belongs to ${stored.name}, which does not match "soul".`);
   return stored;
 }
+
+/** The stored nara may have taken a fallback name since the program was given its soul. */
+const isSameNara = (given: Identity | undefined, stored: Identity): boolean =>
+  given !== undefined && (given.id === stored.id || isSameNara(withNextName(given), stored));
+
+const saveIdentity = (file: string, identity: Identity): Promise<void> =>
+  replaceFile(file, `${serialiseIdentity(identity)}\n`, ownerOnly.file);
 
 function openLog(file: string): DeviceStore & { close(): Promise<void> } {
   let entries = new Map<string, string>();

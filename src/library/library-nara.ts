@@ -18,10 +18,12 @@ import {
   joinTables,
   type ViewsOf,
 } from "../nara/runtime/service-api.ts";
+import { markEstablished } from "../nara/services/established-name.ts";
 import { invitationTtlMs } from "../nara/services/friends/contacts.ts";
 import { friendsService } from "../nara/services/friends/friends.ts";
 import type { ServiceCommands } from "../nara/services/service-list.ts";
 import { syncService } from "../nara/services/user-data/sync.ts";
+import type { UserData } from "../nara/user-data/user-data.ts";
 import type { PlazaView } from "../nara/view/view.ts";
 import { addressOf } from "../shared/addresses.ts";
 import type { NaraCommands } from "./commands.ts";
@@ -52,7 +54,7 @@ export type LibraryNara<Custom extends Service = never> = NaraControls<
  * @category Nara
  */
 export interface NaraControls<View = LibraryView> {
-  /** The nara's unique name, such as `noisy-bear-189`. */
+  /** The nara's unique name, such as `noisy-bear-189`. It can change during `start`. */
   readonly name: string;
   /** The public key in base64, by which friends address this nara. */
   readonly key: string;
@@ -119,13 +121,13 @@ const defaultTimeoutMs = 30_000;
 const flushTimeoutMs = 2000;
 const reuseInvitationMs = 86_400_000;
 /** The fallback is the symbol that transpilers use on runtimes without `await using`. */
-const asyncDispose: typeof Symbol.asyncDispose =
+export const asyncDispose: typeof Symbol.asyncDispose =
   Symbol.asyncDispose ?? Symbol.for("Symbol.asyncDispose");
 
 /** @throws if a custom service uses a name that is taken, or if its `setup` throws */
 export function createLibraryNara<Custom extends Service>(
   deps: LibraryNaraDeps,
-): LibraryNara<Custom> {
+): { readonly nara: LibraryNara<Custom>; readonly userData: UserData } {
   const { identity, ports, serverUrl, transport } = deps;
   const log = createLogger(ports.log, "nara");
   const nara = createNara({
@@ -181,6 +183,7 @@ export function createLibraryNara<Custom extends Service>(
       throw new Error(`Cannot read the data of ${nara.name} from its device.`);
     events.startMail();
     logOutages();
+    void markEstablished(runtime.userData, identity.name);
   };
 
   /** Logs the problems that persist until someone acts, because a program has no UI for them. */
@@ -268,7 +271,10 @@ export function createLibraryNara<Custom extends Service>(
     acceptInvitation: (link) => nara.acceptInvitation(codeIn(String(link))),
     dismissInvitation: (link) => nara.dismissInvitation(codeIn(String(link))),
   };
-  return joinTables<object>([commands], controls) as LibraryNara<Custom>;
+  return {
+    nara: joinTables<object>([commands], controls) as LibraryNara<Custom>,
+    userData: runtime.userData,
+  };
 }
 
 const stopped: ConnectionFailure = { code: "STOPPED", reason: "the nara was stopped" };

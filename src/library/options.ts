@@ -48,7 +48,7 @@ export interface NaraOptions<Custom extends Service = never> {
   readonly device?: DeviceStore | undefined;
   /** Custom services. Their commands become methods of the nara, and their views join `view()`. */
   readonly services?: readonly Custom[] | undefined;
-  /** Receives all log lines. By default, errors are printed with `console.error`. */
+  /** Receives all log lines. By default, errors and a change of name go to `console.error`. */
   readonly log?: Log | undefined;
 }
 
@@ -60,6 +60,12 @@ export interface NaraOptions<Custom extends Service = never> {
 export interface StartOptions {
   /** How long to wait for the connection, in milliseconds. Default: 30,000. */
   readonly timeoutMs?: number | undefined;
+  /**
+   * Whether the nara takes another name if its name belongs to another nara. `name` and `soul` then
+   * change, but the key, friends and letters stay. By default, it does so only if it has never
+   * connected and was created without `soul`. Otherwise, `start` rejects with `NAME_TAKEN`.
+   */
+  readonly acceptNewName?: boolean | undefined;
 }
 
 /** Extracts the code from an invitation link, even if a messenger has mangled the link. */
@@ -101,6 +107,7 @@ const naraSchema = {
 } satisfies Record<keyof NaraOptions, v.GenericSchema>;
 
 const startSchema = {
+  acceptNewName: v.optional(v.boolean("must be a boolean")),
   timeoutMs: v.optional(
     v.custom((ms) => typeof ms === "number" && ms > 0, "must be a positive number"),
   ),

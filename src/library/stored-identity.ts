@@ -27,8 +27,11 @@ export async function loadDeviceIdentity(
   fallback: Identity,
 ): Promise<Identity> {
   const json = new Map(await device.list(deviceKey)).get(deviceKey);
-  if (json === undefined) await device.write([[deviceKey, serialiseIdentity(fallback)]]);
+  if (json === undefined) await saveDeviceIdentity(device, fallback);
   const identity = json === undefined ? fallback : parseStoredIdentity(json);
   if (identity === undefined) throw new Error(`The entry "${deviceKey}" of the device is corrupt.`);
   return identity;
 }
+
+export const saveDeviceIdentity = (device: DeviceStore, identity: Identity): Promise<void> =>
+  device.write([[deviceKey, serialiseIdentity(identity)]]);

@@ -132,7 +132,7 @@ export function createTestNetwork(seed = 1): TestNetwork {
         server: connection,
         log: (line) => void log.push(line),
       },
-    });
+    }).nara;
   };
 
   return {

@@ -38,6 +38,7 @@ import { bootstrapPeerOf, prepareResidents } from "./residents/village-residents
 import { watchCapacity } from "./store/capacity.ts";
 import { ensureFormat } from "./store/format.ts";
 import { StoreError, tables } from "./store/store.ts";
+import { createStoredNames } from "./store/stored-names.ts";
 import { findDomains } from "./web/domains.ts";
 import { openPatCounter } from "./web/embed-routes.ts";
 import { createStaticPages } from "./web/static-pages.ts";
@@ -127,6 +128,8 @@ async function startComponents(
   atStop(() => first.release?.());
   const { identities } = first;
   const capabilities = capabilitiesOf(options, store, identities.length);
+  const bootstrapPeers = identities.map((identity) => bootstrapPeerOf(context.crypto, identity));
+  const names = createStoredNames({ store, clock, residents: bootstrapPeers });
 
   // Access control and rate limits.
   const blocklist = await openBlocklist({ store, bus, log }, options);
@@ -142,7 +145,7 @@ async function startComponents(
   });
   atStop(clientIps.closeAll);
   const rules = createRequestRules({ ...options, ...context, usesTls: certificate !== undefined });
-  const shared = { ...context, store, bus, blocklist, erasures, clientIps, rules };
+  const shared = { ...context, store, bus, blocklist, erasures, names, clientIps, rules };
 
   // Villages, each with its own plaza.
   const externalBroker = { urls: options.plaza, insecure: options.plazaInsecure };
@@ -179,9 +182,8 @@ async function startComponents(
   atStop(() => notifier?.stop());
   const pats = openPatCounter(shared);
   const embeddedNaras = createEmbeddedNaras({ store, bus, assignments });
-  const bootstrapPeers = identities.map((identity) => bootstrapPeerOf(context.crypto, identity));
   const relay = createRelay(
-    { ...shared, villages, assignments, embeddedNaras },
+    { ...shared, villages, assignments },
     { ...options, addressing: mesh, residents: bootstrapPeers },
   );
   atStop(relay.stop);
@@ -189,7 +191,7 @@ async function startComponents(
     ...shared,
     capabilities,
     rejectsFriendRequests: options.strangers === "hidden",
-    ownerOf: relay.names.ownerOf,
+    ownerOf: names.ownerOf,
     villageOf: assignments.assignedVillageOf,
     lookUp: embeddedNaras.lookUp,
     takePats: pats.take,

@@ -26,6 +26,8 @@ export const tunnelProtocol = "nara-tunnel";
 export const displacedReason = "opened again elsewhere";
 /** The close reason when the nara's data has been erased from the server. */
 export const erasedReason = "this nara has been erased";
+/** The close reason when the server's store fails during a handshake. */
+export const storeFailureReason = "the server's storage is unavailable";
 /** The protocol version. It covers the frame format in docs/reference/tunnel.md §3. */
 const tunnelVersion = 2;
 /**
@@ -50,6 +52,34 @@ export const otherVersionReason = "the relay speaks another version";
  * full.
  */
 export const firstVillage = 1;
+
+/**
+ * Why a server does not grant a name.
+ *
+ * | refusal | meaning |
+ * |---|---|
+ * | taken | another key owns the name |
+ * | full | the server has reached its capacity in users |
+ * | quota | the client IP has reserved too many names today |
+ * | failed | the server's store has failed |
+ */
+export type NameRefusal = (typeof nameRefusals)[number];
+const nameRefusals = ["taken", "full", "quota", "failed"] as const;
+
+/** Returns the close reason of a refusal. Naras parse it, so it is part of the protocol. */
+export const nameRefusalReason = (refusal: NameRefusal, name: string): string =>
+  ({
+    taken: `the name ${name} belongs to another key here`,
+    full: "this server is full, and accepts no new naras",
+    quota: "too many new naras from your address today",
+    failed: storeFailureReason,
+  })[refusal];
+
+export const parseNameRefusal = (
+  reason: string | undefined,
+  name: string,
+): NameRefusal | undefined =>
+  nameRefusals.find((refusal) => nameRefusalReason(refusal, name) === reason);
 
 /**
  * The village that a nara would like to join. The relay considers it only if the nara has no

@@ -13,11 +13,12 @@ import { createMemoryBus } from "../../src/server/cluster/bus.ts";
 import { singleServerLeases } from "../../src/server/cluster/leases.ts";
 import { openErasures } from "../../src/server/erasure/erasures.ts";
 import { createEmbeddedNaras } from "../../src/server/residents/embedded-naras.ts";
+import { claimNeighbourNames } from "../../src/server/residents/neighbour-names.ts";
 import { openResidentState } from "../../src/server/residents/resident-state.ts";
 import { createDailyQuota } from "../../src/server/store/capacity.ts";
 import { createMemoryStore } from "../../src/server/store/memory-store.ts";
-import { readProvenKey } from "../../src/server/store/records.ts";
 import { type Store, tables } from "../../src/server/store/store.ts";
+import { createStoredNames } from "../../src/server/store/stored-names.ts";
 import { createMemoryServer } from "../../src/server/testing/memory-server.ts";
 import { createNetwork, realCrypto, seedOf } from "../support/network.ts";
 import { startPostNetwork } from "../support/post-network.ts";
@@ -142,11 +143,12 @@ test("a newspaper that is replayed under another name does not tie its key to th
   await elsewhere.clock.settle();
 
   expect((await embedded.find("rude-name"))?.publicKey).toBe(alice.publicKey);
-  for (const keyOfName of [embedded.provenKeyOf, (name: string) => readProvenKey(store, name)])
-    expect([await keyOfName("rude-name"), await keyOfName("bob")]).toEqual([
-      undefined,
-      bob.runtime.me.publicKey,
-    ]);
+  const { clock } = elsewhere;
+  const names = createStoredNames({ store, clock });
+  claimNeighbourNames({ clock, names, broker: "external", residents: () => [resident] });
+  await clock.pass({ minutes: 1 });
+  expect(await names.ownerOf("rude-name")).toBeUndefined();
+  expect(await names.ownerOf("bob")).toBe(bob.runtime.me.publicKey);
 });
 
 test("one client IP cannot fill the tombstone table", async () => {

@@ -220,6 +220,17 @@ test("a client IP that has reached its quota gets errors until the next day, whi
   await unwrap(allowSenders(await join("carol")));
 });
 
+test("a session that has outlasted its name can neither register nor erase it", async () => {
+  const { join, clock, names, table } = start();
+  const former = await join("alice");
+  await clock.sleep({ days: 8 });
+  await names.claim({ name: "alice", publicKey: keyOf("bob") }, createDailyQuota(clock));
+  await allowSenders(former);
+  await clock.settle();
+  expect(await table("registrations").list("")).toEqual([]);
+  expect(await former.request("nara.erase", {})).toEqual(err("invalid"));
+});
+
 test("when the tables are full, no name is granted and a mailbox update fails", async () => {
   const { join } = start({}, { names: 1, mailboxes: 0 });
   expect(await allowSenders(await join("alice"))).toEqual(err("quota"));

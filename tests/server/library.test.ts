@@ -15,7 +15,9 @@ import {
 import { createMemoryDevice } from "../../src/nara/testing/memory-device.ts";
 import { unwrap } from "../../src/nara/testing/unwrap.ts";
 import { freePort } from "../e2e/support/free-port.ts";
-import { eventually, foldersForFile, serverForFile } from "./support/fixtures.ts";
+import { takeName } from "../support/take-name.ts";
+import { eventually, foldersForFile, serverForFile, serverForTest } from "./support/fixtures.ts";
+import { inProcess } from "./support/in-process.ts";
 
 const server = await serverForFile("--residents 1");
 const newFolder = foldersForFile();
@@ -26,8 +28,8 @@ async function naraForTest(options: Partial<NaraOptions> = {}): Promise<Nara> {
   return nara;
 }
 
-async function startFriends(options: Partial<NaraOptions>) {
-  const [bot, user] = [await naraForTest(options), await naraForTest()];
+async function startFriends(options: Partial<NaraOptions>, userOptions: Partial<NaraOptions> = {}) {
+  const [bot, user] = [await naraForTest(options), await naraForTest(userOptions)];
   await Promise.all([bot.start(), user.start()]);
   const befriended = new Promise((resolve) => bot.once("friend", resolve));
   await unwrap(user.acceptInvitation((await unwrap(bot.invite())).url));
@@ -128,11 +130,48 @@ test("start rejects if the server is silent for too long, or if the nara is stop
   await expect(finished.start()).rejects.toMatchObject({ code: "STOPPED" });
 });
 
-test("start rejects if another key owns the name", async () => {
-  const owner = await naraForTest();
-  await owner.start();
-  const impostor = await naraForTest({ soul: (await naraForTest()).soul, name: owner.name });
-  await expect(impostor.start()).rejects.toMatchObject({ code: "REJECTED" });
+test("start rejects if another key owns the name of a given soul", async () => {
+  const nara = await naraForTest({ soul: (await naraForTest()).soul });
+  await takeName(nara.name, server.url);
+  await expect(nara.start()).rejects.toMatchObject({ code: "NAME_TAKEN" });
+});
+
+test("a new nara whose name is taken gets another, says so, and keeps its key and listeners", async () => {
+  const [dataDir, log] = [newFolder(), vi.fn()];
+  const nara = await naraForTest({ dataDir, log });
+  const { name, key } = nara;
+  const opened = new Promise((resolve) =>
+    nara.watch("plaza", ({ state }) => state === "open" && resolve(state)),
+  );
+  await takeName(name, server.url);
+  await Promise.all([nara.start(), opened]);
+  expect(nara.name).not.toBe(name);
+  const text = `The name ${name} is taken, so this nara is now ${nara.name}.`;
+  expect(log).toHaveBeenCalledWith(expect.objectContaining({ text }));
+  await unwrap(nara.invite());
+  await nara.stop();
+  for (const options of [{ dataDir }, { soul: nara.soul }])
+    expect(await naraForTest(options)).toMatchObject({ name: nara.name, key });
+});
+
+test("an established nara changes its name only if asked to, and its friends follow", async () => {
+  const [dataDir, device] = [newFolder(), createMemoryDevice()];
+  const { bot, user } = await startFriends({ dataDir }, { device });
+  await Promise.all([bot.stop(), user.stop()]);
+  // To the naras, a new server is one on which everything has expired.
+  const { url } = await serverForTest("--residents 0", inProcess);
+  await takeName(bot.name, url);
+  const refused = await naraForTest({ server: url, dataDir });
+  await expect(refused.start()).rejects.toMatchObject({ code: "NAME_TAKEN" });
+
+  const friend = await naraForTest({ server: url, device });
+  const renamed = await naraForTest({ server: url, dataDir, log: () => {} });
+  const letter = new Promise((resolve) => friend.once("letter", resolve));
+  await friend.start();
+  await renamed.start({ acceptNewName: true });
+  await unwrap(renamed.writeLetter(friend.key, "It's me"));
+  expect(renamed.name).not.toBe(bot.name);
+  expect(await letter).toMatchObject({ from: { key: bot.key, name: renamed.name } });
 });
 
 test("start rejects with the error of a service that fails to start", async () => {

@@ -161,7 +161,6 @@ async function populate(): Promise<Store> {
       name: "bob",
       id: "B0b",
       publicKey: keys.bob,
-      isKeyProven: true,
       aura: { primary: "#000000", secondary: "#ffffff" },
       personality: { agreeableness: 1, sociability: 2, chill: 3 },
       flair: "",
@@ -280,6 +279,7 @@ test("after a failed first registration, the next request still renews the user'
       () => append(carol, "data").finally(clock.settle),
     );
     await clock.sleep({ ms: tables.segments.ttlMs - 1000 });
+    await carol.connect();
     const visit = () => carol.request("sync.list", {}).finally(clock.settle);
     await store.during(fault, visit);
     await visit();

@@ -39,7 +39,9 @@ import {
   displacedReason,
   erasedReason,
   firstVillage,
+  type NameRefusal,
   otherVersionReason,
+  parseNameRefusal,
   parseWelcome,
   respondToChallenge,
   type TunnelIdentity,
@@ -128,6 +130,8 @@ export interface TunnelClient extends MeshTransport {
   isDisplaced(): boolean;
   /** Returns whether the server has erased this nara. If so, the tunnel does not reconnect. */
   isErased(): boolean;
+  /** Returns why the server has not granted the name, if that is why the tunnel is closed. */
+  nameRefusal(): NameRefusal | undefined;
   /**
    * Returns whether the relay speaks another version of the tunnel protocol, in which case this
    * client needs an update.
@@ -230,6 +234,7 @@ export function createTunnelClient(
     unreachableReason: () => lastError,
     isDisplaced: () => lastError === displacedReason,
     isErased: () => lastError === erasedReason,
+    nameRefusal: () => parseNameRefusal(lastError, settings.identity.name),
     needsUpdate: () => lastError === otherVersionReason,
     lastCloseReason: () => lastCloseReason,
     onChange: changes.add,

@@ -115,6 +115,18 @@ export const notices = {
   noConnection: "No connection.",
   refused: (untranslatedDetail: string) =>
     `The server refused the connection: ${untranslatedDetail.replace(/\.$/, "")}.`,
+  nameRefused: {
+    taken:
+      "Another nara has your nara's name, so yours is offline. This can happen after a long absence. With a new name it will look different, but keep its friends, letters and everything else.",
+    full: "This site is full and can't take new naras right now. Yours stays offline until there is space.",
+    quota:
+      "Too many new naras have joined from your network today. Try again tomorrow, or use another network.",
+    failed:
+      "This site has a storage problem and can't let your nara in right now. Your nara will keep trying.",
+  },
+  takeNextName: "Get a new name",
+  renamed: (formerName: string, name: string) =>
+    `The name ${formerName} was taken, so your nara is now ${name} and has a new look. Everything you made is still here.`,
   blocked: (contact: string | undefined) =>
     `You've been blocked from this site.${contact ? ` If you think this is a mistake, contact ${contact}` : ""}`,
   failedPostcard: "One of your postcards hasn't come back.",

@@ -101,6 +101,18 @@ export const notices: typeof english.notices = {
   noConnection: "Sin conexión.",
   refused: () =>
     "El servidor ha rechazado la conexión. Puede que haya demasiados naras aquí o en tu red.",
+  nameRefused: {
+    taken:
+      "Otro nara tiene el nombre del tuyo, así que el tuyo está desconectado. Puede pasar tras una ausencia larga. Con un nombre nuevo cambiará de aspecto, pero conservará sus amistades, sus cartas y todo lo demás.",
+    full: "Este sitio está lleno y ahora no admite naras nuevos. El tuyo seguirá desconectado hasta que haya espacio.",
+    quota:
+      "Hoy se han unido demasiados naras nuevos desde tu red. Vuelve a intentarlo mañana o usa otra red.",
+    failed:
+      "Este sitio tiene un problema de almacenamiento y ahora no puede dejar entrar a tu nara. Tu nara seguirá intentándolo.",
+  },
+  takeNextName: "Obtener un nombre nuevo",
+  renamed: (formerName, name) =>
+    `El nombre ${formerName} ya estaba en uso, así que tu nara ahora es ${name} y tiene otro aspecto. Todo lo que has creado sigue aquí.`,
   blocked: (contact) =>
     `Se te ha bloqueado el acceso a este sitio.${contact ? ` Si crees que es un error, contacta con ${contact}` : ""}`,
   failedPostcard: "Una de tus postales no ha vuelto.",

@@ -11,7 +11,13 @@ import { utf8 } from "../codec/utf8.ts";
 import type { Personality } from "./appearance.ts";
 import { personalFlair } from "./flair.ts";
 import { createGoRand } from "./go-rand.ts";
-import { isGenericName, isValidOwnName, isValidPeerName, nameFromSeed } from "./names.ts";
+import {
+  fallbackNames,
+  isGenericName,
+  isValidOwnName,
+  isValidPeerName,
+  nameFromSeed,
+} from "./names.ts";
 import {
   bindSoul,
   findNonBase58,
@@ -73,14 +79,16 @@ export function mintIdentity(fingerprint: Uint8Array): Identity {
 /**
  * Returns the identity for a soul and a user-supplied name, or undefined if the name is not
  * allowed. An empty name or a generic host name such as "localhost" is replaced by a generated name
- * (docs/reference/protocol/identity.md §1, Resolution).
+ * (docs/reference/protocol/identity.md §1, Resolution), or by the fallback name that the soul is
+ * bound to.
  *
  * A name that passes the strict {@link isValidOwnName} is allowed with any soul. A name that passes
  * only the more lenient `isValidPeerName` is allowed if the soul is bound to it.
  */
 export function identityNamed(soul: Soul, givenName: string): Identity | undefined {
   if (givenName === "" || isGenericName(givenName)) {
-    return createIdentity(soul, nameFromSeed(soul.seed));
+    const fallback = fallbackNames(soul.seed).find((name) => isBoundTo(soul, name));
+    return createIdentity(soul, fallback ?? nameFromSeed(soul.seed));
   }
   const isName =
     isValidOwnName(givenName) || (isValidPeerName(givenName) && isBoundTo(soul, givenName));
@@ -117,6 +125,16 @@ export function renamedIdentity(current: Identity, name: string, texts: Texts): 
   for (const hash of [sha256(current.name), sha256(name)])
     seed = seed.map((byte, index) => byte ^ (hash[index] ?? 0));
   return ok(createIdentity(bindSoul(seed, name), name));
+}
+
+/**
+ * Returns the identity to use if the nara's name is taken, or undefined if no fallback name is left.
+ * The key stays the same, and with it the user data, the friends and the mailbox.
+ */
+export function withNextName({ soul: { seed }, name }: Identity): Identity | undefined {
+  const names = fallbackNames(seed);
+  const next = names[names.lastIndexOf(name) + 1];
+  return next === undefined ? undefined : createIdentity(bindSoul(seed, next), next);
 }
 
 function soulError(text: string, error: SoulError, { host }: Texts): string {

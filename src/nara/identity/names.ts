@@ -64,6 +64,16 @@ export function nameFromSeed(seed: Uint8Array): string {
   return generateName(bytesToHex(seed));
 }
 
+/** The number of names that a seed can fall back to. */
+const fallbackCount = 8;
+
+/**
+ * Returns the names that a nara tries in order if its name is taken. They derive from the seed, so
+ * all of a user's devices choose the same one.
+ */
+export const fallbackNames = (seed: Uint8Array): readonly string[] =>
+  Array.from({ length: fallbackCount }, (_, index) => generateName(`${bytesToHex(seed)} ${index}`));
+
 /**
  * Returns whether the name looks like a default host name, or like a container id (twelve or more
  * hex digits). Many machines share such names, so they are always replaced by a generated name

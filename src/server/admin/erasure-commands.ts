@@ -18,7 +18,7 @@ import {
   tombstonesOf,
 } from "../erasure/tombstones.ts";
 import { quoted } from "../options/given-options.ts";
-import { parseSouls, readProvenKey, readRegistration } from "../store/records.ts";
+import { parseSouls, readOwnerKey, readRegistration } from "../store/records.ts";
 import { type Store, type TableSpec, tables } from "../store/store.ts";
 import { type AdminCommand, formatDate, type ProcessDeps } from "./command.ts";
 import { readPendingSouls } from "./export-import.ts";
@@ -74,7 +74,7 @@ export const sweepCommand: AdminCommand<ProcessDeps> = {
 async function inspect(deps: ProcessDeps, name: string): Promise<Result<ErasureTarget>> {
   const { store, print } = deps;
   if (!isValidPeerName(name)) return err(`${quoted(name)} is not a valid nara name`);
-  const nara = { name, publicKey: await readProvenKey(store, name) };
+  const nara = { name, publicKey: await readOwnerKey(store, name) };
   const usage = new Map<TableSpec, { label: string; entries: number; bytes: number }>();
   for await (const { spec, label, value } of readOwnEntries(store, nara)) {
     const { entries = 0, bytes = 0 } = usage.get(spec) ?? {};

@@ -81,7 +81,6 @@ test("a name that is known only from a newspaper is blocked without the newspape
     trend: "",
     trendEmoji: "",
     buzz: 0,
-    isKeyProven: false,
   };
   const personality = { agreeableness: 0, sociability: 0, chill: 0 };
   const stored = JSON.stringify({

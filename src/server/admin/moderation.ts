@@ -16,7 +16,7 @@ import {
   withoutNamePrefix,
 } from "../entry/blocklist.ts";
 import { quoted } from "../options/given-options.ts";
-import { readAppearance, readProvenKey } from "../store/records.ts";
+import { readAppearance, readOwnerKey } from "../store/records.ts";
 import { decodeJson, encodeJson, type Table, tables } from "../store/store.ts";
 import { type AdminCommand, formatDate } from "./command.ts";
 
@@ -126,7 +126,7 @@ export const blockCommand: AdminCommand = {
     const [target, atMs] = [parsed.value, msOf(clock.nowNs())];
     const isName = classifyBlock(target) === "name";
     const name = withoutNamePrefix(target);
-    const key = isName ? await readProvenKey(store, name) : undefined;
+    const key = isName ? await readOwnerKey(store, name) : undefined;
     const blocks: StoredBlock[] = [{ target, atMs }];
     if (key !== undefined) blocks.push({ target: key, atMs, keyOf: target });
     for (const block of blocks) {

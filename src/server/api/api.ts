@@ -71,6 +71,8 @@ export function createApi(deps: ApiDeps) {
     ...(isSyncEnabled && createRecoveryHandlers({ ...deps, register })),
     "pats.take": async (_params, { key }) => ok(await deps.takePats(key)),
     async "nara.erase"(_params, { name, key, quota }) {
+      // A tunnel can outlast its reservation, and must not erase the name's next owner.
+      if (((await deps.ownerOf(name)) ?? key) !== key) return err("invalid");
       const result = await deps.erasures.erase({ name, publicKey: key }, quota);
       return result === "erased" ? ok({}) : toWriteResponse(result);
     },

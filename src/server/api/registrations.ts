@@ -1,13 +1,14 @@
 /**
  * Registers naras that have a mailbox or synced data. A registration reserves the nara's name and
  * village for a year after its last visit. Ordinary reservations expire much sooner
- * (relay/names.ts, plaza/villages.ts). Renewing a registration also renews the TTL of the nara's
- * synced data.
+ * (store/stored-names.ts, plaza/villages.ts). Renewing a registration also renews the TTL of the
+ * nara's synced data.
  */
 
 import { msOf } from "../../nara/base/nanoseconds.ts";
 import type { Clock } from "../../nara/base/ports.ts";
 import { dayMs, limits } from "../base/limits.ts";
+import type { NameRegistry } from "../base/name-registry.ts";
 import { growthOf } from "../store/capacity.ts";
 import { ignoreStoreError } from "../store/failures.ts";
 import { registrationSchema } from "../store/records.ts";
@@ -15,14 +16,14 @@ import { decodeEntry, encodeJson, type Store, tables } from "../store/store.ts";
 import type { ApiCaller, Register, SetAsideDeps } from "./handler.ts";
 import { renewSegments } from "./sync.ts";
 
-export interface RegistrarDeps extends SetAsideDeps {
+export interface RegistrarDeps extends SetAsideDeps, Pick<NameRegistry, "ownerOf"> {
   readonly store: Store;
   readonly clock: Pick<Clock, "nowNs">;
   villageOf(name: string): Promise<number | undefined>;
 }
 
 export function createRegistrar(deps: RegistrarDeps): Register {
-  const { store, clock, villageOf } = deps;
+  const { store, clock, villageOf, ownerOf } = deps;
   const table = store.table(tables.registrations);
   const running = new Set<string>();
   /**
@@ -36,6 +37,8 @@ export function createRegistrar(deps: RegistrarDeps): Register {
    * failure.
    */
   const renew = async ({ name, key, quota }: ApiCaller): Promise<number | undefined> => {
+    // A tunnel can outlast its reservation.
+    if ((await ownerOf(name)) !== key) return undefined;
     const nowMs = msOf(clock.nowNs());
     const stored = await table.get(name);
     const previous = decodeEntry(tables.registrations, registrationSchema, stored);

@@ -19,13 +19,15 @@ import { parseMail } from "../../nara/services/friends/mail.ts";
 import { isSignedBy } from "../../nara/services/postcards/chain.ts";
 import type { ServerContext } from "../base/context.ts";
 import { limits } from "../base/limits.ts";
+import type { NameRegistry } from "../base/name-registry.ts";
 import { wereErasedTogether } from "../erasure/tombstones.ts";
 import { growthOf } from "../store/capacity.ts";
-import { readProvenKey } from "../store/records.ts";
 import { encodeJson, type Store, tables } from "../store/store.ts";
 import { type ApiHandlers, toWriteResponse } from "./handler.ts";
 
-export interface ReportDeps extends Pick<ServerContext, "clock" | "log"> {
+export interface ReportDeps
+  extends Pick<NameRegistry, "ownerOf">,
+    Pick<ServerContext, "clock" | "log"> {
   readonly store: Store;
   readonly crypto: Pick<Crypto, "verify">;
 }
@@ -66,7 +68,7 @@ export function createReportHandlers(deps: ReportDeps): ApiHandlers<"report.send
       // Check that the key owns the name, or a reporter could frame a victim by signing a letter
       // with a new key.
       const ownsName =
-        (await readProvenKey(deps.store, reported.name)) === reported.key ||
+        (await deps.ownerOf(reported.name)) === reported.key ||
         (await wereErasedTogether(deps.store, reported.name, reported.key));
       const report: Omit<AbuseReport, "atMs"> = {
         type: item.type,

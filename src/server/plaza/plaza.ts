@@ -31,6 +31,7 @@ import { createBroker } from "./broker.ts";
 import { type SessionHost, startClientSession } from "./client-session.ts";
 import { createLastWills, maxPresenceEventBytes, reconnectGraceMs } from "./last-wills.ts";
 import { harmsGoNaras, sendersOf } from "./message-filter.ts";
+import { claimNamesOfBroker, claimNamesOfClient, type NameClaimsDeps } from "./name-claims.ts";
 import type { Uplink } from "./uplink.ts";
 
 /**
@@ -48,7 +49,7 @@ export const limitsOf = (village: VillageId) =>
 
 export type ServerPlaza = ReturnType<typeof createPlaza>;
 
-export interface PlazaDeps extends ServerContext {
+export interface PlazaDeps extends ServerContext, Pick<NameClaimsDeps, "names"> {
   readonly store: Store;
   readonly blocklist: Blocklist;
   readonly erasures: NaraSet;
@@ -91,20 +92,28 @@ export function createPlaza(deps: PlazaDeps, village: VillageId, uplink?: Uplink
    * Returns whether a message must be dropped because its sender's data has been erased. A chau is
    * still allowed, so that other naras stop routing postcards through the erased nara. Each sender
    * is a name or a public key, and only keys end in "=".
+   *
+   * A guest cannot change its name, which another nara may have owned and erased. In a website
+   * village, only the erased key is therefore silenced.
    */
   const isFromErased = (topic: string, senders: readonly string[]): boolean =>
     topic !== chauTopic &&
     senders.some((sender) =>
-      sender.endsWith("=") ? deps.erasures.hasKey(sender) : deps.erasures.hasName(sender),
+      sender.endsWith("=")
+        ? deps.erasures.hasKey(sender)
+        : !isWebsiteVillage && deps.erasures.hasName(sender),
     );
 
+  // A bridge has no addresses. Its messages come from servers that have claimed the names already.
+  const claimExternalName = uplink?.addresses.length ? claimNamesOfBroker(deps) : undefined;
   uplink?.onFrame(({ topic, payload, retained }) => {
     if (retained || payload.length > limits.connection.packetBytes) return;
     if (topic === lastWillTopic)
       return void lastWills.cancelIfSuperseded(fromUtf8(payload), () => true);
     const senders = sendersOf(payload);
-    if (!blocklist.hasNara(...senders) && !isFromErased(topic, senders))
-      broker.publish(topic, payload);
+    if (blocklist.hasNara(...senders) || isFromErased(topic, senders)) return;
+    void claimExternalName?.(topic, payload);
+    broker.publish(topic, payload);
   });
   uplink?.onOutage((reason) => {
     for (const member of broker.members()) member.close(closeCode.restart, reason);
@@ -144,6 +153,7 @@ export function createPlaza(deps: PlazaDeps, village: VillageId, uplink?: Uplink
      * block.
      */
     const offender = (): string => `${client.name ?? "a client"} at ${clientIp.network}`;
+    const claimName = claimNamesOfClient(deps, clientIp);
     clients.set(connection, client);
     connection.onClose((reason) => {
       clients.delete(connection);
@@ -192,6 +202,7 @@ export function createPlaza(deps: PlazaDeps, village: VillageId, uplink?: Uplink
           return { code: "payloadFormatInvalid", reason: "message is unsafe for Go naras" };
         if (!isWithinLedgerRequestLimit(topic))
           return { code: "quotaExceeded", reason: "rate limit for ledger requests exceeded" };
+        void claimName(topic, payload);
         if (publish(topic, payload, qos, clientIp.network)) return undefined;
         return { code: "quotaExceeded", reason: "the plaza's queue is full" };
       },

@@ -35,6 +35,7 @@ function createServers() {
       warn() {},
       metrics: createMetrics(),
       erasures: { hasName: () => false, hasKey: () => false },
+      names: { claim: async () => "granted" },
       blocklist: emptyBlocklist,
       occupancy: createOccupancy(clock, bus),
       uplinkOf: (village) => openBridge(bus, String(village)),

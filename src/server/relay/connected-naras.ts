@@ -17,7 +17,7 @@ import { waitAtMost } from "../../nara/base/retry.ts";
 import { fromUtf8, utf8 } from "../../nara/codec/utf8.ts";
 import { clientIpHeader } from "../../nara/mesh/wire/http.ts";
 import { fromFieldText, type RequestHead } from "../../tunnel/frames.ts";
-import { displacedReason, firstVillage } from "../../tunnel/handshake.ts";
+import { displacedReason, firstVillage, nameRefusalReason } from "../../tunnel/handshake.ts";
 import type { CancelToken, ExchangeResult, SendRequest } from "../../tunnel/tunnel.ts";
 import type { ServerContext } from "../base/context.ts";
 import { limits } from "../base/limits.ts";
@@ -164,7 +164,7 @@ export function createConnectedNaras(deps: ConnectedNarasDeps) {
     },
     /**
      * Assigns an address and calls `nara.welcome`, or calls `nara.dismiss` on failure. The caller
-     * must already have reserved the nara's name (names.ts).
+     * must already have reserved the nara's name (`NameRegistry`).
      */
     async add(nara: ConnectingNara): Promise<void> {
       const arrived = Promise.resolve(arrivals.get(nara.name)).then(() => arrive(nara));
@@ -177,7 +177,7 @@ export function createConnectedNaras(deps: ConnectedNarasDeps) {
 
 export const nameTakenError = (name: string): TunnelError => [
   closeCode.policy,
-  `the name ${name} belongs to another key here`,
+  nameRefusalReason("taken", name),
 ];
 
 export type Routes = ReturnType<typeof createRoutes>;

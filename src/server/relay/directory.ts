@@ -24,13 +24,12 @@ import { firstVillage } from "../../tunnel/handshake.ts";
 import { maxListedNaras } from "../../tunnel/relay-requests.ts";
 import type { ServerContext } from "../base/context.ts";
 import { limits } from "../base/limits.ts";
+import type { NameRegistry } from "../base/name-registry.ts";
 import { authorityOfMeshIp } from "../base/network-address.ts";
 import { maxPresenceEventBytes, type NaraKey, parsePresenceEvent } from "../plaza/last-wills.ts";
-import type { VillageAssignments } from "../plaza/villages.ts";
 import { tables } from "../store/tables.ts";
 import { insideDomain } from "./addresses.ts";
 import type { ConnectedNaras, NaraInVillage } from "./connected-naras.ts";
-import type { NameOwners } from "./names.ts";
 
 /** The directory as seen by one nara. */
 export interface Directory {
@@ -52,9 +51,8 @@ interface DirectoryDeps {
   readonly random: Pick<Random, "fraction">;
   readonly connected: Pick<ConnectedNaras, "byName" | "find">;
   /** The announcements on the plaza of the first village. */
-  readonly announced: Pick<Announcements, "all" | "firstNamed">;
-  readonly names: Pick<NameOwners, "provenKeyOf" | "observedKeyOf">;
-  readonly assignments: Pick<VillageAssignments, "assignedVillageOf">;
+  readonly announced: Pick<Announcements, "all" | "find" | "firstNamed">;
+  readonly names: Pick<NameRegistry, "ownerOf">;
   bootstrapPeersOf(village: number): Promise<readonly BootstrapPeer[]>;
 }
 
@@ -66,8 +64,15 @@ export function directoryFor(deps: DirectoryDeps, requester: NaraInVillage): Dir
   const { village } = requester;
   const announced = village === firstVillage ? deps.announced : undefined;
 
+  /** Anybody can announce any name, so the announcement of a reserved name must be its owner's. */
+  const findAnnounced = async (name: string) => {
+    const first = announced?.firstNamed(name);
+    const publicKey = first && (await deps.names.ownerOf(name));
+    return publicKey === undefined ? first : announced?.find({ name, publicKey });
+  };
+
   const find: Directory["find"] = async (name) => {
-    const nara = (await connected.find(village, name)) ?? announced?.firstNamed(name);
+    const nara = (await connected.find(village, name)) ?? (await findAnnounced(name));
     return hasAddress(nara) ? [nara] : [];
   };
 
@@ -84,14 +89,7 @@ export function directoryFor(deps: DirectoryDeps, requester: NaraInVillage): Dir
   };
 
   const findOwner = async (name: string): Promise<readonly MeshHint[]> => {
-    // For a nara in the requester's own village, return only a key that has reserved the name. A
-    // key that the residents have merely seen is not evidence, because those residents may have
-    // learnt the key through `findOwners` themselves.
-    const isInSameVillage = async () =>
-      ((await deps.assignments.assignedVillageOf(name)) ?? firstVillage) === village;
-    const publicKey =
-      (await deps.names.provenKeyOf(name)) ??
-      ((await isInSameVillage()) ? undefined : await deps.names.observedKeyOf(name));
+    const publicKey = await deps.names.ownerOf(name);
     return publicKey === undefined ? [] : [{ name, publicKey, meshIp: insideDomain }];
   };
 
@@ -132,6 +130,7 @@ export interface Announcements {
   isAt(address: string, nara: NaraKey): boolean;
   /** Records that the nara has responded at its announced address. */
   confirm(nara: NaraKey): void;
+  find(nara: NaraKey): Announcement | undefined;
   /** Returns the first nara that announced this name, even if that nara has no address. */
   firstNamed(name: string): Announcement | undefined;
   /**
@@ -182,8 +181,8 @@ export function watchAnnouncements(
   const verifications = new TokenBucket(limits.server.heyTheres, clock);
 
   /**
-   * Stores an announcement. A nara without an address is stored too, because it still owns its
-   * name.
+   * Stores an announcement. A nara without an address is stored too, so that a later key
+   * cannot list its own address under that name.
    */
   const record = (nara: NaraKey, meshIp: string | undefined, tsNs: bigint) => {
     const cache = confirmed.has(idOf(nara)) ? confirmed : unconfirmed;
@@ -228,6 +227,7 @@ export function watchAnnouncements(
       unconfirmed.delete(idOf(nara));
       confirmed.set(idOf(nara), entry);
     },
+    find,
     firstNamed: (name) => byName.get(name).values().next().value,
     *all() {
       for (const cache of [confirmed, unconfirmed])

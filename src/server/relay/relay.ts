@@ -14,6 +14,7 @@ import { firstVillage } from "../../tunnel/handshake.ts";
 import type { Api } from "../api/api.ts";
 import { type ServerContext, waitUntil } from "../base/context.ts";
 import type { MetricsSample } from "../base/metrics.ts";
+import type { NameRegistry } from "../base/name-registry.ts";
 import type { Bus } from "../cluster/bus.ts";
 import type { Blocklist } from "../entry/blocklist.ts";
 import type { ClientIps } from "../entry/client-ips.ts";
@@ -31,16 +32,17 @@ import {
   type MeshAddresses,
 } from "./addresses.ts";
 import {
+  type ConnectedNara,
   createConnectedNaras,
   createRoutes,
   type NaraInVillage,
+  nameTakenError,
   type Routes,
 } from "./connected-naras.ts";
 import { directoryFor, watchAnnouncements } from "./directory.ts";
 import { createEgress } from "./egress.ts";
 import { createEgressHint, type EgressList, publicAddressFilterOf } from "./egress-policy.ts";
 import { createIngress } from "./ingress.ts";
-import { createNameOwners } from "./names.ts";
 import { createReadPermits, createResidentMesh } from "./resident-mesh.ts";
 import { startSession } from "./session.ts";
 
@@ -53,11 +55,7 @@ export interface RelayDeps extends ServerContext {
   readonly bus: Bus;
   readonly villages: Pick<Villages, "first" | "plazaOf">;
   readonly assignments: VillageAssignments;
-  /** Provides the public keys of naras that the residents, the server's own naras, have seen. */
-  readonly embeddedNaras: {
-    lookUp(name: string): Promise<{ readonly publicKey: string } | undefined>;
-    provenKeyOf(name: string): Promise<string | undefined>;
-  };
+  readonly names: NameRegistry;
 }
 
 /**
@@ -73,7 +71,7 @@ export interface RelaySettings {
   readonly publicUrl: readonly string[];
   readonly addressing: Addressing;
   readonly allowEgress: EgressList;
-  /** The residents of the first village. Their names are reserved from startup. */
+  /** The residents of the first village. */
   readonly residents: readonly BootstrapPeer[];
 }
 
@@ -84,9 +82,9 @@ const goingAwayText = "the relay is shutting down";
 const drainMs = 1000;
 
 export function createRelay(deps: RelayDeps, settings: RelaySettings) {
-  const { clock, metrics, bus, blocklist, clientIps, villages } = deps;
+  const { clock, metrics, bus, blocklist, clientIps, villages, names } = deps;
   const { addressing, residents } = settings;
-  const residentKeys = new Map(residents.map(({ name, publicKey }) => [name, publicKey]));
+  const residentNames = new Set(residents.map(({ name }) => name));
   const announced = watchAnnouncements(deps, villages.first, villages.first.lastWills.cancel);
   const addresses = createAddresses(deps, settings, (...request) => routes.fromOutside(...request));
   // External naras can only be in the first village, so the naras of other villages need no public
@@ -102,13 +100,6 @@ export function createRelay(deps: RelayDeps, settings: RelaySettings) {
   });
   const tunnelledNaras = () =>
     [...connected.byName.values()].filter(({ clientIp }) => clientIp !== clientIps.residents);
-  const names = createNameOwners({
-    ...deps,
-    connectedKeyOf: (name) => residentKeys.get(name) ?? connected.byName.get(name)?.publicKey,
-    observedKeyOf: async (name) =>
-      (await deps.embeddedNaras.provenKeyOf(name)) ?? announced.firstNamed(name)?.publicKey,
-    unprovenKeyOf: async (name) => (await deps.embeddedNaras.lookUp(name))?.publicKey,
-  });
   const egress = createEgress({
     ...deps,
     announced,
@@ -118,10 +109,10 @@ export function createRelay(deps: RelayDeps, settings: RelaySettings) {
   });
   const routes = createRoutes({ ...deps, egress, connected, addressesIn });
   const directoryOf = (bootstrapPeersOf: BootstrapPeersOf) => (requester: NaraInVillage) =>
-    directoryFor({ ...deps, connected, announced, names, bootstrapPeersOf }, requester);
+    directoryFor({ ...deps, connected, announced, bootstrapPeersOf }, requester);
   const activeUsers = deps.store.table(tables.activeUsers);
   const markActive = (name: string): void => void activeUsers.put(name, new Uint8Array());
-  const sessionDeps = { ...deps, names, connected, routes, markActive };
+  const sessionDeps = { ...deps, connected, routes, markActive };
   const newPermit = createReadPermits();
   let isStopping = false;
 
@@ -133,9 +124,13 @@ export function createRelay(deps: RelayDeps, settings: RelaySettings) {
     announced.forget(deps.erasures);
     connected.forget(deps.erasures);
   });
+  const renewName = async (nara: ConnectedNara): Promise<void> => {
+    const payer = nara.clientIp === clientIps.residents ? "server" : nara.clientIp.quota;
+    if ((await names.claim(nara, payer)) === "taken") nara.dismiss(...nameTakenError(nara.name));
+  };
   // Renew periodically, because a nara may stay connected for longer than the TTL of these entries.
   const renewal = setInterval(() => {
-    for (const nara of connected.byName.values()) names.renew(nara, nara.clientIp.quota);
+    for (const nara of connected.byName.values()) void renewName(nara);
     for (const { name } of tunnelledNaras()) markActive(name);
   }, tables.activeUsers.ttlMs / 2);
 
@@ -170,7 +165,6 @@ export function createRelay(deps: RelayDeps, settings: RelaySettings) {
             ),
           );
       },
-    names,
     /**
      * Connects a resident to the mesh. Its address is assigned asynchronously, and reported through
      * `onChange`.
@@ -202,7 +196,7 @@ export function createRelay(deps: RelayDeps, settings: RelaySettings) {
      */
     hasVisitor: (name: string) =>
       (connected.byName.has(name) || connected.hasConnectedElsewhere(name)) &&
-      !residentKeys.has(name),
+      !residentNames.has(name),
     /** Returns the current values of the relay's metrics. */
     gauges: (): MetricsSample["gauges"] => ({
       tunnels: tunnelledNaras().length,

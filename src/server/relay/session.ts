@@ -31,6 +31,7 @@ import {
   firstVillage,
   handshakeTimeoutMs,
   maxHandshakeBytes,
+  nameRefusalReason,
   parseChallengeResponse,
   type Welcome,
 } from "../../tunnel/handshake.ts";
@@ -51,6 +52,7 @@ import type { Api } from "../api/api.ts";
 import type { ApiCaller } from "../api/handler.ts";
 import type { ServerContext } from "../base/context.ts";
 import { limits } from "../base/limits.ts";
+import type { NameRegistry } from "../base/name-registry.ts";
 import type { Blocklist } from "../entry/blocklist.ts";
 import { type ClientIp, limitMessages } from "../entry/client-ips.ts";
 import { type Connection, closeCode } from "../entry/connection.ts";
@@ -67,13 +69,12 @@ import {
 import type { Directory } from "./directory.ts";
 import { jsonResponse } from "./egress.ts";
 import { chargeRequest } from "./forwarding.ts";
-import type { NameOwners } from "./names.ts";
 
 interface SessionDeps extends ServerContext {
   readonly api: Api;
   readonly blocklist: Blocklist;
   readonly erasures: Erasures;
-  readonly names: NameOwners;
+  readonly names: NameRegistry;
   readonly assignments: VillageAssignments;
   /** Counts a nara as a daily active user. */
   markActive(name: string): void;
@@ -88,11 +89,6 @@ interface SessionDeps extends ServerContext {
  * this long. The residents can then connect first, receive its hey_there and greet it.
  */
 const maxWaitForResidentsMs = 3000;
-
-const unstoredNameReason = {
-  full: "too many new naras today, from your address or on this server",
-  failed: "the server cannot store your name right now",
-};
 
 /**
  * Authenticates a new tunnel connection and serves it, or closes it with a reason.
@@ -118,7 +114,8 @@ export async function startSession(
     return connection.close(closeCode.policy, deps.blocklist.reason);
   const claim = await deps.names.claim(nara, connection.clientIp.quota);
   if (claim === "taken") return connection.close(...nameTakenError(name));
-  if (claim !== "granted") return connection.close(closeCode.tryLater, unstoredNameReason[claim]);
+  if (claim !== "granted")
+    return connection.close(closeCode.tryLater, nameRefusalReason(claim, name));
   const seat = await deps.assignments.seat(name, nara.villagePreference, connection.clientIp);
   if (!seat.ok) return connection.close(closeCode.tryLater, seat.error);
   const { village, plaza, whenReady, leave } = seat.value;
@@ -226,7 +223,7 @@ async function serveNara(
             await lastWills.publishAfter(addressReservationMs, lastWill, nara);
         });
         if (deps.erasures.has(name, nara.publicKey)) return;
-        deps.names.renew(nara, clientIp.quota);
+        void deps.names.claim(nara, clientIp.quota);
         log({ level: "info", service: "mesh", text: `${name}'s tunnel closed. ${reason ?? ""}` });
       });
       return send;

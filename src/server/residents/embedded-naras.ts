@@ -20,7 +20,7 @@ import { dayMs, limits } from "../base/limits.ts";
 import type { Bus } from "../cluster/bus.ts";
 import type { VillageAssignments } from "../plaza/villages.ts";
 import { ignoreStoreError } from "../store/failures.ts";
-import { type KnownNara, readAppearance } from "../store/records.ts";
+import { readAppearance } from "../store/records.ts";
 import { encodeJson, type Store, type Table, tables } from "../store/store.ts";
 
 /** The subset of a resident that a lookup reads. */
@@ -35,8 +35,8 @@ export interface EmbeddedNarasDeps {
 }
 
 /**
- * Returns the bus subject for lookups in a village. A request is a name, and the response is a
- * `KnownNara` or null, as JSON.
+ * Returns the bus subject for lookups in a village. A request is a name, and the response is an
+ * `EmbeddedNara` or null, as JSON.
  */
 const subjectOf = (village: number): string => `looks in ${village}`;
 const lookUpTimeoutMs = 2000;
@@ -51,18 +51,18 @@ export function createEmbeddedNaras({ store, bus, assignments }: EmbeddedNarasDe
 
   const villageOf = async (name: string) =>
     (await assignments.assignedVillageOf(name)) ?? firstVillage;
-  const withStoredAppearance = async (name: string, known: KnownNara | undefined) => {
-    if (known?.aura.primary && known.id && known.isKeyProven) return known;
+  const withStoredAppearance = async (name: string, known: EmbeddedNara | undefined) => {
+    if (known?.aura.primary && known.id) return known;
     const earlier = await readAppearance(store, name);
     return known && earlier ? withEarlierAppearance(known, earlier) : (known ?? earlier);
   };
 
-  const lookUp = async (name: string): Promise<KnownNara | undefined> => {
+  const lookUp = async (name: string): Promise<EmbeddedNara | undefined> => {
     if (!isValidPeerName(name)) return undefined;
     const village = await villageOf(name);
     const response = await bus.request(subjectOf(village), utf8(name), lookUpTimeoutMs);
     // The response needs no validation, because only trusted servers of the cluster are on the bus.
-    const known: KnownNara | null = response.ok ? JSON.parse(fromUtf8(response.value)) : null;
+    const known: EmbeddedNara | null = response.ok ? JSON.parse(fromUtf8(response.value)) : null;
     const nara = await withStoredAppearance(name, known ?? undefined);
     return nara && village !== firstVillage ? { ...nara, village } : nara;
   };
@@ -100,13 +100,7 @@ export function createEmbeddedNaras({ store, bus, assignments }: EmbeddedNarasDe
      *
      * @param name unvalidated input
      */
-    lookUp: async (name: string): Promise<EmbeddedNara | undefined> =>
-      toEmbedded(await lookUp(name)),
-    /** Returns a nara's public key, but only if that key has signed the name. */
-    async provenKeyOf(name: string): Promise<string | undefined> {
-      const nara = await lookUp(name);
-      return nara?.isKeyProven ? nara.publicKey : undefined;
-    },
+    lookUp,
     serveVillage,
     /**
      * Looks up a nara like `lookUp`, and stores its appearance with a longer TTL, because a website
@@ -115,15 +109,9 @@ export function createEmbeddedNaras({ store, bus, assignments }: EmbeddedNarasDe
     async find(name: string): Promise<EmbeddedNara | undefined> {
       const nara = await lookUp(name);
       if (nara?.aura.primary && !embedded.has(nara)) void embedded.put(nara);
-      return toEmbedded(nara);
+      return nara;
     },
   };
-}
-
-function toEmbedded(known: KnownNara | undefined): EmbeddedNara | undefined {
-  if (known === undefined) return undefined;
-  const { isKeyProven: _, ...nara } = known;
-  return nara;
 }
 
 /**
@@ -133,16 +121,14 @@ function toEmbedded(known: KnownNara | undefined): EmbeddedNara | undefined {
 function queryResidents(
   residents: ReadonlyMap<QueriedResident, LastActionOf>,
   name: string,
-): KnownNara | undefined {
+): EmbeddedNara | undefined {
   const [latest, ...others] = [...residents]
     .flatMap(([resident, lastActionOf]) => {
       const neighbour = resident.neighbour(name);
-      return neighbour?.life.online ? [{ resident, neighbour, lastActionOf }] : [];
+      return neighbour?.life.online ? [{ neighbour, lastActionOf }] : [];
     })
     .sort((a, b) => lastSeenS(b.neighbour) - lastSeenS(a.neighbour))
-    .map(({ resident, neighbour, lastActionOf }) =>
-      describeNeighbour(resident, neighbour, lastActionOf),
-    );
+    .map(({ neighbour, lastActionOf }) => describeNeighbour(neighbour, lastActionOf));
   if (latest !== undefined) return others.reduce(withEarlierAppearance, latest);
   // No resident has this nara as a neighbour. If the nara is itself a resident, it describes
   // itself.
@@ -163,11 +149,11 @@ function openAppearanceTable(table: Table) {
     ttlAutopurge: true,
   });
   /** Encodes an appearance. The buzz is zeroed, because it changes constantly. */
-  const textOf = (nara: KnownNara): string =>
-    JSON.stringify({ ...pickAppearance(nara), buzz: 0, isKeyProven: nara.isKeyProven });
+  const textOf = (nara: EmbeddedNara): string =>
+    JSON.stringify({ ...pickAppearance(nara), buzz: 0 });
   return {
-    has: (nara: KnownNara): boolean => written.get(nara.name) === textOf(nara),
-    async put(nara: KnownNara): Promise<void> {
+    has: (nara: EmbeddedNara): boolean => written.get(nara.name) === textOf(nara),
+    async put(nara: EmbeddedNara): Promise<void> {
       written.set(nara.name, textOf(nara));
       if ((await table.put(nara.name, utf8(textOf(nara)))) === "failed") written.delete(nara.name);
     },
@@ -179,31 +165,22 @@ function openAppearanceTable(table: Table) {
  * restart, the residents may know a nara only from its hey_there, which has no appearance. The id
  * determines the shape in which the nara is drawn.
  */
-function withEarlierAppearance(known: KnownNara, earlier: KnownNara): KnownNara {
+function withEarlierAppearance(known: EmbeddedNara, earlier: EmbeddedNara): EmbeddedNara {
   if (known.publicKey !== earlier.publicKey) return known;
   const appearance = pickAppearance(known.aura.primary === "" ? earlier : known);
-  const isKeyProven = known.isKeyProven || earlier.isKeyProven;
-  return { ...known, ...appearance, id: known.id || earlier.id, isKeyProven };
+  return { ...known, ...appearance, id: known.id || earlier.id };
 }
 
 const lastSeenS = ({ life }: Neighbour): number => life.lastSeenS;
 
-const describeNeighbour = (
-  { runtime: { keyring } }: QueriedResident,
-  neighbour: Neighbour,
-  lastActionOf: LastActionOf,
-): KnownNara => ({
+const describeNeighbour = (neighbour: Neighbour, lastActionOf: LastActionOf): EmbeddedNara => ({
   ...pickAppearance({ ...neighbour.status, name: neighbour.name }),
-  isKeyProven:
-    keyring.isProven(neighbour.name) &&
-    keyring.keyOf(neighbour.name) === neighbour.status.publicKey,
   isOnline: isOnline(neighbour),
   lastAction: lastActionOf(neighbour.name),
 });
 
-const describeResident = (resident: QueriedResident, lastActionOf: LastActionOf): KnownNara => ({
+const describeResident = (resident: QueriedResident, lastActionOf: LastActionOf): EmbeddedNara => ({
   ...pickAppearance(resident.me()),
-  isKeyProven: true,
   isOnline: true,
   lastAction: lastActionOf(resident.name),
 });

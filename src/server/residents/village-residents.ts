@@ -30,6 +30,7 @@ import type { WebApi } from "../../nara/web-api/web-api.ts";
 import { firstVillage } from "../../tunnel/handshake.ts";
 import type { ServerContext } from "../base/context.ts";
 import { limits } from "../base/limits.ts";
+import type { NameRegistry } from "../base/name-registry.ts";
 import type { Options } from "../options/options.ts";
 import type { ServerPlaza, VillageId } from "../plaza/plaza.ts";
 import type { VillageAssignments, VillageResidents } from "../plaza/villages.ts";
@@ -40,6 +41,7 @@ import type { EmbeddedNaras } from "./embedded-naras.ts";
 import { createEntertainers, createWelcome, startDailyLife } from "./entertainers.ts";
 import { createEventFiles } from "./event-files.ts";
 import type { GuardedResident } from "./heap-guard.ts";
+import { claimNeighbourNames } from "./neighbour-names.ts";
 import { minuteOfDay } from "./node-host.ts";
 import { openResidentState } from "./resident-state.ts";
 import {
@@ -58,7 +60,8 @@ export interface VillageResidentsDeps extends ServerContext {
   readonly assignments: Pick<VillageAssignments, "storeAssignment">;
   readonly embeddedNaras: Pick<EmbeddedNaras, "serveVillage">;
   readonly relay: Relay;
-  readonly erasures: ErasedNaras;
+  readonly names: NameRegistry;
+  readonly erasures: ErasedNaras & { hasKey(publicKey: string): boolean };
   createResident(identity: Identity, ports: Ports, memory: MemoryProfile): Nara;
 }
 
@@ -91,7 +94,7 @@ export const bootstrapPeerOf = (
  * unusable.
  */
 export async function prepareResidents(deps: VillageResidentsDeps) {
-  const { clock, crypto, log, options, relay } = deps;
+  const { clock, crypto, log, options, names, erasures } = deps;
   const residentCount = deps.identities.length;
   const eventFiles = createEventFiles({ options, log, residentCount });
   const usable = await eventFiles.checkFiles();
@@ -103,10 +106,18 @@ export async function prepareResidents(deps: VillageResidentsDeps) {
   const firstRoster = withKeys(deps.identities);
 
   const claimName = async (resident: Identity): Promise<boolean> => {
-    const claim = await relay.names.claim(bootstrapPeerOf(crypto, resident));
-    if (claim === "failed") throw new StoreError("the name of a resident cannot be written");
-    return claim !== "taken";
+    if (erasures.has(resident.name)) return false;
+    const claim = await names.claim(bootstrapPeerOf(crypto, resident), "server");
+    // Returning false would replace the resident, and discard its soul.
+    if (claim === "failed") throw new StoreError("the name of a resident cannot be reserved");
+    return claim === "granted";
   };
+  /** The tombstone of a name does not apply to guests (plaza/plaza.ts). */
+  const erasedGuests: ErasedNaras = {
+    ...erasures,
+    has: (_name, publicKey) => publicKey !== undefined && erasures.hasKey(publicKey),
+  };
+  const createOnWebsite = factoryOf({ ...deps, erasures: erasedGuests }, websiteMemory);
   const count = Math.min(residentCount, limits.village.residents);
   /** Caches the list of each village's residents, because every new tunnel needs that list. */
   const rosterCache = new LRUCache<number, Promise<Roster>>({
@@ -135,7 +146,7 @@ export async function prepareResidents(deps: VillageResidentsDeps) {
 
   const start = async (village: VillageId, plaza: ServerPlaza): Promise<VillageResidents> => {
     if (typeof village === "string")
-      return startWebsiteResidents({ ...deps, create: factoryOf(deps, websiteMemory) }, plaza);
+      return startWebsiteResidents({ ...deps, create: createOnWebsite }, plaza);
     const isFirst = village === firstVillage;
     const roster = await rosterOf(village);
     const run = runVillage(deps, village, plaza, roster, isFirst ? joinsInFirst.notify : undefined);
@@ -174,8 +185,12 @@ export async function prepareResidents(deps: VillageResidentsDeps) {
   });
 }
 
+type FactoryDeps = Pick<VillageResidentsDeps, "createResident"> & {
+  readonly erasures: ErasedNaras;
+};
+
 const factoryOf =
-  ({ createResident, erasures }: VillageResidentsDeps, memory: MemoryProfile) =>
+  ({ createResident, erasures }: FactoryDeps, memory: MemoryProfile) =>
   (identity: Identity, ports: Ports): Nara =>
     createResident(identity, { ...ports, erasures }, memory);
 
@@ -248,6 +263,10 @@ function runVillage(
   const writeState = () => Promise.all([lookUps.write(), storedState?.write(residents.joined())]);
   const timers = [setTimeout(writeState, firstWriteMs), setInterval(writeState, writeIntervalMs)];
   const tasks: Cancel[] = [welcome.stop];
+  if (village === firstVillage) {
+    const broker = usesBuiltInBroker ? "built-in" : "external";
+    tasks.push(claimNeighbourNames({ ...deps, broker, residents: residents.joined }));
+  }
   if (!options.passiveResidents) tasks.push(startDailyLife(entertainers, welcome));
   return {
     ...residents,

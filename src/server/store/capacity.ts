@@ -68,6 +68,11 @@ export function createDailyQuota(
   return {
     /** Refunds the quota for data that was added today and has now been deleted. */
     refund,
+    /** Implements `NameQuota`. Reservations have a fixed size, so only their number is limited. */
+    chargeName() {
+      const growth = { entries: 1, bytes: 0 };
+      return add("names", growth) ? () => refund("names", growth) : undefined;
+    },
     /**
      * Runs `write` if the growth is within the quota, and otherwise returns "full". The quota is
      * only charged if the write succeeds. A `StoreError` counts as "failed".

@@ -8,6 +8,7 @@ import { existsSync, mkdirSync, readFileSync } from "node:fs";
 import { dirname } from "node:path";
 import * as v from "valibot";
 import { err, ok, type Result } from "../../nara/base/result.ts";
+import { keySchema } from "../../nara/base/schemas.ts";
 import { fromUtf8, utf8 } from "../../nara/codec/utf8.ts";
 import { type Identity, identityNamed } from "../../nara/identity/identity.ts";
 import { parseSoul } from "../../nara/identity/soul.ts";
@@ -24,27 +25,21 @@ import {
 } from "./store.ts";
 
 /**
- * Returns the public key that has proven ownership of a name with a signature, if the store knows
- * one. Admin commands and abuse reports attribute only this key to the name.
+ * Returns the public key (base64) for which a name is reserved or registered. A running server asks
+ * its `NameRegistry` instead.
  *
- * Only naras that authenticate to this server reserve their name. For other naras, such as those
- * that run the reference implementation, the key comes from the stored appearance.
+ * @throws {StoreError} also if the entry is damaged, because the name is not free then
  */
-export async function readProvenKey(store: Store, name: string): Promise<string | undefined> {
-  const reserved = await readReservedKey(store, name);
-  if (reserved !== undefined) return reserved;
-  const appearance = await readAppearance(store, name);
-  return appearance?.isKeyProven ? appearance.publicKey : undefined;
-}
-
-/** Returns the public key (base64) for which a name is reserved or registered. */
-export async function readReservedKey(store: Store, name: string): Promise<string | undefined> {
-  const stored = await store.table(tables.names).get(name);
-  return stored ? fromUtf8(stored) : (await readRegistration(store, name))?.key;
+export async function readOwnerKey(store: Store, name: string): Promise<string | undefined> {
+  const reservation = await store.table(tables.names).get(name);
+  if (reservation === undefined) return (await readRegistration(store, name))?.key;
+  const key = fromUtf8(reservation);
+  if (!v.is(keySchema, key)) throw new DamagedEntryError(tables.names);
+  return key;
 }
 
 export const registrationSchema = v.object({
-  key: v.string(),
+  key: keySchema,
   village: v.optional(v.number()),
   renewedAtMs: v.number(),
 });
@@ -55,14 +50,6 @@ export const readRegistration = async (store: Store, name: string) =>
     registrationSchema,
     await store.table(tables.registrations).get(name),
   );
-
-export interface KnownNara extends EmbeddedNara {
-  /**
-   * Whether `publicKey` has signed this name. A newspaper is no proof: its signature does not cover
-   * the name, so anybody can replay it under another name.
-   */
-  readonly isKeyProven: boolean;
-}
 
 const appearanceSchema = v.object({
   name: v.string(),
@@ -78,11 +65,13 @@ const appearanceSchema = v.object({
   trend: v.string(),
   trendEmoji: v.string(),
   buzz: v.number(),
-  isKeyProven: v.boolean(),
 });
 
 /** Reads the stored appearance of a nara. The store has no live state, so it is offline. */
-export async function readAppearance(store: Store, name: string): Promise<KnownNara | undefined> {
+export async function readAppearance(
+  store: Store,
+  name: string,
+): Promise<EmbeddedNara | undefined> {
   const stored =
     (await store.table(tables.metLooks).get(name)) ??
     (await store.table(tables.embeddedLooks).get(name));

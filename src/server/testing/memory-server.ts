@@ -13,9 +13,9 @@ import type { ApiCaller } from "../api/handler.ts";
 import { createMetrics } from "../base/metrics.ts";
 import { type BusSubscription, createMemoryBus } from "../cluster/bus.ts";
 import { eraseNara } from "../erasure/erase.ts";
-import { createNameOwners } from "../relay/names.ts";
 import { createDailyQuota } from "../store/capacity.ts";
 import { createMemoryStore } from "../store/memory-store.ts";
+import { createStoredNames } from "../store/stored-names.ts";
 
 export interface MemoryConnection extends ServerApi {
   /** Claims the nara's name, as a handshake does, and connects if the name is granted. */
@@ -35,13 +35,7 @@ export interface MemoryServerOptions extends Partial<ApiDeps> {
 export function createMemoryServer(clock: VirtualClock, options: MemoryServerOptions = {}) {
   const { store = createMemoryStore(clock), bus = createMemoryBus(), latencyMs } = options;
   const unknown = async () => undefined;
-  const names = createNameOwners({
-    store,
-    clock,
-    connectedKeyOf: () => undefined,
-    observedKeyOf: unknown,
-    unprovenKeyOf: unknown,
-  });
+  const names = createStoredNames({ store, clock });
   const api = createApi({
     store,
     clock,

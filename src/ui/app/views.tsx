@@ -41,6 +41,7 @@ import { AuraSheet, Home } from "../features/home/home.tsx";
 import { collectAlbumItems } from "../features/post/album-items.ts";
 import { showOnAppIcon, UnreadCount } from "../features/post/letters/unread-letters.tsx";
 import { recordMeetings } from "../features/residents/residents.tsx";
+import { NameNotice } from "../features/settings/name-notice.tsx";
 import { StorageNotice } from "../features/settings/storage-notice.tsx";
 
 export const WithLazyViews = createLazyComponent(() => import("./lazy-views.tsx"));
@@ -236,5 +237,10 @@ export const Announcements = () => {
       if (storage === "working") void client.request("growPlant", [day]);
     }),
   );
-  return <StorageNotice />;
+  return (
+    <>
+      <StorageNotice />
+      <NameNotice />
+    </>
+  );
 };

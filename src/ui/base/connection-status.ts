@@ -64,7 +64,8 @@ export const listConnectionWarnings = (
   const [error, { plaza }] = [hostError(), view];
   return [
     error && texts.notUpToDate(error),
-    plaza.state === "offline" && disconnectedText(texts, plaza),
+    // `NameNotice` explains a refused name.
+    plaza.state === "offline" && !view.ownName.refusal && disconnectedText(texts, plaza),
     clockSkewText(texts, view.clockSkewMs),
   ].filter((line) => typeof line === "string");
 };

@@ -372,6 +372,7 @@ export const sampleView = (count: number, nowMs: number, mine = 5): PageView => 
       },
     },
     outbox: [],
+    ownName: { refusal: undefined, formerName: undefined },
     postcards: samplePostcards(neighbours, mine, nowMs),
     stash: {
       isSearching: false,

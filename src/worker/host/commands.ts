@@ -326,6 +326,8 @@ export function createHostCommands(runner: NaraRunner, deps: CommandDeps) {
       if (identity === undefined) return err(texts().host.badWrappedSoul);
       return ok({ ...describeSoul(identity), soul: identity.soulText });
     }),
+    /** Gives the nara a generated name in place of one that is taken. */
+    takeNextName: queued([], runner.takeNextName),
     useHere: queued([], runner.useHere),
     signOut: queued([], () => runner.signOut()),
     erase: queued([], runner.erase),

@@ -19,7 +19,7 @@ import type { Cancel, Clock, Log, Random } from "../../nara/base/ports.ts";
 import { err, ok, type Result } from "../../nara/base/result.ts";
 import { backoffMs, waitAtMost } from "../../nara/base/retry.ts";
 import type { CurrentTexts, Texts } from "../../nara/base/texts.ts";
-import { type Identity, identityOf } from "../../nara/identity/identity.ts";
+import { type Identity, identityOf, withNextName } from "../../nara/identity/identity.ts";
 import { isGeneratedName } from "../../nara/identity/names.ts";
 import { inviterIn } from "../../nara/services/friends/invitation.ts";
 import type { NaraViewDelta } from "../../nara/view/view-parts.ts";
@@ -50,6 +50,7 @@ import {
   type SoulStore,
 } from "../storage/soul-store.ts";
 import type { HostStorage } from "../storage/storage.ts";
+import { markNameEstablished } from "../storage/stored-user-data.ts";
 
 export interface NaraRunnerDeps {
   /**
@@ -268,6 +269,10 @@ export function createNaraRunner(deps: NaraRunnerDeps, { onState, onDelta }: Run
       earlierLife: life,
       onReplaced: () => void queue.run(() => yieldToOtherDevice(nara)),
       onErased: () => void queue.run(() => handleErasure(nara)),
+      replaceName: () =>
+        queue.run(
+          async () => phase.status === "running" && phase.nara === nara && takeNextName(phase),
+        ),
     });
     nara.start();
     // Load the user data now, because the first view must include it. A failure is reported through
@@ -479,6 +484,7 @@ export function createNaraRunner(deps: NaraRunnerDeps, { onState, onDelta }: Run
     // The server assigns villages by name, and puts a new name into its inviter's village. Pass the
     // old name as the inviter, so that a renamed nara stays in its village.
     invitedBy = replaced?.name ?? invitedBy;
+    if (!next.isNewborn) await markNameEstablished(deps, next);
     await run(next, unlock, continuation);
     return ok(undefined);
   };
@@ -512,6 +518,18 @@ export function createNaraRunner(deps: NaraRunnerDeps, { onState, onDelta }: Run
   const isReadableNow = async (): Promise<boolean> => {
     const read = await store.read();
     return read.status === "found" && identityOf(read.value).ok;
+  };
+
+  /**
+   * Restarts the nara under another name, because its name is taken. It keeps its key, and so its
+   * lock and its data. Nothing is lost, so nothing is archived.
+   */
+  const takeNextName = async (old: Running): Promise<Result<void>> => {
+    const next = withNextName(old.identity);
+    if (next === undefined) return err(texts().host.takenName(old.identity.name));
+    await stopNara(old);
+    await store.write(namedSoulOf(next));
+    return ok(await run(next, old.unlock));
   };
 
   /** Restarts the nara with an empty ledger. */
@@ -615,6 +633,10 @@ export function createNaraRunner(deps: NaraRunnerDeps, { onState, onDelta }: Run
     erase: whileRunning(erase),
     goToVillage: whileRunning(goToVillage),
     restart: whileRunning(restart),
+    // Another tab may have answered the same question already.
+    takeNextName: whileRunning(async (old) =>
+      old.nara.view().ownName.refusal === "taken" ? takeNextName(old) : ok(undefined),
+    ),
     changeSetting: whileRunning(changeSetting),
   };
 }

@@ -96,6 +96,7 @@ type UnfilteredPart =
   | "memory"
   | "notifications"
   | "outbox"
+  | "ownName"
   | "plant"
   | "plaza"
   | "preferences"

@@ -28,6 +28,7 @@ import { createBrowserMachine } from "./browser-machine.ts";
 import { eventFilesService } from "./event-files.ts";
 import type { DeviceNara, HostedNara, NaraFactory } from "./hosted-nara.ts";
 import { outboxService } from "./outbox.ts";
+import { ownNameService } from "./own-name.ts";
 import { identifyStrangers, type PolicyTracker } from "./strangers.ts";
 import { isConnected, visitsService } from "./visits.ts";
 
@@ -62,7 +63,7 @@ export async function createNaraFactory(
   const configuredPlaza = hasServer ? "" : await findPlazaOfStaticHost(shared.log);
   return {
     publicKeyOf: ({ soul }) => encodeBase64(crypto.keyPair(soul.seed).publicKey),
-    create(identity, settings, { onErased, ...continuation }) {
+    create(identity, settings, { onErased, replaceName, ...continuation }) {
       const keyPair = crypto.keyPair(identity.soul.seed);
       const { relayUrl, invitedBy } = settings;
       const plazaUrl = settings.plazaUrl || configuredPlaza;
@@ -104,6 +105,7 @@ export async function createNaraFactory(
         ports: { ...shared, crypto, ...connection, plaza },
         extraServices: [
           visits,
+          ownNameService(connection.mesh, replaceName),
           outboxService(serviceValues, canReachPeers),
           eventFilesService(shared.clock, isOnWebsite),
         ],

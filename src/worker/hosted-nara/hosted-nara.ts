@@ -19,12 +19,13 @@ import { hasServer } from "../base/own-server.ts";
 import { resolveMemoryProfile, type SettingName, type Settings } from "../storage/settings.ts";
 import type { eventFilesService } from "./event-files.ts";
 import type { outboxService } from "./outbox.ts";
+import type { ownNameService } from "./own-name.ts";
 import type { Strangers } from "./strangers.ts";
 import type { visitsService } from "./visits.ts";
 
 /** The services that exist only in a browser, because they use its file API or its database. */
 type DeviceService = ReturnType<
-  typeof eventFilesService | typeof outboxService | typeof visitsService
+  typeof eventFilesService | typeof outboxService | typeof ownNameService | typeof visitsService
 >;
 export type DeviceCommands = CommandsOf<DeviceService>;
 /** The state that pages see of a nara in a browser. */
@@ -67,6 +68,8 @@ export interface NaraFactory {
     continuation: Pick<NaraDeps, "earlierLife" | "onReplaced"> & {
       /** Called when the server reports that this nara has been erased. */
       onErased?(): void;
+      /** Called when the name is taken, and may be replaced without asking the user. */
+      replaceName(): Promise<unknown>;
     },
   ): HostedNara;
 }

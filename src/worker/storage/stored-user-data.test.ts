@@ -58,7 +58,11 @@ async function openBrowser(profile: Profile) {
         const { commands, userData } = runtime;
         return {
           ...fakes.naraFactory.create(identity, ...rest),
-          view: () => ({ ...view(), outbox: [] }),
+          view: () => ({
+            ...view(),
+            outbox: [],
+            ownName: { refusal: undefined, formerName: undefined },
+          }),
           watch,
           flushView,
           importUserData,

@@ -7,6 +7,7 @@ import type { Identity } from "../../nara/identity/identity.ts";
 import { meetings, openedPresents } from "../../nara/services/acquaintances/acquaintances.ts";
 import { exportSnapshot } from "../../nara/services/backup.ts";
 import { dreams } from "../../nara/services/dreams/dreams.ts";
+import { markEstablished } from "../../nara/services/established-name.ts";
 import { listFriends } from "../../nara/services/friends/contacts.ts";
 import { albumItems, residentPostcards } from "../../nara/services/user-data/album.ts";
 import { preferences } from "../../nara/services/user-data/preferences.ts";
@@ -67,6 +68,10 @@ export async function summariseUserData(
     friendCount: listFriends(userData).length,
   });
 }
+
+/** Records that the user has brought this nara, so that its name is not replaced without asking. */
+export const markNameEstablished = async (deps: StoredUserDataDeps, identity: Identity) =>
+  markEstablished(await openUserData(deps, identity), identity.name);
 
 export const exportUserData = async (
   deps: StoredUserDataDeps,

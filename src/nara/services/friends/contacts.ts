@@ -100,8 +100,8 @@ export function findFriend(userData: UserData, key: string): Friend | undefined 
   const friend = userData.get(friendships, key);
   const profile = userData.get(profiles, key);
   if (friend === undefined || profile === undefined) return friend;
-  // The name was verified when the friendship began, so later mail cannot change it.
-  return { card: { ...profile, name: friend.card.name }, sinceMs: friend.sinceMs };
+  // A friend whose name was taken has a new one, which `verifyCard` has checked.
+  return { card: profile, sinceMs: friend.sinceMs };
 }
 
 /** Returns all friends, oldest friendship first. */

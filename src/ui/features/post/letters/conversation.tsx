@@ -133,11 +133,16 @@ const Composer = (props: ComposerProps) => {
   const { tooLong } = useTexts("postcards");
   const friendName = useFriendName();
   const { key } = props.friend;
-  const draftName = `letter-draft:${client.view.me.id}:${key}`;
-  const [draft, setDraft] = createSignal(pageStorage.read(draftName) ?? "");
+  // Unlike the id, the key survives a change of name. Commit 844327d5 stored drafts by id.
+  const draftName = `letter-draft:${client.view.me.publicKey}:${key}`;
+  const legacyName = `letter-draft:${client.view.me.id}:${key}`;
+  const [draft, setDraft] = createSignal(
+    pageStorage.read(draftName) ?? pageStorage.read(legacyName) ?? "",
+  );
   const saveDraft = (text: string): void => {
     setDraft(text);
     pageStorage.write(draftName, text || undefined);
+    pageStorage.write(legacyName, undefined);
   };
   const letter = createMemo(() => cleanText(draft()));
   const excess = createMemo(() => excessCharacters(letter(), letterLimit));

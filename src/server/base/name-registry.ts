@@ -1,0 +1,35 @@
+/**
+ * The port that decides who owns a name, by trust on first use: a name belongs to the first key
+ * that proves it, in all villages (docs/explanation/names.md). Caches, such as appearances and
+ * announced addresses, have no say.
+ */
+import type { NameRefusal } from "../../tunnel/handshake.ts";
+
+export interface NameOwner {
+  readonly name: string;
+  /** Canonical base64. */
+  readonly publicKey: string;
+}
+
+export type ClaimResult = "granted" | NameRefusal;
+
+/** The daily allowance that pays for reservations, usually that of a client IP. */
+export interface NameQuota {
+  /** Charges one reservation. Returns a function that refunds it, or undefined if none is left. */
+  chargeName(): (() => void) | undefined;
+}
+
+export interface NameRegistry {
+  /**
+   * Reserves a name, or renews its reservation. The caller has verified that the key has signed the
+   * name. Never rejects.
+   *
+   * A renewal is charged like a new name, at most once a day, so that nobody can hoard names. The
+   * owner is granted its name even if the renewal fails.
+   *
+   * @param payer `"server"` for residents, which neither a quota nor the capacity keeps out
+   */
+  claim(nara: NameOwner, payer: NameQuota | "server"): Promise<ClaimResult>;
+  /** Returns the owner's key, or undefined if the name is free. Rejects if it cannot tell. */
+  ownerOf(name: string): Promise<string | undefined>;
+}

@@ -1,0 +1,73 @@
+import { expect, test, vi } from "vitest";
+import { encodeBase64 } from "../../nara/codec/base64.ts";
+import { utf8 } from "../../nara/codec/utf8.ts";
+import { createVirtualClock } from "../../nara/testing/virtual-clock.ts";
+import { limits } from "../base/limits.ts";
+import { createDailyQuota } from "./capacity.ts";
+import { createMemoryStore } from "./memory-store.ts";
+import { encodeJson, StoreError, tables } from "./store.ts";
+import { createStoredNames } from "./stored-names.ts";
+
+const keyOf = (name: string): string => encodeBase64(utf8(name.padEnd(32)));
+const nara = (name: string, owner = name) => ({ name, publicKey: keyOf(owner) });
+const bothTables = ["names", "registrations"] as const;
+
+function start(dailyNames = 10) {
+  const clock = createVirtualClock();
+  const store = createMemoryStore(clock);
+  const names = createStoredNames({ store, clock });
+  const quota = createDailyQuota(clock, {
+    ...limits.daily,
+    names: { entries: dailyNames, bytes: 0 },
+  });
+  const claim = (name: string, owner = name) => names.claim(nara(name, owner), quota);
+  const register = (name: string) =>
+    store.table(tables.registrations).put(name, encodeJson({ key: keyOf(name), renewedAtMs: 0 }));
+  return { clock, store, names, quota, claim, register };
+}
+
+test("of two keys that claim a name on two servers at once, one gets it", async () => {
+  const { claim, quota, ...deps } = start();
+  const rival = createStoredNames(deps).claim(nara("alice", "mallory"), quota);
+  expect((await Promise.all([claim("alice"), rival])).sort()).toEqual(["granted", "taken"]);
+});
+
+test("reservations and renewals are charged once a day, and owners get in without quota", async () => {
+  const { claim, clock, names } = start(1);
+  expect(await Promise.all([claim("alice"), claim("alice")])).toEqual(["granted", "granted"]);
+  expect(await claim("bob")).toBe("quota");
+  await clock.sleep({ days: 5 });
+  expect([await claim("bob"), await claim("alice")]).toEqual(["granted", "granted"]);
+  await clock.sleep({ days: 5 });
+  expect(await names.ownerOf("alice")).toBeUndefined();
+  expect([await claim("bob"), await claim("alice")]).toEqual(["granted", "quota"]);
+});
+
+test.each(bothTables)(
+  "a full table %s keeps out newcomers, but not users or residents",
+  async (id) => {
+    const { store, claim, register, names } = start();
+    await Promise.all([claim("alice"), register("bob")]);
+    vi.spyOn(store.table(tables[id]), "usage").mockResolvedValue({ entries: 1, ratio: 1 });
+    vi.spyOn(store.table(tables[id]), "create").mockResolvedValue("full");
+    expect(await claim("carol")).toBe("full");
+    expect([await claim("alice"), await claim("bob")]).toEqual(["granted", "granted"]);
+    expect(await names.claim(nara("resident"), "server")).toBe("granted");
+    expect(await claim("resident", "mallory")).toBe("taken");
+  },
+);
+
+test.each(bothTables)("a failed read of %s grants no name", async (id) => {
+  const { store, claim, register } = start();
+  await register("alice");
+  vi.spyOn(store.table(tables[id]), "get").mockRejectedValueOnce(new StoreError("EIO"));
+  expect(await claim("alice", "mallory")).toBe("failed");
+  expect(await claim("alice", "mallory")).toBe("taken");
+});
+
+test.each(bothTables)("a damaged entry in %s is an error, not a free name", async (id) => {
+  const { store, claim, names } = start();
+  await store.table(tables[id]).put("alice", utf8("{"));
+  expect(await claim("alice", "mallory")).toBe("failed");
+  await expect(names.ownerOf("alice")).rejects.toThrow(StoreError);
+});

@@ -1,0 +1,90 @@
+/**
+ * The name registry of a server with a store. An entry in `names` reserves a name for a week after
+ * its last use. An entry in `registrations` extends that to a year (api/registrations.ts).
+ */
+
+import { LRUCache } from "lru-cache";
+import { msOf } from "../../nara/base/nanoseconds.ts";
+import type { Clock } from "../../nara/base/ports.ts";
+import { utf8 } from "../../nara/codec/utf8.ts";
+import { dayMs, limits } from "../base/limits.ts";
+import type { ClaimResult, NameOwner, NameQuota, NameRegistry } from "../base/name-registry.ts";
+import { dayOf } from "./capacity.ts";
+import { onStoreError } from "./failures.ts";
+import { readOwnerKey } from "./records.ts";
+import { compareAndSwap, createKeyQueues, type Store, tables } from "./store.ts";
+
+export interface StoredNamesDeps {
+  readonly store: Store;
+  readonly clock: Pick<Clock, "nowNs">;
+  /** The residents of the first village. The operator chooses them, so they outrank the store. */
+  readonly residents?: readonly NameOwner[];
+}
+
+type Payer = NameQuota | "server";
+
+export function createStoredNames({ store, clock, residents = [] }: StoredNamesDeps): NameRegistry {
+  const reservations = store.table(tables.names);
+  const registrations = store.table(tables.registrations);
+  /** The keys of the configured residents, and of those that did not fit into a full table. */
+  const residentKeys = new Map(residents.map(({ name, publicKey }) => [name, publicKey]));
+  const queues = createKeyQueues();
+  /** Only skips redundant renewals. */
+  const writtenOnDay = new LRUCache<string, number>({
+    max: limits.server.cacheEntries,
+    ttl: dayMs,
+    ttlAutopurge: true,
+  });
+  const today = (): number => dayOf(msOf(clock.nowNs()));
+
+  const ownerOf: NameRegistry["ownerOf"] = async (name) =>
+    residentKeys.get(name) ?? readOwnerKey(store, name);
+
+  /** A newcomer that could not register would get a name, but lose it again after a week. */
+  const isFull = async (): Promise<boolean> => {
+    const usages = await Promise.all([reservations.usage(), registrations.usage()]);
+    return usages.some(({ ratio }) => ratio >= 1);
+  };
+
+  const write = async ({ name, publicKey }: NameOwner, payer: Payer, previous?: Uint8Array) => {
+    const refund = payer === "server" ? () => {} : payer.chargeName();
+    if (refund === undefined) return "quota";
+    const result = await compareAndSwap(reservations, name, previous, utf8(publicKey));
+    if (result === "stored") writtenOnDay.set(name, today());
+    else refund();
+    return result;
+  };
+
+  /** The reservation may have expired while the registration lasts. */
+  const renew = async (nara: NameOwner, payer: Payer): Promise<void> => {
+    if (writtenOnDay.get(nara.name) === today()) return;
+    if ((await write(nara, payer, utf8(nara.publicKey))) === "exists") await write(nara, payer);
+  };
+
+  const reserve = async (nara: NameOwner, payer: Payer): Promise<ClaimResult> => {
+    if (payer !== "server" && (await isFull())) return "full";
+    const result = await write(nara, payer);
+    // Another server of the cluster was faster.
+    if (result === "exists")
+      return (await ownerOf(nara.name)) === nara.publicKey ? "granted" : "taken";
+    if (result === "full" && payer === "server") residentKeys.set(nara.name, nara.publicKey);
+    else if (result !== "stored") return result;
+    return "granted";
+  };
+
+  const claim: NameRegistry["claim"] = async (nara, payer) => {
+    const owner = await ownerOf(nara.name);
+    if (owner === undefined) return reserve(nara, payer);
+    if (owner !== nara.publicKey) return "taken";
+    await renew(nara, payer);
+    return "granted";
+  };
+
+  return {
+    claim: (nara, payer) =>
+      queues
+        .enqueue(nara.name, () => claim(nara, payer))
+        .catch(onStoreError((): ClaimResult => "failed")),
+    ownerOf,
+  };
+}

@@ -1,0 +1,67 @@
+/**
+ * Follows the server's decision about the nara's name, and tells the user about it. If the name is
+ * taken and was never established, asks the host for another one (docs/explanation/names.md).
+ */
+import type { TunnelClient } from "../../adapters/mesh/tunnel-client.ts";
+import { builtInService } from "../../nara/runtime/service.ts";
+import { command } from "../../nara/runtime/service-api.ts";
+import { isProvisional, markEstablished } from "../../nara/services/established-name.ts";
+
+export interface OwnNameView {
+  /** Why the server does not grant the name. `taken` waits for the user's decision. */
+  readonly refusal: ReturnType<TunnelClient["nameRefusal"]>;
+  /** The name that the nara has had to give up, until the user dismisses the notice. */
+  readonly formerName: string | undefined;
+}
+
+/** A local value of the user data, which stays with the key when the name changes. */
+const takenNameKey = "taken name";
+
+/** @param replaceName resolves when the host has replaced this nara, or has failed to */
+export const ownNameService = (
+  tunnel: Pick<TunnelClient, "nameRefusal" | "unreachableReason" | "onChange">,
+  replaceName: () => Promise<unknown>,
+) =>
+  builtInService({
+    name: "own-name",
+    setup(nara) {
+      const { userData, me } = nara;
+      let refusal: OwnNameView["refusal"];
+
+      const storeTakenName = (name: string | undefined) =>
+        userData
+          .update((transaction) => transaction.setLocal(takenNameKey, name))
+          .finally(nara.viewChanged);
+
+      const followTunnel = async (): Promise<void> => {
+        if (tunnel.unreachableReason() === undefined) await markEstablished(userData, me.name);
+        else if (tunnel.nameRefusal() === "taken" && refusal !== "taken") {
+          // Without this record, the next nara could not tell the user about the change.
+          const stored = await storeTakenName(me.name);
+          if (stored.ok && (await isProvisional(userData, me.name))) await replaceName();
+        }
+        refusal = tunnel.nameRefusal();
+        nara.viewChanged();
+      };
+
+      const view = (): OwnNameView => {
+        const takenName = userData.local.get(takenNameKey);
+        return { refusal, formerName: takenName === me.name ? undefined : takenName };
+      };
+
+      return {
+        start() {
+          tunnel.onChange(() => void followTunnel());
+          void followTunnel();
+        },
+        views: { ownName: view },
+        commands: {
+          dismissFormerName: command({
+            takes: [],
+            sends: false,
+            run: () => storeTakenName(undefined),
+          }),
+        },
+      };
+    },
+  });
