@@ -10,7 +10,7 @@ import { fullCodeOf, parseCode, ticketOf } from "../../src/nara/services/friends
 import { directMail } from "../../src/nara/services/friends/mail.ts";
 import { createInMemoryPlaza } from "../../src/nara/testing/in-memory-plaza.ts";
 import { limits } from "../../src/server/base/limits.ts";
-import { tables } from "../../src/server/store/store.ts";
+import { tables } from "../../src/server/store/tables.ts";
 import { createInspectableStore, searchableText } from "../support/inspectable-store.ts";
 import { createNetwork } from "../support/network.ts";
 import { startPostNetwork } from "../support/post-network.ts";

@@ -6,7 +6,7 @@ import { expect, onTestFinished, test } from "vitest";
 import { createContext } from "../../src/server/base/context.ts";
 import { openCluster } from "../../src/server/cluster/cluster.ts";
 import { parseOptions } from "../../src/server/options/options.ts";
-import { tables } from "../../src/server/store/store.ts";
+import { tables } from "../../src/server/store/tables.ts";
 import { writeTestCertificate } from "../server/support/certificate.ts";
 import { foldersForFile, serverForTest, startupErrorOf } from "../server/support/fixtures.ts";
 import { startNatsCluster, startNatsServer } from "./nats-server.ts";

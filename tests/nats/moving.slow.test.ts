@@ -9,7 +9,7 @@ import { unwrap } from "../../src/nara/testing/unwrap.ts";
 import { openNatsLink } from "../../src/server/cluster/nats-link.ts";
 import { createNatsStore } from "../../src/server/cluster/nats-store.ts";
 import { currentFormat, writeFormat } from "../../src/server/store/format.ts";
-import { tables } from "../../src/server/store/store.ts";
+import { tables } from "../../src/server/store/tables.ts";
 import { admin, adminError, entriesIn } from "../server/support/admin.ts";
 import { foldersForFile, residentsOf, startupErrorOf } from "../server/support/fixtures.ts";
 import { type RunningRelay, startRelay } from "../server/support/relay.ts";

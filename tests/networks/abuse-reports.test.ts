@@ -12,7 +12,7 @@ import { newPostcard, signAsAuthor, withHop } from "../../src/nara/services/post
 import { reportsCommand } from "../../src/server/admin/moderation.ts";
 import { limits } from "../../src/server/base/limits.ts";
 import { createMemoryBus } from "../../src/server/cluster/bus.ts";
-import { tables } from "../../src/server/store/store.ts";
+import { tables } from "../../src/server/store/tables.ts";
 import { realCrypto, seedOf } from "../support/network.ts";
 import { startPostNetwork } from "../support/post-network.ts";
 

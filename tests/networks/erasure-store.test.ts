@@ -21,7 +21,8 @@ import { createLeases } from "../../src/server/cluster/leases.ts";
 import { openErasures } from "../../src/server/erasure/erasures.ts";
 import { parseProgramOptions } from "../../src/server/options/options.ts";
 import { createMemoryStore } from "../../src/server/store/memory-store.ts";
-import { encodeJson, type Store, StoreError, tables } from "../../src/server/store/store.ts";
+import { encodeJson, type Store, StoreError } from "../../src/server/store/store.ts";
+import { tables } from "../../src/server/store/tables.ts";
 import { createMemoryServer } from "../../src/server/testing/memory-server.ts";
 
 const naraOf = (name: string) => ({ name, publicKey: encodeBase64(sha256(name)) });

@@ -17,8 +17,9 @@ import { claimNeighbourNames } from "../../src/server/residents/neighbour-names.
 import { openResidentState } from "../../src/server/residents/resident-state.ts";
 import { createDailyQuota } from "../../src/server/store/capacity.ts";
 import { createMemoryStore } from "../../src/server/store/memory-store.ts";
-import { type Store, tables } from "../../src/server/store/store.ts";
+import type { Store } from "../../src/server/store/store.ts";
 import { createStoredNames } from "../../src/server/store/stored-names.ts";
+import { tables } from "../../src/server/store/tables.ts";
 import { createMemoryServer } from "../../src/server/testing/memory-server.ts";
 import { createNetwork, realCrypto, seedOf } from "../support/network.ts";
 import { startPostNetwork } from "../support/post-network.ts";

@@ -10,7 +10,7 @@ import { messageRecordId, messages } from "../../src/nara/services/friends/conve
 import { createMemoryDevice } from "../../src/nara/testing/memory-device.ts";
 import { unwrap } from "../../src/nara/testing/unwrap.ts";
 import { collection } from "../../src/nara/user-data/records.ts";
-import { tables } from "../../src/server/store/store.ts";
+import { tables } from "../../src/server/store/tables.ts";
 import type { MemoryServerOptions } from "../../src/server/testing/memory-server.ts";
 import { createInspectableStore } from "../support/inspectable-store.ts";
 import { createNetwork } from "../support/network.ts";

@@ -13,7 +13,7 @@ import { createMemoryBus } from "../../src/server/cluster/bus.ts";
 import { singleServerLeases } from "../../src/server/cluster/leases.ts";
 import { blocksChangedSubject } from "../../src/server/entry/blocklist.ts";
 import { createMemoryStore } from "../../src/server/store/memory-store.ts";
-import { tables } from "../../src/server/store/store.ts";
+import { tables } from "../../src/server/store/tables.ts";
 import {
   contentOf,
   forEachFault,

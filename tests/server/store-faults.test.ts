@@ -29,7 +29,8 @@ import { createEmbeddedNaras } from "../../src/server/residents/embedded-naras.t
 import { createDailyQuota } from "../../src/server/store/capacity.ts";
 import { ensureFormat } from "../../src/server/store/format.ts";
 import { createMemoryStore } from "../../src/server/store/memory-store.ts";
-import { encodeJson, type Store, tables } from "../../src/server/store/store.ts";
+import { encodeJson, type Store } from "../../src/server/store/store.ts";
+import { tables } from "../../src/server/store/tables.ts";
 import { createMemoryServer } from "../../src/server/testing/memory-server.ts";
 import { openPatCounter } from "../../src/server/web/embed-routes.ts";
 import { contentOf, forEachFault, outage, withFaults } from "../support/faulty-store.ts";

@@ -1,6 +1,7 @@
 /** Fault injection for the server's store. */
 import { fromUtf8 } from "../../src/nara/codec/utf8.ts";
-import { type Store, StoreError, type Table, tables } from "../../src/server/store/store.ts";
+import { type Store, StoreError, type Table } from "../../src/server/store/store.ts";
+import { tables } from "../../src/server/store/tables.ts";
 
 export interface Operation {
   readonly table: string;

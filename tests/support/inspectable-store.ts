@@ -2,7 +2,8 @@
 import type { Clock } from "../../src/nara/base/ports.ts";
 import { fromUtf8 } from "../../src/nara/codec/utf8.ts";
 import { createMemoryStore } from "../../src/server/store/memory-store.ts";
-import type { Table, TableSpec } from "../../src/server/store/store.ts";
+import type { Table } from "../../src/server/store/store.ts";
+import type { TableSpec } from "../../src/server/store/tables.ts";
 
 type Snapshot = { table: Table; key: string; value: Uint8Array }[];
 

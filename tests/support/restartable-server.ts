@@ -11,7 +11,7 @@ import {
   type ResidentState,
 } from "../../src/server/residents/resident-state.ts";
 import { createMemoryStore } from "../../src/server/store/memory-store.ts";
-import { tables } from "../../src/server/store/store.ts";
+import { tables } from "../../src/server/store/tables.ts";
 import { withFaults } from "./faulty-store.ts";
 import { createNetwork, seedOf } from "./network.ts";
 

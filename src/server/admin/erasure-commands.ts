@@ -19,7 +19,8 @@ import {
 } from "../erasure/tombstones.ts";
 import { quoted } from "../options/given-options.ts";
 import { parseSouls, readOwnerKey, readRegistration } from "../store/records.ts";
-import { type Store, type TableSpec, tables } from "../store/store.ts";
+import type { Store } from "../store/store.ts";
+import { type TableSpec, tables } from "../store/tables.ts";
 import { type AdminCommand, formatDate, type ProcessDeps } from "./command.ts";
 import { readPendingSouls } from "./export-import.ts";
 

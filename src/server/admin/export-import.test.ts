@@ -14,8 +14,9 @@ import { mintResidents } from "../residents/souls.ts";
 import { currentFormat, ensureFormat, writeFormat } from "../store/format.ts";
 import { createMemoryStore } from "../store/memory-store.ts";
 import { formatSouls, openVillageSouls } from "../store/records.ts";
-import { type Store, tables } from "../store/store.ts";
+import type { Store } from "../store/store.ts";
 import { bytesOf } from "../store/store-acceptance.ts";
+import { tables } from "../store/tables.ts";
 import { createTemporaryDatabase } from "../testing/temporary-database.ts";
 import { exportCommand, exportedTables, importCommand } from "./export-import.ts";
 

@@ -39,13 +39,8 @@ import {
   writeFormat,
 } from "../store/format.ts";
 import { formatSouls, openVillageSouls, readSoulsFile, writeSoulsFile } from "../store/records.ts";
-import {
-  encodeJson,
-  type Store,
-  type StoredEntry,
-  type TableSpec,
-  tables,
-} from "../store/store.ts";
+import { encodeJson, type Store, type StoredEntry } from "../store/store.ts";
+import { type TableSpec, tables } from "../store/tables.ts";
 import type { AdminCommand, ProcessDeps } from "./command.ts";
 import { parseTarget } from "./moderation.ts";
 import { isServerRunning } from "./status.ts";

@@ -4,7 +4,7 @@ import { createVirtualClock } from "../../nara/testing/virtual-clock.ts";
 import { createMemoryBus } from "../cluster/bus.ts";
 import { openBlocklist } from "../entry/blocklist.ts";
 import { createMemoryStore } from "../store/memory-store.ts";
-import { tables } from "../store/store.ts";
+import { tables } from "../store/tables.ts";
 import type { AdminCommand } from "./command.ts";
 import { blockCommand, unblockCommand } from "./moderation.ts";
 

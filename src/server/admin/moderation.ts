@@ -17,7 +17,8 @@ import {
 } from "../entry/blocklist.ts";
 import { quoted } from "../options/given-options.ts";
 import { readAppearance, readOwnerKey } from "../store/records.ts";
-import { decodeJson, encodeJson, type Table, tables } from "../store/store.ts";
+import { decodeJson, encodeJson, type Table } from "../store/store.ts";
+import { tables } from "../store/tables.ts";
 import { type AdminCommand, formatDate } from "./command.ts";
 
 export const reportsCommand: AdminCommand = {

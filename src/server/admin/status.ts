@@ -10,8 +10,8 @@ import { limits } from "../base/limits.ts";
 import type { Bus } from "../cluster/bus.ts";
 import type { Occupancy } from "../cluster/occupancy.ts";
 import { currentFormat } from "../store/format.ts";
-import { decodeJson, encodeJson, tables } from "../store/store.ts";
-import { maxEntriesOf } from "../store/tables.ts";
+import { decodeJson, encodeJson } from "../store/store.ts";
+import { maxEntriesOf, tables } from "../store/tables.ts";
 import type { AdminCommand, AdminDeps, ProcessDeps } from "./command.ts";
 
 const subject = "status";

@@ -34,9 +34,9 @@ import {
   decodeJson,
   encodeJson,
   type Store,
-  tables,
   type WriteResult,
 } from "../store/store.ts";
+import { tables } from "../store/tables.ts";
 import {
   type ApiCaller,
   type ApiHandlers,

@@ -38,9 +38,9 @@ import {
   encodeJson,
   type Store,
   StoreError,
-  tables,
   type WriteResult,
 } from "../store/store.ts";
+import { tables } from "../store/tables.ts";
 import { type ApiCaller, type ApiHandlers, currentMonth, setAside } from "./handler.ts";
 import type { UnseenMail } from "./mail.ts";
 

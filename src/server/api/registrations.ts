@@ -12,7 +12,8 @@ import type { NameRegistry } from "../base/name-registry.ts";
 import { growthOf } from "../store/capacity.ts";
 import { ignoreStoreError } from "../store/failures.ts";
 import { registrationSchema } from "../store/records.ts";
-import { decodeEntry, encodeJson, type Store, tables } from "../store/store.ts";
+import { decodeEntry, encodeJson, type Store } from "../store/store.ts";
+import { tables } from "../store/tables.ts";
 import type { ApiCaller, Register, SetAsideDeps } from "./handler.ts";
 import { renewSegments } from "./sync.ts";
 

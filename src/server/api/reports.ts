@@ -22,7 +22,8 @@ import { limits } from "../base/limits.ts";
 import type { NameRegistry } from "../base/name-registry.ts";
 import { wereErasedTogether } from "../erasure/tombstones.ts";
 import { growthOf } from "../store/capacity.ts";
-import { encodeJson, type Store, tables } from "../store/store.ts";
+import { encodeJson, type Store } from "../store/store.ts";
+import { tables } from "../store/tables.ts";
 import { type ApiHandlers, toWriteResponse } from "./handler.ts";
 
 export interface ReportDeps

@@ -18,9 +18,9 @@ import {
   decodeEntry,
   encodeJson,
   type Store,
-  tables,
   type WriteResult,
 } from "../store/store.ts";
+import { tables } from "../store/tables.ts";
 import {
   type ApiHandlers,
   currentMonth,

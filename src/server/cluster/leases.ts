@@ -4,7 +4,8 @@
  */
 
 import type { ServerContext } from "../base/context.ts";
-import { compareAndSwap, type Store, tables } from "../store/store.ts";
+import { compareAndSwap, type Store } from "../store/store.ts";
+import { tables } from "../store/tables.ts";
 
 export interface Lease {
   /**

@@ -16,7 +16,8 @@ import {
   PermissionViolationError,
   type ServerInfo,
 } from "@nats-io/transport-node";
-import { type TableSpec, type TableUsage, tables } from "../store/store.ts";
+import type { TableUsage } from "../store/store.ts";
+import { type TableSpec, tables } from "../store/tables.ts";
 import { respondsToPing, subjectRoot } from "./nats-link.ts";
 
 /** A permanent error: retrying does not help until the operator changes the account. */

@@ -20,18 +20,21 @@ import { limits } from "../base/limits.ts";
 import { readUsableFormat } from "../store/format.ts";
 import {
   bookkeepingBytes,
-  tables as catalogue,
   collectUsage,
   createKeyQueues,
   maxKeyBytes,
   type Store,
   StoreError,
   type Table,
-  type TableSpec,
   type TableUsage,
   type WriteResult,
 } from "../store/store.ts";
-import { defaultMaxUsers, maxEntriesOf } from "../store/tables.ts";
+import {
+  tables as catalogue,
+  defaultMaxUsers,
+  maxEntriesOf,
+  type TableSpec,
+} from "../store/tables.ts";
 import {
   AccountLimitError,
   type Bucket,

@@ -16,7 +16,8 @@ import { readTextFile } from "../base/file-system.ts";
 import { type IpRange, isInRanges, parseIpRange, parseIpRanges } from "../base/network-address.ts";
 import type { Bus } from "../cluster/bus.ts";
 import { ignoreStoreError } from "../store/failures.ts";
-import { type Store, tables } from "../store/store.ts";
+import type { Store } from "../store/store.ts";
+import { tables } from "../store/tables.ts";
 
 export type Blocklist = Awaited<ReturnType<typeof openBlocklist>>;
 

@@ -11,7 +11,8 @@ import { utf8 } from "../../nara/codec/utf8.ts";
 import type { Bus } from "../cluster/bus.ts";
 import type { DailyQuota } from "../store/capacity.ts";
 import { onStoreError } from "../store/failures.ts";
-import { type Store, StoreError, type Table, tables } from "../store/store.ts";
+import { type Store, StoreError, type Table } from "../store/store.ts";
+import { tables } from "../store/tables.ts";
 import { deletionStages, type ErasureRule, tablesWithRules } from "./rules.ts";
 import {
   createErasedSet,

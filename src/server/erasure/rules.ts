@@ -11,14 +11,8 @@ import { founderOf } from "../../nara/identity/appearance.ts";
 import { acquaintanceType } from "../../nara/trust/acquaintances.ts";
 import { erasedMarker } from "../../shared/server-contract.ts";
 import { listRecoveryIds } from "../store/recovery-index.ts";
-import {
-  decodeJson,
-  encodeJson,
-  type Store,
-  type Table,
-  type TableId,
-  tables,
-} from "../store/store.ts";
+import { decodeJson, encodeJson, type Store, type Table } from "../store/store.ts";
+import { type TableId, tables } from "../store/tables.ts";
 import type { ErasureTarget, NaraSet } from "./tombstones.ts";
 
 /**

@@ -13,14 +13,8 @@ import { err, ok, type Result } from "../../nara/base/result.ts";
 import { sleep } from "../../nara/base/retry.ts";
 import { limits } from "../base/limits.ts";
 import type { Leases } from "../cluster/leases.ts";
-import {
-  decodeJson,
-  encodeJson,
-  type Store,
-  StoreError,
-  type Table,
-  tables,
-} from "../store/store.ts";
+import { decodeJson, encodeJson, type Store, StoreError, type Table } from "../store/store.ts";
+import { tables } from "../store/tables.ts";
 import { orFailed, purgeEntry } from "./erase.ts";
 import { type ErasureRule, tablesWithRules } from "./rules.ts";
 import {

@@ -13,7 +13,8 @@
 
 import { sha256Hex } from "#sha256";
 import { fromUtf8, utf8 } from "../../nara/codec/utf8.ts";
-import { type Store, tables, type WriteResult } from "../store/store.ts";
+import type { Store, WriteResult } from "../store/store.ts";
+import { tables } from "../store/tables.ts";
 
 export interface ErasureTarget {
   readonly name: string;

@@ -21,7 +21,8 @@ import {
 } from "../../nara/events/sync-event.ts";
 import type { ServerContext } from "../base/context.ts";
 import { ignoreStoreError, onStoreError, storeBackoff } from "../store/failures.ts";
-import { type Store, tables } from "../store/store.ts";
+import type { Store } from "../store/store.ts";
+import { tables } from "../store/tables.ts";
 
 export type LastWills = ReturnType<typeof createLastWills>;
 

@@ -31,7 +31,8 @@ import { type ClientIp, limitMessages } from "../entry/client-ips.ts";
 import { type Connection, closeCode } from "../entry/connection.ts";
 import { onStoreError, storeFailureText } from "../store/failures.ts";
 import { readRegistration } from "../store/records.ts";
-import { decodeEntry, encodeJson, type Store, tables, type WriteResult } from "../store/store.ts";
+import { decodeEntry, encodeJson, type Store, type WriteResult } from "../store/store.ts";
+import { tables } from "../store/tables.ts";
 import {
   createPlaza,
   labelOf,

@@ -23,7 +23,8 @@ import type { RequestRules } from "../entry/request-rules.ts";
 import type { Erasures } from "../erasure/erasures.ts";
 import type { VillageAssignments, Villages } from "../plaza/villages.ts";
 import { onStoreError, storeFailureText } from "../store/failures.ts";
-import { type Store, tables } from "../store/store.ts";
+import type { Store } from "../store/store.ts";
+import { tables } from "../store/tables.ts";
 import {
   type Addressing,
   createHostAddresses,

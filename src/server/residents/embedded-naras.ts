@@ -21,7 +21,8 @@ import type { Bus } from "../cluster/bus.ts";
 import type { VillageAssignments } from "../plaza/villages.ts";
 import { ignoreStoreError } from "../store/failures.ts";
 import { readAppearance } from "../store/records.ts";
-import { encodeJson, type Store, type Table, tables } from "../store/store.ts";
+import { encodeJson, type Store, type Table } from "../store/store.ts";
+import { tables } from "../store/tables.ts";
 
 /** The subset of a resident that a lookup reads. */
 export type QueriedResident = Pick<Nara, "name" | "neighbour" | "neighbours" | "runtime" | "me">;

@@ -5,7 +5,8 @@ import { msOf } from "../../nara/base/nanoseconds.ts";
 import { sleep } from "../../nara/base/retry.ts";
 import { createVirtualClock } from "../../nara/testing/virtual-clock.ts";
 import { createMemoryStore } from "../store/memory-store.ts";
-import { type Table, tables } from "../store/store.ts";
+import type { Table } from "../store/store.ts";
+import { tables } from "../store/tables.ts";
 import { createChunkedList } from "./resident-state.ts";
 
 const hourMs = 3_600_000;

@@ -36,7 +36,8 @@ import {
 import { firstVillage } from "../../tunnel/handshake.ts";
 import { dayMs } from "../base/limits.ts";
 import { onStoreError, retryOnStoreError } from "../store/failures.ts";
-import { type Store, type Table, tables } from "../store/store.ts";
+import type { Store, Table } from "../store/store.ts";
+import { tables } from "../store/tables.ts";
 
 type SavedResident = Pick<Nara, "name" | "runtime" | "dumpEvents" | "restoreEvents">;
 

@@ -9,7 +9,8 @@ import type { LogLine, Random } from "../../nara/base/ports.ts";
 import { createVirtualClock } from "../../nara/testing/virtual-clock.ts";
 import type { Options } from "../options/options.ts";
 import { createMemoryStore } from "../store/memory-store.ts";
-import { StoreError, tables } from "../store/store.ts";
+import { StoreError } from "../store/store.ts";
+import { tables } from "../store/tables.ts";
 import { chooseResidents, mintResidents } from "./souls.ts";
 
 /** Creates a deterministic `Random` that returns different bytes on each call. */

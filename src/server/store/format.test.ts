@@ -4,7 +4,8 @@ import { createVirtualClock } from "../../nara/testing/virtual-clock.ts";
 import { createTemporaryDatabase } from "../testing/temporary-database.ts";
 import { currentFormat, ensureFormat, readFormat, writeFormat } from "./format.ts";
 import { createMemoryStore } from "./memory-store.ts";
-import { type Store, tables } from "./store.ts";
+import type { Store } from "./store.ts";
+import { tables } from "./tables.ts";
 
 const value = Uint8Array.of(1);
 

@@ -8,7 +8,8 @@
  */
 import { err, errorMessage, ok, type Result } from "../../nara/base/result.ts";
 import { fromUtf8, utf8 } from "../../nara/codec/utf8.ts";
-import { type Store, tables } from "./store.ts";
+import type { Store } from "./store.ts";
+import { tables } from "./tables.ts";
 
 export const currentFormat = 2;
 

@@ -15,14 +15,8 @@ import { parseSoul } from "../../nara/identity/soul.ts";
 import type { EmbeddedNara } from "../../nara/view/view.ts";
 import { errorReason, readTextFile, replaceFile } from "../base/file-system.ts";
 import { limits } from "../base/limits.ts";
-import {
-  compareAndSwap,
-  DamagedEntryError,
-  decodeEntry,
-  decodeJson,
-  type Store,
-  tables,
-} from "./store.ts";
+import { compareAndSwap, DamagedEntryError, decodeEntry, decodeJson, type Store } from "./store.ts";
+import { tables } from "./tables.ts";
 
 /**
  * Returns the public key (base64) for which a name is reserved or registered. A running server asks

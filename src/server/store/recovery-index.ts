@@ -4,7 +4,8 @@
  * recovery entry and deleted after it, so it may point to an entry that its owner no longer has.
  */
 
-import { type Store, tables } from "./store.ts";
+import type { Store } from "./store.ts";
+import { tables } from "./tables.ts";
 
 export const addRecoveryId = (store: Store, owner: string, id: string) =>
   store.table(tables.recoveryIndex).put(`${owner} ${id}`, new Uint8Array());

@@ -7,8 +7,6 @@ import { parseJsonAs } from "../../nara/base/schemas.ts";
 import { fromUtf8, utf8 } from "../../nara/codec/utf8.ts";
 import type { TableSpec } from "./tables.ts";
 
-export { type TableId, type TableSpec, tables } from "./tables.ts";
-
 export const maxKeyBytes = 400;
 /** The estimated memory overhead of a pending operation, in addition to its value. */
 export const bookkeepingBytes = 1024;

@@ -5,8 +5,9 @@ import { createVirtualClock } from "../../nara/testing/virtual-clock.ts";
 import { limits } from "../base/limits.ts";
 import { createDailyQuota } from "./capacity.ts";
 import { createMemoryStore } from "./memory-store.ts";
-import { encodeJson, StoreError, tables } from "./store.ts";
+import { encodeJson, StoreError } from "./store.ts";
 import { createStoredNames } from "./stored-names.ts";
+import { tables } from "./tables.ts";
 
 const keyOf = (name: string): string => encodeBase64(utf8(name.padEnd(32)));
 const nara = (name: string, owner = name) => ({ name, publicKey: keyOf(owner) });

@@ -12,7 +12,8 @@ import type { ClaimResult, NameOwner, NameQuota, NameRegistry } from "../base/na
 import { dayOf } from "./capacity.ts";
 import { onStoreError } from "./failures.ts";
 import { readOwnerKey } from "./records.ts";
-import { compareAndSwap, createKeyQueues, type Store, tables } from "./store.ts";
+import { compareAndSwap, createKeyQueues, type Store } from "./store.ts";
+import { tables } from "./tables.ts";
 
 export interface StoredNamesDeps {
   readonly store: Store;

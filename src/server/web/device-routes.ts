@@ -11,7 +11,8 @@ import { recoveryCookiePath } from "../../shared/addresses.ts";
 import { erasedMarker } from "../../shared/server-contract.ts";
 import { isErasedEntry, readWrappedSoul } from "../api/sync.ts";
 import { limits } from "../base/limits.ts";
-import { type Store, tables } from "../store/store.ts";
+import type { Store } from "../store/store.ts";
+import { tables } from "../store/tables.ts";
 import { scriptsOnly, type WebRoutes } from "./web-routes.ts";
 
 const cookieName = "nara-recovery";

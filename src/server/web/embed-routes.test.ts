@@ -4,7 +4,7 @@ import { fromUtf8 } from "../../nara/codec/utf8.ts";
 import { createVirtualClock } from "../../nara/testing/virtual-clock.ts";
 import { limits } from "../base/limits.ts";
 import { createMemoryStore } from "../store/memory-store.ts";
-import { tables } from "../store/store.ts";
+import { tables } from "../store/tables.ts";
 import { openPatCounter } from "./embed-routes.ts";
 
 const [ana, ben] = ["203.0.113.7", "198.51.100.9"];

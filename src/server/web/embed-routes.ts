@@ -16,7 +16,8 @@ import type { EmbeddedNara } from "../../nara/view/view.ts";
 import { limits } from "../base/limits.ts";
 import { type Connection, openEventStream } from "../entry/connection.ts";
 import { ignoreStoreError, onStoreError } from "../store/failures.ts";
-import { decodeEntry, type Store, type Table, tables } from "../store/store.ts";
+import { decodeEntry, type Store, type Table } from "../store/store.ts";
+import { tables } from "../store/tables.ts";
 import type { WebRoutes } from "./web-routes.ts";
 
 export interface EmbedDeps {
