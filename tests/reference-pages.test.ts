@@ -100,7 +100,7 @@ test("the limits page lists each limit with its comment", async () => {
       "## Tables",
       "",
       `A full table rejects new entries. \`--max-users\` sets the number of users, which is ${defaultMaxUsers} by default. A lower`,
-      "number only shrinks `names` and `registrations`, and deletes nothing.",
+      "number only shrinks `registrations`, and deletes nothing.",
       "",
       row("table", "entries", "TTL", "content"),
       "|---|---|---|---|",

@@ -136,10 +136,9 @@ async function startComponents(
   const blocklist = await openBlocklist({ store, bus, log }, options);
   atStop(blocklist.stop);
   const trustedProxies = options.trustProxy;
-  const { maxTableBytes } = store;
   const clientIps = createClientIps({
     ...context,
-    maxTableBytes,
+    storeSize: { maxTableBytes: store.maxTableBytes, maxUsers: options.maxUsers },
     blocklist,
     trustedProxies,
     clientIpLimits,

@@ -40,7 +40,7 @@ export const limits = {
     cpuMs: { perSecond: 300, burst: 600 },
     /** CPU time for handling HTTP, mesh and API requests. Above it, the client IP's further requests are delayed. */
     handlerMs: { perSecond: 400, burst: 3000 },
-    /** Maximum share of each shared pool: mesh addresses, plaza connections, link codes and in-memory tables. */
+    /** Maximum share of each shared pool: mesh addresses, plaza connections, link codes, `--max-users` and in-memory tables. */
     share: 0.75,
     /** Slots of each pool that a client IP may hold even if they exceed its share. */
     minSlots: 16,

@@ -22,7 +22,7 @@ import {
   networkOf,
   normaliseIp,
 } from "../base/network-address.ts";
-import { createDailyQuota, type DailyQuota } from "../store/capacity.ts";
+import { createDailyQuota, type DailyQuota, type StoreSize } from "../store/capacity.ts";
 import type { Blocklist } from "./blocklist.ts";
 import { type CpuMeter, createCpuMeter, createStopwatch } from "./cpu-meter.ts";
 import { createScheduler, type Scheduler } from "./scheduler.ts";
@@ -103,7 +103,7 @@ export interface ClientIpDeps extends Pick<ClientIp, "network" | "code"> {
   readonly limits: ClientIpLimits;
   /** The buffered bytes of all client IPs together. */
   readonly totalMemory: { bytes: number };
-  readonly maxTableBytes?: number | undefined;
+  readonly storeSize?: StoreSize | undefined;
   readonly clock: Pick<Clock, "nowNs" | "monotonicMs" | "after">;
   readonly meter: CpuMeter;
   onLimitExceeded(limit: keyof typeof limitMessages): void;
@@ -145,7 +145,7 @@ export function createClientIp(deps: ClientIpDeps): ClientIp {
     code: deps.code,
     sockets,
     quota: createDailyQuota(clock, limits.daily, {
-      maxTableBytes: deps.maxTableBytes,
+      ...deps.storeSize,
       onExceeded: () => deps.onLimitExceeded("quota"),
     }),
     runHandler(handler) {
@@ -198,8 +198,7 @@ export interface ClientIpsDeps extends Pick<ServerContext, "clock" | "warn" | "m
   /** The networks whose `X-Forwarded-For` header is trusted. */
   readonly trustedProxies: readonly IpRange[];
   readonly blocklist: Blocklist;
-  /** The byte limit of each table, if the store is in memory. */
-  readonly maxTableBytes?: number | undefined;
+  readonly storeSize?: StoreSize | undefined;
   /** Overrides `limits.clientIp`, for benchmarks. */
   readonly clientIpLimits?: ClientIpLimits | undefined;
 }
@@ -250,7 +249,7 @@ export function createClientIps(deps: ClientIpsDeps) {
       code: createHmac("sha256", secret).update(network).digest("base64url"),
       limits: ownLimits,
       totalMemory,
-      maxTableBytes: deps.maxTableBytes,
+      storeSize: deps.storeSize,
       clock,
       meter,
       onLimitExceeded(limit) {

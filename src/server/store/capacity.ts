@@ -27,38 +27,54 @@ export const growthOf = (previous: Uint8Array | undefined, value: Uint8Array): G
   bytes: value.length - (previous?.length ?? 0),
 });
 
-interface QuotaOptions {
+/** The limits of a store that is too small for the daily quotas alone to protect it. */
+export interface StoreSize {
   /** The byte limit of each table, if the store is in memory. */
   readonly maxTableBytes?: number | undefined;
+  readonly maxUsers?: number;
+}
+
+interface QuotaOptions extends StoreSize {
   onExceeded?(): void;
 }
 
+const noGrowth: Growth = { entries: 0, bytes: 0 };
+const sumOf = (a: Growth, b: Growth): Growth => ({
+  entries: Math.max(0, a.entries + b.entries),
+  bytes: Math.max(0, a.bytes + b.bytes),
+});
+
 /**
  * Creates the quota that limits how much one client IP adds to each table per day (UTC).
- * The quotas are so low that an IP's entries expire before that IP can fill a table. In-memory
- * tables are smaller, so each IP is also limited to a share of their size. The counters are in
- * memory, and are not shared between servers.
+ * The quotas are so low that an IP's entries expire before that IP can fill a table. A store in
+ * memory or with a low `--max-users` is smaller, so each IP is also limited to a share of its size.
+ * The counters are in memory, and are not shared between servers.
  */
 export function createDailyQuota(
   clock: Pick<Clock, "nowNs">,
   quotas = limits.daily,
-  { maxTableBytes, onExceeded }: QuotaOptions = {},
+  { maxTableBytes = Infinity, maxUsers = Infinity, onExceeded }: QuotaOptions = {},
 ) {
   const used = new Map<
     QuotaTable,
-    Growth & { readonly day: number; readonly totalBytes: number }
+    { readonly day: number; readonly today: Growth; readonly total: Growth }
   >();
+  const { share, minSlots } = limits.clientIp;
+
+  const hasItsShareOfUsers = (): boolean =>
+    (used.get("registrations")?.total.entries ?? 0) >= Math.max(minSlots, share * maxUsers);
 
   const add = (table: QuotaTable, growth: Growth): boolean => {
     const day = dayOf(msOf(clock.nowNs()));
-    const before = used.get(table)?.day === day ? used.get(table) : undefined;
-    const entries = Math.max(0, (before?.entries ?? 0) + growth.entries);
-    const bytes = Math.max(0, (before?.bytes ?? 0) + growth.bytes);
-    const totalBytes = Math.max(0, (used.get(table)?.totalBytes ?? 0) + growth.bytes);
+    const before = used.get(table);
+    const today = sumOf(before?.day === day ? before.today : noGrowth, growth);
+    const total = sumOf(before?.total ?? noGrowth, growth);
+    const addsUser = (table === "names" || table === "registrations") && growth.entries > 0;
     const isWithinShare =
-      maxTableBytes === undefined || totalBytes <= limits.clientIp.share * maxTableBytes;
-    const fits = isWithinShare && entries <= quotas[table].entries && bytes <= quotas[table].bytes;
-    if (fits) used.set(table, { day, entries, bytes, totalBytes });
+      total.bytes <= share * maxTableBytes && !(addsUser && hasItsShareOfUsers());
+    const fits =
+      isWithinShare && today.entries <= quotas[table].entries && today.bytes <= quotas[table].bytes;
+    if (fits) used.set(table, { day, today, total });
     else onExceeded?.();
     return fits;
   };

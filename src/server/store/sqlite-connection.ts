@@ -7,7 +7,7 @@
  *   one took, so that even a slow disk takes at most half of the event loop's time. For the same
  *   reason, the write lock is polled while another process holds it.
  */
-import { setImmediate, setTimeout as sleep } from "node:timers/promises";
+import { setImmediate as nextTurn, setTimeout as sleep } from "node:timers/promises";
 import { createWarn, type ServerContext } from "../base/context.ts";
 import { limits } from "../base/limits.ts";
 import {
@@ -115,7 +115,7 @@ export function createConnection(
       if (health.state !== "damaged") health = { state: "unwritable", reason: failure.message };
       for (const write of writes) write.reject(failure);
     }
-    await (durationMs < 1 ? setImmediate() : sleep(durationMs));
+    await (durationMs < 1 ? nextTurn() : sleep(durationMs));
   }
 
   async function commitQueue(): Promise<void> {
@@ -143,7 +143,7 @@ export function createConnection(
         queue.push({ apply, reject });
         // A commit serves all writers. It starts in a callback, so that its CPU time is not charged
         // to the first of them (entry/cpu-meter.ts).
-        committing ??= new Promise((done) => globalThis.setImmediate(() => done(commitQueue())));
+        committing ??= new Promise((done) => setImmediate(() => done(commitQueue())));
       });
     } finally {
       queuedBytes -= bytes + bookkeepingBytes;

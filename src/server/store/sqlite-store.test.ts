@@ -52,7 +52,7 @@ test("a lower capacity deletes nothing, and a higher one admits more", async () 
   const { open } = createTemporaryDatabase();
   const putWith = async (maxUsers: number, ...names: string[]) => {
     const store = await open(maxUsers);
-    const writes = names.map((name) => store.table(tables.names).put(name, value));
+    const writes = names.map((name) => store.table(tables.registrations).put(name, value));
     return Promise.all(writes).finally(store.close);
   };
   expect(await putWith(2, "a", "b", "c")).toEqual(["stored", "stored", "full"]);

@@ -72,3 +72,22 @@ test.each(bothTables)("a damaged entry in %s is an error, not a free name", asyn
   expect(await claim("alice", "mallory")).toBe("failed");
   await expect(names.ownerOf("alice")).rejects.toThrow(StoreError);
 });
+
+test("one client IP cannot use up a small capacity, not even over many days", async () => {
+  const [clock, maxUsers] = [createVirtualClock(), 40];
+  const store = createMemoryStore(clock, maxUsers);
+  const names = createStoredNames({ store, clock });
+  /** Registers a user a day from a new client IP, and returns their number and the refusal. */
+  const registerUntilRefused = async (prefix: string) => {
+    const quota = createDailyQuota(clock, limits.daily, { maxUsers });
+    for (let users = 0; ; users++) {
+      const result = await names.claim(nara(prefix + users), quota);
+      if (result !== "granted") return [users, result];
+      const put = () => store.table(tables.registrations).put(prefix + users, utf8(""));
+      await quota.write("registrations", { entries: 1, bytes: 0 }, put);
+      await clock.sleep({ days: 1 });
+    }
+  };
+  expect(await registerUntilRefused("eve")).toEqual([30, "quota"]);
+  expect(await registerUntilRefused("bob")).toEqual([10, "full"]);
+});

@@ -39,7 +39,7 @@ const userDataMs = 365 * dayMs + limits.api.renewalMs;
 
 export const tables = {
   /** Name reservations: the public key that owns each name. The TTL runs from the nara's last visit. */
-  names: { name: "names", ttlMs: 7 * dayMs, maxEntries: (users) => users },
+  names: { name: "names", ttlMs: 7 * dayMs, maxEntries: perUser(2) },
   /** Names that have connected in the last day, for the metric of daily active users. */
   activeUsers: { name: "active-users", ttlMs: dayMs, maxEntries: perUser(2) },
   /** Village assignments. The TTL runs from the nara's last visit. */
