@@ -40,6 +40,7 @@ test.for(["data folder", "export"])(
     expect(server.residents).toEqual(facts.residents);
     expect(await admin(options, "reports")).toContain("eve");
     expect(await admin(options, "inspect", "bob")).toMatch(/^push-subscriptions +1 /m);
+    expect(await admin(options, "inspect", "bob")).toMatch(/^recovery +1 /m);
     expect(await admin(options, "inspect", "dave")).toMatch(/^erased /m);
     expect((await connectWithNewKey(server.url, "eve")).unreachableReason()).toContain("blocked");
     expect((await connectWithNewKey(server.url, "bob")).unreachableReason()).toContain(

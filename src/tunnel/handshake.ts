@@ -71,7 +71,7 @@ export const nameRefusalReason = (refusal: NameRefusal, name: string): string =>
   ({
     taken: `the name ${name} belongs to another key here`,
     full: "this server is full, and accepts no new naras",
-    quota: "too many new naras from your address today",
+    quota: "too many new naras from your address",
     failed: storeFailureReason,
   })[refusal];
 

@@ -15,7 +15,6 @@ import { unwrap } from "../../src/nara/testing/unwrap.ts";
 import { createVirtualClock } from "../../src/nara/testing/virtual-clock.ts";
 import { eraseCommand, inspectCommand } from "../../src/server/admin/erasure-commands.ts";
 import { exportCommand } from "../../src/server/admin/export-import.ts";
-import { isErasedEntry, readWrappedSoul } from "../../src/server/api/sync.ts";
 import { createMemoryBus } from "../../src/server/cluster/bus.ts";
 import { createLeases } from "../../src/server/cluster/leases.ts";
 import { openErasures } from "../../src/server/erasure/erasures.ts";
@@ -240,19 +239,6 @@ test("conditional writes compare with what their caller has read", async () => {
     expect(await mailboxes.replace(bob.publicKey, redacted, utf8("{}"))).toBe(expected);
     expect(await names.create("alias", utf8(bob.publicKey))).toBe(expected);
   }
-});
-
-test("a recovery entry without an index entry is hidden and swept, or indexed on its next use", async () => {
-  const { startServer, raw, clock, connect } = await setUp();
-  const index = raw.table(tables.recoveryIndex);
-  for (const key of await index.list("")) await index.delete(key);
-  await unwrap((await connect("bob")).request("recovery.set", recoveryOf("bob")));
-  const { store, erase } = await startServer();
-  await Promise.all([erase(alice), erase(bob)]);
-  expect(await isErasedEntry(raw, recoveryOf("bob").id)).toBe(true);
-  expect(await readWrappedSoul(store, recoveryOf("alice").id)).toBeUndefined();
-  await clock.pass({ minutes: 16 });
-  expect(await isErasedEntry(raw, recoveryOf("alice").id)).toBe(true);
 });
 
 test("a deleted or rejected recovery entry leaves nothing in the index", async () => {

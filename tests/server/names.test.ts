@@ -72,7 +72,7 @@ test("beyond its client IP's quota, a nara that residents and embeds know reserv
 
   await relay.join("second", { keyOwner: "alice" });
   expect((await relay.handshake("third", { from })).outcome).toBe(
-    "1013 too many new naras from your address today",
+    "1013 too many new naras from your address",
   );
 });
 

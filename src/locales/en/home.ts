@@ -120,7 +120,7 @@ export const notices = {
       "Another nara has your nara's name, so yours is offline. This can happen after a long absence. With a new name it will look different, but keep its friends, letters and everything else.",
     full: "This site is full and can't take new naras right now. Yours stays offline until there is space.",
     quota:
-      "Too many new naras have joined from your network today. Try again tomorrow, or use another network.",
+      "Too many new naras have joined from your network. Use another network, or try again another day.",
     failed:
       "This site has a storage problem and can't let your nara in right now. Your nara will keep trying.",
   },

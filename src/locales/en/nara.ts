@@ -293,7 +293,7 @@ export const host = {
   takenName: (name: string) => `A neighbour is already called ${name}. Choose another name.`,
   hiddenName: (name: string) =>
     `Websites only show naras with generated names, so no one would see ${name}.`,
-  tooLate: "That nara has already been deleted. If you have a backup, restore it instead.",
+  alreadyRemoved: "That nara has already been deleted. If you have a backup, restore it instead.",
   removeFailed: "Couldn't remove that nara. Reload the page and try again.",
   signOutOffline:
     "You need to be online to sign out. Try again later, or clear this site's data and cookies in your browser.",

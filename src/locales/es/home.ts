@@ -105,8 +105,7 @@ export const notices: typeof english.notices = {
     taken:
       "Otro nara tiene el nombre del tuyo, así que el tuyo está desconectado. Puede pasar tras una ausencia larga. Con un nombre nuevo cambiará de aspecto, pero conservará sus amistades, sus cartas y todo lo demás.",
     full: "Este sitio está lleno y ahora no admite naras nuevos. El tuyo seguirá desconectado hasta que haya espacio.",
-    quota:
-      "Hoy se han unido demasiados naras nuevos desde tu red. Vuelve a intentarlo mañana o usa otra red.",
+    quota: "Se han unido demasiados naras nuevos desde tu red. Usa otra red o inténtalo otro día.",
     failed:
       "Este sitio tiene un problema de almacenamiento y ahora no puede dejar entrar a tu nara. Tu nara seguirá intentándolo.",
   },

@@ -261,7 +261,7 @@ export const host: typeof english.host = {
   takenName: (name) => `Ya hay un vecino que se llama ${name}. Elige otro nombre.`,
   hiddenName: (name) =>
     `En otras webs solo se ven los naras con nombre generado, así que nadie vería a ${name}.`,
-  tooLate: "Ese nara ya se ha borrado. Si tienes una copia de seguridad, restáurala.",
+  alreadyRemoved: "Ese nara ya se ha borrado. Si tienes una copia de seguridad, restáurala.",
   removeFailed: "No se pudo quitar a ese nara. Recarga la página y vuelve a intentarlo.",
   signOutOffline:
     "Necesitas conexión para cerrar sesión. Inténtalo más tarde o borra los datos y las cookies de este sitio en el navegador.",

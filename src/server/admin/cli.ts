@@ -15,12 +15,12 @@ import { argumentTypes, quoted } from "../options/given-options.ts";
 import type { Options } from "../options/options.ts";
 import { connectToServer, openDataFolder, pathsIn, shareDataFolder } from "../store/data-folder.ts";
 import { onStoreError } from "../store/failures.ts";
-import { readUsableFormat } from "../store/format.ts";
+import { ensureFormat, previousFormat, readUsableFormat } from "../store/format.ts";
 import type { AdminArgs, AdminCommand, ProcessDeps } from "./command.ts";
 import { eraseCommand, inspectCommand, sweepCommand } from "./erasure-commands.ts";
 import { exportCommand, importCommand } from "./export-import.ts";
 import { blockCommand, reportsCommand, unblockCommand } from "./moderation.ts";
-import { statusCommand } from "./status.ts";
+import { isServerRunning, statusCommand } from "./status.ts";
 
 const adminCommands = {
   status: statusCommand,
@@ -145,11 +145,20 @@ export async function executeCommand(
   { name, command, ...args }: Invocation,
   deps: ProcessDeps,
 ): Promise<Result<void>> {
-  const checked = command.replacesData ? ok(undefined) : await readUsableFormat(deps.store);
-  if (!checked.ok) return checked;
-  return command
-    .run(args, deps)
-    .catch(onStoreError(({ message }) => err(`${name} did not finish: ${message}`)));
+  const execute = async (): Promise<Result<void>> => {
+    const checked = command.replacesData ? ok(undefined) : await checkFormat(deps);
+    return checked.ok ? command.run(args, deps) : checked;
+  };
+  return execute().catch(onStoreError(({ message }) => err(`${name} did not finish: ${message}`)));
+}
+
+/** Upgrades data in the previous format, unless a server of that version is still using it. */
+async function checkFormat(deps: ProcessDeps): Promise<Result<unknown>> {
+  const format = await readUsableFormat(deps.store);
+  if (!format.ok || format.value !== previousFormat) return format;
+  return (await isServerRunning(deps))
+    ? err("a server of an older version is using the data. Stop it, or use that version's command")
+    : ensureFormat(deps.store);
 }
 
 const usage = (name: string, { operands, switches = [] }: AdminCommand<ProcessDeps>): string =>

@@ -6,7 +6,7 @@
  *
  * | line | content |
  * |---|---|
- * | first | `{"type":"nara-tab export","format":2,"createdAt":"2026-05-17T12:00:00.000Z"}` |
+ * | first | `{"type":"nara-tab export","format":3,"createdAt":"2026-05-17T12:00:00.000Z"}` |
  * | each entry | `{"type":"entry","table":"names","key":"alice","writtenMs":…,"value":"BASE64"}` |
  * | last | `{"type":"end","entries":2}` |
  *
@@ -198,21 +198,21 @@ async function* encodeExport(
  * Decodes an export file, and passes each entry to `handle`. The file is only known to be intact
  * once the promise has resolved.
  *
+ * @returns the format of the entries
  * @throws if the file is corrupt, truncated or in another format
  */
 async function decodeExport(
   input: AsyncIterable<Uint8Array>,
   handle: (entry: ExportedEntry) => Promise<void> | undefined,
-): Promise<void> {
+): Promise<number> {
   const text = pipeline(Readable.from(input), createGunzip(), () => {});
-  let hasHeader = false;
+  let format: number | undefined;
   let read = 0;
   let isComplete = false;
   try {
     for await (const line of splitLines(text)) {
-      if (!hasHeader) {
-        validateHeader(line);
-        hasHeader = true;
+      if (format === undefined) {
+        format = parseHeader(line);
         continue;
       }
       const parsed = parseJsonAs(lineSchema, line);
@@ -223,18 +223,23 @@ async function decodeExport(
     }
   } catch (error) {
     if (!errorCode(error)?.startsWith("Z_")) throw error;
-    throw new Error(hasHeader ? corruptMessage : "the file is damaged, or is not an export");
+    throw new Error(
+      format !== undefined ? corruptMessage : "the file is damaged, or is not an export",
+    );
   }
-  if (!isComplete) throw new Error(corruptMessage);
+  if (format === undefined || !isComplete) throw new Error(corruptMessage);
+  return format;
 }
 
 const corruptMessage = "the file is damaged or truncated";
 
-function validateHeader(line: string): void {
+/** Returns the format that the header states. */
+function parseHeader(line: string): number {
   const header = parseJsonAs(headerSchema, line);
   if (header === undefined) throw new Error("the file is not an export of nara-tab");
   const error = validateFormat(header.format, "the file");
   if (error !== undefined) throw new Error(error);
+  return header.format;
 }
 
 /**
@@ -365,13 +370,13 @@ async function replaceData(
   };
   const batch: ExportedEntry[] = [];
   const flush = async (): Promise<void> => void (await Promise.all(batch.splice(0).map(put)));
-  await decodeExport(readFromStart(file), (entry) =>
+  const format = await decodeExport(readFromStart(file), (entry) =>
     batch.push(entry) < concurrency ? undefined : flush(),
   );
   await flush();
 
   if (options.soulsFile) await updateSoulsFile(store, options.soulsFile);
-  await markFormat(store, currentFormat);
+  await markFormat(store, format);
   const skipped = expired > 0 ? `, and skipped ${expired} that have expired since the export` : "";
   print(`Imported ${done - expired - overflow.length} entries${skipped}.`);
   if (overflow.length === 0) return ok(undefined);

@@ -54,13 +54,13 @@ export function createRegistrar(deps: RegistrarDeps): Register {
     };
     // The nara may have synced data long before its first registration, if a quota rejected earlier
     // attempts. A new registration is therefore due at once, until that data has been renewed.
-    const due = stored ?? (await write(undefined, nowMs - limits.api.renewalMs));
-    if (due === undefined) return undefined;
+    const current = stored ?? (await write(undefined, nowMs - limits.api.renewalMs));
+    if (current === undefined) return undefined;
     // A segment that fails twice may be damaged for good, and must not cost the user their name.
     // The registration is renewed anyway, but is due again in a day.
     const isComplete = (await renewSegments(deps, key)) || (await renewSegments(deps, key));
     const renewedAtMs = isComplete ? nowMs : nowMs - limits.api.renewalMs + dayMs;
-    return (await write(due, renewedAtMs)) && renewedAtMs;
+    return (await write(current, renewedAtMs)) && renewedAtMs;
   };
 
   return (caller) => {

@@ -11,7 +11,7 @@ import { apiLimits } from "../../nara/base/server-api.ts";
 import { fromUtf8, utf8 } from "../../nara/codec/utf8.ts";
 import { erasedMarker } from "../../shared/server-contract.ts";
 import { growthOf } from "../store/capacity.ts";
-import { addRecoveryId, hasRecoveryId, removeRecoveryId } from "../store/recovery-index.ts";
+import { addRecoveryId, removeRecoveryId } from "../store/recovery-index.ts";
 import {
   compareAndSwap,
   createKeyQueues,
@@ -177,9 +177,7 @@ export function createRecoveryHandlers({ store, clock }: SyncDeps): ApiHandlers<
     }
     if (entry !== undefined && entry.owner !== owner) return err("invalid");
     const month = currentMonth(clock);
-    const isUnchanged = entry?.wrappedSoul === wrappedSoul && entry.month === month;
-    // An imported entry may be missing from the index.
-    if (isUnchanged && (await hasRecoveryId(store, owner, id))) return ok({});
+    if (entry?.wrappedSoul === wrappedSoul && entry.month === month) return ok({});
     const value = encodeJson({ owner, wrappedSoul, month });
     const result = await quota.write("recovery", growthOf(stored, value), async () => {
       const indexed = await addRecoveryId(store, owner, id);
@@ -194,9 +192,9 @@ export function createRecoveryHandlers({ store, clock }: SyncDeps): ApiHandlers<
   return { "recovery.set": (params, caller) => enqueue(params.id, () => set(params, caller)) };
 }
 
-/** Deletes all segments and wrapped souls, for `--sync off`. */
+/** Deletes all segments and wrapped souls, for `--sync off`, without reading them. */
 export async function deleteSyncedData(store: Store): Promise<void> {
   const recoveryTables = [store.table(tables.recovery), store.table(tables.recoveryIndex)];
   for (const table of [...recoveryTables, ...segmentTables(store)])
-    for await (const { key } of table.scan()) await table.delete(key);
+    for (const key of await table.list("")) await table.delete(key);
 }

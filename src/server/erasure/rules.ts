@@ -100,12 +100,12 @@ const erasureRules: Readonly<Record<TableId, ErasureRule | string>> = {
   pats: { own: { label: "uncollected pats", find: byKey }, matchesKey: containsKey },
   chaus: { own: { label: "last will", find: amongLastWills }, matchesKey: containsKey },
   metLooks: {
-    own: { label: "appearance", find: byName, stage: "identity" },
+    own: { label: "appearance", find: byName },
     matchesKey: isName,
     redact: redactAppearance,
   },
   embeddedLooks: {
-    own: { label: "appearance, cached for embeds", find: byName, stage: "identity" },
+    own: { label: "appearance, cached for embeds", find: byName },
     matchesKey: isName,
     redact: redactAppearance,
   },

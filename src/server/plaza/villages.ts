@@ -23,13 +23,17 @@
 import * as v from "valibot";
 import type { Cancel } from "../../nara/base/ports.ts";
 import { err, ok, type Result } from "../../nara/base/result.ts";
-import { firstVillage, type VillagePreference } from "../../tunnel/handshake.ts";
+import {
+  firstVillage,
+  storeFailureReason,
+  type VillagePreference,
+} from "../../tunnel/handshake.ts";
 import { limits } from "../base/limits.ts";
 import type { Lease, Leases } from "../cluster/leases.ts";
 import type { Occupancy } from "../cluster/occupancy.ts";
 import { type ClientIp, limitMessages } from "../entry/client-ips.ts";
 import { type Connection, closeCode } from "../entry/connection.ts";
-import { onStoreError, storeFailureText } from "../store/failures.ts";
+import { onStoreError } from "../store/failures.ts";
 import { readRegistration } from "../store/records.ts";
 import { decodeEntry, encodeJson, type Store, type WriteResult } from "../store/store.ts";
 import { tables } from "../store/tables.ts";
@@ -455,7 +459,7 @@ export function createVillageAssignments({ store, villages, villageSize }: Villa
       // must not slow down a mass reconnect.
       if (assigned !== undefined || (await stored) !== "failed") return seat;
       seat.value.leave();
-      return err(storeFailureText);
+      return err(storeFailureReason);
     },
   };
 }

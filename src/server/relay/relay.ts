@@ -10,7 +10,7 @@
 import type { BootstrapPeer, Cancel, MeshTransport } from "../../nara/base/ports.ts";
 import { err } from "../../nara/base/result.ts";
 import { meshPort, privateDomain } from "../../nara/mesh/wire/protocol.ts";
-import { firstVillage } from "../../tunnel/handshake.ts";
+import { firstVillage, storeFailureReason } from "../../tunnel/handshake.ts";
 import type { Api } from "../api/api.ts";
 import { type ServerContext, waitUntil } from "../base/context.ts";
 import type { MetricsSample } from "../base/metrics.ts";
@@ -22,7 +22,7 @@ import { type Connection, closeCode } from "../entry/connection.ts";
 import type { RequestRules } from "../entry/request-rules.ts";
 import type { Erasures } from "../erasure/erasures.ts";
 import type { VillageAssignments, Villages } from "../plaza/villages.ts";
-import { onStoreError, storeFailureText } from "../store/failures.ts";
+import { onStoreError } from "../store/failures.ts";
 import type { Store } from "../store/store.ts";
 import { tables } from "../store/tables.ts";
 import {
@@ -161,7 +161,7 @@ export function createRelay(deps: RelayDeps, settings: RelaySettings) {
             ).catch(
               onStoreError(({ message }) => {
                 deps.warn("mesh", `a handshake failed: ${message}`);
-                connection.close(closeCode.tryLater, storeFailureText);
+                connection.close(closeCode.tryLater, storeFailureReason);
               }),
             ),
           );

@@ -4,11 +4,7 @@
  */
 import type { Clock } from "../../nara/base/ports.ts";
 import { backoffMs, sleep } from "../../nara/base/retry.ts";
-import { storeFailureReason } from "../../tunnel/handshake.ts";
 import { StoreError } from "./store.ts";
-
-/** What clients are told. The cause is only logged. */
-export const storeFailureText = storeFailureReason;
 
 export const storeBackoff = { firstMs: 1000, maxMs: 60_000 };
 

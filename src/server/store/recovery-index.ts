@@ -13,9 +13,6 @@ export const addRecoveryId = (store: Store, owner: string, id: string) =>
 export const removeRecoveryId = (store: Store, owner: string, id: string) =>
   store.table(tables.recoveryIndex).delete(`${owner} ${id}`);
 
-export const hasRecoveryId = async (store: Store, owner: string, id: string): Promise<boolean> =>
-  (await store.table(tables.recoveryIndex).get(`${owner} ${id}`)) !== undefined;
-
 export async function listRecoveryIds(store: Store, owner: string): Promise<readonly string[]> {
   const keys = await store.table(tables.recoveryIndex).list(`${owner} `);
   return keys.map((key) => key.slice(owner.length + 1));

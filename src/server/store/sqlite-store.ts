@@ -209,7 +209,7 @@ function openTable(
         start = Buffer.concat([last.key, Buffer.of(0)]);
         await setImmediate();
       }
-      // Short listings are in write order, so that mail is fetched oldest first.
+      // No caller depends on the order, but letters then appear oldest first while they load.
       if (found.length < keysPerTurn) found.sort((a, b) => a.id - b.id);
       return found.map(({ key }) => key);
     },

@@ -25,7 +25,7 @@ import {
   strangerPolicyHeader,
 } from "../../shared/server-contract.ts";
 import { maxFrameBytes } from "../../tunnel/frames.ts";
-import { firstVillage, tunnelProtocol } from "../../tunnel/handshake.ts";
+import { firstVillage, storeFailureReason, tunnelProtocol } from "../../tunnel/handshake.ts";
 import type { ServerContext } from "../base/context.ts";
 import { limits } from "../base/limits.ts";
 import type { ClientIp, ClientIps } from "../entry/client-ips.ts";
@@ -38,7 +38,6 @@ import {
 import { createHttpServer, type HttpExchange, rejectRequest } from "../entry/http-server.ts";
 import type { AccessError, RequestRules } from "../entry/request-rules.ts";
 import type { VillageId } from "../plaza/plaza.ts";
-import { storeFailureText } from "../store/failures.ts";
 import { type Store, StoreError } from "../store/store.ts";
 import { createCards } from "./cards.ts";
 import { createRecoveryRoutes, createRendezvous } from "./device-routes.ts";
@@ -156,7 +155,7 @@ function createRoutes(deps: WebServerDeps): WebRoutes {
   return routes.onError((error, { req }) => {
     if (error instanceof StoreError) {
       deps.warn("web", `a request failed: ${error.message}`);
-      return errorPage(503, `${storeFailureText}\n`, { ...noStore, "retry-after": "5" });
+      return errorPage(503, `${storeFailureReason}\n`, { ...noStore, "retry-after": "5" });
     }
     log({ level: "error", service: "web", text: `${req.path}: ${error.stack}` });
     return errorPage(500, "Internal server error\n");

@@ -199,7 +199,7 @@ export function createHostCommands(runner: NaraRunner, deps: CommandDeps) {
     const archive = await readArchive();
     if (!archive.ok) return archive;
     const found = archive.value.find(({ identity }) => id === undefined || identity.id === id);
-    return found === undefined ? err(texts().host.tooLate) : ok(found);
+    return found === undefined ? err(texts().host.alreadyRemoved) : ok(found);
   };
 
   /** Deletes a replaced nara's data, unless this device has its key under another name too. */
