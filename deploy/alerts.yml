@@ -24,7 +24,7 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: "The table {{ $labels.table }} is {{ $value | humanizePercentage }} full."
-          description: "A full table rejects new entries. Run `nara-tab status`, and check the log for abuse."
+          description: "A full table rejects new entries. Run `nara-tab status`, check the log for abuse, and consider raising `--max-users`."
 
       - alert: NaraTabPushFailing
         expr: |

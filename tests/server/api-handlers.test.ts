@@ -279,3 +279,18 @@ test("one client IP cannot fill an in-memory table, even over many days", async 
   await unwrap(append(await join("ben"), "after"));
   expect(await readSegments(ana)).toEqual(["before"]);
 });
+
+test("a nara that got its name before the server filled up is refused storage, and stores nothing", async () => {
+  const { join, table } = start({}, { registrations: 1 });
+  const [ana, ben] = [await join("ana"), await join("ben")];
+  const storeData = (server: typeof ana, id: string) =>
+    Promise.all([
+      append(server, "data"),
+      allowSenders(server, "cleo"),
+      server.request("recovery.set", { ...recoveryKey, id: id.repeat(64) }),
+    ]);
+  expect(await storeData(ana, "a")).toEqual([ok({}), ok({}), ok({})]);
+  expect(await storeData(ben, "b")).toEqual([err("quota"), err("quota"), err("quota")]);
+  for (const name of ["segments", "mailboxes", "recovery"])
+    expect(await table(name).list("")).toHaveLength(1);
+});

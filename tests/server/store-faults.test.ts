@@ -271,14 +271,12 @@ test("mail that was sent causes one push notification once the store has recover
     if (sent.ok) expect(pushed).toEqual([endpoint]);
   }));
 
-test("after a failed first registration, the next request still renews the user's data", () =>
+test("data that has no registration is renewed, even if the first attempt fails", () =>
   forEachFault(async (fault) => {
     const { store, clock, connect } = await start();
     const carol = await connect("carol");
-    await store.during(
-      ({ table }) => (table === tables.registrations.name ? "before" : undefined),
-      () => append(carol, "data").finally(clock.settle),
-    );
+    await unwrap(append(carol, "data").finally(clock.settle));
+    await store.table(tables.registrations).delete("carol");
     await clock.sleep({ ms: tables.segments.ttlMs - 1000 });
     await carol.connect();
     const visit = () => carol.request("sync.list", {}).finally(clock.settle);

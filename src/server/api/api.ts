@@ -37,7 +37,7 @@ import { createRecoveryHandlers, createSyncHandlers, deleteSyncedData } from "./
 
 export interface ApiDeps
   extends LookUpDeps,
-    Omit<MailDeps, "notifications" | "register">,
+    Omit<MailDeps, "notifications" | "renewRegistration">,
     Pick<ReportDeps, "crypto" | "log">,
     Pick<RegistrarDeps, "villageOf"> {
   readonly bus: Bus;
@@ -62,13 +62,13 @@ export function createApi(deps: ApiDeps) {
   const { store, capabilities } = deps;
   const isSyncEnabled = capabilities.has("sync");
   const notifications = createMailNotifications(deps.bus, deps.clock);
-  const register = createRegistrar(deps);
+  const { withRegistration, renewRegistration } = createRegistrar(deps);
   const handlers: Partial<ApiHandlers> = {
-    ...createMailHandlers({ ...deps, notifications, register }),
+    ...createMailHandlers({ ...deps, notifications, renewRegistration }),
     ...createDirectoryHandlers(deps),
     ...(capabilities.has("reports") && createReportHandlers(deps)),
-    ...(isSyncEnabled && createSyncHandlers({ ...deps, register })),
-    ...(isSyncEnabled && createRecoveryHandlers({ ...deps, register })),
+    ...(isSyncEnabled && createSyncHandlers({ ...deps, renewRegistration })),
+    ...(isSyncEnabled && createRecoveryHandlers({ ...deps, renewRegistration })),
     "pats.take": async (_params, { key }) => ok(await deps.takePats(key)),
     async "nara.erase"(_params, { name, key, quota }) {
       // A tunnel can outlast its reservation, and must not erase the name's next owner.
@@ -91,7 +91,7 @@ export function createApi(deps: ApiDeps) {
     if (!parsed.success) return err("invalid");
     // Fail fast during an outage of the store, because requests would pile up.
     if (store.outage() !== undefined) return err("unavailable");
-    return handler(parsed.output as never, caller).catch(
+    return handler(parsed.output as never, withRegistration(caller)).catch(
       onStoreError(({ message }) => {
         deps.warn("api", `${method} failed: ${message}`);
         return err("unavailable" as const);

@@ -33,10 +33,10 @@ export interface ApiCaller extends VerifiedNara {
 }
 
 /**
- * Creates or renews the caller's registration (the long-term reservation of its name) in the
+ * Renews the caller's registration (the long-term reservation of its name) in the
  * background. After a failure, the next call retries.
  */
-export type Register = (caller: ApiCaller) => void;
+export type RenewRegistration = (caller: ApiCaller) => void;
 
 /**
  * Handlers by method name. They receive validated parameters, and may reject only with a

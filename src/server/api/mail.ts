@@ -41,7 +41,7 @@ import {
   type ApiCaller,
   type ApiHandlers,
   currentMonth,
-  type Register,
+  type RenewRegistration,
   type SetAsideDeps,
   setAside,
   toWriteResponse,
@@ -67,7 +67,7 @@ export interface MailDeps extends SetAsideDeps {
   readonly store: Store;
   readonly clock: Pick<Clock, "nowNs">;
   readonly notifications: Pick<MailNotifications, "send">;
-  readonly register: Register;
+  readonly renewRegistration: RenewRegistration;
   readonly rejectsFriendRequests?: boolean | undefined;
   readonly erasures: Pick<NaraSet, "hasKey">;
   /** Called for new mail unless the recipient's page has the focus. It must not reject. */
@@ -208,7 +208,7 @@ export function createMailHandlers(
         if (stored !== undefined && Buffer.compare(stored, value) === 0) return "stored";
         return quota.write("mailboxes", growthOf(stored, value), () => mailboxes.put(key, value));
       });
-      if (result === "stored") deps.register(caller);
+      if (result === "stored") deps.renewRegistration(caller);
       return toWriteResponse(result);
     },
 

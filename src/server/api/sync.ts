@@ -24,7 +24,7 @@ import { tables } from "../store/tables.ts";
 import {
   type ApiHandlers,
   currentMonth,
-  type Register,
+  type RenewRegistration,
   type SetAsideDeps,
   setAside,
   toWriteResponse,
@@ -33,7 +33,7 @@ import {
 export interface SyncDeps extends SetAsideDeps {
   readonly store: Store;
   readonly clock: Pick<Clock, "nowNs">;
-  readonly register: Register;
+  readonly renewRegistration: RenewRegistration;
 }
 
 type SyncHandlers = ApiHandlers<"sync.list" | "sync.read" | "sync.append">;
@@ -51,7 +51,7 @@ const segmentTables = (store: Store) =>
  * replacement.
  */
 export function createSyncHandlers(deps: SyncDeps): SyncHandlers {
-  const { store, register, metrics } = deps;
+  const { store, renewRegistration, metrics } = deps;
   const [main, reserve] = segmentTables(store);
   /** A mutex per user, because an append counts the segments before it writes. */
   const { enqueue } = createKeyQueues();
@@ -87,7 +87,7 @@ export function createSyncHandlers(deps: SyncDeps): SyncHandlers {
     });
     if (result === "stored") {
       metrics.add("sync_bytes", data.length, "upload");
-      register(caller);
+      renewRegistration(caller);
     }
     return toWriteResponse(result);
   };
@@ -95,7 +95,7 @@ export function createSyncHandlers(deps: SyncDeps): SyncHandlers {
   return {
     async "sync.list"(_params, caller) {
       const segments = await enqueue(caller.key, () => listSegments(store, caller.key));
-      if (segments.length > 0) register(caller);
+      if (segments.length > 0) renewRegistration(caller);
       return ok(segments.map(({ id }) => id));
     },
     async "sync.read"({ id }, caller) {

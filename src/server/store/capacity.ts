@@ -8,6 +8,7 @@ import type { ServerContext } from "../base/context.ts";
 import { dayMs, limits } from "../base/limits.ts";
 import { ignoreStoreError, onStoreError } from "./failures.ts";
 import type { Store, WriteResult } from "./store.ts";
+import { tables } from "./tables.ts";
 
 export type QuotaTable = keyof typeof limits.daily;
 
@@ -130,7 +131,8 @@ export function watchCapacity(
       else if (threshold > (loggedThresholds.get(table) ?? 0)) {
         loggedThresholds.set(table, threshold);
         const effect = ratio < 1 ? "will reject new entries at 100 %" : "rejects new entries";
-        const text = `the table ${table} is ${Math.floor(ratio * 100)} % full (entries: ${entries}), and ${effect}`;
+        const remedy = table === tables.registrations.name ? ". Raise --max-users" : "";
+        const text = `the table ${table} is ${Math.floor(ratio * 100)} % full (entries: ${entries}), and ${effect}${remedy}`;
         log({ level: "warn", service: "store", text });
       }
     }
