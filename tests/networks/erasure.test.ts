@@ -146,10 +146,25 @@ test("a newspaper that is replayed under another name does not tie its key to th
   expect((await embedded.find("rude-name"))?.publicKey).toBe(alice.publicKey);
   const { clock } = elsewhere;
   const names = createStoredNames({ store, clock });
-  claimNeighbourNames({ clock, names, broker: "external", residents: () => [resident] });
+  claimNeighbourNames({ clock, names, broker: "external" }).add(resident);
   await clock.pass({ minutes: 1 });
   expect(await names.ownerOf("rude-name")).toBeUndefined();
   expect(await names.ownerOf("bob")).toBe(bob.runtime.me.publicKey);
+});
+
+test("a resident's neighbour has its name at once, also if it has left, so nobody else can erase it", async () => {
+  const network = createNetwork();
+  const { clock } = network;
+  const [resident, early] = [network.join("resident"), network.join("early")];
+  await clock.pass({ minutes: 1 });
+  await Promise.all([early.stop(), clock.pass({ minutes: 1 })]);
+
+  const names = createStoredNames({ store: createMemoryStore(clock), clock });
+  claimNeighbourNames({ clock, names, broker: "external" }).add(resident);
+  const late = network.join("late");
+  await clock.pass({ seconds: 10 });
+  for (const { name, runtime } of [early, late])
+    expect(await names.ownerOf(name)).toBe(runtime.me.publicKey);
 });
 
 test("one client IP cannot fill the tombstone table", async () => {

@@ -84,6 +84,7 @@ export function createKeyring(
   const nameOfId = new Map<string, string>();
   const conflictListeners = createListeners<KeyConflict>(log);
   const pinListeners = createListeners<IdOwner>(log);
+  const proofListeners = createListeners<IdOwner>(log);
   const forgetListeners = createListeners<string>(log);
 
   const onForgotten = (name: string, { id }: PinnedKey): void => {
@@ -157,8 +158,10 @@ export function createKeyring(
   const confirm = (name: string, publicKey: string): boolean => {
     const pin = byName.get(name);
     if (pin?.publicKey !== publicKey) return false;
+    const wasProven = pin.isNameProven;
     pin.isNameProven = true;
     byName.set(name, pin);
+    if (!wasProven) proofListeners.notify({ name, publicKey });
     return true;
   };
 
@@ -274,6 +277,8 @@ export function createKeyring(
     onConflict: conflictListeners.add,
     /** Calls a listener when a key is pinned. */
     onKeyPinned: pinListeners.add,
+    /** Calls a listener when a signature first proves a name. */
+    onNameProven: proofListeners.add,
     /**
      * Calls a listener when a key is unpinned. If a key is replaced, this precedes `onKeyPinned`.
      */

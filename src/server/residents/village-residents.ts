@@ -236,6 +236,9 @@ function runVillage(
   const storedState = options.persistResidents
     ? openResidentState({ ...deps, village, residents: keys, isInCluster })
     : undefined;
+  const broker = usesBuiltInBroker ? "built-in" : "external";
+  const neighbourNames =
+    village === firstVillage ? claimNeighbourNames({ ...deps, broker }) : undefined;
   const afterChau: Cancel[] = [lookUps.stop];
   const residents: Residents = startResidents({
     ...deps,
@@ -256,6 +259,7 @@ function runVillage(
     },
     onJoined(resident) {
       lookUps.add(resident);
+      neighbourNames?.add(resident);
       welcome.add(resident);
       onJoined?.(resident);
     },
@@ -263,10 +267,7 @@ function runVillage(
   const writeState = () => Promise.all([lookUps.write(), storedState?.write(residents.joined())]);
   const timers = [setTimeout(writeState, firstWriteMs), setInterval(writeState, writeIntervalMs)];
   const tasks: Cancel[] = [welcome.stop];
-  if (village === firstVillage) {
-    const broker = usesBuiltInBroker ? "built-in" : "external";
-    tasks.push(claimNeighbourNames({ ...deps, broker, residents: residents.joined }));
-  }
+  if (neighbourNames) tasks.push(neighbourNames.stop);
   if (!options.passiveResidents) tasks.push(startDailyLife(entertainers, welcome));
   return {
     ...residents,
