@@ -23,7 +23,7 @@ import { waitAtMost } from "../nara/base/retry.ts";
 import type { ServerApi } from "../nara/base/server-api.ts";
 import type { CurrentTexts } from "../nara/base/texts.ts";
 import { utf8 } from "../nara/codec/utf8.ts";
-import type { Identity } from "../nara/identity/identity.ts";
+import { type Identity, nextNamesOf } from "../nara/identity/identity.ts";
 import { firstVillage } from "../tunnel/handshake.ts";
 import { createTunnelClient, type TunnelClient } from "./mesh/tunnel-client.ts";
 import { withNewClientIds } from "./plaza/mqtt-plaza.ts";
@@ -61,6 +61,7 @@ const noRelay: TunnelClient = {
   isDisplaced: () => false,
   isErased: () => false,
   nameRefusal: () => undefined,
+  ownedName: () => undefined,
   needsUpdate: () => false,
   lastCloseReason: () => "rejected",
   bootstrapPeers: () => [],
@@ -82,7 +83,7 @@ export function connectToServer(options: ServerConnectionOptions): ServerConnect
     url: relayUrl,
     openSocket,
     manualConnect: options.manualConnect,
-    identity: { name, id, keyPair },
+    identity: { name, id, keyPair, nextNames: nextNamesOf(identity) },
     seed: identity.soul.seed,
     inVillage: isPlazaOfServer ? { near: options.invitedBy ?? "" } : undefined,
   });

@@ -54,10 +54,12 @@ export async function createNaraOn<Custom extends Service>(
   const next: Replacements<Custom>["next"] = async (error, { acceptNewName }) => {
     if (!(error instanceof ConnectionError) || error.code !== "NAME_TAKEN") return undefined;
     const { identity, userData } = current;
+    const ownedName = current.ownedName();
     const isAllowed =
       acceptNewName ??
-      (options.soul === undefined && (await isProvisional(userData, identity.name)));
-    const renamed = isAllowed ? withNextName(identity) : undefined;
+      (ownedName !== undefined ||
+        (options.soul === undefined && (await isProvisional(userData, identity.name))));
+    const renamed = isAllowed ? withNextName(identity, ownedName) : undefined;
     if (renamed === undefined) return undefined;
     await storage.saveIdentity?.(renamed);
     current = createAs(renamed);
@@ -102,10 +104,12 @@ function createWithSockets<Custom extends Service>(
     random,
   });
   let isNameTaken = false;
+  let ownedName: string | undefined;
   connection.mesh.onChange(() => {
     isNameTaken ||= connection.mesh.nameRefusal() === "taken";
+    ownedName ??= connection.mesh.ownedName();
   });
-  return createLibraryNara<Custom>({
+  const created = createLibraryNara<Custom>({
     identity,
     device,
     serverUrl,
@@ -123,6 +127,7 @@ function createWithSockets<Custom extends Service>(
       },
     },
   });
+  return { ...created, ownedName: () => ownedName };
 }
 
 async function openStorage(

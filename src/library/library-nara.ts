@@ -280,4 +280,4 @@ export function createLibraryNara<Custom extends Service>(
 const stopped: ConnectionFailure = { code: "STOPPED", reason: "the nara was stopped" };
 
 const quotaExceeded =
-  "The sync quota is exceeded, so the mailbox will fill up. Remove friends, or call setSyncEnabled(false).";
+  "The sync quota is exceeded or the server is full, so the mailbox will fill up. Remove friends, ask the operator, or call setSyncEnabled(false).";

@@ -63,7 +63,8 @@ export interface StartOptions {
   /**
    * Whether the nara takes another name if its name belongs to another nara. `name` and `soul` then
    * change, but the key, friends and letters stay. By default, it does so only if it has never
-   * connected and was created without `soul`. Otherwise, `start` rejects with `NAME_TAKEN`.
+   * connected and was created without `soul`, or if it has already taken the new name elsewhere.
+   * Otherwise, `start` rejects with `NAME_TAKEN`.
    */
   readonly acceptNewName?: boolean | undefined;
 }

@@ -19,6 +19,7 @@ import { err, ok, type Result } from "../nara/base/result.ts";
 import { keySchema, parseJsonAs, wholeNumber } from "../nara/base/schemas.ts";
 import { decodeBase64, encodeBase64 } from "../nara/codec/base64.ts";
 import { utf8 } from "../nara/codec/utf8.ts";
+import { fallbackCount } from "../nara/identity/names.ts";
 
 /** The WebSocket subprotocol. */
 export const tunnelProtocol = "nara-tunnel";
@@ -75,11 +76,22 @@ export const nameRefusalReason = (refusal: NameRefusal, name: string): string =>
     failed: storeFailureReason,
   })[refusal];
 
-export const parseNameRefusal = (
+/** Returns the close reason for a taken name if the nara's key owns one of its next names. */
+export const renamedReason = (ownedName: string): string => `this nara is now called ${ownedName}`;
+
+/** Returns the name in a {@link renamedReason}. A relay cannot impose a name of its own choice. */
+export const parseOwnedName = (
   reason: string | undefined,
-  name: string,
-): NameRefusal | undefined =>
-  nameRefusals.find((refusal) => nameRefusalReason(refusal, name) === reason);
+  { nextNames }: TunnelIdentity,
+): string | undefined => nextNames?.find((name) => renamedReason(name) === reason);
+
+export function parseNameRefusal(
+  reason: string | undefined,
+  identity: TunnelIdentity,
+): NameRefusal | undefined {
+  if (parseOwnedName(reason, identity) !== undefined) return "taken";
+  return nameRefusals.find((refusal) => nameRefusalReason(refusal, identity.name) === reason);
+}
 
 /**
  * The village that a nara would like to join. The relay considers it only if the nara has no
@@ -107,6 +119,7 @@ export interface ChallengeResponse {
   readonly publicKey: Uint8Array;
   /** The signature that the caller must verify. The other fields are untrusted until then. */
   readonly claim: SignatureClaim;
+  readonly nextNames: readonly string[];
   /** Undefined if the nara does not use this server's plaza. */
   readonly villagePreference: VillagePreference | undefined;
 }
@@ -131,6 +144,8 @@ export interface TunnelIdentity {
   readonly name: string;
   readonly id: string;
   readonly keyPair: KeyPair;
+  /** The names that the nara may have taken on another device, in place of `name`. */
+  readonly nextNames?: readonly string[];
 }
 
 /** Returns a schema for base64 text that decodes to exactly `byteCount` bytes. */
@@ -155,6 +170,7 @@ const responseSchema = v.object({
   id: v.pipe(v.string(), v.regex(/^[1-9A-HJ-NP-Za-km-z]{1,64}$/)),
   key: v.pipe(v.string(), singleLine),
   signature: v.string(),
+  next: v.optional(v.pipe(v.array(v.string()), v.maxLength(fallbackCount)), []),
 });
 const villagePreferenceSchema = v.object({ village: wholeNumber(0), near: v.string() });
 const welcomeSchema = v.object({
@@ -211,12 +227,20 @@ export function respondToChallenge(
     return err(`this clock is ${Math.round(Math.abs(skewMs) / 1000)} s ${ahead} the relay's`);
   }
   const key = encodeBase64(identity.keyPair.publicKey);
-  const { name, id } = identity;
+  const { name, id, nextNames: next } = identity;
   const signature = encodeBase64(
     identity.keyPair.sign(utf8(signedText({ nonce, host, time, name, id, key }))),
   );
   return ok(
-    JSON.stringify({ version: tunnelVersion, name, id, key, signature, ...villagePreference }),
+    JSON.stringify({
+      version: tunnelVersion,
+      name,
+      id,
+      key,
+      signature,
+      next,
+      ...villagePreference,
+    }),
   );
 }
 
@@ -255,6 +279,7 @@ export function parseChallengeResponse(
     id,
     publicKey,
     villagePreference,
+    nextNames: response.next,
     claim: { publicKey, message, signature: signatureBytes },
   });
 }

@@ -3,6 +3,7 @@ import { expect, type Page, test } from "@playwright/test";
 import { openSetting, shownCode } from "./support/devices.ts";
 import { neighbours, openView, visitAfterBirth } from "./support/nara-page.ts";
 import { startServer, type TestServer } from "./support/server.ts";
+import { createTunnelProxy } from "./support/tunnel-proxy.ts";
 
 test.use({ viewport: { width: 390, height: 800 } });
 
@@ -68,4 +69,19 @@ test("an outage withdraws no offer, and prevents deletion", async ({ page }) => 
   await page.getByLabel(/^I understand/).check();
   await page.getByRole("button", { name: /^Delete / }).click();
   await expect(page.getByText("Can't reach the server. Check your connection")).toBeVisible();
+});
+
+test("behind a proxy that hides the capabilities, the page promises nothing", async ({ page }) => {
+  server = await startServer("--residents", "0", "--data-dir", "off");
+  await using proxy = await createTunnelProxy(server.url, "/healthz");
+  await visitAfterBirth(page, proxy.url);
+  await openView(page, "/about");
+  await expect(page.getByRole("dialog")).not.toContainText("cookie");
+  await openSetting(page, "Delete my nara");
+  await expect(page.getByText("This site doesn't offer sync.")).toBeVisible();
+  await expect(page.getByText("Recovery", { exact: true })).toHaveCount(0);
+  await expect(page.getByText("this site hasn't confirmed that")).toBeVisible();
+  await expect(page.getByText("This can't be undone")).toHaveCount(0);
+  await deleteNara(page);
+  await expect(page.getByText("Your nara has been deleted.")).toHaveCount(0);
 });

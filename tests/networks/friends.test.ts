@@ -175,7 +175,7 @@ test("a mailbox update that exceeds the quota is reported", async () => {
         method === "mailbox.update" ? err("quota") : server.request(method, params),
     }),
   });
-  await expect(done(ana.invite())).rejects.toThrow("can't take new friendships");
+  await expect(done(ana.invite())).rejects.toThrow("no space for new friendships");
   expect(ana.view().friends).toMatchObject({ mailbox: "full", invitations: [] });
 });
 

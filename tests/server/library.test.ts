@@ -154,6 +154,21 @@ test("a new nara whose name is taken gets another, says so, and keeps its key an
     expect(await naraForTest(options)).toMatchObject({ name: nara.name, key });
 });
 
+test("an older copy of a soul follows to the name that its key owns", async () => {
+  const nara = await naraForTest({ log: () => {} });
+  const { soul, name } = nara;
+  await takeName(name, server.url);
+  await nara.start();
+  await nara.stop();
+  const options = { soul, dataDir: newFolder(), log: () => {} };
+  for (const _run of ["first", "restarted"]) {
+    const copy = await naraForTest(options);
+    await copy.start();
+    expect(copy.name).toBe(nara.name);
+    await copy.stop();
+  }
+});
+
 test("an established nara changes its name only if asked to, and its friends follow", async () => {
   const [dataDir, device] = [newFolder(), createMemoryDevice()];
   const { bot, user } = await startFriends({ dataDir }, { device });

@@ -42,6 +42,7 @@ import {
   type NameRefusal,
   otherVersionReason,
   parseNameRefusal,
+  parseOwnedName,
   parseWelcome,
   respondToChallenge,
   type TunnelIdentity,
@@ -132,6 +133,8 @@ export interface TunnelClient extends MeshTransport {
   isErased(): boolean;
   /** Returns why the server has not granted the name, if that is why the tunnel is closed. */
   nameRefusal(): NameRefusal | undefined;
+  /** If the name is taken, returns the next name that the nara's key already owns, if any. */
+  ownedName(): string | undefined;
   /**
    * Returns whether the relay speaks another version of the tunnel protocol, in which case this
    * client needs an update.
@@ -234,7 +237,8 @@ export function createTunnelClient(
     unreachableReason: () => lastError,
     isDisplaced: () => lastError === displacedReason,
     isErased: () => lastError === erasedReason,
-    nameRefusal: () => parseNameRefusal(lastError, settings.identity.name),
+    nameRefusal: () => parseNameRefusal(lastError, settings.identity),
+    ownedName: () => parseOwnedName(lastError, settings.identity),
     needsUpdate: () => lastError === otherVersionReason,
     lastCloseReason: () => lastCloseReason,
     onChange: changes.add,

@@ -134,6 +134,8 @@ export const devices = {
       `This deletes ${name} from this device, along with your friends list, letters, album and note. This site stores no copy, so other devices and backup files aren't affected.`,
     untilRestart: (name: string) =>
       `This deletes ${name} from the server and this device, along with your friends list, letters, album and note. This site keeps no lasting records, so another device or a backup file may bring it back later.`,
+    unknownScope: (name: string) =>
+      `This deletes ${name} from the server and this device, along with your friends list, letters, album and note. It may be permanent, even if you have a backup, but this site hasn't confirmed that.`,
     final: "This can't be undone, not even with a backup, a passkey or a recovery link.",
     others: "Friends keep the letters they've already received.",
     confirm: "I understand that my nara will be gone for good",

@@ -115,14 +115,25 @@ export const notices = {
   noConnection: "No connection.",
   refused: (untranslatedDetail: string) =>
     `The server refused the connection: ${untranslatedDetail.replace(/\.$/, "")}.`,
+  /** `reason` also stands alone, as the error of an action that needs the server. */
   nameRefused: {
-    taken:
-      "Another nara has your nara's name, so yours is offline. This can happen after a long absence. With a new name it will look different, but keep its friends, letters and everything else.",
-    full: "This site is full and can't take new naras right now. Yours stays offline until there is space.",
-    quota:
-      "Too many new naras have joined from your network. Use another network, or try again another day.",
-    failed:
-      "This site has a storage problem and can't let your nara in right now. Your nara will keep trying.",
+    taken: {
+      reason: "Another nara has your nara's name, so yours is offline until it gets a new one.",
+      outlook:
+        "It will look different then, but you won't lose any friends, letters or anything else.",
+    },
+    full: {
+      reason: "This site is full and can't take new naras right now.",
+      outlook: "Yours stays offline until there is space.",
+    },
+    quota: {
+      reason: "Too many new naras have joined from your network.",
+      outlook: "Use another network, or try again another day.",
+    },
+    failed: {
+      reason: "This site has a storage problem and can't let your nara in right now.",
+      outlook: "Your nara will keep trying.",
+    },
   },
   takeNextName: "Get a new name",
   renamed: (formerName: string, name: string) =>

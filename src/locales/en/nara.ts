@@ -256,7 +256,7 @@ export const friends = {
     `A letter fits ${max} characters. Shorten yours by ${over}.`,
   stillOnItsWay: "Your last one is still on its way. Try again once it's delivered.",
   theirTurn: "It's your friend's turn.",
-  serverFull: "The server can't take new friendships right now. Try again tomorrow.",
+  serverFull: "The server has no space for new friendships right now. Try again another day.",
 };
 
 export const userData = {
@@ -266,7 +266,7 @@ export const userData = {
   notStored: "Sync is off and this device has no storage, so your changes aren't saved anywhere.",
   tooLarge: "That's too long to save. Try shortening it.",
   quota:
-    "Your online backup is full, so recent changes are only on this device. Save a backup file.",
+    "This site has no more space for your online backup, so recent changes are only on this device. Save a backup file.",
   damagedBackup: "This backup is damaged or in an unsupported format. Try another one.",
   foreignBackup: "This backup belongs to a different nara. Try another one.",
 };

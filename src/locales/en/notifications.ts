@@ -17,7 +17,7 @@ export const notifications = {
     "not-offered": "This site doesn't offer notifications.",
     "no-server": "Notifications aren't available right now.",
   },
-  overQuota: "Couldn't add this device. We'll try again later.",
+  overQuota: "The server has no space to add this device. We'll try again later.",
   notAllowed: "Notifications weren't allowed, so they're still off.",
   failed: "Couldn't turn on notifications. Try again in a minute.",
   titles: {

@@ -120,7 +120,7 @@ export const sync = {
       "Part of your online backup can't be read, so some things may be missing here. To repair it, open your nara on a device you've used before. If you have none, turn sync off and on to replace the backup with what's on this device.",
     offline: "Can't back up right now. Your nara will keep trying.",
     quota:
-      "Your online backup is full, so recent changes are only on this device. Letters still arrive, but won't show as delivered until you free up space or turn off sync.",
+      "This site has no more space for your online backup, so recent changes are only on this device. Either the site or your share of it is full. Letters you receive won't show as delivered until there is space or you turn off sync.",
     off: "Sync is off. Everything stays on this device.",
     unsupported: "This site doesn't offer sync. Everything stays on this device.",
   },

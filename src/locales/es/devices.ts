@@ -131,6 +131,8 @@ export const devices: typeof english.devices = {
       `Se eliminará a ${name} de este dispositivo, junto con tu lista de amigos, tus cartas, tu álbum y tu nota. Este sitio no guarda ninguna copia, así que no afecta a otros dispositivos ni a tus copias de seguridad.`,
     untilRestart: (name) =>
       `Se eliminará a ${name} del servidor y de este dispositivo, junto con tu lista de amigos, tus cartas, tu álbum y tu nota. Este sitio no guarda datos de forma permanente, así que podría volver más adelante desde otro dispositivo o una copia de seguridad.`,
+    unknownScope: (name) =>
+      `Se eliminará a ${name} del servidor y de este dispositivo, junto con tu lista de amigos, tus cartas, tu álbum y tu nota. Puede ser definitivo, aunque tengas una copia de seguridad, pero este sitio no lo ha confirmado.`,
     final:
       "No se puede deshacer, ni siquiera con una copia de seguridad, una llave de acceso o un enlace de recuperación.",
     others: "Tus amigos conservarán las cartas que ya hayan recibido.",

@@ -102,12 +102,24 @@ export const notices: typeof english.notices = {
   refused: () =>
     "El servidor ha rechazado la conexión. Puede que haya demasiados naras aquí o en tu red.",
   nameRefused: {
-    taken:
-      "Otro nara tiene el nombre del tuyo, así que el tuyo está desconectado. Puede pasar tras una ausencia larga. Con un nombre nuevo cambiará de aspecto, pero conservará sus amistades, sus cartas y todo lo demás.",
-    full: "Este sitio está lleno y ahora no admite naras nuevos. El tuyo seguirá desconectado hasta que haya espacio.",
-    quota: "Se han unido demasiados naras nuevos desde tu red. Usa otra red o inténtalo otro día.",
-    failed:
-      "Este sitio tiene un problema de almacenamiento y ahora no puede dejar entrar a tu nara. Tu nara seguirá intentándolo.",
+    taken: {
+      reason:
+        "Otro nara tiene el nombre del tuyo, así que el tuyo estará desconectado hasta que tenga uno nuevo.",
+      outlook: "Cambiará de aspecto, pero no perderás amistades, cartas ni nada más.",
+    },
+    full: {
+      reason: "Este sitio está lleno y ahora no admite naras nuevos.",
+      outlook: "El tuyo seguirá desconectado hasta que haya espacio.",
+    },
+    quota: {
+      reason: "Se han unido demasiados naras nuevos desde tu red.",
+      outlook: "Usa otra red o inténtalo otro día.",
+    },
+    failed: {
+      reason:
+        "Este sitio tiene un problema de almacenamiento y ahora no puede dejar entrar a tu nara.",
+      outlook: "Tu nara seguirá intentándolo.",
+    },
   },
   takeNextName: "Obtener un nombre nuevo",
   renamed: (formerName, name) =>

@@ -223,7 +223,7 @@ export const friends: typeof english.friends = {
   longLetter: (max, over) => `En una carta caben ${max} caracteres. Quita ${over}.`,
   stillOnItsWay: "Tu último envío sigue en camino. Inténtalo cuando se entregue.",
   theirTurn: "Le toca a tu amigo.",
-  serverFull: "El servidor no admite más amistades por ahora. Inténtalo mañana.",
+  serverFull: "El servidor no tiene espacio para más amistades por ahora. Inténtalo otro día.",
 };
 
 export const userData: typeof english.userData = {
@@ -236,7 +236,7 @@ export const userData: typeof english.userData = {
     "La sincronización está desactivada y este dispositivo no tiene almacenamiento, así que tus cambios no se guardan.",
   tooLarge: "Es demasiado largo para guardarlo. Acórtalo.",
   quota:
-    "Tu copia en línea está llena: los últimos cambios solo están en este dispositivo. Guarda una copia en un archivo.",
+    "Este sitio no tiene más espacio para tu copia en línea: los últimos cambios solo están en este dispositivo. Guarda una copia en un archivo.",
   damagedBackup: "Esta copia está dañada o su formato no es compatible. Prueba con otra.",
   foreignBackup: "Esta copia es de otro nara. Prueba con otra.",
 };

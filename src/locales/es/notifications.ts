@@ -14,7 +14,8 @@ export const notifications: typeof english.notifications = {
     "not-offered": "Este sitio no ofrece notificaciones.",
     "no-server": "Las notificaciones no están disponibles ahora.",
   },
-  overQuota: "No se pudo añadir este dispositivo. Lo intentaremos más tarde.",
+  overQuota:
+    "El servidor no tiene espacio para añadir este dispositivo. Lo intentaremos más tarde.",
   notAllowed: "No has permitido las notificaciones, así que siguen desactivadas.",
   failed: "No se pudieron activar las notificaciones. Inténtalo de nuevo en un minuto.",
   titles: {

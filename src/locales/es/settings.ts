@@ -115,7 +115,7 @@ export const sync: typeof english.sync = {
       "No se puede leer parte de tu copia en línea, así que aquí pueden faltar cosas. Para repararla, abre tu nara en un dispositivo que ya hayas usado. Si no tienes ninguno, desactiva y activa la sincronización para sustituir la copia por lo que hay en este dispositivo.",
     offline: "Ahora no se puede guardar la copia. Tu nara seguirá intentándolo.",
     quota:
-      "Tu copia en línea está llena: los últimos cambios solo están en este dispositivo. Seguirás recibiendo cartas, pero no constarán como entregadas hasta que liberes espacio o desactives la sincronización.",
+      "Este sitio no tiene más espacio para tu copia en línea: los últimos cambios solo están en este dispositivo. Se ha llenado el sitio o la parte que te corresponde. Las cartas que recibas no constarán como entregadas hasta que haya espacio o desactives la sincronización.",
     off: "La sincronización está desactivada. Todo se queda en este dispositivo.",
     unsupported: "Este sitio no ofrece sincronización. Todo se queda en este dispositivo.",
   },

@@ -127,13 +127,21 @@ export function renamedIdentity(current: Identity, name: string, texts: Texts): 
   return ok(createIdentity(bindSoul(seed, name), name));
 }
 
+/** Returns the fallback names that the nara has not tried yet, in order. */
+export function nextNamesOf({ soul, name }: Pick<Identity, "soul" | "name">): readonly string[] {
+  const names = fallbackNames(soul.seed);
+  return names.slice(names.lastIndexOf(name) + 1);
+}
+
 /**
  * Returns the identity to use if the nara's name is taken, or undefined if no fallback name is left.
  * The key stays the same, and with it the user data, the friends and the mailbox.
+ *
+ * @param ownedName the fallback name that the key already owns, if any
  */
-export function withNextName({ soul: { seed }, name }: Identity): Identity | undefined {
-  const names = fallbackNames(seed);
-  const next = names[names.lastIndexOf(name) + 1];
+export function withNextName(identity: Identity, ownedName?: string): Identity | undefined {
+  const { seed } = identity.soul;
+  const next = ownedName ?? nextNamesOf(identity)[0];
   return next === undefined ? undefined : createIdentity(bindSoul(seed, next), next);
 }
 

@@ -65,7 +65,7 @@ export function nameFromSeed(seed: Uint8Array): string {
 }
 
 /** The number of names that a seed can fall back to. */
-const fallbackCount = 8;
+export const fallbackCount = 8;
 
 /**
  * Returns the names that a nara tries in order if its name is taken. They derive from the seed, so

@@ -33,6 +33,7 @@ import {
   maxHandshakeBytes,
   nameRefusalReason,
   parseChallengeResponse,
+  renamedReason,
   type Welcome,
 } from "../../tunnel/handshake.ts";
 import {
@@ -84,6 +85,8 @@ interface SessionDeps extends ServerContext {
   directoryFor(requester: NaraInVillage): Directory;
 }
 
+type AuthenticatedNara = NaraKey & Pick<ChallengeResponse, "villagePreference" | "nextNames">;
+
 /**
  * If a nara joins a village whose residents are not running yet, its welcome is delayed by up to
  * this long. The residents can then connect first, receive its hey_there and greet it.
@@ -113,7 +116,7 @@ export async function startSession(
   if (deps.blocklist.hasNara(name, publicKey))
     return connection.close(closeCode.policy, deps.blocklist.reason);
   const claim = await deps.names.claim(nara, connection.clientIp.quota);
-  if (claim === "taken") return connection.close(...nameTakenError(name));
+  if (claim === "taken") return closeTaken(deps, connection, nara);
   if (claim !== "granted")
     return connection.close(closeCode.tryLater, nameRefusalReason(claim, name));
   const seat = await deps.assignments.seat(name, nara.villagePreference, connection.clientIp);
@@ -134,15 +137,35 @@ export async function startSession(
 }
 
 /**
+ * Closes the tunnel of a nara whose name is taken. If the nara has already moved to another name,
+ * as an older backup cannot know, the reason says which.
+ */
+async function closeTaken(
+  { names }: SessionDeps,
+  connection: Connection,
+  { name, publicKey, nextNames }: AuthenticatedNara,
+): Promise<void> {
+  const owners = await Promise.all(nextNames.map((next) => names.ownerOf(next))).catch(
+    onStoreError(() => undefined),
+  );
+  if (owners === undefined)
+    return connection.close(closeCode.tryLater, nameRefusalReason("failed", name));
+  const ownedName = nextNames.findLast((_, index) => owners[index] === publicKey);
+  if (ownedName === undefined) connection.close(...nameTakenError(name));
+  else connection.close(closeCode.policy, renamedReason(ownedName));
+}
+
+/**
  * Closes the tunnel of a nara whose name or key has a tombstone. `erasedReason` makes the page say
  * that the nara has been deleted, so it is sent only when that is true.
  */
 async function closeErased(
-  { erasures }: SessionDeps,
+  deps: SessionDeps,
   connection: Connection,
-  nara: NaraKey,
+  nara: AuthenticatedNara,
 ): Promise<void> {
-  if (!erasures.hasKey(nara.publicKey)) connection.close(...nameTakenError(nara.name));
+  const { erasures } = deps;
+  if (!erasures.hasKey(nara.publicKey)) await closeTaken(deps, connection, nara);
   else if ((await erasures.complete(nara)) === "erased")
     connection.close(closeCode.policy, erasedReason);
   else
@@ -241,7 +264,7 @@ async function authenticate(
   { clock, random, crypto }: ServerContext,
   connection: Connection,
   host: string,
-): Promise<(NaraKey & Pick<ChallengeResponse, "villagePreference">) | undefined> {
+): Promise<AuthenticatedNara | undefined> {
   const reject = (reason: string, code: number = closeCode.policy): undefined =>
     void connection.close(code, reason);
   if (!connection.clientIp.mayRequest(limits.cost.proof))
@@ -260,13 +283,13 @@ async function authenticate(
   if (!text) return reject("malformed challenge response");
   const response = parseChallengeResponse(text, challenge, msOf(clock.nowNs()));
   if (!response.ok) return reject(response.error);
-  const { name, publicKey, claim, villagePreference } = response.value;
-  if (!isValidPeerName(name)) return reject("invalid name");
+  const { name, publicKey, claim, villagePreference, nextNames } = response.value;
+  if (![name, ...nextNames].every(isValidPeerName)) return reject("invalid name");
   if (isCornerCase(publicKey)) return reject("weak public key");
   const [isValid] = await crypto.verify([claim]);
   if (isValid !== true) return reject("invalid signature");
   return connection.isOpen()
-    ? { name, publicKey: encodeBase64(publicKey), villagePreference }
+    ? { name, publicKey: encodeBase64(publicKey), villagePreference, nextNames }
     : undefined;
 }
 

@@ -192,7 +192,7 @@ function clearOnSignOut({ client, pageStorage, noteDraft: [, setNoteDraft] }: Pa
     pageStorage.clearExcept(retainedValues);
     // Pass `isErased` in `history.state`, which survives the reload without leaving anything in
     // storage.
-    const isErased = host.isErased && !client.lacks("erasure");
+    const isErased = host.isErased && client.offers("erasure");
     history.replaceState({ sheets: 0, isErased }, "", linkTo(addressOf("signIn")));
     // Reloading discards the drafts and caches that are in memory.
     void unsubscribeBrowser().then(() => location.reload());

@@ -22,7 +22,7 @@ import {
   type PageName,
   type ViewName,
 } from "../../shared/addresses.ts";
-import { useNameOf } from "../base/friend-names.ts";
+import { useSubject } from "../base/friend-names.ts";
 import {
   basePath,
   Link,
@@ -94,7 +94,7 @@ const PageWithSheet = (props: RouteSectionProps) => {
   const texts = useTexts("firstScreen");
   const titles = useTexts("titles");
   const view = useView();
-  const subjectName = useNameOf(() => view().subject ?? "");
+  const { name: subjectName } = useSubject(() => view().subject ?? "");
   const page = createMemo<PageName>((before) => {
     const { name } = view();
     return isPage(name) ? name : before;

@@ -6,6 +6,7 @@ import type { Catalogue } from "../../locales/catalogue.ts";
 import type { FriendView, NeighbourView, OnlineState, PlazaView } from "../../nara/view/view.ts";
 import type { NaraView } from "../../nara/view/view-parts.ts";
 import { parseBlockedReason } from "../../shared/server-contract.ts";
+import type { NameRefusal } from "../../tunnel/handshake.ts";
 import type { NaraClient } from "./nara-client.ts";
 
 /**
@@ -64,11 +65,34 @@ export const listConnectionWarnings = (
   const [error, { plaza }] = [hostError(), view];
   return [
     error && texts.notUpToDate(error),
-    // `NameNotice` explains a refused name.
+    // `RefusalNotice` explains a refused name.
     plaza.state === "offline" && !view.ownName.refusal && disconnectedText(texts, plaza),
     clockSkewText(texts, view.clockSkewMs),
   ].filter((line) => typeof line === "string");
 };
+
+/** Returns why the server refuses the running nara, if it does. */
+export const refusalOf = (client: NaraClient): NameRefusal | undefined =>
+  client.host().status === "running" ? client.view.ownName.refusal : undefined;
+
+/**
+ * Returns the text to show for a command's error. Commands cannot tell a refusal from a lost
+ * connection, so the refusal replaces an error that blames the connection.
+ */
+export function explainError(
+  texts: Catalogue,
+  error: string,
+  refusal: NameRefusal | undefined,
+): string {
+  const connectionErrors = [
+    texts.commandErrors.notConnected,
+    texts.host.eraseOffline,
+    texts.friends.reportErrors.unavailable,
+  ];
+  return refusal && connectionErrors.includes(error)
+    ? texts.notices.nameRefused[refusal].reason
+    : error;
+}
 
 function disconnectedText(texts: Catalogue["notices"], plaza: OfflinePlaza): string {
   if (isOfflineByChoice(plaza)) return texts.switchedOff;

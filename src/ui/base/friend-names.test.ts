@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { sampleFriend } from "../testing/sample-friends.ts";
 import { sampleNeighbour, sampleView } from "../testing/sample-view.ts";
-import { findFriend, isBlockedName, subjectOf } from "./friend-names.ts";
+import { findFriend, isBlockedName, resolveSubject, subjectOf } from "./friend-names.ts";
 import { withFriends } from "./neighbour-list.ts";
 
 const present = { ...sampleNeighbour(0, 0), name: "alice", nickname: "Al", publicKey: "new+/=" };
@@ -26,4 +26,14 @@ test("blocking a nara does not block the current holder of its name", () => {
 
 test("no nickname is shown for a name that two friends share", () => {
   expect(view.neighbours).toMatchObject([{ name: "alice", nickname: "" }]);
+});
+
+test("a sheet that was opened by name follows the friend's key through a change of name", () => {
+  const before = resolveSubject(view, "alice");
+  const renamed = all.map((friend) =>
+    friend.key === before.key ? { ...friend, name: "fern" } : friend,
+  );
+  const later = { friends: { ...friends, all: renamed }, neighbours: [] };
+  expect(resolveSubject(later, "alice", before)).toMatchObject({ key: "new+/=", name: "fern" });
+  expect(resolveSubject(later, "bob", before)).toEqual({ subject: "bob", name: "bob" });
 });

@@ -55,18 +55,36 @@ export const findBlocked = ({ friends }: Pick<NaraView, "friends">, key: string 
 export const blockedName = ({ name, card }: BlockedView): string =>
   card?.nickname ? `${isolated(card.nickname)} (${shortName(name)})` : shortName(name);
 
+/** A route parameter, with the name and, for a friend, the key that it stands for. */
+interface ResolvedSubject {
+  readonly subject: string;
+  readonly name: string;
+  readonly key?: string;
+}
+
 /**
- * Resolves a route parameter (a friend's key, or a name) to the nara's name. The name is cached, so
- * it remains available after the friend has been removed.
+ * Resolves a route parameter: a friend's key, or a name. Once it has led to a friend, it follows
+ * that key, whoever holds the name later. The name remains after the friend has been removed.
  */
-export function useNameOf(subject: Accessor<string>): Accessor<string> {
+export function resolveSubject(
+  view: FriendsAndNeighbours,
+  subject: string,
+  before?: ResolvedSubject,
+): ResolvedSubject {
+  const known = before?.subject === subject ? before : undefined;
+  const friend = findFriend(view, known?.key ?? subject);
+  if (friend === undefined) return known ?? { subject, name: subject };
+  return { subject, name: friend.name, key: friend.key };
+}
+
+/** Tracks the nara that a sheet is about (see {@link resolveSubject}). */
+export function useSubject(subject: Accessor<string>) {
   const { view } = usePage().client;
-  const known = new Map<string, string>();
-  return createMemo(() => {
-    const friend = findFriend(view, subject());
-    if (friend) known.set(subject(), friend.name);
-    return known.get(subject()) ?? subject();
-  });
+  const resolved = createMemo<ResolvedSubject>((before) => resolveSubject(view, subject(), before));
+  return {
+    name: createMemo(() => resolved().name),
+    friend: () => view.friends.all.find(({ key }) => key === resolved().key),
+  };
 }
 
 /**

@@ -6,6 +6,7 @@
 import { createEffect, createSignal, Show } from "solid-js";
 import type { Result } from "../../nara/base/result.ts";
 import type { CommandInputs, CommandName, CommandResults } from "../../worker/protocol.ts";
+import { explainError, refusalOf } from "../base/connection-status.ts";
 import { usePage } from "../base/page-context.ts";
 import { NamesIn } from "./nara-name.tsx";
 
@@ -13,7 +14,7 @@ export type CommandFeedback = ReturnType<typeof createFeedback>;
 
 /** Creates the reactive state that {@link Feedback} renders. */
 export const createFeedback = () => {
-  const { client } = usePage();
+  const { catalogue, client } = usePage();
   const [busy, setBusy] = createSignal(false);
   const [text, setText] = createSignal("");
   const [hasFailed, setFailed] = createSignal(false);
@@ -23,7 +24,7 @@ export const createFeedback = () => {
     setFailed(false);
     const result = await pending;
     setBusy(false);
-    setText(result.ok ? "" : result.error);
+    setText(result.ok ? "" : explainError(catalogue, result.error, refusalOf(client)));
     setFailed(!result.ok);
     return result;
   };

@@ -5,6 +5,7 @@
 import { type JSX, onCleanup, onMount, type ParentProps, Show } from "solid-js";
 import { useViews } from "../base/navigation.tsx";
 import { useTexts } from "../base/page-context.ts";
+import { RefusalNotice } from "./refusal-notice.tsx";
 
 interface DialogProps extends ParentProps {
   readonly title: JSX.Element;
@@ -70,6 +71,8 @@ export const Dialog = (props: DialogProps) => {
             </svg>
           </button>
         </div>
+        {/* The dialog covers the page's own notice. */}
+        <RefusalNotice />
         {props.children}
       </div>
     </dialog>

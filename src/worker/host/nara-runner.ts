@@ -269,9 +269,10 @@ export function createNaraRunner(deps: NaraRunnerDeps, { onState, onDelta }: Run
       earlierLife: life,
       onReplaced: () => void queue.run(() => yieldToOtherDevice(nara)),
       onErased: () => void queue.run(() => handleErasure(nara)),
-      replaceName: () =>
+      replaceName: (ownedName) =>
         queue.run(
-          async () => phase.status === "running" && phase.nara === nara && takeNextName(phase),
+          async () =>
+            phase.status === "running" && phase.nara === nara && takeNextName(phase, ownedName),
         ),
     });
     nara.start();
@@ -524,8 +525,8 @@ export function createNaraRunner(deps: NaraRunnerDeps, { onState, onDelta }: Run
    * Restarts the nara under another name, because its name is taken. It keeps its key, and so its
    * lock and its data. Nothing is lost, so nothing is archived.
    */
-  const takeNextName = async (old: Running): Promise<Result<void>> => {
-    const next = withNextName(old.identity);
+  const takeNextName = async (old: Running, ownedName?: string): Promise<Result<void>> => {
+    const next = withNextName(old.identity, ownedName);
     if (next === undefined) return err(texts().host.takenName(old.identity.name));
     await stopNara(old);
     await store.write(namedSoulOf(next));

@@ -69,7 +69,7 @@ export interface NaraFactory {
       /** Called when the server reports that this nara has been erased. */
       onErased?(): void;
       /** Called when the name is taken, and may be replaced without asking the user. */
-      replaceName(): Promise<unknown>;
+      replaceName(ownedName?: string): Promise<unknown>;
     },
   ): HostedNara;
 }

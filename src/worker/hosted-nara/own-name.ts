@@ -1,6 +1,7 @@
 /**
  * Follows the server's decision about the nara's name, and tells the user about it. If the name is
- * taken and was never established, asks the host for another one (docs/explanation/names.md).
+ * taken, asks the host for another one, provided that the name was never established or that the
+ * user has already replaced it elsewhere (docs/explanation/names.md).
  */
 import type { TunnelClient } from "../../adapters/mesh/tunnel-client.ts";
 import { builtInService } from "../../nara/runtime/service.ts";
@@ -19,8 +20,8 @@ const takenNameKey = "taken name";
 
 /** @param replaceName resolves when the host has replaced this nara, or has failed to */
 export const ownNameService = (
-  tunnel: Pick<TunnelClient, "nameRefusal" | "unreachableReason" | "onChange">,
-  replaceName: () => Promise<unknown>,
+  tunnel: Pick<TunnelClient, "nameRefusal" | "ownedName" | "unreachableReason" | "onChange">,
+  replaceName: (ownedName?: string) => Promise<unknown>,
 ) =>
   builtInService({
     name: "own-name",
@@ -34,8 +35,12 @@ export const ownNameService = (
           .finally(nara.viewChanged);
 
       const followTunnel = async (): Promise<void> => {
+        const ownedName = tunnel.ownedName();
         if (tunnel.unreachableReason() === undefined) await markEstablished(userData, me.name);
-        else if (tunnel.nameRefusal() === "taken" && refusal !== "taken") {
+        else if (ownedName !== undefined) {
+          await storeTakenName(me.name);
+          await replaceName(ownedName);
+        } else if (tunnel.nameRefusal() === "taken" && refusal !== "taken") {
           // Without this record, the next nara could not tell the user about the change.
           const stored = await storeTakenName(me.name);
           if (stored.ok && (await isProvisional(userData, me.name))) await replaceName();

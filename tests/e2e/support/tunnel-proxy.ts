@@ -5,7 +5,8 @@ import { type AddressInfo, connect } from "node:net";
 import { type Duplex, pipeline } from "node:stream";
 import { WebSocketServer } from "ws";
 
-export async function createTunnelProxy(target: string) {
+/** @param ownPath a path that the proxy answers itself */
+export async function createTunnelProxy(target: string, ownPath?: string) {
   const { hostname, port } = new URL(target);
   const webSockets = new WebSocketServer({ noServer: true });
   const upgraded: Duplex[] = [];
@@ -13,6 +14,7 @@ export async function createTunnelProxy(target: string) {
 
   const proxy = createServer((incoming, outgoing) => {
     const { url: path, method, headers } = incoming;
+    if (path === ownPath) return void outgoing.end();
     const sent = request({ hostname, port, path, method, headers }, (response) =>
       response.pipe(outgoing.writeHead(response.statusCode ?? 502, response.headers)),
     );

@@ -9,7 +9,12 @@ import { bytesToHex } from "@noble/hashes/utils.js";
 import { createEffect, createResource, createSignal, onMount, Show } from "solid-js";
 import type { Catalogue } from "../../../locales/catalogue.ts";
 import type { Result } from "../../../nara/base/result.ts";
-import { canSync, countPasskeysHere, type NaraClient } from "../../base/nara-client.ts";
+import {
+  canSync,
+  countPasskeysHere,
+  type NaraClient,
+  syncStateOf,
+} from "../../base/nara-client.ts";
 import { linkWithSecret } from "../../base/navigation.tsx";
 import { fetchOperatorInfo, findMainOrigin } from "../../base/operator-info.ts";
 import { usePage, useTexts } from "../../base/page-context.ts";
@@ -73,7 +78,7 @@ export const RecoveryOptions = () => {
   return (
     <Show
       when={canSync(client)}
-      fallback={<p>{client.lacks("sync") ? texts.notOffered : texts.needsSync}</p>}
+      fallback={<p>{syncStateOf(client) === "unsupported" ? texts.notOffered : texts.needsSync}</p>}
     >
       <p>{hasPasskeySupport() ? texts.withPasskey : texts.withLink}</p>
       <Show when={countPasskeysHere(client)}>

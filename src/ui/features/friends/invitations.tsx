@@ -87,7 +87,10 @@ export const Invite = () => {
 
   return (
     <Dialog id="invite" class="invitation" title={texts.invite}>
-      <p class="story-line">{client.lacks("mailboxes") ? texts.bothOnline : texts.introduction}</p>
+      <p class="story-line">
+        {client.offers("mailboxes") && texts.introduction}
+        {client.lacks("mailboxes") && texts.bothOnline}
+      </p>
       <Show when={lacksNickname}>
         <TextField
           label={texts.yourName}
@@ -181,7 +184,7 @@ export const Accept = () => {
     runEvery(retryDelayMs, () => isConnecting() && setAttempt(attempt() + 1));
     return (
       <>
-        <Show when={!error() && !value()}>
+        <Show when={!error() && !value() && !view.ownName.refusal}>
           <p role="status">{isConnecting() ? texts.connecting : texts.opening}</p>
         </Show>
         <Show when={error()}>
@@ -257,13 +260,14 @@ const Offer = (props: { readonly invitation: InvitationView; readonly link: stri
           />
         </Show>
         <button type="submit" class="primary" aria-disabled={feedback.busy() || !canAccept()}>
-          {canAccept() ? texts.accept : texts.connecting}
+          {canAccept() || client.view.ownName.refusal ? texts.accept : texts.connecting}
         </button>
         <Feedback feedback={naming.feedback.hasFailed() ? naming.feedback : feedback} />
       </form>
       <p>
         {!flags.has("birth-shown") && `${texts.whatIsThis} `}
-        {client.lacks("mailboxes") ? texts.bothOnline : texts.whatFriendsDo}
+        {client.offers("mailboxes") && texts.whatFriendsDo}
+        {client.lacks("mailboxes") && texts.bothOnline}
       </p>
       {/*
        * On a phone, the link may open in a different browser from the one in which the user's nara

@@ -11,7 +11,7 @@ import type { Mood } from "../../../shared/creature/face.ts";
 import { handIcons, hands } from "../../../worker/protocol.ts";
 import { describeHands, gameResult } from "../../base/action-results.ts";
 import { isFriendAwake } from "../../base/connection-status.ts";
-import { findFriend, useNameOf } from "../../base/friend-names.ts";
+import { useSubject } from "../../base/friend-names.ts";
 import { usePage, useTexts } from "../../base/page-context.ts";
 import { Creature } from "../../components/creature.tsx";
 import { createFeedback, Feedback } from "../../components/feedback.tsx";
@@ -21,10 +21,8 @@ import { FriendOrNaraName, NamesIn, NaraName } from "../../components/nara-name.
 import "./game.css";
 
 export const Game = (props: { readonly subject: string }) => {
-  const { view } = usePage().client;
   const texts = useTexts("games");
-  const name = useNameOf(() => props.subject);
-  const friend = () => findFriend(view, props.subject);
+  const { name, friend } = useSubject(() => props.subject);
   return (
     <Dialog
       id="game"

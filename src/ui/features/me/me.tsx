@@ -103,8 +103,8 @@ export const About = () => {
         <h3>{privacy.question}</h3>
         <p>
           {lacks("reports") ? privacy.answer : privacy.answerWithReports}{" "}
-          {offers("mailboxes") && privacy.mailboxes}{" "}
-          {lacks("sync") ? privacy.withoutSync : privacy.withSync}
+          {offers("mailboxes") && privacy.mailboxes} {offers("sync") && privacy.withSync}
+          {lacks("sync") && privacy.withoutSync}
         </p>
       </section>
       <OperatorLinks />

@@ -13,10 +13,9 @@ import { iframePathOf } from "../../base/embedding.ts";
 import {
   blockedName,
   findBlocked,
-  findFriend,
   relationTo,
   subjectOf,
-  useNameOf,
+  useSubject,
 } from "../../base/friend-names.ts";
 import { browserBadge } from "../../base/names.ts";
 import { HoodLink, Link } from "../../base/navigation.tsx";
@@ -56,8 +55,7 @@ export const Profile = (props: { readonly subject: string }) => {
   const { interests } = useTexts("neighbours");
   const friendship = useTexts("friendship");
   let portrait!: HTMLDivElement;
-  const name = useNameOf(() => props.subject);
-  const friend = () => findFriend(view, props.subject);
+  const { name, friend } = useSubject(() => props.subject);
   const isMe = (): boolean => props.subject === view.me.name;
   const neighbour = () => {
     const found = friend();

@@ -250,14 +250,17 @@ const previewLimit: TextLimit = { characters: 100, bytes: 800 };
  * offers to invite a friend.
  */
 const LetterList = () => {
-  const { view, lacks } = usePage().client;
+  const { view, offers, lacks } = usePage().client;
   const texts = useTexts("letters");
   return (
     <Show
       when={view.friends.all.length > 0}
       fallback={
         <div class="airmail no-letters">
-          <p>{lacks("mailboxes") ? texts.noFriendsOrMailbox : texts.noFriends}</p>
+          <p>
+            {offers("mailboxes") && texts.noFriends}
+            {lacks("mailboxes") && texts.noFriendsOrMailbox}
+          </p>
           <Link view="invite" class="button primary">
             {texts.invite}
           </Link>

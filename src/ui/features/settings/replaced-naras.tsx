@@ -13,6 +13,10 @@ import { saveBackup } from "./backups.ts";
 /** How long after a replacement the list starts expanded. */
 const expandedForMs = 86_400_000;
 
+/** Returns the nara's nickname, or else its name. */
+const replacedName = ({ name, summary }: ReplacedNara): string =>
+  (summary.ok && summary.value.nickname) || name;
+
 interface ReplacedNarasProps {
   readonly list: ReplacedNaraList;
   readonly onRestored?: () => void;
@@ -53,7 +57,8 @@ const Entry = ({
   const { timeAgo } = useTexts("common");
   const feedback = createFeedback();
   const [isConfirming, setConfirming] = createSignal(false);
-  const { id, name, summary } = nara;
+  const { id, summary } = nara;
+  const name = replacedName(nara);
   const bringBack = async (): Promise<void> => {
     if ((await feedback.request("bringBackReplaced", [id])).ok) onRestored?.();
   };
@@ -65,7 +70,7 @@ const Entry = ({
       <p class="replaced">
         <Creature appearance={nara} asleep />
         <span>
-          <bdi translate="no">{(summary.ok && summary.value.nickname) || name}</bdi>
+          <bdi translate="no">{name}</bdi>
           <small>
             {texts.replacedWhen(timeAgo(page.now(), nara.replacedAtMs))} ·{" "}
             {summary.ok ? texts.friendCount(summary.value.friendCount) : summary.error}
@@ -104,14 +109,7 @@ export const ReplacedNarasWarning = () => {
   const { signOut } = useTexts("devices");
   const { naras, error } = fetchReplacedNaras(usePage().client);
   return (
-    <Show
-      when={
-        error() ??
-        naras()
-          ?.map(({ name }) => name)
-          .join(", ")
-      }
-    >
+    <Show when={error() ?? naras()?.map(replacedName).join(", ")}>
       {(detail) => (
         <p class="notice">
           {signOut.alsoReplaced} {detail()}

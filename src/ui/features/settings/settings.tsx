@@ -77,7 +77,7 @@ export const Settings = () => {
             <Feedback feedback={backup} />
           </div>
         </div>
-        <Show when={!page.client.lacks("sync")}>
+        <Show when={syncStateOf(page.client) !== "unsupported"}>
           <Fold title={useTexts("titles").views.recovery()}>
             <RecoveryOptions />
           </Fold>

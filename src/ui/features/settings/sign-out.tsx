@@ -107,7 +107,8 @@ export const DeleteNara = () => {
   const [isConfirmed, setConfirmed] = createSignal(false);
   const name = (): string => client.view.preferences.nickname || shortName(client.view.me.name);
   const scope = () => {
-    if (!client.lacks("erasure")) return "everywhere";
+    if (client.offers("erasure")) return "everywhere";
+    if (!client.lacks("erasure")) return "unknownScope";
     return client.lacks("mailboxes") ? "onlyHere" : "untilRestart";
   };
   return (

@@ -12,7 +12,7 @@ import {
 } from "../../../../nara/codec/written-text.ts";
 import type { FriendView } from "../../../../nara/view/view.ts";
 import { isCutOff, isFriendAwake } from "../../../base/connection-status.ts";
-import { findFriend, relationTo, useFriendName, useNameOf } from "../../../base/friend-names.ts";
+import { relationTo, subjectOf, useFriendName, useSubject } from "../../../base/friend-names.ts";
 import { Link } from "../../../base/navigation.tsx";
 import { usePage, useTexts } from "../../../base/page-context.ts";
 import { daysBetween } from "../../../base/time.ts";
@@ -29,12 +29,15 @@ import "./conversation.css";
  * @param props.subject a friend's key or name. It comes from the URL, so it can be any text.
  */
 export const Conversation = (props: { readonly subject: string }) => {
-  const { client, names } = usePage();
+  const { names } = usePage();
   const texts = useTexts("letters");
-  const name = useNameOf(() => props.subject);
-  const friend = () => findFriend(client.view, props.subject);
+  const { name, friend } = useSubject(() => props.subject);
+  const profileSubject = (): string => {
+    const found = friend();
+    return found ? subjectOf(found) : props.subject;
+  };
   const title = (
-    <Link view="nara" subject={props.subject}>
+    <Link view="nara" subject={profileSubject()}>
       <Show when={friend()} fallback={names.shownName(name())}>
         {(found) => <FriendHeading friend={found()} />}
       </Show>

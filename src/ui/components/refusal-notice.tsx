@@ -1,0 +1,36 @@
+/** The notice that says why the server refuses the nara (docs/explanation/names.md). */
+
+import { Show } from "solid-js";
+import { refusalOf } from "../base/connection-status.ts";
+import { LinkButton } from "../base/navigation.tsx";
+import { usePage, useTexts } from "../base/page-context.ts";
+import { createFeedback, ErrorFeedback } from "./feedback.tsx";
+
+/**
+ * Renders nothing unless the nara is refused.
+ * @param props.onDismiss not offered for a taken name, because the notice holds the only remedy
+ */
+export const RefusalNotice = (props: { readonly onDismiss?: () => void }) => {
+  const { client } = usePage();
+  const texts = useTexts("notices");
+  const feedback = createFeedback();
+  return (
+    <Show when={refusalOf(client)} keyed>
+      {(refusal) => (
+        <div class="notice" role="alert">
+          <span>
+            {texts.nameRefused[refusal].reason} {texts.nameRefused[refusal].outlook}
+          </span>{" "}
+          {refusal === "taken" ? (
+            <LinkButton onClick={() => feedback.request("takeNextName", [])}>
+              {texts.takeNextName}
+            </LinkButton>
+          ) : (
+            props.onDismiss && <LinkButton onClick={props.onDismiss}>{texts.dismiss}</LinkButton>
+          )}
+          <ErrorFeedback feedback={feedback} />
+        </div>
+      )}
+    </Show>
+  );
+};
