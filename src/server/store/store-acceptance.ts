@@ -1,4 +1,5 @@
 /** The contract tests that every `Store` adapter must pass. */
+import { setImmediate } from "node:timers/promises";
 import { describe, expect, onTestFinished, test } from "vitest";
 import { type Store, StoreError } from "./store.ts";
 
@@ -146,7 +147,7 @@ export function storeAcceptance(name: string, start: () => Promise<StoreUnderTes
       const { store, table } = await open();
       const earlier = table.put("alice", one);
       await store.close();
-      expect(await Promise.race([earlier, "unfinished"])).toBe("stored");
+      expect(await Promise.race([earlier, setImmediate("unfinished")])).toBe("stored");
       expect(await table.put("alice", two)).toBe("failed");
     });
 
