@@ -140,6 +140,13 @@ test("the keyboard reaches every control, and closing a dialog restores the focu
   await expect(page.getByRole("dialog")).toBeVisible();
   await page.keyboard.press("Escape");
   await expect(link).toBeFocused();
+
+  // The hill renders a link anew when its nara moves.
+  await page.keyboard.press("Enter");
+  await expect(page.getByRole("dialog")).toBeVisible();
+  await link.evaluate((element) => element.replaceWith(element.cloneNode(true)));
+  await page.keyboard.press("Escape");
+  await expect(link).toBeFocused();
 });
 
 test.describe("with one resident", () => {

@@ -35,7 +35,7 @@ export const Dialog = (props: DialogProps) => {
     // Closing the dialog returns the focus to the element that opened it.
     dialog.close();
     queueMicrotask(() => {
-      if (hasLostFocus(opener)) document.querySelector("main")?.focus({ preventScroll: true });
+      if (hasLostFocus(opener)) successorOf(opener)?.focus({ preventScroll: true });
     });
   });
   // A drag between the content and the backdrop, such as a text selection, also fires a click on
@@ -85,6 +85,16 @@ export const Dialog = (props: DialogProps) => {
  */
 const hasLostFocus = (element: Element | null): boolean =>
   element?.isConnected === false && document.activeElement === document.body;
+
+/**
+ * Returns the element that takes the focus from a removed one. A link may have been rendered anew,
+ * for example because its nara has moved on the hill.
+ */
+function successorOf(removed: Element | null): HTMLElement | null {
+  const isSame = (link: Element): boolean =>
+    ["href", "aria-label"].every((name) => link.getAttribute(name) === removed?.getAttribute(name));
+  return Array.from(document.links).find(isSame) ?? document.querySelector("main");
+}
 
 /** Moves the focus to the heading when the focused control is removed. */
 function keepFocusInside(dialog: HTMLDialogElement): void {
