@@ -19,7 +19,6 @@ import { err, ok, type Result } from "../nara/base/result.ts";
 import { keySchema, parseJsonAs, wholeNumber } from "../nara/base/schemas.ts";
 import { decodeBase64, encodeBase64 } from "../nara/codec/base64.ts";
 import { utf8 } from "../nara/codec/utf8.ts";
-import { fallbackCount } from "../nara/identity/names.ts";
 
 /** The WebSocket subprotocol. */
 export const tunnelProtocol = "nara-tunnel";
@@ -75,6 +74,9 @@ export const nameRefusalReason = (refusal: NameRefusal, name: string): string =>
     quota: "too many new naras from your address",
     failed: storeFailureReason,
   })[refusal];
+
+/** Bounds the look-ups that one handshake can cause. All fallback names of a seed fit. */
+const maxNextNames = 8;
 
 /** Returns the close reason for a taken name if the nara's key owns one of its next names. */
 export const renamedReason = (ownedName: string): string => `this nara is now called ${ownedName}`;
@@ -170,7 +172,7 @@ const responseSchema = v.object({
   id: v.pipe(v.string(), v.regex(/^[1-9A-HJ-NP-Za-km-z]{1,64}$/)),
   key: v.pipe(v.string(), singleLine),
   signature: v.string(),
-  next: v.optional(v.pipe(v.array(v.string()), v.maxLength(fallbackCount)), []),
+  next: v.optional(v.pipe(v.array(v.string()), v.maxLength(maxNextNames)), []),
 });
 const villagePreferenceSchema = v.object({ village: wholeNumber(0), near: v.string() });
 const welcomeSchema = v.object({

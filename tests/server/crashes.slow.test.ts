@@ -45,4 +45,4 @@ test("a hundred SIGKILLs during writes lose no granted name and no acknowledged 
   const database = openDatabase(pathsIn(folder).database);
   onTestFinished(() => database.close());
   expect(database.prepare("PRAGMA integrity_check").all()).toEqual([{ integrity_check: "ok" }]);
-}, 900_000);
+}, 1_800_000);

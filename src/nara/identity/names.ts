@@ -64,8 +64,8 @@ export function nameFromSeed(seed: Uint8Array): string {
   return generateName(bytesToHex(seed));
 }
 
-/** The number of names that a seed can fall back to. */
-export const fallbackCount = 8;
+/** The number of names that a seed can fall back to. A tunnel handshake accepts no more. */
+const fallbackCount = 8;
 
 /**
  * Returns the names that a nara tries in order if its name is taken. They derive from the seed, so

@@ -6,8 +6,9 @@ import type { Catalogue } from "../../locales/catalogue.ts";
 import type { FriendView, NeighbourView, OnlineState, PlazaView } from "../../nara/view/view.ts";
 import type { NaraView } from "../../nara/view/view-parts.ts";
 import { parseBlockedReason } from "../../shared/server-contract.ts";
-import type { NameRefusal } from "../../tunnel/handshake.ts";
 import type { NaraClient } from "./nara-client.ts";
+
+type ShownRefusal = NaraClient["view"]["ownName"]["refusal"];
 
 /**
  * Returns whether the nara has lost the plaza and is also unreachable over the mesh, in which case
@@ -72,18 +73,14 @@ export const listConnectionWarnings = (
 };
 
 /** Returns why the server refuses the running nara, if it does. */
-export const refusalOf = (client: NaraClient): NameRefusal | undefined =>
+export const refusalOf = (client: NaraClient): ShownRefusal =>
   client.host().status === "running" ? client.view.ownName.refusal : undefined;
 
 /**
  * Returns the text to show for a command's error. Commands cannot tell a refusal from a lost
  * connection, so the refusal replaces an error that blames the connection.
  */
-export function explainError(
-  texts: Catalogue,
-  error: string,
-  refusal: NameRefusal | undefined,
-): string {
+export function explainError(texts: Catalogue, error: string, refusal: ShownRefusal): string {
   const connectionErrors = [
     texts.commandErrors.notConnected,
     texts.host.eraseOffline,
