@@ -1,6 +1,6 @@
 /**
  * `--strangers hidden` in real pages, which hides text written by users who are not friends.
- * postcards.spec.ts covers the default policy.
+ * postcards.slow.spec.ts covers the default policy.
  */
 import { expect, test } from "@playwright/test";
 import { neighbours, openView, shortName, visitAfterBirth } from "./support/nara-page.ts";

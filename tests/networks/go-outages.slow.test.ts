@@ -1,6 +1,6 @@
 /**
- * Runs the outage scenarios that go-outages.test.ts skips, and demonstrates a bug in the reference
- * (Go) implementation that our naras cannot prevent.
+ * Runs the outage scenarios that common-go-outages.slow.test.ts omits, and demonstrates a bug in the
+ * reference (Go) implementation that our naras cannot prevent.
  */
 import { expect, test } from "vitest";
 import { createSimulatedCrypto } from "../../src/nara/testing/simulated-crypto.ts";
