@@ -12,8 +12,8 @@ import {
   messageRecordId,
   messageStates,
   messages,
-} from "../src/nara/services/friends/conversations.ts";
-import { createRecord, recordKey } from "../src/nara/user-data/records.ts";
+} from "../src/app/services/friends/conversations.ts";
+import { createRecord, recordKey } from "../src/app/user-data/records.ts";
 import { addressOf } from "../src/shared/addresses.ts";
 import { exposeWorkerPort, sendCommand } from "../tests/e2e/support/commands.ts";
 import { visitAfterBirth } from "../tests/e2e/support/nara-page.ts";

@@ -11,7 +11,7 @@ import { createSystemClock } from "../src/adapters/clock.ts";
 import { createNobleCrypto } from "../src/adapters/crypto/noble-crypto.ts";
 import { createTunnelClient } from "../src/adapters/mesh/tunnel-client.ts";
 import { createSystemRandom } from "../src/adapters/random.ts";
-import type { ServerApi } from "../src/nara/base/server-api.ts";
+import type { ServerApi } from "../src/app/base/server-api.ts";
 import { utf8 } from "../src/nara/codec/utf8.ts";
 import { unwrap } from "../src/nara/testing/unwrap.ts";
 import { openDataFolder, pathsIn } from "../src/server/store/data-folder.ts";

@@ -45,9 +45,9 @@ const naraFilesForPages = [
   "src/nara/events/quips.ts",
   // Only the village embed should import this file, because its word lists are large.
   "src/nara/identity/names.ts",
-  "src/nara/view/view-parts.ts",
+  "src/app/view/view-parts.ts",
   "src/nara/identity/appearance.ts",
-  "src/nara/services/dreams/places.ts",
+  "src/app/services/dreams/places.ts",
 ];
 
 /**

@@ -6,11 +6,11 @@
 
 import { randomBytes } from "node:crypto";
 import { setTimeout as sleep } from "node:timers/promises";
+import type { friendsService } from "../../src/app/services/friends/friends.ts";
+import type { SyncState } from "../../src/app/services/user-data/device-sync.ts";
 import type { NaraCommands } from "../../src/library/index.ts";
 import type { Result } from "../../src/nara/base/result.ts";
 import type { CommandsOf } from "../../src/nara/runtime/service-api.ts";
-import type { friendsService } from "../../src/nara/services/friends/friends.ts";
-import type { SyncState } from "../../src/nara/services/user-data/sync.ts";
 import type { LoadOptions } from "./options.ts";
 
 export interface LoadUser {

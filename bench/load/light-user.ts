@@ -4,19 +4,19 @@
  * around them is stubbed.
  */
 
+import { noServer } from "../../src/app/base/server-api.ts";
+import { friendsService } from "../../src/app/services/friends/friends.ts";
+import { createSealedBox } from "../../src/app/services/friends/sealed-box.ts";
+import { notificationsService } from "../../src/app/services/notifications.ts";
+import { deviceSyncService } from "../../src/app/services/user-data/device-sync.ts";
+import { createUserData } from "../../src/app/user-data/user-data.ts";
 import { type Crypto, createLogger, noMesh } from "../../src/nara/base/ports.ts";
-import { noServer } from "../../src/nara/base/server-api.ts";
 import { alwaysEnglish as texts } from "../../src/nara/base/texts.ts";
 import { createVault } from "../../src/nara/identity/seal.ts";
-import { createSealedBox } from "../../src/nara/runtime/sealed-box.ts";
 import type { ServiceContext } from "../../src/nara/runtime/service.ts";
 import { asMethods, checkedCommands } from "../../src/nara/runtime/service-api.ts";
 import { createSettings } from "../../src/nara/runtime/settings.ts";
-import { friendsService } from "../../src/nara/services/friends/friends.ts";
-import { notificationsService } from "../../src/nara/services/notifications.ts";
-import { syncService } from "../../src/nara/services/user-data/sync.ts";
 import { createMemoryDevice } from "../../src/nara/testing/memory-device.ts";
-import { createUserData } from "../../src/nara/user-data/user-data.ts";
 import type { LoadUser } from "./correspondence.ts";
 import type { LightNara } from "./light-nara.ts";
 
@@ -54,7 +54,7 @@ export async function startLightUser(nara: LightNara, crypto: Crypto): Promise<L
   } as unknown as ServiceContext;
 
   const presence = { own: { aura: () => ({ primary: "#336699", secondary: "#996633" }) } };
-  const sync = syncService.setup(context, {} as never);
+  const sync = deviceSyncService.setup(context, {} as never);
   const running = [
     sync,
     friendsService.setup(context, { presence, sync } as never),

@@ -9,6 +9,8 @@
  *
  * A website village is the separate plaza of a third-party site that embeds naras. It has no relay.
  */
+
+import type { ServerApi } from "../app/base/server-api.ts";
 import {
   type Cancel,
   type Clock,
@@ -20,7 +22,6 @@ import {
   type Ports,
 } from "../nara/base/ports.ts";
 import { waitAtMost } from "../nara/base/retry.ts";
-import type { ServerApi } from "../nara/base/server-api.ts";
 import type { CurrentTexts } from "../nara/base/texts.ts";
 import { utf8 } from "../nara/codec/utf8.ts";
 import { type Identity, nextNamesOf } from "../nara/identity/identity.ts";

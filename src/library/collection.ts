@@ -1,6 +1,6 @@
 /** The public way to declare a collection, which keeps custom records apart from built-in ones. */
 import type * as v from "valibot";
-import type { Collection } from "../nara/user-data/records.ts";
+import type { Collection } from "../app/user-data/records.ts";
 
 /**
  * Declares a collection of records, which a service reads and writes with `nara.userData`.

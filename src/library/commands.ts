@@ -2,13 +2,14 @@
  * The built-in commands that belong to the library's stable API. The services that implement them
  * have further commands, which only the page uses.
  */
+
+import type { GameResult } from "../app/services/rock-paper-scissors/rock-paper-scissors.ts";
+import type { FriendMessageView, InvitationView, NaraCard } from "../app/view/view.ts";
 import type { Result } from "../nara/base/result.ts";
 import type { Hand } from "../nara/events/gestures.ts";
 import type { NaraPreferences } from "../nara/identity/preferences.ts";
 import type { Delivery, TeaseDelivery } from "../nara/services/gossip/direct.ts";
-import type { GameResult } from "../nara/services/rock-paper-scissors/rock-paper-scissors.ts";
 import type { Note } from "../nara/services/stash/note.ts";
-import type { FriendMessageView, InvitationView, NaraCard } from "../nara/view/view.ts";
 
 /**
  * What a nara can do. Commands never reject: each resolves with a `Result`, whose `error` is an

@@ -1,6 +1,6 @@
 /** The error with which `nara.start` rejects, and the diagnosis of a failed connection. */
 import type { TunnelClient } from "../adapters/mesh/tunnel-client.ts";
-import type { PlazaView } from "../nara/view/view.ts";
+import type { PlazaView } from "../app/view/view.ts";
 
 /**
  * Why a nara could not connect.

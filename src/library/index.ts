@@ -28,6 +28,27 @@ export function createNara<Custom extends Service = never>(
   return createNaraOn({ WebSocket }, options);
 }
 
+export type { Pats } from "../app/services/friends/contacts.ts";
+export type { FriendGame, MailState } from "../app/services/friends/conversations.ts";
+export type {
+  BlockedView,
+  FriendMessageView,
+  FriendsView,
+  FriendView,
+  InvitationView,
+} from "../app/services/friends/friends-view.ts";
+export type { NaraCard } from "../app/services/friends/mail.ts";
+export type { MailboxState } from "../app/services/friends/mailbox.ts";
+export type { TimelineEntry, TimelineKind } from "../app/services/recall/event-entries.ts";
+export type {
+  GameResult,
+  Score,
+} from "../app/services/rock-paper-scissors/rock-paper-scissors.ts";
+export type { SyncState, SyncView } from "../app/services/user-data/device-sync.ts";
+export type { DreamPicture, Portrait } from "../app/user-data/dream-picture.ts";
+export type { Collection } from "../app/user-data/records.ts";
+export type { Transaction, UserData } from "../app/user-data/user-data.ts";
+export type { MeView, NaraAppearance, NeighbourView } from "../app/view/view.ts";
 export type {
   Cancel,
   Clock,
@@ -105,17 +126,6 @@ export {
   shortText,
   type ViewsOf,
 } from "../nara/runtime/service-api.ts";
-export type { Pats } from "../nara/services/friends/contacts.ts";
-export type { FriendGame, MailState } from "../nara/services/friends/conversations.ts";
-export type {
-  BlockedView,
-  FriendMessageView,
-  FriendsView,
-  FriendView,
-  InvitationView,
-} from "../nara/services/friends/friends-view.ts";
-export type { NaraCard } from "../nara/services/friends/mail.ts";
-export type { MailboxState } from "../nara/services/friends/mailbox.ts";
 export type { Delivery, DeliveryRoute, TeaseDelivery } from "../nara/services/gossip/direct.ts";
 export type { PostcardSigner } from "../nara/services/postcards/chain.ts";
 export type {
@@ -125,17 +135,7 @@ export type {
   PostcardHop,
   PostcardsView,
 } from "../nara/services/postcards/postcards-view.ts";
-export type { TimelineEntry, TimelineKind } from "../nara/services/recall/event-entries.ts";
-export type {
-  GameResult,
-  Score,
-} from "../nara/services/rock-paper-scissors/rock-paper-scissors.ts";
 export type { Note } from "../nara/services/stash/note.ts";
-export type { SyncState, SyncView } from "../nara/services/user-data/sync.ts";
-export type { DreamPicture, Portrait } from "../nara/user-data/dream-picture.ts";
-export type { Collection } from "../nara/user-data/records.ts";
-export type { Transaction, UserData } from "../nara/user-data/user-data.ts";
-export type { MeView, NaraAppearance, NeighbourView } from "../nara/view/view.ts";
 export type { EmbedNews, NaraEmbedElement, NaraEmbedEvents } from "../ui/embed/embed-element.ts";
 export { collection } from "./collection.ts";
 export type { InvitationLink, NaraCommands } from "./commands.ts";

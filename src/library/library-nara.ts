@@ -3,6 +3,12 @@
  * against a server (create-nara.ts) and on the in-memory network (testing.ts).
  */
 
+import { markEstablished } from "../app/services/established-name.ts";
+import { invitationTtlMs } from "../app/services/friends/contacts.ts";
+import { friendsService } from "../app/services/friends/friends.ts";
+import { deviceSyncService } from "../app/services/user-data/device-sync.ts";
+import type { UserData } from "../app/user-data/user-data.ts";
+import type { PlazaView } from "../app/view/view.ts";
 import { msOf } from "../nara/base/nanoseconds.ts";
 import { type Cancel, createLogger, type DeviceStore, type Ports } from "../nara/base/ports.ts";
 import { ok } from "../nara/base/result.ts";
@@ -18,13 +24,7 @@ import {
   joinTables,
   type ViewsOf,
 } from "../nara/runtime/service-api.ts";
-import { markEstablished } from "../nara/services/established-name.ts";
-import { invitationTtlMs } from "../nara/services/friends/contacts.ts";
-import { friendsService } from "../nara/services/friends/friends.ts";
 import type { ServiceCommands } from "../nara/services/service-list.ts";
-import { syncService } from "../nara/services/user-data/sync.ts";
-import type { UserData } from "../nara/user-data/user-data.ts";
-import type { PlazaView } from "../nara/view/view.ts";
 import { addressOf } from "../shared/addresses.ts";
 import type { NaraCommands } from "./commands.ts";
 import { ConnectionError, type ConnectionFailure } from "./connection-error.ts";
@@ -145,7 +145,7 @@ export function createLibraryNara<Custom extends Service>(
   });
   const { runtime } = nara;
   const events = runtime.apiOf(eventsService);
-  const sync = runtime.apiOf(syncService);
+  const sync = runtime.apiOf(deviceSyncService);
   let starting: Promise<void> | undefined;
   let stopping: Promise<void> | undefined;
   let failStart: ((failure: ConnectionFailure) => void) | undefined;

@@ -2,7 +2,7 @@
  * The parts of the view that belong to the library's stable API. The nara has further parts, which
  * only the page uses.
  */
-import type { NaraPreferences } from "../nara/identity/preferences.ts";
+
 import type {
   FriendsView,
   MeView,
@@ -12,7 +12,8 @@ import type {
   Score,
   SyncView,
   TimelineEntry,
-} from "../nara/view/view.ts";
+} from "../app/view/view.ts";
+import type { NaraPreferences } from "../nara/identity/preferences.ts";
 
 /**
  * The state of a nara, as plain data. `nara.view()` returns a snapshot, and `nara.watch` follows one

@@ -6,6 +6,25 @@
  */
 
 import * as v from "valibot";
+import {
+  findFriend,
+  friendships,
+  isBlocked,
+  listFriends,
+  profiles,
+} from "../app/services/friends/contacts.ts";
+import {
+  compareMessages,
+  type FriendMessage,
+  messageRecordId,
+  messageStates,
+  messages,
+} from "../app/services/friends/conversations.ts";
+import { friendsService } from "../app/services/friends/friends.ts";
+import { toMessageView } from "../app/services/friends/friends-view.ts";
+import { descriptionOf } from "../app/services/recall/event-entries.ts";
+import { deviceSyncService } from "../app/services/user-data/device-sync.ts";
+import type { FriendMessageView, NaraCard, PostcardHop } from "../app/view/view.ts";
 import { jokes as topicJokes } from "../locales/en/resident-lines.ts";
 import { jokes } from "../locales/en/scene.ts";
 import { msOf } from "../nara/base/nanoseconds.ts";
@@ -15,27 +34,8 @@ import { jokeKeyOfIndex } from "../nara/events/gestures.ts";
 import type { SyncEvent } from "../nara/events/sync-event.ts";
 import { isOnline } from "../nara/neighbours/neighbour.ts";
 import { type ApiOf, builtInService, type ServiceContext } from "../nara/runtime/service.ts";
-import {
-  findFriend,
-  friendships,
-  isBlocked,
-  listFriends,
-  profiles,
-} from "../nara/services/friends/contacts.ts";
-import {
-  compareMessages,
-  type FriendMessage,
-  messageRecordId,
-  messageStates,
-  messages,
-} from "../nara/services/friends/conversations.ts";
-import { friendsService } from "../nara/services/friends/friends.ts";
-import { toMessageView } from "../nara/services/friends/friends-view.ts";
 import { postcardsService } from "../nara/services/postcards/postcards.ts";
 import { presenceService } from "../nara/services/presence/presence.ts";
-import { descriptionOf } from "../nara/services/recall/event-entries.ts";
-import { syncService } from "../nara/services/user-data/sync.ts";
-import type { FriendMessageView, NaraCard, PostcardHop } from "../nara/view/view.ts";
 
 /**
  * The events of `nara.on`, and the value that each passes to its listeners.
@@ -146,7 +146,7 @@ export const eventsService = builtInService({
     friends: friendsService,
     postcards: postcardsService,
     presence: presenceService,
-    sync: syncService,
+    sync: deviceSyncService,
   },
   setup(nara, { friends, postcards, presence, sync }) {
     const emitter = createEmitter(nara.log);
@@ -270,7 +270,7 @@ function followMail(
 function followFriends(
   { userData }: ServiceContext,
   emitter: NaraEmitter,
-  sync: ApiOf<typeof syncService>,
+  sync: ApiOf<typeof deviceSyncService>,
 ): void {
   const confirmed = new Set<string>();
   const onChange = (keys: readonly string[]): void => {

@@ -1,11 +1,11 @@
 /** The options of `createNara` and `start`, and their validation. */
 
 import * as v from "valibot";
+import { inviterIn } from "../app/services/friends/invitation.ts";
 import type { DeviceStore, Log } from "../nara/base/ports.ts";
 import { type Identity, identityOf } from "../nara/identity/identity.ts";
 import { validateCustomTopics } from "../nara/runtime/custom-topics.ts";
 import { isService, type Service } from "../nara/runtime/service.ts";
-import { inviterIn } from "../nara/services/friends/invitation.ts";
 import { findInvitationCode } from "../shared/addresses.ts";
 
 /**

@@ -1,5 +1,6 @@
 import { expect, onTestFinished, test } from "vitest";
 import { createNetwork, type Network, onlineStates, seedOf } from "../../tests/support/network.ts";
+import { withDelta } from "../app/view/view-parts.ts";
 import * as spanish from "../locales/es/nara.ts";
 import { msOf, secondsOf } from "./base/nanoseconds.ts";
 import { english } from "./base/texts.ts";
@@ -17,7 +18,6 @@ import type { Nara } from "./nara.ts";
 import { addEvent } from "./testing/add-event.ts";
 import { createSimulatedCrypto } from "./testing/simulated-crypto.ts";
 import { unwrap } from "./testing/unwrap.ts";
-import { withDelta } from "./view/view-parts.ts";
 
 const crypto = createSimulatedCrypto();
 

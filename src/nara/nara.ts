@@ -9,6 +9,13 @@
  * nara.start();
  */
 
+import { connectivityService } from "../app/services/connectivity.ts";
+import { ownCloutService } from "../app/services/own-clout/own-clout.ts";
+import { liveViewsService } from "../app/view/live-views.ts";
+import { timelineService } from "../app/view/timeline.ts";
+import type { MeView, TransportChoice } from "../app/view/view.ts";
+import { createViewFeed } from "../app/view/view-feed.ts";
+import type { NaraView, NaraViewDelta } from "../app/view/view-parts.ts";
 import {
   type Cancel,
   createLogger,
@@ -32,17 +39,10 @@ import type { ApiOf, Service } from "./runtime/service.ts";
 import { asMethods, joinTables } from "./runtime/service-api.ts";
 import { createSettings, type EarlierLife, type SettingsOptions } from "./runtime/settings.ts";
 import { scopeClock } from "./runtime/timers.ts";
-import { connectivityService } from "./services/connectivity.ts";
 import { historyService } from "./services/history/history.ts";
-import { ownCloutService } from "./services/own-clout/own-clout.ts";
 import { presenceService } from "./services/presence/presence.ts";
 import { listServices, type ServiceCommands } from "./services/service-list.ts";
 import type { EventArchive } from "./sync/dump.ts";
-import { liveViewsService } from "./view/live-views.ts";
-import { timelineService } from "./view/timeline.ts";
-import type { MeView, TransportChoice } from "./view/view.ts";
-import { createViewFeed } from "./view/view-feed.ts";
-import type { NaraView, NaraViewDelta } from "./view/view-parts.ts";
 import type { WebApi } from "./web-api/web-api.ts";
 
 export type { WebApiFactory } from "./nara-requests.ts";

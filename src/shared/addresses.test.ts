@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
-import { parseCode } from "../nara/services/friends/invitation.ts";
+import { parseCode } from "../app/services/friends/invitation.ts";
 import {
   addresses,
   addressOf,

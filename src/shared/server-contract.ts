@@ -3,7 +3,7 @@
  * information, the stranger policy, the erasure marker, and push payloads.
  */
 
-import type { Notice } from "../nara/base/server-api.ts";
+import type { Notice } from "../app/base/server-api.ts";
 
 /** The JSON document at `operatorPath`. The server has already validated all values. */
 export interface OperatorInfo {

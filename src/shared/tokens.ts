@@ -3,7 +3,7 @@
  * text meets the WCAG AA contrast ratio of 4.5 : 1 (verified by tokens.test.ts).
  */
 
-import type { Aura } from "../nara/view/view.ts";
+import type { Aura } from "../app/view/view.ts";
 import { clamp } from "./clamp.ts";
 import { contrast, hexToOklch, type Oklch, oklchToHex } from "./oklch.ts";
 

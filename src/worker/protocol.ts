@@ -4,6 +4,7 @@
  */
 import type { CommandName } from "./host/commands.ts";
 
+export { viewPartOf, withDelta } from "../app/view/view-parts.ts";
 export {
   maxNoteBytes,
   maxWaitForFirstReportMs,
@@ -17,7 +18,6 @@ export { founderOf, trendNameOf } from "../nara/identity/appearance.ts";
 export { maxMemoryEvents, minMemoryEvents } from "../nara/identity/host.ts";
 export { transportChoices } from "../nara/mesh/transport-mode.ts";
 export { storesPostcards, storesSocial } from "../nara/trust/personality-filter.ts";
-export { viewPartOf, withDelta } from "../nara/view/view-parts.ts";
 export type { CommandInputs, CommandName, CommandResults, ReplacedNara } from "./host/commands.ts";
 export type { PageView } from "./hosted-nara/hosted-nara.ts";
 export type { QueuedPostcard } from "./hosted-nara/outbox.ts";

@@ -4,6 +4,7 @@
  */
 import { createSystemClock } from "../../src/adapters/clock.ts";
 import { createNodeCrypto } from "../../src/adapters/crypto/server-crypto.ts";
+import type { Personality } from "../../src/app/view/view.ts";
 import type { DropReason } from "../../src/nara/base/drops.ts";
 import type { KeyPair } from "../../src/nara/base/ports.ts";
 import type { TierOf } from "../../src/nara/base/tiers.ts";
@@ -22,7 +23,6 @@ import { createVirtualClock } from "../../src/nara/testing/virtual-clock.ts";
 import { createEventVerifier, type EventOrigin } from "../../src/nara/trust/event-verifier.ts";
 import { createIngestion } from "../../src/nara/trust/ingestion.ts";
 import { createKeyring, type Keyring } from "../../src/nara/trust/keyring.ts";
-import type { Personality } from "../../src/nara/view/view.ts";
 
 const crypto = createNodeCrypto(createSystemClock());
 

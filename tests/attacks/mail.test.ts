@@ -4,10 +4,10 @@
  */
 
 import { expect, test } from "vitest";
+import { fullCodeOf, parseCode, ticketOf } from "../../src/app/services/friends/invitation.ts";
+import { directMail } from "../../src/app/services/friends/mail.ts";
 import { fromUtf8 } from "../../src/nara/codec/utf8.ts";
 import { builtInService, type ServiceContext } from "../../src/nara/runtime/service.ts";
-import { fullCodeOf, parseCode, ticketOf } from "../../src/nara/services/friends/invitation.ts";
-import { directMail } from "../../src/nara/services/friends/mail.ts";
 import { createInMemoryPlaza } from "../../src/nara/testing/in-memory-plaza.ts";
 import { limits } from "../../src/server/base/limits.ts";
 import { tables } from "../../src/server/store/tables.ts";

@@ -3,6 +3,7 @@
  * votes and proposals that other naras send to her.
  */
 
+import type { CheckpointView } from "../../src/app/view/view.ts";
 import type { DropReason } from "../../src/nara/base/drops.ts";
 import type { Result } from "../../src/nara/base/result.ts";
 import { encodeBase64 } from "../../src/nara/codec/base64.ts";
@@ -20,7 +21,6 @@ import {
   toObservation,
   vote,
 } from "../../src/nara/services/checkpoints/messages.ts";
-import type { CheckpointView } from "../../src/nara/view/view.ts";
 import { createVoter } from "../vectors/checkpoint-voter.ts";
 import { alice, nowNs, nowS, type SigningNara, secondsNs } from "./attacked-nara.ts";
 

@@ -1,7 +1,7 @@
 /** Embedding a single nara in another website, in an iframe (docs/how-to/embedding.md). */
 
 import { expect, type Page, test } from "@playwright/test";
-import type { EmbeddedNara } from "../../src/nara/view/view.ts";
+import type { EmbeddedNara } from "../../src/app/view/view.ts";
 import { creatureColours } from "../../src/shared/creature/drawing.ts";
 import { naraSnippet } from "../../src/ui/base/embedding.ts";
 import { axeViolationsOf } from "./support/axe.ts";

@@ -3,8 +3,8 @@
  * (docs/how-to/administration.md).
  */
 import { expect, test } from "vitest";
+import type { ApiParams } from "../../src/app/base/server-api.ts";
 import type { Result } from "../../src/nara/base/result.ts";
-import type { ApiParams } from "../../src/nara/base/server-api.ts";
 import { encodeGo } from "../../src/nara/codec/go-types.ts";
 import { type Postcard, postcard } from "../../src/nara/mesh/wire/protocol.ts";
 import type { Nara } from "../../src/nara/nara.ts";

@@ -3,6 +3,7 @@
  * (docs/reference/protocol/mesh-runtime-checkpoints.md §5, Weaknesses 1 to 3).
  */
 import { expect, test } from "vitest";
+import type { CheckpointView } from "../../src/app/view/view.ts";
 import type { KeyPair, Plaza } from "../../src/nara/base/ports.ts";
 import { encodeBase64 } from "../../src/nara/codec/base64.ts";
 import { fromUtf8, utf8 } from "../../src/nara/codec/utf8.ts";
@@ -11,7 +12,6 @@ import { newSyncEvent, type SyncEvent, signSyncEvent } from "../../src/nara/even
 import type { Nara } from "../../src/nara/nara.ts";
 import { listCheckpointsAbout } from "../../src/nara/services/checkpoints/checkpoints-view.ts";
 import type { CheckpointVote } from "../../src/nara/services/checkpoints/messages.ts";
-import type { CheckpointView } from "../../src/nara/view/view.ts";
 import { validateSentMessage } from "../support/message-validation.ts";
 import { createNetwork, type Network, realCrypto, seedOf } from "../support/network.ts";
 

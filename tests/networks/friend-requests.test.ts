@@ -3,9 +3,9 @@
  */
 
 import { expect, test } from "vitest";
+import { maxInvitations } from "../../src/app/services/friends/contacts.ts";
 import { unknownHost } from "../../src/nara/identity/host.ts";
 import type { Nara } from "../../src/nara/nara.ts";
-import { maxInvitations } from "../../src/nara/services/friends/contacts.ts";
 import { limits } from "../../src/server/base/limits.ts";
 import { startPostNetwork } from "../support/post-network.ts";
 

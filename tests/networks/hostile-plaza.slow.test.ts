@@ -8,6 +8,7 @@ import { readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import fc from "fast-check";
 import { afterAll, beforeAll, expect, test } from "vitest";
+import type { NeighbourView } from "../../src/app/view/view.ts";
 import { fromUtf8, utf8 } from "../../src/nara/codec/utf8.ts";
 import {
   decodeSyncEvent,
@@ -22,7 +23,6 @@ import { inboxLimits } from "../../src/nara/runtime/inbox.ts";
 import { decodeHowdy, encodeHowdy } from "../../src/nara/services/presence/howdy.ts";
 import { decodeNewspaper, encodeNewspaper } from "../../src/nara/services/presence/newspaper.ts";
 import { maxPins } from "../../src/nara/trust/keyring.ts";
-import type { NeighbourView } from "../../src/nara/view/view.ts";
 import { documentedSignatureOf, statusTextIn } from "../support/documented-signatures.ts";
 import { createHostilePlaza, type HostilePlaza } from "../support/hostile-plaza.ts";
 import { validateSentMessage } from "../support/message-validation.ts";

@@ -3,9 +3,9 @@
  * responses, clock skew and rollbacks of the server's store (docs/explanation/sync.md).
  */
 import { expect, test } from "vitest";
+import type { ServerApi } from "../../src/app/base/server-api.ts";
 import type { DeviceStore } from "../../src/nara/base/ports.ts";
 import { err } from "../../src/nara/base/result.ts";
-import type { ServerApi } from "../../src/nara/base/server-api.ts";
 import { createIdentity } from "../../src/nara/identity/identity.ts";
 import { bindSoul } from "../../src/nara/identity/soul.ts";
 import { createMemoryDevice } from "../../src/nara/testing/memory-device.ts";

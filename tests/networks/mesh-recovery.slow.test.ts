@@ -4,6 +4,7 @@
  */
 
 import { expect, test } from "vitest";
+import type { RecoveryView } from "../../src/app/view/view.ts";
 import { fromUtf8 } from "../../src/nara/codec/utf8.ts";
 import { newSyncEvent, type SyncEvent, signSyncEvent } from "../../src/nara/events/sync-event.ts";
 import { memoryProfile } from "../../src/nara/identity/host.ts";
@@ -13,7 +14,6 @@ import { listCheckpointsAbout } from "../../src/nara/services/checkpoints/checkp
 import { zineSpanNs } from "../../src/nara/sync/zine.ts";
 import { testIdentityNamed } from "../../src/nara/testing/mesh-nara.ts";
 import { createSimulatedCrypto } from "../../src/nara/testing/simulated-crypto.ts";
-import type { RecoveryView } from "../../src/nara/view/view.ts";
 import { createNetwork, type Network } from "../support/network.ts";
 import { openTab } from "../support/tab.ts";
 

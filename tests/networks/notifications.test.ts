@@ -6,9 +6,9 @@
 import { createECDH, randomBytes } from "node:crypto";
 import { expect, test } from "vitest";
 import { createSystemRandom } from "../../src/adapters/random.ts";
+import { type ApiParams, apiLimits } from "../../src/app/base/server-api.ts";
 import { msOf } from "../../src/nara/base/nanoseconds.ts";
 import { err, ok } from "../../src/nara/base/result.ts";
-import { type ApiParams, apiLimits } from "../../src/nara/base/server-api.ts";
 import { createMemoryDevice } from "../../src/nara/testing/memory-device.ts";
 import { openPushNotifier, type PushResponse } from "../../src/server/api/push.ts";
 import { limits } from "../../src/server/base/limits.ts";

@@ -1,11 +1,11 @@
 /** Tests that the clout shown to a user is stable, and changes only in response to an event. */
 
 import { expect, test } from "vitest";
+import type { OwnCloutView } from "../../src/app/view/view.ts";
 import { defaultPreferences } from "../../src/nara/identity/preferences.ts";
 import type { Nara } from "../../src/nara/nara.ts";
 import { createSimulatedCrypto } from "../../src/nara/testing/simulated-crypto.ts";
 import { unwrap } from "../../src/nara/testing/unwrap.ts";
-import type { OwnCloutView } from "../../src/nara/view/view.ts";
 import { createNetwork, type Network } from "../support/network.ts";
 
 /** With this seed, ana's personality awards clout for postcards. */

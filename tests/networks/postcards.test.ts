@@ -1,6 +1,7 @@
 /** Tests postcards: their journey from nara to nara, their signature chain and their rate limits. */
 
 import { expect, test } from "vitest";
+import type { PostcardsView } from "../../src/app/view/view.ts";
 import { decodeBase64 } from "../../src/nara/codec/base64.ts";
 import { decodeGo, encodeGo } from "../../src/nara/codec/go-types.ts";
 import { fromUtf8, utf8 } from "../../src/nara/codec/utf8.ts";
@@ -17,7 +18,6 @@ import {
   withHop,
 } from "../../src/nara/services/postcards/chain.ts";
 import { noticeTopic, parseNotice } from "../../src/nara/services/postcards/notice.ts";
-import type { PostcardsView } from "../../src/nara/view/view.ts";
 import { browserHost } from "../support/lively-village.ts";
 import { createNetwork, type Network, onlineStates, realCrypto } from "../support/network.ts";
 

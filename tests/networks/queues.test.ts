@@ -1,13 +1,13 @@
 /** Tests that an item that cannot be processed blocks no other item, and is not lost. */
 
 import { expect, test, vi } from "vitest";
+import type { ServerApi } from "../../src/app/base/server-api.ts";
+import { redemptions } from "../../src/app/services/friends/contacts.ts";
+import { messageRecordId, messages } from "../../src/app/services/friends/conversations.ts";
+import { parseCode } from "../../src/app/services/friends/invitation.ts";
 import { err, ok } from "../../src/nara/base/result.ts";
-import type { ServerApi } from "../../src/nara/base/server-api.ts";
 import { utf8 } from "../../src/nara/codec/utf8.ts";
 import type { Nara } from "../../src/nara/nara.ts";
-import { redemptions } from "../../src/nara/services/friends/contacts.ts";
-import { messageRecordId, messages } from "../../src/nara/services/friends/conversations.ts";
-import { parseCode } from "../../src/nara/services/friends/invitation.ts";
 import { createMemoryDevice } from "../../src/nara/testing/memory-device.ts";
 import { createVirtualClock } from "../../src/nara/testing/virtual-clock.ts";
 import { createMetrics } from "../../src/server/base/metrics.ts";

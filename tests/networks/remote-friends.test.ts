@@ -1,6 +1,6 @@
 /** Tests how a nara polls the server for the online state of a friend in another village. */
 import { expect, test } from "vitest";
-import type { EmbeddedNara } from "../../src/nara/view/view.ts";
+import type { EmbeddedNara } from "../../src/app/view/view.ts";
 import { startPostNetwork } from "../support/post-network.ts";
 
 /**

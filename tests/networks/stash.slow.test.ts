@@ -4,13 +4,13 @@
  */
 
 import { assert, expect, test } from "vitest";
+import type { StashView } from "../../src/app/view/view.ts";
 import { fromUtf8 } from "../../src/nara/codec/utf8.ts";
 import { memoryProfile } from "../../src/nara/identity/host.ts";
 import type { Nara } from "../../src/nara/nara.ts";
 import { refreshTopic, stashRequest } from "../../src/nara/services/stash/messages.ts";
 import { createSimulatedCrypto } from "../../src/nara/testing/simulated-crypto.ts";
 import { unwrap } from "../../src/nara/testing/unwrap.ts";
-import type { StashView } from "../../src/nara/view/view.ts";
 import { createNetwork, type Network } from "../support/network.ts";
 
 const crypto = createSimulatedCrypto();

@@ -4,12 +4,12 @@
  */
 
 import { beforeAll, expect, test } from "vitest";
+import { type NaraViewDelta, withDelta } from "../../src/app/view/view-parts.ts";
 import { social } from "../../src/nara/events/social.ts";
 import { generateName } from "../../src/nara/identity/names.ts";
 import type { Nara } from "../../src/nara/nara.ts";
 import { builtInService } from "../../src/nara/runtime/service.ts";
 import { unwrap } from "../../src/nara/testing/unwrap.ts";
-import { type NaraViewDelta, withDelta } from "../../src/nara/view/view-parts.ts";
 import type { StrangerPolicy } from "../../src/shared/server-contract.ts";
 import { filterDelta, filterResult, filterView } from "../../src/worker/host/stranger-filter.ts";
 import { identifyStrangers } from "../../src/worker/hosted-nara/strangers.ts";

@@ -2,14 +2,14 @@
 
 import * as v from "valibot";
 import { expect, test } from "vitest";
+import type { ApiError, ServerApi } from "../../src/app/base/server-api.ts";
+import { messageRecordId, messages } from "../../src/app/services/friends/conversations.ts";
+import { collection } from "../../src/app/user-data/records.ts";
 import type { DeviceStore } from "../../src/nara/base/ports.ts";
 import { err } from "../../src/nara/base/result.ts";
-import type { ApiError, ServerApi } from "../../src/nara/base/server-api.ts";
 import type { Nara } from "../../src/nara/nara.ts";
-import { messageRecordId, messages } from "../../src/nara/services/friends/conversations.ts";
 import { createMemoryDevice } from "../../src/nara/testing/memory-device.ts";
 import { unwrap } from "../../src/nara/testing/unwrap.ts";
-import { collection } from "../../src/nara/user-data/records.ts";
 import { tables } from "../../src/server/store/tables.ts";
 import type { MemoryServerOptions } from "../../src/server/testing/memory-server.ts";
 import { createInspectableStore } from "../support/inspectable-store.ts";

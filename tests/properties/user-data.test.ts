@@ -5,10 +5,10 @@
 import fc from "fast-check";
 import * as v from "valibot";
 import { expect, test } from "vitest";
+import { collection, type DataRecord } from "../../src/app/user-data/records.ts";
+import { createUserData } from "../../src/app/user-data/user-data.ts";
 import { alwaysEnglish } from "../../src/nara/base/texts.ts";
 import { createMemoryDevice } from "../../src/nara/testing/memory-device.ts";
-import { collection, type DataRecord } from "../../src/nara/user-data/records.ts";
-import { createUserData } from "../../src/nara/user-data/user-data.ts";
 
 const numbers = collection("numbers", v.number());
 

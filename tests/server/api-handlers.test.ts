@@ -1,8 +1,8 @@
 /** Tests the handlers of the server API under virtual time: mail, sync, quotas and TTLs. */
 
 import { expect, test, vi } from "vitest";
+import { apiLimits } from "../../src/app/base/server-api.ts";
 import { err, ok } from "../../src/nara/base/result.ts";
-import { apiLimits } from "../../src/nara/base/server-api.ts";
 import { unwrap } from "../../src/nara/testing/unwrap.ts";
 import { createVirtualClock } from "../../src/nara/testing/virtual-clock.ts";
 import type { UnseenMail } from "../../src/server/api/mail.ts";

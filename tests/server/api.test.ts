@@ -1,7 +1,7 @@
 import { expect, onTestFinished, test, vi } from "vitest";
 import { deriveClientCipher } from "../../src/adapters/mesh/tunnel-api.ts";
+import { apiLimits } from "../../src/app/base/server-api.ts";
 import { err, ok } from "../../src/nara/base/result.ts";
-import { apiLimits } from "../../src/nara/base/server-api.ts";
 import { unwrap } from "../../src/nara/testing/unwrap.ts";
 import { apiRequestHead, mailNotificationHead } from "../../src/tunnel/relay-requests.ts";
 import {

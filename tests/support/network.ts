@@ -4,6 +4,8 @@
  */
 import { createSystemClock } from "../../src/adapters/clock.ts";
 import { createNodeCrypto, createServerCrypto } from "../../src/adapters/crypto/server-crypto.ts";
+import type { ServerApi } from "../../src/app/base/server-api.ts";
+import type { TransportChoice } from "../../src/app/view/view.ts";
 import {
   type BootstrapPeer,
   type Crypto,
@@ -12,7 +14,6 @@ import {
   noMesh,
   type Plaza,
 } from "../../src/nara/base/ports.ts";
-import type { ServerApi } from "../../src/nara/base/server-api.ts";
 import type { CurrentTexts } from "../../src/nara/base/texts.ts";
 import { fromUtf8, utf8 } from "../../src/nara/codec/utf8.ts";
 import type { HostInfo, MemoryProfile } from "../../src/nara/identity/host.ts";
@@ -32,7 +33,6 @@ import {
 } from "../../src/nara/testing/in-memory-plaza.ts";
 import { createSeededRandom } from "../../src/nara/testing/seeded-random.ts";
 import { createVirtualClock, type VirtualClock } from "../../src/nara/testing/virtual-clock.ts";
-import type { TransportChoice } from "../../src/nara/view/view.ts";
 
 /**
  * Real Ed25519 as on a server: Node's implementation, with each signature verified only once for

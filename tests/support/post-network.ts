@@ -3,9 +3,9 @@
  * who open and close their pages.
  */
 
+import type { ServerApi } from "../../src/app/base/server-api.ts";
 import type { DeviceStore } from "../../src/nara/base/ports.ts";
 import type { Result } from "../../src/nara/base/result.ts";
-import type { ServerApi } from "../../src/nara/base/server-api.ts";
 import { encodeBase64 } from "../../src/nara/codec/base64.ts";
 import type { Nara } from "../../src/nara/nara.ts";
 import { createMemoryDevice } from "../../src/nara/testing/memory-device.ts";

@@ -3,6 +3,7 @@
  * (docs/reference/protocol/identity.md §4–§7, docs/reference/protocol/presence-and-life.md §4).
  */
 import { expect } from "vitest";
+import type { OnlineState } from "../../src/app/view/view.ts";
 import { auraOf } from "../../src/nara/identity/aura.ts";
 import {
   areInSameBarrio,
@@ -31,7 +32,6 @@ import {
   raiseBuzz,
   startingBuzz,
 } from "../../src/nara/neighbours/buzz.ts";
-import type { OnlineState } from "../../src/nara/view/view.ts";
 import {
   avatarSeed,
   createAvatarRandom,

@@ -4,14 +4,14 @@
  */
 
 import { beforeAll, expect, test } from "vitest";
+import type { TimelineEntry } from "../../src/app/view/view.ts";
+import type { NaraView } from "../../src/app/view/view-parts.ts";
 import { isSuspicious } from "../../src/nara/base/drops.ts";
 import { decodeSyncEvent, encodeSyncEvent } from "../../src/nara/events/sync-event.ts";
 import { encodeStatus } from "../../src/nara/neighbours/status.ts";
 import { decodeHowdy, encodeHowdy } from "../../src/nara/services/presence/howdy.ts";
 import { decodeNewspaper, encodeNewspaper } from "../../src/nara/services/presence/newspaper.ts";
 import { ledgerRequest, ledgerResponse } from "../../src/nara/sync/legacy-ledger.ts";
-import type { TimelineEntry } from "../../src/nara/view/view.ts";
-import type { NaraView } from "../../src/nara/view/view-parts.ts";
 import { statusTextIn, tsIn } from "../support/documented-signatures.ts";
 import {
   accepted,

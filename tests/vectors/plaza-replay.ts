@@ -3,12 +3,12 @@
  * virtual time, and records the effect of each message.
  */
 
+import type { NeighbourView, TimelineEntry } from "../../src/app/view/view.ts";
+import type { NaraView } from "../../src/app/view/view-parts.ts";
 import type { DropReason } from "../../src/nara/base/drops.ts";
 import { decodeGo, encodeGo } from "../../src/nara/codec/go-types.ts";
 import { fromUtf8, utf8 } from "../../src/nara/codec/utf8.ts";
 import type { Nara } from "../../src/nara/nara.ts";
-import type { NeighbourView, TimelineEntry } from "../../src/nara/view/view.ts";
-import type { NaraView } from "../../src/nara/view/view-parts.ts";
 import {
   type DocumentedSignature,
   documentedSignatureOf,

@@ -5,6 +5,7 @@
  */
 
 import { expect } from "vitest";
+import type { Personality } from "../../src/app/view/view.ts";
 import type { SyncEvent } from "../../src/nara/events/sync-event.ts";
 import { type Coordinate, distanceMs } from "../../src/nara/identity/barrio.ts";
 import { foldLife, unknownLife } from "../../src/nara/life/fold.ts";
@@ -26,7 +27,6 @@ import { createProjections, type Projections } from "../../src/nara/projections/
 import { trimmedMean } from "../../src/nara/services/checkpoints/voting.ts";
 import { nearClout } from "../../src/nara/services/postcards/route.ts";
 import { startTimeConsensus } from "../../src/nara/services/presence/message-handlers.ts";
-import type { Personality } from "../../src/nara/view/view.ts";
 import {
   createReferenceLedger,
   type LedgerOp,

@@ -3,6 +3,7 @@
  * events-and-ledger.md §5).
  */
 import { expect } from "vitest";
+import type { OnlineState, Personality } from "../../src/app/view/view.ts";
 import { msOf } from "../../src/nara/base/nanoseconds.ts";
 import { quipIndex } from "../../src/nara/events/quips.ts";
 import {
@@ -32,7 +33,6 @@ import {
   isImportantEnough,
   passesPersonalityFilter,
 } from "../../src/nara/trust/personality-filter.ts";
-import type { OnlineState, Personality } from "../../src/nara/view/view.ts";
 import { checkLongGone } from "./long-gone.ts";
 import { coverSections, testCases, vectors } from "./support.ts";
 

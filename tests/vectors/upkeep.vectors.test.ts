@@ -4,6 +4,7 @@
  */
 
 import { expect } from "vitest";
+import type { OnlineState } from "../../src/app/view/view.ts";
 import { isLongGone } from "../../src/nara/life/lives.ts";
 import {
   joinsBelow,
@@ -12,7 +13,6 @@ import {
   trendBuzz,
   trendSides,
 } from "../../src/nara/services/trends.ts";
-import type { OnlineState } from "../../src/nara/view/view.ts";
 import { checkLongGone } from "./long-gone.ts";
 import { nowS } from "./presence-receiver.ts";
 import { coverSections, testCases } from "./support.ts";

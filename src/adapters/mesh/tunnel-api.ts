@@ -4,16 +4,16 @@
  */
 import { ed25519, x25519 } from "@noble/curves/ed25519.js";
 import * as v from "valibot";
-import { createListeners } from "../../nara/base/listeners.ts";
-import type { Clock } from "../../nara/base/ports.ts";
-import { err } from "../../nara/base/result.ts";
-import { parseJsonAs } from "../../nara/base/schemas.ts";
 import {
   type ApiResult,
   apiErrors,
   apiMethods,
   type ServerApi,
-} from "../../nara/base/server-api.ts";
+} from "../../app/base/server-api.ts";
+import { createListeners } from "../../nara/base/listeners.ts";
+import type { Clock } from "../../nara/base/ports.ts";
+import { err } from "../../nara/base/result.ts";
+import { parseJsonAs } from "../../nara/base/schemas.ts";
 import {
   type ApiCipher,
   apiRequestHead,

@@ -10,6 +10,8 @@
  * A lost tunnel reconnects with exponential backoff. The relay reserves the address in the
  * meantime, for a limited time.
  */
+
+import type { ServerApi } from "../../app/base/server-api.ts";
 import { createListeners } from "../../nara/base/listeners.ts";
 import { msOf } from "../../nara/base/nanoseconds.ts";
 import type {
@@ -26,7 +28,6 @@ import type {
 } from "../../nara/base/ports.ts";
 import { err, ok, type Result } from "../../nara/base/result.ts";
 import { backoffMs } from "../../nara/base/retry.ts";
-import type { ServerApi } from "../../nara/base/server-api.ts";
 import { fromUtf8, utf8 } from "../../nara/codec/utf8.ts";
 import {
   type CancelReason,

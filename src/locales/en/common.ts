@@ -1,7 +1,7 @@
 /** Texts that many views share, and the texts of the app shell. */
 
+import type { Personality } from "../../app/view/view.ts";
 import { founderOf, trendNameOf } from "../../nara/identity/appearance.ts";
-import type { Personality } from "../../nara/view/view.ts";
 import type { ViewName } from "../../shared/addresses.ts";
 import { dateFormats, fifthOf, largestUnit, roundedAgeMs, withThinSpaces } from "../formats.ts";
 

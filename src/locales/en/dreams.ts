@@ -5,7 +5,7 @@
  * Captions are in the nara's voice: lower case, short and deadpan. Each language has its own jokes
  * rather than translations.
  */
-import type { Occasion, Place } from "../../nara/services/dreams/places.ts";
+import type { Occasion, Place } from "../../app/services/dreams/places.ts";
 
 /**
  * The texts for one place, the setting of a dream's picture. Companions are other naras that appear

@@ -1,8 +1,8 @@
 /** Texts for the list of neighbours, a nara's profile, games, clout, invitations and friendship. */
 
+import type { Personality, Score } from "../../app/view/view.ts";
 import type { Hand } from "../../nara/events/gestures.ts";
 import type { CharacterId } from "../../nara/identity/appearance.ts";
-import type { Personality, Score } from "../../nara/view/view.ts";
 import { common } from "./common.ts";
 
 const { ordinal } = common;

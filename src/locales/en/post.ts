@@ -1,6 +1,6 @@
 /** Texts for postcards, the album, letters, and diary entries about friends and visitors. */
 
-import type { MailState } from "../../nara/view/view.ts";
+import type { MailState } from "../../app/view/view.ts";
 import { common, dates } from "./common.ts";
 
 /** Sending, tracking and reading postcards. */

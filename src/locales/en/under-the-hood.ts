@@ -3,8 +3,8 @@
  * and the ledger.
  */
 
+import type { CheckpointStatsView } from "../../app/view/view.ts";
 import type { DropReason } from "../../nara/base/drops.ts";
-import type { CheckpointStatsView } from "../../nara/view/view.ts";
 import { withThinSpaces } from "../formats.ts";
 import { common, dates } from "./common.ts";
 

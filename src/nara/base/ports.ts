@@ -7,8 +7,8 @@
  * forwards HTTP requests to it through a WebSocket tunnel.
  */
 
+import type { ServerApi } from "../../app/base/server-api.ts";
 import { err, type Result } from "./result.ts";
-import type { ServerApi } from "./server-api.ts";
 
 /**
  * Cancels a timer or removes a listener.

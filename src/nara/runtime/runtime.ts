@@ -7,6 +7,9 @@
  * state that the UI shows). Services and the view subscribe to the runtime instead.
  */
 
+import { noServer } from "../../app/base/server-api.ts";
+import { createSealedBox } from "../../app/services/friends/sealed-box.ts";
+import { createUserData } from "../../app/user-data/user-data.ts";
 import { createListeners, isolated } from "../base/listeners.ts";
 import {
   type Cancel,
@@ -16,20 +19,17 @@ import {
   type Ports,
 } from "../base/ports.ts";
 import type { Result } from "../base/result.ts";
-import { noServer } from "../base/server-api.ts";
 import { alwaysEnglish, type CurrentTexts } from "../base/texts.ts";
 import { utf8 } from "../codec/utf8.ts";
 import { eventKinds } from "../events/sync-event.ts";
 import type { Identity } from "../identity/identity.ts";
 import type { Vault } from "../identity/seal.ts";
 import { createMesh } from "../mesh/mesh.ts";
-import { createUserData } from "../user-data/user-data.ts";
 import { createRegistry, type Self } from "./behaviour.ts";
 import { createEmitter, createPendingRequests } from "./emitter.ts";
 import { createNetworkState } from "./network-state.ts";
 import { createPlazaConnection, peerTopic } from "./plaza-connection.ts";
 import { createReceiver } from "./receiver.ts";
-import { createSealedBox } from "./sealed-box.ts";
 import type { Service, TimelineNote } from "./service.ts";
 import { checkedCommands, scopeCommands } from "./service-api.ts";
 import { createServiceHost, type ViewChange } from "./service-host.ts";

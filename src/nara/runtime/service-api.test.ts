@@ -1,5 +1,6 @@
 import * as v from "valibot";
 import { expect, expectTypeOf, test } from "vitest";
+import { mergeDeltas, withDelta } from "../../app/view/view-parts.ts";
 import type { LibraryNara } from "../../library/library-nara.ts";
 import { err, ok, type Result } from "../base/result.ts";
 import { english } from "../base/texts.ts";
@@ -8,7 +9,6 @@ import { createIdleNara } from "../testing/idle-nara.ts";
 import { createMockRuntime, stub } from "../testing/mock-runtime.ts";
 import { createSimulatedCrypto } from "../testing/simulated-crypto.ts";
 import { createVirtualClock } from "../testing/virtual-clock.ts";
-import { mergeDeltas, withDelta } from "../view/view-parts.ts";
 import { service } from "./service.ts";
 import { type CommandsOf, command } from "./service-api.ts";
 

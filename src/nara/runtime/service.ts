@@ -15,10 +15,13 @@
  * Dependencies must be acyclic. A service notifies its dependants through listeners, such as
  * `presence.onNeighbourChange`.
  */
+
+import type { ServerApi } from "../../app/base/server-api.ts";
+import type { SealedBox } from "../../app/services/friends/sealed-box.ts";
+import type { UserData } from "../../app/user-data/user-data.ts";
 import type { Listeners } from "../base/listeners.ts";
 import type { Cancel, Clock, Crypto, KeyPair, Logger, Random } from "../base/ports.ts";
 import type { Result } from "../base/result.ts";
-import type { ServerApi } from "../base/server-api.ts";
 import type { CurrentTexts, Wording, Words } from "../base/texts.ts";
 import type { EventKindName, Payloads, SyncEvent, SyncEventOf } from "../events/sync-event.ts";
 import type { Personality } from "../identity/appearance.ts";
@@ -28,7 +31,6 @@ import type { Mesh } from "../mesh/mesh.ts";
 import type { Neighbour } from "../neighbours/neighbour.ts";
 import type { EventOrigin } from "../trust/event-verifier.ts";
 import type { Ingestion } from "../trust/ingestion.ts";
-import type { UserData } from "../user-data/user-data.ts";
 import type {
   AnyBehaviour,
   Behaviour,
@@ -40,7 +42,6 @@ import type {
 } from "./behaviour.ts";
 import type { NetworkState } from "./network-state.ts";
 import type { PlazaConnection } from "./plaza-connection.ts";
-import type { SealedBox } from "./sealed-box.ts";
 import type { ServiceApi } from "./service-api.ts";
 import type { NaraSettings } from "./settings.ts";
 

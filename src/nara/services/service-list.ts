@@ -3,34 +3,34 @@
  * import only types from this module.
  */
 
+import { abuseReportsService } from "../../app/services/abuse-reports.ts";
+import { backupService } from "../../app/services/backup.ts";
+import { connectivityService } from "../../app/services/connectivity.ts";
+import { dreamsService } from "../../app/services/dreams/dreams.ts";
+import { friendsService } from "../../app/services/friends/friends.ts";
+import { notificationsService } from "../../app/services/notifications.ts";
+import { oneDeviceService } from "../../app/services/one-device.ts";
+import { ownCloutService } from "../../app/services/own-clout/own-clout.ts";
+import { presentsService } from "../../app/services/presents.ts";
+import { recallService } from "../../app/services/recall/recall.ts";
+import { rockPaperScissorsService } from "../../app/services/rock-paper-scissors/rock-paper-scissors.ts";
+import { albumService } from "../../app/services/user-data/album.ts";
+import { deviceSyncService } from "../../app/services/user-data/device-sync.ts";
+import { plantService } from "../../app/services/user-data/plant.ts";
+import { preferencesService } from "../../app/services/user-data/preferences.ts";
+import { recoveryKeysService } from "../../app/services/user-data/recovery-keys.ts";
 import { builtInService, type Service } from "../runtime/service.ts";
 import type { CommandsOf, ViewsOf } from "../runtime/service-api.ts";
-import { abuseReportsService } from "./abuse-reports.ts";
-import { acquaintancesService } from "./acquaintances/acquaintances.ts";
-import { backupService } from "./backup.ts";
 import { checkpointsService } from "./checkpoints/checkpoints.ts";
-import { connectivityService } from "./connectivity.ts";
 import { coordinatesService } from "./coordinates/coordinates.ts";
-import { dreamsService } from "./dreams/dreams.ts";
-import { friendsService } from "./friends/friends.ts";
 import { directService } from "./gossip/direct.ts";
 import { gossipService } from "./gossip/gossip.ts";
 import { historyService } from "./history/history.ts";
-import { notificationsService } from "./notifications.ts";
-import { oneDeviceService } from "./one-device.ts";
-import { ownCloutService } from "./own-clout/own-clout.ts";
 import { postcardsService } from "./postcards/postcards.ts";
 import { presenceService } from "./presence/presence.ts";
-import { recallService } from "./recall/recall.ts";
-import { rockPaperScissorsService } from "./rock-paper-scissors/rock-paper-scissors.ts";
 import { socialService } from "./social/social.ts";
 import { stashService } from "./stash/stash.ts";
 import { trendsService } from "./trends.ts";
-import { albumService } from "./user-data/album.ts";
-import { plantService } from "./user-data/plant.ts";
-import { preferencesService } from "./user-data/preferences.ts";
-import { recoveryKeysService } from "./user-data/recovery-keys.ts";
-import { syncService } from "./user-data/sync.ts";
 
 /**
  * Connects the stash to the presence service. The stash service cannot do that itself, because the
@@ -63,7 +63,7 @@ const builtInServices = [
   stashService,
   stashStatusService,
   checkpointsService,
-  syncService,
+  deviceSyncService,
   preferencesService,
   recoveryKeysService,
   socialService,
@@ -72,7 +72,7 @@ const builtInServices = [
   dreamsService,
   albumService,
   plantService,
-  acquaintancesService,
+  presentsService,
   backupService,
   abuseReportsService,
   notificationsService,

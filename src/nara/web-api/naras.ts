@@ -2,6 +2,8 @@
  * The web API routes that describe the known naras: `/narae.json`, `/api.json`, `/status/…` and
  * `/profile/…` (docs/reference/protocol/ui-and-api.md §b).
  */
+
+import type { Barrio } from "../../app/view/view.ts";
 import { nsPerS } from "../base/nanoseconds.ts";
 import { goMap } from "../codec/go-format.ts";
 import { encodeGo } from "../codec/go-types.ts";
@@ -17,7 +19,6 @@ import {
 import type { Neighbour } from "../neighbours/neighbour.ts";
 import { type NaraStatus, statusType } from "../neighbours/status.ts";
 import type { TeasePartner } from "../projections/projections.ts";
-import type { Barrio } from "../view/view.ts";
 import {
   type Json,
   jsonResponse,

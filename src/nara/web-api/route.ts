@@ -4,6 +4,8 @@
  * The JSON matches that of the Go reference implementation. Most responses are Go maps, whose keys
  * are sorted. The others are Go structs, whose keys are in declaration order.
  */
+
+import type { Barrio } from "../../app/view/view.ts";
 import type { DropReason } from "../base/drops.ts";
 import type { ErrorLog } from "../base/listeners.ts";
 import { secondsOf } from "../base/nanoseconds.ts";
@@ -21,7 +23,6 @@ import type { NaraStatus } from "../neighbours/status.ts";
 import type { Projections } from "../projections/projections.ts";
 import type { Stash } from "../services/stash/stash.ts";
 import type { Keyring } from "../trust/keyring.ts";
-import type { Barrio } from "../view/view.ts";
 
 /** What the routes need from the nara. Only `startJourney` and `stash` can change its state. */
 export interface WebApiDeps {

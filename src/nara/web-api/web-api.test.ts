@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import type { StashView } from "../../app/view/view.ts";
 import { secondsOf } from "../base/nanoseconds.ts";
 import { err, ok } from "../base/result.ts";
 import { heartbeatPayload } from "../events/social.ts";
@@ -8,7 +9,6 @@ import type { Note } from "../services/stash/note.ts";
 import { addEvent } from "../testing/add-event.ts";
 import { testIdentityNamed, textOf } from "../testing/mesh-nara.ts";
 import { createWebApiFixture } from "../testing/web-api-fixture.ts";
-import type { StashView } from "../view/view.ts";
 import { maxListeners } from "./web-api.ts";
 
 const readable = [

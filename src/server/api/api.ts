@@ -4,15 +4,15 @@
  */
 
 import * as v from "valibot";
-import type { Clock } from "../../nara/base/ports.ts";
-import { err, ok, type Result } from "../../nara/base/result.ts";
-import { keySchema } from "../../nara/base/schemas.ts";
 import {
   type ApiError,
   type ApiMethod,
   apiMethods,
   type RemotePresence,
-} from "../../nara/base/server-api.ts";
+} from "../../app/base/server-api.ts";
+import type { Clock } from "../../nara/base/ports.ts";
+import { err, ok, type Result } from "../../nara/base/result.ts";
+import { keySchema } from "../../nara/base/schemas.ts";
 import { canonicalBase64 } from "../../nara/codec/base64.ts";
 import type { Capabilities } from "../../shared/capabilities.ts";
 import { firstVillage } from "../../tunnel/handshake.ts";

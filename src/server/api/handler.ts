@@ -1,8 +1,9 @@
 /** Types and helpers that all handlers of the server API share. */
+
+import type { ApiError, ApiMethod, ApiParams, ApiResult } from "../../app/base/server-api.ts";
 import { msOf } from "../../nara/base/nanoseconds.ts";
 import type { Clock } from "../../nara/base/ports.ts";
 import { err, ok, type Result } from "../../nara/base/result.ts";
-import type { ApiError, ApiMethod, ApiParams, ApiResult } from "../../nara/base/server-api.ts";
 import type { ServerContext } from "../base/context.ts";
 import { limits } from "../base/limits.ts";
 import type { DailyQuota } from "../store/capacity.ts";

@@ -11,10 +11,6 @@
  */
 
 import * as v from "valibot";
-import { msOf } from "../../nara/base/nanoseconds.ts";
-import type { Cancel, Clock } from "../../nara/base/ports.ts";
-import { err, ok } from "../../nara/base/result.ts";
-import { backoffMs } from "../../nara/base/retry.ts";
 import {
   type ApiMethod,
   type ApiParams,
@@ -22,7 +18,11 @@ import {
   apiLimits,
   type Notice,
   type SendResult,
-} from "../../nara/base/server-api.ts";
+} from "../../app/base/server-api.ts";
+import { msOf } from "../../nara/base/nanoseconds.ts";
+import type { Cancel, Clock } from "../../nara/base/ports.ts";
+import { err, ok } from "../../nara/base/result.ts";
+import { backoffMs } from "../../nara/base/retry.ts";
 import { limits } from "../base/limits.ts";
 import type { Bus } from "../cluster/bus.ts";
 import type { NaraSet } from "../erasure/tombstones.ts";

@@ -12,17 +12,17 @@
 
 import * as v from "valibot";
 import { generateRequestDetails, generateVAPIDKeys } from "web-push";
-import { msOf } from "../../nara/base/nanoseconds.ts";
-import type { Clock } from "../../nara/base/ports.ts";
-import { err, ok, type Result } from "../../nara/base/result.ts";
-import { backoffMs, retry } from "../../nara/base/retry.ts";
-import { quietHoursSchema } from "../../nara/base/schemas.ts";
 import {
   type ApiParams,
   apiLimits,
   type PushDevice,
   pushDeviceSchema,
-} from "../../nara/base/server-api.ts";
+} from "../../app/base/server-api.ts";
+import { msOf } from "../../nara/base/nanoseconds.ts";
+import type { Clock } from "../../nara/base/ports.ts";
+import { err, ok, type Result } from "../../nara/base/result.ts";
+import { backoffMs, retry } from "../../nara/base/retry.ts";
+import { quietHoursSchema } from "../../nara/base/schemas.ts";
 import { sha256Hex } from "../../nara/codec/sha256.ts";
 import { isQuiet, type QuietHours } from "../../nara/identity/preferences.ts";
 import type { PushPayload } from "../../shared/server-contract.ts";

@@ -6,16 +6,16 @@
  */
 
 import * as v from "valibot";
+import type { ApiParams } from "../../app/base/server-api.ts";
+import { parseMail } from "../../app/services/friends/mail.ts";
+import { verifySignedMail } from "../../app/services/friends/sealed-box.ts";
 import { msOf } from "../../nara/base/nanoseconds.ts";
 import type { Crypto } from "../../nara/base/ports.ts";
 import { err, ok } from "../../nara/base/result.ts";
-import type { ApiParams } from "../../nara/base/server-api.ts";
 import { decodeGo } from "../../nara/codec/go-types.ts";
 import { sha256Hex } from "../../nara/codec/sha256.ts";
 import { isValidPeerName } from "../../nara/identity/names.ts";
 import { postcard } from "../../nara/mesh/wire/protocol.ts";
-import { verifySignedMail } from "../../nara/runtime/sealed-box.ts";
-import { parseMail } from "../../nara/services/friends/mail.ts";
 import { isSignedBy } from "../../nara/services/postcards/chain.ts";
 import type { ServerContext } from "../base/context.ts";
 import { limits } from "../base/limits.ts";

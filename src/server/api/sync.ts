@@ -5,9 +5,9 @@
  */
 
 import * as v from "valibot";
+import { apiLimits } from "../../app/base/server-api.ts";
 import type { Clock } from "../../nara/base/ports.ts";
 import { err, ok } from "../../nara/base/result.ts";
-import { apiLimits } from "../../nara/base/server-api.ts";
 import { fromUtf8, utf8 } from "../../nara/codec/utf8.ts";
 import { erasedMarker } from "../../shared/server-contract.ts";
 import { growthOf } from "../store/capacity.ts";

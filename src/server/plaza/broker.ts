@@ -12,13 +12,13 @@ import mqttPacket from "mqtt-packet";
 import { after, createSystemClock } from "../../adapters/clock.ts";
 import { createNobleCrypto } from "../../adapters/crypto/noble-crypto.ts";
 import { createSystemRandom } from "../../adapters/random.ts";
+import { openingTopic } from "../../app/services/one-device.ts";
 import { type Cancel, type Clock, noMesh } from "../../nara/base/ports.ts";
 import { createIdentity } from "../../nara/identity/identity.ts";
 import { isValidPeerName } from "../../nara/identity/names.ts";
 import { bindSoul } from "../../nara/identity/soul.ts";
 import { createNara } from "../../nara/nara.ts";
 import { isCustomTopic } from "../../nara/runtime/custom-topics.ts";
-import { openingTopic } from "../../nara/services/one-device.ts";
 import { limits } from "../base/limits.ts";
 import { chunkOverheadBytes } from "../entry/connection.ts";
 

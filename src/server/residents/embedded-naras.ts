@@ -5,6 +5,7 @@
  */
 
 import { LRUCache } from "lru-cache";
+import type { EmbeddedNara, LastAction } from "../../app/view/view.ts";
 import { msOf } from "../../nara/base/nanoseconds.ts";
 import { fromUtf8, utf8 } from "../../nara/codec/utf8.ts";
 import { chosenQuip, hasQuips } from "../../nara/events/quips.ts";
@@ -14,7 +15,6 @@ import { isGeneratedName, isValidPeerName } from "../../nara/identity/names.ts";
 import type { Ledger } from "../../nara/ledger/ledger.ts";
 import type { Nara } from "../../nara/nara.ts";
 import { isOnline, type Neighbour } from "../../nara/neighbours/neighbour.ts";
-import type { EmbeddedNara, LastAction } from "../../nara/view/view.ts";
 import { firstVillage } from "../../tunnel/handshake.ts";
 import { dayMs, limits } from "../base/limits.ts";
 import type { Bus } from "../cluster/bus.ts";

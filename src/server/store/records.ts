@@ -7,12 +7,12 @@
 import { existsSync, mkdirSync, readFileSync } from "node:fs";
 import { dirname } from "node:path";
 import * as v from "valibot";
+import type { EmbeddedNara } from "../../app/view/view.ts";
 import { err, ok, type Result } from "../../nara/base/result.ts";
 import { keySchema } from "../../nara/base/schemas.ts";
 import { fromUtf8, utf8 } from "../../nara/codec/utf8.ts";
 import { type Identity, identityNamed } from "../../nara/identity/identity.ts";
 import { parseSoul } from "../../nara/identity/soul.ts";
-import type { EmbeddedNara } from "../../nara/view/view.ts";
 import { errorReason, readTextFile, replaceFile } from "../base/file-system.ts";
 import { limits } from "../base/limits.ts";
 import { compareAndSwap, DamagedEntryError, decodeEntry, decodeJson, type Store } from "./store.ts";

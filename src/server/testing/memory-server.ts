@@ -2,9 +2,9 @@
 
 import { createSystemClock } from "../../adapters/clock.ts";
 import { createNodeCrypto } from "../../adapters/crypto/server-crypto.ts";
+import type { ServerApi } from "../../app/base/server-api.ts";
 import { createListeners } from "../../nara/base/listeners.ts";
 import { err } from "../../nara/base/result.ts";
-import type { ServerApi } from "../../nara/base/server-api.ts";
 import { createAwaitedCrypto } from "../../nara/testing/awaited-crypto.ts";
 import type { VirtualClock } from "../../nara/testing/virtual-clock.ts";
 import { allCapabilities } from "../../shared/capabilities.ts";

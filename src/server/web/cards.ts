@@ -17,12 +17,12 @@ import type { SKRSContext2D } from "@napi-rs/canvas";
 import { Hono } from "hono";
 import { LRUCache } from "lru-cache";
 import pLimit from "p-limit";
+import type { EmbeddedNara } from "../../app/view/view.ts";
 import { common as commonTexts } from "../../locales/en/common.ts";
 import { frame as frameTexts } from "../../locales/en/embed.ts";
 import { buzzLevel } from "../../locales/formats.ts";
 import type { Clock } from "../../nara/base/ports.ts";
 import { charactersOf } from "../../nara/codec/written-text.ts";
-import type { EmbeddedNara } from "../../nara/view/view.ts";
 import {
   type CreatureAppearance,
   creatureSvg,

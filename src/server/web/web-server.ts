@@ -10,9 +10,9 @@ import { getRequestListener } from "@hono/node-server";
 import { Hono } from "hono";
 import { WebSocketServer } from "ws";
 import { messageLimits } from "../../adapters/plaza/mqtt-node.ts";
+import type { EmbeddedNara } from "../../app/view/view.ts";
 import { maxWrappedSoulBytes } from "../../nara/base/limits.ts";
 import { copyText } from "../../nara/codec/json-reader.ts";
-import type { EmbeddedNara } from "../../nara/view/view.ts";
 import {
   type Capabilities,
   capabilitiesHeader,

@@ -8,7 +8,7 @@
  * - The markup uses no styles, filters or text, so all SVG renderers draw it identically.
  * - The markup contains no untrusted strings.
  */
-import type { Aura, NaraAppearance } from "../../nara/view/view.ts";
+import type { Aura, NaraAppearance } from "../../app/view/view.ts";
 import { clamp } from "../clamp.ts";
 import { hexToOklch, type Oklch, oklchToHex, parseHex } from "../oklch.ts";
 import { drawAccessory } from "./accessories.ts";

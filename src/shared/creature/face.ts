@@ -5,7 +5,7 @@
  * also depends on its temper, one of four character types that are derived from the nara's
  * personality.
  */
-import type { Personality } from "../../nara/view/view.ts";
+import type { Personality } from "../../app/view/view.ts";
 
 export type Temper = "calm" | "shy" | "proud" | "lively";
 

@@ -3,7 +3,7 @@
  * nara's aura. The function is pure. The SVG uses no styles, filters or text, so all renderers draw
  * it identically.
  */
-import type { Aura } from "../../nara/view/view.ts";
+import type { Aura } from "../../app/view/view.ts";
 import { type TokenName, tokensFromAura } from "../tokens.ts";
 
 /**

@@ -2,9 +2,10 @@
  * Formats the result of a tease, a wave or a game of rock-paper-scissors as a sentence for the
  * user.
  */
+
+import type { GameResult } from "../../app/services/rock-paper-scissors/rock-paper-scissors.ts";
 import type { Catalogue } from "../../locales/catalogue.ts";
 import type { Hand } from "../../nara/events/gestures.ts";
-import type { GameResult } from "../../nara/services/rock-paper-scissors/rock-paper-scissors.ts";
 import { type CommandResults, compareHands, handIcons, hands } from "../../worker/protocol.ts";
 import { withJoke } from "./spoken-lines.ts";
 

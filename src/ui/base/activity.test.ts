@@ -1,9 +1,9 @@
 import { expect, test } from "vitest";
+import { entryFieldsOf } from "../../app/services/recall/event-entries.ts";
+import type { TimelineEntry } from "../../app/view/view.ts";
+import { type NaraView, withDelta } from "../../app/view/view-parts.ts";
 import type { SocialPayload } from "../../nara/events/social.ts";
 import { describeEvent, newSyncEvent, type SyncEvent } from "../../nara/events/sync-event.ts";
-import { entryFieldsOf } from "../../nara/services/recall/event-entries.ts";
-import type { TimelineEntry } from "../../nara/view/view.ts";
-import { type NaraView, withDelta } from "../../nara/view/view-parts.ts";
 import { sampleFriend } from "../testing/sample-friends.ts";
 import { quietView, sampleNews } from "../testing/sample-news.ts";
 import { sampleNeighbour } from "../testing/sample-view.ts";

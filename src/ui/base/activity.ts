@@ -4,15 +4,15 @@
  * postcards and the mail of friends. The animation on the home page, the diary and the album all
  * consume the feed (docs/explanation/living-scene.md).
  */
-import type { GameResult } from "../../nara/services/rock-paper-scissors/rock-paper-scissors.ts";
+import type { GameResult } from "../../app/services/rock-paper-scissors/rock-paper-scissors.ts";
 import type {
   CarriedPostcard,
   CompletedPostcard,
   FriendMessageView,
   FriendView,
   TimelineEntry,
-} from "../../nara/view/view.ts";
-import type { NaraView } from "../../nara/view/view-parts.ts";
+} from "../../app/view/view.ts";
+import type { NaraView } from "../../app/view/view-parts.ts";
 import { compareHands, hands } from "../../worker/protocol.ts";
 import { gameWith, handOf } from "./action-results.ts";
 import { isBlockedName } from "./friend-names.ts";

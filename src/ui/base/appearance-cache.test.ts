@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import type { NeighbourView } from "../../nara/view/view.ts";
+import type { NeighbourView } from "../../app/view/view.ts";
 import {
   createDeniedPageStorage,
   createInMemoryPageStorage,

@@ -2,7 +2,7 @@
  * Applies the colour theme that derives from an aura. Both the light and the dark variant are
  * written, and the browser selects one.
  */
-import type { Aura } from "../../nara/view/view.ts";
+import type { Aura } from "../../app/view/view.ts";
 import { type SchemeTokens, tokenNames, tokensFromAura } from "../../shared/tokens.ts";
 
 interface StyleTarget {

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
+import type { NaraView } from "../../app/view/view-parts.ts";
 import { notices as texts } from "../../locales/en/home.ts";
-import type { NaraView } from "../../nara/view/view-parts.ts";
 import { sampleView } from "../testing/sample-view.ts";
 import { clockSkewText, offlineText, shownOnline } from "./connection-status.ts";
 

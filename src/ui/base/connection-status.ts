@@ -2,9 +2,10 @@
  * Derives what the page shows about connectivity: who is online, and warnings about an unresponsive
  * worker, a lost connection and clock skew.
  */
+
+import type { FriendView, NeighbourView, OnlineState, PlazaView } from "../../app/view/view.ts";
+import type { NaraView } from "../../app/view/view-parts.ts";
 import type { Catalogue } from "../../locales/catalogue.ts";
-import type { FriendView, NeighbourView, OnlineState, PlazaView } from "../../nara/view/view.ts";
-import type { NaraView } from "../../nara/view/view-parts.ts";
 import { parseBlockedReason } from "../../shared/server-contract.ts";
 import type { NaraClient } from "./nara-client.ts";
 

@@ -2,9 +2,10 @@
  * Embedding naras in other websites: the HTML snippets, and the client for the server-sent events
  * that report the state of an embedded nara (docs/how-to/embedding.md).
  */
+
+import type { EmbeddedNara } from "../../app/view/view.ts";
 import type { Language } from "../../locales/languages.ts";
 import type { Cancel } from "../../nara/base/ports.ts";
-import type { EmbeddedNara } from "../../nara/view/view.ts";
 import { addressOf } from "../../shared/addresses.ts";
 import { escapeHtml } from "../../shared/escape-html.ts";
 

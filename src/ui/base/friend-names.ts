@@ -6,9 +6,9 @@
  * resolves to the neighbour that currently holds the name (neighbour-list.ts).
  */
 import { type Accessor, createMemo } from "solid-js";
-import type { BlockedView } from "../../nara/services/friends/friends-view.ts";
-import type { FriendView, NaraCard } from "../../nara/view/view.ts";
-import type { NaraView } from "../../nara/view/view-parts.ts";
+import type { BlockedView } from "../../app/services/friends/friends-view.ts";
+import type { FriendView, NaraCard } from "../../app/view/view.ts";
+import type { NaraView } from "../../app/view/view-parts.ts";
 import { shortName } from "../../shared/short-name.ts";
 import { isolated } from "./names.ts";
 import { usePage } from "./page-context.ts";

@@ -8,9 +8,9 @@
  */
 
 import { createMemo } from "solid-js";
+import type { NeighbourView } from "../../app/view/view.ts";
+import type { NaraView } from "../../app/view/view-parts.ts";
 import { rightToLeft } from "../../nara/codec/written-text.ts";
-import type { NeighbourView } from "../../nara/view/view.ts";
-import type { NaraView } from "../../nara/view/view-parts.ts";
 import { generatedNamePattern, numberedName, shortName } from "../../shared/short-name.ts";
 
 /**

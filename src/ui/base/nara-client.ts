@@ -8,11 +8,11 @@
  */
 import { batch, createComputed, createSignal, untrack } from "solid-js";
 import { createStore, reconcile } from "solid-js/store";
+import type { SyncState } from "../../app/services/user-data/device-sync.ts";
+import type { CarriedPostcard } from "../../app/view/view.ts";
+import type { NaraView, ViewPartName } from "../../app/view/view-parts.ts";
 import type { Catalogue } from "../../locales/catalogue.ts";
 import type { Result } from "../../nara/base/result.ts";
-import type { SyncState } from "../../nara/services/user-data/sync.ts";
-import type { CarriedPostcard } from "../../nara/view/view.ts";
-import type { NaraView, ViewPartName } from "../../nara/view/view-parts.ts";
 import type { Capabilities, Capability } from "../../shared/capabilities.ts";
 import type { HostError } from "../../worker/page/connect.ts";
 import {

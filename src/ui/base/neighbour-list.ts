@@ -9,7 +9,7 @@
  *   nicknames of all naras that are not friends.
  * - A resident with a character (a persona that the server assigns) always keeps its nickname.
  */
-import type { FriendsView, FriendView, NeighbourView } from "../../nara/view/view.ts";
+import type { FriendsView, FriendView, NeighbourView } from "../../app/view/view.ts";
 import { isPersonalityKnown } from "./appearance-cache.ts";
 import { browserBadge } from "./names.ts";
 

@@ -7,8 +7,8 @@
  */
 
 import { type Accessor, createEffect, createMemo, createSignal, on } from "solid-js";
+import type { PushDevice } from "../../app/base/server-api.ts";
 import type { Result } from "../../nara/base/result.ts";
-import type { PushDevice } from "../../nara/base/server-api.ts";
 import { viewAt } from "../../shared/addresses.ts";
 import { useViews } from "./navigation.tsx";
 import { type PageContext, usePage } from "./page-context.ts";

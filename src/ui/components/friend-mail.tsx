@@ -3,7 +3,7 @@
  * friend.
  */
 import { type Accessor, createEffect, createMemo, on, Show } from "solid-js";
-import type { FriendView } from "../../nara/view/view.ts";
+import type { FriendView } from "../../app/view/view.ts";
 import { useFriendName } from "../base/friend-names.ts";
 import { usePage, useTexts } from "../base/page-context.ts";
 

@@ -4,7 +4,7 @@
  */
 
 import { Index, Show } from "solid-js";
-import type { NaraCard } from "../../nara/view/view.ts";
+import type { NaraCard } from "../../app/view/view.ts";
 import { shortName } from "../../shared/short-name.ts";
 import { hasNamesake, useFriendName } from "../base/friend-names.ts";
 import { usePage } from "../base/page-context.ts";

@@ -5,12 +5,12 @@
  * nara's texts in all languages.
  */
 
+import type { LastAction } from "../../app/view/view.ts";
 import { events, quips } from "../../locales/en/nara.ts";
 import { events as spanishEvents, quips as spanishQuips } from "../../locales/es/nara.ts";
 import type { Language } from "../../locales/languages.ts";
 import type { Texts } from "../../nara/base/texts.ts";
 import { withTarget } from "../../nara/events/quips.ts";
-import type { LastAction } from "../../nara/view/view.ts";
 import type { Temper } from "../../shared/creature/face.ts";
 import { arc, bows, moveTo, wave, windUp } from "../features/scene/movements.ts";
 import type { Stage } from "../features/scene/stage.ts";

@@ -7,13 +7,13 @@
  * server. It sends the embedding page only its height and its status text.
  */
 
+import type { EmbeddedNara, LastAction } from "../../app/view/view.ts";
 import { common as commonEn } from "../../locales/en/common.ts";
 import { frame as frameEn } from "../../locales/en/embed.ts";
 import { common as commonEs } from "../../locales/es/common.ts";
 import { frame as frameEs } from "../../locales/es/embed.ts";
 import { buzzLevel } from "../../locales/formats.ts";
 import type { Cancel } from "../../nara/base/ports.ts";
-import type { EmbeddedNara, LastAction } from "../../nara/view/view.ts";
 import { addressOf, decodeSubject } from "../../shared/addresses.ts";
 import { unknownAppearance } from "../../shared/creature/drawing.ts";
 import { temperOf } from "../../shared/creature/face.ts";

@@ -5,9 +5,9 @@
  */
 import { For } from "solid-js";
 import { render } from "solid-js/web";
+import { type Place, placeNames } from "../../app/services/dreams/places.ts";
 import * as english from "../../locales/en/dreams.ts";
 import * as spanish from "../../locales/es/dreams.ts";
-import { type Place, placeNames } from "../../nara/services/dreams/places.ts";
 import { drawDream } from "../features/dreams/pictures/draw-dream.ts";
 import { sampleAppearance } from "./sample-view.ts";
 

@@ -2,9 +2,10 @@
  * A fake host (the worker that runs the nara) with sample data, for the development gallery and for
  * UI tests.
  */
+
+import type { PlazaView } from "../../app/view/view.ts";
+import type { NaraViewDelta } from "../../app/view/view-parts.ts";
 import { err, ok, type Result } from "../../nara/base/result.ts";
-import type { PlazaView } from "../../nara/view/view.ts";
-import type { NaraViewDelta } from "../../nara/view/view-parts.ts";
 import { allCapabilities } from "../../shared/capabilities.ts";
 import {
   buildId,

@@ -4,7 +4,7 @@ import type {
   FriendsView,
   FriendView,
   NeighbourView,
-} from "../../nara/view/view.ts";
+} from "../../app/view/view.ts";
 
 type SampleMessage = Pick<FriendMessageView, "type"> & Partial<FriendMessageView>;
 

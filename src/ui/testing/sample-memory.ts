@@ -1,5 +1,5 @@
 /** Fake handlers for the commands that inspect the ledger, for the development gallery. */
-import { ok, type Result } from "../../nara/base/result.ts";
+
 import type {
   Belief,
   BeliefView,
@@ -8,8 +8,9 @@ import type {
   MemoryQuery,
   ReasonView,
   TimelineEntry,
-} from "../../nara/view/view.ts";
-import type { NaraView } from "../../nara/view/view-parts.ts";
+} from "../../app/view/view.ts";
+import type { NaraView } from "../../app/view/view-parts.ts";
+import { ok, type Result } from "../../nara/base/result.ts";
 import type { CommandInputs, CommandName, CommandResults } from "../../worker/protocol.ts";
 
 export type FakeCommands = {

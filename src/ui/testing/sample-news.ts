@@ -1,7 +1,7 @@
 /** Sample view deltas, one to trigger each animation ("scene") of the home page. */
 
+import type { NaraView, NaraViewDelta } from "../../app/view/view-parts.ts";
 import { quip } from "../../nara/events/quips.ts";
-import type { NaraView, NaraViewDelta } from "../../nara/view/view-parts.ts";
 import { withDelta } from "../../worker/protocol.ts";
 import { listActivities } from "../base/activity.ts";
 import { hasScene, type News } from "../features/scene/scenes.ts";

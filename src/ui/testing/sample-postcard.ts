@@ -1,5 +1,5 @@
 /** A sample postcard that the user's nara has forwarded, for tests and the development gallery. */
-import type { CarriedPostcard } from "../../nara/view/view.ts";
+import type { CarriedPostcard } from "../../app/view/view.ts";
 
 export const samplePostcard = (
   author: string,

@@ -1,5 +1,5 @@
 /** Deterministic sample data for the view of a nara, for tests and the development gallery. */
-import { createIdleNara } from "../../nara/testing/idle-nara.ts";
+
 import type {
   AcquaintanceView,
   CheckpointsView,
@@ -12,8 +12,9 @@ import type {
   OnlineState,
   PostcardsView,
   TimelineEntry,
-} from "../../nara/view/view.ts";
-import type { NaraView } from "../../nara/view/view-parts.ts";
+} from "../../app/view/view.ts";
+import type { NaraView } from "../../app/view/view-parts.ts";
+import { createIdleNara } from "../../nara/testing/idle-nara.ts";
 import { createAvatarRandom } from "../../shared/creature/silhouette.ts";
 import { oklchToHex } from "../../shared/oklch.ts";
 import type { PageView, Settings } from "../../worker/protocol.ts";

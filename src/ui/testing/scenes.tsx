@@ -4,7 +4,7 @@
  * of neighbours.
  */
 import { render } from "solid-js/web";
-import type { NaraView, NaraViewDelta } from "../../nara/view/view-parts.ts";
+import type { NaraView, NaraViewDelta } from "../../app/view/view-parts.ts";
 import { withDelta } from "../../worker/protocol.ts";
 import { App } from "../app/app.tsx";
 import { preferredLanguage, translateDocument } from "../base/page-context.ts";

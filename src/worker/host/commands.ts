@@ -6,6 +6,8 @@
  */
 
 import * as v from "valibot";
+import { parseSnapshot } from "../../app/services/backup.ts";
+import type { NaraAppearance } from "../../app/view/view.ts";
 import { err, ok, type Result } from "../../nara/base/result.ts";
 import { auraOf } from "../../nara/identity/aura.ts";
 import {
@@ -21,9 +23,7 @@ import {
   type SchemasOf,
   shortText,
 } from "../../nara/runtime/service-api.ts";
-import { parseSnapshot } from "../../nara/services/backup.ts";
 import type { ServiceCommands } from "../../nara/services/service-list.ts";
-import type { NaraAppearance } from "../../nara/view/view.ts";
 import type { DeviceCommands, HostedNara } from "../hosted-nara/hosted-nara.ts";
 import { settingChange } from "../storage/settings.ts";
 import {

@@ -14,6 +14,8 @@
  * the separate plaza of a third-party site that embeds naras.
  */
 
+import { inviterIn } from "../../app/services/friends/invitation.ts";
+import type { NaraViewDelta } from "../../app/view/view-parts.ts";
 import { msOf } from "../../nara/base/nanoseconds.ts";
 import type { Cancel, Clock, Log, Random } from "../../nara/base/ports.ts";
 import { err, ok, type Result } from "../../nara/base/result.ts";
@@ -21,8 +23,6 @@ import { backoffMs, waitAtMost } from "../../nara/base/retry.ts";
 import type { CurrentTexts, Texts } from "../../nara/base/texts.ts";
 import { type Identity, identityOf, withNextName } from "../../nara/identity/identity.ts";
 import { isGeneratedName } from "../../nara/identity/names.ts";
-import { inviterIn } from "../../nara/services/friends/invitation.ts";
-import type { NaraViewDelta } from "../../nara/view/view-parts.ts";
 import { parseBlockedReason } from "../../shared/server-contract.ts";
 import type { Locks } from "../base/locks.ts";
 import { createWorkQueue } from "../base/work-queue.ts";

@@ -19,10 +19,7 @@
  * it.
  */
 
-import { jokeKeyOfReason, stamps } from "../../nara/events/gestures.ts";
-import { founderOf } from "../../nara/identity/appearance.ts";
-import { isGeneratedName, isVillageResidentName } from "../../nara/identity/names.ts";
-import type { AlbumItem } from "../../nara/services/user-data/album.ts";
+import type { AlbumItem } from "../../app/services/user-data/album.ts";
 import type {
   CarriedPostcard,
   NaraAppearance,
@@ -30,8 +27,11 @@ import type {
   PostcardHop,
   PostcardsView,
   TimelineEntry,
-} from "../../nara/view/view.ts";
-import type { NaraView, NaraViewDelta } from "../../nara/view/view-parts.ts";
+} from "../../app/view/view.ts";
+import type { NaraView, NaraViewDelta } from "../../app/view/view-parts.ts";
+import { jokeKeyOfReason, stamps } from "../../nara/events/gestures.ts";
+import { founderOf } from "../../nara/identity/appearance.ts";
+import { isGeneratedName, isVillageResidentName } from "../../nara/identity/names.ts";
 import type { PageView } from "../hosted-nara/hosted-nara.ts";
 import type { Strangers } from "../hosted-nara/strangers.ts";
 import type { CommandName, CommandResults } from "./commands.ts";

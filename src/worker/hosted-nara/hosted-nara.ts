@@ -7,14 +7,14 @@
  */
 import { parsePlazaUrl } from "../../adapters/plaza/plaza-url.ts";
 import { socketUrl } from "../../adapters/server-connection.ts";
+import type { ApiError, ServerApi } from "../../app/base/server-api.ts";
+import type { NaraView } from "../../app/view/view-parts.ts";
 import { err, ok, type Result } from "../../nara/base/result.ts";
-import type { ApiError, ServerApi } from "../../nara/base/server-api.ts";
 import { type Texts, withDetail } from "../../nara/base/texts.ts";
 import type { MemoryProfile } from "../../nara/identity/host.ts";
 import type { Identity } from "../../nara/identity/identity.ts";
 import type { Nara, NaraDeps } from "../../nara/nara.ts";
 import type { CommandsOf, ViewsOf } from "../../nara/runtime/service-api.ts";
-import type { NaraView } from "../../nara/view/view-parts.ts";
 import { hasServer } from "../base/own-server.ts";
 import { resolveMemoryProfile, type SettingName, type Settings } from "../storage/settings.ts";
 import type { eventFilesService } from "./event-files.ts";

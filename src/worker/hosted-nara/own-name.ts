@@ -4,9 +4,9 @@
  * user has already replaced it elsewhere (docs/explanation/names.md).
  */
 import type { TunnelClient } from "../../adapters/mesh/tunnel-client.ts";
+import { isProvisional, markEstablished } from "../../app/services/established-name.ts";
 import { builtInService } from "../../nara/runtime/service.ts";
 import { command } from "../../nara/runtime/service-api.ts";
-import { isProvisional, markEstablished } from "../../nara/services/established-name.ts";
 
 export interface OwnNameView {
   /** Why the server does not grant the name. `taken` waits for the user's decision. */

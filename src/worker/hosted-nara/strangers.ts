@@ -2,10 +2,11 @@
  * Tracks the server's policy for content from strangers, and determines which naras are strangers.
  * host/stranger-filter.ts uses both to filter what pages receive.
  */
+
+import { friendships, listFriends } from "../../app/services/friends/contacts.ts";
 import { createListeners } from "../../nara/base/listeners.ts";
 import type { Cancel } from "../../nara/base/ports.ts";
 import type { Nara } from "../../nara/nara.ts";
-import { friendships, listFriends } from "../../nara/services/friends/contacts.ts";
 import {
   defaultStrangerPolicy,
   parseStrangerPolicy,

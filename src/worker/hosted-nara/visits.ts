@@ -6,6 +6,8 @@
  */
 
 import * as v from "valibot";
+import { ownCloutService, ownCloutView } from "../../app/services/own-clout/own-clout.ts";
+import { isPersonal, type NaraView } from "../../app/view/view-parts.ts";
 import { minAbsenceMs } from "../../nara/base/limits.ts";
 import { msOf, nsOfMs } from "../../nara/base/nanoseconds.ts";
 import type { Cancel } from "../../nara/base/ports.ts";
@@ -14,8 +16,6 @@ import type { Nara } from "../../nara/nara.ts";
 import { builtInService } from "../../nara/runtime/service.ts";
 import { command } from "../../nara/runtime/service-api.ts";
 import { historyService } from "../../nara/services/history/history.ts";
-import { ownCloutService, ownCloutView } from "../../nara/services/own-clout/own-clout.ts";
-import { isPersonal, type NaraView } from "../../nara/view/view-parts.ts";
 import type { KeyValueStore } from "../storage/database.ts";
 
 const visitKey = "last visit";

@@ -23,10 +23,10 @@
  * and `loadedAtMs` must keep their meaning in all builds (docs/explanation/updates.md).
  */
 
+import type { NaraView, NaraViewDelta } from "../../app/view/view-parts.ts";
 import type { Language } from "../../locales/languages.ts";
 import type { Result } from "../../nara/base/result.ts";
 import type { EarlierLife } from "../../nara/runtime/settings.ts";
-import type { NaraView, NaraViewDelta } from "../../nara/view/view-parts.ts";
 import type { Capabilities } from "../../shared/capabilities.ts";
 import type { PageView } from "../hosted-nara/hosted-nara.ts";
 import type { RestoreError } from "../storage/recovery-cookie.ts";

@@ -3,15 +3,15 @@
  * the user taps one.
  */
 import { createSystemClock } from "../../adapters/clock.ts";
+import { isBlocked, listFriends } from "../../app/services/friends/contacts.ts";
+import { indexConversations } from "../../app/services/friends/conversations.ts";
+import type { NaraCard } from "../../app/services/friends/mail.ts";
+import { createUserData } from "../../app/user-data/user-data.ts";
 import { notifications as en } from "../../locales/en/notifications.ts";
 import { notifications as es } from "../../locales/es/notifications.ts";
 import { firstLanguageIn } from "../../locales/language-tags.ts";
 import type { Language } from "../../locales/languages.ts";
 import { alwaysEnglish } from "../../nara/base/texts.ts";
-import { isBlocked, listFriends } from "../../nara/services/friends/contacts.ts";
-import { indexConversations } from "../../nara/services/friends/conversations.ts";
-import type { NaraCard } from "../../nara/services/friends/mail.ts";
-import { createUserData } from "../../nara/user-data/user-data.ts";
 import { addressOf } from "../../shared/addresses.ts";
 import type { PushPayload } from "../../shared/server-contract.ts";
 import { numberedName, shortName } from "../../shared/short-name.ts";

@@ -9,13 +9,13 @@
  */
 
 import * as v from "valibot";
+import type { SyncState, SyncView } from "../../app/services/user-data/device-sync.ts";
 import type { Cancel, Clock, Log, Random } from "../../nara/base/ports.ts";
 import { err, ok, type Result } from "../../nara/base/result.ts";
 import { parseJsonAs } from "../../nara/base/schemas.ts";
 import type { Identity } from "../../nara/identity/identity.ts";
 import { unwrapSoul } from "../../nara/identity/seal.ts";
 import type { Nara } from "../../nara/nara.ts";
-import type { SyncState, SyncView } from "../../nara/services/user-data/sync.ts";
 import { erasedMarker } from "../../shared/server-contract.ts";
 import type { TextResponse } from "../base/own-server.ts";
 import { createWorkQueue } from "../base/work-queue.ts";

@@ -2,13 +2,13 @@
 import { readFileSync } from "node:fs";
 import { assert, expect, test, vi } from "vitest";
 import { createNobleCrypto } from "../../adapters/crypto/noble-crypto.ts";
+import { withDelta } from "../../app/view/view-parts.ts";
 import { nsOfMs } from "../../nara/base/nanoseconds.ts";
 import { encodeBase64 } from "../../nara/codec/base64.ts";
 import { defaultPreferences } from "../../nara/identity/preferences.ts";
 import { createIdleNara } from "../../nara/testing/idle-nara.ts";
 import { unwrap } from "../../nara/testing/unwrap.ts";
 import { createVirtualClock } from "../../nara/testing/virtual-clock.ts";
-import { withDelta } from "../../nara/view/view-parts.ts";
 import { readSoulFile } from "../../ui/features/settings/backups.ts";
 import { createFakeNaras } from "../testing/fake-naras.ts";
 import {

@@ -1,18 +1,18 @@
 /** Copies, summarises, exports and deletes stored user data without a running nara. */
 
+import { exportSnapshot } from "../../app/services/backup.ts";
+import { dreams } from "../../app/services/dreams/dreams.ts";
+import { markEstablished } from "../../app/services/established-name.ts";
+import { listFriends } from "../../app/services/friends/contacts.ts";
+import { meetings, openedPresents } from "../../app/services/presents.ts";
+import { albumItems, residentPostcards } from "../../app/services/user-data/album.ts";
+import { preferences } from "../../app/services/user-data/preferences.ts";
+import { splitKey, syncSetting } from "../../app/user-data/records.ts";
+import { createUserData, devicePrefixOf, type UserData } from "../../app/user-data/user-data.ts";
 import type { Clock, Log } from "../../nara/base/ports.ts";
 import { err, ok, type Result } from "../../nara/base/result.ts";
 import type { CurrentTexts } from "../../nara/base/texts.ts";
 import type { Identity } from "../../nara/identity/identity.ts";
-import { meetings, openedPresents } from "../../nara/services/acquaintances/acquaintances.ts";
-import { exportSnapshot } from "../../nara/services/backup.ts";
-import { dreams } from "../../nara/services/dreams/dreams.ts";
-import { markEstablished } from "../../nara/services/established-name.ts";
-import { listFriends } from "../../nara/services/friends/contacts.ts";
-import { albumItems, residentPostcards } from "../../nara/services/user-data/album.ts";
-import { preferences } from "../../nara/services/user-data/preferences.ts";
-import { splitKey, syncSetting } from "../../nara/user-data/records.ts";
-import { createUserData, devicePrefixOf, type UserData } from "../../nara/user-data/user-data.ts";
 import type { HostStorage } from "./storage.ts";
 
 export interface StoredUserDataDeps {

@@ -4,15 +4,15 @@
  */
 
 import * as v from "valibot";
+import type { ApiError, ServerApi } from "../../app/base/server-api.ts";
+import { type NaraViewDelta, withDelta } from "../../app/view/view-parts.ts";
 import { err, ok } from "../../nara/base/result.ts";
-import type { ApiError, ServerApi } from "../../nara/base/server-api.ts";
 import { alwaysEnglish } from "../../nara/base/texts.ts";
 import { type Hand, hands } from "../../nara/events/gestures.ts";
 import type { SyncEvent } from "../../nara/events/sync-event.ts";
 import type { Identity } from "../../nara/identity/identity.ts";
 import { checkedCommands, command } from "../../nara/runtime/service-api.ts";
 import type { EarlierLife } from "../../nara/runtime/settings.ts";
-import { type NaraViewDelta, withDelta } from "../../nara/view/view-parts.ts";
 import { sampleView } from "../../ui/testing/sample-view.ts";
 import { eventFilesService } from "../hosted-nara/event-files.ts";
 import type {

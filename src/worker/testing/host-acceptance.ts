@@ -3,7 +3,7 @@
  * host must pass them.
  */
 import { describe, expect, test } from "vitest";
-import type { TimelineEntry } from "../../nara/view/view.ts";
+import type { TimelineEntry } from "../../app/view/view.ts";
 import { buildId, type ToPage } from "../messaging/messages.ts";
 import { hello, type TestHost, type TestPage } from "./test-host.ts";
 

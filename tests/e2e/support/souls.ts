@@ -1,8 +1,8 @@
 /** Finds souls with a certain personality, and stores them in a browser. */
 import type { Page } from "@playwright/test";
+import type { Personality } from "../../../src/app/view/view.ts";
 import { createIdentity } from "../../../src/nara/identity/identity.ts";
 import { bindSoul } from "../../../src/nara/identity/soul.ts";
-import type { Personality } from "../../../src/nara/view/view.ts";
 
 export interface NamedSoul {
   readonly soul: string;

@@ -6,7 +6,7 @@ import { once } from "node:events";
 import { type IncomingMessage, request } from "node:http";
 import { request as requestOverTls } from "node:https";
 import { connect, type Socket } from "node:net";
-import type { EmbeddedNara } from "../../../src/nara/view/view.ts";
+import type { EmbeddedNara } from "../../../src/app/view/view.ts";
 
 export interface HttpOptions {
   readonly method?: string;

@@ -9,6 +9,8 @@
  */
 
 import * as v from "valibot";
+import { collection, recordKey } from "../../../app/user-data/records.ts";
+import type { UserData } from "../../../app/user-data/user-data.ts";
 import { err, ok, type Result } from "../../base/result.ts";
 import {
   decodeGo,
@@ -21,8 +23,6 @@ import {
 } from "../../codec/go-types.ts";
 import { plazaLimits } from "../../codec/json-reader.ts";
 import { fromUtf8, utf8 } from "../../codec/utf8.ts";
-import { collection, recordKey } from "../../user-data/records.ts";
-import type { UserData } from "../../user-data/user-data.ts";
 
 /**
  * A version of the user's private note.

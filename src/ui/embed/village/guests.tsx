@@ -6,7 +6,7 @@
  */
 
 import { createEffect, createMemo, createSignal, type JSX, on, Show } from "solid-js";
-import type { NeighbourView } from "../../../nara/view/view.ts";
+import type { NeighbourView } from "../../../app/view/view.ts";
 import { handIcons, hands } from "../../../worker/protocol.ts";
 import { gameResult, teaseResult } from "../../base/action-results.ts";
 import { listConnectionWarnings } from "../../base/connection-status.ts";

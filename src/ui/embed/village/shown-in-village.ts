@@ -4,11 +4,11 @@
  * shows no user-written text, such as nicknames, custom names or the jokes in teases.
  */
 
+import type { GameResult } from "../../../app/services/rock-paper-scissors/rock-paper-scissors.ts";
+import type { NeighbourView } from "../../../app/view/view.ts";
+import type { NaraView } from "../../../app/view/view-parts.ts";
 import type { Catalogue } from "../../../locales/catalogue.ts";
 import { isGeneratedName, isVillageResidentName } from "../../../nara/identity/names.ts";
-import type { GameResult } from "../../../nara/services/rock-paper-scissors/rock-paper-scissors.ts";
-import type { NeighbourView } from "../../../nara/view/view.ts";
-import type { NaraView } from "../../../nara/view/view-parts.ts";
 import { outdatedAfterMs } from "../../features/scene/scene-queue.ts";
 import { type News, narasIn, sentenceOf } from "../../features/scene/scenes.ts";
 

@@ -6,15 +6,15 @@
 
 import { createMemo, createSignal, For, type JSX, onCleanup, Show } from "solid-js";
 import { unwrap } from "solid-js/store";
-import type { Dream } from "../../../nara/services/dreams/dreams.ts";
+import type { Dream } from "../../../app/services/dreams/dreams.ts";
 import {
   captionsPerKind,
   isPlace,
   type Place,
   placeNames,
-} from "../../../nara/services/dreams/places.ts";
-import type { DreamPicture } from "../../../nara/user-data/dream-picture.ts";
-import type { FriendView } from "../../../nara/view/view.ts";
+} from "../../../app/services/dreams/places.ts";
+import type { DreamPicture } from "../../../app/user-data/dream-picture.ts";
+import type { FriendView } from "../../../app/view/view.ts";
 import { shortName } from "../../../shared/short-name.ts";
 import { shareImage, wrapLines } from "../../base/downloads.ts";
 import { useFriendName } from "../../base/friend-names.ts";

@@ -2,8 +2,8 @@
 
 import { useLocation } from "@solidjs/router";
 import { createEffect, createSignal, For, onCleanup, Show } from "solid-js";
-import type { FriendsView, InvitationView } from "../../../nara/view/view.ts";
-import type { NaraView } from "../../../nara/view/view-parts.ts";
+import type { FriendsView, InvitationView } from "../../../app/view/view.ts";
+import type { NaraView } from "../../../app/view/view-parts.ts";
 import { addressOf, findInvitationCode } from "../../../shared/addresses.ts";
 import { subjectOf } from "../../base/friend-names.ts";
 import { Link, LinkButton, linkTo, useViews } from "../../base/navigation.tsx";

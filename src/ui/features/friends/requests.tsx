@@ -1,6 +1,6 @@
 /** The list of incoming friend requests, each with buttons to accept and decline. */
 import { For, Show } from "solid-js";
-import type { InvitationView, NaraCard } from "../../../nara/view/view.ts";
+import type { InvitationView, NaraCard } from "../../../app/view/view.ts";
 import { shortName } from "../../../shared/short-name.ts";
 import { subjectOf } from "../../base/friend-names.ts";
 import { Link, useViews } from "../../base/navigation.tsx";

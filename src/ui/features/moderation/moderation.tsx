@@ -4,7 +4,7 @@
  */
 import { useLocation } from "@solidjs/router";
 import { createResource, createSignal, Match, type ParentProps, Show, Switch } from "solid-js";
-import type { ReportSelection } from "../../../nara/services/abuse-reports.ts";
+import type { ReportSelection } from "../../../app/services/abuse-reports.ts";
 import { findBlocked, relationTo } from "../../base/friend-names.ts";
 import { Link, LinkButton } from "../../base/navigation.tsx";
 import { usePage, useTexts } from "../../base/page-context.ts";

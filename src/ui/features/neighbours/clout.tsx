@@ -3,8 +3,8 @@
  * nara's clout.
  */
 import { For, Show } from "solid-js";
+import type { CloutOpinion, CloutStep } from "../../../app/view/view.ts";
 import { withSign } from "../../../locales/formats.ts";
-import type { CloutOpinion, CloutStep } from "../../../nara/view/view.ts";
 import { storesPostcards, storesSocial } from "../../../worker/protocol.ts";
 import { Link } from "../../base/navigation.tsx";
 import { usePage, useTexts } from "../../base/page-context.ts";

@@ -12,8 +12,8 @@ import {
   type ParentProps,
   Show,
 } from "solid-js";
+import type { FriendView, NeighbourView } from "../../../app/view/view.ts";
 import { hasWords } from "../../../nara/codec/written-text.ts";
-import type { FriendView, NeighbourView } from "../../../nara/view/view.ts";
 import type { CreatureAppearance } from "../../../shared/creature/drawing.ts";
 import { isCutOff, type ShownOnline, shownOnline } from "../../base/connection-status.ts";
 import { findFriend, relationTo, subjectOf } from "../../base/friend-names.ts";

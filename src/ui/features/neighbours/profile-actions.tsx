@@ -1,8 +1,8 @@
 /** The action buttons on the profile of a neighbour, a friend or a stranger. */
 
 import { createSignal, Show } from "solid-js";
+import type { FriendView, NeighbourView } from "../../../app/view/view.ts";
 import type { Result } from "../../../nara/base/result.ts";
-import type { FriendView, NeighbourView } from "../../../nara/view/view.ts";
 import { teaseResult, waveResult } from "../../base/action-results.ts";
 import { iframePathOf } from "../../base/embedding.ts";
 import { relationTo, subjectOf, useFriendName } from "../../base/friend-names.ts";

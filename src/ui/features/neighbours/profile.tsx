@@ -4,9 +4,9 @@
  */
 
 import { createResource, For, Match, type ParentProps, Show, Switch } from "solid-js";
+import type { EmbeddedNara, FriendView } from "../../../app/view/view.ts";
 import { buzzLevel } from "../../../locales/formats.ts";
 import { isValidPeerName } from "../../../nara/identity/names.ts";
-import type { EmbeddedNara, FriendView } from "../../../nara/view/view.ts";
 import { isPersonalityKnown } from "../../base/appearance-cache.ts";
 import { shownOnline } from "../../base/connection-status.ts";
 import { iframePathOf } from "../../base/embedding.ts";

@@ -1,7 +1,7 @@
 /** Summarises the shared history of the user's nara and a neighbour. */
 
+import type { AcquaintanceView, Score } from "../../../app/view/view.ts";
 import type { Catalogue } from "../../../locales/catalogue.ts";
-import type { AcquaintanceView, Score } from "../../../nara/view/view.ts";
 import { type AlbumItem, playedGameOf } from "../post/album-items.ts";
 
 /**

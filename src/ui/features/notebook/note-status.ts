@@ -4,8 +4,8 @@
  */
 
 import { createEffect, createMemo, on } from "solid-js";
+import type { StashView } from "../../../app/view/view.ts";
 import type { Catalogue } from "../../../locales/catalogue.ts";
-import type { StashView } from "../../../nara/view/view.ts";
 import type { NoteDraft, PageContext } from "../../base/page-context.ts";
 import { listen } from "../../base/scoped.ts";
 

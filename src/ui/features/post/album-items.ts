@@ -8,16 +8,16 @@
  */
 
 import { type Accessor, createEffect, createMemo, createSignal, on } from "solid-js";
-import type { GameResult } from "../../../nara/services/rock-paper-scissors/rock-paper-scissors.ts";
-import type { AlbumItem } from "../../../nara/services/user-data/album.ts";
+import type { GameResult } from "../../../app/services/rock-paper-scissors/rock-paper-scissors.ts";
+import type { AlbumItem } from "../../../app/services/user-data/album.ts";
 import type {
   Aura,
   CarriedPostcard,
   CheckpointView,
   CompletedPostcard,
   NaraAppearance,
-} from "../../../nara/view/view.ts";
-import type { NaraView } from "../../../nara/view/view-parts.ts";
+} from "../../../app/view/view.ts";
+import type { NaraView } from "../../../app/view/view-parts.ts";
 import { handIcons } from "../../../worker/protocol.ts";
 import { gameWith, handOf } from "../../base/action-results.ts";
 import {

@@ -4,9 +4,9 @@
  * stamp reply is a further emoji that such a nara sends to the author afterwards.
  */
 
+import type { CompletedPostcard, PendingPostcard, PostcardHop } from "../../../app/view/view.ts";
 import type { Catalogue } from "../../../locales/catalogue.ts";
 import { charactersOf, cleanText } from "../../../nara/codec/written-text.ts";
-import type { CompletedPostcard, PendingPostcard, PostcardHop } from "../../../nara/view/view.ts";
 import type { Activity, ActivityOf } from "../../base/activity.ts";
 
 /**

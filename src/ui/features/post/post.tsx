@@ -4,8 +4,8 @@
  */
 import { useLocation } from "@solidjs/router";
 import { createEffect, createMemo, type JSX, on, onMount, type ParentProps, Show } from "solid-js";
+import type { FriendView, PendingPostcard } from "../../../app/view/view.ts";
 import { cutText, type TextLimit } from "../../../nara/codec/written-text.ts";
-import type { FriendView, PendingPostcard } from "../../../nara/view/view.ts";
 import type { QueuedPostcard } from "../../../worker/protocol.ts";
 import { isBlockedName, relationTo, subjectOf, useFriendName } from "../../base/friend-names.ts";
 import { Link } from "../../base/navigation.tsx";

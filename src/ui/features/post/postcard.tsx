@@ -10,7 +10,7 @@ import type {
   CarriedPostcard as Card,
   CompletedPostcard,
   PostcardHop,
-} from "../../../nara/view/view.ts";
+} from "../../../app/view/view.ts";
 import type { CreatureAppearance } from "../../../shared/creature/drawing.ts";
 import { tokensFromAura } from "../../../shared/tokens.ts";
 import { postcardLimit, stamps } from "../../../worker/protocol.ts";

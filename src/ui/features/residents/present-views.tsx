@@ -5,12 +5,9 @@
  * part of the character's story (docs/explanation/residents.md).
  */
 import { createMemo, createSignal, For, Show } from "solid-js";
+import type { CharacterView, StoryPart } from "../../../app/services/presents.ts";
 import { withTarget } from "../../../nara/events/quips.ts";
 import type { CharacterId } from "../../../nara/identity/appearance.ts";
-import type {
-  CharacterView,
-  StoryPart,
-} from "../../../nara/services/acquaintances/acquaintances.ts";
 import { usePage } from "../../base/page-context.ts";
 import { Face } from "../../components/creature.tsx";
 import { createFeedback, ErrorFeedback } from "../../components/feedback.tsx";

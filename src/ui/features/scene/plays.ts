@@ -4,7 +4,7 @@
  * stage has a fixed position, its slot. Each function schedules all movements, moods and speech
  * bubbles of one scene. Times are in milliseconds from the start of the scene.
  */
-import type { Personality } from "../../../nara/view/view.ts";
+import type { Personality } from "../../../app/view/view.ts";
 import { type Mood, type Temper, temperOf } from "../../../shared/creature/face.ts";
 import { handIcons } from "../../../worker/protocol.ts";
 import type { ActivityOf } from "../../base/activity.ts";

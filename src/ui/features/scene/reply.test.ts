@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import type { NaraView } from "../../../nara/view/view-parts.ts";
+import type { NaraView } from "../../../app/view/view-parts.ts";
 import { playedNews, quietView, type SampleName } from "../../testing/sample-news.ts";
 import { createReplyOffer, replyTo } from "./reply.ts";
 

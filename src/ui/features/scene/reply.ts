@@ -3,8 +3,8 @@
  * neighbour's action.
  */
 
+import type { NaraView } from "../../../app/view/view-parts.ts";
 import type { Catalogue } from "../../../locales/catalogue.ts";
-import type { NaraView } from "../../../nara/view/view-parts.ts";
 import { shownOnline } from "../../base/connection-status.ts";
 import { findFriend } from "../../base/friend-names.ts";
 import type { News } from "./scenes.ts";

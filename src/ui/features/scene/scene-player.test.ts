@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { type NaraView, withDelta } from "../../../nara/view/view-parts.ts";
+import { type NaraView, withDelta } from "../../../app/view/view-parts.ts";
 import { listActivities } from "../../base/activity.ts";
 import { sampleFriend } from "../../testing/sample-friends.ts";
 import { quietView, type SampleName, sampleNews } from "../../testing/sample-news.ts";

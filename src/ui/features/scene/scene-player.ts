@@ -7,7 +7,7 @@
  */
 
 import { createEffect, createMemo, createSignal, onCleanup } from "solid-js";
-import type { NeighbourView } from "../../../nara/view/view.ts";
+import type { NeighbourView } from "../../../app/view/view.ts";
 import { type Activity, listActivities } from "../../base/activity.ts";
 import { shownOnline } from "../../base/connection-status.ts";
 import { isBlockedName } from "../../base/friend-names.ts";

@@ -3,8 +3,8 @@
  * its trajectory.
  */
 
+import type { Personality } from "../../../app/view/view.ts";
 import type { Catalogue } from "../../../locales/catalogue.ts";
-import type { Personality } from "../../../nara/view/view.ts";
 import { clamp } from "../../../shared/clamp.ts";
 import { temperOf } from "../../../shared/creature/face.ts";
 import type { Point } from "./stage.ts";

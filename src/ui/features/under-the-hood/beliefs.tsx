@@ -11,7 +11,7 @@ import type {
   CheckpointView,
   NeighbourView,
   VoterView,
-} from "../../../nara/view/view.ts";
+} from "../../../app/view/view.ts";
 import { shortened } from "../../base/names.ts";
 import { usePage, useTexts } from "../../base/page-context.ts";
 import { createQuery } from "../../base/query.ts";

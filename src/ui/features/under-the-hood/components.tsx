@@ -1,7 +1,7 @@
 /** The layout components that all tabs of the inspector dialog ("Under the hood") share. */
 
 import { createUniqueId, For, type JSX, type ParentProps, Show } from "solid-js";
-import type { DropCount, TimelineEntry } from "../../../nara/view/view.ts";
+import type { DropCount, TimelineEntry } from "../../../app/view/view.ts";
 import { Link } from "../../base/navigation.tsx";
 import { usePage, useTexts } from "../../base/page-context.ts";
 import { withJoke } from "../../base/spoken-lines.ts";

@@ -1,4 +1,11 @@
 import { expect, test } from "vitest";
+import type {
+  BallotView,
+  Belief,
+  BeliefView,
+  CheckpointView,
+  EventView,
+} from "../../../app/view/view.ts";
 import { common, dates as dateTexts } from "../../../locales/en/common.ts";
 import {
   event as eventTexts,
@@ -7,13 +14,6 @@ import {
   recovery as recoveryTexts,
   checkpoints as texts,
 } from "../../../locales/en/under-the-hood.ts";
-import type {
-  BallotView,
-  Belief,
-  BeliefView,
-  CheckpointView,
-  EventView,
-} from "../../../nara/view/view.ts";
 import { sampleEntry } from "../../testing/sample-view.ts";
 import {
   arrivalText,

@@ -4,11 +4,6 @@
  * checkpoints, uptime per day, and the legend of a flair (the emoji badges that a nara publishes).
  */
 
-import type { Catalogue } from "../../../locales/catalogue.ts";
-import { withSign } from "../../../locales/formats.ts";
-import type { DropReason } from "../../../nara/base/drops.ts";
-import { charactersOf } from "../../../nara/codec/written-text.ts";
-import type { RestoreReport } from "../../../nara/sync/dump.ts";
 import type {
   BallotView,
   BallotVoteView,
@@ -22,7 +17,12 @@ import type {
   OnlinePeriod,
   OnlineState,
   ShownArrival,
-} from "../../../nara/view/view.ts";
+} from "../../../app/view/view.ts";
+import type { Catalogue } from "../../../locales/catalogue.ts";
+import { withSign } from "../../../locales/formats.ts";
+import type { DropReason } from "../../../nara/base/drops.ts";
+import { charactersOf } from "../../../nara/codec/written-text.ts";
+import type { RestoreReport } from "../../../nara/sync/dump.ts";
 import { maxWaitForFirstReportMs, minCheckpointIntervalS } from "../../../worker/protocol.ts";
 
 /**

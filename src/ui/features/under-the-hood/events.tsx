@@ -14,7 +14,7 @@ import {
   Show,
   untrack,
 } from "solid-js";
-import type { EventView } from "../../../nara/view/view.ts";
+import type { EventView } from "../../../app/view/view.ts";
 import { isNotableOwnIdea } from "../../base/names.ts";
 import { Link, LinkButton } from "../../base/navigation.tsx";
 import { usePage, useTexts } from "../../base/page-context.ts";

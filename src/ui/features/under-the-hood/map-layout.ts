@@ -3,7 +3,7 @@
  * from the centre reflects its round-trip time.
  */
 
-import type { DistanceView } from "../../../nara/view/view.ts";
+import type { DistanceView } from "../../../app/view/view.ts";
 import { clamp } from "../../../shared/clamp.ts";
 
 /** A position on the square map, in percent of its side length. */

@@ -4,7 +4,7 @@
  * exports or imports the events as a file.
  */
 import { createSignal, Show } from "solid-js";
-import type { LossReason, MemoryOfKind } from "../../../nara/view/view.ts";
+import type { LossReason, MemoryOfKind } from "../../../app/view/view.ts";
 import {
   type CommandResults,
   type MemoryChoice,

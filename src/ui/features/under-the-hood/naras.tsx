@@ -4,8 +4,8 @@
  */
 
 import { createMemo, createSignal, For, Index, Show } from "solid-js";
+import type { Barrio, DistanceView, MeView, NeighbourView } from "../../../app/view/view.ts";
 import { buzzLevel } from "../../../locales/formats.ts";
-import type { Barrio, DistanceView, MeView, NeighbourView } from "../../../nara/view/view.ts";
 import { shownOnline } from "../../base/connection-status.ts";
 import { HoodLink, LinkButton, nameSearch, useViews } from "../../base/navigation.tsx";
 import { usePage, useTexts } from "../../base/page-context.ts";

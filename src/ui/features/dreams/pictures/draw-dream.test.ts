@@ -1,8 +1,8 @@
 import { createCanvas, loadImage } from "@napi-rs/canvas";
 import { describe, expect, test } from "vitest";
+import { type Place, placeNames } from "../../../../app/services/dreams/places.ts";
 import * as english from "../../../../locales/en/dreams.ts";
 import * as spanish from "../../../../locales/es/dreams.ts";
-import { type Place, placeNames } from "../../../../nara/services/dreams/places.ts";
 import { type CreatureAppearance, unknownAppearance } from "../../../../shared/creature/drawing.ts";
 import { sampleAppearance } from "../../../testing/sample-view.ts";
 import { drawDream } from "./draw-dream.ts";

@@ -5,7 +5,7 @@
  * Import this module only lazily, because the pictures are large. To preview all of them, run `npm
  * run dev` and open `/dreams`.
  */
-import type { Place } from "../../../../nara/services/dreams/places.ts";
+import type { Place } from "../../../../app/services/dreams/places.ts";
 import { desertDoor, mountain, snailRace, tandem } from "./country-places.ts";
 import { library, pancakeBed, snowGlobe, upsideDownHouse } from "./indoor-places.ts";
 import {

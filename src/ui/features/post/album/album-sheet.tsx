@@ -14,7 +14,7 @@ import {
   type ParentProps,
   Show,
 } from "solid-js";
-import { isPlace, placeNames, places } from "../../../../nara/services/dreams/places.ts";
+import { isPlace, placeNames, places } from "../../../../app/services/dreams/places.ts";
 import { shareImage } from "../../../base/downloads.ts";
 import { Link } from "../../../base/navigation.tsx";
 import { usePage, useTexts } from "../../../base/page-context.ts";

@@ -4,13 +4,13 @@
  */
 
 import { createMemo, createSignal, Show } from "solid-js";
+import type { FriendView } from "../../../../app/view/view.ts";
 import {
   charactersOf,
   cleanText,
   excessCharacters,
   letterLimit,
 } from "../../../../nara/codec/written-text.ts";
-import type { FriendView } from "../../../../nara/view/view.ts";
 import { isCutOff, isFriendAwake } from "../../../base/connection-status.ts";
 import { relationTo, subjectOf, useFriendName, useSubject } from "../../../base/friend-names.ts";
 import { Link } from "../../../base/navigation.tsx";

@@ -10,7 +10,7 @@ import type {
   FriendMessageView,
   FriendView,
   GameEntry,
-} from "../../../../nara/view/view.ts";
+} from "../../../../app/view/view.ts";
 import { describeHands } from "../../../base/action-results.ts";
 import { isFriendAwake } from "../../../base/connection-status.ts";
 import { subjectOf, useFriendName } from "../../../base/friend-names.ts";

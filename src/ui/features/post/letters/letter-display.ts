@@ -1,6 +1,7 @@
 /** Helpers to display a letter: its delivery status, and the links in its text. */
+
+import type { MailboxState, MailState } from "../../../../app/view/view.ts";
 import type { Catalogue } from "../../../../locales/catalogue.ts";
-import type { MailboxState, MailState } from "../../../../nara/view/view.ts";
 
 interface DeliveryContext {
   readonly friendName: string;

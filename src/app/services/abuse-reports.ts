@@ -1,0 +1,73 @@
+/**
+ * Sends abuse reports to the operator of the nara's server. A report is about a letter, a postcard
+ * or a profile. Letters and postcards include their author's signature, which the server verifies.
+ */
+
+import * as v from "valibot";
+import { err, ok } from "../../nara/base/result.ts";
+import { tokenSchema } from "../../nara/base/schemas.ts";
+import { builtInService, type ServiceContext } from "../../nara/runtime/service.ts";
+import { command } from "../../nara/runtime/service-api.ts";
+import { type ApiParams, apiMethods } from "../base/server-api.ts";
+import { findFriend } from "./friends/contacts.ts";
+import { messageRecordId, messages } from "./friends/conversations.ts";
+
+type ReportParams = ApiParams<"report.send">;
+const { reported: reportedSchema, comment: commentSchema } =
+  apiMethods["report.send"].params.entries;
+
+const selectionSchema = v.variant("type", [
+  v.object({ type: v.literal("letter"), id: tokenSchema }),
+  /** `signedCard` is the postcard's JSON, including its signature. */
+  v.object({ type: v.literal("postcard"), signedCard: v.string() }),
+  v.object({ type: v.literal("profile") }),
+]);
+export type ReportSelection = v.InferOutput<typeof selectionSchema>;
+
+export const abuseReportsService = builtInService({
+  name: "abuse-reports",
+  setup(nara) {
+    const report = async (
+      reported: ReportParams["reported"],
+      selection: ReportSelection,
+      comment: string,
+    ) => {
+      const texts = nara.texts().friends.reportErrors;
+      const item = findItem(nara, reported.key, selection);
+      if (item === undefined) return err(texts.invalid);
+      const response = await nara.server.request("report.send", { reported, item, comment });
+      return response.ok ? ok(undefined) : err(texts[response.error]);
+    };
+    return {
+      commands: {
+        // `sends: true` would disable the command in read-only mode, where the user must still be
+        // able to report abuse.
+        report: command({
+          takes: [reportedSchema, selectionSchema, commentSchema],
+          sends: false,
+          run: report,
+        }),
+      },
+    };
+  },
+});
+
+/**
+ * Returns the content to attach to the report, or undefined if the selected letter does not exist
+ * or was written by the user. `key` is the public key of the reported nara.
+ */
+function findItem(
+  nara: ServiceContext,
+  key: string,
+  selection: ReportSelection,
+): ReportParams["item"] | undefined {
+  if (selection.type === "postcard") return selection;
+  if (selection.type === "profile") {
+    const neighbour = nara.neighbours().find(({ status }) => status.publicKey === key);
+    const nickname = neighbour?.status.nickname ?? findFriend(nara.userData, key)?.card.nickname;
+    return { type: "profile", nickname: nickname ?? "" };
+  }
+  const message = nara.userData.get(messages, messageRecordId(key, selection.id));
+  if (message?.content.type !== "letter" || message.isMine) return undefined;
+  return { type: "letter", text: message.content.text, signed: message.signed };
+}

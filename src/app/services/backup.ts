@@ -1,0 +1,63 @@
+/** Exports all user data for a backup file, and imports it again. */
+
+import * as v from "valibot";
+import { err, ok, type Result } from "../../nara/base/result.ts";
+import { parseJsonAs } from "../../nara/base/schemas.ts";
+import type { Texts } from "../../nara/base/texts.ts";
+import { builtInService } from "../../nara/runtime/service.ts";
+import { command } from "../../nara/runtime/service-api.ts";
+import { recordSchema } from "../user-data/records.ts";
+import type { UserData } from "../user-data/user-data.ts";
+
+const snapshotSchema = v.object({ owner: v.string(), records: v.array(recordSchema) });
+
+/**
+ * Parses an export, and checks that it belongs to the nara with `publicKey`. Does not need a
+ * running nara. The error is a localised message for the user.
+ */
+export function parseSnapshot(
+  json: string,
+  publicKey: string,
+  texts: Texts,
+): Result<v.InferOutput<typeof snapshotSchema>> {
+  const { damagedBackup, foreignBackup } = texts.userData;
+  const snapshot = parseJsonAs(snapshotSchema, json);
+  if (snapshot === undefined) return err(damagedBackup);
+  return snapshot.owner === publicKey ? ok(snapshot) : err(foreignBackup);
+}
+
+/** Exports the user data of the nara with `publicKey`. Does not need a running nara. */
+export const exportSnapshot = (userData: UserData, publicKey: string): Promise<Result<string>> =>
+  userData.transact(() => {
+    const records = [...userData.records.values()].sort((a, b) => (a.key < b.key ? -1 : 1));
+    return ok(JSON.stringify({ owner: publicKey, records }));
+  });
+
+export const backupService = builtInService({
+  name: "backup",
+  setup(nara) {
+    const { userData, me } = nara;
+
+    const exportUserData = () => exportSnapshot(userData, me.publicKey);
+
+    const importUserData = (json: string) => {
+      const parsed = parseSnapshot(json, me.publicKey, nara.texts());
+      return parsed.ok ? userData.merge(parsed.value.records) : parsed;
+    };
+
+    return {
+      commands: {
+        /**
+         * Returns the user data as one line of unencrypted JSON, without the soul. The output is
+         * deterministic.
+         */
+        exportUserData: command({ takes: [], sends: false, onlyReads: true, run: exportUserData }),
+        /**
+         * Merges an export into the user data. The newer record wins, so an old export never undoes
+         * a later change.
+         */
+        importUserData: command({ takes: [v.string()], sends: false, run: importUserData }),
+      },
+    };
+  },
+});

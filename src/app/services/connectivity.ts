@@ -1,0 +1,109 @@
+/**
+ * Provides the `mesh` view: the state of this nara's mesh connection, and which features are
+ * currently unavailable.
+ */
+
+import type { TransportChoice, TransportMode } from "../../nara/mesh/transport-mode.ts";
+import { builtInService } from "../../nara/runtime/service.ts";
+import { gossipService, type ZineCounts } from "../../nara/services/gossip/gossip.ts";
+import { historyService, type RecoveryView } from "../../nara/services/history/history.ts";
+
+/** The state of the mesh connection. */
+export interface MeshView {
+  /** This nara's mesh address, as announced in its hey_there. Undefined if it has none. */
+  readonly address: string | undefined;
+  /**
+   * The number of this nara's village on its server. It is 1 until the nara first gets an address.
+   */
+  readonly village: number;
+  /** Why other naras cannot reach this nara, as a localised message. Undefined if they can. */
+  readonly error: string | undefined;
+  readonly chosen: TransportChoice;
+  /**
+   * The transport mode that results from `chosen`: whether the nara uses the plaza, zines or both.
+   */
+  readonly mode: TransportMode;
+  /** Whether the web API is enabled. It exposes this nara's knowledge without authentication. */
+  readonly isWebApiOn: boolean;
+  /** The features that are unavailable because of the transport mode or a missing address. */
+  readonly missing: readonly MeshAbility[];
+  /** The number of neighbours with a verified mesh address. */
+  readonly peers: number;
+  readonly zines: ZineCounts;
+  /** The progress of fetching missed events from neighbours, or null if no recovery is running. */
+  readonly recoveryProgress: RecoveryView | null;
+  /** The result of the last recovery, or null until one has finished. */
+  readonly lastRecovery: RecoveryView | null;
+}
+
+/**
+ * A feature that depends on the mesh address or on the transport mode.
+ *
+ * | feature | effect when it is unavailable |
+ * |---|---|
+ * | calls | other naras cannot send requests to this nara |
+ * | zines | no zines are sent or received |
+ * | memories | missed events can only be fetched over the plaza, which yields few of them |
+ * | messages | no direct messages can be sent to other naras |
+ * | plaza | nothing is sent or received on the plaza |
+ */
+export type MeshAbility = "calls" | "zines" | "memories" | "messages" | "plaza";
+
+export const connectivityService = builtInService({
+  name: "connectivity",
+  needs: { gossip: gossipService, history: historyService },
+  viewIntervalMs: 500,
+  setup(nara, { gossip, history }) {
+    const { mesh } = nara;
+    const { transport } = nara.settings;
+    let isWebApiOn = false;
+
+    mesh.onChange(nara.viewChanged);
+    transport.onChange(nara.viewChanged);
+    gossip.onCountsChange(nara.viewChanged);
+    history.onProgress(nara.viewChanged);
+
+    const errorText = (): string | undefined => {
+      const reason = mesh.unreachableReason();
+      return reason === undefined ? undefined : nara.texts().unreachable.noMesh(reason);
+    };
+
+    const view = (): MeshView => ({
+      address: mesh.address(),
+      village: mesh.village(),
+      error: errorText(),
+      chosen: transport.chosen(),
+      mode: transport.mode(),
+      missing: findMissingAbilities(mesh.address(), transport.mode()),
+      peers: mesh.peers.provenCount(),
+      isWebApiOn,
+      zines: gossip.counts(),
+      recoveryProgress: history.recoveryProgress(),
+      lastRecovery: history.lastRecovery(),
+    });
+
+    return {
+      chooseTransport(choice: TransportChoice): void {
+        transport.choose(choice);
+        nara.viewChanged();
+      },
+      setWebApiEnabled(isOn: boolean): void {
+        isWebApiOn = isOn;
+        nara.viewChanged();
+      },
+      views: { mesh: view },
+    };
+  },
+});
+
+function findMissingAbilities(
+  address: string | undefined,
+  mode: TransportMode,
+): readonly MeshAbility[] {
+  const missing: MeshAbility[] = [];
+  if (address === undefined) missing.push("calls");
+  if (address === undefined || mode === "mqtt") missing.push("zines");
+  if (address === undefined) missing.push("memories", "messages");
+  if (mode === "gossip") missing.push("plaza");
+  return missing;
+}

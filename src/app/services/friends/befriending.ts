@@ -1,0 +1,220 @@
+/**
+ * The commands with which two users become friends: creating, inspecting, accepting and withdrawing
+ * invitations (docs/explanation/friends.md). A friend request is an invitation that is restricted
+ * to one key and sent as mail.
+ */
+
+import * as v from "valibot";
+import { msOf } from "../../../nara/base/nanoseconds.ts";
+import { err, ok, type Result } from "../../../nara/base/result.ts";
+import { waitAtMost } from "../../../nara/base/retry.ts";
+import { browserBadge } from "../../../nara/identity/flair.ts";
+import type { ServiceContext } from "../../../nara/runtime/service.ts";
+import { command, shortText } from "../../../nara/runtime/service-api.ts";
+import type { Transaction } from "../../user-data/user-data.ts";
+import {
+  deleteRequestFrom,
+  findFriend,
+  friendRequestTtlMs,
+  friendships,
+  invitations,
+  invitationTtlMs,
+  isBlocked,
+  listFriends,
+  listOpenInvitations,
+  lookUpOwner,
+  maxFriends,
+  maxInvitations,
+  profiles,
+  verifyCard,
+} from "./contacts.ts";
+import { type Conversations, messageRecordId, messages } from "./conversations.ts";
+import { type InvitationView, invitationView, ownInvitationView } from "./friends-view.ts";
+import {
+  decryptInvitation,
+  type Invitation,
+  parseCode,
+  parseFullCode,
+  ticketOf,
+} from "./invitation.ts";
+import { type NaraCard, newToken } from "./mail.ts";
+import type { Mailbox } from "./mailbox.ts";
+import type { MailOutbox } from "./outbox.ts";
+
+export interface BefriendingDeps {
+  readonly conversations: Conversations;
+  readonly mailbox: Mailbox;
+  readonly outbox: MailOutbox;
+  myCard(): NaraCard;
+}
+
+/** How long a command waits for the server. The work continues in the background. */
+const serverTimeoutMs = 8000;
+
+export function befriendingCommands(nara: ServiceContext, deps: BefriendingDeps) {
+  const { userData, server } = nara;
+  const { conversations, mailbox, outbox, myCard } = deps;
+  const texts = () => nara.texts().friends;
+  const nowMs = (): number => msOf(nara.clock.nowNs());
+  const hasMaxFriends = (): boolean => listFriends(userData).length >= maxFriends;
+
+  /**
+   * Withdraws an invitation by making it expire now. The record stays, because someone may already
+   * have accepted the invitation with a mail that this nara has not fetched yet.
+   */
+  const withdraw = (transaction: Transaction, secret: string): void => {
+    const invitation = userData.get(invitations, secret);
+    if (invitation !== undefined && invitation.expiresAtMs >= nowMs())
+      transaction.set(invitations, secret, { ...invitation, expiresAtMs: nowMs() - 1 });
+  };
+  const abandon = async (secret: string, error: string) => {
+    const withdrawn = await userData.update((transaction) => withdraw(transaction, secret));
+    return withdrawn.ok ? err(error) : withdrawn;
+  };
+
+  /**
+   * Creates an invitation and registers it with the server. Fails if the registration fails,
+   * because the server reports an unregistered invitation as withdrawn.
+   */
+  const createInvitation = async (
+    ttlMs: number,
+    askedKey?: string,
+  ): Promise<Result<Invitation>> => {
+    const [secret, expiresAtMs] = [newToken(nara.random), nowMs() + ttlMs];
+    const stored = await userData.transact((transaction) => {
+      const open = listOpenInvitations(userData, nowMs());
+      const requests = open.filter((invitation) => invitation.askedKey !== undefined);
+      // The user cannot withdraw friend requests, so at the limit the oldest one is evicted.
+      const replaced =
+        requests.find((request) => request.askedKey === askedKey) ??
+        (open.length >= maxInvitations ? requests[0] : undefined);
+      if (hasMaxFriends()) return err(texts().tooManyFriends(maxFriends));
+      if (replaced !== undefined) withdraw(transaction, replaced.secret);
+      else if (open.length >= maxInvitations)
+        return err(texts().tooManyInvitations(maxInvitations));
+      return ok(transaction.set(invitations, secret, { expiresAtMs, askedKey }));
+    });
+    if (!stored.ok) return stored;
+    const state = await mailbox.update();
+    if (state === "full") return abandon(secret, texts().serverFull);
+    if (state === "unreachable") return abandon(secret, nara.texts().commandErrors.notConnected);
+    return ok({ secret, expiresAtMs, from: myCard() });
+  };
+
+  const invite = async (): Promise<Result<InvitationView>> => {
+    const created = await createInvitation(invitationTtlMs);
+    return created.ok ? ok(ownInvitationView(created.value, mailbox)) : created;
+  };
+
+  const sendFriendRequest = async (name: string): Promise<Result<void>> => {
+    if (nara.settings.hidesStrangers()) return err(texts().requestsAreOff);
+    const { commandErrors } = nara.texts();
+    const flair = nara.neighbours().find((neighbour) => neighbour.name === name)?.status.flair;
+    if (flair && !flair.includes(browserBadge)) return err(texts().notAUser(name));
+    // Use the server's directory, which also knows naras that are offline or in another village.
+    const owner = await lookUpOwner(server, name);
+    if (!owner.ok && server.state() !== "unsupported") return err(commandErrors.notConnected);
+    const key = owner.ok ? owner.value : nara.keyring.keyOf(name);
+    if (key === undefined || key === nara.me.publicKey) return err(commandErrors.cannotReach(name));
+    if (isBlocked(userData, key)) return err(texts().isBlocked);
+    const created = await createInvitation(friendRequestTtlMs, key);
+    if (!created.ok) return created;
+    const { secret, expiresAtMs } = created.value;
+    const result = await outbox.sendRequest({ key, name }, { type: "ask", secret, expiresAtMs });
+    if (result === "sent") return ok(undefined);
+    return abandon(
+      secret,
+      result === "full" ? texts().tooManyRequests(name) : commandErrors.cannotReach(name),
+    );
+  };
+
+  /** Resolves a code to its invitation. A short code is looked up on the server. */
+  const resolveCode = async (code: string): Promise<Result<Invitation>> => {
+    const full = parseFullCode(code);
+    if (full !== undefined) return ok(full);
+    const reference = parseCode(code);
+    if (reference === undefined || server.state() === "unsupported")
+      return err(texts().damagedInvitation);
+    const { name, secret } = reference;
+    const stored = await server.request("invitation.read", { name, ticket: ticketOf(secret) });
+    if (!stored.ok) return err(nara.texts().commandErrors.notConnected);
+    const invitation = stored.value === null ? undefined : decryptInvitation(stored.value, secret);
+    return invitation === undefined ? err(texts().unknownInvitation) : ok(invitation);
+  };
+
+  const validateInvitation = async (code: string): Promise<Result<Invitation>> => {
+    const resolved = await resolveCode(code);
+    if (!resolved.ok) return resolved;
+    const invitation = resolved.value;
+    const { from, expiresAtMs } = invitation;
+    if (from.key === nara.me.publicKey) return err(texts().ownInvitation);
+    if (expiresAtMs <= nowMs()) return err(texts().expiredInvitation);
+    const verdict = await verifyCard(nara, from);
+    if (verdict === "unavailable") return err(nara.texts().commandErrors.notConnected);
+    if (verdict === "unknown") return err(texts().unknownInviter(from.name));
+    return verdict === "valid" ? ok(invitation) : err(texts().falseInvitation(from.name));
+  };
+
+  const inspectInvitation = async (code: string): Promise<Result<InvitationView>> => {
+    const invitation = await validateInvitation(code);
+    return invitation.ok ? ok(invitationView(invitation.value)) : invitation;
+  };
+
+  const acceptInvitation = async (code: string): Promise<Result<NaraCard>> => {
+    const invitation = await validateInvitation(code);
+    if (!invitation.ok) return invitation;
+    const { from: card, secret } = invitation.value;
+    const { key } = card;
+    const acceptance = await userData.transact((transaction) => {
+      const known = findFriend(userData, key);
+      if (!known && hasMaxFriends()) return err(texts().tooManyFriends(maxFriends));
+      // Store the invitation's secret even for an existing friend. The friend may have lost its
+      // contact list. In that case, the friend rejects all mail that lacks the secret.
+      transaction.set(friendships, key, { card, sinceMs: nowMs(), ...known, secret });
+      transaction.delete(profiles, key);
+      deleteRequestFrom(userData, transaction, key);
+      const [id, content] = [newToken(nara.random), { type: "accept" } as const];
+      return ok(conversations.append(transaction, key, { id, atMs: nowMs(), content }));
+    });
+    if (!acceptance.ok) return acceptance;
+    await waitAtMost(nara, serverTimeoutMs, outbox.flush());
+    const state = conversations.stateOf(key, acceptance.value);
+    if (state !== "rejected" && state !== "erased") return ok(card);
+    const undone = await userData.update((transaction) => {
+      transaction.delete(messages, messageRecordId(key, acceptance.value.id));
+      if (conversations.with(key).all.length === 1) transaction.delete(friendships, key);
+    });
+    return undone.ok ? err(texts().withdrawnInvitation) : undone;
+  };
+
+  const dismissInvitation = async (code: string): Promise<Result<void>> => {
+    const secret = parseCode(code)?.secret;
+    if (secret === undefined) return err(texts().damagedInvitation);
+    const stored = await userData.update((transaction) => {
+      const sender = parseFullCode(code)?.from;
+      if (sender !== undefined) deleteRequestFrom(userData, transaction, sender.key);
+      withdraw(transaction, secret);
+    });
+    await waitAtMost(nara, serverTimeoutMs, mailbox.update());
+    return stored;
+  };
+
+  const code = v.pipe(v.string(), v.maxLength(4000, "this is not an invitation"));
+  return {
+    /**
+     * Creates an invitation code for a link. Anyone who has the code can accept it until it expires
+     * or is withdrawn.
+     */
+    invite: command({ takes: [], sends: true, run: invite }),
+    /**
+     * Sends a friend request to a nara, which may be offline. It appears in the recipient's
+     * `FriendsView.requests`.
+     */
+    sendFriendRequest: command({ takes: [shortText], sends: true, run: sendFriendRequest }),
+    /** Validates an invitation and returns its sender, without changing any state. */
+    inspectInvitation: command({ takes: [code], sends: false, run: inspectInvitation }),
+    acceptInvitation: command({ takes: [code], sends: false, run: acceptInvitation }),
+    /** Withdraws an invitation that this nara created, or declines an incoming friend request. */
+    dismissInvitation: command({ takes: [code], sends: false, run: dismissInvitation }),
+  };
+}

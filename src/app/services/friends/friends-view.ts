@@ -1,0 +1,324 @@
+/** View models for friends, conversations and invitations. All times are Unix milliseconds. */
+import { msOf } from "../../../nara/base/nanoseconds.ts";
+import { jokeKeyOfReason } from "../../../nara/events/gestures.ts";
+import type { ServiceContext } from "../../../nara/runtime/service.ts";
+import type { DreamPicture } from "../../user-data/dream-picture.ts";
+import type { UserData } from "../../user-data/user-data.ts";
+import type { Score } from "../rock-paper-scissors/rock-paper-scissors.ts";
+import {
+  blockedCards,
+  blockedNaras,
+  type Friend,
+  findFriend,
+  isBlocked,
+  listFriends,
+  listOpenInvitations,
+  listRequests,
+  type Pats,
+  readPats,
+} from "./contacts.ts";
+import {
+  type Conversations,
+  compareMessages,
+  type FriendGame,
+  type FriendMessage,
+  findCurrentGame,
+  type GameRecord,
+  latestOf,
+  listGames,
+  type MailState,
+  noScore,
+} from "./conversations.ts";
+import { fullCodeOf, type Invitation, shortCodeOf } from "./invitation.ts";
+import type { NaraCard } from "./mail.ts";
+import type { Mailbox, MailboxState } from "./mailbox.ts";
+import type { RemoteFriends } from "./remote-friends.ts";
+
+export type { FriendGame, MailboxState, MailState, NaraCard };
+
+/**
+ * A message between this nara and a friend.
+ *
+ * @category View
+ */
+export interface FriendMessageView {
+  readonly id: string;
+  /** The friend's public key, for both incoming and outgoing messages. */
+  readonly key: string;
+  readonly type: "accept" | "letter" | "wave" | "tease" | "move";
+  readonly atMs: number;
+  readonly isMine: boolean;
+  readonly state: MailState;
+  /**
+   * For a letter, its text. For a tease, the translation key of its joke. For a move in a game, the
+   * game's id. Empty for other types.
+   */
+  readonly text: string;
+  /** The dream picture attached to a letter. `text` is then its caption. */
+  readonly dream?: DreamPicture | undefined;
+}
+
+/** A game in a conversation. It is listed at the position of its last move. */
+export interface GameEntry {
+  readonly type: "game";
+  readonly id: string;
+  readonly atMs: number;
+  readonly game: FriendGame;
+  /** The cumulative score after this game. */
+  readonly score: Score;
+}
+
+export type ConversationEntry = FriendMessageView | GameEntry;
+
+export interface ConversationView {
+  /** Letters and games, oldest first. */
+  readonly entries: readonly ConversationEntry[];
+  readonly hasEarlier: boolean;
+}
+
+/**
+ * A friend, with a summary of the conversation.
+ *
+ * @category View
+ */
+export interface FriendView extends NaraCard {
+  readonly sinceMs: number;
+  /**
+   * The state of the friendship. `invited`: this nara has accepted an invitation, and the inviter
+   * has not responded yet. `rejected`: the friend's mailbox rejects mail from this nara.
+   */
+  readonly standing: "friend" | "invited" | "rejected";
+  /**
+   * The presence of a friend in another village. Null for a friend in this village, or while
+   * unknown.
+   */
+  readonly elsewhere: "awake" | "asleep" | null;
+  /**
+   * The trend (a fashion, drawn as a hat) that a friend in another village follows. For a friend in
+   * this village, see the neighbour's status instead.
+   */
+  readonly hat?: { readonly trend: string; readonly trendEmoji: string } | undefined;
+  readonly isBlocked: boolean;
+  readonly unreadLetters: number;
+  readonly lastLetter: FriendMessageView | null;
+  /** The state of the latest message that this nara has sent, of any type. */
+  readonly lastSentState: MailState | undefined;
+  /** The game waiting for the user, or else one waiting for the friend, or else the latest game. */
+  readonly game: FriendGame | null;
+  /** The latest finished game. */
+  readonly lastResult: Extract<FriendGame, { state: "over" }> | null;
+  readonly score: Score;
+  /** The total number of messages of each type that each side has sent. */
+  readonly counts: Readonly<
+    Record<"letter" | "wave" | "tease", { readonly mine: number; readonly theirs: number }>
+  >;
+  /** Changes whenever the conversation changes. */
+  readonly revision: number;
+}
+
+/**
+ * An invitation to become friends.
+ *
+ * @category View
+ */
+export interface InvitationView {
+  /** The invitation code for the link. It contains the secret. */
+  readonly code: string;
+  readonly from: NaraCard;
+  readonly expiresAtMs: number;
+}
+
+/**
+ * A nara that the user has blocked.
+ *
+ * @category View
+ */
+export interface BlockedView extends Pick<NaraCard, "key" | "name"> {
+  /**
+   * The nara's profile at the time of blocking, if it was known. While `FriendsView.hidesStrangers`
+   * is true, only friends have a profile here.
+   */
+  readonly card?: NaraCard | undefined;
+}
+
+/**
+ * Friends, invitations and blocked naras.
+ *
+ * @category View
+ */
+export interface FriendsView extends Pats {
+  /** All friends, oldest friendship first. */
+  readonly all: readonly FriendView[];
+  /**
+   * The unexpired invitations that this nara has created. `askedKey` is the recipient of a friend
+   * request, and undefined for a link.
+   */
+  readonly invitations: readonly (InvitationView & {
+    readonly askedKey: string | undefined;
+    readonly acceptedCount: number;
+  })[];
+  /** Incoming friend requests. */
+  readonly requests: readonly InvitationView[];
+  /**
+   * Whether the server is configured to hide naras that are not friends, which disables friend
+   * requests.
+   */
+  readonly hidesStrangers: boolean;
+  readonly blocked: readonly BlockedView[];
+  /** Recent messages from unblocked friends, oldest first. The text of letters is omitted. */
+  readonly news: readonly FriendMessageView[];
+  /** The number of unread letters from unblocked friends. */
+  readonly unreadLetters: number;
+  readonly mailbox: MailboxState;
+}
+
+interface FriendsViewDeps {
+  readonly conversations: Conversations;
+  readonly remoteFriends: RemoteFriends;
+  readonly mailbox: Mailbox;
+  myCard(): NaraCard;
+}
+
+const maxNews = 30;
+
+export function toMessageView(
+  conversations: Conversations,
+  key: string,
+  message: FriendMessage,
+): FriendMessageView {
+  const { id, atMs, isMine, content } = message;
+  const state = conversations.stateOf(key, message);
+  const view = { id, key, type: content.type, atMs, isMine, state };
+  if (content.type === "letter")
+    return { ...view, text: content.text, ...(content.dream && { dream: content.dream }) };
+  if (content.type === "tease") return { ...view, text: jokeKeyOfReason("random", id) ?? "" };
+  return { ...view, text: content.type === "move" ? (content.game ?? id) : "" };
+}
+
+/**
+ * Returns the last `count` letters and games, or more if that is needed to include the first unread
+ * letter.
+ */
+export function conversationView(
+  conversations: Conversations,
+  key: string,
+  count: number,
+): ConversationView {
+  const conversation = conversations.with(key);
+  const { all, unread } = conversation;
+  const games = new Map(listGames(conversation).map((record) => [record.lastMove, record]));
+  const isLetter = ({ content }: FriendMessage): boolean => content.type === "letter";
+  const [firstUnread] = [...unread].filter(isLetter).sort(compareMessages);
+  const entries: ConversationEntry[] = [];
+  // Iterate from the end, so that the cost does not depend on the number of earlier letters.
+  const earlier = all.findLast((message) => {
+    const record = games.get(message);
+    if (record === undefined && !isLetter(message)) return false;
+    const isBeforeUnread = firstUnread === undefined || compareMessages(message, firstUnread) < 0;
+    if (entries.length >= count && isBeforeUnread) return true;
+    entries.push(record ? gameEntry(record) : toMessageView(conversations, key, message));
+    return false;
+  });
+  return { entries: entries.reverse(), hasEarlier: earlier !== undefined };
+}
+
+/**
+ * Builds the entry of a game. It takes the id of the last move, so that a page treats each new
+ * state of the game as a new entry.
+ */
+const gameEntry = ({ game, lastMove, score }: GameRecord): GameEntry => ({
+  type: "game",
+  id: lastMove.id,
+  atMs: game.atMs,
+  game,
+  score: { ...score },
+});
+
+export const invitationView = (invitation: Invitation): InvitationView => ({
+  code: fullCodeOf(invitation),
+  from: invitation.from,
+  expiresAtMs: invitation.expiresAtMs,
+});
+
+/**
+ * Builds the view of an invitation that this nara created. Uses the short code if there is a server
+ * to resolve it.
+ */
+export const ownInvitationView = (invitation: Invitation, mailbox: Mailbox): InvitationView => ({
+  ...invitationView(invitation),
+  ...(mailbox.state() !== "none" && { code: shortCodeOf(invitation) }),
+});
+
+function friendView(friend: Friend, userData: UserData, deps: FriendsViewDeps): FriendView {
+  const { card, sinceMs, secret } = friend;
+  const { conversations, remoteFriends } = deps;
+  const conversation = conversations.with(card.key);
+  const { mine, theirs, unread, revision } = conversation;
+  const remote = remoteFriends.of(card);
+  const count = (type: FriendMessageView["type"]) => ({
+    mine: mine[type].length,
+    theirs: theirs[type].length,
+  });
+  const games = listGames(conversation);
+  const lastResult = games.map(({ game }) => game).findLast((game) => game.state === "over");
+  const [lastLetter] = latestOf([mine.letter, theirs.letter], 1);
+  const [lastSent] = latestOf(Object.values(mine), 1);
+  const lastSentState = lastSent && conversations.stateOf(card.key, lastSent);
+  return {
+    ...card,
+    aura: remote?.aura ?? card.aura,
+    sinceMs,
+    elsewhere: remote === undefined ? null : remote.isOnline ? "awake" : "asleep",
+    ...(remote?.hat && { hat: { ...remote.hat } }),
+    lastSentState,
+    standing:
+      lastSentState === "rejected" ? "rejected" : secret === undefined ? "friend" : "invited",
+    isBlocked: isBlocked(userData, card.key),
+    unreadLetters: [...unread].filter(({ content }) => content.type === "letter").length,
+    lastLetter:
+      lastLetter === undefined ? null : toMessageView(conversations, card.key, lastLetter),
+    game: findCurrentGame(games) ?? null,
+    lastResult: lastResult ? { ...lastResult } : null,
+    score: { ...(games.at(-1)?.score ?? noScore) },
+    counts: { letter: count("letter"), wave: count("wave"), tease: count("tease") },
+    revision,
+  };
+}
+
+const newsOf = (conversations: Conversations, key: string): readonly FriendMessageView[] =>
+  latestOf(Object.values(conversations.with(key).theirs), maxNews)
+    .map((message) => toMessageView(conversations, key, message))
+    .map((view) => (view.type === "letter" ? { ...view, text: "", dream: undefined } : view));
+
+export function friendsView(nara: ServiceContext, deps: FriendsViewDeps): FriendsView {
+  const { userData, clock, settings } = nara;
+  const { conversations, mailbox, myCard } = deps;
+  const [nowMs, hidesStrangers] = [msOf(clock.nowNs()), settings.hidesStrangers()];
+  const all = listFriends(userData).map((friend) => friendView(friend, userData, deps));
+  const unblocked = all.filter((friend) => !friend.isBlocked);
+  return {
+    all,
+    invitations: listOpenInvitations(userData, nowMs).map((invitation) => ({
+      ...ownInvitationView({ ...invitation, from: myCard() }, mailbox),
+      askedKey: invitation.askedKey,
+      acceptedCount: invitation.redeemedBy.length,
+    })),
+    hidesStrangers,
+    requests: listRequests(userData)
+      .filter(({ expiresAtMs }) => expiresAtMs > nowMs && !hidesStrangers)
+      .map(invitationView),
+    blocked: userData.entries(blockedNaras).map(([key, name]) => ({
+      key,
+      name,
+      card:
+        hidesStrangers && !findFriend(userData, key) ? undefined : userData.get(blockedCards, key),
+    })),
+    news: unblocked
+      .flatMap(({ key }) => newsOf(conversations, key))
+      .sort((a, b) => a.atMs - b.atMs)
+      .slice(-maxNews),
+    unreadLetters: unblocked.reduce((sum, friend) => sum + friend.unreadLetters, 0),
+    ...readPats(userData),
+    mailbox: mailbox.state(),
+  };
+}

@@ -1,0 +1,310 @@
+/**
+ * The friends service: contacts, and the letters, waves, teases and game moves that friends
+ * exchange (docs/explanation/friends.md). All of this is user data, and not part of the ledger.
+ *
+ * Commands identify a friend by public key. The conversation commands only write user data, so they
+ * work offline. The outbox observes the change and sends the mail.
+ */
+
+import * as v from "valibot";
+import { msOf } from "../../../nara/base/nanoseconds.ts";
+import type { Cancel } from "../../../nara/base/ports.ts";
+import { err, ok, type Result } from "../../../nara/base/result.ts";
+import { keySchema } from "../../../nara/base/schemas.ts";
+import {
+  cleanText,
+  excessCharacters,
+  isBlank,
+  letterLimit,
+} from "../../../nara/codec/written-text.ts";
+import { type Hand, hands } from "../../../nara/events/gestures.ts";
+import { builtInService, type ServiceContext } from "../../../nara/runtime/service.ts";
+import { command, shortText } from "../../../nara/runtime/service-api.ts";
+import { presenceService } from "../../../nara/services/presence/presence.ts";
+import { type DreamPicture, dreamPictureSchema } from "../../user-data/dream-picture.ts";
+import type { Transaction } from "../../user-data/user-data.ts";
+import { deviceSyncService } from "../user-data/device-sync.ts";
+import { befriendingCommands } from "./befriending.ts";
+import {
+  blockedCards,
+  blockedNaras,
+  deleteRequestFrom,
+  findFriend,
+  friendships,
+  isBlocked,
+  maxBlocked,
+  profiles,
+  readPats,
+  receivedPats,
+} from "./contacts.ts";
+import {
+  type Conversations,
+  findCurrentGame,
+  indexConversations,
+  listGames,
+  messageRecordId,
+  messageStates,
+  messages,
+  sequenceFloors,
+} from "./conversations.ts";
+import {
+  conversationView,
+  type FriendMessageView,
+  friendsView,
+  toMessageView,
+} from "./friends-view.ts";
+import { cardSchema, directMail, type MessageContent, type NaraCard, newToken } from "./mail.ts";
+import { createMailbox, createMailReceiver } from "./mailbox.ts";
+import { createOutbox } from "./outbox.ts";
+import { trackRemoteFriends } from "./remote-friends.ts";
+
+/**
+ * The server pushes new-mail notifications. Polling is only a fallback for lost notifications, and
+ * for a server that has lost its data.
+ */
+const pollIntervalMs = 300_000;
+// A pat is an anonymous greeting from someone who views this nara on a shared page.
+const maxRecentPats = 10;
+
+export const friendsService = builtInService({
+  name: "friends",
+  needs: { presence: presenceService, sync: deviceSyncService },
+  messages: [directMail],
+  setup(nara, { presence, sync }) {
+    const { me, personality, userData, server, settings } = nara;
+    const nowMs = (): number => msOf(nara.clock.nowNs());
+    const myCard = (): NaraCard => ({
+      key: me.publicKey,
+      name: me.name,
+      id: me.id,
+      personality,
+      nickname: settings.preferences.nickname,
+      aura: presence.own.aura(),
+    });
+    const conversations = indexConversations(userData);
+    const remoteFriends = trackRemoteFriends(nara);
+    const mailbox = createMailbox(nara, sync, myCard);
+    const outbox = createOutbox(nara, { mailbox, conversations, myCard });
+    const mailReceiver = createMailReceiver(nara, {
+      sync,
+      mailbox,
+      conversations,
+      sendReceipt: outbox.sendReceipt,
+      onMailFrom(key) {
+        outbox.heardFrom(key);
+        remoteFriends.heardFrom(key);
+      },
+    });
+    nara.onRequest(directMail, ({ payload }) => {
+      void mailReceiver.receiveDirect(payload.sealed);
+      return {};
+    });
+    userData.onChange(nara.viewChanged);
+
+    const takePats = async (): Promise<void> => {
+      if (!userData.isPersistent || !(await sync.ensurePulled()) || sync.hasGaps()) return;
+      const taken = await server.request("pats.take", {});
+      if (!taken.ok || taken.value === 0) return;
+      await userData.update((transaction) => {
+        const { pats, patCount } = readPats(userData);
+        transaction.set(receivedPats, "all", {
+          pats: [...pats, { atMs: nowMs(), count: taken.value, isRead: false }].slice(
+            -maxRecentPats,
+          ),
+          patCount: patCount + taken.value,
+        });
+      });
+    };
+
+    const poll = (): void => {
+      mailbox.invalidate();
+      // Fetch before sending. The mailbox may hold delivery receipts, which make it unnecessary to
+      // resend those messages.
+      void mailReceiver.fetch().then(outbox.flush).then(takePats);
+    };
+    const onConnectionChange = (): void => {
+      nara.viewChanged();
+      if (server.state() === "disconnected") return;
+      outbox.reconnected();
+      remoteFriends.refresh();
+      poll();
+    };
+
+    let subscriptions: readonly Cancel[] = [];
+    return {
+      conversations,
+      flushOutbox: outbox.flush,
+      start() {
+        subscriptions = [
+          server.onStateChange(onConnectionChange),
+          server.onMail(() => void mailReceiver.fetch().then(takePats)),
+          userData.onChange(outbox.flush),
+          userData.watch(friendships, remoteFriends.refresh),
+          // Restoring a backup can add friends whose mail is already waiting.
+          userData.watch(friendships, mailReceiver.fetch),
+          nara.every(() => pollIntervalMs, poll),
+        ];
+        onConnectionChange();
+      },
+      stop() {
+        for (const cancel of subscriptions) cancel();
+        for (const part of [mailReceiver, outbox, mailbox, remoteFriends]) part.stop();
+      },
+      views: {
+        friends: () => friendsView(nara, { conversations, remoteFriends, mailbox, myCard }),
+      },
+      commands: {
+        ...befriendingCommands(nara, { conversations, mailbox, outbox, myCard }),
+        ...conversationCommands(nara, conversations),
+      },
+    };
+  },
+});
+
+function conversationCommands(nara: ServiceContext, conversations: Conversations) {
+  const { userData } = nara;
+  const texts = () => nara.texts().friends;
+
+  const send = (transaction: Transaction, key: string, content: MessageContent) => {
+    if (isBlocked(userData, key)) return err(texts().isBlocked);
+    const [id, atMs] = [newToken(nara.random), msOf(nara.clock.nowNs())];
+    const message = conversations.append(transaction, key, { id, atMs, content });
+    return ok(toMessageView(conversations, key, message));
+  };
+
+  const writeLetter = (
+    transaction: Transaction,
+    key: string,
+    written: string,
+    dream?: DreamPicture,
+  ) => {
+    const text = cleanText(written).trim();
+    const excess = excessCharacters(text, letterLimit);
+    if (isBlank(text)) return err(texts().emptyLetter);
+    if (excess > 0) return err(texts().longLetter(letterLimit.characters, excess));
+    return send(transaction, key, { type: "letter", text, ...(dream && { dream }) });
+  };
+
+  const greet = (transaction: Transaction, key: string, type: "wave" | "tease") => {
+    const { mine, undelivered } = conversations.with(key);
+    const last = mine[type].at(-1);
+    if (last !== undefined && undelivered.has(last)) return err(texts().stillOnItsWay);
+    return send(transaction, key, { type });
+  };
+
+  const play = (transaction: Transaction, key: string, hand: Hand) => {
+    const game = findCurrentGame(listGames(conversations.with(key)));
+    if (game?.state === "their turn") return err(texts().theirTurn);
+    const reply = game?.state === "my turn" && { game: game.id };
+    return send(transaction, key, { type: "move", hand, ...reply });
+  };
+
+  const historyWith = (_: Transaction, key: string) =>
+    ok(conversations.with(key).all.map((message) => toMessageView(conversations, key, message)));
+
+  const conversationWith = (_: Transaction, key: string, count: number) =>
+    ok(conversationView(conversations, key, count));
+
+  const markRead = (transaction: Transaction, key: string, what: "letters" | "others") => {
+    for (const { id, content } of conversations.with(key).unread)
+      if ((content.type === "letter") === (what === "letters"))
+        transaction.set(messageStates, messageRecordId(key, id), "read");
+    return ok(undefined);
+  };
+
+  const removeFriend = (transaction: Transaction, key: string) => {
+    transaction.delete(friendships, key);
+    transaction.delete(profiles, key);
+    transaction.set(sequenceFloors, key, conversations.sequenceOf(key));
+    for (const { id } of conversations.with(key).all)
+      transaction.delete(messages, messageRecordId(key, id));
+    return ok(undefined);
+  };
+
+  const findCard = (key: string): NaraCard | undefined => {
+    const neighbour = nara.neighbours().find(({ status }) => status.publicKey === key);
+    const card = neighbour && { ...neighbour.status, key, name: neighbour.name };
+    return (
+      findFriend(userData, key)?.card ??
+      (v.is(cardSchema, card) ? v.parse(cardSchema, card) : undefined)
+    );
+  };
+
+  const block = (key: string, name: string, shouldBlock: boolean) =>
+    userData.transact((transaction) => {
+      if (!shouldBlock) {
+        transaction.delete(blockedCards, key);
+        return ok(transaction.delete(blockedNaras, key));
+      }
+      if (userData.entries(blockedNaras).length >= maxBlocked)
+        return err(texts().tooManyBlocked(maxBlocked));
+      deleteRequestFrom(userData, transaction, key);
+      const card = findCard(key);
+      if (card !== undefined) transaction.set(blockedCards, key, card);
+      return ok(transaction.set(blockedNaras, key, name));
+    });
+
+  const markPatsRead = () =>
+    userData.update((transaction) => {
+      const { pats, patCount } = readPats(userData);
+      const read = pats.map((pat) => ({ ...pat, isRead: true }));
+      if (pats.length > 0) transaction.set(receivedPats, "all", { pats: read, patCount });
+    });
+
+  /**
+   * Wraps a command so that it runs in a transaction, and fails unless `key` belongs to a friend.
+   */
+  const withFriend = <Args extends readonly unknown[], Output>(
+    run: (transaction: Transaction, key: string, ...args: Args) => Result<Output>,
+  ) => ({
+    sends: false,
+    run: (key: string, ...args: Args) =>
+      userData.transact((transaction) =>
+        findFriend(userData, key) ? run(transaction, key, ...args) : err(texts().noFriend),
+      ),
+  });
+
+  return {
+    /**
+     * Sends a letter. Succeeds as soon as the letter is persisted on this device. `historyWith`
+     * reports its delivery state.
+     */
+    writeLetter: command({
+      takes: [keySchema, v.string()],
+      ...withFriend<[string], FriendMessageView>(writeLetter),
+    }),
+    /** Sends a letter with a dream picture. The text is the picture's caption. */
+    sendDream: command({
+      takes: [keySchema, v.string(), dreamPictureSchema],
+      ...withFriend<[string, DreamPicture], FriendMessageView>(writeLetter),
+    }),
+    greetFriend: command({
+      takes: [keySchema, v.picklist(["wave", "tease"])],
+      ...withFriend(greet),
+    }),
+    /** Plays a hand: completes the game that the friend has started, or else starts a new one. */
+    playWithFriend: command({ takes: [keySchema, v.picklist(hands)], ...withFriend(play) }),
+    /** Returns all messages of a conversation, oldest first. */
+    historyWith: command({ takes: [keySchema], ...withFriend(historyWith) }),
+    /**
+     * Returns the given number of most recent letters and games, or more if an earlier letter is
+     * unread.
+     */
+    conversationWith: command({
+      takes: [keySchema, v.pipe(v.number(), v.integer(), v.minValue(1))],
+      ...withFriend(conversationWith),
+    }),
+    markRead: command({
+      takes: [keySchema, v.picklist(["letters", "others"])],
+      ...withFriend(markRead),
+    }),
+    /**
+     * Removes a friend and deletes the conversation. The friend is not notified, but further mail
+     * is rejected.
+     */
+    removeFriend: command({ takes: [keySchema], ...withFriend(removeFriend) }),
+    /** Blocks or unblocks any nara, given its key and name. */
+    block: command({ takes: [keySchema, shortText, v.boolean()], sends: false, run: block }),
+    markPatsRead: command({ takes: [], sends: false, run: markPatsRead }),
+  };
+}

@@ -1,0 +1,130 @@
+/**
+ * The format of the mail that friends exchange. Incoming mail is untrusted input, so every part has
+ * a schema.
+ */
+import { bytesToHex } from "@noble/hashes/utils.js";
+import * as v from "valibot";
+import type { Random } from "../../../nara/base/ports.ts";
+import { keySchema, parseJsonAs, timeSchema, tokenSchema } from "../../../nara/base/schemas.ts";
+import { struct, text } from "../../../nara/codec/go-types.ts";
+import { plazaLimits } from "../../../nara/codec/json-reader.ts";
+import {
+  cleanNickname,
+  cleanText,
+  cutText,
+  letterLimit,
+} from "../../../nara/codec/written-text.ts";
+import { hands } from "../../../nara/events/gestures.ts";
+import type { Aura, Personality } from "../../../nara/identity/appearance.ts";
+import { isValidPeerName } from "../../../nara/identity/names.ts";
+import { meshRequest } from "../../../nara/runtime/message-patterns.ts";
+import { apiLimits, type Notice } from "../../base/server-api.ts";
+import { dreamPictureSchema } from "../../user-data/dream-picture.ts";
+
+export const newToken = (random: Random): string => bytesToHex(random.bytes(16));
+
+export const maxSequence = Number.MAX_SAFE_INTEGER;
+/** A value of the Lamport clock of a conversation (conversations.ts). */
+export const sequenceSchema = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
+const colour = v.pipe(v.string(), v.regex(/^(#[0-9A-F]{6})?$/));
+const trait = v.pipe(v.number(), v.minValue(0), v.maxValue(100));
+
+/**
+ * A card is a nara's public profile: everything needed to display the nara while it is offline.
+ *
+ * @category View
+ */
+export interface NaraCard {
+  /** The public key in base64, by which friends are addressed. */
+  readonly key: string;
+  /** The unique name, such as `noisy-bear-189`. */
+  readonly name: string;
+  /** The name that the user has chosen, or "" for none. */
+  readonly nickname: string;
+  /** The id that the nara claims. It is not authenticated, so identify a nara by its `key`. */
+  readonly id: string;
+  readonly aura: Aura;
+  readonly personality: Personality;
+}
+
+export const cardSchema = v.object({
+  key: keySchema,
+  name: v.pipe(v.string(), v.check(isValidPeerName)),
+  nickname: v.pipe(v.string(), v.transform(cleanNickname)),
+  id: v.pipe(v.string(), v.maxLength(100)),
+  aura: v.object({ primary: colour, secondary: colour }),
+  personality: v.object({ agreeableness: trait, sociability: trait, chill: trait }),
+}) satisfies v.GenericSchema<unknown, NaraCard>;
+
+const moveSchema = v.object({
+  type: v.literal("move"),
+  /** The id of the opening move. Absent in the opening move itself. */
+  game: v.optional(tokenSchema),
+  hand: v.picklist(hands),
+});
+
+/** The content types that are stored in a conversation. */
+export const contentSchema = v.variant("type", [
+  v.object({ type: v.picklist(["accept", "wave", "tease"]) }),
+  v.object({
+    type: v.literal("letter"),
+    text: v.string(),
+    /** A dream picture, with `text` as its caption. */
+    dream: v.optional(dreamPictureSchema),
+  }),
+  moveSchema,
+]);
+export type MessageContent = v.InferOutput<typeof contentSchema>;
+
+const mailSchema = v.object({
+  id: tokenSchema,
+  atMs: timeSchema,
+  from: cardSchema,
+  sequence: sequenceSchema,
+  /** The secret of an accepted invitation (see `Friend.secret`). An empty string means absent. */
+  secret: v.fallback(v.optional(tokenSchema), undefined),
+  content: v.variant("type", [
+    contentSchema,
+    /** Commit 844327d5 sent a game's second move as `answer`, and its mailboxes may hold some. */
+    v.pipe(
+      v.object({ ...moveSchema.entries, type: v.literal("answer") }),
+      v.transform((move) => ({ ...move, type: "move" as const })),
+    ),
+    /** A receipt: its sender has stored the mail with these ids. */
+    v.object({ type: v.literal("receipt"), ids: v.array(tokenSchema) }),
+    /** A friend request: an invitation that only the recipient can accept. */
+    v.object({ type: v.literal("ask"), secret: tokenSchema, expiresAtMs: timeSchema }),
+  ]),
+});
+export type Mail = v.InferOutput<typeof mailSchema>;
+
+/** Parses mail, and sanitises the text of a letter. Returns undefined if the mail is malformed. */
+export function parseMail(json: string): Mail | undefined {
+  const mail = parseJsonAs(mailSchema, json);
+  if (mail?.content.type === "letter")
+    mail.content.text = cutText(cleanText(mail.content.text), letterLimit);
+  return mail;
+}
+
+/** The push notification that each content type triggers, if any. */
+export const noticeOf: Partial<Record<Mail["content"]["type"], Notice>> = {
+  letter: "letter",
+  accept: "accepted",
+  move: "move",
+};
+
+const directOptions = {
+  perMinute: 120,
+  maxAgeMs: 60_000,
+  alsoOverPlaza: true,
+  limits: { ...plazaLimits, stringBytes: apiLimits.mailBytes },
+} as const;
+
+/**
+ * The request that delivers encrypted mail directly to an online nara, bypassing the server's
+ * mailbox. The Go reference implementation has no such message.
+ */
+export const directMail = meshRequest("friends:mail", struct({ sealed: text }), {
+  ...directOptions,
+  response: meshRequest("friends:taken", struct({}), directOptions),
+});

@@ -1,0 +1,277 @@
+/**
+ * Sends messages and receipts to friends. Delivery is at-least-once: a message is resent until its
+ * receipt arrives, and the recipient deduplicates by id. If a friend has no mailbox on the server,
+ * mail is sent directly while the friend is online.
+ *
+ * | last result | next attempt |
+ * |---|---|
+ * | sent | after an hour or a reconnect, because the server may have lost the mail |
+ * | full, no-mailbox | with exponential backoff, after a reconnect, or when the friend sends mail |
+ * | rejected, erased | only after a restart or when the friend sends mail, in case the friend's allowlist was stale |
+ * | a failed request | with backoff, and in a request of its own, so that a bad message cannot block others |
+ */
+
+import { msOf } from "../../../nara/base/nanoseconds.ts";
+import { ok, type Result } from "../../../nara/base/result.ts";
+import { backoffMs } from "../../../nara/base/retry.ts";
+import { browserBadge } from "../../../nara/identity/flair.ts";
+import { createBackgroundTask } from "../../../nara/runtime/background-task.ts";
+import { namePrefix } from "../../../nara/runtime/behaviour.ts";
+import { createItemGuard } from "../../../nara/runtime/item-guard.ts";
+import type { ServiceContext } from "../../../nara/runtime/service.ts";
+import { apiLimits, type SendResult } from "../../base/server-api.ts";
+import { type Friend, isBlocked, listFriends } from "./contacts.ts";
+import {
+  type Conversations,
+  compareMessages,
+  messageRecordId,
+  messageStates,
+} from "./conversations.ts";
+import { ticketOf } from "./invitation.ts";
+import { directMail, type Mail, type NaraCard, newToken, noticeOf } from "./mail.ts";
+import type { Mailbox } from "./mailbox.ts";
+import { isOnlineHere } from "./remote-friends.ts";
+
+export interface OutboxDeps {
+  readonly mailbox: Mailbox;
+  readonly conversations: Conversations;
+  myCard(): NaraCard;
+}
+
+type MailRecipient = Pick<NaraCard, "key" | "name">;
+type Outgoing = Pick<Mail, "id" | "atMs" | "sequence" | "content">;
+
+interface Attempt {
+  readonly friendKey: string;
+  readonly result: SendResult;
+  /** Monotonic milliseconds. */
+  readonly atMs: number;
+  /** The number of consecutive earlier attempts with the same result. */
+  readonly repeats: number;
+}
+
+const backoff = { firstMs: 30_000, maxMs: 3_600_000 };
+const directTimeoutMs = 5000;
+/** Chosen so that a receipt is no larger than a letter may be. */
+const idsPerReceipt = 200;
+
+export type MailOutbox = ReturnType<typeof createOutbox>;
+
+export function createOutbox(nara: ServiceContext, deps: OutboxDeps) {
+  const { userData, server, clock } = nara;
+  const { mailbox, conversations } = deps;
+  /** The last attempt for each undelivered message, by id. */
+  const attempts = new Map<string, Attempt>();
+  /** The ids of the messages that need a receipt, by the sender's public key. */
+  const owedReceipts = new Map<string, Set<string>>();
+  const guard = createItemGuard(nara, "outgoing mail");
+  /** The ids of the messages whose last request failed. */
+  const failed = new Set<string>();
+
+  const compose = (friendKey: string, content: Mail["content"]): Outgoing => ({
+    id: newToken(nara.random),
+    atMs: msOf(clock.nowNs()),
+    sequence: conversations.sequenceOf(friendKey),
+    content,
+  });
+
+  /**
+   * Signs and encrypts mail. The fields are copied explicitly, because a stored message also has
+   * local fields that must not be sent.
+   */
+  const seal = (toKey: string, { id, atMs, sequence, content }: Outgoing, secret?: string) => {
+    const mail = { id, atMs, sequence, content, secret, from: deps.myCard() };
+    return nara.sealedBox.seal(toKey, JSON.stringify(mail));
+  };
+
+  const sendDirectly = async ({ key, name }: MailRecipient, mail: Outgoing, secret?: string) => {
+    const sealed = await seal(key, mail, secret);
+    if (sealed === undefined) return false;
+    const to = nara.contact(name) ?? { name, id: namePrefix + name };
+    return (await nara.request(directMail, { sealed }, { to, timeoutMs: directTimeoutMs })).ok;
+  };
+
+  /**
+   * Returns whether mail can be sent directly. A friend who has not yet confirmed the friendship
+   * must be running in a browser. Otherwise a forged invitation could direct mail to a nara of the
+   * Go reference implementation, which logs a warning for each mail.
+   */
+  const acceptsDirectMail = ({ card, secret }: Friend): boolean =>
+    isOnlineHere(nara, card) && (secret === undefined || isInBrowser(card));
+  const isInBrowser = (to: MailRecipient): boolean =>
+    nara
+      .neighbours()
+      .some(({ name, status }) => name === to.name && status.flair.includes(browserBadge));
+
+  const sendRequest = async (
+    to: MailRecipient,
+    content: Mail["content"],
+  ): Promise<"sent" | "full" | "unreachable"> => {
+    const mail = compose(to.key, content);
+    if (isOnlineHere(nara, to) && isInBrowser(to) && (await sendDirectly(to, mail))) return "sent";
+    const sealed = await seal(to.key, mail);
+    if (sealed === undefined) return "unreachable";
+    const response = await server.request("mail.sendFriendRequest", {
+      to: to.key,
+      id: mail.id,
+      sealed,
+    });
+    return response.ok ? response.value : "unreachable";
+  };
+
+  /** Sends a batch to the friend's mailbox. Returns one result per mail. */
+  const sendToServer = async (
+    { card, secret }: Friend,
+    batch: readonly Outgoing[],
+  ): Promise<Result<SendResult[]>> => {
+    const ticket = secret === undefined ? undefined : ticketOf(secret);
+    const mails = [];
+    for (const mail of batch) {
+      const sealed = await seal(card.key, mail, secret);
+      // Encryption fails only if the friend's key is not a valid curve point.
+      if (sealed === undefined) return ok(batch.map(() => "rejected"));
+      mails.push({
+        to: card.key,
+        id: mail.id,
+        ticket,
+        notice: noticeOf[mail.content.type],
+        sealed,
+      });
+    }
+    return server.request("mail.send", { mails });
+  };
+
+  const recordResults = (friendKey: string, batch: Outgoing[], results: readonly SendResult[]) =>
+    userData.update((transaction) => {
+      const { byId, undelivered } = conversations.with(friendKey);
+      for (const [index, { id }] of batch.entries()) {
+        const [message, result] = [byId.get(id), results[index]];
+        // The receipt can arrive before the server's response.
+        if (result === undefined || message === undefined || !undelivered.has(message)) continue;
+        const previous = attempts.get(id);
+        const repeats = previous?.result === result ? previous.repeats + 1 : 0;
+        attempts.set(id, { friendKey, result, atMs: clock.monotonicMs(), repeats });
+        transaction.set(messageStates, messageRecordId(friendKey, id), result);
+      }
+    });
+
+  const isDue = (friend: Friend, { id }: Outgoing): boolean => {
+    const attempt = attempts.get(id);
+    if (attempt === undefined) return true;
+    if (isFinal(attempt)) return false;
+    const canGoDirectly = attempt.result === "no-mailbox" && acceptsDirectMail(friend);
+    const delayMs =
+      attempt.result === "sent"
+        ? backoff.maxMs
+        : backoffMs(backoff, canGoDirectly ? 0 : attempt.repeats);
+    return clock.monotonicMs() - attempt.atMs >= delayMs;
+  };
+
+  /**
+   * Returns the mail that is due for a friend. Receipts come first, so that letters cannot take the
+   * last free slots of the mailbox.
+   */
+  const dueMailFor = (friend: Friend): Outgoing[] => {
+    const { key } = friend.card;
+    const receipts = chunks([...(owedReceipts.get(key) ?? [])], idsPerReceipt).map((ids) =>
+      compose(key, { type: "receipt", ids }),
+    );
+    const due = [...conversations.with(key).undelivered].filter((mail) => isDue(friend, mail));
+    return [...receipts, ...due.sort(compareMessages)];
+  };
+
+  /** Sends all due mail to one friend. Returns false if a request to the server failed. */
+  const sendTo = async (friend: Friend, hasServer: boolean): Promise<boolean> => {
+    const { card, secret } = friend;
+    let isReachable = acceptsDirectMail(friend);
+    const sendBatch = async (batch: Outgoing[]): Promise<Result<unknown>> => {
+      const response = hasServer
+        ? await sendToServer(friend, batch)
+        : ok(batch.map((): SendResult => "no-mailbox"));
+      if (!response.ok) return response;
+      const results = response.value;
+      await recordResults(card.key, batch, results);
+      for (const [index, mail] of batch.entries()) {
+        if (isReachable && results[index] === "no-mailbox")
+          isReachable = await sendDirectly(card, mail, secret);
+        // A receipt is sent only once. If it is lost, the friend resends the message, which
+        // triggers a new receipt.
+        if (mail.content.type === "receipt")
+          for (const id of mail.content.ids) owedReceipts.get(card.key)?.delete(id);
+      }
+      return response;
+    };
+
+    const due = dueMailFor(friend);
+    const batches = [
+      ...chunks(
+        due.filter(({ id }) => !failed.has(id)),
+        apiLimits.mailsPerRequest,
+      ),
+      ...chunks(
+        due.filter(({ id }) => failed.has(id)),
+        1,
+      ),
+    ];
+    let isComplete = true;
+    for (const batch of batches) {
+      if (server.state() === "disconnected") return false;
+      const ids = batch.filter(({ content }) => content.type !== "receipt").map(({ id }) => id);
+      const isSent = await guard.attempt(ids[0] ?? card.key, () => sendBatch(batch));
+      for (const id of ids) {
+        if (isSent) failed.delete(id);
+        else failed.add(id);
+      }
+      isComplete &&= isSent;
+    }
+    return isComplete;
+  };
+
+  const sendAll = async (): Promise<boolean> => {
+    // Update this nara's own mailbox first, so that it accepts the receipts and replies.
+    const state = await mailbox.update();
+    if (state === "unreachable") return false;
+    forgetAttempts(({ friendKey }) => conversations.with(friendKey).undelivered.size === 0);
+    if (nara.settings.preferences.readOnly) return true;
+    let isComplete = true;
+    for (const friend of listFriends(userData).filter(({ card }) => !isBlocked(userData, card.key)))
+      if (!(await sendTo(friend, state !== "none"))) isComplete = false;
+    return isComplete;
+  };
+  const task = createBackgroundTask(nara, sendAll, () =>
+    attempts.size > 0 ? backoff.firstMs : undefined,
+  );
+
+  const forgetAttempts = (matches: (attempt: Attempt) => boolean): void => {
+    for (const [id, attempt] of attempts) if (matches(attempt)) attempts.delete(id);
+  };
+
+  return {
+    /** Sends everything that is due. Failures are retried in the background. */
+    flush: task.run,
+    sendReceipt(friendKey: string, messageId: string): void {
+      owedReceipts.set(friendKey, (owedReceipts.get(friendKey) ?? new Set()).add(messageId));
+      void task.run();
+    },
+    /**
+     * Sends a friend request without retries: directly if the recipient is a reachable neighbour,
+     * and otherwise through the server.
+     */
+    sendRequest,
+    heardFrom(key: string): void {
+      forgetAttempts(({ friendKey, result }) => friendKey === key && result !== "sent");
+      // Wait a second before resending, because mail often arrives in bursts that may include the
+      // missing receipts.
+      if (conversations.with(key).undelivered.size > 0) nara.after(1000, task.run);
+    },
+    reconnected: () => forgetAttempts((attempt) => !isFinal(attempt)),
+    stop: task.stop,
+  };
+}
+
+const isFinal = ({ result }: Attempt): boolean => result === "rejected" || result === "erased";
+
+const chunks = <Item>(items: readonly Item[], size: number): Item[][] =>
+  Array.from({ length: Math.ceil(items.length / size) }, (_, index) =>
+    items.slice(index * size, (index + 1) * size),
+  );

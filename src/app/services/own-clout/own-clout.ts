@@ -1,0 +1,285 @@
+/**
+ * Provides the `clout` view: the clout that this nara gives itself, and its rank among the other
+ * naras (docs/explanation/layout.md, Clout).
+ * The clout projection counts only the events currently in the ledger, which is empty after a
+ * start. To avoid showing too low a value, the view follows the projection only after the missed
+ * events have been fetched from a neighbour (services/history).
+ * | state | the view contains | ends when |
+ * |---|---|---|
+ * | off | nothing | `follow` is called. Residents have no user, and stay in this state |
+ * | alone | the value from the previous run, marked as stale | a neighbour is online |
+ * | fetching | the value from the previous run, marked as stale | a neighbour has responded |
+ * | following | the current value | never. A newly created nara starts here |
+ */
+
+import * as v from "valibot";
+import { msOf, secondsOf } from "../../../nara/base/nanoseconds.ts";
+import { ok } from "../../../nara/base/result.ts";
+import { waitAtMost } from "../../../nara/base/retry.ts";
+import type { SyncEvent } from "../../../nara/events/sync-event.ts";
+import { isOnline } from "../../../nara/neighbours/neighbour.ts";
+import { builtInService } from "../../../nara/runtime/service.ts";
+import { command } from "../../../nara/runtime/service-api.ts";
+import { historyService } from "../../../nara/services/history/history.ts";
+import { maxReplyDelayMs } from "../../../nara/services/presence/howdy-responder.ts";
+import { presenceService } from "../../../nara/services/presence/presence.ts";
+import {
+  cloutLadder,
+  cloutOrder,
+  createOpinionFetcher,
+  estimateOpinion,
+  tenthsOf,
+} from "./clout-ladder.ts";
+
+/**
+ * After emitting an event that affects its clout, this nara sends the event to one neighbour after
+ * another until a neighbour stores it. This is the maximum number of attempts.
+ */
+const maxOffers = 4;
+/**
+ * After emitting an event that affects its clout, this nara fetches related events from its
+ * neighbours. This is how far back it looks: long enough for a postcard's whole journey.
+ */
+const lookBackNs = 600_000_000_000n;
+/**
+ * The delay before fetching related events. When a postcard returns, the naras that forwarded it
+ * need this long to emit their own events about it.
+ */
+const reportsReadyMs = 1500;
+/** The timeout for fetching related events. Late responses still count when they arrive. */
+const exchangeTimeoutMs = 3000;
+/** Events that arrive within this time are coalesced into one view update. */
+const updateDelayMs = 500;
+/** The maximum number of buffered events that explain the next change. */
+const maxPendingEvents = 1000;
+/**
+ * Clout decays continuously. Without a new event, the view changes only once the decay reaches this
+ * many points.
+ */
+const minVisibleDecay = 0.5;
+
+export const ownCloutService = builtInService({
+  name: "own-clout",
+  needs: { presence: presenceService, history: historyService },
+  // No throttling, because the service coalesces changes itself.
+  viewIntervalMs: 0,
+  setup(nara, { presence, history }) {
+    const { me, clock, projections } = nara;
+    const nowS = (): number => secondsOf(clock.nowNs());
+    const pointsNow = (): number => projections.clout.scoreOf(me.name, nowS());
+    let state: "off" | "alone" | "fetching" | "following" = "off";
+    let view: OwnCloutView | null = null;
+    /** Events that affect this nara's clout and are not yet reflected in the view. */
+    let pendingEvents: SyncEvent[] = [];
+    let isUpdateScheduled = false;
+    let openExchanges = 0;
+    const startedAtNs = clock.nowNs();
+
+    const orderWith = (points: number) =>
+      cloutOrder(
+        { name: me.name, points },
+        presence.neighbours(),
+        projections.clout.scores(nowS()),
+      );
+
+    const order = () => orderWith(view?.points ?? pointsNow());
+    const fetchOpinions = createOpinionFetcher(nara);
+
+    const applyPendingEvents = (): Pick<OwnCloutView, "points" | "countedAtMs" | "gain"> => {
+      const [points, countedAtMs] = [pointsNow(), msOf(clock.nowNs())];
+      const causes = pendingEvents.splice(0).map((event) => ({
+        cause: causeOf(event),
+        points: projections.clout.contributionOf(event, nowS())?.points ?? 0,
+      }));
+      if (view === null) return { points, countedAtMs };
+      const isNoticeable = causes.length > 0 || Math.abs(points - view.points) >= minVisibleDecay;
+      if (!isNoticeable) return view;
+      const difference = (tenthsOf(points) - tenthsOf(view.points)) / 10;
+      const gain = latestGain(view.gain, { points: difference, atMs: countedAtMs }, causes);
+      return { points, countedAtMs, gain: tenthsOf(points) > 0 ? gain : undefined };
+    };
+
+    const update = (): void => {
+      const { points, countedAtMs, gain } = applyPendingEvents();
+      const ladder = orderWith(points);
+      const place = ladder.find(({ name }) => name === me.name)?.place ?? 0;
+      const next = { points, countedAtMs, gain, place, naras: ladder.length, isCurrent: true };
+      if (JSON.stringify(next) === JSON.stringify(view)) return;
+      view = next;
+      nara.viewChanged();
+    };
+
+    const updateSoon = (): void => {
+      if (state !== "following" || isUpdateScheduled) return;
+      isUpdateScheduled = true;
+      nara.after(updateDelayMs, () => {
+        isUpdateScheduled = false;
+        if (openExchanges === 0) update();
+      });
+    };
+
+    /**
+     * Fetches the neighbours' events that relate to `ownEvent`. Then sends `ownEvent` to a
+     * neighbour, because the user may close the page before the next zine goes out.
+     */
+    const exchangeEvents = async (ownEvent: SyncEvent): Promise<void> => {
+      await history.fetchCloutNews(ownEvent.tsNs - lookBackNs);
+      for (const name of history.rankPeers().slice(0, maxOffers)) {
+        const sent = await nara.mesh.client.sendEvent(name, ownEvent);
+        if (sent.ok && sent.value) return;
+      }
+    };
+
+    /**
+     * Schedules `exchangeEvents`, and holds back view updates until it ends, so that the value
+     * changes only once.
+     */
+    const exchangeSoon = (ownEvent: SyncEvent): void => {
+      openExchanges += 1;
+      nara.after(reportsReadyMs, async () => {
+        await waitAtMost(nara, exchangeTimeoutMs, exchangeEvents(ownEvent));
+        openExchanges -= 1;
+        updateSoon();
+      });
+    };
+
+    const beginFollowing = (): void => {
+      state = "following";
+      // The stored value already includes the older events.
+      pendingEvents = pendingEvents.filter(({ tsNs }) => msOf(tsNs) > (view?.countedAtMs ?? 0));
+      update();
+    };
+
+    const neighbourChanged = (): void => {
+      updateSoon();
+      if (state !== "alone" || !presence.neighbours().some(isOnline)) return;
+      state = "fetching";
+      // Wait until the other neighbours have sent their howdys too.
+      nara.after(maxReplyDelayMs, async () => {
+        await history.fetchOwnClout();
+        if (state === "fetching") beginFollowing();
+      });
+    };
+
+    presence.onNeighbourChange(neighbourChanged);
+    const stopReading = nara.ledger.onAdd(({ event }) => {
+      if (state === "off") return;
+      const contribution = projections.clout.contributionOf(event, nowS());
+      if (contribution === undefined) return;
+      updateSoon();
+      if (contribution.name !== me.name) return;
+      if (pendingEvents.length < maxPendingEvents) pendingEvents.push(event);
+      if (event.emitter === me.name && event.tsNs >= startedAtNs) exchangeSoon(event);
+    });
+
+    return {
+      /**
+       * Starts updating the view. Called by the worker that runs a user's nara.
+       * @param last The view from the previous run, if the worker stored one.
+       */
+      follow(last: OwnCloutView | undefined): void {
+        state = "alone";
+        view = last === undefined ? null : { ...last, isCurrent: false };
+        if (view === null && nara.identity.isNewborn) beginFollowing();
+        nara.viewChanged();
+        neighbourChanged();
+      },
+      /** The clout that this nara gives itself, or null while it is unknown. */
+      views: { clout: () => view },
+      commands: {
+        describeClout: command({
+          takes: [],
+          sends: false,
+          async run() {
+            const online = presence.neighbours().filter(isOnline);
+            const opinions = await fetchOpinions(online.map(({ name }) => name));
+            return ok(cloutLadder(order(), opinions, nara));
+          },
+        }),
+      },
+      /** Returns the clout ranking of all naras, using the view's points for this nara. */
+      order,
+      /**
+       * Returns the clout that the nara `name` gives this nara. Uses the value that `name` reports
+       * if there is one, and otherwise an estimate, or 0.
+       */
+      async opinionOf(name: string): Promise<number> {
+        const opinions = await fetchOpinions([name]);
+        const personality = presence.neighbour(name)?.status.personality;
+        return opinions.get(name) ?? (personality && estimateOpinion(personality, nara)) ?? 0;
+      },
+      stop() {
+        state = "off";
+        stopReading();
+      },
+    };
+  },
+});
+
+/**
+ * The causes of a gain in clout. `kept-note` is a stored stash. `news` covers all other kinds of
+ * events, and old events that have only just arrived.
+ */
+const cloutCauses = ["postcard", "tease", "kept-note", "news"] as const;
+type CloutCause = (typeof cloutCauses)[number];
+
+const cloutGain = v.object({
+  /** Always positive. */
+  points: v.number(),
+  cause: v.picklist(cloutCauses),
+  atMs: v.number(),
+});
+type CloutGain = v.InferOutput<typeof cloutGain>;
+
+/**
+ * The schema of the view. The worker persists the view, and passes it to `follow` after the next
+ * start.
+ */
+export const ownCloutView = v.object({
+  points: v.number(),
+  countedAtMs: v.number(),
+  /** The rank, starting at 1, or 0 without clout. */
+  place: v.number(),
+  /** The number of naras on the ladder. */
+  naras: v.number(),
+  /** The latest gain. Undefined before the first gain, and once all clout has decayed. */
+  gain: v.optional(cloutGain),
+  /** False while the values are from the previous run, because no neighbour has responded yet. */
+  isCurrent: v.boolean(),
+});
+export type OwnCloutView = Readonly<v.InferOutput<typeof ownCloutView>>;
+
+const causesByReason: ReadonlyMap<string, CloutCause> = new Map([
+  ["journey-pass", "postcard"],
+  ["journey-complete", "postcard"],
+  ["stash-stored", "kept-note"],
+]);
+
+const causeOf = ({ kind, payload }: SyncEvent): CloutCause => {
+  if (kind !== "social") return "news";
+  return payload.type === "tease" ? "tease" : (causesByReason.get(payload.reason) ?? "news");
+};
+
+/** Gains with the same cause within this window are summed. */
+const sameGainMs = 60_000;
+
+/**
+ * Returns the latest gain after a change in clout, attributed to the cause that explains most of
+ * the change. After a loss, returns `before`.
+ *
+ * @param events The points that each new event contributed.
+ */
+function latestGain(
+  before: CloutGain | undefined,
+  { points, atMs }: Omit<CloutGain, "cause">,
+  events: readonly Omit<CloutGain, "atMs">[],
+): CloutGain | undefined {
+  if (points <= 0) return before;
+  const unexplained = events.reduce((rest, event) => rest - event.points, points);
+  const isRounding = events.length > 0 && Math.abs(unexplained) <= 0.1;
+  const sums = new Map<CloutCause, number>([["news", isRounding ? 0 : unexplained]]);
+  for (const event of events) sums.set(event.cause, (sums.get(event.cause) ?? 0) + event.points);
+  const [cause] = [...sums].reduce((largest, sum) => (sum[1] > largest[1] ? sum : largest));
+  const isContinued = before?.cause === cause && atMs - before.atMs < sameGainMs;
+  return { points: points + (isContinued ? before.points : 0), cause, atMs };
+}

@@ -1,0 +1,63 @@
+import { expect, test } from "vitest";
+import { type CharacterId, characters } from "../../nara/identity/appearance.ts";
+import type { Nara } from "../../nara/nara.ts";
+import { createIdleNara } from "../../nara/testing/idle-nara.ts";
+import { syncSetting } from "../user-data/records.ts";
+import { countPresents } from "./presents.ts";
+
+const pimOf = (nara: Nara) => nara.view().acquaintances.characters[0];
+
+/** Meets the characters on `day`, opens all waiting presents, and returns who gave them. */
+async function visit(nara: Nara, day: number, met: readonly CharacterId[] = characters) {
+  await nara.meetResidents(day, met);
+  const givers = nara
+    .view()
+    .acquaintances.characters.filter(({ presents }) =>
+      presents.some(({ state }) => state === "waiting"),
+    )
+    .map(({ id }) => id);
+  for (const id of givers) await nara.openPresent(id);
+  return givers;
+}
+
+test("thirty daily visits bring all 21 presents, the first on day 2, and never two on one day", async () => {
+  const nara = createIdleNara();
+  const days: CharacterId[][] = [];
+  for (let day = 1; day <= 30; day++) days.push(await visit(nara, day));
+  expect(days.slice(0, 2)).toEqual([[], ["pim"]]);
+  expect(days.filter((givers) => givers.length === 1)).toHaveLength(21);
+  expect(nara.view().acquaintances.presentCount).toBe(21);
+  expect(countPresents(nara.runtime.userData)).toBe(21);
+});
+
+test("an absence loses no progress, and unopened presents queue in story order", async () => {
+  const nara = createIdleNara();
+  for (const day of [1, 2, 3, 20, 21, 400, 401]) await nara.meetResidents(day, ["pim"]);
+  await nara.openPresent("pim");
+  expect(pimOf(nara)?.presents.map(({ state }) => state)).toEqual(["opened", "waiting", "not-due"]);
+});
+
+test("a present cannot be opened before it is due", async () => {
+  const nara = createIdleNara();
+  await nara.meetResidents(1, ["pim"]);
+  await nara.openPresent("pim");
+  expect(nara.view().acquaintances.presentCount).toBe(0);
+});
+
+test("meetings on two devices are merged, a day counts once, and only opening a present enables sync", async () => {
+  const [phone, laptop] = [createIdleNara(), createIdleNara()];
+  const { userData } = phone.runtime;
+  await phone.meetResidents(10, ["pim"]);
+  for (const day of [10, 11]) await laptop.meetResidents(day, ["pim"]);
+  await userData.merge([...laptop.runtime.userData.records.values()]);
+  expect(pimOf(phone)?.daysMet).toBe(2);
+  expect(userData.get(syncSetting, "enabled")).toBeUndefined();
+  await phone.openPresent("pim");
+  expect(userData.get(syncSetting, "enabled")).toBe(true);
+});
+
+test("meetings after the end of a story are not stored", async () => {
+  const nara = createIdleNara();
+  for (let day = 1; day <= 40; day++) await visit(nara, day, ["pim"]);
+  expect(pimOf(nara)?.daysMet).toBe(21);
+});

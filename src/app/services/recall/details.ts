@@ -1,0 +1,126 @@
+/**
+ * Computes, on request, the details that pages show about a single nara and about network
+ * distances.
+ */
+import { msOf } from "../../../nara/base/nanoseconds.ts";
+import { mentionsOf, type SyncEvent } from "../../../nara/events/sync-event.ts";
+import { type Coordinate, distanceMs, isFiniteCoordinate } from "../../../nara/identity/barrio.ts";
+import { provenOnly } from "../../../nara/ledger/queries.ts";
+import { uptimePeriods } from "../../../nara/life/reports.ts";
+import { isOnline, type Neighbour } from "../../../nara/neighbours/neighbour.ts";
+import type { ReaderDeps, ServiceContext } from "../../../nara/runtime/service.ts";
+import type { CloutPlace } from "../own-clout/clout-ladder.ts";
+
+export type AcquaintanceView = ReturnType<typeof describeAcquaintance>;
+
+/** Summarises the interactions between this nara and the nara `name`. */
+export function describeAcquaintance(
+  name: string,
+  opinionOfMe: number,
+  { me, ledger, ignoredTeases }: ReaderDeps<"ignoredTeases" | "ledger">,
+) {
+  const ignored = ignoredTeases.all().filter((tease) => mentionsOf(tease).includes(name));
+  const shared = [...provenOnly(ledger).about(name), ...ignored].filter(
+    (event) => event.emitter === me.name || mentionsOf(event).includes(me.name),
+  );
+  const teases = shared.flatMap((event) =>
+    event.kind === "social" && event.payload.type === "tease" ? [event.payload] : [],
+  );
+  // Exclude observations. Their timestamp is that of the observed fact, which can be long before
+  // the two naras met.
+  const meetings = shared.filter(({ kind }) => kind !== "observation");
+  const earliestNs = meetings.reduce<bigint | undefined>(
+    (earliest, { tsNs }) => (earliest === undefined || tsNs < earliest ? tsNs : earliest),
+    undefined,
+  );
+  return {
+    /**
+     * The time of the earliest event in the ledger that involves both naras, excluding
+     * observations, or 0 if there is none.
+     */
+    sinceMs: earliestNs === undefined ? 0 : msOf(earliestNs),
+    /** The number of known teases in each direction. */
+    teases: {
+      byMe: teases.filter(({ actor }) => actor === me.name).length,
+      ofMe: teases.filter(({ target }) => target === me.name).length,
+    },
+    /** The number of this nara's postcards that the other nara has forwarded. */
+    postcardsPassedOn: shared.filter((event) => isPassedOn(event, name, me.name)).length,
+    /** The clout that the other nara gives this nara, or 0 if unknown. */
+    opinionOfMe,
+  };
+}
+
+const isPassedOn = (event: SyncEvent, carrier: string, writer: string): boolean =>
+  event.kind === "social" &&
+  event.payload.reason === "journey-pass" &&
+  event.payload.actor === carrier &&
+  event.payload.target === writer;
+
+/** The maximum number of online periods in the view. The newest are shown. */
+const maxPeriods = 200;
+
+export type LifeView = ReturnType<typeof lifeViewOf>;
+export type OnlinePeriod = LifeView["online"][number];
+
+/** Builds the activity summary of any nara, including this one. */
+export const lifeViewOf = (
+  name: string,
+  cloutOrder: readonly CloutPlace[],
+  { lives, projections }: Pick<ServiceContext, "lives" | "projections">,
+) => ({
+  /**
+   * The nara that teases `name` most, and the nara that `name` teases most. A tie or a single tease
+   * does not qualify.
+   */
+  bestFriends: projections.teases.clearTopPartnersOf(name),
+  /** The rank by clout, or 0 without clout. */
+  place: cloutOrder.find((step) => step.name === name)?.place ?? 0,
+  /**
+   * The recent online periods, oldest first. `toMs` is undefined for a period that has not ended.
+   */
+  online: uptimePeriods(name, lives.trustedEventsAbout(name))
+    .filter(({ isOnline }) => isOnline)
+    .slice(-maxPeriods)
+    .map(({ startS, endS }) => ({ fromMs: startS * 1000, toMs: endS && endS * 1000 })),
+});
+
+/** The network distance to a neighbour. */
+export interface DistanceView {
+  readonly name: string;
+  /** The average round-trip time. */
+  readonly rttMs: number;
+  /**
+   * Whether `rttMs` is estimated from the Vivaldi coordinates of both naras, instead of measured.
+   */
+  readonly isEstimated: boolean;
+  /**
+   * The direction of the neighbour in the coordinate plane, in radians, or 0 if a coordinate is
+   * unknown.
+   */
+  readonly direction: number;
+}
+
+/**
+ * Returns the distances to the online neighbours, nearest first. Neighbours at an unknown distance
+ * are omitted.
+ *
+ * @param place This nara's Vivaldi coordinate.
+ */
+export const distances = (
+  place: Coordinate | undefined,
+  neighbours: readonly Neighbour[],
+): readonly DistanceView[] =>
+  neighbours
+    .filter(isOnline)
+    .flatMap(({ name, status, roundTrip }): DistanceView[] => {
+      const { coordinates: claimed } = status;
+      const coordinates = claimed && isFiniteCoordinate(claimed) ? claimed : undefined;
+      const estimate = distanceMs(place, coordinates) ?? 0;
+      const rttMs = roundTrip?.averageMs ?? estimate;
+      if (rttMs <= 0) return [];
+      const isKnown = place !== undefined && coordinates !== undefined;
+      const direction = isKnown ? Math.atan2(coordinates.y - place.y, coordinates.x - place.x) : 0;
+      return [{ name, rttMs, isEstimated: roundTrip === undefined, direction }];
+    })
+    .sort((a, b) => a.rttMs - b.rttMs);

@@ -1,0 +1,217 @@
+/**
+ * Explains which events a belief rests on, and which beliefs an event affects, for the page's
+ * inspector. A belief is a value that this nara derives from events about any nara: that nara's
+ * clout, or a part of its life (online state, start time, restarts and uptime). A life is computed
+ * from a summary of older events, such as a checkpoint, plus all later events.
+ */
+import { msOf, nsOfMs, secondsOf } from "../../../nara/base/nanoseconds.ts";
+import {
+  actorOf,
+  embedsKey,
+  encodeSyncEvent,
+  isSigned,
+  newestFirst,
+  type SyncEvent,
+  targetOf,
+} from "../../../nara/events/sync-event.ts";
+import type { OnlineState } from "../../../nara/identity/appearance.ts";
+import { foldLife, livenessTtlMs, unknownLife } from "../../../nara/life/fold.ts";
+import {
+  foldInput,
+  type Life,
+  type LifeInput,
+  type Lives,
+  lifeFrom,
+} from "../../../nara/life/lives.ts";
+import { pastFromReports } from "../../../nara/life/past.ts";
+import { reportedUptime, reportsAbout } from "../../../nara/life/reports.ts";
+import type { ReaderDeps } from "../../../nara/runtime/service.ts";
+import type { Ingestion } from "../../../nara/trust/ingestion.ts";
+import { entryOf } from "./event-entries.ts";
+
+type ExplanationDeps = ReaderDeps<
+  "clock" | "ignoredTeases" | "ledger" | "lives" | "projections" | "texts"
+> & { readonly ingestion: Pick<Ingestion, "arrivalOf"> };
+
+/** The beliefs about a nara that can be explained. */
+export type Belief = "online" | "start-time" | "restarts" | "last-restart" | "uptime" | "clout";
+
+interface Explained {
+  readonly belief: Belief;
+  /**
+   * Unix seconds for a time, seconds for uptime, points for clout, and a count for restarts. For
+   * the belief "online", 1 means online. 0 means unknown.
+   */
+  readonly value: number;
+  /** The online state for the belief "online", if known. Undefined for all other beliefs. */
+  readonly online: OnlineState | undefined;
+  /**
+   * The value according to the summary, and the summary's source. Undefined for clout, and if there
+   * is no summary.
+   */
+  readonly summary:
+    | {
+        readonly source: "own" | "bootstrapPeers" | "reports";
+        readonly value: number;
+        readonly untilMs: number;
+      }
+    | undefined;
+  /** The events behind the belief, newest first. */
+  readonly reasons: readonly Reason[];
+}
+
+interface Reason {
+  readonly event: SyncEvent;
+  /**
+   * For clout, the points that the event adds. Otherwise the belief's value after the event.
+   * Undefined if the summary already includes the event.
+   */
+  readonly value: number | undefined;
+}
+
+/** The maximum number of events that a page receives per belief. */
+export const maxReasonsShown = 60;
+
+export type BeliefView = ReturnType<typeof explainBeliefs>[number];
+export type ReasonView = BeliefView["reasons"][number];
+
+/**
+ * Returns this nara's beliefs about the nara `name`, each with the events behind it.
+ *
+ * @param agoMs How far to look back, or 0 for the present. Past beliefs are reconstructed from the
+ *   events that are still in the ledger.
+ */
+export const explainBeliefs = (name: string, agoMs: number, nara: ExplanationDeps) =>
+  explain(name, agoMs, nara).map(({ reasons, ...belief }) => ({
+    ...belief,
+    reasons: reasons
+      .slice(0, maxReasonsShown)
+      .map(({ event, value }) => ({ ...entryOf(event, nara), value })),
+    /** The total number of events behind the belief, including those not listed. */
+    total: reasons.length,
+  }));
+
+export type EventView = NonNullable<ReturnType<typeof explainEvent>>;
+export type ShownArrival = NonNullable<EventView["arrival"]>;
+
+/**
+ * Returns an event with its provenance and its effects on beliefs, or undefined if this nara does
+ * not have the event.
+ */
+export function explainEvent(id: string, nara: ExplanationDeps) {
+  const event = nara.ledger.get(id) ?? nara.ignoredTeases.get(id);
+  if (event === undefined) return undefined;
+  return {
+    ...entryOf(event, nara),
+    /** The nara that signed the event. Undefined for an unsigned event or a checkpoint. */
+    author: isSigned(event) ? event.emitter : undefined,
+    /** For an unsigned event, the naras that relayed it and vouch for it. */
+    vouchers: nara.ledger.trustOf(id)?.vouchers ?? [],
+    /** How the event arrived. Undefined if that is no longer recorded. */
+    arrival:
+      event.emitter === nara.me.name ? ({ path: "own" } as const) : nara.ingestion.arrivalOf(id),
+    /** The beliefs about the event's actor and target that depend on the event. */
+    effects: [...new Set([actorOf(event), targetOf(event)])].flatMap((about) =>
+      explain(about, 0, nara).flatMap(({ belief, reasons }) => {
+        const reason = reasons.find((candidate) => candidate.event.id === id);
+        return reason === undefined ? [] : { about, belief, value: reason.value };
+      }),
+    ),
+    /** The event's JSON in wire format. */
+    source: encodeSyncEvent(event),
+  };
+}
+
+function explain(name: string, agoMs: number, nara: ExplanationDeps): readonly Explained[] {
+  const atMs = msOf(nara.clock.nowNs()) - agoMs;
+  const input = agoMs === 0 ? nara.lives.inputOf(name) : earlierInput(name, atMs, nara.lives);
+  return [...explainLife(name, input, nara), explainClout(name, atMs, nara)];
+}
+
+const beliefSelectors: Record<Exclude<Belief, "clout">, (life: Life) => number> = {
+  online: ({ online }) => Number(online === "ONLINE"),
+  "start-time": ({ startTimeS }) => startTimeS,
+  restarts: ({ restarts }) => restarts,
+  "last-restart": ({ lastRestartS }) => lastRestartS,
+  uptime: ({ totalUptimeS }) => totalUptimeS,
+};
+
+/**
+ * Reconstructs the input for a life at an earlier time. Past states are not stored, so only the
+ * events in the ledger can be used.
+ */
+function earlierInput(name: string, nowMs: number, lives: Lives): LifeInput {
+  const events = lives.trustedEventsAbout(name).filter(({ tsNs }) => msOf(tsNs) < nowMs);
+  const isStillRunning = reportedUptime(reportsAbout(name, events)).isUp;
+  const unwatched = { name, known: unknownLife, untilMs: nowMs, isStillRunning };
+  const summary = pastFromReports(unwatched, events);
+  return {
+    summary: unknownLife,
+    evidence: [{ kind: "reports", atMs: summary.lastSeenMs, summary }],
+    context: { nowMs, offlineIntervals: [], timeoutMs: livenessTtlMs },
+  };
+}
+
+/**
+ * Explains each part of a life: starts from the latest summary, and lists each later event that
+ * changed the value.
+ */
+function explainLife(
+  name: string,
+  input: LifeInput,
+  { ledger }: ExplanationDeps,
+): readonly Explained[] {
+  const summaryIndex = input.evidence.findLastIndex((item) => "summary" in item);
+  const summaryItem = input.evidence[summaryIndex];
+  const { kind: source, summary } =
+    summaryItem && "summary" in summaryItem ? summaryItem : ({ kind: "own", ...input } as const);
+  const laterEvidence = input.evidence.slice(summaryIndex + 1);
+  const lifeAfter = (count: number): Life => {
+    const nowMs = laterEvidence[count - 1]?.atMs ?? summary.lastSeenMs;
+    return lifeFrom(foldLife(summary, laterEvidence.slice(0, count), { ...input.context, nowMs }));
+  };
+  const summarised = newestFirst(ledger.about(name))
+    .filter((event) => embedsKey(event) && msOf(event.tsNs) <= summary.lastSeenMs)
+    .map((event) => ({ event, value: undefined }));
+  const life = lifeFrom(foldInput(input));
+  return Object.entries(beliefSelectors).map(([belief, select]) => {
+    const later = laterEvidence.flatMap((item, index) => {
+      const event = "id" in item ? ledger.get(item.id) : undefined;
+      const value = select(lifeAfter(index + 1));
+      return event === undefined || value === select(lifeAfter(index)) ? [] : { event, value };
+    });
+    const explainsValue = ({ event }: Reason, index: number): boolean =>
+      belief === "online"
+        ? index === 0 && later.length === 0
+        : secondsOf(event.tsNs) === select(life);
+    const hasSummary = summary.lastSeenMs > 0 || summary.startMs > 0;
+    return {
+      belief: belief as Belief,
+      value: select(life),
+      online: belief === "online" ? life.online : undefined,
+      summary: hasSummary
+        ? {
+            source,
+            value: select(lifeAfter(0)),
+            untilMs: summary.lastSeenMs || input.context.nowMs,
+          }
+        : undefined,
+      reasons: [...later.reverse(), ...summarised.filter(explainsValue)],
+    };
+  });
+}
+
+function explainClout(
+  name: string,
+  atMs: number,
+  { ledger, projections }: ExplanationDeps,
+): Explained {
+  const reasons = newestFirst(ledger.about(name))
+    .filter(({ tsNs }) => tsNs <= nsOfMs(atMs + 1))
+    .flatMap((event) => {
+      const contribution = projections.clout.contributionOf(event, Math.floor(atMs / 1000));
+      return contribution?.name === name ? { event, value: contribution.points } : [];
+    });
+  const value = reasons.reduce((sum, reason) => sum + reason.value, 0);
+  return { belief: "clout", value, online: undefined, summary: undefined, reasons };
+}

@@ -1,0 +1,291 @@
+import { expect, test } from "vitest";
+import { msOf } from "../../../nara/base/nanoseconds.ts";
+import { alwaysEnglish } from "../../../nara/base/texts.ts";
+import { newSyncEvent, type SyncEvent } from "../../../nara/events/sync-event.ts";
+import type { MemoryMode } from "../../../nara/identity/host.ts";
+import { createLedger } from "../../../nara/ledger/ledger.ts";
+import { createProjections } from "../../../nara/projections/projections.ts";
+import { addEvent } from "../../../nara/testing/add-event.ts";
+import { createVirtualClock } from "../../../nara/testing/virtual-clock.ts";
+import { createWatchedLives } from "../../../nara/testing/watched-lives.ts";
+import { createIgnoredTeases } from "../../../nara/trust/ingestion.ts";
+import type { TimelineEntry } from "./event-entries.ts";
+import { explainBeliefs, explainEvent, maxReasonsShown } from "./explanations.ts";
+import { type MemoryQuery, memoryPage, memoryView } from "./recall.ts";
+
+const s = 1_000_000_000n;
+const everything: MemoryQuery = { kinds: [], name: "", words: "", limit: 10 };
+const giver = { soulText: "s", personality: { agreeableness: 50, sociability: 50, chill: 50 } };
+
+/**
+ * Creates a ledger with these events, and the queries over it. The virtual clock is set to 2026.
+ */
+function memoryOf(events: readonly SyncEvent[], capacity = 1000) {
+  const clock = createVirtualClock();
+  const ledger = createLedger({ capacity });
+  const projections = createProjections(ledger, giver);
+  const { lives, passUntil } = createWatchedLives(msOf(clock.nowNs()), { ledger });
+  const ignoredTeases = createIgnoredTeases("me");
+  for (const event of events) addEvent(ledger, event);
+  const nara = {
+    texts: alwaysEnglish,
+    me: { name: "ann" },
+    clock,
+    ledger,
+    lives,
+    projections,
+    ignoredTeases,
+    ingestion: { arrivalOf: () => ({ path: "zine" as const, from: "bob" }) },
+  };
+  return {
+    clock,
+    ledger,
+    lives,
+    passUntil,
+    ignoredTeases,
+    recall: {
+      event: (id: string) => explainEvent(id, nara),
+      beliefs: (name: string, agoMs: number) => explainBeliefs(name, agoMs, nara),
+      page: (query: MemoryQuery) => memoryPage(query, nara),
+      memory: (mode: MemoryMode) => memoryView(ledger, mode),
+    },
+  };
+}
+
+const tease = (atS: number, actor: string, target: string): SyncEvent =>
+  newSyncEvent("social", BigInt(atS) * s, { type: "tease", actor, target, reason: "random" });
+const chau = (atS: number, name: string): SyncEvent =>
+  newSyncEvent("chau", BigInt(atS) * s, { From: name, PublicKey: "k" });
+
+/** Reads all pages of a query. */
+function readAllPages(recall: ReturnType<typeof memoryOf>["recall"], query: MemoryQuery) {
+  const entries: TimelineEntry[] = [];
+  let cursor: string | undefined;
+  for (let pages = 0; pages < 100; pages++) {
+    const page = recall.page({ ...query, cursor });
+    entries.push(...page.entries);
+    if (page.cursor === undefined) break;
+    cursor = page.cursor;
+  }
+  return entries;
+}
+
+test("pagination returns every event once, newest first", () => {
+  const events = Array.from({ length: 95 }, (_, index) =>
+    tease(1000 + index, "ann", `bob-${index}`),
+  );
+  const { recall } = memoryOf(events);
+  const entries = readAllPages(recall, everything);
+  expect(entries.map(({ id }) => id)).toEqual(events.map(({ id }) => id).toReversed());
+  expect(recall.page(everything)).toMatchObject({ total: 95 });
+});
+
+test("an event is found by its id, and an unknown id returns undefined", () => {
+  const event = tease(1000, "ann", "bob");
+  const { recall } = memoryOf([event]);
+  expect(recall.event(event.id)).toMatchObject({ id: event.id, atMs: 1_000_000, about: "ann" });
+  expect(recall.event("unknown")).toBeUndefined();
+});
+
+test("an event counts as this nara's if this nara is its actor or target", () => {
+  // The ledger belongs to ann.
+  const missing = (observer: string, subject: string) => {
+    const payload = { observer, subject, type: "status-change", online_state: "MISSING" };
+    return newSyncEvent("observation", 1000n * s, { ...payload, importance: 2n }) as SyncEvent;
+  };
+  const isMine = (event: SyncEvent) => memoryOf([event]).recall.event(event.id)?.isMine;
+  expect(isMine(tease(1000, "ann", "bob"))).toBe(true);
+  expect(isMine(tease(1000, "bob", "ann"))).toBe(true);
+  expect(isMine(tease(1000, "anna", "bob"))).toBe(false);
+  expect(isMine(missing("bob", "ann"))).toBe(true);
+  expect(isMine(missing("ann", "bob"))).toBe(false);
+});
+
+test("a tease that the personality discarded can be looked up, but is not listed", async () => {
+  const { recall, ignoredTeases } = memoryOf([]);
+  const event = tease(1000, "ann", "me");
+  ignoredTeases.add(event);
+  expect(recall.event(event.id)).toMatchObject({ text: "ann teases me", signed: true });
+  expect(recall.page(everything).total).toBe(0);
+});
+
+test("events with equal timestamps appear exactly once across pages", () => {
+  const events = Array.from({ length: 47 }, (_, index) => tease(1000, "ann", `bob-${index}`));
+  const { recall } = memoryOf([...events, tease(999, "ann", "bob"), tease(1001, "ann", "bob")]);
+  const ids = readAllPages(recall, { ...everything, limit: 5 }).map(({ id }) => id);
+  expect(ids).toHaveLength(49);
+  expect(new Set(ids).size).toBe(49);
+});
+
+test("new events between two requests neither repeat nor hide older ones", () => {
+  const { recall, ledger } = memoryOf([1, 2, 3, 4].map((at) => tease(at, "ann", "bob")));
+  const first = recall.page({ ...everything, limit: 2 });
+  addEvent(ledger, tease(9, "late", "comer"));
+  const second = recall.page({ ...everything, limit: 2, cursor: first.cursor });
+  expect(second.entries.map(({ atMs }) => atMs)).toEqual([2000, 1000]);
+  expect(second.cursor).toBeUndefined();
+});
+
+test("only events of the requested kinds and naras are returned and counted", () => {
+  const { recall } = memoryOf([
+    tease(1, "ann", "bob"),
+    tease(2, "carla", "annabel"),
+    tease(3, "carla", "bob"),
+    chau(4, "ann"),
+  ]);
+  const search = (query: Partial<MemoryQuery>) => {
+    const { entries, total } = recall.page({ ...everything, ...query });
+    return [entries.map(({ atMs }) => atMs / 1000), total];
+  };
+  expect(search({ kinds: ["chau"] })).toEqual([[4], 1]);
+  expect(search({ kinds: ["chau", "social"] })).toEqual([[4, 3, 2, 1], 4]);
+  expect(search({ name: "ann" })).toEqual([[4, 2, 1], 3]);
+  expect(search({ name: "ann", kinds: ["social"] })).toEqual([[2, 1], 2]);
+  expect(search({ name: "nobody" })).toEqual([[], 0]);
+  expect(search({ kinds: ["no such kind"] })).toEqual([[], 0]);
+});
+
+test("an invalid cursor starts at the first page, and the page size is limited", () => {
+  const { recall } = memoryOf(
+    Array.from({ length: 600 }, (_, index) => tease(index + 1, "ann", "bob")),
+  );
+  for (const cursor of ["-", "1", "1+2+3", "9".repeat(40)]) {
+    expect(recall.page({ ...everything, cursor }).entries[0]?.atMs).toBe(600_000);
+  }
+  expect(recall.page({ ...everything, limit: 1e9 }).entries).toHaveLength(500);
+});
+
+test("a heartbeat has its own text", () => {
+  const still = { type: "observation", actor: "ann", target: "ann", reason: "still-here" };
+  const { recall } = memoryOf([newSyncEvent("social", s, still)]);
+  expect(recall.page(everything).entries[0]).toMatchObject({
+    icon: "🕯️",
+    text: "ann is still here",
+    about: "ann",
+  });
+});
+
+test("hearsay is marked as unsigned", () => {
+  const { recall, ledger } = memoryOf([]);
+  addEvent(ledger, tease(1, "ann", "bob"), { proof: "vouched", voucher: "carla" });
+  expect(recall.page(everything).entries[0]?.signed).toBe(false);
+  expect(recall.memory("short").hearsay).toBe(1);
+});
+
+test("each belief comes with its summary, and with the later events that changed it", async () => {
+  const { clock, ledger, lives, passUntil, recall } = memoryOf([]);
+  const nowS = Number(clock.nowNs() / s);
+  const report = newSyncEvent("observation", clock.nowNs() - 100n * s, {
+    observer: "carla",
+    subject: "bob",
+    type: "restart",
+    importance: 3n,
+    start_time: 1000n,
+    restart_num: 4n,
+    last_restart: 5000n,
+  });
+  const heyThere = newSyncEvent("hey-there", clock.nowNs(), { From: "bob", PublicKey: "k" });
+  for (const event of [chau(nowS - 10, "bob"), heyThere]) {
+    addEvent(ledger, event);
+    lives.recordEvent({ ...event, emitter: "bob" });
+  }
+  addEvent(ledger, report);
+  passUntil((nowS + 5) * 1000);
+  await clock.pass({ seconds: 5 });
+
+  const beliefs = recall.beliefs("bob", 0);
+  expect(beliefs.map(({ belief }) => belief)).toEqual([
+    "online",
+    "start-time",
+    "restarts",
+    "last-restart",
+    "uptime",
+    "clout",
+  ]);
+  expect(beliefs.find(({ belief }) => belief === "restarts")).toMatchObject({
+    value: 5,
+    summary: { source: "reports", value: 4 },
+    reasons: [{ id: heyThere.id, value: 5 }],
+  });
+  expect(recall.beliefs("nobody", 0).every(({ total }) => total === 0)).toBe(true);
+});
+
+test("clout is explained by the newest teases, whose points add up to it", () => {
+  const nowS = Number(memoryOf([]).clock.nowNs() / s);
+  const teases = Array.from({ length: 100 }, (_, index) => tease(nowS - index, "ann", "bob"));
+  const cloutAfter = (events: readonly SyncEvent[]) =>
+    memoryOf(events).recall.beliefs("ann", 0).at(-1);
+  const few = cloutAfter(teases.slice(0, 2));
+  expect(few?.reasons.map(({ id }) => id)).toEqual([teases[0]?.id, teases[1]?.id]);
+  expect(few?.reasons.reduce((sum, { value = 0 }) => sum + value, 0)).toBe(few?.value);
+  const many = cloutAfter(teases);
+  expect([many?.reasons.length, many?.total]).toEqual([maxReasonsShown, 100]);
+});
+
+test("superseded pings do not count as forgotten", () => {
+  const pings = Array.from({ length: 12 }, (_, index) =>
+    newSyncEvent("ping", BigInt(index + 1) * s, { observer: "ann", target: "bob", rtt: index + 1 }),
+  );
+  expect(memoryOf(pings).recall.memory("medium").kinds).toEqual([
+    { kind: "ping", held: 5, forgotten: {} },
+  ]);
+});
+
+test("stored and evicted events are counted by kind, with the eviction reasons", () => {
+  const { recall, ledger } = memoryOf(
+    Array.from({ length: 12 }, (_, index) => tease(index + 1, "ann", "bob")),
+    10,
+  );
+  addEvent(ledger, chau(50, "ann"));
+  ledger.removeNaras(["ann"]);
+  expect(recall.memory("medium")).toEqual({
+    mode: "medium",
+    capacity: 10,
+    held: 0,
+    hearsay: 0,
+    kinds: [
+      { kind: "chau", held: 0, forgotten: { removed: 1 } },
+      { kind: "social", held: 0, forgotten: { capacity: 3, removed: 9 } },
+    ],
+  });
+});
+
+test("text search is case-insensitive", () => {
+  const { recall } = memoryOf([
+    tease(1000, "ann", "bob"),
+    chau(1001, "bob"),
+    tease(1002, "eve", "x"),
+  ]);
+  const texts = readAllPages(recall, { ...everything, words: "TEASES" }).map(({ text }) => text);
+  expect(texts).toEqual(["eve teases x", "ann teases bob"]);
+  expect(recall.page({ ...everything, words: "teases", name: "bob" }).total).toBe(1);
+  expect(recall.page({ ...everything, words: "umbrella" })).toMatchObject({
+    total: 0,
+    cursor: undefined,
+  });
+});
+
+test("an event's explanation includes its arrival path and its effects on beliefs", () => {
+  const event = tease(1000, "ann", "bob");
+  const { recall } = memoryOf([event]);
+  const found = recall.event(event.id);
+  expect(found).toMatchObject({ author: undefined, arrival: { path: "zine", from: "bob" } });
+  expect(found?.effects).toMatchObject([{ about: "ann", belief: "clout" }]);
+  expect(JSON.parse(found?.source ?? "")).toMatchObject({ id: event.id, svc: "social" });
+});
+
+test("beliefs can be reconstructed for an earlier time", () => {
+  const { clock, ledger, lives, recall } = memoryOf([]);
+  const nowS = Number(clock.nowNs() / s);
+  addEvent(ledger, chau(nowS - 60, "bob"));
+  lives.recordContact("bob", (nowS - 90) * 1000);
+  lives.recordEvent({ ...chau(nowS - 60, "bob"), emitter: "bob" });
+  addEvent(
+    ledger,
+    newSyncEvent("hey-there", BigInt(nowS - 7200) * s, { From: "bob", PublicKey: "k" }),
+  );
+  const onlineBefore = (agoMs: number) => recall.beliefs("bob", agoMs)[0];
+  expect(onlineBefore(0)).toMatchObject({ belief: "online", online: "OFFLINE", total: 1 });
+  expect(onlineBefore(3_600_000)).toMatchObject({ value: 0, total: 1 });
+  expect(onlineBefore(7_200_000 - 1000)).toMatchObject({ online: "ONLINE", value: 1 });
+});

@@ -1,0 +1,44 @@
+import { expect, test } from "vitest";
+import { createIdleNara } from "../../../nara/testing/idle-nara.ts";
+import type { AlbumItem } from "./album.ts";
+
+const { name, id, aura, personality } = createIdleNara().me();
+const albumItem = (atMs: number, kind: AlbumItem["kind"] = "game"): AlbumItem => ({
+  id: `${kind} ${atMs}`,
+  kind,
+  nara: { name, id, aura, personality },
+  atMs,
+  sentAtMs: 0,
+  text: "",
+  marks: [],
+});
+
+test("items from several pages and devices are listed once, newest first", async () => {
+  const [phone, laptop] = [createIdleNara(), createIdleNara()];
+  await phone.addAlbumItems([albumItem(1), albumItem(2)]);
+  await phone.addAlbumItems([{ ...albumItem(1), text: "ignored" }]);
+  await laptop.addAlbumItems([albumItem(2), albumItem(3)]);
+  const { revision } = phone.view().album;
+  await phone.runtime.userData.merge([...laptop.runtime.userData.records.values()]);
+  expect(phone.view().album.revision).not.toBe(revision);
+  expect(await phone.listAlbumItems()).toMatchObject({
+    value: [albumItem(3), albumItem(2), albumItem(1)],
+  });
+});
+
+test("the album never evicts an item", async () => {
+  const nara = createIdleNara();
+  const games = Array.from({ length: 600 }, (_, index) => albumItem(index + 2));
+  await nara.addAlbumItems([albumItem(0, "postcard"), albumItem(1)]);
+  await nara.addAlbumItems(games);
+  expect(await nara.listAlbumItems()).toMatchObject({
+    value: [...games.reverse(), albumItem(1), albumItem(0, "postcard")],
+  });
+});
+
+test("a resident's postcard is stored in the album, but does not enable sync", async () => {
+  const nara = createIdleNara();
+  await nara.addAlbumItems([albumItem(1, "resident-postcard")]);
+  expect(await nara.listAlbumItems()).toMatchObject({ value: [albumItem(1, "resident-postcard")] });
+  expect(nara.view().sync.hasUserData).toBe(false);
+});

@@ -1,0 +1,110 @@
+/**
+ * Stores the user's album: permanent records of postcards, stamps, games and checkpoints, which the
+ * ledger would eventually forget. Each item is one immutable record, and is never deleted. Pages
+ * create the items from the view.
+ */
+
+import * as v from "valibot";
+import { ok } from "../../../nara/base/result.ts";
+import { builtInService } from "../../../nara/runtime/service.ts";
+import { command } from "../../../nara/runtime/service-api.ts";
+import { collection } from "../../user-data/records.ts";
+
+const aura = v.object({ primary: v.string(), secondary: v.string() });
+
+const albumItemSchema = v.object({
+  /** A unique id that starts with the item's kind. */
+  id: v.string(),
+  kind: v.picklist(["postcard", "resident-postcard", "stamp", "game", "checkpoint"]),
+  /** A snapshot of the nara that the item belongs to. */
+  nara: v.object({
+    name: v.string(),
+    id: v.string(),
+    aura,
+    personality: v.object({
+      agreeableness: v.number(),
+      sociability: v.number(),
+      chill: v.number(),
+    }),
+  }),
+  atMs: v.number(),
+  /** When a postcard was sent, or 0 for other kinds. */
+  sentAtMs: v.number(),
+  /** The text of a postcard. Empty for items without one. */
+  text: v.string(),
+  /** For a postcard that the user replied to, the verified key of its author. */
+  authorKey: v.optional(v.string()),
+  /** A checkpoint's statistics. Absent for other kinds. */
+  figures: v.optional(
+    v.object({ restarts: v.number(), uptimeS: v.number(), firstSeenAtMs: v.number() }),
+  ),
+  /** The naras that took part, such as the carriers of a postcard or the voters of a checkpoint. */
+  marks: v.array(
+    v.object({
+      nara: v.string(),
+      /** The colours are "" if the nara's aura was unknown. */
+      aura,
+      stamp: v.string(),
+      atMs: v.number(),
+      /** The signature of a postcard's hop, or "" for other kinds. */
+      signature: v.string(),
+    }),
+  ),
+});
+export type AlbumItem = v.InferOutput<typeof albumItemSchema>;
+
+export const albumItems = collection("souvenirs", albumItemSchema);
+/**
+ * Postcards from residents. The user's first write to a collection normally turns on sync with the
+ * server. These postcards arrive without any user action, so they have a separate collection that
+ * does not turn on sync (`isAutomatic`).
+ */
+export const residentPostcards = collection("resident-postcards", albumItemSchema, {
+  isAutomatic: true,
+});
+const collections = [albumItems, residentPostcards];
+
+const newestFirst = (a: AlbumItem, b: AlbumItem): number =>
+  b.atMs - a.atMs || (a.id < b.id ? -1 : 1);
+
+export const albumService = builtInService({
+  name: "album",
+  setup(nara) {
+    const { userData } = nara;
+    const list = (): AlbumItem[] =>
+      collections.flatMap((source) => userData.entries(source).map(([, item]) => item));
+    let revision = 0;
+    for (const source of collections)
+      userData.watch(source, (ids) => {
+        revision += ids.length;
+        nara.viewChanged();
+      });
+
+    const addAlbumItems = (items: readonly AlbumItem[]) =>
+      userData.update((transaction) => {
+        for (const item of items) {
+          const target = item.kind === "resident-postcard" ? residentPostcards : albumItems;
+          if (userData.get(target, item.id) === undefined) transaction.set(target, item.id, item);
+        }
+      });
+
+    return {
+      /** The items are too large for the view. Pages refetch them when `revision` changes. */
+      views: { album: () => ({ revision }) },
+      commands: {
+        /** Returns all items, newest first. */
+        listAlbumItems: command({
+          takes: [],
+          sends: false,
+          run: () => userData.transact(() => ok(list().sort(newestFirst))),
+        }),
+        /** Adds items to the album. Idempotent: an item whose id already exists is ignored. */
+        addAlbumItems: command({
+          takes: [v.array(albumItemSchema)],
+          sends: false,
+          run: addAlbumItems,
+        }),
+      },
+    };
+  },
+});

@@ -1,0 +1,244 @@
+/**
+ * Synchronises the user data with its encrypted copy on the server (docs/explanation/sync.md). Sync
+ * runs after each change, after each reconnect, and every five minutes.
+ */
+
+import * as v from "valibot";
+import { msOf } from "../../../nara/base/nanoseconds.ts";
+import type { Cancel } from "../../../nara/base/ports.ts";
+import { err, ok, type Result } from "../../../nara/base/result.ts";
+import { waitAtMost } from "../../../nara/base/retry.ts";
+import { createTextCipher } from "../../../nara/identity/seal.ts";
+import { createBackgroundTask } from "../../../nara/runtime/background-task.ts";
+import { createItemGuard } from "../../../nara/runtime/item-guard.ts";
+import { type ApiOf, builtInService } from "../../../nara/runtime/service.ts";
+import { command } from "../../../nara/runtime/service-api.ts";
+import { collection, syncSetting } from "../../user-data/records.ts";
+import { createReplication, type SyncResult } from "../../user-data/replication.ts";
+
+/**
+ * The state of sync.
+ *
+ * | state | meaning |
+ * |---|---|
+ * | empty | the user has not created any data yet |
+ * | syncing | changes are being exchanged |
+ * | synced | the server has everything that this device has |
+ * | incomplete | changes are uploaded, but part of the server's copy is unreadable, so this device may lack data |
+ * | offline | the server or the device's storage is failing. Sync is retried |
+ * | quota | the server has no capacity for the latest changes. They are still stored on the device |
+ * | off | the user has disabled sync, and the server's copy has been deleted |
+ * | unsupported | there is no server, or it does not offer sync |
+ *
+ * @category View
+ */
+export type SyncState =
+  | "empty"
+  | "syncing"
+  | "synced"
+  | "incomplete"
+  | "offline"
+  | "quota"
+  | "off"
+  | "unsupported";
+
+/**
+ * The result of a flush. `durable`: the changes are on the server or, without sync, persisted on
+ * the device. `volatile`: there is neither sync nor device storage.
+ */
+type FlushResult = "durable" | "volatile" | "offline" | "quota";
+
+/**
+ * The state of the server's encrypted copy of the user data.
+ *
+ * @category View
+ */
+export interface SyncView {
+  readonly state: SyncState;
+  /** False if the user has disabled sync, even if the server has not been told yet. */
+  readonly isEnabled: boolean;
+  /** Whether the user has created any data. */
+  readonly hasUserData: boolean;
+  /** When sync last succeeded, in Unix milliseconds. Undefined if it has not since startup. */
+  readonly syncedAtMs: number | undefined;
+}
+
+/**
+ * Copies of the soul, each encrypted with a recovery key (a cookie, link or passkey). The record id
+ * is the SHA-256 hash of that key. The copies are stored as user data, so that every device can
+ * renew them on the server, or restore them if the server has lost them.
+ */
+export const wrappedSouls = collection("wrapped-souls", v.string());
+
+const intervalMs = 300_000;
+/** The interval while a segment is unreadable, which may be temporary. */
+const gapIntervalMs = 30_000;
+/** How long shutdown waits for the last changes to be uploaded. */
+const flushTimeoutMs = 2000;
+
+export type Sync = ApiOf<typeof deviceSyncService>;
+
+export const deviceSyncService = builtInService({
+  name: "sync",
+  setup(nara) {
+    const { userData, server } = nara;
+    const cipher = createTextCipher(nara.identity.soul.seed, "nara:sync:v1", nara.random);
+    const onGap = createItemGuard(nara, "a sync segment").setAside;
+    const recoveryGuard = createItemGuard(nara, "a recovery key");
+    const replication = createReplication({ userData, server, cipher, random: nara.random, onGap });
+    const isEnabled = (): boolean | undefined => userData.get(syncSetting, "enabled");
+    /** The wrapped souls that have been sent to the server on the current connection. */
+    const registered = new Map<string, string | null>();
+    let state: SyncState = "syncing";
+    let syncedAtMs: number | undefined;
+    let hasPulled = false;
+    let unsubscribe: Cancel | undefined;
+
+    const enter = (next: SyncState): void => {
+      state = next;
+      if (next === "synced") syncedAtMs = msOf(nara.clock.nowNs());
+      nara.viewChanged();
+    };
+
+    const registerWrappedSouls = async (): Promise<SyncResult> => {
+      let result: SyncResult = ok(undefined);
+      for (const id of userData.ids(wrappedSouls)) {
+        const wrappedSoul = isEnabled() ? (userData.get(wrappedSouls, id) ?? null) : null;
+        if (registered.get(id) === wrappedSoul) continue;
+        const response = await server.request("recovery.set", { id, wrappedSoul });
+        if (response.ok) registered.set(id, wrappedSoul);
+        else if (server.state() !== "connected") return response;
+        else {
+          recoveryGuard.setAside(id, response.error);
+          result = response;
+        }
+      }
+      return result;
+    };
+
+    const exchange = async (): Promise<SyncState> => {
+      const pulled = await replication.pull();
+      hasPulled = pulled.ok || pulled.error === "unsupported";
+      if (!pulled.ok) return stateAfter(pulled.error);
+      const isOn = isEnabled();
+      if (isOn === undefined) {
+        const requested = await replication.requestRepairs();
+        if (!requested.ok) return stateAfter(requested.error);
+        return replication.hasGaps() ? "incomplete" : "empty";
+      }
+      // Run both steps before checking for errors, so that a quota error in one does not block the
+      // other.
+      const renewed = await registerWrappedSouls();
+      const pushed = await (isOn ? replication.push() : replication.deleteCopy());
+      if (!pushed.ok) return stateAfter(pushed.error);
+      if (!renewed.ok) return stateAfter(renewed.error);
+      if (!isOn) return "off";
+      return replication.hasGaps() ? "incomplete" : "synced";
+    };
+
+    const task = createBackgroundTask(
+      nara,
+      async () => {
+        enter(await exchange());
+        return state !== "offline";
+      },
+      () => {
+        if (state === "unsupported" || state === "empty") return undefined;
+        return state === "incomplete" ? gapIntervalMs : intervalMs;
+      },
+    );
+
+    const flush = async (): Promise<FlushResult> => {
+      if (!(await task.run())) return "offline";
+      if (state === "off" || state === "unsupported")
+        return userData.isPersistent ? "durable" : "volatile";
+      // If no user data is pending, the quota error came from uploading a wrapped soul.
+      return state === "quota" && replication.hasPending() ? "quota" : "durable";
+    };
+
+    const syncNow = async (): Promise<Result<void>> => {
+      const result = await flush();
+      const { commandErrors, userData: texts } = nara.texts();
+      // Fail even if only a wrapped soul exceeded the quota. The caller may have just added a
+      // recovery key, which does not work without its wrapped soul.
+      if (state === "quota") return err(texts.quota);
+      if (result === "durable" && state !== "off" && state !== "unsupported") return ok(undefined);
+      const errors = {
+        durable: texts.onlyOnDevice,
+        offline: commandErrors.notConnected,
+        quota: texts.quota,
+        volatile: texts.notStored,
+      };
+      return err(errors[result]);
+    };
+
+    return {
+      /**
+       * Pulls the server's copy unless that has happened on the current connection. Resolves to
+       * whether the copy has been merged.
+       */
+      async ensurePulled(): Promise<boolean> {
+        if (!hasPulled) await task.run();
+        return hasPulled;
+      },
+      /** Returns whether the server's copy has been merged on the current connection. */
+      hasPulled: (): boolean => hasPulled,
+      /** Returns whether this device may lack records, because a segment is unreadable. */
+      hasGaps: replication.hasGaps,
+      /** Syncs all changes made so far, and resolves with the result for the user's records. */
+      async flush(): Promise<FlushResult> {
+        const result = await flush();
+        // The failure may concern only a recovery key, which must not hold up mail.
+        if (result !== "offline" || !hasPulled) return result;
+        const isDurable = isEnabled() ? !replication.hasPending() : userData.isPersistent;
+        return isDurable ? "durable" : result;
+      },
+      async start() {
+        // Load first, so that later services start with the user's data. If loading fails, the sync
+        // task retries it.
+        await userData.load();
+        userData.onChange(() => {
+          if (isEnabled() && (state === "synced" || state === "empty")) enter("syncing");
+          void task.run();
+        });
+        unsubscribe = server.onStateChange(() => {
+          hasPulled = false;
+          registered.clear();
+          void task.run();
+        });
+        void task.run();
+      },
+      async stop() {
+        unsubscribe?.();
+        if (server.state() === "connected" && isEnabled() && replication.hasPending())
+          await waitAtMost(nara, flushTimeoutMs, task.run());
+        task.stop();
+      },
+      views: {
+        sync: (): SyncView => ({
+          state,
+          isEnabled: isEnabled() ?? true,
+          hasUserData: isEnabled() !== undefined,
+          syncedAtMs,
+        }),
+      },
+      commands: {
+        /** Succeeds when the server has all changes made so far. Fails without sync. */
+        syncNow: command({ takes: [], sends: false, run: syncNow }),
+        /**
+         * Enables or disables sync on all devices. Disabling it deletes the user data and the
+         * recovery entries on the server.
+         */
+        setSyncEnabled: command({
+          takes: [v.boolean()],
+          sends: false,
+          run: (enabled: boolean) =>
+            userData.update((transaction) => transaction.set(syncSetting, "enabled", enabled)),
+        }),
+      },
+    };
+  },
+});
+
+const stateAfter = (error: Extract<SyncResult, { ok: false }>["error"]): SyncState =>
+  error === "quota" || error === "unsupported" ? error : "offline";

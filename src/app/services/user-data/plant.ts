@@ -1,0 +1,39 @@
+/**
+ * Tracks the plant that is drawn beside the nara. It grows one step for each day on which the user
+ * opens the app. The days form a grow-only set (a CRDT), so visits on all devices merge, each day
+ * counts once, and a new device cannot reset the plant.
+ */
+
+import * as v from "valibot";
+import { builtInService } from "../../../nara/runtime/service.ts";
+import { command } from "../../../nara/runtime/service-api.ts";
+import { collection } from "../../user-data/records.ts";
+
+/**
+ * The set of visit days. A record's id is the number of days since 1970-01-01 in the user's time
+ * zone.
+ */
+export const plantDays = collection("plant-days", v.literal(true), { isAutomatic: true });
+
+export const plantService = builtInService({
+  name: "plant",
+  setup(nara) {
+    const { userData } = nara;
+    userData.watch(plantDays, nara.viewChanged);
+    return {
+      views: { plant: () => ({ steps: Math.max(0, userData.ids(plantDays).length - 1) }) },
+      commands: {
+        /** Records a visit on this day (days since 1970-01-01). Idempotent. */
+        growPlant: command({
+          takes: [v.pipe(v.number(), v.integer())],
+          sends: false,
+          run: (day: number) =>
+            userData.update((transaction) => {
+              // The fixed timestamp 0 makes all devices create identical records.
+              transaction.set(plantDays, String(day), true, 0);
+            }),
+        }),
+      },
+    };
+  },
+});

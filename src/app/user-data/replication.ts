@@ -1,0 +1,282 @@
+/**
+ * Replicates user data through the server (docs/explanation/sync.md). The server stores a set of
+ * immutable, encrypted segments, each of which is a list of records. Merging is commutative, so
+ * segments need no order, and compaction needs no compare-and-swap. A record in a segment is live
+ * if no newer version has been uploaded.
+ *
+ * Invariants:
+ * - A record is pending (waiting for upload) until the server has a segment with its current
+ *   version. If the server loses that segment, the record becomes pending again.
+ * - While sync is on, a segment is replaced only by a segment that contains all its live records.
+ *
+ * A gap is a segment that this device cannot read. It may hold the only copy of its records, so it
+ * stays on the server while the other segments sync. The device uploads a repair request for it,
+ * and a device that has read it before replaces it.
+ */
+import { bytesToHex } from "@noble/hashes/utils.js";
+import * as v from "valibot";
+import type { Random } from "../../nara/base/ports.ts";
+import { err, ok, type Result } from "../../nara/base/result.ts";
+import { parseJsonAs } from "../../nara/base/schemas.ts";
+import type { TextCipher } from "../../nara/identity/seal.ts";
+import { type ApiError, isUnreadable, type ServerApi } from "../base/server-api.ts";
+import {
+  collection,
+  type DataRecord,
+  maxRecordBytes,
+  recordBytes,
+  recordKey,
+  recordSchema,
+  syncSettingKey,
+} from "./records.ts";
+import type { UserData } from "./user-data.ts";
+
+/** The error `storage` means that reading from or writing to the device failed. */
+export type SyncResult = Result<void, ApiError | "storage">;
+
+export interface ReplicationDeps {
+  readonly userData: UserData;
+  readonly server: Pick<ServerApi, "request">;
+  readonly cipher: TextCipher;
+  readonly random: Pick<Random, "bytes">;
+  onGap(id: string, reason: string): void;
+}
+
+/** The ids of the segments that a device could not read. */
+const repairRequests = collection("segment-repairs", v.literal(true), { isAutomatic: true });
+
+/**
+ * A manifest lists the keys and versions in a segment. Manifests are cached on the device, so that
+ * each segment is downloaded only once.
+ */
+const manifestSchema = v.object({
+  bytes: v.number(),
+  versions: v.array(v.tuple([v.string(), v.string()])),
+});
+type Manifest = v.InferOutput<typeof manifestSchema>;
+const manifestPrefix = "segment ";
+
+interface KnownSegment extends Manifest {
+  readonly id: string;
+  /** The keys of the records whose newest uploaded version is in this segment. */
+  readonly liveKeys: Set<string>;
+  /** The current size of the live records. Undefined when it must be recomputed. */
+  liveBytes?: number | undefined;
+}
+
+/** A segment up to this size is merged into every upload, so that small changes do not pile up. */
+const smallSegmentBytes = 4096;
+/** Fits the largest record plus a small segment, so that every upload makes progress. */
+const maxSegmentBytes = maxRecordBytes + smallSegmentBytes;
+
+/** Creates the replicator. The caller must run one operation at a time, starting with `pull`. */
+export function createReplication(deps: ReplicationDeps) {
+  const { userData, server, cipher, random } = deps;
+  const { records } = userData;
+  const segments = new Map<string, KnownSegment>();
+  const uploaded = new Map<string, { readonly segment: KnownSegment; readonly version: string }>();
+  const pending = new Set<string>();
+  const gaps = new Set<string>();
+  let listedIds: readonly string[] = [];
+
+  const refresh = (key: string): void => {
+    const copy = uploaded.get(key);
+    if (copy !== undefined) copy.segment.liveBytes = undefined;
+    if (copy?.version === records.get(key)?.version) pending.delete(key);
+    else pending.add(key);
+  };
+  userData.onChange((changed) => {
+    for (const { key } of changed) refresh(key);
+  });
+
+  const addSegment = (id: string, manifest: Manifest): void => {
+    const segment: KnownSegment = { ...manifest, id, liveKeys: new Set() };
+    segments.set(id, segment);
+    gaps.delete(id);
+    for (const [key, version] of manifest.versions) {
+      const previous = uploaded.get(key);
+      if (previous !== undefined) {
+        if (previous.version > version) continue;
+        previous.segment.liveKeys.delete(key);
+        previous.segment.liveBytes = undefined;
+      }
+      segment.liveKeys.add(key);
+      uploaded.set(key, { segment, version });
+      refresh(key);
+    }
+  };
+
+  const removeSegment = (id: string): void => {
+    for (const key of segments.get(id)?.liveKeys ?? []) {
+      uploaded.delete(key);
+      refresh(key);
+    }
+    segments.delete(id);
+    gaps.delete(id);
+  };
+
+  /**
+   * Persists the manifests. A failure is harmless, because a segment without a cached manifest is
+   * downloaded again.
+   */
+  const cacheManifests = () =>
+    userData.update((transaction) => {
+      for (const name of userData.local.keys()) {
+        if (name.startsWith(manifestPrefix) && !segments.has(name.slice(manifestPrefix.length)))
+          transaction.setLocal(name, undefined);
+      }
+      for (const { id, bytes, versions } of segments.values()) {
+        if (!userData.local.has(manifestPrefix + id))
+          transaction.setLocal(manifestPrefix + id, JSON.stringify({ bytes, versions }));
+      }
+    });
+
+  const addGap = async (id: string, reason: string): Promise<SyncResult> => {
+    gaps.add(id);
+    deps.onGap(id, reason);
+    // The fixed timestamp 0 makes all devices create identical records.
+    const saved = await userData.update(({ set }) => set(repairRequests, id, true, 0));
+    return saved.ok ? saved : err("storage");
+  };
+
+  const pullSegment = async (id: string): Promise<SyncResult> => {
+    const cached = parseJsonAs(manifestSchema, userData.local.get(manifestPrefix + id));
+    // Use the cached manifest only if the device still has all of the segment's records.
+    if (cached?.versions.every(([key, version]) => version <= (records.get(key)?.version ?? "")))
+      return ok(addSegment(id, cached));
+    const response = await server.request("sync.read", { id });
+    if (!response.ok) return response;
+    // The segment was replaced or lost since it was listed. The retry will list the segments again.
+    if (response.value === null) return err("unavailable");
+    if (isUnreadable(response.value)) return addGap(id, "the server cannot read it");
+    const items = parseJsonAs(v.array(v.unknown()), cipher.decrypt(response.value));
+    if (items === undefined) return addGap(id, "it cannot be decrypted");
+    const content = items.filter(isStorableRecord);
+    if (!(await userData.merge(content)).ok) return err("storage");
+    if (content.length < items.length) return addGap(id, "some of its records are invalid");
+    return ok(addSegment(id, manifestOf(content)));
+  };
+
+  const pull = async (): Promise<SyncResult> => {
+    if (!(await userData.load()).ok) return err("storage");
+    const listed = await server.request("sync.list", {});
+    if (!listed.ok) return listed;
+    listedIds = listed.value;
+    const existing = new Set(listedIds);
+    for (const id of segments.keys()) if (!existing.has(id)) removeSegment(id);
+    for (const id of listedIds.filter((listedId) => !segments.has(listedId))) {
+      const pulled = await pullSegment(id);
+      if (!pulled.ok) return pulled;
+    }
+    // A replaced gap is closed only now, when its replacement has been merged.
+    for (const id of gaps) if (!existing.has(id)) gaps.delete(id);
+    await cacheManifests();
+    return ok(undefined);
+  };
+
+  const recordsOf = (keys: Iterable<string>): DataRecord[] =>
+    [...keys].flatMap((key) => records.get(key) ?? []);
+  const liveBytesOf = (segment: KnownSegment): number => {
+    segment.liveBytes ??= totalBytes(recordsOf(segment.liveKeys));
+    return segment.liveBytes;
+  };
+  const isSparse = (segment: KnownSegment): boolean => liveBytesOf(segment) < 0.75 * segment.bytes;
+
+  /**
+   * Plans the next upload with size-tiered compaction, as in an LSM tree, so that the amortised
+   * cost of a change is constant. The upload replaces two kinds of segments, and includes their
+   * live records:
+   * - sparse segments, in which more than a quarter of the content is no longer live;
+   * - segments that are at most twice as large as the upload. Its size includes the pending records
+   *   if they fit, because a series of large records would otherwise never be merged.
+   *
+   * Sparse segments are added first, and pending records last. A user who has reached the storage
+   * quota can therefore still free space by deleting data.
+   */
+  const planUpload = (): { keys: Set<string>; replaces: string[] } => {
+    const keys = new Set<string>();
+    const replaces: string[] = [];
+    let pendingBytes = 0;
+    for (const key of pending) {
+      if (pendingBytes > maxSegmentBytes) break;
+      pendingBytes += totalBytes(recordsOf([key]));
+    }
+    let bytes = 0;
+    const candidates = [...segments.values()].sort(
+      (a, b) => Number(isSparse(b)) - Number(isSparse(a)) || liveBytesOf(a) - liveBytesOf(b),
+    );
+    for (const segment of candidates) {
+      const size = liveBytesOf(segment);
+      const fitsPending = bytes + size + pendingBytes <= maxSegmentBytes;
+      const uploadBytes = fitsPending ? bytes + pendingBytes : bytes;
+      const isWorthIt = size <= Math.max(smallSegmentBytes, 2 * uploadBytes) || isSparse(segment);
+      if (!isWorthIt || bytes + size > maxSegmentBytes) continue;
+      for (const key of segment.liveKeys) keys.add(key);
+      replaces.push(segment.id);
+      bytes += size;
+    }
+    for (const key of pending) {
+      bytes += keys.has(key) ? 0 : totalBytes(recordsOf([key]));
+      if (bytes > maxSegmentBytes) break;
+      keys.add(key);
+    }
+    return { keys, replaces };
+  };
+
+  const upload = async (keys: Iterable<string>, replaces: string[]): Promise<SyncResult> => {
+    const content = recordsOf(keys);
+    const id = bytesToHex(random.bytes(16));
+    const data = cipher.encrypt(JSON.stringify(content));
+    const response = await server.request("sync.append", { id, data, replaces });
+    if (!response.ok) return response;
+    addSegment(id, manifestOf(content));
+    for (const replaced of replaces) removeSegment(replaced);
+    await cacheManifests();
+    return ok(undefined);
+  };
+
+  return {
+    /** Downloads and merges the segments that this device has not seen. */
+    pull,
+    /** Uploads until no record is pending, and replaces the segments that others cannot read. */
+    async push(): Promise<SyncResult> {
+      while (pending.size > 0) {
+        const { keys, replaces } = planUpload();
+        const result = await upload(keys, replaces);
+        if (!result.ok) return result;
+      }
+      for (const id of userData.ids(repairRequests)) {
+        const segment = segments.get(id);
+        const repaired = segment && (await upload(segment.liveKeys, [id]));
+        if (repaired?.ok === false) return repaired;
+      }
+      return ok(undefined);
+    },
+    /** Uploads only the repair requests, for a device that cannot tell whether sync is on. */
+    async requestRepairs(): Promise<SyncResult> {
+      const keys = [...gaps]
+        .map((id) => recordKey(repairRequests, id))
+        .filter((key) => pending.has(key));
+      return keys.length === 0 ? ok(undefined) : upload(keys, []);
+    },
+    hasGaps: () => gaps.size > 0,
+    /** Deletes the server's copy, except for the setting that tells other devices that sync is off. */
+    async deleteCopy(): Promise<SyncResult> {
+      const isDeleted =
+        listedIds.length === 1 && uploaded.size === 1 && !pending.has(syncSettingKey);
+      return isDeleted ? ok(undefined) : upload([syncSettingKey], [...listedIds]);
+    },
+    hasPending: () => pending.size > 0,
+  };
+}
+
+const isStorableRecord = (item: unknown): item is DataRecord =>
+  v.is(recordSchema, item) && recordBytes(item) <= maxRecordBytes;
+
+const totalBytes = (content: readonly DataRecord[]): number =>
+  content.reduce((sum, record) => sum + recordBytes(record), 0);
+
+const manifestOf = (content: readonly DataRecord[]): Manifest => ({
+  bytes: totalBytes(content),
+  versions: content.map(({ key, version }) => [key, version]),
+});

@@ -1,0 +1,139 @@
+/**
+ * Provides the parts of the view (the state that the UI shows) that describe this nara, its
+ * neighbours, the plaza connection, drop counts and clock skew. These parts change often, so they
+ * are sent as patches.
+ */
+import { isSuspicious } from "../../nara/base/drops.ts";
+import { characterName, findCharacter } from "../../nara/identity/appearance.ts";
+import type { Neighbour } from "../../nara/neighbours/neighbour.ts";
+import { builtInService } from "../../nara/runtime/service.ts";
+import { presenceService } from "../../nara/services/presence/presence.ts";
+import { socialService } from "../../nara/services/social/social.ts";
+import type { MeView, NeighbourView } from "./view.ts";
+import type { NaraViewDelta } from "./view-parts.ts";
+
+export const liveViewsService = builtInService({
+  name: "live-views",
+  needs: { presence: presenceService, social: socialService },
+  setup(nara, { presence, social }) {
+    const { identity, keyring, trust, mesh, drops } = nara;
+    const { own } = presence;
+    const patchView: (createPatch: () => NaraViewDelta | undefined) => void = nara.patchView;
+    let sentMe: string | undefined;
+    let sentSkewMs: number | null = null;
+    let knownPeers = mesh.bootstrapPeers();
+
+    const meView = (): MeView => ({
+      name: identity.name,
+      id: identity.id,
+      aura: own.aura(),
+      personality: identity.personality,
+      flair: own.flair(),
+      barrio: own.barrio(),
+      trend: own.trend().name,
+      trendEmoji: own.trend().emoji,
+      buzz: own.buzz(),
+      chattiness: own.chattiness(),
+      gemstone: identity.gemstone,
+      publicKey: nara.me.publicKey,
+      bondValid: identity.bondValid,
+      booting: own.booting(),
+      lastStartAtMs: own.life().lastRestartS * 1000,
+      restarts: own.life().restarts,
+      bootstrapPeerCount: mesh.bootstrapPeers().length,
+    });
+
+    const neighbourView = (neighbour: Neighbour): NeighbourView => {
+      const { name, status, life, greetedMe } = neighbour;
+      const isBootstrapPeer = trust.tierOf(name) === "bootstrap";
+      const character = isBootstrapPeer ? findCharacter(mesh.bootstrapPeers(), name) : undefined;
+      return {
+        name,
+        nickname: character === undefined ? status.nickname : characterName(character),
+        character,
+        id: status.id,
+        aura: status.aura,
+        personality: status.personality,
+        flair: status.flair,
+        barrio: own.barrioOf(neighbour),
+        trend: status.trend,
+        trendEmoji: status.trendEmoji,
+        buzz: status.buzz,
+        chattiness: status.chattiness,
+        publicKey: status.publicKey,
+        online: life.online,
+        lastSeenAtMs: life.lastSeenS * 1000,
+        firstSeenAtMs: life.startTimeS * 1000,
+        lastRestartAtMs: life.lastRestartS * 1000,
+        restarts: life.restarts,
+        version: status.version,
+        memoryMode: status.memoryMode,
+        greetedMe,
+        userMayTeaseAtMs: social.userMayTeaseAtMs(name),
+        isBootstrapPeer,
+        keyConflicts: keyring.conflictsOf(name),
+      };
+    };
+
+    const sendMe = (): void =>
+      patchView(() => {
+        const me = meView();
+        const json = JSON.stringify(me);
+        if (json === sentMe) return undefined;
+        sentMe = json;
+        return { me };
+      });
+
+    const sendClockSkew = (): void =>
+      patchView(() => {
+        const clockSkewMs = nara.clockSkewMs();
+        if (!isSkewChange(sentSkewMs, clockSkewMs)) return undefined;
+        sentSkewMs = clockSkewMs;
+        return { clockSkewMs };
+      });
+
+    const sendNeighbour = (name: string): void =>
+      patchView(() => {
+        const neighbour = presence.neighbour(name);
+        return neighbour && { neighbours: new Map([[name, neighbourView(neighbour)]]) };
+      });
+
+    presence.onOwnChange(sendMe);
+    presence.onOwnChange(sendClockSkew);
+    presence.onNeighbourChange(({ after }) => sendNeighbour(after.name));
+    presence.onNeighbourForgotten((name) =>
+      patchView(() => ({ neighbours: new Map([[name, null]]) })),
+    );
+    social.onUserTeased(sendNeighbour);
+    keyring.onConflict(({ name }) => sendNeighbour(name));
+    mesh.onChange(() => {
+      if (mesh.bootstrapPeers() === knownPeers) return;
+      // A restarted server may have a new list of bootstrap peers (its residents). A resident's
+      // nickname depends on its position in that list, so resend both the old and the new ones.
+      for (const { name } of [...knownPeers, ...mesh.bootstrapPeers()]) sendNeighbour(name);
+      knownPeers = mesh.bootstrapPeers();
+    });
+    nara.plaza.onChange((plaza) => patchView(() => ({ plaza })));
+    drops.onCount((reason) => {
+      if (isSuspicious(reason))
+        patchView(() => ({ drops: new Map([[reason, { reason, count: drops.of(reason) }]]) }));
+    });
+
+    return {
+      views: {
+        me: meView,
+        neighbours: () => presence.neighbours().map(neighbourView),
+        plaza: nara.plaza.state,
+        drops: () => drops.all().filter(({ reason }) => isSuspicious(reason)),
+        clockSkewMs: nara.clockSkewMs,
+      },
+    };
+  },
+});
+
+/** Smaller changes in the measured skew are network jitter, and are not sent. */
+const minSkewChangeMs = 1000;
+const isSkewChange = (beforeMs: number | null, nowMs: number | null): boolean =>
+  beforeMs === null || nowMs === null
+    ? beforeMs !== nowMs
+    : Math.abs(nowMs - beforeMs) >= minSkewChangeMs;

@@ -1,0 +1,153 @@
+/**
+ * Defines the view of a nara (the state that pages can see), and how deltas are merged and applied.
+ * Most parts of the view are sent whole when they change. {@link viewParts} declares the parts that
+ * are sent as patches. The types of the view, of its deltas and of the page's store are derived
+ * from these declarations.
+ */
+import type { ServiceViews } from "../../nara/services/service-list.ts";
+import type { DropCount, MeView, NeighbourView, PlazaView, TimelineEntry } from "./view.ts";
+
+/**
+ * The number of newest timeline entries that are retained (docs/reference/protocol/ui-and-api.md
+ * §a, Timeline).
+ */
+const timelineLength = 100;
+/**
+ * The number of personal entries (`isPersonal`) that are retained in addition to the newest
+ * entries. Otherwise routine entries would displace personal entries within minutes.
+ */
+const personalLength = 50;
+
+export const viewParts = {
+  /** One item per name, in no particular order. */
+  neighbours: listBy<NeighbourView>("name"),
+  /** The timeline entries, oldest first. */
+  timeline: newestLines(),
+  /** One item per drop reason. */
+  drops: listBy<DropCount>("reason"),
+};
+
+/**
+ * The parts that are sent whole. The parts from live-views.ts are spelled out here, because
+ * inferring them would create an import cycle.
+ */
+type UnpatchedView = ServiceViews & {
+  readonly me: MeView;
+  readonly plaza: PlazaView;
+  /**
+   * This nara's clock minus the median of its neighbours' clocks, or null until a measurement
+   * exists.
+   */
+  readonly clockSkewMs: number | null;
+};
+
+type ViewPartTable = typeof viewParts;
+export type ViewPartName = keyof NaraView;
+
+export type NaraView = UnpatchedView & {
+  readonly [Name in keyof ViewPartTable]: ReturnType<ViewPartTable[Name]["apply"]>;
+};
+
+/** The changes since the last snapshot or delta. Unchanged parts are omitted. */
+export type NaraViewDelta = Partial<UnpatchedView> & {
+  readonly [Name in keyof ViewPartTable]?: Parameters<ViewPartTable[Name]["apply"]>[1];
+};
+
+interface ViewPart<Value, Change> {
+  /** The name of the field that identifies an item in any list of this part. */
+  readonly key: string;
+  /** Combines one or more consecutive changes into one. */
+  merge(changes: readonly Change[]): Change;
+  apply(value: Value, change: Change): Value;
+}
+
+/** The strategy for a part that is replaced whole. */
+const whole: ViewPart<unknown, unknown> = {
+  key: "id",
+  merge: (changes) => changes.at(-1),
+  apply: (_, change) => change,
+};
+
+/**
+ * Creates the strategy for a keyed list. A patch contains only the changed items, and null marks a
+ * removed item.
+ */
+function listBy<Item extends object>(
+  key: keyof Item & string,
+): ViewPart<readonly Item[], ReadonlyMap<string, Item | null>> {
+  return {
+    key,
+    merge: (changes) => new Map(changes.flatMap((change) => [...change])),
+    apply: (items, change) => {
+      const byKey = new Map(items.map((item) => [String(item[key]), item]));
+      for (const [name, item] of change) {
+        if (item === null) byKey.delete(name);
+        else byKey.set(name, item);
+      }
+      return [...byKey.values()];
+    },
+  };
+}
+
+/**
+ * Creates the strategy for the timeline, which retains the newest entries in chronological order. A
+ * patch contains only new entries. A new entry can have an earlier time than existing entries, for
+ * example if its event was fetched after the nara had been offline.
+ */
+function newestLines(): ViewPart<readonly TimelineEntry[], readonly TimelineEntry[]> {
+  const newest = (lists: readonly (readonly TimelineEntry[])[]) => {
+    // Use `concat`, because `flat` is many times slower and this runs for every new entry.
+    const all = ([] as TimelineEntry[]).concat(...lists).sort((a, b) => a.atMs - b.atMs);
+    const personal = all.filter(isPersonal).slice(-personalLength);
+    return all.filter(
+      (line, index) => index >= all.length - timelineLength || personal.includes(line),
+    );
+  };
+  return { key: "id", merge: newest, apply: (items, added) => newest([items, added]) };
+}
+
+/**
+ * Returns the patch strategy of a part. The types are erased, so that callers can loop over all
+ * parts.
+ */
+export const viewPartOf = (name: string): ViewPart<unknown, unknown> =>
+  name in viewParts ? viewParts[name as keyof ViewPartTable] : whole;
+
+const changedParts = (delta: NaraViewDelta): readonly ViewPartName[] =>
+  (Object.keys(delta) as ViewPartName[]).filter((name) => delta[name] !== undefined);
+
+/** Applies a delta to a view. Unchanged parts keep their object identity. */
+export function withDelta<View extends NaraView>(view: View, delta: NaraViewDelta): View {
+  const changed: { [Name in ViewPartName]?: unknown } = {};
+  for (const name of changedParts(delta)) {
+    changed[name] = viewPartOf(name).apply(view[name], delta[name]);
+  }
+  return { ...view, ...changed } as View;
+}
+
+/** Combines consecutive deltas into one. */
+export function mergeDeltas(deltas: readonly NaraViewDelta[]): NaraViewDelta {
+  const merged: { [Name in ViewPartName]?: unknown } = {};
+  for (const name of new Set(deltas.flatMap(changedParts))) {
+    const changes = deltas.map((delta) => delta[name]).filter((change) => change !== undefined);
+    merged[name] = viewPartOf(name).merge(changes);
+  }
+  return merged as NaraViewDelta;
+}
+
+/**
+ * Returns whether an entry matters to the user personally, and is therefore retained longer: a game
+ * that the user played, or a checkpoint, tease, wave or stamp that involves the user's nara.
+ */
+export const isPersonal = ({
+  isMine,
+  isChallenger,
+  kind,
+  action,
+}: Pick<TimelineEntry, "isMine" | "isChallenger" | "kind" | "action">): boolean =>
+  isMine &&
+  (isChallenger ||
+    kind === "checkpoint" ||
+    action === "tease" ||
+    action === "wave" ||
+    action === "stamp");

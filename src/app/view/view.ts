@@ -1,0 +1,191 @@
+/**
+ * The types of the view: everything that a page can show about a nara. The view is plain data, so
+ * it can be sent between threads by structured clone. Fields named `…AtMs` are Unix milliseconds.
+ * view-parts.ts combines these types into `NaraView`.
+ */
+import type { TeaseReason } from "../../nara/events/quips.ts";
+import type {
+  Aura,
+  Barrio,
+  CharacterId,
+  OnlineState,
+  Personality,
+} from "../../nara/identity/appearance.ts";
+
+export type { DropCount } from "../../nara/base/drops.ts";
+export type { Aura, Barrio, OnlineState, Personality } from "../../nara/identity/appearance.ts";
+export type { TransportChoice, TransportMode } from "../../nara/mesh/transport-mode.ts";
+export type { PlazaView } from "../../nara/runtime/plaza-connection.ts";
+export type {
+  BallotOutcome,
+  BallotView,
+  BallotVoteView,
+  CastVoteView,
+  CheckpointStatsView,
+  CheckpointsView,
+  CheckpointView,
+  VoterView,
+} from "../../nara/services/checkpoints/checkpoints-view.ts";
+export type { ZineCounts } from "../../nara/services/gossip/gossip.ts";
+export type { RecoveryView } from "../../nara/services/history/history.ts";
+export type { PostcardSigner } from "../../nara/services/postcards/chain.ts";
+export type {
+  CarriedPostcard,
+  CompletedPostcard,
+  PendingPostcard,
+  PostcardHop,
+  PostcardsView,
+} from "../../nara/services/postcards/postcards-view.ts";
+export type { StashView } from "../../nara/services/stash/stash.ts";
+export type { MeshAbility, MeshView } from "../services/connectivity.ts";
+export type {
+  ConversationEntry,
+  ConversationView,
+  FriendGame,
+  FriendMessageView,
+  FriendsView,
+  FriendView,
+  GameEntry,
+  InvitationView,
+  MailboxState,
+  MailState,
+  NaraCard,
+} from "../services/friends/friends-view.ts";
+export type { CloutOpinion, CloutStep, CloutView } from "../services/own-clout/clout-ladder.ts";
+export type { OwnCloutView } from "../services/own-clout/own-clout.ts";
+export type {
+  AcquaintanceView,
+  DistanceView,
+  LifeView,
+  OnlinePeriod,
+} from "../services/recall/details.ts";
+export type { TimelineEntry } from "../services/recall/event-entries.ts";
+export type {
+  Belief,
+  BeliefView,
+  EventView,
+  ReasonView,
+  ShownArrival,
+} from "../services/recall/explanations.ts";
+export type {
+  LossReason,
+  MemoryOfKind,
+  MemoryPage,
+  MemoryQuery,
+  MemoryView,
+} from "../services/recall/recall.ts";
+export type { Score } from "../services/rock-paper-scissors/rock-paper-scissors.ts";
+export type { SyncState, SyncView } from "../services/user-data/device-sync.ts";
+
+/**
+ * Everything needed to draw a nara.
+ *
+ * @category View
+ */
+export interface NaraAppearance {
+  readonly name: string;
+  /** "" if unknown, which is Go's zero value in the status that a nara publishes. */
+  readonly id: string;
+  readonly aura: Aura;
+  readonly personality: Personality;
+  readonly flair: string;
+  readonly barrio: Barrio;
+  readonly trend: string;
+  readonly trendEmoji: string;
+  /** 0–182. */
+  readonly buzz: number;
+  /** 0–100. */
+  readonly chattiness: number;
+}
+
+/**
+ * This nara's identity and appearance.
+ *
+ * @category View
+ */
+export interface MeView extends NaraAppearance {
+  readonly gemstone: string;
+  readonly publicKey: string;
+  /** Whether the soul's bond matches this name. */
+  readonly bondValid: boolean;
+  /** True for the first 120 s after startup (docs/reference/protocol/presence-and-life.md §3). */
+  readonly booting: boolean;
+  readonly lastStartAtMs: number;
+  readonly restarts: number;
+  /**
+   * The number of bootstrap peers: residents of this nara's own server, which it trusts by
+   * configuration.
+   */
+  readonly bootstrapPeerCount: number;
+}
+
+/**
+ * Another nara in the same village.
+ *
+ * @category View
+ */
+export interface NeighbourView extends NaraAppearance {
+  /**
+   * The nickname, or "" for none, which is Go's zero value in the published status. For a resident
+   * with a `character`, this is the character's name.
+   */
+  readonly nickname: string;
+  /**
+   * The story character that this resident plays. Set only for bootstrap peers, so that no other
+   * nara can pose as a character.
+   */
+  readonly character?: CharacterId | undefined;
+  readonly publicKey: string;
+  /** Undefined if the state is unknown, for example because the neighbour has never been seen. */
+  readonly online: OnlineState | undefined;
+  /** 0 if the neighbour has never been seen. */
+  readonly lastSeenAtMs: number;
+  readonly firstSeenAtMs: number;
+  readonly lastRestartAtMs: number;
+  readonly restarts: number;
+  readonly version: string;
+  readonly memoryMode: string;
+  /** Whether the neighbour has sent this nara a howdy since this nara started. */
+  readonly greetedMe: boolean;
+  /** When the user may tease the neighbour again, or 0 if the user has not teased it. */
+  readonly userMayTeaseAtMs: number;
+  /**
+   * Whether the neighbour is one of this nara's up to eight bootstrap peers
+   * (docs/explanation/trust-and-life.md).
+   */
+  readonly isBootstrapPeer: boolean;
+  /**
+   * The number of messages that were dropped because they used this name or id with a different
+   * key.
+   */
+  readonly keyConflicts: number;
+}
+
+/**
+ * The public profile of a nara, which the server provides. It is used by websites that embed the
+ * nara, and by the app to show a nara that is not a neighbour.
+ */
+export interface EmbeddedNara extends Omit<NaraAppearance, "barrio" | "chattiness"> {
+  /** The public key in base64. Unlike the name and the id, it cannot be claimed by an impostor. */
+  readonly publicKey: string;
+  readonly isOnline: boolean;
+  /** Null if unknown. */
+  readonly lastAction: LastAction | null;
+  /** The number of the nara's village. Absent for the first village. */
+  readonly village?: number | undefined;
+}
+
+/**
+ * A nara's latest action, which websites that embed the nara animate and describe. User-chosen text
+ * must not reach those websites, so the `target` of a tease is "" unless it is a generated name.
+ */
+export type LastAction = { readonly atMs: number } & (
+  | { readonly action: "hey-there" | "chau" | "wave" }
+  | {
+      readonly action: "tease";
+      readonly reason: TeaseReason;
+      readonly target: string;
+      /** Selects the text of the tease (see `chosenQuip`). */
+      readonly quipIndex: number;
+    }
+);
