@@ -8,13 +8,15 @@ import { chooseCrypto } from "../src/adapters/crypto/web-crypto.ts";
 import { createTunnelClient } from "../src/adapters/mesh/tunnel-client.ts";
 import { createWebSocketPlaza } from "../src/adapters/plaza/mqtt-web-socket.ts";
 import { createSystemRandom } from "../src/adapters/random.ts";
+import { type AppNara, createAppNara } from "../src/app/app-nara.ts";
 import { maxBatchEvents, maxSyncEvents } from "../src/nara/base/limits.ts";
 import type { MeshSend } from "../src/nara/base/ports.ts";
 import type { SyncEvent } from "../src/nara/events/sync-event.ts";
 import { memoryProfile } from "../src/nara/identity/host.ts";
 import { createIdentity } from "../src/nara/identity/identity.ts";
 import { bindSoul } from "../src/nara/identity/soul.ts";
-import { createNara, type Nara } from "../src/nara/nara.ts";
+import type { Nara } from "../src/nara/nara.ts";
+import { historyService } from "../src/nara/services/history/history.ts";
 import { storesEvent } from "../src/nara/trust/personality-filter.ts";
 import { createResidentNara } from "../src/server/residents/node-host.ts";
 import { freePortRange } from "./built-server.ts";
@@ -80,7 +82,8 @@ export async function serveResidents(isSmall: boolean): Promise<void> {
   }
   // The residents run their own boot recovery from each other. A full-size measurement waits until
   // that has finished.
-  const hasRecovered = ({ view }: Nara): boolean => view().mesh.lastRecovery !== null;
+  const hasRecovered = ({ runtime }: Nara): boolean =>
+    runtime.apiOf(historyService).lastRecovery() !== null;
   await waitUntil("the residents have recovered", () => isSmall || naras.every(hasRecovered));
   serveParent(port);
 }
@@ -164,7 +167,7 @@ async function measureBootMs(port: number, required: number): Promise<number> {
     if (request.target === "/events/sync") firstRequestMs ??= performance.now();
     return mesh.send(to, request, bounds);
   };
-  const nara = createNara({
+  const nara = createAppNara({
     identity,
     memory: memoryProfile("hog"),
     // Hide the bootstrap peers, because a nara that has them fetches only the latest events, not
@@ -188,7 +191,7 @@ async function measureBootMs(port: number, required: number): Promise<number> {
   });
 }
 
-function explainMissingEvents({ runtime, view }: Nara): string {
+function explainMissingEvents({ runtime, view }: AppNara): string {
   const drops = runtime.drops.all().map(({ reason, count }) => `${count} ${reason}`);
   return [...drops, `responses from ${view().mesh.lastRecovery?.sources.join(", ")}`].join(", ");
 }

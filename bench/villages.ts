@@ -5,6 +5,8 @@
  * tunnel or TLS.
  */
 
+import type { AppNara } from "../src/app/app-nara.ts";
+import { ownCloutService } from "../src/app/services/own-clout/own-clout.ts";
 import { nsOfMs, nsOfS } from "../src/nara/base/nanoseconds.ts";
 import type { MeshRequest, MeshResponse } from "../src/nara/base/ports.ts";
 import { encodeBase64 } from "../src/nara/codec/base64.ts";
@@ -19,7 +21,6 @@ import {
 } from "../src/nara/events/sync-event.ts";
 import { type MemoryMode, memoryProfile } from "../src/nara/identity/host.ts";
 import { residentEndpoints } from "../src/nara/mesh/endpoints/resident-endpoints.ts";
-import type { Nara } from "../src/nara/nara.ts";
 import {
   decodeNewspaper,
   encodeNewspaper,
@@ -34,8 +35,9 @@ import {
   createWelcome,
   startDailyLife,
 } from "../src/server/residents/entertainers.ts";
+import { type AppNetwork, createAppNetwork } from "../tests/support/app-network.ts";
 import { browserHost } from "../tests/support/lively-village.ts";
-import { createNetwork, type Network, seedOf } from "../tests/support/network.ts";
+import { seedOf } from "../tests/support/network.ts";
 import type { BenchOptions } from "./options.ts";
 import { printMeasurement } from "./report.ts";
 
@@ -77,7 +79,7 @@ export async function run({ isSmall }: BenchOptions): Promise<void> {
  * every two minutes. Their status is a copy of the measured nara's status.
  */
 async function measurePlaza(size: number): Promise<void> {
-  const network = createNetwork();
+  const network = createAppNetwork();
   const { clock, broker } = network;
   const phone = network.join("phone");
   phone.watch(() => {});
@@ -167,14 +169,14 @@ async function measureVillage(visitors: number, residents: number): Promise<void
  */
 async function startVillage(residents: number) {
   const crypto = createSimulatedCrypto();
-  const network = createNetwork({ crypto, plazaLatencyMs: 20, meshLatencyMs: 20 });
+  const network = createAppNetwork({ crypto, plazaLatencyMs: 20, meshLatencyMs: 20 });
   const { clock, broker } = network;
   const bootstrapPeers = Array.from({ length: residents }, (_, number) => ({
     name: `resident-number-${number}`,
     publicKey: encodeBase64(crypto.keyPair(seedOf(`resident ${number}`)).publicKey),
     meshIp: `100.64.0.${number + 1}`,
   }));
-  const naras: Nara[] = bootstrapPeers.map(({ name, meshIp }, number) =>
+  const naras: AppNara[] = bootstrapPeers.map(({ name, meshIp }, number) =>
     network.join(name, {
       seed: `resident ${number}`,
       meshIp,
@@ -239,7 +241,7 @@ async function startVillage(residents: number) {
         },
       }),
     });
-    clock.after(0, () => nara.followClout(undefined));
+    clock.after(0, () => nara.runtime.apiOf(ownCloutService).follow(undefined));
     if (!isNewborn) clock.after(1000, () => nara.catchUp(clock.nowNs() - nsOfS(86_400n)));
     return { minutes };
   };
@@ -250,7 +252,7 @@ async function startVillage(residents: number) {
  * Generates the events of past visitors. Each visitor joined within the last five hours, teased and
  * pinged others for a while, and left.
  */
-function eventsOfEarlierVisitors({ clock, crypto }: Network): readonly SyncEvent[] {
+function eventsOfEarlierVisitors({ clock, crypto }: AppNetwork): readonly SyncEvent[] {
   return Array.from({ length: earlierVisitors }, (_, number) => {
     const identity = testIdentityNamed(`earlier-nara-${number}`, crypto);
     const { name, keyPair } = identity;

@@ -26,9 +26,10 @@ import type { Draft, Message } from "../src/nara/runtime/behaviour.ts";
 import { builtInService } from "../src/nara/runtime/service.ts";
 import { howdy } from "../src/nara/services/presence/howdy.ts";
 import { createMockRuntime } from "../src/nara/testing/mock-runtime.ts";
+import { createAppNetwork } from "./support/app-network.ts";
 import { isSignedBy, statusTextIn } from "./support/documented-signatures.ts";
 import { createHostilePlaza } from "./support/hostile-plaza.ts";
-import { createNetwork, onlineStates } from "./support/network.ts";
+import { onlineStates } from "./support/network.ts";
 import { signatureClaim } from "./support/reference-verification.ts";
 import { sampleStash, stashStore } from "./support/sample-stash.ts";
 
@@ -323,7 +324,7 @@ describe("Immutability: changing a signed field invalidates the signature", () =
 test("ConnectJitter: the first message is published at a random time within 5 s after connecting", async () => {
   const delaysMs: number[] = [];
   for (let n = 0; n < 40; n++) {
-    const { clock, join, published } = createNetwork();
+    const { clock, join, published } = createAppNetwork();
     const nara = join(`nara-${n}`);
     await clock.pass({ seconds: 6 });
     const { plaza } = nara.view();
@@ -342,7 +343,7 @@ test("ConnectJitter: the first message is published at a random time within 5 s 
 
 describe("SignedSyncEvents: receivers verify events from the plaza", () => {
   test("all events that naras publish are signed and accepted", async () => {
-    const { clock, join, published, errors } = createNetwork();
+    const { clock, join, published, errors } = createAppNetwork();
     const bob = join("bob");
     const ana = join("ana");
     await clock.pass({ minutes: 10 });
@@ -365,7 +366,7 @@ describe("SignedSyncEvents: receivers verify events from the plaza", () => {
   });
 
   test("unsigned, altered and forged events are dropped and not stored", async () => {
-    const network = createNetwork({ startNs: tsNs });
+    const network = createAppNetwork({ startNs: tsNs });
     const host = createHostilePlaza();
     const bob = network.join("bob", { plaza: host.plaza });
     await network.clock.advance(10);
@@ -414,7 +415,7 @@ describe("SignedSyncEvents: receivers verify events from the plaza", () => {
 
 describe("NewspaperSignature: the signature covers the exact bytes of the Status", () => {
   const createScene = async () => {
-    const network = createNetwork();
+    const network = createAppNetwork();
     const host = createHostilePlaza();
     const bob = network.join("bob", { plaza: host.plaza });
     network.join("ana");
@@ -485,7 +486,7 @@ describe("NewspaperSignature: the signature covers the exact bytes of the Status
   });
 
   test("unknown fields are signed too and are accepted", async () => {
-    const network = createNetwork();
+    const network = createAppNetwork();
     const host = createHostilePlaza();
     const bob = network.join("bob", { plaza: host.plaza });
     await network.clock.advance(10);
@@ -506,7 +507,7 @@ describe("NewspaperSignature: the signature covers the exact bytes of the Status
 });
 
 test("ReconnectLoop: a nara reconnects after 5 to 34 whole seconds and publishes a new hey_there", async () => {
-  const { clock, broker, join, published } = createNetwork();
+  const { clock, broker, join, published } = createAppNetwork();
   const ana = join("ana");
   await clock.pass({ seconds: 10 });
   const delaysS = new Set<number>();
@@ -536,7 +537,7 @@ test("ReconnectLoop: a nara reconnects after 5 to 34 whole seconds and publishes
 });
 
 test("ReconnectLoop: a nara keeps retrying while the broker is down", async () => {
-  const { clock, broker, join } = createNetwork();
+  const { clock, broker, join } = createAppNetwork();
   broker.down("stopped");
   const ana = join("ana");
   let attempts = 0;

@@ -7,23 +7,40 @@ import {
   folderGraph,
   importGraph,
   orderedFolders,
+  reachableFrom,
   repeatedTypeNames,
   violations,
 } from "./import-rules.ts";
 
 const root = fileURLToPath(new URL("..", import.meta.url));
 
-const sources = readdirSync(join(root, "src"), { recursive: true, encoding: "utf8" })
-  .filter((path) => /(?<!\.d)\.tsx?$/.test(path))
-  .map((path) => join("src", path).replaceAll("\\", "/"));
+const sourcesIn = (folder: string): readonly string[] =>
+  readdirSync(join(root, folder), { recursive: true, encoding: "utf8" })
+    .filter((path) => /(?<!\.d)\.tsx?$/.test(path))
+    .map((path) => join(folder, path).replaceAll("\\", "/"));
+const read = (file: string): string => readFileSync(join(root, file), "utf8");
 
-const texts = new Map(sources.map((file) => [file, readFileSync(join(root, file), "utf8")]));
+const sources = sourcesIn("src");
+const texts = new Map(sources.map((file) => [file, read(file)]));
 
 test("every source file obeys the import rules of its layer", () => {
   const found = [...texts].flatMap(([file, text]) => violations(file, text));
   expect(found).toEqual([]);
   expect(sources.length).toBeGreaterThan(50);
   expect(violations("src/nara/nara.ts", `import { join } from "node:path";`)).toHaveLength(1);
+});
+
+test.each(["../app/app-nara.ts", "../locales/en/nara.ts"])(
+  "the protocol may not even import a type from %s",
+  (target) => {
+    expect(violations("src/nara/nara.ts", `import type { A } from "${target}";`)).toHaveLength(1);
+  },
+);
+
+test.each(["tests/vectors", "tests/sim"])("%s runs without the app", (folder) => {
+  const loaded = reachableFrom(sourcesIn(folder), read);
+  expect(loaded).toContain("src/nara/nara.ts");
+  expect(loaded.filter((file) => /^src\/(app|locales)\//.test(file))).toEqual([]);
 });
 
 test("a folder imports only itself and the folders before it", () => {

@@ -47,7 +47,10 @@ const naraFilesForPages = [
   "src/nara/identity/names.ts",
   "src/app/view/view-parts.ts",
   "src/nara/identity/appearance.ts",
+  "src/nara/base/english.ts",
+  "src/app/base/characters.ts",
   "src/app/services/dreams/places.ts",
+  "src/app/services/friends/letter-limit.ts",
 ];
 
 /**
@@ -63,7 +66,8 @@ const isGeneralHelper = (target: string): boolean =>
   );
 
 const isNaraForPages = (target: string, typeOnly: boolean): boolean =>
-  naraFilesForPages.includes(target) || (typeOnly && target.startsWith("src/nara/"));
+  naraFilesForPages.includes(target) ||
+  (typeOnly && startsWithAny(target, "src/nara/", "src/app/"));
 
 const mayPageImport = (target: string, typeOnly: boolean): boolean =>
   startsWithAny(target, "src/ui/", "src/shared/", "src/locales/") ||
@@ -88,14 +92,13 @@ export const orderedFolders: Readonly<Record<string, readonly string[]>> = {
     "trust",
     "neighbours",
     "sync",
-    "user-data",
     "mesh",
     "runtime",
     "services",
-    "view",
     "web-api",
     "",
   ],
+  "src/app/": ["base", "user-data", "services", "view", ""],
   "src/server/": [
     "base",
     "store",
@@ -152,7 +155,8 @@ const layers: readonly Layer[] = [
     folder: "src/shared/",
     rule: "shared code imports only itself and the nara's types",
     mayImport: (target, typeOnly) =>
-      target.startsWith("src/shared/") || (typeOnly && target.startsWith("src/nara/")),
+      target.startsWith("src/shared/") ||
+      (typeOnly && startsWithAny(target, "src/nara/", "src/app/")),
   },
   {
     folder: "src/locales/",
@@ -162,9 +166,16 @@ const layers: readonly Layer[] = [
   },
   {
     folder: "src/nara/",
-    rule: "the nara imports itself, its English texts, #sha256, noble, scure and valibot: no DOM, no Node, no adapter",
+    rule: "the protocol imports only itself, #sha256, noble, scure and valibot: no app, no locales, no DOM, no Node",
     mayImport: (target) =>
-      startsWithAny(target, "src/nara/") ||
+      target.startsWith("src/nara/") ||
+      isOneOf(target, "#sha256", "@noble/hashes", "@noble/ciphers", "@scure/base", "valibot"),
+  },
+  {
+    folder: "src/app/",
+    rule: "the app imports only itself, the protocol, its English texts and pure libraries: no DOM, no Node, no adapter",
+    mayImport: (target) =>
+      startsWithAny(target, "src/nara/", "src/app/") ||
       isOneOf(
         target,
         "src/locales/en/nara.ts",
@@ -202,7 +213,8 @@ const layers: readonly Layer[] = [
     folder: "src/adapters/",
     rule: "an adapter imports the nara's contracts, the tunnel and libraries, no host and no page",
     mayImport: (target) =>
-      isPackage(target) || startsWithAny(target, "src/nara/", "src/adapters/", "src/tunnel/"),
+      isPackage(target) ||
+      startsWithAny(target, "src/nara/", "src/app/base/", "src/adapters/", "src/tunnel/"),
   },
   {
     folder: "src/library/",
@@ -219,6 +231,7 @@ const layers: readonly Layer[] = [
       startsWithAny(
         target,
         "src/nara/",
+        "src/app/",
         "src/adapters/",
         "src/worker/",
         "src/shared/",
@@ -233,6 +246,7 @@ const layers: readonly Layer[] = [
       startsWithAny(
         target,
         "src/nara/",
+        "src/app/",
         "src/adapters/",
         "src/tunnel/",
         "src/server/",
@@ -309,6 +323,22 @@ export function importGraph(
     );
   }
   return graph;
+}
+
+/**
+ * Returns the given files, and all files that they import directly or indirectly.
+ *
+ * @param read returns the content of a file, given its path from the repository root.
+ */
+export function reachableFrom(
+  entries: readonly string[],
+  read: (file: string) => string,
+): readonly string[] {
+  const found = new Set(entries);
+  for (const file of found)
+    for (const { specifier } of importsOf(read(file)))
+      if (/^\..*\.tsx?$/.test(specifier)) found.add(targetOf(file, specifier));
+  return [...found];
 }
 
 /** Collapses an import graph of files into the import graph of their folders. */

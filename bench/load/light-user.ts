@@ -4,19 +4,18 @@
  * around them is stubbed.
  */
 
+import { provideAppPorts } from "../../src/app/base/app-ports.ts";
 import { noServer } from "../../src/app/base/server-api.ts";
 import { friendsService } from "../../src/app/services/friends/friends.ts";
-import { createSealedBox } from "../../src/app/services/friends/sealed-box.ts";
 import { notificationsService } from "../../src/app/services/notifications.ts";
 import { deviceSyncService } from "../../src/app/services/user-data/device-sync.ts";
-import { createUserData } from "../../src/app/user-data/user-data.ts";
+import { createMemoryDevice } from "../../src/app/testing/memory-device.ts";
+import { userDataService } from "../../src/app/user-data/user-data.ts";
 import { type Crypto, createLogger, noMesh } from "../../src/nara/base/ports.ts";
 import { alwaysEnglish as texts } from "../../src/nara/base/texts.ts";
-import { createVault } from "../../src/nara/identity/seal.ts";
 import type { ServiceContext } from "../../src/nara/runtime/service.ts";
 import { asMethods, checkedCommands } from "../../src/nara/runtime/service-api.ts";
 import { createSettings } from "../../src/nara/runtime/settings.ts";
-import { createMemoryDevice } from "../../src/nara/testing/memory-device.ts";
 import type { LoadUser } from "./correspondence.ts";
 import type { LightNara } from "./light-nara.ts";
 
@@ -32,13 +31,12 @@ export async function startLightUser(nara: LightNara, crypto: Crypto): Promise<L
     settings: createSettings({}, me, { mesh: noMesh, log: () => {} }),
     clock,
     random,
-    server,
     after,
     every,
     log,
     texts,
-    userData: createUserData({ device, publicKey, clock, texts, warn: log.warn }),
-    sealedBox: createSealedBox(me.keyPair, createVault(soul.seed, random), crypto),
+    crypto,
+    keyPair: me.keyPair,
     neighbours: () => [],
     onRequest() {},
     viewChanged() {},
@@ -54,11 +52,13 @@ export async function startLightUser(nara: LightNara, crypto: Crypto): Promise<L
   } as unknown as ServiceContext;
 
   const presence = { own: { aura: () => ({ primary: "#336699", secondary: "#996633" }) } };
-  const sync = deviceSyncService.setup(context, {} as never);
+  const ports = provideAppPorts({ device, server }).setup(context, {} as never);
+  const userData = userDataService.setup(context, { ports } as never);
+  const sync = deviceSyncService.setup(context, { ports, userData } as never);
   const running = [
     sync,
-    friendsService.setup(context, { presence, sync } as never),
-    notificationsService.setup(context, {} as never),
+    friendsService.setup(context, { ports, userData, presence, sync } as never),
+    notificationsService.setup(context, { ports, userData } as never),
   ];
   for (const service of running) await service.start?.();
   return {

@@ -2,8 +2,9 @@
  * A visitor of the load test that runs a real nara from the library, and the measurements taken on
  * it.
  */
+
+import { createMemoryDevice } from "../../src/app/testing/memory-device.ts";
 import { createNara } from "../../src/library/index.ts";
-import { createMemoryDevice } from "../../src/nara/testing/memory-device.ts";
 import type { LoadUser } from "./correspondence.ts";
 import type { ReceivedBytes, VisitorSockets } from "./visitor-socket.ts";
 

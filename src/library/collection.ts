@@ -3,7 +3,7 @@ import type * as v from "valibot";
 import type { Collection } from "../app/user-data/records.ts";
 
 /**
- * Declares a collection of records, which a service reads and writes with `nara.userData`.
+ * Declares a collection of records, which a service reads and writes through `userDataService`.
  *
  * @param name a name without a slash, which no other custom collection uses
  * @param schema the valibot schema of a record. Records are stored as JSON, so writing a value

@@ -3,10 +3,10 @@
  * have further commands, which only the page uses.
  */
 
+import type { Hand } from "../app/base/hands.ts";
 import type { GameResult } from "../app/services/rock-paper-scissors/rock-paper-scissors.ts";
 import type { FriendMessageView, InvitationView, NaraCard } from "../app/view/view.ts";
 import type { Result } from "../nara/base/result.ts";
-import type { Hand } from "../nara/events/gestures.ts";
 import type { NaraPreferences } from "../nara/identity/preferences.ts";
 import type { Delivery, TeaseDelivery } from "../nara/services/gossip/direct.ts";
 import type { Note } from "../nara/services/stash/note.ts";

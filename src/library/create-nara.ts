@@ -4,9 +4,10 @@ import { createSystemClock } from "../adapters/clock.ts";
 import { chooseCrypto } from "../adapters/crypto/web-crypto.ts";
 import { createSystemRandom } from "../adapters/random.ts";
 import { connectToServer, socketUrl } from "../adapters/server-connection.ts";
+import type { DeviceStore } from "../app/base/app-ports.ts";
 import { isProvisional } from "../app/services/established-name.ts";
 import { inviterIn } from "../app/services/friends/invitation.ts";
-import type { DeviceStore, Log, Ports } from "../nara/base/ports.ts";
+import type { Log, Ports } from "../nara/base/ports.ts";
 import { type Identity, mintIdentity, withNextName } from "../nara/identity/identity.ts";
 import type { Service } from "../nara/runtime/service.ts";
 import { ConnectionError, findConnectionFailure } from "./connection-error.ts";
@@ -115,7 +116,8 @@ function createWithSockets<Custom extends Service>(
     serverUrl,
     nickname: options.nickname,
     services: options.services,
-    ports: { clock, random, crypto, log, ...connection },
+    ports: { clock, random, crypto, log, plaza: connection.plaza, mesh: connection.mesh },
+    server: connection.server,
     transport: {
       open: connection.mesh.reconnectNow,
       findFailure: (plaza) => findConnectionFailure(plaza, connection.mesh),

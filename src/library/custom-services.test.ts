@@ -1,6 +1,14 @@
 import * as v from "valibot";
 import { expect, test } from "vitest";
-import { collection, ephemeral, type ServiceContext, service, text } from "./index.ts";
+import {
+  collection,
+  ephemeral,
+  type ServiceContext,
+  service,
+  text,
+  type UserData,
+  userDataService,
+} from "./index.ts";
 import { createTestNetwork } from "./testing.ts";
 
 const shout = ephemeral("shout", text, { topic: "nara/custom/shout", perMinute: 10 });
@@ -17,6 +25,22 @@ async function startWithContext(network = createTestNetwork()): Promise<ServiceC
   return context;
 }
 
+/** Starts a nara, and returns the user data that its custom service receives. */
+async function startWithUserData(): Promise<UserData> {
+  let received!: UserData;
+  const probe = service({
+    name: "probe",
+    needs: { userData: userDataService },
+    setup(_nara, { userData }) {
+      received = userData;
+      return {};
+    },
+  });
+  const network = createTestNetwork();
+  await network.run(network.create({ services: [probe] }).start());
+  return received;
+}
+
 test("a broadcast that is sent directly after start is received", async () => {
   const network = createTestNetwork();
   const heard: string[] = [];
@@ -28,14 +52,14 @@ test("a broadcast that is sent directly after start is received", async () => {
 });
 
 test("a custom collection cannot reach the records of a built-in one", async () => {
-  const { userData } = await startWithContext();
+  const userData = await startWithUserData();
   await userData.update((changes) => changes.set(collection("friends", v.string()), "a", "mine"));
   expect([...userData.records.keys()]).not.toContain("friends/a");
   expect(userData.get(collection("friends", v.string()), "a")).toBe("mine");
 });
 
 test("a write that could not be read back is rejected", async () => {
-  const { userData } = await startWithContext();
+  const userData = await startWithUserData();
   const [dates, small] = [
     collection("dates", v.date()),
     collection("small", v.pipe(v.number(), v.maxValue(3))),
@@ -50,8 +74,8 @@ test("a write that could not be read back is rejected", async () => {
 });
 
 test.for([
-  [service({ name: "dreams", setup: () => ({}) }), "which is taken"],
-  [service({ name: "garden", setup: () => ({ views: { plant: () => 1 } }) }), "which is taken"],
+  [service({ name: "friends", setup: () => ({}) }), "which is taken"],
+  [service({ name: "garden", setup: () => ({ views: { games: () => 1 } }) }), "which is taken"],
   [service({ name: "late", setup: (async () => ({})) as never }), "not be async"],
 ] as const)("an invalid service is rejected when its nara is created (%#)", ([custom, message]) => {
   expect(() => createTestNetwork().create({ services: [custom] })).toThrow(message);

@@ -11,8 +11,8 @@ import {
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
+import { createMemoryDevice } from "../app/testing/memory-device.ts";
 import { mintIdentity } from "../nara/identity/identity.ts";
-import { createMemoryDevice } from "../nara/testing/memory-device.ts";
 import { unwrap } from "../nara/testing/unwrap.ts";
 import { openDataDir } from "./data-dir.ts";
 import { createTestNetwork } from "./testing.ts";

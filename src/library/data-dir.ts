@@ -14,7 +14,7 @@ import { join } from "node:path";
 import pLimit from "p-limit";
 import * as v from "valibot";
 import { createSystemRandom } from "../adapters/random.ts";
-import type { DeviceStore } from "../nara/base/ports.ts";
+import type { DeviceStore } from "../app/base/app-ports.ts";
 import { parseJsonAs } from "../nara/base/schemas.ts";
 import { type Identity, mintIdentity, withNextName } from "../nara/identity/identity.ts";
 import { lockFile, readTextFile, replaceFile } from "../server/base/file-system.ts";

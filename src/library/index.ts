@@ -28,6 +28,9 @@ export function createNara<Custom extends Service = never>(
   return createNaraOn({ WebSocket }, options);
 }
 
+export type { DeviceStore } from "../app/base/app-ports.ts";
+export type { CharacterId } from "../app/base/characters.ts";
+export type { Hand } from "../app/base/hands.ts";
 export type { Pats } from "../app/services/friends/contacts.ts";
 export type { FriendGame, MailState } from "../app/services/friends/conversations.ts";
 export type {
@@ -47,12 +50,11 @@ export type {
 export type { SyncState, SyncView } from "../app/services/user-data/device-sync.ts";
 export type { DreamPicture, Portrait } from "../app/user-data/dream-picture.ts";
 export type { Collection } from "../app/user-data/records.ts";
-export type { Transaction, UserData } from "../app/user-data/user-data.ts";
+export { type Transaction, type UserData, userDataService } from "../app/user-data/user-data.ts";
 export type { MeView, NaraAppearance, NeighbourView } from "../app/view/view.ts";
 export type {
   Cancel,
   Clock,
-  DeviceStore,
   Log,
   Logger,
   LogLevel,
@@ -73,14 +75,7 @@ export {
   text,
   type ValueOf,
 } from "../nara/codec/go-types.ts";
-export type { Hand } from "../nara/events/gestures.ts";
-export type {
-  Aura,
-  Barrio,
-  CharacterId,
-  OnlineState,
-  Personality,
-} from "../nara/identity/appearance.ts";
+export type { Aura, Barrio, OnlineState, Personality } from "../nara/identity/appearance.ts";
 export type { NaraPreferences, QuietHours } from "../nara/identity/preferences.ts";
 export type { Sealed, UnsealError } from "../nara/identity/seal.ts";
 export type { Life } from "../nara/life/lives.ts";

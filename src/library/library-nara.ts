@@ -3,14 +3,25 @@
  * against a server (create-nara.ts) and on the in-memory network (testing.ts).
  */
 
+import { type DeviceStore, provideAppPorts } from "../app/base/app-ports.ts";
+import type { ServerApi } from "../app/base/server-api.ts";
+import { backupService } from "../app/services/backup.ts";
+import { connectivityService } from "../app/services/connectivity.ts";
 import { markEstablished } from "../app/services/established-name.ts";
 import { invitationTtlMs } from "../app/services/friends/contacts.ts";
 import { friendsService } from "../app/services/friends/friends.ts";
+import { oneDeviceService } from "../app/services/one-device.ts";
+import { rockPaperScissorsService } from "../app/services/rock-paper-scissors/rock-paper-scissors.ts";
 import { deviceSyncService } from "../app/services/user-data/device-sync.ts";
+import { preferencesService } from "../app/services/user-data/preferences.ts";
+import { storedNoteService } from "../app/services/user-data/stored-note.ts";
 import type { UserData } from "../app/user-data/user-data.ts";
+import { userDataService } from "../app/user-data/user-data.ts";
+import { liveViewsService } from "../app/view/live-views.ts";
+import { timelineService } from "../app/view/timeline.ts";
 import type { PlazaView } from "../app/view/view.ts";
 import { msOf } from "../nara/base/nanoseconds.ts";
-import { type Cancel, createLogger, type DeviceStore, type Ports } from "../nara/base/ports.ts";
+import { type Cancel, createLogger, type Ports } from "../nara/base/ports.ts";
 import { ok } from "../nara/base/result.ts";
 import { waitAtMost } from "../nara/base/retry.ts";
 import { cleanNickname } from "../nara/codec/written-text.ts";
@@ -24,7 +35,7 @@ import {
   joinTables,
   type ViewsOf,
 } from "../nara/runtime/service-api.ts";
-import type { ServiceCommands } from "../nara/services/service-list.ts";
+import type { ProtocolService } from "../nara/services/service-list.ts";
 import { addressOf } from "../shared/addresses.ts";
 import type { NaraCommands } from "./commands.ts";
 import { ConnectionError, type ConnectionFailure } from "./connection-error.ts";
@@ -98,6 +109,7 @@ export interface NaraControls<View = LibraryView> {
 export interface LibraryNaraDeps {
   readonly identity: Identity;
   readonly ports: Ports;
+  readonly server: ServerApi | undefined;
   /** The server's URL, for invitation links and error messages. */
   readonly serverUrl: string;
   readonly nickname?: string | undefined;
@@ -116,6 +128,22 @@ export interface LibraryTransport {
   close(): Promise<void>;
 }
 
+/** The services behind the library's API. Dreams, the album and the like exist only in the page. */
+const libraryServices = [
+  oneDeviceService,
+  connectivityService,
+  deviceSyncService,
+  storedNoteService,
+  preferencesService,
+  friendsService,
+  backupService,
+  rockPaperScissorsService,
+  timelineService,
+  liveViewsService,
+  eventsService,
+] as const;
+type LibraryService = (typeof libraryServices)[number];
+
 const defaultTimeoutMs = 30_000;
 /** How long `stop` waits for pending mail to be sent. */
 const flushTimeoutMs = 2000;
@@ -130,21 +158,25 @@ export function createLibraryNara<Custom extends Service>(
 ): { readonly nara: LibraryNara<Custom>; readonly userData: UserData } {
   const { identity, ports, serverUrl, transport } = deps;
   const log = createLogger(ports.log, "nara");
-  const nara = createNara({
-    identity,
-    ports,
+  const appPorts = provideAppPorts({
     device: deps.device,
-    preferences: { ...defaultPreferences, nickname: cleanNickname(deps.nickname ?? "") },
-    extraServices: [eventsService, ...(deps.services ?? [])],
-    // Other naras store checkpoints for a long time, which is wasteful for a short-lived program.
-    checkpointSchedule: "when-asked",
+    server: deps.server,
     onReplaced() {
       log.error("This nara has stopped, because its soul was started somewhere else.");
       stopping ??= nara.stopWithoutChau().finally(transport.close);
     },
   });
+  const nara = createNara<LibraryService | Service>({
+    identity,
+    ports,
+    preferences: { ...defaultPreferences, nickname: cleanNickname(deps.nickname ?? "") },
+    services: [appPorts, ...libraryServices, ...(deps.services ?? [])],
+    // Other naras store checkpoints for a long time, which is wasteful for a short-lived program.
+    checkpointSchedule: "when-asked",
+  });
   const { runtime } = nara;
   const events = runtime.apiOf(eventsService);
+  const userData = runtime.apiOf(userDataService);
   const sync = runtime.apiOf(deviceSyncService);
   let starting: Promise<void> | undefined;
   let stopping: Promise<void> | undefined;
@@ -179,11 +211,11 @@ export function createLibraryNara<Custom extends Service>(
     }).finally(() => {
       for (const cleanUp of cleanups) cleanUp();
     });
-    if (!(await runtime.userData.load()).ok)
+    if (!(await userData.load()).ok)
       throw new Error(`Cannot read the data of ${nara.name} from its device.`);
     events.startMail();
     logOutages();
-    void markEstablished(runtime.userData, identity.name);
+    void markEstablished(userData, identity.name);
   };
 
   /** Logs the problems that persist until someone acts, because a program has no UI for them. */
@@ -198,7 +230,9 @@ export function createLibraryNara<Custom extends Service>(
       if (failure !== undefined && failure.code !== "UNREACHABLE")
         logOnce(`Disconnected from ${serverUrl}: ${failure.reason}`);
     });
-    nara.watch(({ sync }) => sync?.state === "quota" && logOnce(quotaExceeded));
+    nara.watch(
+      (changed) => changed.sync && sync.views.sync().state === "quota" && logOnce(quotaExceeded),
+    );
   };
 
   const disconnect = async (): Promise<void> => {
@@ -252,7 +286,7 @@ export function createLibraryNara<Custom extends Service>(
 
   // The type annotation proves that the services implement the documented commands.
   const commands: NaraCommands = {
-    ...(asMethods(runtime.commands) as ServiceCommands),
+    ...(asMethods(runtime.commands) as CommandsOf<ProtocolService | LibraryService>),
     async invite() {
       const nowMs = msOf(ports.clock.nowNs());
       const unused = nara
@@ -273,7 +307,7 @@ export function createLibraryNara<Custom extends Service>(
   };
   return {
     nara: joinTables<object>([commands], controls) as LibraryNara<Custom>,
-    userData: runtime.userData,
+    userData,
   };
 }
 

@@ -24,6 +24,7 @@ import { friendsService } from "../app/services/friends/friends.ts";
 import { toMessageView } from "../app/services/friends/friends-view.ts";
 import { descriptionOf } from "../app/services/recall/event-entries.ts";
 import { deviceSyncService } from "../app/services/user-data/device-sync.ts";
+import { type UserData, userDataService } from "../app/user-data/user-data.ts";
 import type { FriendMessageView, NaraCard, PostcardHop } from "../app/view/view.ts";
 import { jokes as topicJokes } from "../locales/en/resident-lines.ts";
 import { jokes } from "../locales/en/scene.ts";
@@ -147,21 +148,22 @@ export const eventsService = builtInService({
     postcards: postcardsService,
     presence: presenceService,
     sync: deviceSyncService,
+    userData: userDataService,
   },
-  setup(nara, { friends, postcards, presence, sync }) {
+  setup(nara, { friends, postcards, presence, sync, userData }) {
     const emitter = createEmitter(nara.log);
-    const mail = followMail(nara, emitter, friends);
-    followFriends(nara, emitter, sync);
-    followPostcards(nara, emitter, postcards);
+    const mail = followMail(nara, userData, emitter, friends);
+    followFriends(userData, emitter, sync);
+    followPostcards(nara, userData, emitter, postcards);
     followNeighbours(nara, emitter, presence);
-    followTeases(nara, emitter);
+    followTeases(nara, userData, emitter);
 
     let isRunning = false;
     const emitUnreadMail = async (): Promise<void> => {
       // Wait for sync, because it may deliver a message before the record that marks it as read.
       if (isRunning && (await sync.ensurePulled())) mail.emitUnread();
     };
-    nara.userData.watch(messages, emitUnreadMail);
+    userData.watch(messages, emitUnreadMail);
     return {
       subscribe(name: keyof NaraEvents, subscription: Subscription): void {
         emitter.add(name, subscription);
@@ -224,7 +226,8 @@ function createEmitter(log: ServiceContext["log"]) {
 }
 
 function followMail(
-  { userData, log }: ServiceContext,
+  { log }: ServiceContext,
+  userData: UserData,
   emitter: NaraEmitter,
   { conversations, commands }: ApiOf<typeof friendsService>,
 ) {
@@ -268,7 +271,7 @@ function followMail(
 }
 
 function followFriends(
-  { userData }: ServiceContext,
+  userData: UserData,
   emitter: NaraEmitter,
   sync: ApiOf<typeof deviceSyncService>,
 ): void {
@@ -290,7 +293,8 @@ function followFriends(
 }
 
 function followPostcards(
-  { me, userData }: ServiceContext,
+  { me }: ServiceContext,
+  userData: UserData,
   emitter: NaraEmitter,
   postcards: ApiOf<typeof postcardsService>,
 ): void {
@@ -333,7 +337,7 @@ function followNeighbours(
   });
 }
 
-function followTeases(nara: ServiceContext, emitter: NaraEmitter): void {
+function followTeases(nara: ServiceContext, userData: UserData, emitter: NaraEmitter): void {
   const createdAtMs = msOf(nara.clock.nowNs());
   nara.onEvent((event: SyncEvent) => {
     if (event.kind !== "social" || event.payload.type !== "tease") return;
@@ -343,7 +347,7 @@ function followTeases(nara: ServiceContext, emitter: NaraEmitter): void {
     const key = nara.keyring.keyOf(name);
     const isSignedByActor =
       event.emitter === name && nara.ledger.trustOf(event.id)?.proof !== "vouched";
-    if (key === undefined || !isSignedByActor || isBlocked(nara.userData, key)) return;
+    if (key === undefined || !isSignedByActor || isBlocked(userData, key)) return;
     const text = jokeOf(descriptionOf(event, nara.texts()).detail);
     void emitter.emit("tease", { from: { name, key }, text });
   });

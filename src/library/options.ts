@@ -1,8 +1,9 @@
 /** The options of `createNara` and `start`, and their validation. */
 
 import * as v from "valibot";
+import type { DeviceStore } from "../app/base/app-ports.ts";
 import { inviterIn } from "../app/services/friends/invitation.ts";
-import type { DeviceStore, Log } from "../nara/base/ports.ts";
+import type { Log } from "../nara/base/ports.ts";
 import { type Identity, identityOf } from "../nara/identity/identity.ts";
 import { validateCustomTopics } from "../nara/runtime/custom-topics.ts";
 import { isService, type Service } from "../nara/runtime/service.ts";

@@ -1,6 +1,6 @@
 /** The format in which the library stores a nara's identity, in `dataDir` or in a `device`. */
 import * as v from "valibot";
-import type { DeviceStore } from "../nara/base/ports.ts";
+import type { DeviceStore } from "../app/base/app-ports.ts";
 import { parseJsonAs } from "../nara/base/schemas.ts";
 import { type Identity, identityOf } from "../nara/identity/identity.ts";
 

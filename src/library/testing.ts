@@ -119,6 +119,7 @@ export function createTestNetwork(seed = 1): TestNetwork {
       ...options,
       identity,
       serverUrl,
+      server: connection,
       transport: {
         open: () => void connection.connect(),
         close: async () => connection.disconnect(),
@@ -129,7 +130,6 @@ export function createTestNetwork(seed = 1): TestNetwork {
         crypto,
         plaza: { ...plaza, connect: (attempt) => plaza.connect({ ...attempt, clientId }) },
         mesh: mesh.join(name),
-        server: connection,
         log: (line) => void log.push(line),
       },
     }).nara;

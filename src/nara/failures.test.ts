@@ -77,7 +77,7 @@ async function startWithContext() {
       return {};
     },
   });
-  const alice = network.join("alice", { extraServices: [probe] });
+  const alice = network.join("alice", { services: [probe] });
   await network.clock.pass({ seconds: 20 });
   return { ...network, alice, context: contexts[0]! };
 }
@@ -133,7 +133,7 @@ test("a command that is still running at stop is rejected", async () => {
     }),
   });
   const { clock, join } = createNetwork({ crypto });
-  const alice = join("alice", { extraServices: [endless] });
+  const alice = join("alice", { services: [endless] });
   await clock.pass({ seconds: 1 });
   const result = alice.runtime.commands.get("wait")?.run([]);
   await Promise.all([alice.stop(), clock.pass({ seconds: 10 })]);
@@ -146,8 +146,8 @@ test("a view that throws is logged, and the views of other services still arrive
     setup: (nara) => ({ views: { broken: fail }, patch: () => nara.patchView(fail) }),
   });
   const { join, errors } = createNetwork({ crypto });
-  const alice = join("alice", { extraServices: [broken] });
-  expect(alice.view().me.name).toBe("alice");
+  const alice = join("alice", { services: [broken] });
+  expect(alice.view().stash.savedAtMs).toBe(0);
   alice.watch(() => {});
   alice.runtime.apiOf(broken).patch();
   expect(errors).toHaveLength(2);

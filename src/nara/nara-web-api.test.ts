@@ -11,6 +11,7 @@ import { bindSoul } from "./identity/soul.ts";
 import { signRequest } from "./mesh/wire/auth.ts";
 import { createNara, type Nara } from "./nara.ts";
 import { createNaraWebApi } from "./nara-web-api.ts";
+import { presenceService } from "./services/presence/presence.ts";
 import { createAwaitedCrypto } from "./testing/awaited-crypto.ts";
 import { createInMemoryMesh } from "./testing/in-memory-mesh.ts";
 import { createInMemoryPlaza } from "./testing/in-memory-plaza.ts";
@@ -163,7 +164,7 @@ test("only the owner can send a postcard over the web API, and it is listed once
 
 test("in read-only mode, a nara does not list itself and sends no postcards", async () => {
   const { clock, alice, send } = await aliceAndBob();
-  await alice.setPreferences({ ...defaultPreferences, readOnly: true });
+  alice.runtime.apiOf(presenceService).setPreferences({ ...defaultPreferences, readOnly: true });
   for (const path of ["/narae.json", "/api.json"]) {
     const { naras } = JSON.parse(textOf(await send(7001, path)));
     expect(naras.map(({ Name }: { Name: string }) => Name)).toEqual(["bob"]);

@@ -1,23 +1,11 @@
 import { expect, onTestFinished, test } from "vitest";
-import { createNetwork, type Network, onlineStates, seedOf } from "../../tests/support/network.ts";
-import { withDelta } from "../app/view/view-parts.ts";
-import * as spanish from "../locales/es/nara.ts";
-import { msOf, secondsOf } from "./base/nanoseconds.ts";
-import { english } from "./base/texts.ts";
-import { encodeBase64 } from "./codec/base64.ts";
+import { createNetwork, type Network, onlineStates } from "../../tests/support/network.ts";
+import { isSuspicious } from "./base/drops.ts";
+import { secondsOf } from "./base/nanoseconds.ts";
 import { fromUtf8 } from "./codec/utf8.ts";
-import {
-  actorOf,
-  namesIn,
-  newSyncEvent,
-  type SyncEvent,
-  signSyncEvent,
-} from "./events/sync-event.ts";
-import { memoryProfile } from "./identity/host.ts";
 import type { Nara } from "./nara.ts";
-import { addEvent } from "./testing/add-event.ts";
+import { hostPort, provide, service } from "./runtime/service.ts";
 import { createSimulatedCrypto } from "./testing/simulated-crypto.ts";
-import { unwrap } from "./testing/unwrap.ts";
 
 const crypto = createSimulatedCrypto();
 
@@ -31,33 +19,8 @@ function network(): Network {
   return created;
 }
 
-/** Advances the clock in steps until the condition is true. Fails after 20 seconds. */
-async function passUntil(
-  clock: Network["clock"],
-  stepMs: number,
-  isDone: () => boolean,
-): Promise<void> {
-  for (let passedMs = 0; passedMs < 20_000 && !isDone(); passedMs += stepMs) {
-    await clock.pass({ ms: stepMs });
-  }
-  expect(isDone()).toBe(true);
-}
-
-const keyPairOf = (name: string) => crypto.keyPair(seedOf(name));
-const publicKeyOf = (name: string): string => encodeBase64(keyPairOf(name).publicKey);
-
-/**
- * Signs each event as its actor and imports it, after pinning the keys of all naras that the events
- * mention.
- */
-async function receive(nara: Nara, events: readonly SyncEvent[]): Promise<void> {
-  for (const name of events.flatMap(namesIn))
-    nara.runtime.keyring.pin(name, undefined, publicKeyOf(name));
-  const signed = events.map((event) =>
-    signSyncEvent(event, actorOf(event), keyPairOf(actorOf(event))),
-  );
-  expect((await nara.restoreEvents(signed)).added).toBe(events.length);
-}
+const suspiciousDrops = ({ runtime }: Nara) =>
+  runtime.drops.all().filter(({ reason }) => isSuspicious(reason));
 
 test("two naras meet: hey_there, howdy, newspapers, and each lists the other", async () => {
   const { clock, join, published } = network();
@@ -67,45 +30,14 @@ test("two naras meet: hey_there, howdy, newspapers, and each lists the other", a
   await clock.pass({ seconds: 20 });
   expect(onlineStates(alice)).toEqual({ bob: "ONLINE" });
   expect(onlineStates(bob)).toEqual({ alice: "ONLINE" });
-  expect(bob.view().neighbours[0]).toMatchObject({ greetedMe: true });
+  expect(bob.neighbours()[0]).toMatchObject({ greetedMe: true });
   expect(published("nara/plaza/hey_there").map(({ emitter }) => emitter)).toEqual(["alice", "bob"]);
   expect(published("nara/plaza/howdy", "alice")[0]).toMatchObject({
     From: "alice",
     To: "bob",
     Seq: 1,
   });
-  expect(alice.view().drops).toEqual([]);
-});
-
-test("a newcomer without a mesh can play as soon as a neighbour has greeted it", async () => {
-  const { clock, join } = network();
-  join("alice");
-  // After this, alice's next newspaper is not due for a long time.
-  await clock.pass({ seconds: 7 });
-  const bob = join("bob");
-  await passUntil(clock, 100, () => bob.view().neighbours[0]?.greetedMe === true);
-  expect(bob.runtime.keyring.idOf("alice")).toBeUndefined();
-  const game = bob.play("alice", "rock");
-  await clock.pass({ seconds: 1 });
-  expect(await game).toMatchObject({ ok: true, value: { name: "alice", mine: "rock" } });
-});
-
-test.each([
-  ["game", (bob: Nara) => bob.play("alice", "rock")],
-  ["wave", (bob: Nara) => bob.wave("alice")],
-  ["tease", (bob: Nara) => bob.tease("alice", "random")],
-])("the %s of a nara without a mesh reaches a neighbour that has not met it", async (kind, act) => {
-  const { clock, join } = network();
-  const bob = join("bob");
-  await clock.pass({ seconds: 7 });
-  const alice = join("alice");
-  await passUntil(clock, 10, () => bob.view().neighbours.length > 0);
-  expect(alice.view().neighbours).toEqual([]);
-  const done = act(bob);
-  await clock.pass({ ms: 400 });
-  const timelineKinds = alice.view().timeline.flatMap((entry) => [entry.kind, entry.action]);
-  expect(timelineKinds).toContain(kind);
-  expect(await done).toMatchObject({ ok: true });
+  expect(suspiciousDrops(alice)).toEqual([]);
 });
 
 test("a nara without a mesh never goes 300 s without publishing liveness evidence", async () => {
@@ -123,10 +55,10 @@ test("a nara without a mesh never goes 300 s without publishing liveness evidenc
   expect(times.length).toBeGreaterThan(7200 / 300);
   expect(Math.max(...gapsS)).toBeLessThan(300);
   expect(onlineStates(bob)).toEqual({ alice: "ONLINE" });
-  expect(bob.view().neighbours[0]?.restarts).toBe(0);
+  expect(bob.neighbours()[0]?.life.restarts).toBe(0);
   const heyTheres = broker.traffic.filter(({ topic }) => topic.endsWith("hey_there"));
   expect(heyTheres).toHaveLength(2);
-  expect(alice.view().drops).toEqual([]);
+  expect(suspiciousDrops(alice)).toEqual([]);
 });
 
 test("exported hey_theres and chaus contain the ids of their authors", async () => {
@@ -163,7 +95,7 @@ test("a nara that leaves before anybody has heard of it says no chau, because no
   await clock.pass({ seconds: 30 });
   const alice = join("alice");
   await clock.advance(100);
-  expect(alice.view().plaza.state).toBe("open");
+  expect(alice.runtime.plaza().state).toBe("open");
   expect(published("nara/plaza/hey_there", "alice")).toEqual([]);
   void alice.stop();
   await clock.pass({ seconds: 10 });
@@ -185,7 +117,7 @@ test("a nara that disappears without a chau is missing after eight minutes, and 
   broker.rejectWith(undefined);
   await clock.pass({ minutes: 1 });
   expect(onlineStates(bob)).toEqual({ alice: "ONLINE" });
-  expect(bob.view().neighbours[0]?.restarts).toBe(0);
+  expect(bob.neighbours()[0]?.life.restarts).toBe(0);
 });
 
 test("a missing nara that starts again has restarted", async () => {
@@ -203,7 +135,7 @@ test("a missing nara that starts again has restarted", async () => {
   join("alice");
   await clock.pass({ seconds: 7 });
   expect(onlineStates(bob)).toEqual({ alice: "ONLINE" });
-  expect(bob.view().neighbours[0]?.restarts).toBe(1);
+  expect(bob.neighbours()[0]?.life.restarts).toBe(1);
 });
 
 test("a nara that slept for a night does not report that others restarted", async () => {
@@ -215,7 +147,7 @@ test("a nara that slept for a night does not report that others restarted", asyn
   await clock.pass({ minutes: 10 });
   expect(onlineStates(alice)).toEqual({ bob: "ONLINE" });
   expect(onlineStates(bob)).toEqual({ alice: "ONLINE" });
-  expect(alice.view().neighbours[0]?.restarts).toBe(0);
+  expect(alice.neighbours()[0]?.life.restarts).toBe(0);
 });
 
 test("at most ten howdys respond to one hey_there, however many naras are online", async () => {
@@ -241,183 +173,19 @@ test("messages that a broker retained are ignored", async () => {
   const bob = join("bob");
   await clock.advance(100);
   expect(onlineStates(bob)).toEqual({});
-  expect(bob.view().drops).toMatchObject([{ reason: "retained", count: 1 }]);
+  expect(suspiciousDrops(bob)).toMatchObject([{ reason: "retained", count: 1 }]);
 });
 
-test("an impostor with another key under a known name is rejected, and the conflict is shown", async () => {
-  const { clock, broker, join, published } = network();
-  join("alice");
-  const bob = join("bob");
-  await clock.pass({ seconds: 20 });
-  const elsewhere = network();
-  const impostor = elsewhere.join("alice", { seed: "m".repeat(32) });
-  await elsewhere.clock.pass({ seconds: 20 });
-  for (const { topic, payload } of elsewhere.broker.traffic) broker.inject(topic, payload);
-  await clock.pass({ seconds: 1 });
-  expect(published("nara/plaza/hey_there").length).toBe(3);
-  const alice = bob.view().neighbours.find(({ name }) => name === "alice");
-  expect(alice?.keyConflicts).toBeGreaterThan(0);
-  expect(alice?.id).not.toBe(impostor.view().me.id);
-  expect(bob.view().timeline.some(({ kind }) => kind === "key-conflict")).toBe(true);
-});
-
-test("a snapshot plus the deltas that follow is the next snapshot", async () => {
-  const { clock, join } = network();
-  const alice = join("alice");
-  let followed = alice.view();
-  alice.watch((delta) => {
-    followed = withDelta(followed, delta);
+test("a nara runs only the protocol, and the services that its host adds", () => {
+  const greeting = hostPort<{ readonly text: string }>("greeting");
+  const greeter = service({
+    name: "greeter",
+    needs: { greeting },
+    setup: (_nara, { greeting }) => ({ views: { greeting: () => greeting.text } }),
   });
-  join("bob");
-  const carol = join("carol");
-  await clock.pass({ minutes: 5 });
-  void carol.stop();
-  await clock.pass({ seconds: 2 });
-  expect(followed).toEqual(alice.view());
-});
-
-test("the event count is sent to watchers at most twice a second", async () => {
-  const { clock, join } = network();
-  const alice = join("alice");
-  await clock.pass({ seconds: 20 });
-  const counts: number[] = [];
-  alice.watch(({ memory }) => {
-    if (memory !== undefined) counts.push(memory.held);
-  });
-  const before = alice.view().memory.held;
-  const tease = (index: number) =>
-    newSyncEvent("social", clock.nowNs() - BigInt(index + 1), {
-      type: "tease",
-      actor: "ann",
-      target: "bob",
-    });
-  for (let index = 0; index < 1000; index++) addEvent(alice.runtime.ledger, tease(index));
-  expect(counts).toEqual([]);
-  await clock.pass({ seconds: 1 });
-  expect(counts).toEqual([before + 1000]);
-});
-
-test("old imported events are stored, but do not appear in the timeline", async () => {
-  const { clock, join } = network();
-  const alice = join("alice");
-  await clock.pass({ seconds: 20 });
-  const chau = (agoS: bigint) =>
-    newSyncEvent("chau", clock.nowNs() - agoS * 1_000_000_000n, {
-      From: "ann",
-      PublicKey: publicKeyOf("ann"),
-    });
-  const [old, fresh] = [chau(4000n), chau(3000n)];
-  await receive(alice, [old, fresh]);
-  const ids = alice.view().timeline.map(({ id }) => id);
-  expect([ids.includes(old.id), ids.includes(fresh.id)]).toEqual([false, true]);
-  const query = { kinds: ["chau"], name: "ann", words: "", limit: 9 };
-  expect((await unwrap(alice.recallEvents(query))).entries.map(({ id }) => id)).toEqual([
-    fresh.id,
-    old.id,
-  ]);
-  expect((await alice.recallEvents({ ...query, limit: 0 })).ok).toBe(false);
-});
-
-test("the timeline shows events at the time when they happened, and the same news once", async () => {
-  const { clock, join } = network();
-  const alice = join("alice");
-  await clock.pass({ minutes: 1 });
-  const nowNs = clock.nowNs();
-  const report = (observer: string, minutesAgo: bigint) =>
-    newSyncEvent("observation", nowNs - minutesAgo * 60_000_000_000n, {
-      observer,
-      subject: "zoe",
-      type: "first-seen",
-      importance: 3n,
-      start_time: nowNs / 1_000_000_000n - 3600n,
-    });
-  await receive(alice, [report("bob", 20n), report("carol", 18n)]);
-  const { timeline } = alice.view();
-  const aboutZoe = timeline.filter(({ text }) => text.includes("zoe"));
-  expect(aboutZoe.map(({ atMs }) => atMs)).toEqual([msOf(nowNs) - 20 * 60_000]);
-  expect(timeline[0]).toBe(aboutZoe[0]);
-});
-
-test("the timeline says once that a nara has left, however many neighbours noticed it", async () => {
-  const { clock, join } = network();
-  const alice = join("alice");
-  await clock.pass({ minutes: 1 });
-  const left = (actor: string, target: string) =>
-    newSyncEvent("social", clock.nowNs(), {
-      type: "observation",
-      actor,
-      target,
-      reason: "offline",
-    });
-  const chau = newSyncEvent("chau", clock.nowNs(), { From: "zoe", PublicKey: publicKeyOf("zoe") });
-  const reports = [
-    left("bob", "zoe"),
-    left("carol", "zoe"),
-    left("bob", "yan"),
-    left("zoe", "yan"),
-  ];
-  await receive(alice, [chau, ...reports]);
-  const news = alice.view().timeline.filter(({ about }) => about === "zoe" || about === "yan");
-  expect(news.map(({ text }) => text)).toEqual(["zoe says chau", "yan has left"]);
-});
-
-test("a smaller capacity evicts events immediately, and is reported in the next newspaper", async () => {
-  const { clock, join, published } = network();
-  const alice = join("alice");
-  join("bob");
-  await clock.pass({ minutes: 10 });
-  expect(published("nara/newspaper", "alice").at(-1)).toMatchObject({
-    Status: { memory_mode: "short" },
-  });
-  alice.setMemory({ ...memoryProfile("custom"), maxEvents: 2 });
-  expect(alice.view().memory).toMatchObject({ mode: "custom", capacity: 2, held: 2 });
-  const evicted = alice.view().memory.kinds.flatMap(({ forgotten }) => forgotten.capacity ?? 0);
-  expect(evicted.reduce((sum, count) => sum + count, 0)).toBeGreaterThan(0);
-  await clock.pass({ minutes: 10 });
-  expect(published("nara/newspaper", "alice").at(-1)).toMatchObject({
-    Status: { memory_mode: "custom", memory_max_events: 2 },
-  });
-});
-
-test("after a change of language, the existing timeline, the search and errors use the new language", async () => {
-  const { clock, join } = network();
-  let texts = english;
-  const alice = join("alice", { texts: () => texts });
-  await clock.pass({ seconds: 20 });
-  join("bob");
-  await clock.pass({ seconds: 20 });
-  alice.setTransport("gossip");
-  const before = alice.view().timeline;
-  const found = async (words: string) =>
-    (await unwrap(alice.recallEvents({ kinds: [], name: "", words, limit: 9 }))).total;
-
-  texts = spanish;
-  const { timeline, plaza, mesh } = alice.view();
-  expect(timeline.map(({ id }) => id)).toEqual(before.map(({ id }) => id));
-  expect(timeline.filter(({ text }, index) => text === before[index]?.text)).toEqual([]);
-  expect(timeline.map(({ text }) => text)).toContain("ves a bob");
-  expect(plaza).toMatchObject({ reason: "la plaza está desactivada" });
-  expect(mesh.error).toBe("este nara no está conectado a la malla");
-  expect([await found("bob anuncia su llegada"), await found("bob says hey there")]).toEqual([
-    1, 0,
-  ]);
-  expect(await alice.tease("zoe")).toEqual({
-    ok: false,
-    error: spanish.commandErrors.notMet("zoe"),
-  });
-});
-
-test("flushing the view sends what commands and settings have changed, without waiting", async () => {
-  const { clock, join } = createNetwork({ crypto });
-  const alice = join("alice");
-  await clock.pass({ seconds: 1 });
-  let shown = alice.view();
-  alice.watch((delta) => (shown = withDelta(shown, delta)));
-  await alice.setPreferences({ stealth: true });
-  await alice.setSyncEnabled(false);
-  alice.setMemory(memoryProfile("medium"));
-  alice.flushView();
-  const { preferences, sync, memory, stash } = alice.view();
-  expect(shown).toMatchObject({ preferences, sync, memory, stash });
-  expect(memory.mode).toBe("medium");
+  const { join } = network();
+  expect(Object.keys(join("alice").view()).sort()).toEqual(["checkpoints", "postcards", "stash"]);
+  const bob = join("bob", { services: [greeter, provide(greeting, { text: "hola" })] });
+  expect(bob.view()).toMatchObject({ greeting: "hola" });
+  expect(() => join("cleo", { services: [greeter] })).toThrow("the host does not provide");
 });

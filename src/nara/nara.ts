@@ -9,20 +9,7 @@
  * nara.start();
  */
 
-import { connectivityService } from "../app/services/connectivity.ts";
-import { ownCloutService } from "../app/services/own-clout/own-clout.ts";
-import { liveViewsService } from "../app/view/live-views.ts";
-import { timelineService } from "../app/view/timeline.ts";
-import type { MeView, TransportChoice } from "../app/view/view.ts";
-import { createViewFeed } from "../app/view/view-feed.ts";
-import type { NaraView, NaraViewDelta } from "../app/view/view-parts.ts";
-import {
-  type Cancel,
-  createLogger,
-  type DeviceStore,
-  type Logger,
-  type Ports,
-} from "./base/ports.ts";
+import { type Cancel, createLogger, type Logger, type Ports } from "./base/ports.ts";
 import type { Result } from "./base/result.ts";
 import { alwaysEnglish, type CurrentTexts } from "./base/texts.ts";
 import { encodeBase64 } from "./codec/base64.ts";
@@ -32,44 +19,50 @@ import type { Identity } from "./identity/identity.ts";
 import { createVault } from "./identity/seal.ts";
 import { exportableEvents } from "./ledger/queries.ts";
 import type { CreateEndpoint } from "./mesh/endpoints/endpoint.ts";
+import type { TransportChoice } from "./mesh/transport-mode.ts";
 import { createNaraRequests, type WebApiFactory } from "./nara-requests.ts";
 import type { Neighbour } from "./neighbours/neighbour.ts";
+import type { NaraStatus } from "./neighbours/status.ts";
 import { createRuntime, type Runtime } from "./runtime/runtime.ts";
-import type { ApiOf, Service } from "./runtime/service.ts";
-import { asMethods, joinTables } from "./runtime/service-api.ts";
+import type { Service } from "./runtime/service.ts";
+import { asMethods, type CommandsOf, joinTables, type ViewsOf } from "./runtime/service-api.ts";
 import { createSettings, type EarlierLife, type SettingsOptions } from "./runtime/settings.ts";
 import { scopeClock } from "./runtime/timers.ts";
+import { createViewFeed, type ViewDelta } from "./runtime/view-feed.ts";
 import { historyService } from "./services/history/history.ts";
 import { presenceService } from "./services/presence/presence.ts";
-import { listServices, type ServiceCommands } from "./services/service-list.ts";
+import { listServices, type ProtocolService } from "./services/service-list.ts";
 import type { EventArchive } from "./sync/dump.ts";
 import type { WebApi } from "./web-api/web-api.ts";
 
 export type { WebApiFactory } from "./nara-requests.ts";
 
-export interface NaraDeps extends SettingsOptions {
+export interface NaraDeps<Added extends Service = Service> extends SettingsOptions {
   readonly identity: Identity;
   readonly ports: Ports;
   /** Returns the localised texts for the view and for error messages. Default: English. */
-  readonly texts?: CurrentTexts;
+  readonly texts?: CurrentTexts | undefined;
   /**
    * Additional mesh endpoints, such as `residentEndpoints`. They are injected, so that the browser
    * bundle omits them.
    */
   readonly extraEndpoints?: readonly CreateEndpoint[];
-  /** Services to run in addition to the built-in services (services/service-list.ts). */
-  readonly extraServices?: readonly Service[];
-  /**
-   * Persists the user's data, such as friends, letters and the album, on this device. If omitted,
-   * nothing is persisted locally.
-   */
-  readonly device?: DeviceStore | undefined;
+  /** The services to run in addition to those of the protocol (services/service-list.ts). */
+  readonly services?: readonly Added[];
   /** Enables the web API from the start. Default: disabled. */
   readonly webApi?: WebApiFactory;
 }
 
-/** A nara. The commands of its services are exposed as methods, for example `tease` and `play`. */
-export interface Nara extends EventArchive, ServiceCommands {
+/**
+ * A nara. The commands of its services are exposed as methods, for example `tease`.
+ *
+ * @typeParam Added the union of the services that the host has added
+ */
+export type Nara<Added extends Service = never> = NaraCore<ViewsOf<ProtocolService | Added>> &
+  CommandsOf<ProtocolService | Added>;
+
+/** The members of a nara other than its commands. */
+export interface NaraCore<View, Delta = ViewDelta<View>> extends EventArchive {
   readonly name: string;
   readonly runtime: Runtime;
   /**
@@ -108,28 +101,28 @@ export interface Nara extends EventArchive, ServiceCommands {
   stopWithoutChau(): Promise<void>;
   /** Fetches the most important events since `sinceNs` (Unix nanoseconds) from peers. */
   catchUp(sinceNs: bigint): void;
-  /** Starts updating the `clout` part of the view (services/own-clout/own-clout.ts). */
-  readonly followClout: ApiOf<typeof ownCloutService>["follow"];
   /** Returns this nara's first start time, restarts and total uptime. */
   life(): EarlierLife;
-  view(): NaraView;
-  /** Returns only `view().me`, which is cheaper than building the whole view. */
-  me(): MeView;
+  /** Returns the status that this nara publishes in its newspapers. */
+  status(): NaraStatus;
+  /** Returns the current views of all services. */
+  view(): View;
   /**
    * Calls `listener` with a delta for each change of the view. To get the matching snapshot, call
    * `view()` in the same tick. Exceptions in the listener are logged.
    */
-  watch(listener: (delta: NaraViewDelta) => void): Cancel;
+  watch(listener: (delta: Delta) => void): Cancel;
   /** Sends pending view changes to the listeners immediately, bypassing the throttle. */
   flushView(): void;
 }
 
 /** @throws if a service uses a name that is taken, or if its `setup` throws */
-export function createNara(options: NaraDeps): Nara {
+export function createNara<Added extends Service = never>(options: NaraDeps<Added>): Nara<Added> {
   const log = createLogger(options.ports.log, "nara");
   const clock = scopeClock(options.ports.clock, log);
   try {
-    return assembleNara(options, clock, log);
+    const core = assembleNara(options, clock, log);
+    return joinTables<object>([asMethods(core.runtime.commands)], core) as Nara<Added>;
   } catch (error) {
     // Cancel the timers of the services that have already been set up.
     clock.close();
@@ -137,7 +130,11 @@ export function createNara(options: NaraDeps): Nara {
   }
 }
 
-function assembleNara(options: NaraDeps, clock: ReturnType<typeof scopeClock>, log: Logger): Nara {
+function assembleNara(
+  options: NaraDeps,
+  clock: ReturnType<typeof scopeClock>,
+  log: Logger,
+): NaraCore<object> {
   const { identity, texts = alwaysEnglish } = options;
   const ports: Ports = { ...options.ports, clock };
   const settings = createSettings(options, identity, ports);
@@ -147,27 +144,21 @@ function assembleNara(options: NaraDeps, clock: ReturnType<typeof scopeClock>, l
   const runtime = createRuntime({
     settings,
     vault: createVault(identity.soul.seed, ports.random),
-    device: options.device,
     ports,
     keyPair,
     identity,
     me: { name: identity.name, id: identity.id, publicKey: encodeBase64(keyPair.publicKey) },
     texts,
-    services: listServices([timelineService, liveViewsService, ...(options.extraServices ?? [])]),
+    services: listServices(options.services ?? []),
   });
   const presence = runtime.apiOf(presenceService);
-  const connectivity = runtime.apiOf(connectivityService);
   const feed = createViewFeed(runtime, clock, log);
 
   const requests = createNaraRequests(
     { ports, keyPair, runtime, settings },
     options.extraEndpoints,
   );
-  const setWebApi: Nara["setWebApi"] = (create) => {
-    requests.setWebApi(create);
-    connectivity.setWebApiEnabled(create !== undefined);
-  };
-  setWebApi(options.webApi);
+  requests.setWebApi(options.webApi);
 
   let stopServing: Cancel = () => {};
   let stopping: Promise<void> | undefined;
@@ -180,12 +171,12 @@ function assembleNara(options: NaraDeps, clock: ReturnType<typeof scopeClock>, l
   joinOrLeavePlaza();
   transport.onChange(joinOrLeavePlaza);
 
-  const nara: Omit<Nara, keyof ServiceCommands> = {
+  return {
     name: identity.name,
     runtime,
     setMemory: settings.setMemory,
-    setTransport: connectivity.chooseTransport,
-    setWebApi,
+    setTransport: transport.choose,
+    setWebApi: requests.setWebApi,
     async start() {
       stopServing = ports.mesh.serve(requests.handle);
       const started = await runtime.start();
@@ -198,7 +189,6 @@ function assembleNara(options: NaraDeps, clock: ReturnType<typeof scopeClock>, l
       return stop();
     },
     catchUp: runtime.apiOf(historyService).catchUp,
-    followClout: runtime.apiOf(ownCloutService).follow,
     life() {
       const { startTimeS, restarts, lastRestartS, totalUptimeS } = presence.own.life();
       return { startTimeS, restarts, lastRestartS, totalUptimeS };
@@ -209,7 +199,7 @@ function assembleNara(options: NaraDeps, clock: ReturnType<typeof scopeClock>, l
     neighbour: presence.neighbour,
     neighbours: presence.neighbours,
     view: feed.view,
-    me: runtime.apiOf(liveViewsService).views.me,
+    status: () => presence.own.status(),
     watch: feed.watch,
     flushView: feed.flush,
     dumpEvents: () =>
@@ -217,5 +207,4 @@ function assembleNara(options: NaraDeps, clock: ReturnType<typeof scopeClock>, l
     restoreEvents: (events) =>
       runtime.ingestion.ingest(events, { path: "import", from: identity.name }),
   };
-  return joinTables([asMethods(runtime.commands)], nara) as Nara;
 }

@@ -56,30 +56,14 @@ test("the web API is served at the mesh address only while it is enabled, withou
   const { nara, send } = alice();
   const statuses = () => Promise.all(publicPaths.map(async (path) => (await send(path))[0]));
   expect(await statuses()).toEqual(publicPaths.map(() => 404));
-  expect(nara.view().mesh.isWebApiOn).toBe(false);
 
   nara.setWebApi(createNaraWebApi);
   expect(await statuses()).toEqual(publicPaths.map(() => 200));
   expect(JSON.parse((await send("/narae.json"))[1])).toMatchObject({ server: "alice" });
-  expect(nara.view().mesh.isWebApiOn).toBe(true);
   expect((await send("/world/start"))[0]).toBe(405);
   expect((await send("/api/stash/status"))[0]).toBe(401);
 
   nara.setWebApi(undefined);
   expect(await statuses()).toEqual(publicPaths.map(() => 404));
-  expect(nara.view().mesh.isWebApiOn).toBe(false);
   expect((await send("/ping"))[0]).toBe(200);
-});
-
-test("the view shows whether the web API is public", async () => {
-  const { clock, nara } = alice();
-  const states: boolean[] = [];
-  nara.watch(({ mesh }) => {
-    if (mesh !== undefined) states.push(mesh.isWebApiOn);
-  });
-  nara.setWebApi(createNaraWebApi);
-  await clock.pass({ seconds: 2 });
-  nara.setWebApi(undefined);
-  await clock.pass({ seconds: 2 });
-  expect(states).toEqual([true, false]);
 });

@@ -44,7 +44,7 @@ export async function launchServer(
         transport: options.transport,
         preferences: options.preferences,
         memory,
-        extraServices: extraServices.value,
+        services: extraServices.value,
         // A resident can have a stash with its confidants only if its soul was imported with
         // `--souls`.
         mayHaveNote: options.souls !== undefined && !identity.isNewborn,

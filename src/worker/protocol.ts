@@ -4,6 +4,7 @@
  */
 import type { CommandName } from "./host/commands.ts";
 
+export { compareHands, handIcons, hands } from "../app/base/hands.ts";
 export { viewPartOf, withDelta } from "../app/view/view-parts.ts";
 export {
   maxNoteBytes,
@@ -13,7 +14,7 @@ export {
 } from "../nara/base/limits.ts";
 export { maxBootstrapPeers } from "../nara/base/ports.ts";
 export { nicknameLimit, postcardLimit } from "../nara/codec/written-text.ts";
-export { compareHands, handIcons, hands, jokeKeyOfIndex, stamps } from "../nara/events/gestures.ts";
+export { jokeKeyOfIndex, stamps } from "../nara/events/gestures.ts";
 export { founderOf, trendNameOf } from "../nara/identity/appearance.ts";
 export { maxMemoryEvents, minMemoryEvents } from "../nara/identity/host.ts";
 export { transportChoices } from "../nara/mesh/transport-mode.ts";

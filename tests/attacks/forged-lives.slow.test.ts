@@ -172,7 +172,7 @@ test("Sybil identities that have exhausted the residents' vote limit cannot dict
     key.voteFor(proposalIn(fromUtf8(proposalMessage!.payload)), 5n);
   await stayOnline(network, keys, 12);
   expect(listCheckpointsAbout(ana.runtime, "alice")).toEqual([]);
-  expect(alice.view().me.restarts).toBe(0);
+  expect(alice.life().restarts).toBe(0);
 });
 
 test("an absence that begins right after a checkpoint does not count as uptime", async () => {
@@ -266,7 +266,7 @@ test.for([2, 12])(
     await clock.pass({ minutes: 12 });
     const { life, status } = ana.neighbour("alice")!;
     expect(life.startTimeS).toBeGreaterThanOrEqual(bornS);
-    expect([life.restarts, alice.view().me.restarts]).toEqual([0, 0]);
+    expect([life.restarts, alice.life().restarts]).toEqual([0, 0]);
     expect(status.id).toBe(alice.runtime.me.id);
     expect(uptimeMinutesOf(ana, "alice")).toBeCloseTo(12, 0);
   },

@@ -7,13 +7,13 @@ import { expect, test } from "vitest";
 import { fullCodeOf, parseCode, ticketOf } from "../../src/app/services/friends/invitation.ts";
 import { directMail } from "../../src/app/services/friends/mail.ts";
 import { fromUtf8 } from "../../src/nara/codec/utf8.ts";
-import { builtInService, type ServiceContext } from "../../src/nara/runtime/service.ts";
+import type { ServiceContext } from "../../src/nara/runtime/service.ts";
 import { createInMemoryPlaza } from "../../src/nara/testing/in-memory-plaza.ts";
 import { limits } from "../../src/server/base/limits.ts";
 import { tables } from "../../src/server/store/tables.ts";
+import { createAppNetwork } from "../support/app-network.ts";
 import { createInspectableStore, searchableText } from "../support/inspectable-store.ts";
-import { createNetwork } from "../support/network.ts";
-import { startPostNetwork } from "../support/post-network.ts";
+import { mailTools, startPostNetwork } from "../support/post-network.ts";
 
 const secretText = "the key is under the fern";
 
@@ -22,7 +22,7 @@ const secretText = "the key is under the fern";
  * offline.
  */
 async function startWithPendingLetter() {
-  const base = createNetwork();
+  const base = createAppNetwork();
   const store = createInspectableStore(base.clock);
   const network = await startPostNetwork({ store }, base);
   const { open, close, done, during } = network;
@@ -34,9 +34,8 @@ async function startWithPendingLetter() {
   await done(ben.acceptInvitation(code));
   await done(ben.writeLetter(anaKey, secretText));
 
-  const tools = builtInService({ name: "tools", setup: (nara) => ({ nara }) });
-  const { runtime } = await open("mallory", { extraServices: [tools] });
-  const mallory: ServiceContext = runtime.apiOf(tools).nara;
+  const { runtime } = await open("mallory", { services: [mailTools] });
+  const mallory = runtime.apiOf(mailTools);
   const sendToAna = async (ticket: string | undefined, sealed: string, id = "0".repeat(32)) => {
     const mails = [{ to: anaKey, id, ticket, sealed }];
     const response = await during(mallory.server.request("mail.send", { mails }));

@@ -3,6 +3,7 @@
  * hostile-mesh.slow.test.ts, and attacks on the relay in tests/server/relay-attacks.slow.test.ts.
  */
 import { expect, test } from "vitest";
+import type { AppNara } from "../../src/app/app-nara.ts";
 import { maxBatchBytes } from "../../src/nara/base/limits.ts";
 import type { MeshHandler, MeshRequest, MeshResponse } from "../../src/nara/base/ports.ts";
 import { utf8 } from "../../src/nara/codec/utf8.ts";
@@ -11,11 +12,10 @@ import { createIdentity } from "../../src/nara/identity/identity.ts";
 import { bindSoul } from "../../src/nara/identity/soul.ts";
 import { signResponse } from "../../src/nara/mesh/wire/auth.ts";
 import { meshUrl } from "../../src/nara/mesh/wire/protocol.ts";
-import type { Nara } from "../../src/nara/nara.ts";
 import { writeSyncResponse } from "../../src/nara/sync/sync-response.ts";
 import { testIdentityNamed } from "../../src/nara/testing/mesh-nara.ts";
 import { createSimulatedCrypto } from "../../src/nara/testing/simulated-crypto.ts";
-import { createNetwork, type Network } from "../support/network.ts";
+import { type AppNetwork, createAppNetwork } from "../support/app-network.ts";
 
 const addresses = { carol: "100.64.0.1", bob: "100.64.0.2", eve: "100.64.0.66" };
 const limits = { deadlineMs: 5000, maxBodyBytes: 1_000_000 };
@@ -38,7 +38,7 @@ const eve = authorNamed("eve");
  * eve, whose responses come from `respondAsEve`.
  */
 async function createScene(respondAsEve: MeshHandler) {
-  const network = createNetwork({ crypto });
+  const network = createAppNetwork({ crypto });
   const bob = network.join("bob", { meshIp: addresses.bob });
   network.join("eve", { meshIp: addresses.eve });
   await network.clock.pass({ minutes: 3 });
@@ -56,18 +56,18 @@ async function createScene(respondAsEve: MeshHandler) {
   return { network, bob, carol, requestsToEve: () => requestCount };
 }
 
-const history = ({ clock }: Network): readonly SyncEvent[] =>
+const history = ({ clock }: AppNetwork): readonly SyncEvent[] =>
   Array.from({ length: 50 }, (_, index) => {
     const tsNs = clock.nowNs() - 3_600_000_000_000n - BigInt(index);
     const payload = { observer: "witness", target: `t${index}`, rtt: 20 };
     return signSyncEvent(newSyncEvent("ping", tsNs, payload), "witness", witness.keyPair);
   });
 
-const countWitnessEvents = (nara: Nara): number =>
+const countWitnessEvents = (nara: AppNara): number =>
   nara.runtime.ledger.events().filter(({ emitter }) => emitter === "witness").length;
 
 /** Asserts that carol has received all events from bob and can still reach him. */
-async function expectBobUnaffected(network: Network, carol: Nara): Promise<void> {
+async function expectBobUnaffected(network: AppNetwork, carol: AppNara): Promise<void> {
   expect(countWitnessEvents(carol)).toBe(50);
   const pending = carol.runtime.mesh.client.ping("bob");
   await network.clock.advance(100);
@@ -76,7 +76,7 @@ async function expectBobUnaffected(network: Network, carol: Nara): Promise<void>
 }
 
 /** Creates a response that eve has signed. */
-function signedByEve(network: Network, body: string): MeshResponse {
+function signedByEve(network: AppNetwork, body: string): MeshResponse {
   const bytes = utf8(body);
   const headers = new Map(signResponse(eve, network.clock.nowNs(), bytes));
   return { status: 200, headers, body: bytes };

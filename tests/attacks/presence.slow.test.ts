@@ -102,9 +102,9 @@ test("the unsigned part of a howdy changes neither its sender's appearance nor a
   for (const client of broker.clients().filter((id) => id.includes("alice"))) broker.cut(client);
   await clock.pass({ seconds: 30 });
   const oldest = "🧓";
-  expect(alice.view().me.flair).not.toContain(oldest);
-  for (const { flair } of residents.flatMap((resident) => resident.view().neighbours))
-    expect(flair).not.toBe("💩");
+  expect(alice.status().flair).not.toContain(oldest);
+  for (const { status } of residents.flatMap((resident) => resident.neighbours()))
+    expect(status.flair).not.toBe("💩");
 });
 
 test("replayed newspapers do not make a departed nara appear online to a newcomer", async () => {

@@ -12,11 +12,11 @@ import { createSystemClock } from "../../src/adapters/clock.ts";
 import { createNobleCrypto } from "../../src/adapters/crypto/noble-crypto.ts";
 import { createSystemRandom } from "../../src/adapters/random.ts";
 import { connectToServer, socketUrl } from "../../src/adapters/server-connection.ts";
+import { createMemoryDevice } from "../../src/app/testing/memory-device.ts";
 import { createNara, type Nara, type Result } from "../../src/library/node.ts";
 import { maxWrappedSoulBytes } from "../../src/nara/base/limits.ts";
 import { mintIdentity } from "../../src/nara/identity/identity.ts";
 import { createNara as createAnyNara } from "../../src/nara/nara.ts";
-import { createMemoryDevice } from "../../src/nara/testing/memory-device.ts";
 import { residentsOf } from "../server/support/fixtures.ts";
 import { type RunningRelay, startRelay } from "../server/support/relay.ts";
 import { fetchPath, newsOf, statusAt } from "../server/support/web-client.ts";
@@ -224,7 +224,7 @@ export function describeFailover({
     const guests = relays.map(({ server }) => startGuest(server.url));
     await within(60, () => {
       const [here, there] = guests.map((guest) =>
-        [guest.name, ...guest.view().neighbours.map(({ name }) => name)].toSorted(),
+        [guest.name, ...guest.neighbours().map(({ name }) => name)].toSorted(),
       );
       expect(here).toHaveLength(4);
       expect(there).toEqual(here);

@@ -3,8 +3,8 @@
  */
 import { join } from "node:path";
 import { expect, onTestFinished, test, vi } from "vitest";
+import { createMemoryDevice } from "../../src/app/testing/memory-device.ts";
 import { createNara, type Nara } from "../../src/library/node.ts";
-import { createMemoryDevice } from "../../src/nara/testing/memory-device.ts";
 import { unwrap } from "../../src/nara/testing/unwrap.ts";
 import { openNatsLink } from "../../src/server/cluster/nats-link.ts";
 import { createNatsStore } from "../../src/server/cluster/nats-store.ts";

@@ -3,11 +3,11 @@
  * (docs/how-to/administration.md).
  */
 import { expect, test } from "vitest";
+import type { AppNara } from "../../src/app/app-nara.ts";
 import type { ApiParams } from "../../src/app/base/server-api.ts";
 import type { Result } from "../../src/nara/base/result.ts";
 import { encodeGo } from "../../src/nara/codec/go-types.ts";
 import { type Postcard, postcard } from "../../src/nara/mesh/wire/protocol.ts";
-import type { Nara } from "../../src/nara/nara.ts";
 import { newPostcard, signAsAuthor, withHop } from "../../src/nara/services/postcards/chain.ts";
 import { reportsCommand } from "../../src/server/admin/moderation.ts";
 import { limits } from "../../src/server/base/limits.ts";
@@ -18,7 +18,7 @@ import { startPostNetwork } from "../support/post-network.ts";
 
 type ReportParams = ApiParams<"report.send">;
 
-const named = ({ name, runtime }: Nara) => ({ name, key: runtime.me.publicKey });
+const named = ({ name, runtime }: AppNara) => ({ name, key: runtime.me.publicKey });
 const keyPairOf = (name: string) => realCrypto.keyPair(seedOf(`${name} of the seed`));
 
 /**
@@ -89,7 +89,7 @@ test("a reporter cannot attribute forged text to another nara", async () => {
   const { item, reported } = honest;
   const signed = { ...honest.item.signed, text: honest.item.signed.text.replace("smell", "stink") };
   const bob = await open("bob");
-  const show = (changes: Partial<ReportParams>, reporter?: Nara) =>
+  const show = (changes: Partial<ReportParams>, reporter?: AppNara) =>
     sendAndShow({ ...honest, comment: JSON.stringify(changes).slice(0, 50), ...changes }, reporter);
 
   expect(await show({ item: { ...item, text: "Worse" } })).toContain("Letter:\n> You smell");

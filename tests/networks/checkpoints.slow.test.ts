@@ -296,7 +296,7 @@ test("a visitor that keeps proposing gets a checkpoint with its true start time 
   for (let index = 1; index <= 7; index++) join(`resident-${index}`, { meshIp: `10.0.0.${index}` });
   await clock.pass({ seconds: 20 });
   const visitor = join("visitor", { meshIp: "10.0.0.99" });
-  const { lastStartAtMs: startedAtMs } = visitor.view().me;
+  const startedAtMs = visitor.life().lastRestartS * 1000;
   for (let attempt = 0; attempt < 60; attempt++) {
     await visitor.proposeCheckpoint();
     await clock.pass({ seconds: 10 });

@@ -15,7 +15,7 @@ for (const { title, isSlow, run } of outageCases) if (!isSlow) test(title, () =>
 
 test("after a Go checkpoint with fewer than two residents among its voters, uptime keeps counting and the next checkpoint succeeds", async () => {
   const network = await startMixedNetwork("built-in");
-  const residentIds = network.server.residents().map((resident) => resident.me().id);
+  const residentIds = network.server.residents().map((resident) => resident.status().id);
   const subjects: string[] = [];
   for (const name of goNames) {
     const voters = await network.makeCheckpoint(name);

@@ -1,12 +1,12 @@
 /** Tests how naras measure round-trip times and derive network coordinates from them. */
 
 import { expect, test } from "vitest";
+import type { AppNara } from "../../src/app/app-nara.ts";
 import { maxCoordinateMs } from "../../src/nara/base/limits.ts";
 import { fromUtf8, utf8 } from "../../src/nara/codec/utf8.ts";
 import { meshUrl } from "../../src/nara/mesh/wire/protocol.ts";
-import type { Nara } from "../../src/nara/nara.ts";
 import { createSimulatedCrypto } from "../../src/nara/testing/simulated-crypto.ts";
-import { createNetwork, type Network } from "../support/network.ts";
+import { type AppNetwork, createAppNetwork } from "../support/app-network.ts";
 
 const crypto = createSimulatedCrypto();
 
@@ -14,14 +14,14 @@ const crypto = createSimulatedCrypto();
 const rttMs = 24;
 
 async function startTwoNaras(runForS: number) {
-  const network = createNetwork({ crypto, meshLatencyMs: rttMs / 2 });
+  const network = createAppNetwork({ crypto, meshLatencyMs: rttMs / 2 });
   const alice = network.join("alice", { meshIp: "100.64.0.1" });
   const bob = network.join("bob", { meshIp: "100.64.0.2" });
   await network.clock.pass({ seconds: runForS });
   return { network, alice, bob };
 }
 
-const pingsOf = (nara: Nara) =>
+const pingsOf = (nara: AppNara) =>
   nara.runtime.ledger
     .ofKind("ping")
     .flatMap((event) =>
@@ -29,7 +29,7 @@ const pingsOf = (nara: Nara) =>
     );
 
 async function fetchCoordinates(
-  network: Network,
+  network: AppNetwork,
   meshIp: string,
 ): Promise<Record<string, number> | null> {
   const pending = network.mesh
@@ -85,7 +85,7 @@ test("a returning nara learns its round-trip time from a howdy", async () => {
 });
 
 test("an unreachable nara publishes no coordinates", async () => {
-  const network = createNetwork({ crypto });
+  const network = createAppNetwork({ crypto });
   network.join("alice");
   await network.clock.pass({ minutes: 6 });
   const newspapers = network.published("nara/newspaper/alice") as { Status: object }[];
@@ -94,7 +94,7 @@ test("an unreachable nara publishes no coordinates", async () => {
 });
 
 test("bogus coordinates from a neighbour do not push a nara's own coordinates out of range", async () => {
-  const network = createNetwork({ crypto, meshLatencyMs: rttMs / 2 });
+  const network = createAppNetwork({ crypto, meshLatencyMs: rttMs / 2 });
   network.join("alice", { meshIp: "100.64.0.1" });
   network.join("bob", { meshIp: "100.64.0.2" });
   const lies = ["1e308", "-1e308", "1e5", "null", "NaN", '"x"'];

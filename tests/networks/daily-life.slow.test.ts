@@ -4,11 +4,11 @@
  */
 
 import { expect, test } from "vitest";
+import { characters, topicsByCharacter } from "../../src/app/base/characters.ts";
 import * as englishLines from "../../src/locales/en/resident-lines.ts";
 import * as spanishLines from "../../src/locales/es/resident-lines.ts";
 import { msOf } from "../../src/nara/base/nanoseconds.ts";
-import { topicsByCharacter } from "../../src/nara/events/social.ts";
-import { characters, type Personality } from "../../src/nara/identity/appearance.ts";
+import type { Personality } from "../../src/nara/identity/appearance.ts";
 import { createIdentity } from "../../src/nara/identity/identity.ts";
 import { defaultPreferences } from "../../src/nara/identity/preferences.ts";
 import { bindSoul } from "../../src/nara/identity/soul.ts";

@@ -3,8 +3,8 @@
  * (docs/explanation/dreams.md).
  */
 import { expect, test } from "vitest";
-import type { Nara } from "../../src/nara/nara.ts";
-import { createMemoryDevice } from "../../src/nara/testing/memory-device.ts";
+import type { AppNara } from "../../src/app/app-nara.ts";
+import { createMemoryDevice } from "../../src/app/testing/memory-device.ts";
 import { startPostNetwork } from "../support/post-network.ts";
 
 const firstDay = 20_000;
@@ -23,7 +23,7 @@ async function startDreamNetwork() {
   return { ...network, visit };
 }
 
-function dreamOf(nara: Nara) {
+function dreamOf(nara: AppNara) {
   const { today } = nara.view().dreams;
   return today.state === "dream" ? today.dream : undefined;
 }

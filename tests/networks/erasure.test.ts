@@ -21,7 +21,8 @@ import type { Store } from "../../src/server/store/store.ts";
 import { createStoredNames } from "../../src/server/store/stored-names.ts";
 import { tables } from "../../src/server/store/tables.ts";
 import { createMemoryServer } from "../../src/server/testing/memory-server.ts";
-import { createNetwork, realCrypto, seedOf } from "../support/network.ts";
+import { createAppNetwork } from "../support/app-network.ts";
+import { realCrypto, seedOf } from "../support/network.ts";
 import { startPostNetwork } from "../support/post-network.ts";
 import { tablesWithTraces } from "../support/traces.ts";
 
@@ -40,7 +41,7 @@ async function contentsOf(store: Store): Promise<Record<string, string>> {
 }
 
 test("after erasure of an active nara, neither the store nor the residents retain a trace of it, despite gossip", async () => {
-  const network = createNetwork({ meshLatencyMs: 20 });
+  const network = createAppNetwork({ meshLatencyMs: 20 });
   const { clock } = network;
   const [raw, bus] = [createMemoryStore(clock), createMemoryBus()];
   const erasures = await openErasures({ store: raw, bus, leases: singleServerLeases, clock, log });
@@ -122,7 +123,7 @@ test("after erasure of an active nara, neither the store nor the residents retai
 });
 
 test("a newspaper that is replayed under another name does not tie its key to that name", async () => {
-  const [home, elsewhere] = [createNetwork(), createNetwork()];
+  const [home, elsewhere] = [createAppNetwork(), createAppNetwork()];
   home.join(alice.name);
   const [resident, bob] = [elsewhere.join("resident"), elsewhere.join("bob")];
   for (const { clock } of [home, elsewhere]) await clock.pass({ minutes: 2 });
@@ -153,7 +154,7 @@ test("a newspaper that is replayed under another name does not tie its key to th
 });
 
 test("a resident's neighbour has its name at once, also if it has left, so nobody else can erase it", async () => {
-  const network = createNetwork();
+  const network = createAppNetwork();
   const { clock } = network;
   const [resident, early] = [network.join("resident"), network.join("early")];
   await clock.pass({ minutes: 1 });

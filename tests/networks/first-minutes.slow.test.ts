@@ -13,7 +13,8 @@ import { unknownHost } from "../../src/nara/identity/host.ts";
 import { defaultPreferences } from "../../src/nara/identity/preferences.ts";
 import { reportedPresence, reportedUptime, reportsAbout } from "../../src/nara/life/reports.ts";
 import { listCheckpointsAbout } from "../../src/nara/services/checkpoints/checkpoints-view.ts";
-import { createNetwork, onlineStates, realCrypto, seedOf } from "../support/network.ts";
+import { createAppNetwork } from "../support/app-network.ts";
+import { onlineStates, realCrypto, seedOf } from "../support/network.ts";
 import { createScriptedNara } from "../support/scripted-nara.ts";
 
 /** Badges in the flair (docs/reference/protocol/identity.md §4). */
@@ -22,7 +23,7 @@ const youngest = "🐤";
 const names = ["ana", "bob", "cleo", "dan", "eva", "finn", "gil"];
 
 test("naras that start together soon know each other's start time and uptime", async () => {
-  const { clock, join } = createNetwork();
+  const { clock, join } = createAppNetwork();
   const naras = names.map((name, index) => join(name, { meshIp: `10.0.0.${index + 1}` }));
   const startedAtMs = Number(clock.nowNs() / 1_000_000n);
   const countWith = (badge: string): number =>
@@ -51,7 +52,7 @@ test("naras that start together soon know each other's start time and uptime", a
 });
 
 test("a nara that left after a short session stays offline for all observers", async () => {
-  const { clock, join } = createNetwork();
+  const { clock, join } = createAppNetwork();
   const naras = names.map((name, index) => join(name, { meshIp: `10.0.0.${index + 1}` }));
   await clock.pass({ minutes: 10 });
   const guest = join("guest");
@@ -71,7 +72,7 @@ test("a nara that left after a short session stays offline for all observers", a
 });
 
 test("a nara that starts soon after a chau learns that its author is offline", async () => {
-  const { clock, join } = createNetwork();
+  const { clock, join } = createAppNetwork();
   for (const [index, name] of names.entries()) join(name, { meshIp: `10.0.0.${index + 1}` });
   const guest = join("guest", { meshIp: "10.0.0.20" });
   await clock.pass({ minutes: 5 });
@@ -82,7 +83,7 @@ test("a nara that starts soon after a chau learns that its author is offline", a
 });
 
 test("within a minute, a newcomer knows naras from which it has received no message", async () => {
-  const { clock, broker, join } = createNetwork();
+  const { clock, broker, join } = createAppNetwork();
   for (const [index, name] of names.entries()) join(name, { meshIp: `10.0.0.${index + 1}` });
   const onlyHeyTheres: Plaza = {
     ...broker.plaza,
@@ -102,7 +103,7 @@ test("within a minute, a newcomer knows naras from which it has received no mess
 });
 
 test("a replayed newspaper misleads a newcomer for less than a minute", async () => {
-  const { clock, broker, join } = createNetwork();
+  const { clock, broker, join } = createAppNetwork();
   for (const [index, name] of names.entries()) join(name, { meshIp: `10.0.0.${index + 1}` });
   const guest = join("guest");
   await clock.pass({ minutes: 2 });
@@ -118,7 +119,7 @@ test("a replayed newspaper misleads a newcomer for less than a minute", async ()
 });
 
 test("after five minutes, the residents of a new server get checkpoints with correct values", async () => {
-  const { clock, join, published } = createNetwork();
+  const { clock, join, published } = createAppNetwork();
   const bootstrapPeers = names.map((name) => ({
     name,
     publicKey: encodeBase64(realCrypto.keyPair(seedOf(`${name} of the seed`)).publicKey),
@@ -149,7 +150,7 @@ test("after five minutes, the residents of a new server get checkpoints with cor
 });
 
 test("no nara sends a howdy before its own hey_there", async () => {
-  const network = createNetwork();
+  const network = createAppNetwork();
   for (const name of ["ann", "bob", "carla", "dora", "emil", "fox"]) network.join(name);
   await network.clock.pass({ minutes: 1 });
   const greeted = new Set<string>();
@@ -166,7 +167,7 @@ test("no nara sends a howdy before its own hey_there", async () => {
 });
 
 test("a nara counts uptime from a hey_there that was sent shortly before its own start", async () => {
-  const { clock, broker, crypto, join } = createNetwork();
+  const { clock, broker, crypto, join } = createAppNetwork();
   const bob = createScriptedNara("bob", crypto);
   const heyThere = decodeSyncEvent(fromUtf8(bob.heyThere(clock.nowNs())));
   if (!heyThere.ok) throw new Error(heyThere.error);
@@ -179,7 +180,7 @@ test("a nara counts uptime from a hey_there that was sent shortly before its own
 });
 
 test("uptime counts from the hey_there, even if another event follows immediately", async () => {
-  const { clock, join, broker } = createNetwork();
+  const { clock, join, broker } = createAppNetwork();
   const ana = join("ana", { meshIp: "10.0.0.1" });
   await clock.pass({ seconds: 21 });
   const bob = createScriptedNara("bob", realCrypto);
@@ -193,7 +194,7 @@ test("uptime counts from the hey_there, even if another event follows immediatel
 });
 
 test("a nara whose neighbours have all left is neither the oldest nor the youngest", async () => {
-  const { clock, join } = createNetwork();
+  const { clock, join } = createAppNetwork();
   const others = names.map((name, index) => join(name, { meshIp: `10.0.0.${index + 1}` }));
   await clock.pass({ minutes: 1 });
   const page = join("page", { meshIp: "10.0.1.1" });
@@ -208,7 +209,7 @@ test("a nara whose neighbours have all left is neither the oldest nor the younge
 });
 
 test("the badges of the oldest and the youngest nara propagate within a minute, even from naras that rarely publish", async () => {
-  const { clock, join } = createNetwork();
+  const { clock, join } = createAppNetwork();
   const preferences = { ...defaultPreferences, quietHours: { fromMinute: 0, toMinute: 1439 } };
   const host = { ...unknownHost, minuteOfDay: () => 0 };
   const naras = names.map((name, index) =>
@@ -217,7 +218,8 @@ test("the badges of the oldest and the youngest nara propagate within a minute, 
   const hasBadge = ({ flair }: { readonly flair: string }) =>
     flair.includes(oldest) || flair.includes(youngest);
   const [observer, ...others] = naras;
-  const findWearers = () => others.filter((nara) => hasBadge(nara.me())).map(({ name }) => name);
+  const findWearers = () =>
+    others.filter((nara) => hasBadge(nara.status())).map(({ name }) => name);
   for (let seconds = 0; seconds < 600 && findWearers().length === 0; seconds += 5)
     await clock.pass({ seconds: 5 });
   const wearers = findWearers();

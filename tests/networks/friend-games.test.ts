@@ -1,19 +1,17 @@
 /** Tests rock-paper-scissors between friends. */
 import { expect, test } from "vitest";
-import type { Nara } from "../../src/nara/nara.ts";
-import { builtInService } from "../../src/nara/runtime/service.ts";
-import { startPostNetwork } from "../support/post-network.ts";
+import type { AppNara } from "../../src/app/app-nara.ts";
+import { mailTools, startPostNetwork } from "../support/post-network.ts";
 
-const friendOf = (nara: Nara) => nara.view().friends.all[0]!;
-const keyOf = (nara: Nara): string => nara.runtime.me.publicKey;
+const friendOf = (nara: AppNara) => nara.view().friends.all[0]!;
+const keyOf = (nara: AppNara): string => nara.runtime.me.publicKey;
 
 async function startFriends() {
   const network = await startPostNetwork();
   const { open, done } = network;
-  const bensTools = builtInService({ name: "tools", setup: (nara) => ({ nara }) });
-  const [ana, ben] = [await open("ana"), await open("ben", { extraServices: [bensTools] })];
+  const [ana, ben] = [await open("ana"), await open("ben", { services: [mailTools] })];
   await done(ben.acceptInvitation((await done(ana.invite())).code));
-  return { ...network, ana, ben, bensContext: ben.runtime.apiOf(bensTools).nara };
+  return { ...network, ana, ben, bensContext: ben.runtime.apiOf(mailTools) };
 }
 
 test("the second player sees the result immediately after moving, and cannot see the first hand before", async () => {

@@ -3,9 +3,9 @@
  */
 
 import { expect, test } from "vitest";
+import type { AppNara } from "../../src/app/app-nara.ts";
 import { maxInvitations } from "../../src/app/services/friends/contacts.ts";
 import { unknownHost } from "../../src/nara/identity/host.ts";
-import type { Nara } from "../../src/nara/nara.ts";
 import { limits } from "../../src/server/base/limits.ts";
 import { startPostNetwork } from "../support/post-network.ts";
 
@@ -18,7 +18,7 @@ async function startWithAnaOffline() {
 }
 
 const inBrowser = { ...unknownHost, badges: { ...unknownHost.badges, browser: true } };
-const requestersOf = (nara: Nara): string[] =>
+const requestersOf = (nara: AppNara): string[] =>
   nara.view().friends.requests.map(({ from }) => from.name);
 
 test("a request is stored for weeks, carries no free text, and connects two users who are never online together", async () => {

@@ -3,13 +3,13 @@
  * together (docs/explanation/friends.md).
  */
 import { expect, test, vi } from "vitest";
+import type { AppNara } from "../../src/app/app-nara.ts";
+import { createMemoryDevice } from "../../src/app/testing/memory-device.ts";
 import { err } from "../../src/nara/base/result.ts";
 import { unknownHost } from "../../src/nara/identity/host.ts";
-import type { Nara } from "../../src/nara/nara.ts";
-import { createMemoryDevice } from "../../src/nara/testing/memory-device.ts";
 import { startPostNetwork } from "../support/post-network.ts";
 
-const friendOf = (nara: Nara) => nara.view().friends.all[0];
+const friendOf = (nara: AppNara) => nara.view().friends.all[0];
 
 async function invitedAndAccepted() {
   const network = await startPostNetwork();

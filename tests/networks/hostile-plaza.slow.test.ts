@@ -8,6 +8,7 @@ import { readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import fc from "fast-check";
 import { afterAll, beforeAll, expect, test } from "vitest";
+import type { AppNara } from "../../src/app/app-nara.ts";
 import type { NeighbourView } from "../../src/app/view/view.ts";
 import { fromUtf8, utf8 } from "../../src/nara/codec/utf8.ts";
 import {
@@ -18,16 +19,15 @@ import {
   signedDigest,
 } from "../../src/nara/events/sync-event.ts";
 import { isValidPeerName } from "../../src/nara/identity/names.ts";
-import type { Nara } from "../../src/nara/nara.ts";
 import { inboxLimits } from "../../src/nara/runtime/inbox.ts";
 import { decodeHowdy, encodeHowdy } from "../../src/nara/services/presence/howdy.ts";
 import { decodeNewspaper, encodeNewspaper } from "../../src/nara/services/presence/newspaper.ts";
 import { maxPins } from "../../src/nara/trust/keyring.ts";
+import { type AppNetwork, createAppNetwork } from "../support/app-network.ts";
 import { documentedSignatureOf, statusTextIn } from "../support/documented-signatures.ts";
 import { createHostilePlaza, type HostilePlaza } from "../support/hostile-plaza.ts";
 import { validateSentMessage } from "../support/message-validation.ts";
 import { byteEdits, editBytes, editJson, jsonEdits } from "../support/mutations.ts";
-import { createNetwork, type Network } from "../support/network.ts";
 import { usedBytes } from "../support/used-bytes.ts";
 
 /** A fixed seed, which makes the runs reproducible. */
@@ -40,9 +40,9 @@ interface PlazaFrame {
 }
 
 interface Scene {
-  readonly network: Network;
+  readonly network: AppNetwork;
   readonly hostilePlaza: HostilePlaza;
-  readonly victim: Nara;
+  readonly victim: AppNara;
   /** Genuine messages of our naras and of Go naras that the victim has received. */
   readonly delivered: readonly PlazaFrame[];
   /** Genuine messages that the victim has not received yet. */
@@ -82,7 +82,7 @@ async function createScene(): Promise<Scene> {
     .map((line): { ms: number; at: number; topic: string; payload: string } => JSON.parse(line))
     .filter(isBroadcast);
   const first = recording[0] ?? { at: 0, ms: 0 };
-  const network = createNetwork({ startNs: BigInt(first.at - first.ms) * 1_000_000n });
+  const network = createAppNetwork({ startNs: BigInt(first.at - first.ms) * 1_000_000n });
   const { clock, broker, errors } = network;
   const hostilePlaza = createHostilePlaza();
   const victim = network.join("victim", { plaza: hostilePlaza.plaza });
@@ -147,7 +147,7 @@ async function createScene(): Promise<Scene> {
  * Serialises everything that the page shows about naras. Key conflicts are left out, because
  * dropped messages increment them.
  */
-const visibleState = (nara: Nara): string => {
+const visibleState = (nara: AppNara): string => {
   const { me, neighbours } = nara.view();
   return JSON.stringify([me, neighbours.map((neighbour) => ({ ...neighbour, keyConflicts: 0 }))]);
 };
@@ -167,7 +167,7 @@ function reencode(topic: string, text: string): string {
   throw new Error(`accepted, but cannot be decoded: ${topic} ${text}`);
 }
 
-function expectSigned(victim: Nara, topic: string, text: string): void {
+function expectSigned(victim: AppNara, topic: string, text: string): void {
   const encoded = reencode(topic, text);
   const keyOf = (name: string): string => victim.runtime.keyring.keyOf(name) ?? "";
   if (!documentedSignatureOf(topic, encoded, keyOf).isValid)

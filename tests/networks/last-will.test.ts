@@ -10,12 +10,13 @@ import { presenceService } from "../../src/nara/services/presence/presence.ts";
 import { createSimulatedCrypto } from "../../src/nara/testing/simulated-crypto.ts";
 import { createAppearanceCache, isPersonalityKnown } from "../../src/ui/base/appearance-cache.ts";
 import { createInMemoryPageStorage } from "../../src/ui/testing/in-memory-page-storage.ts";
-import { createNetwork, onlineStates } from "../support/network.ts";
+import { createAppNetwork } from "../support/app-network.ts";
+import { onlineStates } from "../support/network.ts";
 
 const secondsOf = ({ tsNs }: { readonly tsNs: bigint }): number => Number(tsNs) / 1e9;
 
 async function startNaras() {
-  const network = createNetwork({ crypto: createSimulatedCrypto() });
+  const network = createAppNetwork({ crypto: createSimulatedCrypto() });
   const wills: (string | undefined)[] = [];
   const setLastWill = (event: string | undefined): void => void wills.push(event);
   const alice = network.join("alice", { meshIp: "100.64.0.1", setLastWill });
@@ -73,7 +74,7 @@ test.for([
 ])(
   "a neighbour that is killed before its first newspaper is listed as $online, even after a reload",
   async ({ hasLastWill, online }) => {
-    const { clock, broker, join } = createNetwork({ crypto: createSimulatedCrypto() });
+    const { clock, broker, join } = createAppNetwork({ crypto: createSimulatedCrypto() });
     const bob = join("bob");
     await clock.pass({ minutes: 1 });
     const browser = createInMemoryPageStorage();

@@ -3,15 +3,16 @@
  * responses, clock skew and rollbacks of the server's store (docs/explanation/sync.md).
  */
 import { expect, test } from "vitest";
+import type { DeviceStore } from "../../src/app/base/app-ports.ts";
 import type { ServerApi } from "../../src/app/base/server-api.ts";
-import type { DeviceStore } from "../../src/nara/base/ports.ts";
+import { createMemoryDevice } from "../../src/app/testing/memory-device.ts";
 import { err } from "../../src/nara/base/result.ts";
 import { createIdentity } from "../../src/nara/identity/identity.ts";
 import { bindSoul } from "../../src/nara/identity/soul.ts";
-import { createMemoryDevice } from "../../src/nara/testing/memory-device.ts";
 import { createSeededRandom } from "../../src/nara/testing/seeded-random.ts";
+import { createAppNetwork } from "../support/app-network.ts";
 import { createInspectableStore, searchableText } from "../support/inspectable-store.ts";
-import { createNetwork, seedOf } from "../support/network.ts";
+import { seedOf } from "../support/network.ts";
 import { startPostNetwork } from "../support/post-network.ts";
 
 const sessions = 100;
@@ -23,7 +24,7 @@ test.each([1, 2, 3])(
   async (seed) => {
     const random = createSeededRandom(seed);
     const randomBelow = (limit: number): number => Math.floor(random.fraction() * limit);
-    const network = createNetwork();
+    const network = createAppNetwork();
     const store = createInspectableStore(network.clock);
     const { open, close, done, clock, errors, connectionOf } = await startPostNetwork(
       { store },

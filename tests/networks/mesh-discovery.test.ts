@@ -3,27 +3,28 @@
  * directory of their relay.
  */
 import { expect, test } from "vitest";
-import type { Nara } from "../../src/nara/nara.ts";
-import { createNetwork, type Network, onlineStates } from "../support/network.ts";
+import type { AppNara } from "../../src/app/app-nara.ts";
+import { type AppNetwork, createAppNetwork } from "../support/app-network.ts";
+import { onlineStates } from "../support/network.ts";
 
 /** Adds a nara to the relay's directory, with its address and its verified key. */
 const listAtRelay = (
-  network: Network,
-  { runtime }: Nara,
+  network: AppNetwork,
+  { runtime }: AppNara,
   meshIp = runtime.mesh.address() ?? "",
 ): void => network.mesh.list({ name: runtime.me.name, publicKey: runtime.me.publicKey, meshIp });
 
-const joinByGossip = (network: Network, name: string, meshIp: string): Nara => {
+const joinByGossip = (network: AppNetwork, name: string, meshIp: string): AppNara => {
   const nara = network.join(name, { meshIp, transport: "gossip" });
   listAtRelay(network, nara);
   return nara;
 };
 
-const publishedBy = (network: Network, name: string) =>
+const publishedBy = (network: AppNetwork, name: string) =>
   network.broker.traffic.filter(({ from }) => from === name);
 
 test("two gossip-only naras discover each other through their relay", async () => {
-  const network = createNetwork();
+  const network = createAppNetwork();
   const alice = joinByGossip(network, "alice", "100.64.0.1");
   const bob = joinByGossip(network, "bob", "100.64.0.2");
   await network.clock.pass({ seconds: 30 });
@@ -38,7 +39,7 @@ test("two gossip-only naras discover each other through their relay", async () =
 });
 
 test("a gossip-only nara and naras on the plaza discover each other", async () => {
-  const network = createNetwork();
+  const network = createAppNetwork();
   const [alice, carol] = [
     network.join("alice", { meshIp: "100.64.0.1" }),
     network.join("carol", { meshIp: "100.64.0.3" }),
@@ -57,7 +58,7 @@ test("a gossip-only nara and naras on the plaza discover each other", async () =
 });
 
 test("a nara that joins later is found by the next discovery, after five minutes", async () => {
-  const network = createNetwork();
+  const network = createAppNetwork();
   const alice = joinByGossip(network, "alice", "100.64.0.1");
   await network.clock.pass({ minutes: 10 });
   expect(alice.neighbours()).toEqual([]);
@@ -72,7 +73,7 @@ test("a nara that joins later is found by the next discovery, after five minutes
 });
 
 test("wrong addresses and wrong keys in the relay's directory are ignored", async () => {
-  const network = createNetwork();
+  const network = createAppNetwork();
   const alice = joinByGossip(network, "alice", "100.64.0.1");
   const mallory = network.join("mallory", { meshIp: "100.64.0.66", transport: "mqtt" });
   const { publicKey } = mallory.runtime.me;
@@ -91,7 +92,7 @@ test("wrong addresses and wrong keys in the relay's directory are ignored", asyn
 });
 
 test("an address from the relay's directory is unproven until the nara sends a signed response", async () => {
-  const network = createNetwork();
+  const network = createAppNetwork();
   const alice = joinByGossip(network, "alice", "100.64.0.1");
   const bob = network.join("bob", { meshIp: "100.64.0.2", transport: "gossip" });
   listAtRelay(network, bob);
@@ -109,7 +110,7 @@ test("an address from the relay's directory is unproven until the nara sends a s
 });
 
 test("each discovery tries at most sixteen new naras from the relay's directory", async () => {
-  const network = createNetwork();
+  const network = createAppNetwork();
   const alice = joinByGossip(network, "alice", "100.64.0.1");
   const { publicKey } = alice.runtime.me;
   for (let index = 0; index < 60; index++) {
@@ -123,7 +124,7 @@ test("each discovery tries at most sixteen new naras from the relay's directory"
 });
 
 test("a nara without neighbours starts discovery immediately when it switches to gossip mode", async () => {
-  const network = createNetwork();
+  const network = createAppNetwork();
   joinByGossip(network, "bob", "100.64.0.2");
   network.broker.down();
   const alice = network.join("alice", { meshIp: "100.64.0.1" });
@@ -136,7 +137,7 @@ test("a nara without neighbours starts discovery immediately when it switches to
 });
 
 test("a nara that is disconnected from its relay starts discovery as soon as it connects", async () => {
-  const network = createNetwork();
+  const network = createAppNetwork();
   joinByGossip(network, "bob", "100.64.0.2");
   network.mesh.unplug("100.64.0.1");
   const alice = joinByGossip(network, "alice", "100.64.0.1");
@@ -149,7 +150,7 @@ test("a nara that is disconnected from its relay starts discovery as soon as it 
 });
 
 test("a nara on the plaza does not query the relay's directory", async () => {
-  const network = createNetwork();
+  const network = createAppNetwork();
   const bob = joinByGossip(network, "bob", "100.64.0.2");
   const alice = network.join("alice", { meshIp: "100.64.0.1", transport: "hybrid" });
   network.mesh.cut("100.64.0.1");

@@ -1,22 +1,23 @@
 /** Tests zines, direct messages and transport modes in small networks. */
 import { expect, test } from "vitest";
+import type { AppNara } from "../../src/app/app-nara.ts";
 import { fromUtf8, utf8 } from "../../src/nara/codec/utf8.ts";
 import { encodeSyncEvent, newSyncEvent, signSyncEvent } from "../../src/nara/events/sync-event.ts";
-import type { Nara } from "../../src/nara/nara.ts";
 import { testIdentityNamed } from "../../src/nara/testing/mesh-nara.ts";
-import { createNetwork, type Network, onlineStates } from "../support/network.ts";
+import { type AppNetwork, createAppNetwork } from "../support/app-network.ts";
+import { onlineStates } from "../support/network.ts";
 
-const requestsTo = (network: Network, path: string, address?: string) =>
+const requestsTo = (network: AppNetwork, path: string, address?: string) =>
   network.mesh.traffic.filter(
     ({ baseUrl, request }) =>
       request.target.startsWith(path) && (address === undefined || baseUrl.includes(address)),
   );
 
-const joinAll = (network: Network, names: readonly string[]): readonly Nara[] =>
+const joinAll = (network: AppNetwork, names: readonly string[]): readonly AppNara[] =>
   names.map((name, index) => network.join(name, { meshIp: `100.64.0.${index + 1}` }));
 
 test("two naras exchange zines in both directions and count them", async () => {
-  const network = createNetwork();
+  const network = createAppNetwork();
   const [alice, bob] = joinAll(network, ["alice", "bob"]);
   await network.clock.pass({ minutes: 2 });
   for (const nara of [alice, bob]) {
@@ -32,7 +33,7 @@ test("two naras exchange zines in both directions and count them", async () => {
 });
 
 test("an observation of one nara reaches all five through zines", async () => {
-  const network = createNetwork();
+  const network = createAppNetwork();
   const naras = joinAll(network, ["alice", "bob", "carol", "dave", "fox"]);
   await network.clock.pass({ minutes: 4 });
   network.join("newcomer");
@@ -46,7 +47,7 @@ test("an observation of one nara reaches all five through zines", async () => {
 });
 
 function publishHeyThere(
-  { broker, clock }: Network,
+  { broker, clock }: AppNetwork,
   identity: ReturnType<typeof testIdentityNamed>,
 ): void {
   const { id, name, publicKey, keyPair } = identity;
@@ -61,8 +62,8 @@ function publishHeyThere(
 }
 
 test("a zine contains only events that its sender created or received from their author", async () => {
-  const network = createNetwork();
-  const [alice] = joinAll(network, ["alice", "bob"]) as [Nara, Nara];
+  const network = createAppNetwork();
+  const [alice] = joinAll(network, ["alice", "bob"]) as [AppNara, AppNara];
   await network.clock.pass({ minutes: 1 });
   const carol = testIdentityNamed("carol");
   publishHeyThere(network, carol);
@@ -88,7 +89,7 @@ test("a zine contains only events that its sender created or received from their
 });
 
 test("the final zine contains the chau, for naras that are not on the plaza", async () => {
-  const network = createNetwork();
+  const network = createAppNetwork();
   const [alice, bob] = joinAll(network, ["alice", "bob"]);
   await network.clock.pass({ minutes: 3 });
   alice?.setTransport("gossip");
@@ -98,11 +99,11 @@ test("the final zine contains the chau, for naras that are not on the plaza", as
   await stopping;
   const chau = bob?.runtime.ledger.ofKind("chau").map(({ emitter }) => emitter);
   expect(chau).toEqual(["alice"]);
-  expect(onlineStates(bob as Nara)).toMatchObject({ alice: "OFFLINE" });
+  expect(onlineStates(bob as AppNara)).toMatchObject({ alice: "OFFLINE" });
 });
 
 test("in mqtt mode, a nara initiates no zine exchange, but responds to incoming ones", async () => {
-  const network = createNetwork();
+  const network = createAppNetwork();
   const [alice, bob] = joinAll(network, ["alice", "bob"]);
   alice?.setTransport("mqtt");
   await network.clock.pass({ minutes: 5 });
@@ -113,7 +114,7 @@ test("in mqtt mode, a nara initiates no zine exchange, but responds to incoming 
 });
 
 test("in gossip mode, a nara leaves the plaza, stays online for other naras, and can reconnect", async () => {
-  const network = createNetwork();
+  const network = createAppNetwork();
   const [alice, bob] = joinAll(network, ["alice", "bob"]);
   await network.clock.pass({ minutes: 1 });
   alice?.setTransport("gossip");
@@ -123,8 +124,8 @@ test("in gossip mode, a nara leaves the plaza, stays online for other naras, and
   const before = network.broker.traffic.length;
   await network.clock.pass({ minutes: 20 });
   expect(network.broker.traffic.slice(before).filter(({ from }) => from === "alice")).toEqual([]);
-  expect(onlineStates(bob as Nara)).toMatchObject({ alice: "ONLINE" });
-  expect(onlineStates(alice as Nara)).toMatchObject({ bob: "ONLINE" });
+  expect(onlineStates(bob as AppNara)).toMatchObject({ alice: "ONLINE" });
+  expect(onlineStates(alice as AppNara)).toMatchObject({ bob: "ONLINE" });
 
   alice?.setTransport("hybrid");
   await network.clock.pass({ seconds: 10 });
@@ -133,7 +134,7 @@ test("in gossip mode, a nara leaves the plaza, stays online for other naras, and
 });
 
 test("the transport mode is published, and depends on the mesh address if none was chosen", async () => {
-  const network = createNetwork();
+  const network = createAppNetwork();
   const [alice] = joinAll(network, ["alice"]);
   const carol = network.join("carol");
   await network.clock.pass({ minutes: 1 });
@@ -157,14 +158,14 @@ test("the transport mode is published, and depends on the mesh address if none w
   expect(alice?.view().mesh).toMatchObject({ mode: "hybrid", error: undefined });
 });
 
-const tease = async (network: Network, nara: Nara | undefined, name: string) => {
+const tease = async (network: AppNetwork, nara: AppNara | undefined, name: string) => {
   const teasing = nara?.tease(name);
   await network.clock.settle();
   return teasing;
 };
 
 test("a tease is sent directly, at most once in five minutes", async () => {
-  const network = createNetwork();
+  const network = createAppNetwork();
   const [alice, dave] = joinAll(network, ["alice", "dave"]);
   await network.clock.pass({ minutes: 1 });
   const result = await tease(network, alice, "dave");
@@ -182,7 +183,7 @@ test("a tease is sent directly, at most once in five minutes", async () => {
 });
 
 test("a tease for an unreachable nara is published on the plaza", async () => {
-  const network = createNetwork();
+  const network = createAppNetwork();
   const [alice] = joinAll(network, ["alice"]);
   const dave = network.join("dave");
   await network.clock.pass({ minutes: 1 });
@@ -196,7 +197,7 @@ test("a tease for an unreachable nara is published on the plaza", async () => {
 });
 
 test("a tease is rejected if it could only travel by zine and the sender's personality does not store it", async () => {
-  const network = createNetwork();
+  const network = createAppNetwork();
   const [bob] = joinAll(network, ["bob"]);
   const dave = network.join("dave");
   await network.clock.pass({ minutes: 1 });
@@ -206,7 +207,7 @@ test("a tease is rejected if it could only travel by zine and the sender's perso
 });
 
 test("a tease without plaza and mesh is rejected with a reason", async () => {
-  const network = createNetwork();
+  const network = createAppNetwork();
   const alice = network.join("alice");
   const dave = network.join("dave");
   await network.clock.pass({ minutes: 1 });
@@ -219,7 +220,7 @@ test("a tease without plaza and mesh is rejected with a reason", async () => {
 });
 
 test("the view shows the last tease that arrived in a zine, and its sender", async () => {
-  const network = createNetwork();
+  const network = createAppNetwork();
   const [alice, , carol] = joinAll(network, ["alice", "bob", "carol"]);
   await network.clock.pass({ minutes: 3 });
   // Use the reason "comeback", because every personality stores such a tease.

@@ -4,17 +4,17 @@
  */
 
 import { expect, test } from "vitest";
+import type { AppNara } from "../../src/app/app-nara.ts";
 import type { RecoveryView } from "../../src/app/view/view.ts";
 import { fromUtf8 } from "../../src/nara/codec/utf8.ts";
 import { newSyncEvent, type SyncEvent, signSyncEvent } from "../../src/nara/events/sync-event.ts";
 import { memoryProfile } from "../../src/nara/identity/host.ts";
 import { defaultPreferences } from "../../src/nara/identity/preferences.ts";
-import type { Nara } from "../../src/nara/nara.ts";
 import { listCheckpointsAbout } from "../../src/nara/services/checkpoints/checkpoints-view.ts";
 import { zineSpanNs } from "../../src/nara/sync/zine.ts";
 import { testIdentityNamed } from "../../src/nara/testing/mesh-nara.ts";
 import { createSimulatedCrypto } from "../../src/nara/testing/simulated-crypto.ts";
-import { createNetwork, type Network } from "../support/network.ts";
+import { type AppNetwork, createAppNetwork } from "../support/app-network.ts";
 import { openTab } from "../support/tab.ts";
 
 const crypto = createSimulatedCrypto();
@@ -22,14 +22,14 @@ const crypto = createSimulatedCrypto();
 const witness = testIdentityNamed("witness", crypto);
 
 /** Creates `count` pings from an hour ago, each with a different target. */
-const oldPings = (network: Network, count: number, from = 0): readonly SyncEvent[] =>
+const oldPings = (network: AppNetwork, count: number, from = 0): readonly SyncEvent[] =>
   Array.from({ length: count }, (_, index) => {
     const tsNs = network.clock.nowNs() - 3_600_000_000_000n - BigInt(index + from);
     const payload = { observer: "witness", target: `t${index + from}`, rtt: 20 };
     return signSyncEvent(newSyncEvent("ping", tsNs, payload), "witness", witness.keyPair);
   });
 
-const addEvents = async (nara: Nara, events: readonly SyncEvent[]): Promise<void> => {
+const addEvents = async (nara: AppNara, events: readonly SyncEvent[]): Promise<void> => {
   nara.runtime.keyring.pin("witness", witness.id, witness.publicKey);
   await nara.runtime.ingestion.ingest(events, { path: "import", from: nara.name });
 };
@@ -39,9 +39,9 @@ const addEvents = async (nara: Nara, events: readonly SyncEvent[]): Promise<void
  * that are limited to certain subjects.
  */
 async function historyRequestsDuring(
-  network: Network,
+  network: AppNetwork,
   requester: string,
-  span: Parameters<Network["clock"]["pass"]>[0],
+  span: Parameters<AppNetwork["clock"]["pass"]>[0],
 ): Promise<readonly unknown[]> {
   const before = network.mesh.traffic.length;
   await network.clock.pass(span);
@@ -53,11 +53,11 @@ async function historyRequestsDuring(
 }
 
 const isByWitness = ({ emitter }: SyncEvent): boolean => emitter === "witness";
-const countWitnessEvents = (nara: Nara): number =>
+const countWitnessEvents = (nara: AppNara): number =>
   nara.runtime.ledger.events().filter(isByWitness).length;
 
 test("a nara that starts later fetches the events that it missed", async () => {
-  const network = createNetwork({ crypto, meshLatencyMs: 800 });
+  const network = createAppNetwork({ crypto, meshLatencyMs: 800 });
   const alice = network.join("alice", { meshIp: "100.64.0.1" });
   const bob = network.join("bob", { meshIp: "100.64.0.2" });
   await network.clock.pass({ minutes: 3 });
@@ -83,7 +83,7 @@ test("a nara that starts later fetches the events that it missed", async () => {
  * Creates `count` restart observations from an hour ago, each about a different nara. Samples give
  * priority to such events.
  */
-const oldRestarts = (network: Network, count: number): readonly SyncEvent[] =>
+const oldRestarts = (network: AppNetwork, count: number): readonly SyncEvent[] =>
   Array.from({ length: count }, (_, index) => {
     const tsNs = network.clock.nowNs() - 3_600_000_000_000n - BigInt(index);
     const fields = { type: "restart", importance: 3n, restart_num: 1n, start_time: 5n };
@@ -92,7 +92,7 @@ const oldRestarts = (network: Network, count: number): readonly SyncEvent[] =>
   });
 
 test("a nara fetches the whole history, even if all samples contain the same events", async () => {
-  const network = createNetwork({ crypto, meshLatencyMs: 10 });
+  const network = createAppNetwork({ crypto, meshLatencyMs: 10 });
   const alice = network.join("alice", { meshIp: "100.64.0.1" });
   const bob = network.join("bob", { meshIp: "100.64.0.2" });
   await network.clock.pass({ minutes: 3 });
@@ -105,7 +105,7 @@ test("a nara fetches the whole history, even if all samples contain the same eve
 });
 
 test("a checkpoint about a nara whose id is unknown is requested again later", async () => {
-  const network = createNetwork({ crypto });
+  const network = createAppNetwork({ crypto });
   const join = (name: string, index: number) =>
     network.join(name, { meshIp: `100.64.0.${index + 1}` });
   // Alice has no mesh address, so newcomers learn her id only from her next newspaper.
@@ -128,7 +128,7 @@ test("a checkpoint about a nara whose id is unknown is requested again later", a
 });
 
 test("a nara stops requesting history once its neighbours have sent everything", async () => {
-  const network = createNetwork({ crypto });
+  const network = createAppNetwork({ crypto });
   const names = ["alice", "bob", "carol", "dave"];
   for (const [index, name] of names.entries())
     network.join(name, { meshIp: `100.64.0.${index + 1}` });
@@ -147,7 +147,7 @@ test("a nara stops requesting history once its neighbours have sent everything",
 });
 
 test("if the relay fails during a recovery, the received events are retained and the rest is fetched later", async () => {
-  const network = createNetwork({ crypto, meshLatencyMs: 400 });
+  const network = createAppNetwork({ crypto, meshLatencyMs: 400 });
   const alice = network.join("alice", { meshIp: "100.64.0.1" });
   await network.clock.pass({ minutes: 3 });
   await addEvents(alice, oldPings(network, 2500));
@@ -173,7 +173,7 @@ test("if the relay fails during a recovery, the received events are retained and
 });
 
 test("an unresponsive neighbour does not prevent a nara from querying the other neighbours", async () => {
-  const network = createNetwork({ crypto });
+  const network = createAppNetwork({ crypto });
   network.join("alice", { meshIp: "100.64.0.1" });
   const bob = network.join("bob", { meshIp: "100.64.0.2" });
   await network.clock.pass({ minutes: 3 });
@@ -188,7 +188,7 @@ test("an unresponsive neighbour does not prevent a nara from querying the other 
 });
 
 test("a neighbour that sends invalid responses is abandoned immediately", async () => {
-  const network = createNetwork({ crypto });
+  const network = createAppNetwork({ crypto });
   network.join("alice", { meshIp: "100.64.0.1" });
   await network.clock.pass({ minutes: 3 });
   network.mesh.tamper((response) => ({ ...response, body: response.body.map((byte) => byte ^ 1) }));
@@ -201,7 +201,7 @@ test("a neighbour that sends invalid responses is abandoned immediately", async 
 });
 
 test("a nara without neighbours waits, and queries the first neighbour that joins", async () => {
-  const network = createNetwork({ crypto });
+  const network = createAppNetwork({ crypto });
   const carol = network.join("carol", { meshIp: "100.64.0.3" });
   await network.clock.pass({ minutes: 30 });
   expect(carol.view().mesh).toMatchObject({ recoveryProgress: null, lastRecovery: null });
@@ -213,7 +213,7 @@ test("a nara without neighbours waits, and queries the first neighbour that join
 });
 
 test("only a nara with a larger memory profile periodically fetches recent events that no zine has delivered", async () => {
-  const network = createNetwork({ crypto });
+  const network = createAppNetwork({ crypto });
   const long = { memory: memoryProfile("medium") };
   const alice = network.join("alice", { meshIp: "100.64.0.1", ...long });
   const bob = network.join("bob", { meshIp: "100.64.0.2", ...long });
@@ -232,7 +232,7 @@ test("only a nara with a larger memory profile periodically fetches recent event
 });
 
 test("a missed observation is fetched later, even if many newer events exist", async () => {
-  const network = createNetwork({ crypto });
+  const network = createAppNetwork({ crypto });
   const long = { memory: memoryProfile("medium") };
   const alice = network.join("alice", { meshIp: "100.64.0.1", ...long });
   const bob = network.join("bob", { meshIp: "100.64.0.2", ...long });
@@ -248,7 +248,7 @@ test("a missed observation is fetched later, even if many newer events exist", a
 });
 
 test("the key of an unknown sender is resolved through neighbours, so that its request is served", async () => {
-  const network = createNetwork({ crypto });
+  const network = createAppNetwork({ crypto });
   const alice = network.join("alice", { meshIp: "100.64.0.1" });
   network.join("bob", { meshIp: "100.64.0.2" });
   await network.clock.pass({ minutes: 1 });
@@ -267,7 +267,7 @@ test("the key of an unknown sender is resolved through neighbours, so that its r
 });
 
 test("if no nara is reachable, events are requested once over the plaza and verified", async () => {
-  const network = createNetwork({ crypto });
+  const network = createAppNetwork({ crypto });
   const [alice, dave] = [network.join("alice"), network.join("dave")];
   await network.clock.pass({ minutes: 1 });
   const teasing = alice.tease("dave");
@@ -290,7 +290,7 @@ test("if no nara is reachable, events are requested once over the plaza and veri
 });
 
 test("after a suspend, a nara learns of the naras that started meanwhile, and does not report them as first seen", async () => {
-  const network = createNetwork({ crypto, meshLatencyMs: 10 });
+  const network = createAppNetwork({ crypto, meshLatencyMs: 10 });
   for (const index of [1, 2, 3]) network.join(`old${index}`, { meshIp: `100.64.0.${index}` });
   const { nara: tab, machine } = openTab(network, "tab", "100.64.0.9");
   await network.clock.pass({ minutes: 10 });
@@ -309,7 +309,7 @@ test("after a suspend, a nara learns of the naras that started meanwhile, and do
 });
 
 test("after a suspend, a nara requests the teases that it missed", async () => {
-  const network = createNetwork({ crypto, meshLatencyMs: 10 });
+  const network = createAppNetwork({ crypto, meshLatencyMs: 10 });
   const preferences = { ...defaultPreferences, teasesOthers: false };
   for (const index of [1, 2])
     network.join(`old${index}`, { preferences, meshIp: `100.64.0.${index}` });
@@ -330,8 +330,8 @@ test("after a suspend, a nara requests the teases that it missed", async () => {
 /**
  * Starts three neighbours, of which only the last has stored a tease that targets the nara `tab`.
  */
-async function villageWithTease(): Promise<{ network: Network; leftAtNs: bigint }> {
-  const network = createNetwork({ crypto, meshLatencyMs: 10 });
+async function villageWithTease(): Promise<{ network: AppNetwork; leftAtNs: bigint }> {
+  const network = createAppNetwork({ crypto, meshLatencyMs: 10 });
   const preferences = { ...defaultPreferences, teasesOthers: false };
   const [, , last] = [1, 2, 3].map((index) =>
     network.join(`old${index}`, { preferences, meshIp: `100.64.0.${index}` }),
@@ -356,7 +356,7 @@ test("a returning nara waits for its first neighbours, and then requests its tea
 });
 
 test("after a suspend, a nara sends no zines for a minute", async () => {
-  const network = createNetwork({ crypto, meshLatencyMs: 10 });
+  const network = createAppNetwork({ crypto, meshLatencyMs: 10 });
   network.join("old", { meshIp: "100.64.0.1" });
   const { machine } = openTab(network, "tab", "100.64.0.9");
   await network.clock.pass({ minutes: 10 });
@@ -375,7 +375,7 @@ test("after a suspend, a nara sends no zines for a minute", async () => {
 });
 
 test("a nara that starts together with a crowd fetches history from a neighbour that was online before", async () => {
-  const network = createNetwork({ crypto, meshLatencyMs: 20 });
+  const network = createAppNetwork({ crypto, meshLatencyMs: 20 });
   const memory = memoryProfile("short");
   const alice = network.join("alice", { meshIp: "100.64.0.1" });
   await network.clock.pass({ minutes: 3 });

@@ -2,10 +2,10 @@
 
 import { expect, test } from "vitest";
 import { meshPort, privateDomain } from "../../src/nara/mesh/wire/protocol.ts";
-import { createNetwork } from "../support/network.ts";
+import { createAppNetwork } from "../support/app-network.ts";
 
 test("two naras that met on the plaza can exchange authenticated requests", async () => {
-  const network = createNetwork();
+  const network = createAppNetwork();
   const alice = network.join("alice", { meshIp: "100.64.0.1" });
   const bob = network.join("bob", { meshIp: "100.64.0.2:9000" });
   await network.clock.advance(20_000);
@@ -22,7 +22,7 @@ test("two naras that met on the plaza can exchange authenticated requests", asyn
 });
 
 test("a nara without an address is unreachable", async () => {
-  const network = createNetwork();
+  const network = createAppNetwork();
   const alice = network.join("alice", { meshIp: "100.64.0.1" });
   network.join("bob");
   await network.clock.advance(20_000);
@@ -32,7 +32,7 @@ test("a nara without an address is unreachable", async () => {
 });
 
 test("duplicate events are not shown as dropped, and pings are not in the timeline", async () => {
-  const network = createNetwork({ meshLatencyMs: 5 });
+  const network = createAppNetwork({ meshLatencyMs: 5 });
   const naras = ["alice", "bob", "carol", "dave", "erin", "fox"].map((name, index) =>
     network.join(name, { meshIp: `100.64.0.${index + 1}` }),
   );
@@ -46,7 +46,7 @@ test("duplicate events are not shown as dropped, and pings are not in the timeli
 });
 
 test("members of a private mesh reach each other, and have no address for outsiders", async () => {
-  const network = createNetwork();
+  const network = createAppNetwork();
   const joinPrivately = (name: string) => {
     const meshIp = `${name}.${privateDomain}:${meshPort}`;
     const nara = network.join(name, { meshIp });

@@ -1,12 +1,12 @@
 /** Tests that a nickname reaches other naras within ten seconds, without flooding the plaza. */
 import { expect, test } from "vitest";
+import type { AppNara } from "../../src/app/app-nara.ts";
 import { defaultPreferences } from "../../src/nara/identity/preferences.ts";
-import type { Nara } from "../../src/nara/nara.ts";
 import { createSimulatedCrypto } from "../../src/nara/testing/simulated-crypto.ts";
-import { createNetwork } from "../support/network.ts";
+import { createAppNetwork } from "../support/app-network.ts";
 
 async function startAnaAndBob() {
-  const network = createNetwork({ plazaLatencyMs: 50, crypto: createSimulatedCrypto() });
+  const network = createAppNetwork({ plazaLatencyMs: 50, crypto: createSimulatedCrypto() });
   const [ana, bob] = [network.join("ana"), network.join("bob")];
   await network.clock.pass({ minutes: 5 });
   const renameAna = (nickname: string) => ana.setPreferences({ ...defaultPreferences, nickname });
@@ -14,7 +14,7 @@ async function startAnaAndBob() {
   return { ...network, bob, renameAna, newspapers };
 }
 
-const anasNicknameAt = (nara: Nara) =>
+const anasNicknameAt = (nara: AppNara) =>
   nara.view().neighbours.find(({ name }) => name === "ana")?.nickname;
 
 test("a neighbour sees a nickname being set and removed", async () => {

@@ -7,15 +7,15 @@ import { createECDH, randomBytes } from "node:crypto";
 import { expect, test } from "vitest";
 import { createSystemRandom } from "../../src/adapters/random.ts";
 import { type ApiParams, apiLimits } from "../../src/app/base/server-api.ts";
+import { createMemoryDevice } from "../../src/app/testing/memory-device.ts";
 import { msOf } from "../../src/nara/base/nanoseconds.ts";
 import { err, ok } from "../../src/nara/base/result.ts";
-import { createMemoryDevice } from "../../src/nara/testing/memory-device.ts";
 import { openPushNotifier, type PushResponse } from "../../src/server/api/push.ts";
 import { limits } from "../../src/server/base/limits.ts";
 import { createMetrics } from "../../src/server/base/metrics.ts";
 import { createDailyQuota } from "../../src/server/store/capacity.ts";
 import { createMemoryStore } from "../../src/server/store/memory-store.ts";
-import { createNetwork } from "../support/network.ts";
+import { createAppNetwork } from "../support/app-network.ts";
 import { startPostNetwork } from "../support/post-network.ts";
 
 const keys = {
@@ -34,7 +34,7 @@ const user = (name: string) => ({ name, key: `key of ${name}` });
  * and then accepts every request.
  */
 async function start(...responses: (PushResponse | "network error")[]) {
-  const network = createNetwork({ meshLatencyMs: 20 });
+  const network = createAppNetwork({ meshLatencyMs: 20 });
   const { clock } = network;
   const store = createMemoryStore(clock);
   const [sent, ttlsS, log]: [string[], number[], string[]] = [[], [], []];

@@ -3,31 +3,32 @@
  * (docs/reference/protocol/presence-and-life.md §5).
  */
 import { expect, test } from "vitest";
+import type { AppNara } from "../../src/app/app-nara.ts";
 import { fromUtf8, utf8 } from "../../src/nara/codec/utf8.ts";
 import { newSyncEvent } from "../../src/nara/events/sync-event.ts";
-import type { Nara } from "../../src/nara/nara.ts";
 import type { PlazaTraffic } from "../../src/nara/testing/in-memory-plaza.ts";
 import { createSimulatedCrypto } from "../../src/nara/testing/simulated-crypto.ts";
-import { createNetwork, onlineStates } from "../support/network.ts";
+import { createAppNetwork } from "../support/app-network.ts";
+import { onlineStates } from "../support/network.ts";
 import { openTab } from "../support/tab.ts";
 
 const crypto = createSimulatedCrypto();
 
-const restartsOf = (nara: Nara, name: string): number | undefined =>
+const restartsOf = (nara: AppNara, name: string): number | undefined =>
   nara.view().neighbours.find((neighbour) => neighbour.name === name)?.restarts;
 
-const observationsIn = (nara: Nara, type: string) =>
+const observationsIn = (nara: AppNara, type: string) =>
   nara.runtime.ledger
     .events()
     .filter((event) => event.kind === "observation" && event.payload.type === type);
 
-const missingReportsIn = (nara: Nara) =>
+const missingReportsIn = (nara: AppNara) =>
   observationsIn(nara, "status-change").filter(
     ({ payload }) => "online_state" in payload && payload.online_state === "MISSING",
   );
 
 test("a tab that was frozen for eight hours makes no false reports, and no nara counts a restart for it", async () => {
-  const network = createNetwork({ crypto });
+  const network = createAppNetwork({ crypto });
   const { clock, join } = network;
   const others = ["ana", "bob", "cleo"].map((name) => join(name));
   const { nara: tab, machine } = openTab(network, "tab");
@@ -49,7 +50,7 @@ test("a tab that was frozen for eight hours makes no false reports, and no nara 
 
 test("a nara that thaws just after another frozen nara does not count a restart for it", async () => {
   for (const laterS of [0, 0.5, 1, 1.5, 2, 2.5, 3, 3.5]) {
-    const network = createNetwork({ crypto });
+    const network = createAppNetwork({ crypto });
     const { clock, join } = network;
     join("ana");
     const first = openTab(network, "first");
@@ -69,7 +70,7 @@ test("a nara that thaws just after another frozen nara does not count a restart 
 });
 
 test("a nara that thaws publishes two heartbeats, because one may be lost, and then its hey_there", async () => {
-  const network = createNetwork({ crypto });
+  const network = createAppNetwork({ crypto });
   const { clock, broker, join } = network;
   join("ana");
   const { machine } = openTab(network, "tab");
@@ -88,7 +89,7 @@ test("a nara that thaws publishes two heartbeats, because one may be lost, and t
 });
 
 test("a replayed howdy of a departed nara does not mark it as online", async () => {
-  const { clock, broker, join } = createNetwork({ crypto });
+  const { clock, broker, join } = createAppNetwork({ crypto });
   const ana = join("ana");
   const bob = join("bob");
   await clock.pass({ minutes: 5 });
@@ -112,7 +113,7 @@ test("a replayed howdy of a departed nara does not mark it as online", async () 
 });
 
 test("a nara that responds to pings is not missing, even if it is silent on the plaza", async () => {
-  const { clock, broker, mesh, join } = createNetwork({ crypto, meshLatencyMs: 20 });
+  const { clock, broker, mesh, join } = createAppNetwork({ crypto, meshLatencyMs: 20 });
   const ana = join("ana", { meshIp: "100.64.0.1" });
   join("bob", { meshIp: "100.64.0.2" });
   await clock.pass({ minutes: 4 });
@@ -129,7 +130,7 @@ test("a nara that responds to pings is not missing, even if it is silent on the 
 });
 
 test("an unreachable nara has a longer timeout, because two consecutive heartbeats may be lost", async () => {
-  const { clock, broker, join } = createNetwork({ crypto });
+  const { clock, broker, join } = createAppNetwork({ crypto });
   const ana = join("ana");
   join("bob");
   await clock.pass({ minutes: 4 });
@@ -144,7 +145,7 @@ test("an unreachable nara has a longer timeout, because two consecutive heartbea
 });
 
 test("each of five observers reports a missing nara at most once", async () => {
-  const { clock, broker, join } = createNetwork({ crypto, meshLatencyMs: 5 });
+  const { clock, broker, join } = createAppNetwork({ crypto, meshLatencyMs: 5 });
   const observers = ["ana", "bob", "cleo", "dora", "emil"].map((name, index) =>
     join(name, { meshIp: `100.64.0.${index + 1}` }),
   );
@@ -164,7 +165,7 @@ test("each of five observers reports a missing nara at most once", async () => {
 });
 
 test("a nara that is offline for more than a day is pruned from the neighbours, but its events and key are retained", async () => {
-  const { clock, join } = createNetwork({ crypto });
+  const { clock, join } = createAppNetwork({ crypto });
   const ana = join("ana");
   join("bob");
   const brief = join("brief");
@@ -180,7 +181,7 @@ test("a nara that is offline for more than a day is pruned from the neighbours, 
 });
 
 test("a backfilled restart is not shown in the timeline, but a live one is", async () => {
-  const { clock, join } = createNetwork({ crypto });
+  const { clock, join } = createAppNetwork({ crypto });
   const alice = join("alice");
   for (const name of ["bob", "carol", "dave"]) join(name);
   await clock.pass({ minutes: 1 });

@@ -1,12 +1,13 @@
 /** Tests that the clout shown to a user is stable, and changes only in response to an event. */
 
 import { expect, test } from "vitest";
+import type { AppNara } from "../../src/app/app-nara.ts";
+import { ownCloutService } from "../../src/app/services/own-clout/own-clout.ts";
 import type { OwnCloutView } from "../../src/app/view/view.ts";
 import { defaultPreferences } from "../../src/nara/identity/preferences.ts";
-import type { Nara } from "../../src/nara/nara.ts";
 import { createSimulatedCrypto } from "../../src/nara/testing/simulated-crypto.ts";
 import { unwrap } from "../../src/nara/testing/unwrap.ts";
-import { createNetwork, type Network } from "../support/network.ts";
+import { type AppNetwork, createAppNetwork } from "../support/app-network.ts";
 
 /** With this seed, ana's personality awards clout for postcards. */
 const seed = "sociable";
@@ -16,26 +17,26 @@ const neighbourNames = ["bob", "cleo", "dora", "emil", "finn", "gus"];
  * Opens ana's page. Returns the nara, and a list that records each clout value that the page shows.
  */
 function openPage(
-  network: Network,
+  network: AppNetwork,
   last?: OwnCloutView,
-  options: Parameters<Network["join"]>[1] = { meshIp: "100.64.0.99" },
+  options: Parameters<AppNetwork["join"]>[1] = { meshIp: "100.64.0.99" },
 ) {
   const preferences = { ...defaultPreferences, teasesOthers: false };
   const ana = network.join("ana", { ...options, seed, preferences, isNewborn: last === undefined });
   const shown: OwnCloutView[] = [];
   ana.watch(({ clout }) => void (clout && shown.push(clout)));
-  ana.followClout(last);
+  ana.runtime.apiOf(ownCloutService).follow(last);
   return { ana, shown };
 }
 
-async function close({ clock }: Network, nara: Nara): Promise<void> {
+async function close({ clock }: AppNetwork, nara: AppNara): Promise<void> {
   void nara.stop();
   await clock.pass({ seconds: 1 });
 }
 
 /** Creates a village in which a postcard from ana has just completed its journey. */
 async function afterPostcard() {
-  const network = createNetwork({ meshLatencyMs: 20, crypto: createSimulatedCrypto() });
+  const network = createAppNetwork({ meshLatencyMs: 20, crypto: createSimulatedCrypto() });
   const neighbours = neighbourNames.map((name, index) =>
     network.join(name, { meshIp: `100.64.0.${index + 1}` }),
   );

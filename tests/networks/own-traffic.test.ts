@@ -1,8 +1,9 @@
 /** Tests that the Go implementation would accept every message that our naras publish. */
 import { expect, test } from "vitest";
 import { createSimulatedCrypto } from "../../src/nara/testing/simulated-crypto.ts";
+import { createAppNetwork } from "../support/app-network.ts";
 import { validateSentMessage } from "../support/message-validation.ts";
-import { createNetwork, onlineStates } from "../support/network.ts";
+import { onlineStates } from "../support/network.ts";
 
 const crypto = createSimulatedCrypto();
 
@@ -10,7 +11,7 @@ const crypto = createSimulatedCrypto();
 const names = ["__proto__", "日本語", "a.b_c-9", "x".repeat(63), "constructor"];
 
 test("in two hours, five naras with unusual names publish only messages that the Go implementation accepts", async () => {
-  const { clock, broker, join, errors } = createNetwork({ crypto });
+  const { clock, broker, join, errors } = createAppNetwork({ crypto });
   const naras = names.map((name, index) => join(name, { seed: `soul number ${index}` }));
   await clock.pass({ minutes: 50 });
   broker.cut(names[1] ?? "");

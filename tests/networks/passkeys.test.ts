@@ -1,11 +1,11 @@
 /** Tests what a user's devices know about their passkeys (docs/explanation/devices.md). */
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
+import { createMemoryDevice } from "../../src/app/testing/memory-device.ts";
 import { sha256Hex } from "../../src/nara/codec/sha256.ts";
-import { createMemoryDevice } from "../../src/nara/testing/memory-device.ts";
 import { readWrappedSoul } from "../../src/server/api/sync.ts";
+import { createAppNetwork } from "../support/app-network.ts";
 import { createInspectableStore } from "../support/inspectable-store.ts";
-import { createNetwork } from "../support/network.ts";
 import { startPostNetwork } from "../support/post-network.ts";
 
 test("every device learns the domain of a passkey", async () => {
@@ -22,7 +22,7 @@ test("a passkey of commit 844327d5 stays registered, but counts on no domain", a
   const { key, userData } = JSON.parse(
     readFileSync("tests/fixtures/844327d5/passkey.json", "utf8"),
   );
-  const network = createNetwork();
+  const network = createAppNetwork();
   const store = createInspectableStore(network.clock);
   const { open, done } = await startPostNetwork({ store }, network);
   const ana = await open("ana");

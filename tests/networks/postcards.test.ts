@@ -1,6 +1,7 @@
 /** Tests postcards: their journey from nara to nara, their signature chain and their rate limits. */
 
 import { expect, test } from "vitest";
+import type { AppNara } from "../../src/app/app-nara.ts";
 import type { PostcardsView } from "../../src/app/view/view.ts";
 import { decodeBase64 } from "../../src/nara/codec/base64.ts";
 import { decodeGo, encodeGo } from "../../src/nara/codec/go-types.ts";
@@ -9,7 +10,6 @@ import { createIdentity } from "../../src/nara/identity/identity.ts";
 import { bindSoul } from "../../src/nara/identity/soul.ts";
 import { signRequest } from "../../src/nara/mesh/wire/auth.ts";
 import { meshUrl, type Postcard, postcard } from "../../src/nara/mesh/wire/protocol.ts";
-import type { Nara } from "../../src/nara/nara.ts";
 import {
   isSignedBy,
   newPostcard,
@@ -18,13 +18,14 @@ import {
   withHop,
 } from "../../src/nara/services/postcards/chain.ts";
 import { noticeTopic, parseNotice } from "../../src/nara/services/postcards/notice.ts";
+import { type AppNetwork, createAppNetwork } from "../support/app-network.ts";
 import { browserHost } from "../support/lively-village.ts";
-import { createNetwork, type Network, onlineStates, realCrypto } from "../support/network.ts";
+import { onlineStates, realCrypto } from "../support/network.ts";
 
 const names = ["alice", "bob", "carol", "dave", "erin"];
 
 async function startNaras(...who: readonly string[]) {
-  const network = createNetwork();
+  const network = createAppNetwork();
   const addresses = new Map(who.map((name, index) => [name, `100.64.0.${index + 1}`]));
   const naras = new Map(
     who.map((name) => [name, network.join(name, { meshIp: addresses.get(name) ?? "" })]),
@@ -32,19 +33,19 @@ async function startNaras(...who: readonly string[]) {
   await network.clock.advance(30_000);
   return {
     network,
-    of: (name: string): Nara => naras.get(name) as Nara,
+    of: (name: string): AppNara => naras.get(name) as AppNara,
     addressOf: (name: string): string => addresses.get(name) ?? "",
   };
 }
 
-async function sendPostcard(network: Network, nara: Nara, message: string) {
+async function sendPostcard(network: AppNetwork, nara: AppNara, message: string) {
   const sending = nara.sendPostcard(message);
   await network.clock.advance(60_000);
   return sending;
 }
 
 /** Returns the nara's own events about journeys, formatted as `nara: reason of originator`. */
-const journeysIn = (nara: Nara): readonly string[] =>
+const journeysIn = (nara: AppNara): readonly string[] =>
   nara.runtime.ledger
     .ofKind("social")
     .flatMap(({ kind, payload }) =>

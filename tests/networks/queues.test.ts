@@ -1,25 +1,26 @@
 /** Tests that an item that cannot be processed blocks no other item, and is not lost. */
 
 import { expect, test, vi } from "vitest";
+import type { AppNara } from "../../src/app/app-nara.ts";
 import type { ServerApi } from "../../src/app/base/server-api.ts";
 import { redemptions } from "../../src/app/services/friends/contacts.ts";
 import { messageRecordId, messages } from "../../src/app/services/friends/conversations.ts";
 import { parseCode } from "../../src/app/services/friends/invitation.ts";
+import { createMemoryDevice } from "../../src/app/testing/memory-device.ts";
+import { userDataService } from "../../src/app/user-data/user-data.ts";
 import { err, ok } from "../../src/nara/base/result.ts";
 import { utf8 } from "../../src/nara/codec/utf8.ts";
-import type { Nara } from "../../src/nara/nara.ts";
-import { createMemoryDevice } from "../../src/nara/testing/memory-device.ts";
 import { createVirtualClock } from "../../src/nara/testing/virtual-clock.ts";
 import { createMetrics } from "../../src/server/base/metrics.ts";
 import { StoreError, type Table } from "../../src/server/store/store.ts";
 import { tables } from "../../src/server/store/tables.ts";
 import { createMemoryServer } from "../../src/server/testing/memory-server.ts";
 import { append, readSegments } from "../server/support/api.ts";
-import { createNetwork } from "../support/network.ts";
+import { createAppNetwork } from "../support/app-network.ts";
 import { startPostNetwork } from "../support/post-network.ts";
 
-const keyOf = (nara: Nara): string => nara.runtime.me.publicKey;
-const setAsideBy = (nara: Nara): number => nara.runtime.drops.of("set_aside");
+const keyOf = (nara: AppNara): string => nara.runtime.me.publicKey;
+const setAsideBy = (nara: AppNara): number => nara.runtime.drops.of("set_aside");
 const anyKey = `${"A".repeat(43)}=`;
 
 /** Makes the entries with a prefix unreadable until they are overwritten, like a bad checksum. */
@@ -41,8 +42,9 @@ async function startFriends() {
   const [ana, ben, carl] = [await open("ana"), await open("ben"), await open("carl")];
   const { code } = await done(ana.invite());
   for (const friend of [ben, carl]) await done(friend.acceptInvitation(code));
-  const write = (from: Nara, to: Nara, text: string) => done(from.writeLetter(keyOf(to), text));
-  const letters = async (reader: Nara, friend: Nara) =>
+  const write = (from: AppNara, to: AppNara, text: string) =>
+    done(from.writeLetter(keyOf(to), text));
+  const letters = async (reader: AppNara, friend: AppNara) =>
     (await done(reader.historyWith(keyOf(friend))))
       .filter(({ type }) => type === "letter")
       .map(({ text }) => text);
@@ -101,7 +103,7 @@ test("a friend's unreadable mailbox delays only the letters to that friend", asy
 test("a letter that the server rejects as invalid stays, and the rest of its batch is sent", async () => {
   const { ana, ben, done, letters } = await startFriends();
   const texts = ["x".repeat(20_000), "short"];
-  const stored = ana.runtime.userData.update(({ set }) => {
+  const stored = ana.runtime.apiOf(userDataService).update(({ set }) => {
     for (const [sequence, text] of texts.entries()) {
       const id = messageRecordId(keyOf(ben), String(sequence).repeat(32));
       set(messages, id, { sequence, atMs: 0, isMine: true, content: { type: "letter", text } });
@@ -115,9 +117,9 @@ test("malformed keys in the user data do not invalidate the allowlist", async ()
   const { ana, code, done } = await startFriends();
   for (const key of [`${anyKey}\n`, "no key"])
     await done(
-      ana.runtime.userData.update(({ set }) =>
-        set(redemptions, `${parseCode(code)?.secret} ${key}`, true),
-      ),
+      ana.runtime
+        .apiOf(userDataService)
+        .update(({ set }) => set(redemptions, `${parseCode(code)?.secret} ${key}`, true)),
     );
   await expect(done(ana.invite())).resolves.toBeDefined();
 });
@@ -202,7 +204,7 @@ test("a look-up marks the names that it cannot read, and returns canonical keys 
 });
 
 test("a name that the relay cannot check does not shield an impostor", async () => {
-  const { join, clock } = createNetwork();
+  const { join, clock } = createAppNetwork();
   const findOwners = async (names: readonly string[]) =>
     names.includes("damaged") ? undefined : [{ name: "ben", publicKey: anyKey, meshIp: "" }];
   const ana = join("ana", { meshIp: "100.64.0.1", wrapMesh: (mesh) => ({ ...mesh, findOwners }) });

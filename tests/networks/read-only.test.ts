@@ -3,19 +3,20 @@
  * "Ours" marks a difference from the reference (the Go implementation).
  */
 import { expect, test } from "vitest";
+import type { AppNara } from "../../src/app/app-nara.ts";
 import { utf8 } from "../../src/nara/codec/utf8.ts";
 import { defaultPreferences } from "../../src/nara/identity/preferences.ts";
-import type { Nara } from "../../src/nara/nara.ts";
 import { testIdentityNamed } from "../../src/nara/testing/mesh-nara.ts";
-import { createNetwork, type Network, onlineStates } from "../support/network.ts";
+import { type AppNetwork, createAppNetwork } from "../support/app-network.ts";
+import { onlineStates } from "../support/network.ts";
 
 const readOnlyPreferences = { ...defaultPreferences, readOnly: true };
 const addressOf = { ana: "100.64.0.1", bob: "100.64.0.2", carol: "100.64.0.3", dave: "100.64.0.4" };
 
 /** Starts four naras, of which only ana is read-only. */
 async function startNaras() {
-  const network = createNetwork({ meshLatencyMs: 2 });
-  const join = (name: keyof typeof addressOf): Nara =>
+  const network = createAppNetwork({ meshLatencyMs: 2 });
+  const join = (name: keyof typeof addressOf): AppNara =>
     network.join(name, {
       meshIp: addressOf[name],
       ...(name === "ana" && { preferences: readOnlyPreferences }),
@@ -25,10 +26,10 @@ async function startNaras() {
   return { ...network, ...naras, network };
 }
 
-const publishedBy = ({ broker }: Network, name: string) =>
+const publishedBy = ({ broker }: AppNetwork, name: string) =>
   broker.traffic.filter(({ from }) => from === name);
 
-const requestsBy = ({ mesh }: Network, name: keyof typeof addressOf, path = "/") =>
+const requestsBy = ({ mesh }: AppNetwork, name: keyof typeof addressOf, path = "/") =>
   mesh.traffic.filter(
     ({ from, request }) => from === addressOf[name] && request.target.startsWith(path),
   );
@@ -36,7 +37,7 @@ const requestsBy = ({ mesh }: Network, name: keyof typeof addressOf, path = "/")
 /**
  * Gives `observer` ana's key and address, which it cannot learn because she publishes no hey_there.
  */
-function introduceAna(observer: Nara, ana: Nara): void {
+function introduceAna(observer: AppNara, ana: AppNara): void {
   observer.runtime.mesh.peers.setProven("ana", addressOf.ana);
   observer.runtime.keyring.pin("ana", ana.runtime.me.id, ana.runtime.me.publicKey);
 }

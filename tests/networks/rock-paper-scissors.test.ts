@@ -1,17 +1,17 @@
 /** Tests rock-paper-scissors between neighbours, over the mesh and over the plaza. */
 
 import { expect, test } from "vitest";
-import type { Hand } from "../../src/nara/events/gestures.ts";
+import type { AppNara } from "../../src/app/app-nara.ts";
+import type { Hand } from "../../src/app/base/hands.ts";
 import { defaultPreferences } from "../../src/nara/identity/preferences.ts";
-import type { Nara } from "../../src/nara/nara.ts";
-import { createNetwork } from "../support/network.ts";
+import { createAppNetwork } from "../support/app-network.ts";
 
 async function startTwoNaras({ haveMesh = true } = {}) {
-  const network = createNetwork({ meshLatencyMs: 40 });
+  const network = createAppNetwork({ meshLatencyMs: 40 });
   const alice = network.join("alice", haveMesh ? { meshIp: "100.64.0.1" } : {});
   const bob = network.join("bob", haveMesh ? { meshIp: "100.64.0.2" } : {});
   await network.clock.advance(30_000);
-  const play = async (by: Nara, name: string, hand: Hand) => {
+  const play = async (by: AppNara, name: string, hand: Hand) => {
     const playing = by.play(name, hand);
     await network.clock.advance(20_000);
     return playing;
@@ -19,7 +19,7 @@ async function startTwoNaras({ haveMesh = true } = {}) {
   return { network, alice, bob, play };
 }
 
-const gameEntriesOf = (nara: Nara) => nara.view().timeline.filter(({ kind }) => kind === "game");
+const gameEntriesOf = (nara: AppNara) => nara.view().timeline.filter(({ kind }) => kind === "game");
 
 test("two naras play and agree on the winner, and only the games that a user played count", async () => {
   const { network, alice, bob, play } = await startTwoNaras();

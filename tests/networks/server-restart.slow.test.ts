@@ -148,7 +148,7 @@ test("after a restart, Sybil identities can neither take a visitor's name nor ch
   const all = [...residents, server.openPage("frank")];
   await clock.pass({ minutes: 12 });
   for (const nara of all) {
-    expect(nara.runtime.keyring.keyOf("erin")).toBe(page.me().publicKey);
+    expect(nara.runtime.keyring.keyOf("erin")).toBe(page.status().publicKey);
     expect(lifeOf(nara, "erin")).toEqual(life);
   }
   const reopened = server.openPage("erin");

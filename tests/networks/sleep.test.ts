@@ -3,14 +3,15 @@
  * is normal. Such a nara gets no teases, reports or clout loss for them.
  */
 import { expect, test } from "vitest";
+import type { AppNara } from "../../src/app/app-nara.ts";
 import { secondsOf } from "../../src/nara/base/nanoseconds.ts";
 import { noBadges, unknownHost } from "../../src/nara/identity/host.ts";
 import { createIdentity } from "../../src/nara/identity/identity.ts";
 import { defaultPreferences } from "../../src/nara/identity/preferences.ts";
 import { bindSoul } from "../../src/nara/identity/soul.ts";
-import type { Nara } from "../../src/nara/nara.ts";
 import { createSimulatedCrypto } from "../../src/nara/testing/simulated-crypto.ts";
-import { createNetwork, seedOf } from "../support/network.ts";
+import { createAppNetwork } from "../support/app-network.ts";
+import { seedOf } from "../support/network.ts";
 
 /** The two kinds of host. Other naras can tell them apart only by the badge in the flair. */
 const hosts = {
@@ -29,10 +30,10 @@ const [first = "", second = ""] = Array.from({ length: 99 }, (_, index) => `res-
 
 /** Starts two residents, and returns helpers with which ana visits them. */
 async function createVillage(host: keyof typeof hosts) {
-  const network = createNetwork({ crypto: createSimulatedCrypto(), meshLatencyMs: 20 });
+  const network = createAppNetwork({ crypto: createSimulatedCrypto(), meshLatencyMs: 20 });
   const { clock } = network;
   const reasons = new Set<string>();
-  const startResident = (name: string, meshIp: string): Nara => {
+  const startResident = (name: string, meshIp: string): AppNara => {
     const nara = network.join(name, { meshIp });
     nara.runtime.ledger.onAdd(({ event: { kind, payload } }) => {
       if (kind === "social" && payload.target === "ana" && payload.actor !== "ana")
@@ -45,7 +46,7 @@ async function createVillage(host: keyof typeof hosts) {
   await clock.pass({ minutes: 3 });
   const preferences = { ...defaultPreferences, teasesOthers: false };
   const open = () => network.join("ana", { host: hosts[host], preferences, meshIp: "100.64.0.9" });
-  const stop = (nara: Nara) => Promise.all([nara.stop(), clock.pass({ seconds: 10 })]);
+  const stop = (nara: AppNara) => Promise.all([nara.stop(), clock.pass({ seconds: 10 })]);
   return {
     ...network,
     resident,
@@ -65,7 +66,7 @@ async function createVillage(host: keyof typeof hosts) {
      * Stops ana so that her chau reaches nobody, and waits until the residents report her as
      * missing.
      */
-    async crash(ana: Nara): Promise<void> {
+    async crash(ana: AppNara): Promise<void> {
       network.broker.cut("ana");
       network.mesh.unplug("100.64.0.9");
       await stop(ana);

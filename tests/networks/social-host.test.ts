@@ -3,17 +3,18 @@
  * (docs/reference/protocol/presence-and-life.md §4).
  */
 import { expect, test } from "vitest";
+import { createAppNara } from "../../src/app/app-nara.ts";
 import { noMesh } from "../../src/nara/base/ports.ts";
 import { type HostInfo, noBadges } from "../../src/nara/identity/host.ts";
 import { createIdentity } from "../../src/nara/identity/identity.ts";
 import { defaultPreferences } from "../../src/nara/identity/preferences.ts";
 import { bindSoul } from "../../src/nara/identity/soul.ts";
-import { createNara } from "../../src/nara/nara.ts";
 import { createSeededRandom } from "../../src/nara/testing/seeded-random.ts";
-import { createNetwork, type Network, onlineStates, realCrypto } from "../support/network.ts";
+import { type AppNetwork, createAppNetwork } from "../support/app-network.ts";
+import { onlineStates, realCrypto } from "../support/network.ts";
 
-function joinWithHost({ clock, broker }: Network, name: string, host?: HostInfo) {
-  const nara = createNara({
+function joinWithHost({ clock, broker }: AppNetwork, name: string, host?: HostInfo) {
+  const nara = createAppNara({
     identity: createIdentity(bindSoul(new Uint8Array(32).fill(3), name), name),
     ...(host !== undefined && { host }),
     ports: {
@@ -30,11 +31,11 @@ function joinWithHost({ clock, broker }: Network, name: string, host?: HostInfo)
   return nara;
 }
 
-const statusesOf = ({ published }: Network, name: string) =>
+const statusesOf = ({ published }: AppNetwork, name: string) =>
   published(`nara/newspaper/${name}`).map(({ Status }) => Status as Record<string, unknown>);
 
 test("an unknown host is published as zeros without a badge, except the nara's uptime", async () => {
-  const network = createNetwork();
+  const network = createAppNetwork();
   joinWithHost(network, "ana");
   await network.clock.pass({ minutes: 5 });
   const status = statusesOf(network, "ana").at(-1);
@@ -54,7 +55,7 @@ test("an unknown host is published as zeros without a badge, except the nara's u
 });
 
 test("a nara on a busy machine is less chatty, and its badge shows why", async () => {
-  const network = createNetwork();
+  const network = createAppNetwork();
   let load = 0.05;
   const host: HostInfo = {
     load: () => load,
@@ -81,7 +82,7 @@ test("a nara on a busy machine is less chatty, and its badge shows why", async (
 });
 
 test("during quiet hours, a nara publishes only heartbeats and rare newspapers, and is not missing", async () => {
-  const network = createNetwork();
+  const network = createAppNetwork();
   const { clock, join, broker } = network;
   const bob = join("bob");
   let minute = 12 * 60;

@@ -4,6 +4,7 @@
  */
 
 import { expect, test } from "vitest";
+import type { AppNara } from "../../src/app/app-nara.ts";
 import { secondsOf } from "../../src/nara/base/nanoseconds.ts";
 import { encodeBase64 } from "../../src/nara/codec/base64.ts";
 import { utf8 } from "../../src/nara/codec/utf8.ts";
@@ -15,15 +16,15 @@ import {
   cloutResponse,
   residentEndpoints,
 } from "../../src/nara/mesh/endpoints/resident-endpoints.ts";
-import type { Nara } from "../../src/nara/nara.ts";
 import { encodeStatus, zeroStatus } from "../../src/nara/neighbours/status.ts";
 import { encodeNewspaper } from "../../src/nara/services/presence/newspaper.ts";
 import { addEvent } from "../../src/nara/testing/add-event.ts";
 import { createSimulatedCrypto } from "../../src/nara/testing/simulated-crypto.ts";
 import { unwrap } from "../../src/nara/testing/unwrap.ts";
-import { createNetwork, onlineStates, realCrypto, seedOf } from "../support/network.ts";
+import { createAppNetwork } from "../support/app-network.ts";
+import { onlineStates, realCrypto, seedOf } from "../support/network.ts";
 
-const teasesIn = (nara: Nara) =>
+const teasesIn = (nara: AppNara) =>
   nara.runtime.ledger
     .events()
     .flatMap((event) =>
@@ -35,7 +36,7 @@ const teasesIn = (nara: Nara) =>
 const names = ["ana", "bob", "cleo", "dora", "emil", "finn", "gus", "hana"];
 
 function startNaras(joining: readonly string[] = names) {
-  const network = createNetwork({ meshLatencyMs: 5 });
+  const network = createAppNetwork({ meshLatencyMs: 5 });
   const naras = joining.map((name, index) =>
     network.join(name, { meshIp: `100.64.0.${index + 1}` }),
   );
@@ -68,7 +69,7 @@ test("a nara with automatic teases disabled still teases on its user's command",
   for (const nara of quiet)
     await nara.setPreferences({ ...defaultPreferences, teasesOthers: false });
   await clock.pass({ minutes: 30 });
-  const ownTeases = (nara: Nara) => teasesIn(nara).filter(({ actor }) => actor === nara.name);
+  const ownTeases = (nara: AppNara) => teasesIn(nara).filter(({ actor }) => actor === nara.name);
   expect(naras.flatMap(ownTeases).length).toBeGreaterThan(0);
   expect(quiet.flatMap(ownTeases)).toEqual([]);
   expect((await waitFor(clock, naras[0]!.tease("bob"))).ok).toBe(true);
@@ -154,7 +155,7 @@ test.each([
   ["the plaza and the mesh", "100.64.0.1"],
   ["only the plaza", undefined],
 ])("a user sees each tease from a nara that uses %s", async (_, meshIp) => {
-  const { clock, join } = createNetwork({ crypto: createSimulatedCrypto() });
+  const { clock, join } = createAppNetwork({ crypto: createSimulatedCrypto() });
   const preferences = { ...defaultPreferences, teasesOthers: false };
   const ana = join("ana", { preferences, ...(meshIp && { meshIp }) });
   const bob = join("bob", { preferences, transport: "mqtt" });
@@ -168,7 +169,7 @@ test.each([
   }
   // If ana uses only the plaza, cleo learns of the tease from dora's zine.
   await clock.pass({ minutes: 5 });
-  const isShown = (nara: Nara): boolean =>
+  const isShown = (nara: AppNara): boolean =>
     nara.view().timeline.filter(({ text }) => text === `ana teases ${nara.name}`).length === 1;
   expect(teased.map(isShown)).toEqual([true, true, true]);
   // The personalities of bob and cleo ignore such teases, so their ledgers do not store them.
@@ -176,7 +177,7 @@ test.each([
 });
 
 test("a user sees their own tease once, even if their nara's personality ignores such teases", async () => {
-  const { clock, join } = createNetwork({ crypto: createSimulatedCrypto() });
+  const { clock, join } = createAppNetwork({ crypto: createSimulatedCrypto() });
   const preferences = { ...defaultPreferences, teasesOthers: false };
   const bob = join("bob", { preferences, transport: "mqtt" });
   join("dora", { preferences });
@@ -223,10 +224,10 @@ test("a nara whose user has disabled trends follows none", async () => {
   const plain = naras.slice(0, 4);
   for (const nara of plain)
     await nara.setPreferences({ ...defaultPreferences, followsTrends: false });
-  const followers = new Set<Nara>();
+  const followers = new Set<AppNara>();
   for (let minute = 0; minute < 240 && followers.size < 2; minute++) {
     await clock.pass({ minutes: 1 });
-    for (const nara of naras) if (nara.me().trend !== "") followers.add(nara);
+    for (const nara of naras) if (nara.status().trend !== "") followers.add(nara);
   }
   expect(followers.size).toBeGreaterThan(0);
   expect(plain.filter((nara) => followers.has(nara))).toEqual([]);
@@ -279,7 +280,7 @@ test("in stealth mode, a newspaper contains only the name and appearance", async
 });
 
 test("an invalid trend is stripped and counted", async () => {
-  const { clock, broker, join } = createNetwork();
+  const { clock, broker, join } = createAppNetwork();
   const ana = join("ana");
   await clock.pass({ minutes: 1 });
   const eve = createEve("eve");
@@ -298,11 +299,11 @@ test("an invalid trend is stripped and counted", async () => {
 });
 
 test("a nara that restarts is not teased for leaving its trend", async () => {
-  const { clock, join } = createNetwork({ crypto: createSimulatedCrypto() });
+  const { clock, join } = createAppNetwork({ crypto: createSimulatedCrypto() });
   const naras = names.map((name) => join(name));
-  const followersOf = (trend: string) => naras.filter((nara) => nara.me().trend === trend);
+  const followersOf = (trend: string) => naras.filter((nara) => nara.status().trend === trend);
   const findFollower = () =>
-    naras.find(({ me }) => me().trend !== "" && followersOf(me().trend).length >= 5);
+    naras.find(({ status }) => status().trend !== "" && followersOf(status().trend).length >= 5);
   for (let minute = 0; minute < 240 && findFollower() === undefined; minute++) {
     await clock.pass({ minutes: 1 });
   }
@@ -358,7 +359,7 @@ async function waitFor<Value>(
 test("a wave reaches its target, and changes no clout", async () => {
   const { clock, naras } = startNaras(["ana", "bob"]);
   await clock.pass({ minutes: 1 });
-  const [ana, bob] = naras as [Nara, Nara];
+  const [ana, bob] = naras as [AppNara, AppNara];
   expect(await waitFor(clock, ana.wave("bob"))).toMatchObject({ ok: true });
   const line = bob.view().timeline.find(({ text }) => text === "ana waves at bob");
   expect(line).toMatchObject({ icon: "👋", about: "ana", signed: true });
@@ -372,7 +373,7 @@ test("a wave reaches its target, and changes no clout", async () => {
 });
 
 test("a page fetches the actual opinions of its bootstrap peers, and queries no other nara", async () => {
-  const { clock, join } = createNetwork({ meshLatencyMs: 5 });
+  const { clock, join } = createAppNetwork({ meshLatencyMs: 5 });
   const publicKey = encodeBase64(realCrypto.keyPair(seedOf("ana of the seed")).publicKey);
   const bootstrapPeers = [{ name: "ana", publicKey }];
   const [ana, , page] = ["ana", "bob", "page"].map((name, index) =>
@@ -381,7 +382,7 @@ test("a page fetches the actual opinions of its bootstrap peers, and queries no 
       bootstrapPeers,
       extraEndpoints: name === "page" ? [] : residentEndpoints,
     }),
-  ) as [Nara, Nara, Nara];
+  ) as [AppNara, AppNara, AppNara];
   await clock.pass({ minutes: 1 });
   // Add an event that only ana has, so that the page cannot estimate her opinion correctly.
   const timeout = { type: "observation", actor: "ana", target: "page", reason: "journey-timeout" };
@@ -409,7 +410,7 @@ test("a page fetches the actual opinions of its bootstrap peers, and queries no 
 test("a nara that has carried a postcard can reply to it with a stamp", async () => {
   const { clock, naras } = startNaras(["ana", "bob"]);
   await clock.pass({ minutes: 1 });
-  const [ana, bob] = naras as [Nara, Nara];
+  const [ana, bob] = naras as [AppNara, AppNara];
   expect((await waitFor(clock, ana.sendPostcard("who has my umbrella?"))).ok).toBe(true);
   const [card] = bob.view().postcards.carriedCards;
   expect(card).toMatchObject({

@@ -1,18 +1,18 @@
 /** Tests the local copy of the note on the user's device (docs/explanation/stash.md). */
 
 import { expect, test } from "vitest";
-import type { DeviceStore } from "../../src/nara/base/ports.ts";
-import type { Nara } from "../../src/nara/nara.ts";
-import { createMemoryDevice } from "../../src/nara/testing/memory-device.ts";
+import type { AppNara } from "../../src/app/app-nara.ts";
+import type { DeviceStore } from "../../src/app/base/app-ports.ts";
+import { createMemoryDevice } from "../../src/app/testing/memory-device.ts";
 import { createSimulatedCrypto } from "../../src/nara/testing/simulated-crypto.ts";
 import { unwrap } from "../../src/nara/testing/unwrap.ts";
-import { createNetwork } from "../support/network.ts";
+import { createAppNetwork } from "../support/app-network.ts";
 
 const confidantNames = ["bob", "carol", "dave"];
 
 /** Creates a scene in which Alice has saved a note on her laptop, and three confidants store it. */
 async function saveOnLaptop() {
-  const { clock, join } = createNetwork({ crypto: createSimulatedCrypto() });
+  const { clock, join } = createAppNetwork({ crypto: createSimulatedCrypto() });
   const startConfidants = () =>
     confidantNames.map((name, index) => join(name, { meshIp: `100.64.0.${index + 2}` }));
   const open = async (deviceStore: DeviceStore | undefined, seconds: number) => {
@@ -20,9 +20,9 @@ async function saveOnLaptop() {
     await clock.pass({ seconds });
     return nara;
   };
-  const stop = (...naras: readonly Nara[]) =>
+  const stop = (...naras: readonly AppNara[]) =>
     Promise.all([...naras.map((nara) => nara.stop()), clock.pass({ minutes: 1 })]);
-  const save = async (nara: Nara, text: string) =>
+  const save = async (nara: AppNara, text: string) =>
     (await Promise.all([nara.writeNote(text), clock.pass({ seconds: 15 })]))[0];
   const laptop = createMemoryDevice();
   const confidants = startConfidants();
@@ -31,7 +31,7 @@ async function saveOnLaptop() {
   return { clock, join, startConfidants, open, stop, save, laptop, confidants, alice };
 }
 
-const textsOf = async (nara: Nara) => {
+const textsOf = async (nara: AppNara) => {
   const { note, earlier } = await unwrap(nara.readNote());
   return [note?.text, earlier?.text];
 };

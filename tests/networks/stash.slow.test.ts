@@ -4,14 +4,14 @@
  */
 
 import { assert, expect, test } from "vitest";
+import type { AppNara } from "../../src/app/app-nara.ts";
 import type { StashView } from "../../src/app/view/view.ts";
 import { fromUtf8 } from "../../src/nara/codec/utf8.ts";
 import { memoryProfile } from "../../src/nara/identity/host.ts";
-import type { Nara } from "../../src/nara/nara.ts";
 import { refreshTopic, stashRequest } from "../../src/nara/services/stash/messages.ts";
 import { createSimulatedCrypto } from "../../src/nara/testing/simulated-crypto.ts";
 import { unwrap } from "../../src/nara/testing/unwrap.ts";
-import { createNetwork, type Network } from "../support/network.ts";
+import { type AppNetwork, createAppNetwork } from "../support/app-network.ts";
 
 const crypto = createSimulatedCrypto();
 
@@ -20,9 +20,9 @@ const addressOf = (name: string): string =>
   `100.64.0.${["alice", ...confidantNames, "erin", "frank"].indexOf(name) + 1}`;
 
 async function startNaras(...who: readonly string[]) {
-  const network = createNetwork({ crypto });
-  const naras = new Map<string, Nara>();
-  const join = (name: string, seed?: string): Nara => {
+  const network = createAppNetwork({ crypto });
+  const naras = new Map<string, AppNara>();
+  const join = (name: string, seed?: string): AppNara => {
     const meshIp = addressOf(name);
     const nara = network.join(name, { meshIp, ...(seed === undefined ? {} : { seed }) });
     naras.set(name, nara);
@@ -30,20 +30,20 @@ async function startNaras(...who: readonly string[]) {
   };
   for (const name of who) join(name);
   await network.clock.advance(30_000);
-  return { network, join, of: (name: string): Nara => naras.get(name) as Nara };
+  return { network, join, of: (name: string): AppNara => naras.get(name) as AppNara };
 }
 
-async function writeNote(network: Network, nara: Nara, text: string) {
+async function writeNote(network: AppNetwork, nara: AppNara, text: string) {
   const writing = nara.writeNote(text);
   await network.clock.advance(40_000);
   return writing;
 }
 
-const confidantsOf = (nara: Nara): readonly string[] => nara.view().stash.confidants;
-const countStoredBy = (nara: Nara): number => nara.view().stash.keeping.owners;
+const confidantsOf = (nara: AppNara): readonly string[] => nara.view().stash.confidants;
+const countStoredBy = (nara: AppNara): number => nara.view().stash.keeping.owners;
 
 /** Stops a nara, which loses all state except its soul. */
-async function stopNara(network: Network, nara: Nara): Promise<void> {
+async function stopNara(network: AppNetwork, nara: AppNara): Promise<void> {
   const stopping = nara.stop();
   await network.clock.advance(1000);
   await stopping;
@@ -264,7 +264,7 @@ test("watchers are notified about changes of the stash", async () => {
 });
 
 test("a confidant stores only as many notes as its memory profile allows", async () => {
-  const network = createNetwork({ crypto });
+  const network = createAppNetwork({ crypto });
   const confidant = network.join("keeper", {
     meshIp: "100.64.1.1",
     memory: memoryProfile("short"),
@@ -400,11 +400,11 @@ test("a stale copy that is recovered first does not overwrite the newer ones", a
 
 /** Creates a scene in which Alice has written a note among `count` neighbours, and has left. */
 async function leaveNoteAmong(count: number) {
-  const network = createNetwork({ crypto });
+  const network = createAppNetwork({ crypto });
   const others = Array.from({ length: count }, (_, index) =>
     network.join(`friend-${index}`, { meshIp: `100.64.1.${index + 1}` }),
   );
-  const openAlice = (): Nara => network.join("alice", { meshIp: addressOf("alice") });
+  const openAlice = (): AppNara => network.join("alice", { meshIp: addressOf("alice") });
   const holders = () => others.filter((nara) => countStoredBy(nara) > 0);
   const alice = openAlice();
   await network.clock.pass({ minutes: 1 });

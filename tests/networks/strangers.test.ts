@@ -4,10 +4,10 @@
  */
 
 import { beforeAll, expect, test } from "vitest";
+import type { AppNara } from "../../src/app/app-nara.ts";
 import { type NaraViewDelta, withDelta } from "../../src/app/view/view-parts.ts";
 import { social } from "../../src/nara/events/social.ts";
 import { generateName } from "../../src/nara/identity/names.ts";
-import type { Nara } from "../../src/nara/nara.ts";
 import { builtInService } from "../../src/nara/runtime/service.ts";
 import { unwrap } from "../../src/nara/testing/unwrap.ts";
 import type { StrangerPolicy } from "../../src/shared/server-contract.ts";
@@ -18,7 +18,7 @@ import { startPostNetwork } from "../support/post-network.ts";
 
 const stranger = generateName("stranger");
 
-const strangersOf = (nara: Nara, policy: StrangerPolicy) =>
+const strangersOf = (nara: AppNara, policy: StrangerPolicy) =>
   identifyStrangers(nara, { current: () => policy, onChange: () => () => {} });
 
 const spammer = () =>
@@ -44,8 +44,8 @@ async function startVillage() {
   ana.watch((delta) => deltas.push(delta));
   const [ben, ...strangers] = [
     await open("ben", { host }),
-    await open(stranger, { host, extraServices: [spammer()] }),
-    await open("spam-name", { host, extraServices: [spammer()] }),
+    await open(stranger, { host, services: [spammer()] }),
+    await open("spam-name", { host, services: [spammer()] }),
   ] as const;
   await done(ben.setPreferences({ nickname: "Benito" }));
   await done(ben.acceptInvitation((await done(ana.invite())).code));
@@ -67,7 +67,7 @@ beforeAll(async () => {
   village = await startVillage();
 }, 60_000);
 
-const messagesFor = (nara: Nara, policy: StrangerPolicy) =>
+const messagesFor = (nara: AppNara, policy: StrangerPolicy) =>
   filterView(nara.view(), strangersOf(nara, policy)).postcards.carriedCards.map(
     ({ message, foldedMessage }) => (foldedMessage ? { message, foldedMessage } : message),
   );

@@ -2,24 +2,25 @@
 
 import * as v from "valibot";
 import { expect, test } from "vitest";
+import type { AppNara } from "../../src/app/app-nara.ts";
+import type { DeviceStore } from "../../src/app/base/app-ports.ts";
 import type { ApiError, ServerApi } from "../../src/app/base/server-api.ts";
 import { messageRecordId, messages } from "../../src/app/services/friends/conversations.ts";
+import { createMemoryDevice } from "../../src/app/testing/memory-device.ts";
 import { collection } from "../../src/app/user-data/records.ts";
-import type { DeviceStore } from "../../src/nara/base/ports.ts";
+import { userDataService } from "../../src/app/user-data/user-data.ts";
 import { err } from "../../src/nara/base/result.ts";
-import type { Nara } from "../../src/nara/nara.ts";
-import { createMemoryDevice } from "../../src/nara/testing/memory-device.ts";
 import { unwrap } from "../../src/nara/testing/unwrap.ts";
 import { tables } from "../../src/server/store/tables.ts";
 import type { MemoryServerOptions } from "../../src/server/testing/memory-server.ts";
+import { createAppNetwork } from "../support/app-network.ts";
 import { createInspectableStore } from "../support/inspectable-store.ts";
-import { createNetwork } from "../support/network.ts";
 import { startPostNetwork } from "../support/post-network.ts";
 
-const friendOf = (nara: Nara) => nara.view().friends.all[0]!;
+const friendOf = (nara: AppNara) => nara.view().friends.all[0]!;
 
 async function startServer(options: MemoryServerOptions = {}) {
-  const base = createNetwork();
+  const base = createAppNetwork();
   const store = createInspectableStore(base.clock);
   const network = await startPostNetwork({ ...options, store }, base);
   const { open, done } = network;
@@ -29,12 +30,12 @@ async function startServer(options: MemoryServerOptions = {}) {
     ...network,
     store,
     openLaptop: () => open("ana", { deviceStore: laptop }),
-    write: (nara: Nara, text: string) => done(nara.writeLetter(friendOf(nara).key, text)),
-    lettersOf: async (nara: Nara) =>
+    write: (nara: AppNara, text: string) => done(nara.writeLetter(friendOf(nara).key, text)),
+    lettersOf: async (nara: AppNara) =>
       (await done(nara.historyWith(friendOf(nara).key)))
         .filter(({ type }) => type === "letter")
         .map(({ text }) => text),
-    storedBytesOf: async (nara: Nara) =>
+    storedBytesOf: async (nara: AppNara) =>
       (await store.snapshot())
         .filter(({ table, key }) => table === segments && key.startsWith(nara.runtime.me.publicKey))
         .reduce((sum, { value }) => sum + value.length, 0),
@@ -218,7 +219,7 @@ test("a letter costs as much after 10,000 others as after 10, and deleting them 
   const { phone, cost, write, done, storedBytesOf } = await startFriends();
   const { key } = friendOf(phone);
   const measureAfter = async (count: number) => {
-    const filled = phone.runtime.userData.update((transaction) => {
+    const filled = phone.runtime.apiOf(userDataService).update((transaction) => {
       const content = { type: "letter", text: "word ".repeat(40) } as const;
       for (let sequence = 0; sequence < count; sequence++)
         transaction.set(messages, messageRecordId(key, String(sequence)), {
@@ -246,7 +247,11 @@ test("large records are merged too, so that they do not exhaust the number of se
   const large = collection("large", v.string());
   for (let index = 0; index < 40; index++) {
     const value = "x".repeat(6000);
-    await done(phone.runtime.userData.update((changes) => changes.set(large, `${index}`, value)));
+    await done(
+      phone.runtime
+        .apiOf(userDataService)
+        .update((changes) => changes.set(large, `${index}`, value)),
+    );
   }
   const stored = (await store.snapshot()).filter(
     ({ table }) => table === store.table(tables.segments),
@@ -256,7 +261,7 @@ test("large records are merged too, so that they do not exhaust the number of se
 
 test("an upload after a deletion frees space, even while other records are pending", async () => {
   const { phone, done, hooks, storedBytesOf } = await startFriends();
-  const { userData } = phone.runtime;
+  const userData = phone.runtime.apiOf(userDataService);
   const large = collection("large", v.string());
   const store = (sizesKb: Record<string, number>) =>
     done(

@@ -11,11 +11,12 @@ import { fromUtf8 } from "../../src/nara/codec/utf8.ts";
 import { reportedPresence } from "../../src/nara/life/reports.ts";
 import { meshUrl } from "../../src/nara/mesh/wire/protocol.ts";
 import { createSimulatedCrypto } from "../../src/nara/testing/simulated-crypto.ts";
-import { createNetwork, type Network, onlineStates } from "../support/network.ts";
+import { type AppNetwork, createAppNetwork } from "../support/app-network.ts";
+import { onlineStates } from "../support/network.ts";
 import { openTab } from "../support/tab.ts";
 
-const createFastNetwork = (): Network =>
-  createNetwork({ crypto: createSimulatedCrypto(), plazaLatencyMs: 20, meshLatencyMs: 20 });
+const createFastNetwork = (): AppNetwork =>
+  createAppNetwork({ crypto: createSimulatedCrypto(), plazaLatencyMs: 20, meshLatencyMs: 20 });
 
 interface SentZine {
   readonly from: string;
@@ -23,7 +24,7 @@ interface SentZine {
 }
 
 /** Returns all zines that were sent, in requests and in responses. */
-const zinesIn = ({ mesh }: Network): readonly SentZine[] =>
+const zinesIn = ({ mesh }: AppNetwork): readonly SentZine[] =>
   mesh.traffic
     .filter(({ request }) => request.target === "/gossip/zine")
     .flatMap(({ request, response }) => [request.body, response.body])

@@ -5,19 +5,19 @@
 
 import fc from "fast-check";
 import { expect, test } from "vitest";
+import type { AppNara } from "../../src/app/app-nara.ts";
 import { secondsOf } from "../../src/nara/base/nanoseconds.ts";
 import { fromUtf8, utf8 } from "../../src/nara/codec/utf8.ts";
-import type { Nara } from "../../src/nara/nara.ts";
 import { createNaraWebApi } from "../../src/nara/nara-web-api.ts";
 import { createSimulatedCrypto } from "../../src/nara/testing/simulated-crypto.ts";
 import { unwrap } from "../../src/nara/testing/unwrap.ts";
-import { createNetwork } from "../support/network.ts";
+import { createAppNetwork } from "../support/app-network.ts";
 import { createScriptedNara } from "../support/scripted-nara.ts";
 
 /** Starts alice, a complete nara. Bob is only a key pair, whose messages the test publishes. */
 async function startAlice() {
   const crypto = createSimulatedCrypto();
-  const network = createNetwork({ crypto });
+  const network = createAppNetwork({ crypto });
   const { clock, broker } = network;
   const alice = network.join("alice", { meshIp: "100.64.0.1" });
   alice.setWebApi(createNaraWebApi);
@@ -40,7 +40,7 @@ async function startAlice() {
   return { alice, bob, clock, crypto, errors: network.errors, publish, requestVote };
 }
 
-async function webJson(nara: Nara, target: string) {
+async function webJson(nara: AppNara, target: string) {
   const response = await nara.webApi?.handle({
     method: "GET",
     target,

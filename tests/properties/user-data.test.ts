@@ -5,10 +5,10 @@
 import fc from "fast-check";
 import * as v from "valibot";
 import { expect, test } from "vitest";
+import { createMemoryDevice } from "../../src/app/testing/memory-device.ts";
 import { collection, type DataRecord } from "../../src/app/user-data/records.ts";
 import { createUserData } from "../../src/app/user-data/user-data.ts";
-import { alwaysEnglish } from "../../src/nara/base/texts.ts";
-import { createMemoryDevice } from "../../src/nara/testing/memory-device.ts";
+import * as english from "../../src/locales/en/nara.ts";
 
 const numbers = collection("numbers", v.number());
 
@@ -27,7 +27,7 @@ const edits = fc.array(edit);
 function createReplica(device = createMemoryDevice()) {
   let nowMs = 0;
   const clock = { nowNs: () => BigInt(nowMs * 1e6) };
-  const data = createUserData({ device, publicKey: "key", clock, texts: alwaysEnglish, warn() {} });
+  const data = createUserData({ device, publicKey: "key", clock, texts: () => english, warn() {} });
   return {
     data,
     async apply(changes: readonly Edit[]): Promise<DataRecord[]> {

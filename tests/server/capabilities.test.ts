@@ -1,8 +1,8 @@
 /** Tests that the server announces exactly what it provides (docs/reference/capabilities.md). */
 import { expect, onTestFinished, test } from "vitest";
+import { createMemoryDevice } from "../../src/app/testing/memory-device.ts";
 import { createNara } from "../../src/library/node.ts";
 import { err } from "../../src/nara/base/result.ts";
-import { createMemoryDevice } from "../../src/nara/testing/memory-device.ts";
 import { unwrap } from "../../src/nara/testing/unwrap.ts";
 import {
   allCapabilities,

@@ -4,6 +4,7 @@ import { once } from "node:events";
 import { createServer } from "node:net";
 import { inspect } from "node:util";
 import { expect, onTestFinished, test, vi } from "vitest";
+import { createMemoryDevice } from "../../src/app/testing/memory-device.ts";
 import {
   ConnectionError,
   createNara,
@@ -12,7 +13,6 @@ import {
   type NaraOptions,
   service,
 } from "../../src/library/node.ts";
-import { createMemoryDevice } from "../../src/nara/testing/memory-device.ts";
 import { unwrap } from "../../src/nara/testing/unwrap.ts";
 import { freePort } from "../e2e/support/free-port.ts";
 import { takeName } from "../support/take-name.ts";

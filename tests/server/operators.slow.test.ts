@@ -10,12 +10,12 @@ import { WebSocket } from "ws";
 import { createSystemClock } from "../../src/adapters/clock.ts";
 import { createSystemRandom } from "../../src/adapters/random.ts";
 import { connectToServer, socketUrl } from "../../src/adapters/server-connection.ts";
+import { createAppNara } from "../../src/app/app-nara.ts";
+import { teaseTopics } from "../../src/app/base/characters.ts";
 import { createNara } from "../../src/library/node.ts";
 import { heyThereTopic } from "../../src/nara/events/presence.ts";
-import { teaseTopics } from "../../src/nara/events/social.ts";
 import { decodeSyncEvent } from "../../src/nara/events/sync-event.ts";
 import { mintIdentity } from "../../src/nara/identity/identity.ts";
-import { createNara as createAnyNara } from "../../src/nara/nara.ts";
 import { findProgram } from "../e2e/support/mosquitto.ts";
 import { startProgram } from "../e2e/support/program.ts";
 import { browserHost } from "../support/lively-village.ts";
@@ -72,7 +72,7 @@ async function browserNaraAt({ onTestFinished }: TestContext, { url }: StartedSe
     random,
   });
   const ports = { clock, random, crypto: realCrypto, log: () => {}, ...connection };
-  const nara = createAnyNara({ identity, host: browserHost, ports });
+  const nara = createAppNara({ identity, host: browserHost, ports, server: connection.server });
   onTestFinished(nara.stop);
   await nara.start();
   return nara;

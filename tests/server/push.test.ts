@@ -3,10 +3,10 @@
 import { createPublicKey, verify } from "node:crypto";
 import { expect, onTestFinished, test } from "vitest";
 import { createSystemClock } from "../../src/adapters/clock.ts";
+import type { ServiceCommands } from "../../src/app/services/service-list.ts";
 import type { NaraView } from "../../src/app/view/view-parts.ts";
 import { createNara } from "../../src/library/node.ts";
 import { msOf } from "../../src/nara/base/nanoseconds.ts";
-import type { ServiceCommands } from "../../src/nara/services/service-list.ts";
 import { openWebPushClient } from "../../src/server/api/push.ts";
 import { createMetrics } from "../../src/server/base/metrics.ts";
 import { createClientIps } from "../../src/server/entry/client-ips.ts";

@@ -2,10 +2,11 @@
  * A village under virtual time whose residents entertain visitors with waves, teases and postcards,
  * as on a server.
  */
+
+import type { AppNara } from "../../src/app/app-nara.ts";
 import { msOf } from "../../src/nara/base/nanoseconds.ts";
 import { encodeBase64 } from "../../src/nara/codec/base64.ts";
 import { unknownHost } from "../../src/nara/identity/host.ts";
-import type { Nara } from "../../src/nara/nara.ts";
 import { createSeededRandom } from "../../src/nara/testing/seeded-random.ts";
 import { createSimulatedCrypto } from "../../src/nara/testing/simulated-crypto.ts";
 import {
@@ -14,7 +15,8 @@ import {
   type EntertainersDeps,
   startDailyLife,
 } from "../../src/server/residents/entertainers.ts";
-import { createNetwork, seedOf } from "./network.ts";
+import { createAppNetwork } from "./app-network.ts";
+import { seedOf } from "./network.ts";
 
 /** A recorded action of a resident. */
 export interface ResidentAction {
@@ -42,7 +44,7 @@ export const browserHost = { ...unknownHost, badges: { ...unknownHost.badges, br
 
 export async function openLivelyVillage(options: LivelyVillageOptions = {}) {
   const { residentCount = 3, transport, ...deps } = options;
-  const network = createNetwork({ meshLatencyMs: 5, crypto: createSimulatedCrypto() });
+  const network = createAppNetwork({ meshLatencyMs: 5, crypto: createSimulatedCrypto() });
   const { clock } = network;
   const bootstrapPeers = Array.from({ length: residentCount }, (_, index) => ({
     name: `resident-${index}`,
@@ -51,7 +53,7 @@ export async function openLivelyVillage(options: LivelyVillageOptions = {}) {
     ),
   }));
   let addressCount = 0;
-  const join = (name: string, extra: Parameters<typeof network.join>[1] = {}): Nara => {
+  const join = (name: string, extra: Parameters<typeof network.join>[1] = {}): AppNara => {
     const meshIp = `100.64.0.${++addressCount}`;
     const nara = network.join(name, { meshIp, bootstrapPeers, ...extra });
     network.mesh.list({ name, publicKey: nara.runtime.me.publicKey, meshIp });
@@ -99,7 +101,7 @@ export async function openLivelyVillage(options: LivelyVillageOptions = {}) {
     actions,
     /** Starts a nara that does not run in a browser. */
     join,
-    openPage: (name: string): Nara => join(name, { host: browserHost }),
+    openPage: (name: string): AppNara => join(name, { host: browserHost }),
     stopDailyLife,
     stopWelcome: welcome.stop,
   };

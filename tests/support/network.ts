@@ -1,11 +1,9 @@
 /**
- * An in-memory network for tests: complete naras that share one plaza and one mesh, under virtual
+ * An in-memory network for tests: naras that share one plaza and one mesh, under virtual
  * time.
  */
 import { createSystemClock } from "../../src/adapters/clock.ts";
 import { createNodeCrypto, createServerCrypto } from "../../src/adapters/crypto/server-crypto.ts";
-import type { ServerApi } from "../../src/app/base/server-api.ts";
-import type { TransportChoice } from "../../src/app/view/view.ts";
 import {
   type BootstrapPeer,
   type Crypto,
@@ -14,7 +12,6 @@ import {
   noMesh,
   type Plaza,
 } from "../../src/nara/base/ports.ts";
-import type { CurrentTexts } from "../../src/nara/base/texts.ts";
 import { fromUtf8, utf8 } from "../../src/nara/codec/utf8.ts";
 import type { HostInfo, MemoryProfile } from "../../src/nara/identity/host.ts";
 import { createIdentity } from "../../src/nara/identity/identity.ts";
@@ -22,6 +19,7 @@ import type { NaraPreferences } from "../../src/nara/identity/preferences.ts";
 import { bindSoul } from "../../src/nara/identity/soul.ts";
 import type { CreateEndpoint } from "../../src/nara/mesh/endpoints/endpoint.ts";
 import { acquaintancesEndpoint } from "../../src/nara/mesh/endpoints/resident-endpoints.ts";
+import type { TransportChoice } from "../../src/nara/mesh/transport-mode.ts";
 import { createNara, type Nara, type NaraDeps } from "../../src/nara/nara.ts";
 import type { CheckpointSchedule } from "../../src/nara/runtime/settings.ts";
 import { createAwaitedCrypto } from "../../src/nara/testing/awaited-crypto.ts";
@@ -40,7 +38,43 @@ import { createVirtualClock, type VirtualClock } from "../../src/nara/testing/vi
  */
 export const realCrypto = createServerCrypto(createNodeCrypto(createSystemClock()));
 
-export interface Network {
+export interface JoinOptions {
+  readonly seed?: string;
+  readonly plaza?: Plaza;
+  readonly erasures?: ErasedNaras;
+  readonly meshIp?: string;
+  readonly memory?: MemoryProfile;
+  readonly transport?: TransportChoice;
+  readonly preferences?: NaraPreferences;
+  readonly host?: HostInfo;
+  readonly bootstrapPeers?: readonly BootstrapPeer[];
+  readonly checkpointSchedule?: CheckpointSchedule;
+  readonly extraEndpoints?: readonly CreateEndpoint[];
+  readonly mayHaveNote?: boolean;
+  readonly services?: NonNullable<NaraDeps["services"]>;
+  /** How far the nara's wall clock is ahead of the network's clock. */
+  readonly clockSkewMs?: number;
+  readonly onLog?: (text: string) => void;
+  /** Whether the nara's soul has only just been created. */
+  readonly isNewborn?: boolean;
+  /**
+   * The MQTT client id and random seed, which distinguish several devices of the same nara.
+   * Default: the name.
+   */
+  readonly device?: string;
+  readonly earlierLife?: NaraDeps["earlierLife"];
+  /**
+   * Receives each last will (chau) that the nara registers with its relay. If omitted, there is
+   * no relay.
+   */
+  readonly setLastWill?: (event: string | undefined) => void;
+  /** Wraps the mesh transport, as a server does for its residents. */
+  readonly wrapMesh?: (mesh: MeshTransport) => MeshTransport;
+  /** Leaves it to the caller to start the nara, for example after restoring its events. */
+  readonly startsLater?: boolean;
+}
+
+export interface Network<Member = Nara, Options = JoinOptions> {
   readonly clock: VirtualClock;
   readonly broker: InMemoryPlaza;
   readonly mesh: InMemoryMesh;
@@ -52,49 +86,7 @@ export interface Network {
    * Starts a nara. The same name and `seed` give the same soul. Without `meshIp`, the nara has no
    * mesh.
    */
-  join(
-    name: string,
-    options?: {
-      readonly seed?: string;
-      readonly plaza?: Plaza;
-      readonly server?: ServerApi | undefined;
-      readonly erasures?: ErasedNaras;
-      readonly meshIp?: string;
-      readonly memory?: MemoryProfile;
-      readonly transport?: TransportChoice;
-      readonly preferences?: NaraPreferences;
-      readonly host?: HostInfo;
-      readonly bootstrapPeers?: readonly BootstrapPeer[];
-      readonly checkpointSchedule?: CheckpointSchedule;
-      readonly extraEndpoints?: readonly CreateEndpoint[];
-      readonly mayHaveNote?: boolean;
-      readonly deviceStore?: NaraDeps["device"];
-      readonly extraServices?: NonNullable<NaraDeps["extraServices"]>;
-      /** How far the nara's wall clock is ahead of the network's clock. */
-      readonly clockSkewMs?: number;
-      readonly onLog?: (text: string) => void;
-      /** Whether the nara's soul has only just been created. */
-      readonly isNewborn?: boolean;
-      /**
-       * The MQTT client id and random seed, which distinguish several devices of the same nara.
-       * Default: the name.
-       */
-      readonly device?: string;
-      readonly earlierLife?: NaraDeps["earlierLife"];
-      readonly onReplaced?: () => void;
-      readonly hidesStrangers?: () => boolean;
-      readonly texts?: CurrentTexts;
-      /**
-       * Receives each last will (chau) that the nara registers with its relay. If omitted, there is
-       * no relay.
-       */
-      readonly setLastWill?: (event: string | undefined) => void;
-      /** Wraps the mesh transport, as a server does for its residents. */
-      readonly wrapMesh?: (mesh: MeshTransport) => MeshTransport;
-      /** Leaves it to the caller to start the nara, for example after restoring its events. */
-      readonly startsLater?: boolean;
-    },
-  ): Nara;
+  join(name: string, options?: Options): Member;
   /** Calls `listener` with each parsed message on this topic, immediately after it was published. */
   onPublished(topic: string, listener: (message: Record<string, unknown>) => void): Promise<void>;
   /** Returns the parsed messages on all topics that begin with `topic`. */
@@ -113,7 +105,14 @@ export interface NetworkSettings {
   readonly verifyMs?: number;
 }
 
-export function createNetwork(settings: NetworkSettings = {}): Network {
+/** Creates a network of naras that run only the protocol. See app-network.ts for the app. */
+export const createNetwork = (settings: NetworkSettings = {}): Network =>
+  createNetworkOf(createNara, settings);
+
+export function createNetworkOf<Member extends Nara, Options extends JoinOptions>(
+  create: (deps: NaraDeps, options?: Options) => Member,
+  settings: NetworkSettings,
+): Network<Member, Options> {
   const { startNs, plazaLatencyMs = 0, meshLatencyMs = 0, verifyMs = 0 } = settings;
   const { crypto: baseCrypto = realCrypto } = settings;
   const clock = createVirtualClock(startNs === undefined ? {} : { startNs });
@@ -129,8 +128,13 @@ export function createNetwork(settings: NetworkSettings = {}): Network {
     errors,
     mesh,
     crypto: baseCrypto,
-    join(name, options = {}) {
-      const { seed = `${name} of the seed`, plaza = broker.plaza, meshIp, ...others } = options;
+    join(name, options) {
+      const {
+        seed = `${name} of the seed`,
+        plaza = broker.plaza,
+        meshIp,
+        ...others
+      }: JoinOptions = options ?? {};
       const {
         bootstrapPeers = [],
         setLastWill,
@@ -140,40 +144,39 @@ export function createNetwork(settings: NetworkSettings = {}): Network {
         wrapMesh,
         clockSkewMs = 0,
         onLog,
-        deviceStore,
-        server,
         erasures,
         ...naraOptions
       } = others;
       const plain = meshIp === undefined ? noMesh : mesh.join(meshIp);
       const transport = wrapMesh?.(plain) ?? plain;
-      const nara = createNara({
-        // Every nara serves this endpoint, because any of them may be a bootstrap peer.
-        extraEndpoints: [acquaintancesEndpoint],
-        ...naraOptions,
-        device: deviceStore,
-        identity: { ...createIdentity(bindSoul(seedOf(seed), name), name), isNewborn },
-        ports: {
-          clock: { ...clock, nowNs: () => clock.nowNs() + BigInt(clockSkewMs) * 1_000_000n },
-          crypto,
-          server,
-          ...(erasures && { erasures }),
-          plaza: {
-            ...plaza,
-            connect: (attempt) => plaza.connect({ ...attempt, clientId: device }),
-          },
-          mesh: {
-            ...transport,
-            bootstrapPeers: () => bootstrapPeers,
-            ...(setLastWill && { setLastWill }),
-          },
-          random: createSeededRandom(device),
-          log: (line) => {
-            onLog?.(line.text);
-            if (line.level === "error") errors.push(`${line.service}: ${line.text}`);
+      const nara = create(
+        {
+          // Every nara serves this endpoint, because any of them may be a bootstrap peer.
+          extraEndpoints: [acquaintancesEndpoint],
+          ...naraOptions,
+          identity: { ...createIdentity(bindSoul(seedOf(seed), name), name), isNewborn },
+          ports: {
+            clock: { ...clock, nowNs: () => clock.nowNs() + BigInt(clockSkewMs) * 1_000_000n },
+            crypto,
+            ...(erasures && { erasures }),
+            plaza: {
+              ...plaza,
+              connect: (attempt) => plaza.connect({ ...attempt, clientId: device }),
+            },
+            mesh: {
+              ...transport,
+              bootstrapPeers: () => bootstrapPeers,
+              ...(setLastWill && { setLastWill }),
+            },
+            random: createSeededRandom(device),
+            log: (line) => {
+              onLog?.(line.text);
+              if (line.level === "error") errors.push(`${line.service}: ${line.text}`);
+            },
           },
         },
-      });
+        options,
+      );
       // Let the nara finish its work before time advances, unless verification itself needs virtual
       // time.
       if (verifyMs === 0) clock.beforeNext(() => nara.runtime.settled());
@@ -208,7 +211,7 @@ const withDelayedVerify = (crypto: Crypto, clock: VirtualClock, verifyMs: number
 });
 
 export const onlineStates = (nara: Nara): Record<string, string | undefined> =>
-  Object.fromEntries(nara.view().neighbours.map(({ name, online }) => [name, online]));
+  Object.fromEntries(nara.neighbours().map(({ name, life }) => [name, life.online]));
 
 const hasTopicPrefix = ({ topic }: PlazaTraffic, prefix: string): boolean =>
   topic.startsWith(prefix);

@@ -3,21 +3,25 @@
  * who open and close their pages.
  */
 
+import type { AppNara } from "../../src/app/app-nara.ts";
+import type { DeviceStore } from "../../src/app/base/app-ports.ts";
+import { appPorts } from "../../src/app/base/app-ports.ts";
 import type { ServerApi } from "../../src/app/base/server-api.ts";
-import type { DeviceStore } from "../../src/nara/base/ports.ts";
+import { createSealedBox } from "../../src/app/services/friends/sealed-box.ts";
+import { createMemoryDevice } from "../../src/app/testing/memory-device.ts";
 import type { Result } from "../../src/nara/base/result.ts";
 import { encodeBase64 } from "../../src/nara/codec/base64.ts";
-import type { Nara } from "../../src/nara/nara.ts";
-import { createMemoryDevice } from "../../src/nara/testing/memory-device.ts";
+import { builtInService } from "../../src/nara/runtime/service.ts";
 import {
   createMemoryServer,
   type MemoryConnection,
   type MemoryServerOptions,
 } from "../../src/server/testing/memory-server.ts";
-import { createNetwork, type Network, realCrypto, seedOf } from "./network.ts";
+import { type AppNetwork, createAppNetwork } from "./app-network.ts";
+import { realCrypto, seedOf } from "./network.ts";
 
 /** With `server: undefined`, the nara has no server and its name is not claimed. */
-type OpenOptions = NonNullable<Parameters<Network["join"]>[1]> & {
+type OpenOptions = NonNullable<Parameters<AppNetwork["join"]>[1]> & {
   /** Wraps the nara's connection to the server, for example to lose messages. */
   readonly wrapServer?: (connection: MemoryConnection) => ServerApi;
   /** The village in which the server API sees the nara. */
@@ -34,7 +38,7 @@ const keyOf = (name: string, seed = `${name} of the seed`): string =>
  */
 export async function startPostNetwork(
   options: MemoryServerOptions = {},
-  network = createNetwork({ meshLatencyMs: 20 }),
+  network = createAppNetwork({ meshLatencyMs: 20 }),
 ) {
   const { clock } = network;
   const server = createMemoryServer(clock, { latencyMs: 20, ...options });
@@ -47,14 +51,14 @@ export async function startPostNetwork(
   );
   await clock.pass({ seconds: 10 });
   const devices = new Map<string, DeviceStore>();
-  const connections = new WeakMap<Nara, MemoryConnection>();
+  const connections = new WeakMap<AppNara, MemoryConnection>();
   let pages = 0;
 
   /** Advances the virtual time by `seconds` while `work` runs, and returns its result. */
   const during = async <Output>(work: Promise<Output>, seconds = 2): Promise<Output> =>
     (await Promise.all([work, clock.pass({ seconds })]))[0];
 
-  const connectionOf = (nara: Nara): MemoryConnection => {
+  const connectionOf = (nara: AppNara): MemoryConnection => {
     const connection = connections.get(nara);
     if (connection === undefined) throw new Error(`${nara.name} was not opened in this network`);
     return connection;
@@ -89,7 +93,7 @@ export async function startPostNetwork(
       await clock.pass({ seconds: 10 });
       return nara;
     },
-    close: (nara: Nara) => during(nara.stop().finally(connections.get(nara)?.disconnect), 3),
+    close: (nara: AppNara) => during(nara.stop().finally(connections.get(nara)?.disconnect), 3),
     /**
      * Runs a command while time advances, and returns its value.
      *
@@ -102,3 +106,14 @@ export async function startPostNetwork(
     },
   };
 }
+
+/** Gives a test the means to send mail that the friends service would not send. */
+export const mailTools = builtInService({
+  name: "mail-tools",
+  needs: { ports: appPorts },
+  setup: (nara, { ports: { server } }) => ({
+    ...nara,
+    server,
+    sealedBox: createSealedBox(nara.keyPair, nara.identity.soul.seed, nara.crypto),
+  }),
+});

@@ -1,20 +1,22 @@
 /** A nara in a tab that can be frozen, as browsers do with hidden tabs. */
+
+import { type AppNara, createAppNara } from "../../src/app/app-nara.ts";
 import { noMesh } from "../../src/nara/base/ports.ts";
 import { createIdentity } from "../../src/nara/identity/identity.ts";
 import { bindSoul } from "../../src/nara/identity/soul.ts";
-import { createNara, type Nara } from "../../src/nara/nara.ts";
 import { createMachine, type Machine } from "../../src/nara/testing/machine.ts";
 import { createSeededRandom } from "../../src/nara/testing/seeded-random.ts";
-import { type Network, seedOf } from "./network.ts";
+import type { AppNetwork } from "./app-network.ts";
+import { seedOf } from "./network.ts";
 
 /** @param meshIp empty for a nara without a mesh address. */
 export function openTab(
-  { clock, broker, mesh, crypto }: Network,
+  { clock, broker, mesh, crypto }: AppNetwork,
   name: string,
   meshIp = "",
-): { readonly nara: Nara; readonly machine: Machine } {
+): { readonly nara: AppNara; readonly machine: Machine } {
   const machine = createMachine({ clock, cutFromPlaza: () => broker.cut(name) });
-  const nara = createNara({
+  const nara = createAppNara({
     identity: createIdentity(bindSoul(seedOf(`${name} of the seed`), name), name),
     ports: {
       clock: machine.clock,

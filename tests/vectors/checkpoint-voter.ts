@@ -12,7 +12,7 @@ import { createVault } from "../../src/nara/identity/seal.ts";
 import { unknownLife } from "../../src/nara/life/fold.ts";
 import type { Neighbour } from "../../src/nara/neighbours/neighbour.ts";
 import { createRuntime, type Runtime } from "../../src/nara/runtime/runtime.ts";
-import { builtInService } from "../../src/nara/runtime/service.ts";
+import { builtInService, provide } from "../../src/nara/runtime/service.ts";
 import { createSettings } from "../../src/nara/runtime/settings.ts";
 import {
   type Checkpoints,
@@ -88,8 +88,11 @@ export async function createVoter(options: {
     me: { name: who.name, id: who.id, publicKey: who.publicKey },
     identity: mockIdentity(who),
     settings: createSettings({}, { isNewborn: false }, { mesh: noMesh, log: () => {} }),
-    stubs: new Map([[presenceService, presence]]),
-    services: [checkpointsService, createListeningService()],
+    services: [
+      provide<object>(presenceService, presence),
+      checkpointsService,
+      createListeningService(),
+    ],
   });
   clock.beforeNext(() => runtime.settled());
   for (const { name, id, publicKey } of knows) runtime.keyring.pin(name, id, publicKey);

@@ -4,8 +4,6 @@
  */
 
 import { beforeAll, expect, test } from "vitest";
-import type { TimelineEntry } from "../../src/app/view/view.ts";
-import type { NaraView } from "../../src/app/view/view-parts.ts";
 import { isSuspicious } from "../../src/nara/base/drops.ts";
 import { decodeSyncEvent, encodeSyncEvent } from "../../src/nara/events/sync-event.ts";
 import { encodeStatus } from "../../src/nara/neighbours/status.ts";
@@ -21,6 +19,7 @@ import {
   isLedger,
   isLivenessEvidence,
   isNewspaper,
+  type Knowledge,
   type RecordedMessage,
   type ReplayedMessage,
   reencode,
@@ -36,12 +35,11 @@ function replayed(lines: readonly string[]) {
   const recording = lines.map((line) => JSON.parse(line) as RecordedMessage);
   const evidence = recording.filter(({ topic }) => isLivenessEvidence(topic));
   let received: readonly ReplayedMessage[];
-  let end: NaraView;
-  let timelineEntries: readonly TimelineEntry[];
+  let end: Knowledge;
 
   beforeAll(async () => {
     const replayResult = await replay(recording);
-    ({ received, end, timelineEntries } = replayResult);
+    ({ received, end } = replayResult);
     expect(replayResult.errors).toEqual([]);
   });
 
@@ -75,7 +73,7 @@ function replayed(lines: readonly string[]) {
     }
   });
 
-  test("the appearance in a newspaper is in the view as soon as the newspaper is accepted", () => {
+  test("the appearance in a newspaper is known as soon as the newspaper is accepted", () => {
     const papers = accepted(received).filter(({ topic }) => isNewspaper(topic));
     expectOwnVectorsToHave(papers);
     for (const { documented, payload, before, after } of papers) {
@@ -116,9 +114,9 @@ function replayed(lines: readonly string[]) {
       expect({ ms, ...now }).toMatchObject({
         ms,
         online: "ONLINE",
-        lastSeenAtMs: seenS * 1000,
+        lastSeenS: seenS,
         restarts: (was?.restarts ?? 0) + (wasAway ? 1 : 0),
-        lastRestartAtMs: wasAway ? seenS * 1000 : (was?.lastRestartAtMs ?? 0),
+        lastRestartS: wasAway ? seenS : (was?.lastRestartS ?? 0),
       });
     }
   });
@@ -161,13 +159,10 @@ function replayed(lines: readonly string[]) {
     }
   });
 
-  test("every hey_there and chau has a signed timeline entry about its author", () => {
-    for (const { topic, payload, documented } of accepted(received)) {
+  test("every hey_there and chau is stored as proven", () => {
+    for (const { topic, payload, after } of accepted(received)) {
       if (topic !== "nara/plaza/hey_there" && topic !== "nara/plaza/chau") continue;
-      const { id, svc: kind } = JSON.parse(payload);
-      expect(timelineEntries.filter((line) => line.id === id)).toMatchObject([
-        { kind, about: documented.author, signed: true },
-      ]);
+      expect(after.proofs[JSON.parse(payload).id]).not.toBeOneOf([undefined, "vouched"]);
     }
   });
 

@@ -3,8 +3,7 @@
  * virtual time, and records the effect of each message.
  */
 
-import type { NeighbourView, TimelineEntry } from "../../src/app/view/view.ts";
-import type { NaraView } from "../../src/app/view/view-parts.ts";
+import { isDeepStrictEqual } from "node:util";
 import type { DropReason } from "../../src/nara/base/drops.ts";
 import { decodeGo, encodeGo } from "../../src/nara/codec/go-types.ts";
 import { fromUtf8, utf8 } from "../../src/nara/codec/utf8.ts";
@@ -30,8 +29,8 @@ export interface ReplayedMessage extends RecordedMessage {
   readonly documented: DocumentedSignature;
   /** The reasons of all drops that the listener counted while it handled this message. */
   readonly drops: readonly DropReason[];
-  readonly before: NaraView;
-  readonly after: NaraView;
+  readonly before: Knowledge;
+  readonly after: Knowledge;
 }
 
 export const events = ["nara/plaza/hey_there", "nara/plaza/chau", "nara/plaza/social"];
@@ -69,21 +68,19 @@ export async function replay(recording: readonly RecordedMessage[]) {
   });
   const { clock, broker } = network;
   const listener = network.join("the-listener");
-  const timelineEntries: TimelineEntry[] = [];
-  listener.watch(({ timeline = [] }) => void timelineEntries.push(...timeline));
   const keys = keysIn(recording);
   const received: ReplayedMessage[] = [];
   for (const message of recording) {
     await clock.advance(upBeforeMs + message.ms - clock.monotonicMs());
-    const before = listener.view();
+    const before = knowledgeOf(listener);
     const dropsBefore = countsOf(listener);
     broker.inject(message.topic, utf8(message.payload), { retained: message.retain });
     await clock.advance(0);
-    const after = listener.view();
+    const after = knowledgeOf(listener);
     if (!isSubscribed(message.topic)) {
-      if (JSON.stringify(after) !== JSON.stringify(before)) {
+      if (!isDeepStrictEqual(after, before)) {
         throw new Error(
-          `${message.topic} at ${message.ms} ms changed the view of a nara that it was not addressed to`,
+          `${message.topic} at ${message.ms} ms changed the state of a nara that it was not addressed to`,
         );
       }
       continue;
@@ -97,14 +94,14 @@ export async function replay(recording: readonly RecordedMessage[]) {
     const drops = newDrops(dropsBefore, countsOf(listener));
     received.push({ ...message, documented, drops, before, after });
   }
-  const end = listener.view();
+  const end = knowledgeOf(listener);
   // A recording may end right after a proposal, so wait until the listener has voted.
   await clock.advance(voteJitterMs);
   const published = (topic: string, from: string): readonly string[] =>
     broker.traffic
       .filter((entry) => entry.topic === topic && entry.from === from)
       .map(({ payload }) => fromUtf8(payload));
-  return { received, end, timelineEntries, listener, published, errors: network.errors };
+  return { received, end, listener, published, errors: network.errors };
 }
 
 /**
@@ -138,8 +135,23 @@ export const accepted = (received: readonly ReplayedMessage[]): readonly Replaye
     return isLivenessEvidence(topic) && (hasEffect || (topic !== howdyTopic && drops.length === 0));
   });
 
-export const find = (view: NaraView, name: string): NeighbourView | undefined =>
-  view.neighbours.find((neighbour) => neighbour.name === name);
+export type Knowledge = ReturnType<typeof knowledgeOf>;
+
+/** Returns a snapshot of what a nara knows, with one flat record for each neighbour. */
+const knowledgeOf = (nara: Nara) => ({
+  ...nara.view(),
+  neighbours: nara.neighbours().map(({ name, status, life }) => {
+    const { online, restarts, startTimeS, lastSeenS, lastRestartS } = life;
+    return { ...status, name, online, restarts, startTimeS, lastSeenS, lastRestartS };
+  }),
+  /** The proof of each event in the ledger, by id. */
+  proofs: Object.fromEntries(
+    nara.runtime.ledger.events().map(({ id }) => [id, nara.runtime.ledger.trustOf(id)?.proof]),
+  ),
+});
+
+export const find = ({ neighbours }: Knowledge, name: string) =>
+  neighbours.find((neighbour) => neighbour.name === name);
 
 type DropCounts = ReadonlyMap<DropReason, number>;
 

@@ -3,7 +3,6 @@
  * events-and-ledger.md §5).
  */
 import { expect } from "vitest";
-import type { OnlineState, Personality } from "../../src/app/view/view.ts";
 import { msOf } from "../../src/nara/base/nanoseconds.ts";
 import { quipIndex } from "../../src/nara/events/quips.ts";
 import {
@@ -12,6 +11,7 @@ import {
   type SyncEvent,
   validateEvent,
 } from "../../src/nara/events/sync-event.ts";
+import type { OnlineState, Personality } from "../../src/nara/identity/appearance.ts";
 import { foldLife, livenessTtlMs, unknownLife } from "../../src/nara/life/fold.ts";
 import { missingChange, missingRestart, reportsAbout } from "../../src/nara/life/reports.ts";
 import {

@@ -15,13 +15,8 @@
 import * as v from "valibot";
 import { maxWrappedSoulBytes } from "../../nara/base/limits.ts";
 import type { Result } from "../../nara/base/result.ts";
-import {
-  keySchema,
-  quietHoursSchema,
-  signedMailSchema,
-  timeSchema,
-  tokenSchema,
-} from "../../nara/base/schemas.ts";
+import { keySchema } from "../../nara/base/schemas.ts";
+import { quietHoursSchema, signedMailSchema, timeSchema, tokenSchema } from "./schemas.ts";
 
 export const apiLimits = {
   /**

@@ -5,10 +5,12 @@
 
 import * as v from "valibot";
 import { err, ok } from "../../nara/base/result.ts";
-import { tokenSchema } from "../../nara/base/schemas.ts";
 import { builtInService, type ServiceContext } from "../../nara/runtime/service.ts";
 import { command } from "../../nara/runtime/service-api.ts";
+import { appPorts } from "../base/app-ports.ts";
+import { tokenSchema } from "../base/schemas.ts";
 import { type ApiParams, apiMethods } from "../base/server-api.ts";
+import { type UserData, userDataService } from "../user-data/user-data.ts";
 import { findFriend } from "./friends/contacts.ts";
 import { messageRecordId, messages } from "./friends/conversations.ts";
 
@@ -26,16 +28,17 @@ export type ReportSelection = v.InferOutput<typeof selectionSchema>;
 
 export const abuseReportsService = builtInService({
   name: "abuse-reports",
-  setup(nara) {
+  needs: { userData: userDataService, ports: appPorts },
+  setup(nara, { userData, ports }) {
     const report = async (
       reported: ReportParams["reported"],
       selection: ReportSelection,
       comment: string,
     ) => {
-      const texts = nara.texts().friends.reportErrors;
-      const item = findItem(nara, reported.key, selection);
+      const texts = ports.texts().friends.reportErrors;
+      const item = findItem(nara, userData, reported.key, selection);
       if (item === undefined) return err(texts.invalid);
-      const response = await nara.server.request("report.send", { reported, item, comment });
+      const response = await ports.server.request("report.send", { reported, item, comment });
       return response.ok ? ok(undefined) : err(texts[response.error]);
     };
     return {
@@ -58,16 +61,17 @@ export const abuseReportsService = builtInService({
  */
 function findItem(
   nara: ServiceContext,
+  userData: UserData,
   key: string,
   selection: ReportSelection,
 ): ReportParams["item"] | undefined {
   if (selection.type === "postcard") return selection;
   if (selection.type === "profile") {
     const neighbour = nara.neighbours().find(({ status }) => status.publicKey === key);
-    const nickname = neighbour?.status.nickname ?? findFriend(nara.userData, key)?.card.nickname;
+    const nickname = neighbour?.status.nickname ?? findFriend(userData, key)?.card.nickname;
     return { type: "profile", nickname: nickname ?? "" };
   }
-  const message = nara.userData.get(messages, messageRecordId(key, selection.id));
+  const message = userData.get(messages, messageRecordId(key, selection.id));
   if (message?.content.type !== "letter" || message.isMine) return undefined;
   return { type: "letter", text: message.content.text, signed: message.signed };
 }

@@ -3,11 +3,13 @@
 import * as v from "valibot";
 import { err, ok, type Result } from "../../nara/base/result.ts";
 import { parseJsonAs } from "../../nara/base/schemas.ts";
-import type { Texts } from "../../nara/base/texts.ts";
 import { builtInService } from "../../nara/runtime/service.ts";
 import { command } from "../../nara/runtime/service-api.ts";
+import type { AppTexts } from "../base/app-ports.ts";
+import { appPorts } from "../base/app-ports.ts";
 import { recordSchema } from "../user-data/records.ts";
 import type { UserData } from "../user-data/user-data.ts";
+import { userDataService } from "../user-data/user-data.ts";
 
 const snapshotSchema = v.object({ owner: v.string(), records: v.array(recordSchema) });
 
@@ -18,7 +20,7 @@ const snapshotSchema = v.object({ owner: v.string(), records: v.array(recordSche
 export function parseSnapshot(
   json: string,
   publicKey: string,
-  texts: Texts,
+  texts: AppTexts,
 ): Result<v.InferOutput<typeof snapshotSchema>> {
   const { damagedBackup, foreignBackup } = texts.userData;
   const snapshot = parseJsonAs(snapshotSchema, json);
@@ -35,13 +37,14 @@ export const exportSnapshot = (userData: UserData, publicKey: string): Promise<R
 
 export const backupService = builtInService({
   name: "backup",
-  setup(nara) {
-    const { userData, me } = nara;
+  needs: { userData: userDataService, ports: appPorts },
+  setup(nara, { userData, ports }) {
+    const { me } = nara;
 
     const exportUserData = () => exportSnapshot(userData, me.publicKey);
 
     const importUserData = (json: string) => {
-      const parsed = parseSnapshot(json, me.publicKey, nara.texts());
+      const parsed = parseSnapshot(json, me.publicKey, ports.texts());
       return parsed.ok ? userData.merge(parsed.value.records) : parsed;
     };
 

@@ -23,8 +23,6 @@ export interface MeshView {
    * The transport mode that results from `chosen`: whether the nara uses the plaza, zines or both.
    */
   readonly mode: TransportMode;
-  /** Whether the web API is enabled. It exposes this nara's knowledge without authentication. */
-  readonly isWebApiOn: boolean;
   /** The features that are unavailable because of the transport mode or a missing address. */
   readonly missing: readonly MeshAbility[];
   /** The number of neighbours with a verified mesh address. */
@@ -56,10 +54,10 @@ export const connectivityService = builtInService({
   setup(nara, { gossip, history }) {
     const { mesh } = nara;
     const { transport } = nara.settings;
-    let isWebApiOn = false;
 
     mesh.onChange(nara.viewChanged);
     transport.onChange(nara.viewChanged);
+    transport.onChoice(nara.viewChanged);
     gossip.onCountsChange(nara.viewChanged);
     history.onProgress(nara.viewChanged);
 
@@ -76,21 +74,12 @@ export const connectivityService = builtInService({
       mode: transport.mode(),
       missing: findMissingAbilities(mesh.address(), transport.mode()),
       peers: mesh.peers.provenCount(),
-      isWebApiOn,
       zines: gossip.counts(),
       recoveryProgress: history.recoveryProgress(),
       lastRecovery: history.lastRecovery(),
     });
 
     return {
-      chooseTransport(choice: TransportChoice): void {
-        transport.choose(choice);
-        nara.viewChanged();
-      },
-      setWebApiEnabled(isOn: boolean): void {
-        isWebApiOn = isOn;
-        nara.viewChanged();
-      },
       views: { mesh: view },
     };
   },

@@ -12,7 +12,9 @@ import { parseJsonAs } from "../../nara/base/schemas.ts";
 import { createBackgroundTask } from "../../nara/runtime/background-task.ts";
 import { builtInService } from "../../nara/runtime/service.ts";
 import { command } from "../../nara/runtime/service-api.ts";
+import { appPorts } from "../base/app-ports.ts";
 import { apiLimits, type PushDevice, pushDeviceSchema } from "../base/server-api.ts";
+import { userDataService } from "../user-data/user-data.ts";
 import { preferences } from "./user-data/preferences.ts";
 
 export interface NotificationsView {
@@ -35,8 +37,9 @@ const commandTimeoutMs = 3000;
 
 export const notificationsService = builtInService({
   name: "notifications",
-  setup(nara) {
-    const { userData, server } = nara;
+  needs: { userData: userDataService, ports: appPorts },
+  setup(nara, { userData, ports }) {
+    const { server } = ports;
     const storedDevice = () => parseJsonAs(pushDeviceSchema, userData.local.get(deviceKey));
     const storedEndpoint = () => storedDevice()?.subscription.endpoint;
     /**

@@ -1,15 +1,16 @@
 import { expect, onTestFinished, test } from "vitest";
-import { createNetwork, onlineStates } from "../../../tests/support/network.ts";
+import { createAppNetwork } from "../../../tests/support/app-network.ts";
+import { onlineStates } from "../../../tests/support/network.ts";
 import { fromUtf8, utf8 } from "../../nara/codec/utf8.ts";
-import type { Nara } from "../../nara/nara.ts";
+import type { AppNara } from "../app-nara.ts";
 
 /** Creates a plaza on which alice can run her soul on several devices, while bob observes. */
 function setUp() {
-  const network = createNetwork();
+  const network = createAppNetwork();
   const { broker, join } = network;
   onTestFinished(() => expect(network.errors).toEqual([]));
   const replaced: string[] = [];
-  const open = (device: string, options: Parameters<typeof join>[1] = {}): Nara => {
+  const open = (device: string, options: Parameters<typeof join>[1] = {}): AppNara => {
     const nara = join("alice", {
       device,
       onReplaced: () => {
@@ -53,7 +54,7 @@ test("a nara that moves to another device keeps its start time, and does not ann
   const phone = open("phone", { earlierLife: laptop.life() });
   await clock.pass({ seconds: 20 });
   expect(phone.view().me).toMatchObject({ lastStartAtMs, booting: true });
-  const kindsOfNews = (nara: Nara) => nara.view().timeline.map(({ kind }) => kind);
+  const kindsOfNews = (nara: AppNara) => nara.view().timeline.map(({ kind }) => kind);
   expect(kindsOfNews(laptop)).toContain("met");
   expect(kindsOfNews(phone)).not.toContain("met");
   await clock.pass({ minutes: 6 });

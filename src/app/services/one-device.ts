@@ -27,6 +27,7 @@ import {
 } from "../../nara/runtime/behaviour.ts";
 import { builtInService } from "../../nara/runtime/service.ts";
 import { notRetained, once, signed, toPlaza, verified } from "../../nara/runtime/stages.ts";
+import { appPorts } from "../base/app-ports.ts";
 
 /** The announcement is repeated at this interval, because messages can be lost. */
 const repeatEveryMs = 120_000;
@@ -40,9 +41,10 @@ const toleranceMs = 2000;
 
 export const oneDeviceService = builtInService({
   name: "one-device",
-  setup(nara) {
+  needs: { ports: appPorts },
+  setup(nara, { ports }) {
     const message = nara.register(openingMessage(nara.me));
-    const { onReplaced } = nara.settings;
+    const { onReplaced } = ports;
     if (onReplaced === undefined) return {};
     const { clock } = nara;
     const openedNs = clock.nowNs();

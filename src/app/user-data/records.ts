@@ -32,7 +32,7 @@ export interface Collection<Value> {
 }
 
 /**
- * Declares a collection of records, which a service reads and writes with `nara.userData`.
+ * Declares a collection of records, which a service reads and writes through `userDataService`.
  *
  * @param name a unique name without a slash
  * @param schema the valibot schema of a record. Records that do not match it are ignored

@@ -18,7 +18,7 @@ import * as v from "valibot";
 import type { Random } from "../../nara/base/ports.ts";
 import { err, ok, type Result } from "../../nara/base/result.ts";
 import { parseJsonAs } from "../../nara/base/schemas.ts";
-import type { TextCipher } from "../../nara/identity/seal.ts";
+import type { TextCipher } from "../base/ciphers.ts";
 import { type ApiError, isUnreadable, type ServerApi } from "../base/server-api.ts";
 import {
   collection,

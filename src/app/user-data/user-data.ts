@@ -12,10 +12,12 @@ import pLimit from "p-limit";
 import * as v from "valibot";
 import { createListeners } from "../../nara/base/listeners.ts";
 import { msOf } from "../../nara/base/nanoseconds.ts";
-import type { Cancel, Clock, DeviceStore } from "../../nara/base/ports.ts";
+import type { Cancel, Clock } from "../../nara/base/ports.ts";
 import { err, errorMessage, ok, type Result } from "../../nara/base/result.ts";
 import { parseJsonAs } from "../../nara/base/schemas.ts";
-import type { CurrentTexts } from "../../nara/base/texts.ts";
+import { builtInService, type Service } from "../../nara/runtime/service.ts";
+import type { AppTexts, DeviceStore } from "../base/app-ports.ts";
+import { appPorts } from "../base/app-ports.ts";
 import {
   type Collection,
   createRecord,
@@ -101,7 +103,7 @@ export interface UserDataDeps {
   /** Base64. */
   readonly publicKey: string;
   readonly clock: Pick<Clock, "nowNs">;
-  readonly texts: CurrentTexts;
+  readonly texts: () => AppTexts;
   warn(text: string): void;
 }
 
@@ -109,6 +111,19 @@ type Entry = readonly [key: string, value: string | undefined];
 
 /** Returns the prefix of all keys that a nara writes to the `DeviceStore`. */
 export const devicePrefixOf = (publicKey: string): string => `data of ${publicKey} `;
+
+/**
+ * The user's records, which are persisted on the device and synced between devices. List it in the
+ * `needs` of a service.
+ *
+ * @category Service storage
+ */
+export const userDataService: Service<UserData> = builtInService({
+  name: "user-data",
+  needs: { ports: appPorts },
+  setup: ({ me, clock, log }, { ports: { device, texts } }): UserData =>
+    createUserData({ device, texts, clock, publicKey: me.publicKey, warn: log.warn }),
+});
 
 export function createUserData({ device, publicKey, clock, texts, warn }: UserDataDeps): UserData {
   const recordPrefix = `${devicePrefixOf(publicKey)}record `;

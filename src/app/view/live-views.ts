@@ -4,11 +4,11 @@
  * are sent as patches.
  */
 import { isSuspicious } from "../../nara/base/drops.ts";
-import { characterName, findCharacter } from "../../nara/identity/appearance.ts";
 import type { Neighbour } from "../../nara/neighbours/neighbour.ts";
 import { builtInService } from "../../nara/runtime/service.ts";
 import { presenceService } from "../../nara/services/presence/presence.ts";
 import { socialService } from "../../nara/services/social/social.ts";
+import { characterName, findCharacter } from "../base/characters.ts";
 import type { MeView, NeighbourView } from "./view.ts";
 import type { NaraViewDelta } from "./view-parts.ts";
 

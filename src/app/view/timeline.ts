@@ -1,6 +1,6 @@
 /**
  * Provides the timeline that the UI shows: one entry for each recent event, each text that a
- * service adds with `addNote`, and each change of the plaza connection.
+ * service adds with `addNote`, each game, and each change of the plaza connection.
  */
 import { msOf } from "../../nara/base/nanoseconds.ts";
 import type { Texts, Wording, Words } from "../../nara/base/texts.ts";
@@ -8,7 +8,13 @@ import { isHeartbeat } from "../../nara/events/social.ts";
 import type { SyncEvent } from "../../nara/events/sync-event.ts";
 import { builtInService, type TimelineNote } from "../../nara/runtime/service.ts";
 import type { KeyConflict } from "../../nara/trust/keyring.ts";
+import { appPorts } from "../base/app-ports.ts";
+import { handIcons } from "../base/hands.ts";
 import { descriptionOf, entryFieldsOf, isReport } from "../services/recall/event-entries.ts";
+import {
+  type FinishedGame,
+  rockPaperScissorsService,
+} from "../services/rock-paper-scissors/rock-paper-scissors.ts";
 import type { PlazaView, TimelineEntry } from "./view.ts";
 import { isPersonal, type NaraView, viewParts } from "./view-parts.ts";
 
@@ -28,8 +34,10 @@ const duplicateWindowMs = 600_000;
 
 export const timelineService = builtInService({
   name: "timeline",
-  setup(nara) {
-    const { me, clock, ledger, texts } = nara;
+  needs: { games: rockPaperScissorsService, ports: appPorts },
+  setup(nara, { games, ports }) {
+    const { me, clock, ledger } = nara;
+    const { texts } = ports;
     let timeline: NaraView["timeline"] = [];
     /** The translations with which `timeline` was last rendered. */
     let timelineTexts: Texts | undefined;
@@ -120,6 +128,18 @@ export const timelineService = builtInService({
       });
     };
 
+    const addGame = ({ name, mine, theirs, outcome, isChallenger }: FinishedGame): void =>
+      addLine({
+        kind: "game",
+        action: outcome,
+        about: name,
+        icon: handIcons[mine],
+        words: () => texts().rockPaperScissors.played(name, mine, theirs, outcome),
+        isMine: true,
+        isChallenger,
+      });
+
+    games.onFinished(addGame);
     nara.onEvent(addEvent);
     nara.onNote((note) => addLine({ ...note, isMine: true }));
     nara.plaza.onChange(addPlazaLine);

@@ -4,7 +4,7 @@
  * are sent as patches. The types of the view, of its deltas and of the page's store are derived
  * from these declarations.
  */
-import type { ServiceViews } from "../../nara/services/service-list.ts";
+import type { ServiceViews } from "../services/service-list.ts";
 import type { DropCount, MeView, NeighbourView, PlazaView, TimelineEntry } from "./view.ts";
 
 /**

@@ -4,13 +4,8 @@
  * view-parts.ts combines these types into `NaraView`.
  */
 import type { TeaseReason } from "../../nara/events/quips.ts";
-import type {
-  Aura,
-  Barrio,
-  CharacterId,
-  OnlineState,
-  Personality,
-} from "../../nara/identity/appearance.ts";
+import type { Aura, Barrio, OnlineState, Personality } from "../../nara/identity/appearance.ts";
+import type { CharacterId } from "../base/characters.ts";
 
 export type { DropCount } from "../../nara/base/drops.ts";
 export type { Aura, Barrio, OnlineState, Personality } from "../../nara/identity/appearance.ts";

@@ -1,7 +1,7 @@
 /** Texts for the Home page: a nara's birth, the diary, notices, and the install prompt. */
 
 import { common, dates } from "./common.ts";
-import { timeline } from "./nara.ts";
+import { rockPaperScissors } from "./nara.ts";
 
 /** Names and explains the two colours of the user's nara. */
 export const aura = {
@@ -102,7 +102,7 @@ export const diary = {
    * Reuses the timeline's wording, so that a game reads the same whether it comes from the album or
    * from the timeline.
    */
-  game: timeline.game,
+  game: rockPaperScissors.played,
   gameWith: (name: string) => `a game with ${name}`,
 };
 

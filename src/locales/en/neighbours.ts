@@ -1,8 +1,8 @@
 /** Texts for the list of neighbours, a nara's profile, games, clout, invitations and friendship. */
 
+import type { CharacterId } from "../../app/base/characters.ts";
+import type { Hand } from "../../app/base/hands.ts";
 import type { Personality, Score } from "../../app/view/view.ts";
-import type { Hand } from "../../nara/events/gestures.ts";
-import type { CharacterId } from "../../nara/identity/appearance.ts";
 import { common } from "./common.ts";
 
 const { ordinal } = common;

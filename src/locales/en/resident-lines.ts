@@ -5,8 +5,8 @@
  * (src/ui/base/spoken-lines.ts). Every language must therefore list the postcards in the same
  * order.
  */
-import type { TeaseTopic } from "../../nara/events/social.ts";
-import type { CharacterId } from "../../nara/identity/appearance.ts";
+
+import type { CharacterId, TeaseTopic } from "../../app/base/characters.ts";
 
 /**
  * Jokes, keyed by the topic of a tease. A joke has at most twelve words, and is never about the

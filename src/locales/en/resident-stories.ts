@@ -2,7 +2,7 @@
  * The residents' stories and presents, and the labels of the views that show them. The page loads
  * this module on demand.
  */
-import type { CharacterId } from "../../nara/identity/appearance.ts";
+import type { CharacterId } from "../../app/base/characters.ts";
 
 export const presents = {
   title: "Presents",

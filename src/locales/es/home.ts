@@ -1,6 +1,6 @@
 import type * as english from "../en/home.ts";
 import { common, dates } from "./common.ts";
-import { timeline } from "./nara.ts";
+import { rockPaperScissors } from "./nara.ts";
 
 export const aura: typeof english.aura = {
   title: "Aura",
@@ -89,7 +89,7 @@ export const diary: typeof english.diary = {
   postcardHome: "volvió tu postal",
   postcardPassedOn: (name) => `una postal reenviada por ${name}`,
   postcardFrom: (name) => `una postal de ${name}`,
-  game: timeline.game,
+  game: rockPaperScissors.played,
   gameWith: (name) => `una partida con ${name}`,
 };
 

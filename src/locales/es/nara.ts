@@ -134,14 +134,7 @@ export const timeline: typeof english.timeline = {
       detail: "fue bonito mientras duró",
     }),
   },
-  game: (name, mine, theirs, outcome) => ({
-    text: `tu nara jugó a piedra, papel o tijera con ${name}`,
-    detail: `${handNames[mine]} contra ${theirs ? handNames[theirs] : "nada"}: ${ends[outcome]}`,
-  }),
 };
-
-const handNames = { rock: "piedra", paper: "papel", scissors: "tijera" };
-const ends = { won: "victoria", lost: "derrota", drawn: "empate", forfeited: "se rindió" };
 
 export const commandErrors: typeof english.commandErrors = {
   readOnly:
@@ -166,12 +159,7 @@ export const commandErrors: typeof english.commandErrors = {
   notTaken: "Nadie ha recogido tu postal. Inténtalo en un minuto.",
   forgottenPostcard: "Esa postal ya no está disponible. Elige otra.",
 
-  unknownPlayer: (name) => `Podrás jugar cuando conozcas a ${name}.`,
-  stillPlaying: (name) => `Termina primero tu partida con ${name}.`,
-  tooManyGames: "Demasiadas partidas. Inténtalo en un minuto.",
-  silentPlayer: (name) => `${name} no responde. Prueba con otro vecino.`,
-  unreachablePlayer: (name) => `No se puede contactar con ${name}. Inténtalo en un minuto.`,
-  unwillingPlayer: (name) => `${name} no tiene ganas de jugar. Inténtalo más tarde.`,
+  invalidInput: "No es válido o es demasiado grande. Cámbialo y vuelve a intentarlo.",
   stopped: "Tu nara se ha detenido. Recarga la página.",
 
   stillVoting: "Ya hay una votación en curso. Espera al resultado.",
@@ -189,6 +177,32 @@ export const commandErrors: typeof english.commandErrors = {
     `tras dos rondas, menos de ${needed} de los ${votes} votos eran válidos y coincidían`,
   invalidResult: "el resultado acordado no es válido",
 };
+
+export const identityErrors: typeof english.identityErrors = {
+  emptySoul: "Eso no es un alma: está vacío.",
+  soulLength: (length) => `Eso no es un alma: tiene ${length} caracteres, y un alma tiene unos 55.`,
+  soulCharacter: (character) =>
+    `Eso no es un alma: las almas nunca llevan «${character}». Revisa el texto.`,
+  badName: (name) =>
+    `«${name}» no es un nombre válido. Usa de 1 a 63 minúsculas (a–z), números y guiones, sin empezar por guion.`,
+  genericName: (name) => `«${name}» es un nombre demasiado común. Elige otro.`,
+};
+
+export const rockPaperScissors: typeof english.rockPaperScissors = {
+  played: (name, mine, theirs, outcome) => ({
+    text: `tu nara jugó a piedra, papel o tijera con ${name}`,
+    detail: `${handNames[mine]} contra ${theirs ? handNames[theirs] : "nada"}: ${ends[outcome]}`,
+  }),
+  unknownPlayer: (name) => `Podrás jugar cuando conozcas a ${name}.`,
+  stillPlaying: (name) => `Termina primero tu partida con ${name}.`,
+  tooManyGames: "Demasiadas partidas. Inténtalo en un minuto.",
+  silentPlayer: (name) => `${name} no responde. Prueba con otro vecino.`,
+  unreachablePlayer: (name) => `No se puede contactar con ${name}. Inténtalo en un minuto.`,
+  unwillingPlayer: (name) => `${name} no tiene ganas de jugar. Inténtalo más tarde.`,
+};
+
+const handNames = { rock: "piedra", paper: "papel", scissors: "tijera" };
+const ends = { won: "victoria", lost: "derrota", drawn: "empate", forfeited: "se rindió" };
 
 export const friends: typeof english.friends = {
   noFriend: "Aún no es tu amigo. Envíale antes una invitación.",
@@ -243,7 +257,6 @@ export const userData: typeof english.userData = {
 
 export const host: typeof english.host = {
   error: "Algo ha fallado. Vuelve a intentarlo o consulta la consola del navegador.",
-  invalidInput: "No es válido o es demasiado grande. Cámbialo y vuelve a intentarlo.",
   starting: "Tu nara aún se está despertando. Espera un momento.",
   noNara: "Aún no tienes un nara. Crea uno o restaura una copia.",
   useOtherTab: (name) => `${name} está abierto en otra pestaña. Ve a ella o ciérrala.`,
@@ -251,13 +264,6 @@ export const host: typeof english.host = {
   onOtherDevice: (name) => `${name} está abierto en otro dispositivo. Elige antes «Usar aquí».`,
   storedMeanwhile: "Otra pestaña acaba de guardar un nara, así que aquí no ha cambiado nada.",
 
-  emptySoul: "Eso no es un alma: está vacío.",
-  soulLength: (length) => `Eso no es un alma: tiene ${length} caracteres, y un alma tiene unos 55.`,
-  soulCharacter: (character) =>
-    `Eso no es un alma: las almas nunca llevan «${character}». Revisa el texto.`,
-  badName: (name) =>
-    `«${name}» no es un nombre válido. Usa de 1 a 63 minúsculas (a–z), números y guiones, sin empezar por guion.`,
-  genericName: (name) => `«${name}» es un nombre demasiado común. Elige otro.`,
   takenName: (name) => `Ya hay un vecino que se llama ${name}. Elige otro nombre.`,
   hiddenName: (name) =>
     `En otras webs solo se ven los naras con nombre generado, así que nadie vería a ${name}.`,

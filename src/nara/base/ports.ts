@@ -7,7 +7,6 @@
  * forwards HTTP requests to it through a WebSocket tunnel.
  */
 
-import type { ServerApi } from "../../app/base/server-api.ts";
 import { err, type Result } from "./result.ts";
 
 /**
@@ -217,30 +216,11 @@ export interface Ports {
   readonly plaza: Plaza;
   /** Sends HTTP requests to peers and serves their requests. */
   readonly mesh: MeshTransport;
-  /**
-   * Mail, user data sync and lookups on the nara's own server. Absent if the nara has no server.
-   */
-  readonly server?: ServerApi | undefined;
   readonly log: Log;
   /** Absent if the nara is the only one in its process. */
   readonly sharing?: Sharing;
   /** Present only for the residents of a server. */
   readonly erasures?: ErasedNaras;
-}
-
-/**
- * The port for persistent storage on the user's device: a key-value store of strings. Several naras
- * may share one store, because every key contains the public key or id of its nara.
- *
- * @category Nara
- */
-export interface DeviceStore {
-  /** True for an in-memory fallback, which does not count as a copy of the user's data. */
-  readonly isVolatile?: boolean;
-  /** Returns all entries whose key starts with `prefix`, in any order. Rejects if the read fails. */
-  list(prefix: string): Promise<Iterable<readonly [key: string, value: string]>>;
-  /** Writes all entries atomically; `undefined` deletes a key. Rejects if they were not persisted. */
-  write(entries: readonly (readonly [key: string, value: string | undefined])[]): Promise<void>;
 }
 
 /**

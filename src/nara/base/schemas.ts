@@ -1,4 +1,4 @@
-/** Schemas that the server API, mail and user data share. */
+/** General schemas for JSON that is not part of the Go wire format. */
 import * as v from "valibot";
 
 /** Returns a schema for a safe integer between `min` and `max`, inclusive. */
@@ -21,15 +21,6 @@ export const validItemsOf = <Item>(item: v.GenericSchema<unknown, Item>) =>
       }),
     ),
   );
-/** 16 bytes in hex, usually a random id. */
-export const tokenSchema = v.pipe(v.string(), v.regex(/^[0-9a-f]{32}$/));
-/** Unix milliseconds, within the range of `Date`. */
-export const timeSchema = wholeNumber(0, 8e15);
-
-const minuteOfDay = wholeNumber(0, 1439);
-export const quietHoursSchema = v.nullable(
-  v.object({ fromMinute: minuteOfDay, toMinute: minuteOfDay }),
-);
 
 /**
  * Parses and validates JSON. Returns undefined if `json` is missing, malformed or does not match
@@ -42,10 +33,3 @@ export function parseJsonAs<Value>(
   const parsed = v.safeParse(v.pipe(v.string(), v.parseJson(), schema), json);
   return parsed.success ? parsed.output : undefined;
 }
-
-/**
- * The plaintext of an end-to-end encrypted mail (a sealed box), with the sender's signature in
- * base64.
- */
-export const signedMailSchema = v.object({ text: v.string(), signature: v.string() });
-export type SignedMail = v.InferOutput<typeof signedMailSchema>;

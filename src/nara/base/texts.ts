@@ -2,10 +2,10 @@
  * Types and helpers for the localised, user-facing texts of a nara and of the program that runs it
  * (docs/explanation/texts.md).
  */
-import * as english from "../../locales/en/nara.ts";
+import * as english from "./english.ts";
 
 export { english };
-/** The message catalogue of one language. */
+/** The protocol's texts in one language. */
 export type Texts = typeof english & {
   /**
    * Logs the technical details that {@link withDetail} hides from the user. Set only in the web

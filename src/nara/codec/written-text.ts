@@ -142,12 +142,6 @@ export function validatePostcardMessage(
 }
 
 /**
- * The limit of a letter. The byte limit fits 1,000 characters of any script, or 1,000 country
- * flags.
- */
-export const letterLimit: TextLimit = { characters: 1000, bytes: 8000 };
-
-/**
  * Matches a zero-width space, except in scripts that use it to separate words. Elsewhere it could
  * only serve to disguise a nickname.
  */

@@ -1,6 +1,6 @@
 /**
- * The gestures that users send to each other: postcard stamps, teases and rock-paper-scissors
- * hands. This file has no imports, so that the UI can use it without bundling the rest of the nara.
+ * The gestures that naras send to each other: postcard stamps and teases. This file has no imports,
+ * so that the UI can use it without bundling the rest of the nara.
  */
 
 /**
@@ -28,20 +28,3 @@ export const jokeKeyOfReason = (reason: string | undefined, eventId: string): st
   reason === "random"
     ? jokeKeyOfIndex(Number.parseInt(eventId.slice(0, 8), 16) % plainJokeCount)
     : undefined;
-
-/** The hands of rock-paper-scissors. */
-export const hands = ["rock", "paper", "scissors"] as const;
-/**
- * A hand in rock-paper-scissors.
- *
- * @category Nara
- * @useDeclaredType
- */
-export type Hand = (typeof hands)[number];
-
-export const handIcons = { rock: "🪨", paper: "📄", scissors: "✂️" } as const;
-
-const beats = { rock: "scissors", paper: "rock", scissors: "paper" } as const;
-
-export const compareHands = (mine: Hand, theirs: Hand): "won" | "lost" | "drawn" =>
-  mine === theirs ? "drawn" : beats[mine] === theirs ? "won" : "lost";

@@ -2,7 +2,7 @@
  * Quips: the jokes that the UI shows for teases. A tease carries only a reason, from which each
  * nara picks a quip out of its own catalogue (docs/reference/protocol/ui-and-api.md §b, Quips).
  */
-import { quips as englishQuips } from "../../locales/en/nara.ts";
+import { quips as englishQuips } from "../base/english.ts";
 import type { Texts } from "../base/texts.ts";
 
 const quipsPerReason = 4;

@@ -5,7 +5,6 @@
 
 import type { Texts } from "../base/texts.ts";
 import { omitEmpty, struct, text, type ValueOf } from "../codec/go-types.ts";
-import type { CharacterId } from "../identity/appearance.ts";
 import { distinctNames, storedEvent } from "./event-kind.ts";
 import { type Stamp, stamps } from "./gestures.ts";
 import { quip } from "./quips.ts";
@@ -170,22 +169,3 @@ export const social = storedEvent("social", {
     };
   },
 });
-
-/**
- * The tease topics of each fictional character that a resident can play (pim, oda and so on). The
- * topic is sent as the tease's reason. Other implementations display the bare word, and this UI
- * shows a joke for it (src/locales/en/resident-lines.ts).
- */
-export const topicsByCharacter = {
-  pim: ["garden", "roundness", "cake", "hands", "skimming", "moss", "shelf", "gravel"],
-  oda: ["clouds", "puddle", "umbrella", "fog", "forecast", "wind", "rainbow", "pressure"],
-  bram: ["soup", "tea", "dumpling", "salt", "toast", "simmering", "salad", "lid"],
-  fen: ["snail", "exercise", "dancing", "sprint", "hurdles", "medal", "stretching", "lettuce"],
-  ivo: ["directions", "roof", "handwriting", "hiding", "north", "landmark", "scale", "shortcut"],
-  lumi: ["moon", "glow", "moths", "snoring", "counting", "singing", "wish", "orbit"],
-  zuzu: ["socks", "shadow", "echo", "diary", "secrets", "scarecrow", "thread", "corners"],
-} as const satisfies Readonly<Record<CharacterId, readonly string[]>>;
-
-export const teaseTopics = Object.values(topicsByCharacter).flat();
-
-export type TeaseTopic = (typeof teaseTopics)[number];

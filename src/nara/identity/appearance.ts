@@ -43,36 +43,6 @@ export interface Barrio {
 export type OnlineState = "ONLINE" | "OFFLINE" | "MISSING";
 
 /**
- * The seven fictional characters that the residents of a village play
- * (docs/explanation/residents.md). The first resident in the village's list plays the first
- * character, and so on.
- */
-export const characters = ["pim", "oda", "bram", "fen", "ivo", "lumi", "zuzu"] as const;
-
-/**
- * One of the seven story characters that residents play.
- *
- * @category View
- * @useDeclaredType
- */
-export type CharacterId = (typeof characters)[number];
-
-/** Returns the character's display name, which is the same in all languages. */
-export const characterName = (character: CharacterId): string =>
-  character.charAt(0).toUpperCase() + character.slice(1);
-
-/**
- * Returns the character that the named nara plays, or undefined if it is not among the first seven
- * residents.
- *
- * @param residents all residents of one village, in the server's order
- */
-export const findCharacter = (
-  residents: readonly { readonly name: string }[],
-  name: string,
-): CharacterId | undefined => characters[residents.findIndex((resident) => resident.name === name)];
-
-/**
  * Returns the name of the trend (a fashion that other naras can join) that `founder` started
  * (docs/reference/protocol/tables/trends.json).
  */

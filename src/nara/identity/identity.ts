@@ -120,7 +120,7 @@ export function identityOf(
  */
 export function renamedIdentity(current: Identity, name: string, texts: Texts): Result<Identity> {
   if (!isValidOwnName(name)) return err(nameError(name, texts));
-  if (isGenericName(name)) return err(texts.host.genericName(name));
+  if (isGenericName(name)) return err(texts.identityErrors.genericName(name));
   let { seed } = current.soul;
   for (const hash of [sha256(current.name), sha256(name)])
     seed = seed.map((byte, index) => byte ^ (hash[index] ?? 0));
@@ -145,13 +145,14 @@ export function withNextName(identity: Identity, ownedName?: string): Identity |
   return next === undefined ? undefined : createIdentity(bindSoul(seed, next), next);
 }
 
-function soulError(text: string, error: SoulError, { host }: Texts): string {
-  if (text === "") return host.emptySoul;
-  if (error === "not 40 bytes") return host.soulLength(text.length);
-  return host.soulCharacter(findNonBase58(text) ?? "");
+function soulError(text: string, error: SoulError, { identityErrors }: Texts): string {
+  if (text === "") return identityErrors.emptySoul;
+  if (error === "not 40 bytes") return identityErrors.soulLength(text.length);
+  return identityErrors.soulCharacter(findNonBase58(text) ?? "");
 }
 
-const nameError = (name: string, { host }: Texts): string => host.badName(name.slice(0, 80));
+const nameError = (name: string, { identityErrors }: Texts): string =>
+  identityErrors.badName(name.slice(0, 80));
 
 /**
  * Derives the personality from the soul (docs/reference/protocol/identity.md §3). The order of the

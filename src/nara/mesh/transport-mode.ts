@@ -29,6 +29,7 @@ interface TransportOptions {
 
 export function createTransport(options: TransportOptions, log?: ErrorLog) {
   const changes = createListeners<void>(log);
+  const choices = createListeners<void>(log);
   let { chosen } = options;
 
   const mode = (): TransportMode => {
@@ -50,7 +51,10 @@ export function createTransport(options: TransportOptions, log?: ErrorLog) {
     choose(choice: TransportChoice): void {
       chosen = choice;
       notifyIfChanged();
+      choices.notify();
     },
+    /** Calls a listener after each `choose`, even if the effective mode stays the same. */
+    onChoice: choices.add,
     /**
      * Calls a listener when the effective mode changes, because of a new choice or a new address.
      */

@@ -303,7 +303,6 @@ export function createReceiver(deps: ReceiverDeps) {
 
   return {
     ingestion,
-    verifier,
     receiveFrame,
     /** Registers a handler for one kind of event or message. */
     on({ kind }: AnyBehaviour, handler: (...args: HandlerArguments) => void): void {

@@ -7,31 +7,29 @@
  * state that the UI shows). Services and the view subscribe to the runtime instead.
  */
 
-import { noServer } from "../../app/base/server-api.ts";
-import { createSealedBox } from "../../app/services/friends/sealed-box.ts";
-import { createUserData } from "../../app/user-data/user-data.ts";
 import { createListeners, isolated } from "../base/listeners.ts";
-import {
-  type Cancel,
-  createLogger,
-  type DeviceStore,
-  type KeyPair,
-  type Ports,
-} from "../base/ports.ts";
+import { type Cancel, createLogger, type KeyPair, type Ports } from "../base/ports.ts";
 import type { Result } from "../base/result.ts";
 import { alwaysEnglish, type CurrentTexts } from "../base/texts.ts";
 import { utf8 } from "../codec/utf8.ts";
 import { eventKinds } from "../events/sync-event.ts";
 import type { Identity } from "../identity/identity.ts";
 import type { Vault } from "../identity/seal.ts";
-import { createMesh } from "../mesh/mesh.ts";
+import { createMesh, type Mesh } from "../mesh/mesh.ts";
+import type { Ingestion } from "../trust/ingestion.ts";
 import { createRegistry, type Self } from "./behaviour.ts";
 import { createEmitter, createPendingRequests } from "./emitter.ts";
-import { createNetworkState } from "./network-state.ts";
-import { createPlazaConnection, peerTopic } from "./plaza-connection.ts";
+import type { ReceiveResult } from "./inbox.ts";
+import { createNetworkState, type NetworkState } from "./network-state.ts";
+import { createPlazaConnection, type PlazaView, peerTopic } from "./plaza-connection.ts";
 import { createReceiver } from "./receiver.ts";
 import type { Service, TimelineNote } from "./service.ts";
-import { checkedCommands, scopeCommands } from "./service-api.ts";
+import {
+  type CheckedCommand,
+  checkedCommands,
+  type ServiceApi,
+  scopeCommands,
+} from "./service-api.ts";
 import { createServiceHost, type ViewChange } from "./service-host.ts";
 import type { NaraSettings } from "./settings.ts";
 
@@ -41,17 +39,70 @@ export interface RuntimeDeps {
   readonly keyPair: KeyPair;
   readonly vault: Vault;
   readonly ports: Ports;
-  readonly device?: DeviceStore | undefined;
   readonly texts?: CurrentTexts;
   readonly settings: NaraSettings;
   readonly services: readonly Service[];
-  /** For tests: APIs that replace services (see `ServiceHostDeps`). */
-  readonly stubs?: ReadonlyMap<Service, object>;
 }
 
-export type Runtime = ReturnType<typeof createRuntime>;
+/** The parts of the network state that a host may read. */
+type ExposedNetworkState = Pick<
+  NetworkState,
+  | "keyring"
+  | "neighbourStore"
+  | "trust"
+  | "lives"
+  | "offlineTracker"
+  | "ledger"
+  | "projections"
+  | "ignoredTeases"
+  | "drops"
+>;
 
-export function createRuntime(deps: RuntimeDeps) {
+/** The services of one nara, their connections, and what the nara knows about the network. */
+export interface Runtime extends ExposedNetworkState {
+  readonly me: Self;
+  /** Sends requests to single peers. */
+  readonly mesh: Mesh;
+  /** Verifies events from other naras, and adds them to the ledger. */
+  readonly ingestion: Ingestion;
+  /** The topic filters of all events and messages. */
+  readonly plazaFilters: readonly string[];
+  /** The API of each service, as returned by its `setup`. */
+  readonly apis: ReadonlyMap<Service, ServiceApi>;
+  /**
+   * Returns the API that the `setup` of a service has returned.
+   * @throws if the nara does not have the service
+   */
+  apiOf<Api extends object>(service: Service<Api>): Api;
+  /** The commands of all services, by name. */
+  readonly commands: ReadonlyMap<string, CheckedCommand>;
+  /**
+   * Starts the services in order, and then connects to the plaza. If a service fails to start, the
+   * services that have already started are stopped.
+   */
+  start(): Promise<Result<void>>;
+  /**
+   * Stops the services in reverse order, and then disconnects from the plaza. The last service
+   * publishes the chau. Its `stop` is called synchronously, so that the chau is published before
+   * this function returns.
+   */
+  stop(): Promise<void>;
+  /** Returns the state of the connection to the plaza. */
+  plaza(): PlazaView;
+  /** Skips the backoff before the next attempt to connect. */
+  reconnectPlazaNow(): void;
+  /** Connects to the plaza, or disconnects until the plaza is enabled again. */
+  setPlazaEnabled(isEnabled: boolean): void;
+  /** Handles the JSON of a service message that has arrived over the mesh. */
+  receiveFromPeer(text: string): Promise<ReceiveResult>;
+  /** For tests: resolves when the inbox is empty. */
+  settled(): Promise<void>;
+  /** Calls a listener when a service reports a change of its `views`. */
+  onViewChange(listener: (change: ViewChange) => void): Cancel;
+}
+
+/** @throws if a service uses a name that is taken, or if its `setup` throws */
+export function createRuntime(deps: RuntimeDeps): Runtime {
   const { me, identity, keyPair, vault, ports, settings, texts = alwaysEnglish } = deps;
   const { clock, random, crypto } = ports;
   const { personality } = identity;
@@ -124,14 +175,6 @@ export function createRuntime(deps: RuntimeDeps) {
   const publishEcho = (text: string): boolean =>
     !isReadOnly() && connection.publish(peerTopic(me.name), utf8(text), 0);
 
-  const userData = createUserData({
-    device: deps.device,
-    publicKey: me.publicKey,
-    clock,
-    texts,
-    warn: log.warn,
-  });
-
   /** The members that are exposed both to the services and to the caller of `createRuntime`. */
   const state = {
     me,
@@ -145,12 +188,10 @@ export function createRuntime(deps: RuntimeDeps) {
     ignoredTeases: networkState.ignoredTeases,
     drops,
     mesh,
-    userData,
   };
 
   const services = createServiceHost({
     services: deps.services,
-    stubs: deps.stubs,
     ports,
     addHandler: receiver.on,
     onViewChange: viewChanges.notify,
@@ -165,10 +206,8 @@ export function createRuntime(deps: RuntimeDeps) {
       random,
       crypto,
       texts,
-      server: ports.server ?? noServer,
       seal: vault.seal,
       open: vault.open,
-      sealedBox: createSealedBox(keyPair, vault, receiver.verifier),
       neighbours: neighbourStore.all,
       isQuiet: settings.isQuiet,
       contact(name) {
@@ -213,16 +252,10 @@ export function createRuntime(deps: RuntimeDeps) {
   return {
     ...state,
     ingestion,
-    /** The topic filters of all events and messages. */
     plazaFilters: plazaFilters(),
-    /** The API of each service, as returned by its `setup`. */
     apis: services.apis,
     apiOf: services.apiOf,
     commands: commands.all,
-    /**
-     * Starts the services in order, and then connects to the plaza. If a service fails to start,
-     * the services that have already started are stopped.
-     */
     async start(): Promise<Result<void>> {
       stopForgetting = networkState.followErasures();
       const result = await services.start();
@@ -232,11 +265,6 @@ export function createRuntime(deps: RuntimeDeps) {
       else if (hasStarted && isPlazaEnabled) connection.start();
       return result;
     },
-    /**
-     * Stops the services in reverse order, and then disconnects from the plaza. The last service
-     * publishes the chau. Its `stop` is called synchronously, so that the chau is published before
-     * this function returns.
-     */
     async stop(): Promise<void> {
       hasStopped = true;
       stopForgetting?.();
@@ -247,7 +275,6 @@ export function createRuntime(deps: RuntimeDeps) {
     },
     plaza: connection.state,
     reconnectPlazaNow: connection.reconnectNow,
-    /** Connects to the plaza, or disconnects until the plaza is enabled again. */
     setPlazaEnabled(isEnabled: boolean): void {
       isPlazaEnabled = isEnabled;
       updateConnected();
@@ -255,9 +282,7 @@ export function createRuntime(deps: RuntimeDeps) {
       else if (hasStarted && !hasStopped) connection.start();
     },
     receiveFromPeer: receiver.receiveFromPeer,
-    /** For tests: resolves when the inbox is empty. */
     settled: receiver.settled,
-    /** Calls a listener when a service reports a change of its `views`. */
     onViewChange: viewChanges.add,
   };
 }

@@ -160,7 +160,7 @@ export function checkedCommands(
       const parsed = v.safeParse(v.tuple(takes), args);
       // The cast is safe, because `command` has checked that the schemas match the parameters.
       if (parsed.success) return run(...(parsed.output as never));
-      return err(withDetail(texts(), texts().host.invalidInput, parsed.issues[0].message));
+      return err(withDetail(texts(), texts().commandErrors.invalidInput, parsed.issues[0].message));
     },
   });
   const all = joinTables(apis.map(({ commands = {} }) => commands));

@@ -23,8 +23,6 @@ export interface ViewChange {
 
 export interface ServiceHostDeps {
   readonly services: readonly Service[];
-  /** For tests: these APIs replace their services, which are then not set up. */
-  readonly stubs?: ReadonlyMap<Service, object> | undefined;
   readonly ports: Pick<Ports, "clock" | "log">;
   /** The members of the context that are the same for all services. */
   readonly shared: Omit<
@@ -49,10 +47,13 @@ interface HostedService {
  * @throws if two services or two views have the same name
  */
 export function createServiceHost(deps: ServiceHostDeps) {
-  const apis = new Map<Service, ServiceApi>(deps.stubs);
+  const apis = new Map<Service, ServiceApi>();
   const entries: HostedService[] = [];
 
-  const setUp = (service: Service): ServiceApi => {
+  const setUp = (declared: Service): ServiceApi => {
+    const service =
+      deps.services.find(({ name, isProvider }) => isProvider && name === declared.name) ??
+      declared;
     const existing = apis.get(service);
     if (existing !== undefined) return existing;
     const needed = Object.entries(service.needs ?? {}).map(([key, need]) => [key, setUp(need)]);

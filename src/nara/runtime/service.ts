@@ -16,9 +16,6 @@
  * `presence.onNeighbourChange`.
  */
 
-import type { ServerApi } from "../../app/base/server-api.ts";
-import type { SealedBox } from "../../app/services/friends/sealed-box.ts";
-import type { UserData } from "../../app/user-data/user-data.ts";
 import type { Listeners } from "../base/listeners.ts";
 import type { Cancel, Clock, Crypto, KeyPair, Logger, Random } from "../base/ports.ts";
 import type { Result } from "../base/result.ts";
@@ -132,16 +129,14 @@ export interface EventArrival {
 
 /** An entry in the user's timeline that does not come from an event in the ledger. */
 export interface TimelineNote {
-  readonly kind: "howdy" | "howdy-sent" | "met" | "trend" | "game" | "checkpoint";
+  readonly kind: "howdy" | "howdy-sent" | "met" | "trend" | "checkpoint";
   /** The name of the nara that the entry is about, if any. */
   readonly about: string | undefined;
   readonly icon: string;
-  /** Selects the localised text of the entry (src/locales/en/nara.ts). */
+  /** Selects the localised text of the entry (base/english.ts). */
   readonly words: Wording<Words>;
-  /** For a game, the result. For a trend, whether this nara has started, joined or left it. */
+  /** For a trend, whether this nara has started, joined or left it. */
   readonly action?: string;
-  /** For games only: whether this nara started the game. */
-  readonly isChallenger?: boolean;
 }
 
 /**
@@ -164,8 +159,6 @@ export interface PublicContext {
    * @internal
    */
   readonly texts: CurrentTexts;
-  /** The user's records, which are persisted on the device and synced between devices. */
-  readonly userData: UserData;
   /** Returns all known naras, in the order in which they became known. */
   neighbours(): readonly Neighbour[];
   /**
@@ -261,10 +254,6 @@ export interface ServiceContext extends PublicContext, SharedNetworkState {
   readonly crypto: Crypto;
   readonly settings: NaraSettings;
   readonly personality: Personality;
-  /** Signs and encrypts texts for a single recipient. */
-  readonly sealedBox: SealedBox;
-  /** The API of the nara's own server. */
-  readonly server: ServerApi;
   /** Sends requests to single peers. */
   readonly mesh: Mesh;
   /** Verifies events from other naras, and adds them to the ledger. */
@@ -396,6 +385,12 @@ export interface Service<Api extends object = object>
   extends Omit<ServiceDeclaration<Api, Needs, ServiceContext>, "setup"> {
   /** @internal */
   setup(nara: ServiceContext, needed: never): Api;
+  /**
+   * Whether this service takes the place of others with its name (see `provide`).
+   *
+   * @internal
+   */
+  readonly isProvider?: true;
 }
 
 /**
@@ -418,6 +413,26 @@ export type ApiOf<Declared> = Declared extends Service<infer Api> ? Api : never;
 export const builtInService = <Api extends object, Needed extends Needs>(
   declared: ServiceDeclaration<Api, Needed, ServiceContext>,
 ): Service<Api> => declared;
+
+/**
+ * Declares a dependency that only a host can supply, such as storage. Services list it in their
+ * `needs`, and the host passes the result of {@link provide} to `createNara`.
+ */
+export const hostPort = <Api extends object>(name: string): Service<Api> => ({
+  name,
+  setup() {
+    throw new Error(`a service needs “${name}”, which the host does not provide`);
+  },
+});
+
+/**
+ * Returns a service that supplies `api` in place of `needed`. They are matched by name, because a
+ * plugin brings its own copy of each declaration.
+ */
+export const provide = <Api extends object>(
+  needed: Service<Api>,
+  api: NoInfer<Api>,
+): Service<Api> => ({ name: needed.name, isProvider: true, setup: () => api });
 
 /**
  * Declares a service: one feature of a nara. Pass it to `createNara` in the option `services`. The
@@ -457,7 +472,7 @@ export const service = <Api extends object, Needed extends Needs>(
 
 /** Removes the internals from a context. Types alone would not hide them from plain JavaScript. */
 function withoutInternals(nara: ServiceContext): PublicContext {
-  const { me, clock, random, log, texts, userData, neighbours, isQuiet, seal, open } = nara;
+  const { me, clock, random, log, texts, neighbours, isQuiet, seal, open } = nara;
   const { on, contact, request, onRequest, after, every, viewChanged } = nara;
   const emit = ((...args: Parameters<PublicContext["emit"]>) => {
     nara.customEmits.notify();
@@ -469,7 +484,6 @@ function withoutInternals(nara: ServiceContext): PublicContext {
     random,
     log,
     texts,
-    userData,
     neighbours,
     isQuiet,
     seal,

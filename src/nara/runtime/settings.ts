@@ -47,18 +47,8 @@ export interface SettingsOptions {
    * for that stash when it starts. Default: true, unless the soul was just generated.
    */
   readonly mayHaveNote?: boolean;
-  /**
-   * Returns whether the server is configured to show users only to their friends. If so, the nara
-   * neither sends nor accepts friend requests.
-   */
-  readonly hidesStrangers?: () => boolean;
   /** The result of `Nara.life` from a previous run of the same nara. */
   readonly earlierLife?: EarlierLife | undefined;
-  /**
-   * Called when another device has opened the same soul more recently. The callback must make the
-   * nara stop with `stopWithoutChau`. If omitted, the nara ignores other devices.
-   */
-  readonly onReplaced?: () => void;
 }
 
 /**
@@ -92,9 +82,7 @@ export function createSettings(
     host: options.host ?? unknownHost,
     checkpointSchedule: options.checkpointSchedule ?? "daily",
     mayHaveNote: options.mayHaveNote ?? !isNewborn,
-    hidesStrangers: options.hidesStrangers ?? (() => false),
     earlierLife: options.earlierLife,
-    onReplaced: options.onReplaced,
     /** Returns whether the nara is in read-only mode or in its quiet hours. */
     isQuiet: (): boolean =>
       settings.preferences.readOnly || isQuiet(settings.preferences, settings.host.minuteOfDay()),

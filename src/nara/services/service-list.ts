@@ -1,26 +1,6 @@
-/**
- * The registry of all built-in services. To add a service, add it to `builtInServices`. Pages
- * import only types from this module.
- */
+/** The services of the protocol, which every nara runs. */
 
-import { abuseReportsService } from "../../app/services/abuse-reports.ts";
-import { backupService } from "../../app/services/backup.ts";
-import { connectivityService } from "../../app/services/connectivity.ts";
-import { dreamsService } from "../../app/services/dreams/dreams.ts";
-import { friendsService } from "../../app/services/friends/friends.ts";
-import { notificationsService } from "../../app/services/notifications.ts";
-import { oneDeviceService } from "../../app/services/one-device.ts";
-import { ownCloutService } from "../../app/services/own-clout/own-clout.ts";
-import { presentsService } from "../../app/services/presents.ts";
-import { recallService } from "../../app/services/recall/recall.ts";
-import { rockPaperScissorsService } from "../../app/services/rock-paper-scissors/rock-paper-scissors.ts";
-import { albumService } from "../../app/services/user-data/album.ts";
-import { deviceSyncService } from "../../app/services/user-data/device-sync.ts";
-import { plantService } from "../../app/services/user-data/plant.ts";
-import { preferencesService } from "../../app/services/user-data/preferences.ts";
-import { recoveryKeysService } from "../../app/services/user-data/recovery-keys.ts";
 import { builtInService, type Service } from "../runtime/service.ts";
-import type { CommandsOf, ViewsOf } from "../runtime/service-api.ts";
 import { checkpointsService } from "./checkpoints/checkpoints.ts";
 import { coordinatesService } from "./coordinates/coordinates.ts";
 import { directService } from "./gossip/direct.ts";
@@ -50,45 +30,27 @@ const stashStatusService = builtInService({
  * Services start in this order, and stop in reverse order. The order of their `setup` calls follows
  * from their `needs`.
  */
-const builtInServices = [
-  oneDeviceService,
+const protocolServices = [
   gossipService,
   directService,
   trendsService,
   historyService,
-  ownCloutService,
   coordinatesService,
-  connectivityService,
-  recallService,
   stashService,
   stashStatusService,
   checkpointsService,
-  deviceSyncService,
-  preferencesService,
-  recoveryKeysService,
   socialService,
   postcardsService,
-  friendsService,
-  dreamsService,
-  albumService,
-  plantService,
-  presentsService,
-  backupService,
-  abuseReportsService,
-  notificationsService,
-  rockPaperScissorsService,
 ] as const;
 
 /**
  * Returns all services in start order. Presence is last, so it stops first, and its chau goes out
  * before any other service can delay shutdown.
  */
-export const listServices = (extraServices: readonly Service[]): readonly Service[] => [
-  ...builtInServices,
-  ...extraServices,
+export const listServices = (added: readonly Service[]): readonly Service[] => [
+  ...protocolServices,
+  ...added,
   presenceService,
 ];
 
-type ListedService = (typeof builtInServices)[number];
-export type ServiceViews = ViewsOf<ListedService>;
-export type ServiceCommands = CommandsOf<ListedService>;
+export type ProtocolService = (typeof protocolServices)[number];

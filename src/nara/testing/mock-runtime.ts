@@ -23,7 +23,7 @@ import { signResponse } from "../mesh/wire/auth.ts";
 import type { AnyBehaviour, Behaviour, Draft, EventBehaviour, Self } from "../runtime/behaviour.ts";
 import type { ReceiveResult } from "../runtime/inbox.ts";
 import { createRuntime, type Runtime } from "../runtime/runtime.ts";
-import type { Service } from "../runtime/service.ts";
+import { provide, type Service } from "../runtime/service.ts";
 import { asMethods, type CommandsOf, readViews, type ViewsOf } from "../runtime/service-api.ts";
 import { createSettings, type SettingsOptions } from "../runtime/settings.ts";
 import { createInMemoryPlaza, type InMemoryPlaza } from "./in-memory-plaza.ts";
@@ -68,7 +68,7 @@ export interface MockRuntime {
 export interface MockRuntimeOptions {
   readonly services: readonly Service[];
   /** Stubs for the dependencies of `services`. See {@link stub}. */
-  readonly stubs?: readonly (readonly [Service, object])[];
+  readonly stubs?: readonly Service[];
   readonly settings?: SettingsOptions;
   readonly crypto: Crypto;
   readonly name?: string;
@@ -100,7 +100,7 @@ const nameAt = (hostName: string): string =>
 
 /** Declares a stub for a service, which implements only the functions that the test needs. */
 export const stub = <Api extends object>(service: Service<Api>, api: NoInfer<Partial<Api>>) =>
-  [service, api] as const;
+  provide(service, api as Api);
 
 export const mockIdentity = (
   { name, id }: Pick<Self, "name" | "id">,
@@ -154,9 +154,8 @@ export function createMockRuntime(options: MockRuntimeOptions): MockRuntime {
     log: (line) => void log.push(line),
   };
   const runtime = createRuntime({
-    services: options.services,
+    services: [...(options.stubs ?? []), ...options.services],
     settings: createSettings(options.settings ?? {}, identity, ports),
-    stubs: new Map(options.stubs),
     ports,
     keyPair: options.keyPair ?? keyPairOf(me.name),
     vault: options.vault ?? createVault(new Uint8Array(32), createSeededRandom(1)),

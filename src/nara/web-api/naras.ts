@@ -3,11 +3,11 @@
  * `/profile/…` (docs/reference/protocol/ui-and-api.md §b).
  */
 
-import type { Barrio } from "../../app/view/view.ts";
 import { nsPerS } from "../base/nanoseconds.ts";
 import { goMap } from "../codec/go-format.ts";
 import { encodeGo } from "../codec/go-types.ts";
 import { oldestFirst } from "../events/sync-event.ts";
+import type { Barrio } from "../identity/appearance.ts";
 import { onlineState } from "../life/reports.ts";
 import { notFound, rawJsonResponse } from "../mesh/wire/http.ts";
 import {

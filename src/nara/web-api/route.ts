@@ -5,7 +5,6 @@
  * are sorted. The others are Go structs, whose keys are in declaration order.
  */
 
-import type { Barrio } from "../../app/view/view.ts";
 import type { DropReason } from "../base/drops.ts";
 import type { ErrorLog } from "../base/listeners.ts";
 import { secondsOf } from "../base/nanoseconds.ts";
@@ -13,6 +12,7 @@ import type { Clock, Crypto, MeshHeaders, MeshResponse } from "../base/ports.ts"
 import type { Result } from "../base/result.ts";
 import type { TierOf } from "../base/tiers.ts";
 import { goFloat, goMap, goString } from "../codec/go-format.ts";
+import type { Barrio } from "../identity/appearance.ts";
 import type { Ledger } from "../ledger/ledger.ts";
 import type { Life, Lives } from "../life/lives.ts";
 import type { WorkBudget } from "../mesh/endpoints/work-budget.ts";

@@ -12,6 +12,7 @@
 
 import * as v from "valibot";
 import { generateRequestDetails, generateVAPIDKeys } from "web-push";
+import { quietHoursSchema } from "../../app/base/schemas.ts";
 import {
   type ApiParams,
   apiLimits,
@@ -22,7 +23,6 @@ import { msOf } from "../../nara/base/nanoseconds.ts";
 import type { Clock } from "../../nara/base/ports.ts";
 import { err, ok, type Result } from "../../nara/base/result.ts";
 import { backoffMs, retry } from "../../nara/base/retry.ts";
-import { quietHoursSchema } from "../../nara/base/schemas.ts";
 import { sha256Hex } from "../../nara/codec/sha256.ts";
 import { isQuiet, type QuietHours } from "../../nara/identity/preferences.ts";
 import type { PushPayload } from "../../shared/server-contract.ts";

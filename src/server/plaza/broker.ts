@@ -12,12 +12,12 @@ import mqttPacket from "mqtt-packet";
 import { after, createSystemClock } from "../../adapters/clock.ts";
 import { createNobleCrypto } from "../../adapters/crypto/noble-crypto.ts";
 import { createSystemRandom } from "../../adapters/random.ts";
+import { createAppNara } from "../../app/app-nara.ts";
 import { openingTopic } from "../../app/services/one-device.ts";
 import { type Cancel, type Clock, noMesh } from "../../nara/base/ports.ts";
 import { createIdentity } from "../../nara/identity/identity.ts";
 import { isValidPeerName } from "../../nara/identity/names.ts";
 import { bindSoul } from "../../nara/identity/soul.ts";
-import { createNara } from "../../nara/nara.ts";
 import { isCustomTopic } from "../../nara/runtime/custom-topics.ts";
 import { limits } from "../base/limits.ts";
 import { chunkOverheadBytes } from "../entry/connection.ts";
@@ -166,7 +166,7 @@ const anyName = "any-name";
  * dummy nara that is never started, so that the list cannot get out of date.
  */
 function declaredTopics(): readonly (readonly string[])[] {
-  const nara = createNara({
+  const nara = createAppNara({
     identity: createIdentity(bindSoul(new Uint8Array(32), anyName), anyName),
     ports: {
       clock: createSystemClock(),

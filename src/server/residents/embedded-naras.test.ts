@@ -32,7 +32,7 @@ test("a lookup returns a nara's appearance, its online state and its last action
     preferences: { ...defaultPreferences, nickname: "<b>Caro</b>" },
   });
   await network.clock.advance(600_000);
-  const { id, publicKey, aura, personality } = carol.view().me;
+  const { id, publicKey, aura, personality } = carol.status();
   expect(await known.find("carol")).toMatchObject({
     name: "carol",
     id,
@@ -80,7 +80,7 @@ test("an embedded nara is shown as offline when the residents have forgotten it"
   const known = await knownTo([alice]);
   const carol = network.join("carol");
   await network.clock.advance(60_000);
-  const { aura } = carol.view().me;
+  const { aura } = carol.status();
   expect(await known.find("carol")).toMatchObject({ aura, isOnline: true });
   vi.spyOn(alice, "neighbour").mockReturnValue(undefined);
   expect(await known.find("carol")).toMatchObject({ aura, isOnline: false });
@@ -106,7 +106,7 @@ test("a nara keeps its appearance if it is first looked up after a restart", asy
   const known = await knownTo([network.join("alice")], store);
   const carol = network.join("carol");
   await network.clock.advance(60_000);
-  const { id, aura, personality } = carol.view().me;
+  const { id, aura, personality } = carol.status();
   await Promise.all([carol.stop(), network.clock.advance(3 * 3_600_000)]);
   await known.write();
   await network.clock.advance(1);
@@ -128,7 +128,7 @@ test("a nara keeps its appearance while the residents have only its hey_there", 
   const met = alice.neighbour("carol") ?? expect.fail("alice has not met carol");
   const status = { ...zeroStatus, publicKey: met.status.publicKey };
   vi.spyOn(alice, "neighbour").mockReturnValue({ ...met, status });
-  expect(await known.find("carol")).toMatchObject({ aura: carol.view().me.aura, isOnline: true });
+  expect(await known.find("carol")).toMatchObject({ aura: carol.status().aura, isOnline: true });
   vi.spyOn(alice, "neighbour").mockReturnValue({
     ...met,
     status: { ...status, publicKey: "other" },

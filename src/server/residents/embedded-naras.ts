@@ -25,7 +25,10 @@ import { encodeJson, type Store, type Table } from "../store/store.ts";
 import { tables } from "../store/tables.ts";
 
 /** The subset of a resident that a lookup reads. */
-export type QueriedResident = Pick<Nara, "name" | "neighbour" | "neighbours" | "runtime" | "me">;
+export type QueriedResident = Pick<
+  Nara,
+  "name" | "neighbour" | "neighbours" | "runtime" | "status"
+>;
 
 export type EmbeddedNaras = ReturnType<typeof createEmbeddedNaras>;
 
@@ -181,7 +184,7 @@ const describeNeighbour = (neighbour: Neighbour, lastActionOf: LastActionOf): Em
 });
 
 const describeResident = (resident: QueriedResident, lastActionOf: LastActionOf): EmbeddedNara => ({
-  ...pickAppearance(resident.me()),
+  ...pickAppearance({ ...resident.status(), name: resident.name }),
   isOnline: true,
   lastAction: lastActionOf(resident.name),
 });

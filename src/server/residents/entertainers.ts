@@ -14,6 +14,7 @@
  * requests.
  */
 
+import { type CharacterId, findCharacter, topicsByCharacter } from "../../app/base/characters.ts";
 import { postcards } from "../../locales/en/resident-lines.ts";
 import { BoundedMap } from "../../nara/base/bounded-map.ts";
 import { minAbsenceMs } from "../../nara/base/limits.ts";
@@ -23,9 +24,7 @@ import { pick, shuffled } from "../../nara/base/random.ts";
 import { createRateLimit } from "../../nara/base/token-bucket.ts";
 import { stamps } from "../../nara/events/gestures.ts";
 import { withTarget } from "../../nara/events/quips.ts";
-import { topicsByCharacter } from "../../nara/events/social.ts";
 import { newestFirst } from "../../nara/events/sync-event.ts";
-import { type CharacterId, findCharacter } from "../../nara/identity/appearance.ts";
 import { browserBadge } from "../../nara/identity/flair.ts";
 import type { Nara } from "../../nara/nara.ts";
 import {

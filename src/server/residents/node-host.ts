@@ -4,6 +4,8 @@
  */
 import { existsSync } from "node:fs";
 import { availableParallelism, hostname, loadavg, uptime } from "node:os";
+import { provideAppPorts } from "../../app/base/app-ports.ts";
+import { rockPaperScissorsService } from "../../app/services/rock-paper-scissors/rock-paper-scissors.ts";
 import type { HostInfo, HostMetrics } from "../../nara/identity/host.ts";
 import { residentEndpoints } from "../../nara/mesh/endpoints/resident-endpoints.ts";
 import { createNara, type Nara, type NaraDeps } from "../../nara/nara.ts";
@@ -12,11 +14,17 @@ import { readTextFile } from "../base/file-system.ts";
 /**
  * Creates a resident. Unlike other naras, it proposes its first checkpoint early, and serves the
  * extra mesh endpoints of a bootstrap peer (a nara that this server's clients trust by
- * configuration).
+ * configuration). Of the app, it runs only the game.
  */
 export const createResidentNara = (
   deps: Omit<NaraDeps, "checkpointSchedule" | "extraEndpoints">,
-): Nara => createNara({ ...deps, checkpointSchedule: "early", extraEndpoints: residentEndpoints });
+): Nara =>
+  createNara({
+    ...deps,
+    services: [provideAppPorts({}), rockPaperScissorsService, ...(deps.services ?? [])],
+    checkpointSchedule: "early",
+    extraEndpoints: residentEndpoints,
+  });
 
 const mib = 1024 * 1024;
 

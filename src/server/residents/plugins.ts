@@ -9,10 +9,11 @@ import { createSystemRandom } from "../../adapters/random.ts";
 import { noMesh } from "../../nara/base/ports.ts";
 import { err, errorMessage, ok, type Result } from "../../nara/base/result.ts";
 import { mintIdentity } from "../../nara/identity/identity.ts";
-import { createNara, type Nara } from "../../nara/nara.ts";
+import type { Nara } from "../../nara/nara.ts";
 import { validateCustomTopics } from "../../nara/runtime/custom-topics.ts";
 import { isService, type Service } from "../../nara/runtime/service.ts";
 import { errorCode, readTextFile } from "../base/file-system.ts";
+import { createResidentNara } from "./node-host.ts";
 
 const trialTimeoutMs = 30_000;
 
@@ -79,11 +80,11 @@ async function validateServices(services: readonly Service[]): Promise<Result<vo
   }
 }
 
-function createOfflineNara(extraServices: readonly Service[]): Nara {
+function createOfflineNara(services: readonly Service[]): Nara {
   const random = createSystemRandom();
-  return createNara({
+  return createResidentNara({
     identity: mintIdentity(random.bytes(32)),
-    extraServices,
+    services,
     transport: "gossip",
     ports: {
       clock: createSystemClock(),

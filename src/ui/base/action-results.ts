@@ -3,9 +3,9 @@
  * user.
  */
 
+import type { Hand } from "../../app/base/hands.ts";
 import type { GameResult } from "../../app/services/rock-paper-scissors/rock-paper-scissors.ts";
 import type { Catalogue } from "../../locales/catalogue.ts";
-import type { Hand } from "../../nara/events/gestures.ts";
 import { type CommandResults, compareHands, handIcons, hands } from "../../worker/protocol.ts";
 import { withJoke } from "./spoken-lines.ts";
 

@@ -12,8 +12,8 @@
  */
 
 import * as v from "valibot";
+import { characters } from "../../app/base/characters.ts";
 import type { Aura, NaraAppearance, NeighbourView } from "../../app/view/view.ts";
-import { characters } from "../../nara/identity/appearance.ts";
 import { browserBadge } from "./names.ts";
 import { type PageStorage, parseJson } from "./page-storage.ts";
 

@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { characters } from "../../app/base/characters.ts";
 import * as english from "../../locales/en/resident-lines.ts";
 import * as englishLines from "../../locales/en/resident-lines.ts";
 import * as englishScene from "../../locales/en/scene.ts";
@@ -6,7 +7,6 @@ import * as spanish from "../../locales/es/resident-lines.ts";
 import * as spanishScene from "../../locales/es/scene.ts";
 import { jokeKeyOfReason } from "../../nara/events/gestures.ts";
 import { withTarget } from "../../nara/events/quips.ts";
-import { characters } from "../../nara/identity/appearance.ts";
 import { createRecentLines, translatePostcard, withJoke } from "./spoken-lines.ts";
 
 const shownName = (name: string): string => (name === "salty-donut-996" ? "Ana $&" : name);

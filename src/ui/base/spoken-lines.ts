@@ -8,11 +8,11 @@
  * the nara has met a neighbour (docs/explanation/residents.md).
  */
 import { createEffect, createMemo, createSignal, onCleanup } from "solid-js";
+import type { CharacterId } from "../../app/base/characters.ts";
 import type { PostcardSigner } from "../../app/view/view.ts";
 import type { Catalogue } from "../../locales/catalogue.ts";
 import type { Language } from "../../locales/languages.ts";
 import { withTarget } from "../../nara/events/quips.ts";
-import type { CharacterId } from "../../nara/identity/appearance.ts";
 import { retryDownload } from "../../shared/retry-download.ts";
 import { jokeKeyOfIndex } from "../../worker/protocol.ts";
 import type { NaraNames } from "./names.ts";

@@ -1,5 +1,6 @@
 /** Deterministic sample data for the view of a nara, for tests and the development gallery. */
 
+import { createIdleNara } from "../../app/testing/idle-nara.ts";
 import type {
   AcquaintanceView,
   CheckpointsView,
@@ -14,7 +15,6 @@ import type {
   TimelineEntry,
 } from "../../app/view/view.ts";
 import type { NaraView } from "../../app/view/view-parts.ts";
-import { createIdleNara } from "../../nara/testing/idle-nara.ts";
 import { createAvatarRandom } from "../../shared/creature/silhouette.ts";
 import { oklchToHex } from "../../shared/oklch.ts";
 import type { PageView, Settings } from "../../worker/protocol.ts";
@@ -357,7 +357,6 @@ export const sampleView = (count: number, nowMs: number, mine = 5): PageView => 
       chosen: "auto",
       mode: "hybrid",
       village: 1,
-      isWebApiOn: false,
       missing: [],
       peers: neighbours.length,
       zines: {

@@ -1,9 +1,9 @@
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
+import { createIdleNara } from "../../app/testing/idle-nara.ts";
+import * as english from "../../locales/en/nara.ts";
 import { err, ok } from "../../nara/base/result.ts";
-import { english } from "../../nara/base/texts.ts";
 import { mintIdentity } from "../../nara/identity/identity.ts";
-import { createIdleNara } from "../../nara/testing/idle-nara.ts";
 import { createVirtualClock } from "../../nara/testing/virtual-clock.ts";
 import { eventFilesService } from "../hosted-nara/event-files.ts";
 import { outboxService } from "../hosted-nara/outbox.ts";

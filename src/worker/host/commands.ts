@@ -6,7 +6,9 @@
  */
 
 import * as v from "valibot";
+import { unwrapSoul, wrapSoul } from "../../app/base/ciphers.ts";
 import { parseSnapshot } from "../../app/services/backup.ts";
+import type { ServiceCommands } from "../../app/services/service-list.ts";
 import type { NaraAppearance } from "../../app/view/view.ts";
 import { err, ok, type Result } from "../../nara/base/result.ts";
 import { auraOf } from "../../nara/identity/aura.ts";
@@ -16,14 +18,12 @@ import {
   mintIdentity,
   renamedIdentity,
 } from "../../nara/identity/identity.ts";
-import { unwrapSoul, wrapSoul } from "../../nara/identity/seal.ts";
 import {
   checkedCommands,
   command,
   type SchemasOf,
   shortText,
 } from "../../nara/runtime/service-api.ts";
-import type { ServiceCommands } from "../../nara/services/service-list.ts";
 import type { DeviceCommands, HostedNara } from "../hosted-nara/hosted-nara.ts";
 import { settingChange } from "../storage/settings.ts";
 import {

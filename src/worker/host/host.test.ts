@@ -1,6 +1,7 @@
 import { expect, test } from "vitest";
+import * as english from "../../locales/en/nara.ts";
 import type { Language } from "../../locales/languages.ts";
-import { english, withDetail } from "../../nara/base/texts.ts";
+import { withDetail } from "../../nara/base/texts.ts";
 import { hostAcceptance } from "../testing/host-acceptance.ts";
 import {
   createProfile,

@@ -20,12 +20,12 @@
 import { bytesToHex } from "@noble/hashes/utils.js";
 import * as v from "valibot";
 import type { ServerTime } from "../../adapters/server-time.ts";
+import type { AppTexts } from "../../app/base/app-ports.ts";
 import { mergeDeltas, type NaraViewDelta } from "../../app/view/view-parts.ts";
 import { type Language, textsByLanguage } from "../../locales/languages.ts";
 import type { Cancel, Clock } from "../../nara/base/ports.ts";
 import { err, ok } from "../../nara/base/result.ts";
 import { wholeNumber } from "../../nara/base/schemas.ts";
-import type { Texts } from "../../nara/base/texts.ts";
 import { shortText } from "../../nara/runtime/service-api.ts";
 import type { CapabilityTracker } from "../base/capability-tracker.ts";
 import { eventFileSchema } from "../hosted-nara/event-files.ts";
@@ -386,7 +386,7 @@ export function createHostLanguage(logDetail: (detail: string) => void) {
   let chosen: Language = "en";
   let texts = { ...textsByLanguage[chosen], logDetail };
   return {
-    texts: (): Texts => texts,
+    texts: (): AppTexts => texts,
     /** Switches the language, and returns whether it has changed. */
     chooseLanguage(language: Language): boolean {
       const isChanged = language !== chosen;

@@ -14,13 +14,13 @@
  * the separate plaza of a third-party site that embeds naras.
  */
 
+import type { AppTexts } from "../../app/base/app-ports.ts";
 import { inviterIn } from "../../app/services/friends/invitation.ts";
 import type { NaraViewDelta } from "../../app/view/view-parts.ts";
 import { msOf } from "../../nara/base/nanoseconds.ts";
 import type { Cancel, Clock, Log, Random } from "../../nara/base/ports.ts";
 import { err, ok, type Result } from "../../nara/base/result.ts";
 import { backoffMs, waitAtMost } from "../../nara/base/retry.ts";
-import type { CurrentTexts, Texts } from "../../nara/base/texts.ts";
 import { type Identity, identityOf, withNextName } from "../../nara/identity/identity.ts";
 import { isGeneratedName } from "../../nara/identity/names.ts";
 import { parseBlockedReason } from "../../shared/server-contract.ts";
@@ -61,7 +61,7 @@ export interface NaraRunnerDeps {
   readonly clock: Clock;
   readonly random: Random;
   readonly log: Log;
-  readonly texts: CurrentTexts;
+  readonly texts: () => AppTexts;
   readonly storage: HostStorage;
   readonly store: SoulStore;
   readonly locks: Locks;
@@ -646,7 +646,7 @@ export function createNaraRunner(deps: NaraRunnerDeps, { onState, onDelta }: Run
  * Returns the error message for an erasure that cannot reach the server. If the operator has
  * blocked the nara, the message says so.
  */
-function eraseUnavailableError(nara: HostedNara, { host }: Texts): string {
+function eraseUnavailableError(nara: HostedNara, { host }: AppTexts): string {
   const { plaza } = nara.view();
   const block = plaza.state === "offline" ? parseBlockedReason(plaza.reason) : undefined;
   if (block === undefined) return host.eraseOffline;
@@ -654,7 +654,7 @@ function eraseUnavailableError(nara: HostedNara, { host }: Texts): string {
   return `${host.eraseBlocked} ${host.operatorContact} ${block.contact}`;
 }
 
-function noNaraError(phase: Phase, { host }: Texts): string {
+function noNaraError(phase: Phase, { host }: AppTexts): string {
   if (phase.status === "elsewhere") return host.useOtherTab(phase.identity.name);
   if (phase.status === "on-other-device") return host.onOtherDevice(phase.identity.name);
   return phase.status === "starting" || phase.status === "signed-out" ? host.starting : host.noNara;

@@ -11,14 +11,15 @@ import * as v from "valibot";
 import { chooseCrypto } from "../../adapters/crypto/web-crypto.ts";
 import { connectToServer, delaySubscriptions } from "../../adapters/server-connection.ts";
 import type { ServerTime } from "../../adapters/server-time.ts";
+import { type AppNara, createAppNara } from "../../app/app-nara.ts";
+import type { AppTexts } from "../../app/base/app-ports.ts";
 import { noServer } from "../../app/base/server-api.ts";
+import { userDataService } from "../../app/user-data/user-data.ts";
 import type { Clock, Log, Plaza, PlazaLink, Ports } from "../../nara/base/ports.ts";
 import { err, errorMessage, ok, type Result } from "../../nara/base/result.ts";
 import { waitAtMost } from "../../nara/base/retry.ts";
-import type { CurrentTexts } from "../../nara/base/texts.ts";
 import { encodeBase64 } from "../../nara/codec/base64.ts";
 import { unknownHost } from "../../nara/identity/host.ts";
-import { createNara, type Nara } from "../../nara/nara.ts";
 import { createNaraWebApi } from "../../nara/nara-web-api.ts";
 import { hasServer, staticPlazaUrl } from "../base/own-server.ts";
 import { updateChannel } from "../base/worker-names.ts";
@@ -47,7 +48,7 @@ const maxWaitForChauMs = 3000;
 
 interface NaraFactoryDeps extends Pick<Ports, "clock" | "random" | "log"> {
   readonly values: HostStorage;
-  readonly texts: CurrentTexts;
+  readonly texts: () => AppTexts;
   readonly policy: PolicyTracker;
 }
 
@@ -90,7 +91,7 @@ export async function createNaraFactory(
       // persisted.
       const serviceValues = isOnWebsite ? createInMemoryStore() : values;
       const visits = visitsService(serviceValues);
-      const nara = createNara({
+      const nara = createAppNara({
         identity,
         texts,
         ...settings,
@@ -102,8 +103,9 @@ export async function createNaraFactory(
         // Do not propose checkpoints periodically: other naras store them for a long time, whereas
         // most pages are short-lived.
         checkpointSchedule: "when-asked",
-        ports: { ...shared, crypto, ...connection, plaza },
-        extraServices: [
+        ports: { ...shared, crypto, mesh: connection.mesh, plaza },
+        server: connection.server,
+        services: [
           visits,
           ownNameService(connection.mesh, replaceName),
           outboxService(serviceValues, canReachPeers),
@@ -141,7 +143,7 @@ export async function createNaraFactory(
       return {
         ...nara,
         commands: nara.runtime.commands,
-        userData: nara.runtime.userData,
+        userData: nara.runtime.apiOf(userDataService),
         strangers: identifyStrangers(nara, policy),
         setPublicWebApi,
         canReachPeers,
@@ -184,7 +186,7 @@ function watchReachability(plaza: Plaza, clock: Pick<Clock, "after">) {
         return link;
       },
     } satisfies Plaza,
-    async canReachPeers(nara: Pick<Nara, "view">): Promise<boolean> {
+    async canReachPeers(nara: Pick<AppNara, "view">): Promise<boolean> {
       const view = nara.view();
       if (view.plaza.state !== "open" || link?.ping === undefined) return isConnected(view);
       let hasResponded = false;

@@ -1,6 +1,7 @@
 /** The service that exports the nara's ledger to a file, and imports events from such a file. */
 
 import * as v from "valibot";
+import { appPorts } from "../../app/base/app-ports.ts";
 import { maxDumpBytes } from "../../nara/base/limits.ts";
 import type { Clock } from "../../nara/base/ports.ts";
 import { err, errorMessage, ok } from "../../nara/base/result.ts";
@@ -37,8 +38,10 @@ export const eventFileSchema = v.pipe(
 export const eventFilesService = (clock: Pick<Clock, "yieldToEventLoop">, isGuest: boolean) =>
   builtInService({
     name: "event-files",
-    setup(nara) {
-      const { me, ledger, keyring, texts } = nara;
+    needs: { ports: appPorts },
+    setup(nara, { ports }) {
+      const { me, ledger, keyring } = nara;
+      const { texts } = ports;
       let isStopped = false;
 
       const exportEvents = async () => {

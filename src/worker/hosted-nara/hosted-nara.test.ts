@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { english } from "../../nara/base/texts.ts";
+import * as english from "../../locales/en/nara.ts";
 import { plazaAddresses, validatePlazaUrl, villageAddresses } from "./hosted-nara.ts";
 
 const secure = "https://nara.example";

@@ -7,13 +7,15 @@
  */
 import { parsePlazaUrl } from "../../adapters/plaza/plaza-url.ts";
 import { socketUrl } from "../../adapters/server-connection.ts";
+import type { AppNara, AppNaraDeps } from "../../app/app-nara.ts";
+import type { AppTexts } from "../../app/base/app-ports.ts";
 import type { ApiError, ServerApi } from "../../app/base/server-api.ts";
+import type { UserData } from "../../app/user-data/user-data.ts";
 import type { NaraView } from "../../app/view/view-parts.ts";
 import { err, ok, type Result } from "../../nara/base/result.ts";
-import { type Texts, withDetail } from "../../nara/base/texts.ts";
+import { withDetail } from "../../nara/base/texts.ts";
 import type { MemoryProfile } from "../../nara/identity/host.ts";
 import type { Identity } from "../../nara/identity/identity.ts";
-import type { Nara, NaraDeps } from "../../nara/nara.ts";
 import type { CommandsOf, ViewsOf } from "../../nara/runtime/service-api.ts";
 import { hasServer } from "../base/own-server.ts";
 import { resolveMemoryProfile, type SettingName, type Settings } from "../storage/settings.ts";
@@ -30,7 +32,7 @@ type DeviceService = ReturnType<
 export type DeviceCommands = CommandsOf<DeviceService>;
 /** The state that pages see of a nara in a browser. */
 export type PageView = NaraView & ViewsOf<DeviceService>;
-export type DeviceNara = Omit<Nara, "view"> & { view(): PageView } & DeviceCommands;
+export type DeviceNara = Omit<AppNara, "view"> & { view(): PageView } & DeviceCommands;
 
 type MethodsUsedByHost =
   | ("start" | "stop" | "view" | "watch" | "flushView")
@@ -40,8 +42,8 @@ type MethodsUsedByHost =
   | ("exportEvents" | "importEvents" | "exportUserData" | "importUserData");
 
 export interface HostedNara extends Pick<DeviceNara, MethodsUsedByHost> {
-  readonly commands: Nara["runtime"]["commands"];
-  readonly userData: Pick<Nara["runtime"]["userData"], "load">;
+  readonly commands: AppNara["runtime"]["commands"];
+  readonly userData: Pick<UserData, "load">;
   readonly strangers: Strangers;
   /** Enables or disables the public web API. */
   setPublicWebApi(isPublic: boolean): void;
@@ -65,7 +67,7 @@ export interface NaraFactory {
   create(
     identity: Identity,
     settings: StartSettings,
-    continuation: Pick<NaraDeps, "earlierLife" | "onReplaced"> & {
+    continuation: Pick<AppNaraDeps, "earlierLife" | "onReplaced"> & {
       /** Called when the server reports that this nara has been erased. */
       onErased?(): void;
       /** Called when the name is taken, and may be replaced without asking the user. */
@@ -130,7 +132,11 @@ const relayPath = `${import.meta.env.BASE_URL}tunnel`;
  * @param pageOrigin the page's origin. Because of mixed content rules, an HTTPS page may use
  *   `ws://` only for loopback hosts.
  */
-export function validatePlazaUrl(input: string, pageOrigin: string, texts: Texts): Result<string> {
+export function validatePlazaUrl(
+  input: string,
+  pageOrigin: string,
+  texts: AppTexts,
+): Result<string> {
   const text = input.trim();
   if (text === "") return ok("");
   const parsed = parsePlazaUrl(text, ["wss", "ws"]);

@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
+import { createIdleNara } from "../../app/testing/idle-nara.ts";
+import * as english from "../../locales/en/nara.ts";
 import { createListeners } from "../../nara/base/listeners.ts";
 import { err, ok } from "../../nara/base/result.ts";
-import { alwaysEnglish } from "../../nara/base/texts.ts";
-import { createIdleNara } from "../../nara/testing/idle-nara.ts";
 import { createVirtualClock } from "../../nara/testing/virtual-clock.ts";
 import { createMemoryValues } from "../testing/memory-values.ts";
 import { outboxService } from "./outbox.ts";
@@ -25,7 +25,7 @@ function openPage(clock = createVirtualClock(), values = createMemoryValues(), i
     me: { id },
     clock,
     after: clock.after,
-    texts: alwaysEnglish,
+    texts: () => english,
     settings: { preferences: { readOnly: false } },
     plaza: { isOpen: () => false, onOpen() {} },
     viewChanged() {},

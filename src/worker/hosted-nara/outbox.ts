@@ -12,6 +12,7 @@
  */
 
 import * as v from "valibot";
+import { appPorts } from "../../app/base/app-ports.ts";
 import { err, ok, type Result } from "../../nara/base/result.ts";
 import { backoffMs, sleep } from "../../nara/base/retry.ts";
 import { cleanText, validatePostcardMessage } from "../../nara/codec/written-text.ts";
@@ -59,9 +60,10 @@ const backoff = { firstMs: 2000, maxMs: 30_000, maxRetries: 5 };
 export const outboxService = (values: KeyValueStore, canReachPeers: () => Promise<boolean>) =>
   builtInService({
     name: "outbox",
-    needs: { postcards: postcardsService },
-    setup(nara, { postcards }) {
-      const { clock, settings, texts } = nara;
+    needs: { postcards: postcardsService, ports: appPorts },
+    setup(nara, { postcards, ports }) {
+      const { clock, settings } = nara;
+      const { texts } = ports;
       let queue: readonly QueuedPostcard[] = [];
       let isSending = false;
       let isStopped = false;

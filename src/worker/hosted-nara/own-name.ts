@@ -5,6 +5,7 @@
  */
 import type { TunnelClient } from "../../adapters/mesh/tunnel-client.ts";
 import { isProvisional, markEstablished } from "../../app/services/established-name.ts";
+import { userDataService } from "../../app/user-data/user-data.ts";
 import { builtInService } from "../../nara/runtime/service.ts";
 import { command } from "../../nara/runtime/service-api.ts";
 
@@ -25,8 +26,9 @@ export const ownNameService = (
 ) =>
   builtInService({
     name: "own-name",
-    setup(nara) {
-      const { userData, me } = nara;
+    needs: { userData: userDataService },
+    setup(nara, { userData }) {
+      const { me } = nara;
       let refusal: OwnNameView["refusal"];
 
       const storeTakenName = (name: string | undefined) =>

@@ -3,10 +3,11 @@
  * host/stranger-filter.ts uses both to filter what pages receive.
  */
 
+import type { AppNara } from "../../app/app-nara.ts";
 import { friendships, listFriends } from "../../app/services/friends/contacts.ts";
+import { userDataService } from "../../app/user-data/user-data.ts";
 import { createListeners } from "../../nara/base/listeners.ts";
 import type { Cancel } from "../../nara/base/ports.ts";
-import type { Nara } from "../../nara/nara.ts";
 import {
   defaultStrangerPolicy,
   parseStrangerPolicy,
@@ -65,10 +66,11 @@ export function trackStrangerPolicy(values: Pick<KeyValueStore, "get" | "set">) 
 }
 
 export function identifyStrangers(
-  { runtime }: Pick<Nara, "runtime">,
+  { runtime }: Pick<AppNara, "runtime">,
   policy: Pick<PolicyTracker, "current" | "onChange">,
 ): Strangers {
-  const { me, userData, mesh, keyring } = runtime;
+  const { me, mesh, keyring } = runtime;
+  const userData = runtime.apiOf(userDataService);
   const isStrangerKey = (key: string): boolean =>
     key !== me.publicKey &&
     userData.get(friendships, key) === undefined &&

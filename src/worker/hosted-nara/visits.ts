@@ -6,13 +6,13 @@
  */
 
 import * as v from "valibot";
+import type { AppNara } from "../../app/app-nara.ts";
 import { ownCloutService, ownCloutView } from "../../app/services/own-clout/own-clout.ts";
 import { isPersonal, type NaraView } from "../../app/view/view-parts.ts";
 import { minAbsenceMs } from "../../nara/base/limits.ts";
 import { msOf, nsOfMs } from "../../nara/base/nanoseconds.ts";
 import type { Cancel } from "../../nara/base/ports.ts";
 import { ok } from "../../nara/base/result.ts";
-import type { Nara } from "../../nara/nara.ts";
 import { builtInService } from "../../nara/runtime/service.ts";
 import { command } from "../../nara/runtime/service-api.ts";
 import { historyService } from "../../nara/services/history/history.ts";
@@ -103,7 +103,7 @@ export const visitsService = (values: KeyValueStore) =>
        * event that involves this nara. Saving on exit is not possible, because a closing browser
        * leaves no time for it.
        */
-      const record = (source: Pick<Nara, "view" | "watch">): void => {
+      const record = (source: Pick<AppNara, "view" | "watch">): void => {
         const save = (): void => {
           const view = source.view();
           // Do not overwrite the stored visit while offline, because an offline nara knows less

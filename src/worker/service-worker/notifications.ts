@@ -7,11 +7,11 @@ import { isBlocked, listFriends } from "../../app/services/friends/contacts.ts";
 import { indexConversations } from "../../app/services/friends/conversations.ts";
 import type { NaraCard } from "../../app/services/friends/mail.ts";
 import { createUserData } from "../../app/user-data/user-data.ts";
+import * as english from "../../locales/en/nara.ts";
 import { notifications as en } from "../../locales/en/notifications.ts";
 import { notifications as es } from "../../locales/es/notifications.ts";
 import { firstLanguageIn } from "../../locales/language-tags.ts";
 import type { Language } from "../../locales/languages.ts";
-import { alwaysEnglish } from "../../nara/base/texts.ts";
 import { addressOf } from "../../shared/addresses.ts";
 import type { PushPayload } from "../../shared/server-contract.ts";
 import { numberedName, shortName } from "../../shared/short-name.ts";
@@ -87,7 +87,7 @@ async function readFriends(database: Database, publicKey: string) {
       write: () => Promise.reject(new Error("the service worker only reads user data")),
     },
     clock: createSystemClock(),
-    texts: alwaysEnglish,
+    texts: () => english,
     warn() {},
   });
   const conversations = indexConversations(userData);

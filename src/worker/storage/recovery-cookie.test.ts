@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
 import { createSystemRandom } from "../../adapters/random.ts";
+import { wrapSoul } from "../../app/base/ciphers.ts";
 import type { SyncState } from "../../app/services/user-data/device-sync.ts";
 import { mintIdentity } from "../../nara/identity/identity.ts";
-import { wrapSoul } from "../../nara/identity/seal.ts";
 import { blockedReason } from "../../shared/server-contract.ts";
 import {
   createProfile,

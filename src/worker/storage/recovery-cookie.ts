@@ -9,13 +9,13 @@
  */
 
 import * as v from "valibot";
+import type { AppNara } from "../../app/app-nara.ts";
+import { unwrapSoul } from "../../app/base/ciphers.ts";
 import type { SyncState, SyncView } from "../../app/services/user-data/device-sync.ts";
 import type { Cancel, Clock, Log, Random } from "../../nara/base/ports.ts";
 import { err, ok, type Result } from "../../nara/base/result.ts";
 import { parseJsonAs } from "../../nara/base/schemas.ts";
 import type { Identity } from "../../nara/identity/identity.ts";
-import { unwrapSoul } from "../../nara/identity/seal.ts";
-import type { Nara } from "../../nara/nara.ts";
 import { erasedMarker } from "../../shared/server-contract.ts";
 import type { TextResponse } from "../base/own-server.ts";
 import { createWorkQueue } from "../base/work-queue.ts";
@@ -33,7 +33,7 @@ export interface RecoveryCookie {
    * Keeps the cookie up to date. Sets or renews the cookie while the nara syncs its user data with
    * the server, and deletes the cookie when sync is turned off.
    */
-  follow(nara: Pick<Nara, "view" | "watch" | "addCookieKey">): Cancel;
+  follow(nara: Pick<AppNara, "view" | "watch" | "addCookieKey">): Cancel;
   /** Deletes the cookie and cancels `follow`. Resolves with false if the server is unreachable. */
   remove(): Promise<boolean>;
 }

@@ -6,9 +6,9 @@
  */
 
 import * as v from "valibot";
+import type { AppTexts } from "../../app/base/app-ports.ts";
 import type { Random } from "../../nara/base/ports.ts";
 import { err, ok, type Result } from "../../nara/base/result.ts";
-import type { CurrentTexts, Texts } from "../../nara/base/texts.ts";
 import { type Identity, identityOf, mintIdentity } from "../../nara/identity/identity.ts";
 import { parseSettings, type Settings } from "./settings.ts";
 import { type HostStorage, namedSoul, soulKey } from "./storage.ts";
@@ -54,7 +54,7 @@ export type SoulStore = ReturnType<typeof createSoulStore>;
  * Creates the store. Its methods never reject. A failed read is an error with a message for the
  * user. If a value could not be persisted, `storage.state()` reports that.
  */
-export function createSoulStore(storage: HostStorage, texts: CurrentTexts) {
+export function createSoulStore(storage: HostStorage, texts: () => AppTexts) {
   const asResult = <Value>(access: Promise<Value>): Promise<Result<Value>> =>
     access.then(ok, () => err(texts().host.cannotRead));
 
@@ -88,7 +88,7 @@ export function createSoulStore(storage: HostStorage, texts: CurrentTexts) {
   };
 }
 
-function readSoul(stored: unknown, texts: Texts): StoredSoul {
+function readSoul(stored: unknown, texts: AppTexts): StoredSoul {
   if (stored === undefined) return { status: "none" };
   if (v.is(namedSoul, stored))
     return { status: "found", value: { soul: stored.soul, name: stored.name } };
@@ -127,7 +127,7 @@ export type LoadedIdentity = Result<
 export async function loadIdentity(
   store: SoulStore,
   random: Random,
-  texts: Texts,
+  texts: AppTexts,
 ): Promise<LoadedIdentity> {
   let read = await store.read();
   let minted: Identity | undefined;

@@ -16,8 +16,8 @@
 
 import pLimit from "p-limit";
 import * as v from "valibot";
+import type { DeviceStore } from "../../app/base/app-ports.ts";
 import { createListeners } from "../../nara/base/listeners.ts";
-import type { DeviceStore } from "../../nara/base/ports.ts";
 import { identityOf } from "../../nara/identity/identity.ts";
 import { type Database, type DatabaseEntry, isQuotaError, type KeyValueStore } from "./database.ts";
 

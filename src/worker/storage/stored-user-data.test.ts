@@ -2,11 +2,12 @@
 import { readFileSync } from "node:fs";
 import { assert, expect, test, vi } from "vitest";
 import { createNobleCrypto } from "../../adapters/crypto/noble-crypto.ts";
+import { createIdleNara } from "../../app/testing/idle-nara.ts";
+import { userDataService } from "../../app/user-data/user-data.ts";
 import { withDelta } from "../../app/view/view-parts.ts";
 import { nsOfMs } from "../../nara/base/nanoseconds.ts";
 import { encodeBase64 } from "../../nara/codec/base64.ts";
 import { defaultPreferences } from "../../nara/identity/preferences.ts";
-import { createIdleNara } from "../../nara/testing/idle-nara.ts";
 import { unwrap } from "../../nara/testing/unwrap.ts";
 import { createVirtualClock } from "../../nara/testing/virtual-clock.ts";
 import { readSoulFile } from "../../ui/features/settings/backups.ts";
@@ -55,7 +56,8 @@ async function openBrowser(profile: Profile) {
             device,
           },
         );
-        const { commands, userData } = runtime;
+        const { commands } = runtime;
+        const userData = runtime.apiOf(userDataService);
         return {
           ...fakes.naraFactory.create(identity, ...rest),
           view: () => ({

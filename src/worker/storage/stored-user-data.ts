@@ -1,17 +1,17 @@
 /** Copies, summarises, exports and deletes stored user data without a running nara. */
 
+import type { AppTexts } from "../../app/base/app-ports.ts";
 import { exportSnapshot } from "../../app/services/backup.ts";
 import { dreams } from "../../app/services/dreams/dreams.ts";
+import { meetings, openedPresents } from "../../app/services/dreams/presents.ts";
 import { markEstablished } from "../../app/services/established-name.ts";
 import { listFriends } from "../../app/services/friends/contacts.ts";
-import { meetings, openedPresents } from "../../app/services/presents.ts";
 import { albumItems, residentPostcards } from "../../app/services/user-data/album.ts";
 import { preferences } from "../../app/services/user-data/preferences.ts";
 import { splitKey, syncSetting } from "../../app/user-data/records.ts";
 import { createUserData, devicePrefixOf, type UserData } from "../../app/user-data/user-data.ts";
 import type { Clock, Log } from "../../nara/base/ports.ts";
 import { err, ok, type Result } from "../../nara/base/result.ts";
-import type { CurrentTexts } from "../../nara/base/texts.ts";
 import type { Identity } from "../../nara/identity/identity.ts";
 import type { HostStorage } from "./storage.ts";
 
@@ -19,7 +19,7 @@ export interface StoredUserDataDeps {
   readonly storage: HostStorage;
   readonly naraFactory: Promise<{ publicKeyOf(identity: Identity): string }>;
   readonly clock: Clock;
-  readonly texts: CurrentTexts;
+  readonly texts: () => AppTexts;
   readonly log: Log;
 }
 

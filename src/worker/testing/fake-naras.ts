@@ -4,11 +4,11 @@
  */
 
 import * as v from "valibot";
+import { type Hand, hands } from "../../app/base/hands.ts";
 import type { ApiError, ServerApi } from "../../app/base/server-api.ts";
 import { type NaraViewDelta, withDelta } from "../../app/view/view-parts.ts";
+import * as english from "../../locales/en/nara.ts";
 import { err, ok } from "../../nara/base/result.ts";
-import { alwaysEnglish } from "../../nara/base/texts.ts";
-import { type Hand, hands } from "../../nara/events/gestures.ts";
 import type { SyncEvent } from "../../nara/events/sync-event.ts";
 import type { Identity } from "../../nara/identity/identity.ts";
 import { checkedCommands, command } from "../../nara/runtime/service-api.ts";
@@ -160,7 +160,7 @@ function createFakeNara(
     },
     commands: checkedCommands(
       [{ commands: fakeCommands(identity) }, eventFiles],
-      alwaysEnglish,
+      () => english,
       () => false,
     ),
     exportEvents: async () => eventFiles.commands.exportEvents.run(),
@@ -199,7 +199,7 @@ function createFakeNara(
 function setUpEventFiles(me: Identity, memories: SyncEvent[]) {
   const nara = {
     me,
-    texts: alwaysEnglish,
+    texts: () => english,
     ledger: { events: () => memories },
     keyring: { idOf: () => undefined },
     ingestion: {
@@ -212,7 +212,7 @@ function setUpEventFiles(me: Identity, memories: SyncEvent[]) {
     },
   };
   const service = eventFilesService({ yieldToEventLoop: async () => {} }, false);
-  return service.setup(nara as never, {} as never);
+  return service.setup(nara as never, { ports: nara } as never);
 }
 
 function firstView({ name, id, bondValid }: Identity, address: string): PageView {

@@ -60,12 +60,11 @@ export const defaultInstall = scenario("default-install", {
       const nowS = Number(world.clock.nowNs() / 1_000_000_000n);
       const present = world.naras.filter((nara) => nara.state() === "up");
       for (const observer of present) {
-        const { neighbours, me } = observer.instance().view();
         expect(
           observer.hasBootstrapResponse(),
           `${observer.name} has a response from a bootstrap peer`,
         );
-        const visitorState = neighbours.find(({ name }) => name === visitor?.name)?.online;
+        const visitorState = observer.instance().neighbour(visitor?.name ?? "")?.life.online;
         const hasNeverMetVisitor = observer === late && !visitorState;
         expect(
           visitorState === "OFFLINE" || hasNeverMetVisitor,
@@ -77,13 +76,13 @@ export const defaultInstall = scenario("default-install", {
           reportedState !== "ONLINE",
           `${observer.name} has no report that the visitor is back`,
         );
-        expect(me.lastStartAtMs > 0, `${observer.name} knows its own age`);
+        expect(observer.instance().life().lastRestartS > 0, `${observer.name} knows its own age`);
         for (const subject of present) {
           const upMs = nowMs - (startedAtMs.get(subject) ?? 0);
           if (subject === observer || upMs < knownAfterMs) continue;
-          const belief = neighbours.find(({ name }) => name === subject.name);
+          const belief = observer.instance().neighbour(subject.name)?.life;
           const about = `${observer.name} about ${subject.name}`;
-          const ageMs = nowS * 1000 - (belief?.firstSeenAtMs ?? 0);
+          const ageMs = (nowS - (belief?.startTimeS ?? 0)) * 1000;
           expect(belief?.online === "ONLINE", `${about}: it is online`);
           expect(
             Math.abs(ageMs - upMs) < toleranceMs,
@@ -97,7 +96,7 @@ export const defaultInstall = scenario("default-install", {
         }
       }
       for (const badge of ageBadges) {
-        const owners = present.filter((nara) => nara.instance().view().me.flair.includes(badge));
+        const owners = present.filter((nara) => nara.instance().status().flair.includes(badge));
         expect(owners.length === 1, `exactly one nara wears ${badge}, not ${owners.length}`);
         const candidates = badge === oldestBadge ? residents : [late];
         expect(

@@ -11,16 +11,16 @@ import { ok, type Result } from "../../../nara/base/result.ts";
 import { waitAtMost } from "../../../nara/base/retry.ts";
 import { parseJsonAs } from "../../../nara/base/schemas.ts";
 import { sha256Hex } from "../../../nara/codec/sha256.ts";
-import { characterName, findCharacter } from "../../../nara/identity/appearance.ts";
 import { isOnline } from "../../../nara/neighbours/neighbour.ts";
 import { builtInService, type ServiceContext } from "../../../nara/runtime/service.ts";
 import { command } from "../../../nara/runtime/service-api.ts";
 import { presenceService } from "../../../nara/services/presence/presence.ts";
+import { appPorts } from "../../base/app-ports.ts";
+import { characterName, findCharacter } from "../../base/characters.ts";
 import { collection } from "../../user-data/records.ts";
-import type { UserData } from "../../user-data/user-data.ts";
+import { type UserData, userDataService } from "../../user-data/user-data.ts";
 import { isBlocked, listFriends } from "../friends/contacts.ts";
 import { messages } from "../friends/conversations.ts";
-import { countPresents } from "../presents.ts";
 import { albumItems } from "../user-data/album.ts";
 import { deviceSyncService } from "../user-data/device-sync.ts";
 import { plantDays } from "../user-data/plant.ts";
@@ -32,6 +32,7 @@ import {
   dreamSchema,
 } from "./compose-dream.ts";
 import type { Occasion } from "./places.ts";
+import { countPresents } from "./presents.ts";
 
 export type { Dream };
 
@@ -68,9 +69,15 @@ const daySchema = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
 
 export const dreamsService = builtInService({
   name: "dreams",
-  needs: { presence: presenceService, sync: deviceSyncService },
-  setup(nara, { presence, sync }) {
-    const { me, personality, userData, server } = nara;
+  needs: {
+    presence: presenceService,
+    sync: deviceSyncService,
+    userData: userDataService,
+    ports: appPorts,
+  },
+  setup(nara, { presence, sync, userData, ports }) {
+    const { me, personality } = nara;
+    const { server } = ports;
     /** The day of the current visit. */
     let visitDay: number | undefined;
 
@@ -119,7 +126,7 @@ export const dreamsService = builtInService({
       // A new device has no stored neighbours, so it falls back to the current ones.
       const lastCompany = storedCompany();
       if (!list().some((dream) => dream.day === day)) await pull();
-      const company = () => (lastCompany.length > 0 ? lastCompany : currentCompany(nara));
+      const company = () => (lastCompany.length > 0 ? lastCompany : currentCompany(nara, userData));
       const result = day > firstDayUntil(day) ? await dreamOn(day, company) : ok(undefined);
       visitDay = day;
       nara.viewChanged();
@@ -128,7 +135,7 @@ export const dreamsService = builtInService({
 
     const rememberCompany = () =>
       userData.update((transaction) => {
-        const company = currentCompany(nara);
+        const company = currentCompany(nara, userData);
         const json = JSON.stringify(company);
         if (company.length > 0 && json !== userData.local.get(companyKey))
           transaction.setLocal(companyKey, json);
@@ -177,7 +184,7 @@ export const dreamsService = builtInService({
          */
         rememberCompany: command({ takes: [], sends: false, run: rememberCompany }),
         /** Creates a dream for the current visit, unless the day already has one. */
-        takeNap: duringVisit((day) => dreamOn(day, () => currentCompany(nara))),
+        takeNap: duringVisit((day) => dreamOn(day, () => currentCompany(nara, userData))),
         /**
          * Hides today's dream from the Home screen on all devices. The dream stays in the album.
          */
@@ -211,7 +218,7 @@ function parseCompanion(candidate: Companion): Companion | undefined {
  * neighbours. Only the server's residents get a nickname, because dreams are stored permanently and
  * a stranger's nickname is unmoderated text.
  */
-function currentCompany(nara: ServiceContext): Companion[] {
+function currentCompany(nara: ServiceContext, userData: UserData): Companion[] {
   const lastContactNs = new Map<string, bigint>();
   for (const event of nara.ledger.about(nara.me.name)) {
     if (event.kind !== "social") continue;
@@ -222,7 +229,7 @@ function currentCompany(nara: ServiceContext): Companion[] {
   return nara
     .neighbours()
     .filter((neighbour) => isOnline(neighbour) || lastContactNs.has(neighbour.name))
-    .filter(({ status }) => !isBlocked(nara.userData, status.publicKey))
+    .filter(({ status }) => !isBlocked(userData, status.publicKey))
     .sort((a, b) => Number(contactOf(b) - contactOf(a)))
     .flatMap(({ name, status }) => {
       const isBootstrapPeer = nara.trust.tierOf(name) === "bootstrap";

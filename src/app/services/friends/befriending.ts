@@ -9,11 +9,11 @@ import { msOf } from "../../../nara/base/nanoseconds.ts";
 import { err, ok, type Result } from "../../../nara/base/result.ts";
 import { waitAtMost } from "../../../nara/base/retry.ts";
 import { browserBadge } from "../../../nara/identity/flair.ts";
-import type { ServiceContext } from "../../../nara/runtime/service.ts";
 import { command, shortText } from "../../../nara/runtime/service-api.ts";
 import type { Transaction } from "../../user-data/user-data.ts";
 import {
   deleteRequestFrom,
+  type FriendsContext,
   findFriend,
   friendRequestTtlMs,
   friendships,
@@ -51,7 +51,7 @@ export interface BefriendingDeps {
 /** How long a command waits for the server. The work continues in the background. */
 const serverTimeoutMs = 8000;
 
-export function befriendingCommands(nara: ServiceContext, deps: BefriendingDeps) {
+export function befriendingCommands(nara: FriendsContext, deps: BefriendingDeps) {
   const { userData, server } = nara;
   const { conversations, mailbox, outbox, myCard } = deps;
   const texts = () => nara.texts().friends;
@@ -107,7 +107,7 @@ export function befriendingCommands(nara: ServiceContext, deps: BefriendingDeps)
   };
 
   const sendFriendRequest = async (name: string): Promise<Result<void>> => {
-    if (nara.settings.hidesStrangers()) return err(texts().requestsAreOff);
+    if (nara.hidesStrangers()) return err(texts().requestsAreOff);
     const { commandErrors } = nara.texts();
     const flair = nara.neighbours().find((neighbour) => neighbour.name === name)?.status.flair;
     if (flair && !flair.includes(browserBadge)) return err(texts().notAUser(name));

@@ -9,14 +9,23 @@
 
 import * as v from "valibot";
 import { err, ok, type Result } from "../../../nara/base/result.ts";
-import { keySchema, timeSchema, tokenSchema, validItemsOf } from "../../../nara/base/schemas.ts";
+import { keySchema, validItemsOf } from "../../../nara/base/schemas.ts";
 import { canonicalBase64 } from "../../../nara/codec/base64.ts";
 import type { ServiceContext } from "../../../nara/runtime/service.ts";
+import type { AppPorts } from "../../base/app-ports.ts";
+import { timeSchema, tokenSchema } from "../../base/schemas.ts";
 import { isUnreadable } from "../../base/server-api.ts";
 import { collection } from "../../user-data/records.ts";
 import type { Transaction, UserData } from "../../user-data/user-data.ts";
 import { type Invitation, invitationSchema } from "./invitation.ts";
 import { cardSchema, type NaraCard } from "./mail.ts";
+import type { SealedBox } from "./sealed-box.ts";
+
+/** What the modules of the friends service share: its context, and the services that it needs. */
+export interface FriendsContext extends Omit<ServiceContext, "texts">, AppPorts {
+  readonly userData: UserData;
+  readonly sealedBox: SealedBox;
+}
 
 export const maxFriends = 100;
 /** The maximum number of unexpired invitations. */
@@ -149,7 +158,7 @@ export const readPats = (userData: UserData): Pats =>
 
 /** Returns the key that owns a name on the server, or undefined if the name is free. */
 export async function lookUpOwner(
-  server: ServiceContext["server"],
+  server: FriendsContext["server"],
   name: string,
 ): Promise<Result<string | undefined>> {
   const owners = await server.request("directory.owners", { names: [name] });
@@ -166,7 +175,7 @@ export async function lookUpOwner(
  * keyring only applies TOFU (trust on first use), so it is the fallback when there is no server.
  */
 export async function verifyCard(
-  { server, keyring }: ServiceContext,
+  { server, keyring }: FriendsContext,
   { name, key }: NaraCard,
 ): Promise<"valid" | "impostor" | "unknown" | "unavailable"> {
   const owner = await lookUpOwner(server, name);

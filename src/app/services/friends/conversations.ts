@@ -8,8 +8,8 @@
  */
 
 import * as v from "valibot";
-import { signedMailSchema, timeSchema } from "../../../nara/base/schemas.ts";
-import { compareHands, type Hand } from "../../../nara/events/gestures.ts";
+import { compareHands, type Hand } from "../../base/hands.ts";
+import { signedMailSchema, timeSchema } from "../../base/schemas.ts";
 import { sendResults } from "../../base/server-api.ts";
 import { collection } from "../../user-data/records.ts";
 import type { Transaction, UserData } from "../../user-data/user-data.ts";

@@ -1,7 +1,6 @@
 /** View models for friends, conversations and invitations. All times are Unix milliseconds. */
 import { msOf } from "../../../nara/base/nanoseconds.ts";
 import { jokeKeyOfReason } from "../../../nara/events/gestures.ts";
-import type { ServiceContext } from "../../../nara/runtime/service.ts";
 import type { DreamPicture } from "../../user-data/dream-picture.ts";
 import type { UserData } from "../../user-data/user-data.ts";
 import type { Score } from "../rock-paper-scissors/rock-paper-scissors.ts";
@@ -9,6 +8,7 @@ import {
   blockedCards,
   blockedNaras,
   type Friend,
+  type FriendsContext,
   findFriend,
   isBlocked,
   listFriends,
@@ -290,10 +290,10 @@ const newsOf = (conversations: Conversations, key: string): readonly FriendMessa
     .map((message) => toMessageView(conversations, key, message))
     .map((view) => (view.type === "letter" ? { ...view, text: "", dream: undefined } : view));
 
-export function friendsView(nara: ServiceContext, deps: FriendsViewDeps): FriendsView {
-  const { userData, clock, settings } = nara;
+export function friendsView(nara: FriendsContext, deps: FriendsViewDeps): FriendsView {
+  const { userData, clock } = nara;
   const { conversations, mailbox, myCard } = deps;
-  const [nowMs, hidesStrangers] = [msOf(clock.nowNs()), settings.hidesStrangers()];
+  const [nowMs, hidesStrangers] = [msOf(clock.nowNs()), nara.hidesStrangers()];
   const all = listFriends(userData).map((friend) => friendView(friend, userData, deps));
   const unblocked = all.filter((friend) => !friend.isBlocked);
   return {

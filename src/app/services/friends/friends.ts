@@ -11,24 +11,22 @@ import { msOf } from "../../../nara/base/nanoseconds.ts";
 import type { Cancel } from "../../../nara/base/ports.ts";
 import { err, ok, type Result } from "../../../nara/base/result.ts";
 import { keySchema } from "../../../nara/base/schemas.ts";
-import {
-  cleanText,
-  excessCharacters,
-  isBlank,
-  letterLimit,
-} from "../../../nara/codec/written-text.ts";
-import { type Hand, hands } from "../../../nara/events/gestures.ts";
-import { builtInService, type ServiceContext } from "../../../nara/runtime/service.ts";
+import { cleanText, excessCharacters, isBlank } from "../../../nara/codec/written-text.ts";
+import { builtInService } from "../../../nara/runtime/service.ts";
 import { command, shortText } from "../../../nara/runtime/service-api.ts";
 import { presenceService } from "../../../nara/services/presence/presence.ts";
+import { appPorts } from "../../base/app-ports.ts";
+import { type Hand, hands } from "../../base/hands.ts";
 import { type DreamPicture, dreamPictureSchema } from "../../user-data/dream-picture.ts";
 import type { Transaction } from "../../user-data/user-data.ts";
+import { userDataService } from "../../user-data/user-data.ts";
 import { deviceSyncService } from "../user-data/device-sync.ts";
 import { befriendingCommands } from "./befriending.ts";
 import {
   blockedCards,
   blockedNaras,
   deleteRequestFrom,
+  type FriendsContext,
   findFriend,
   friendships,
   isBlocked,
@@ -53,10 +51,12 @@ import {
   friendsView,
   toMessageView,
 } from "./friends-view.ts";
+import { letterLimit } from "./letter-limit.ts";
 import { cardSchema, directMail, type MessageContent, type NaraCard, newToken } from "./mail.ts";
 import { createMailbox, createMailReceiver } from "./mailbox.ts";
 import { createOutbox } from "./outbox.ts";
 import { trackRemoteFriends } from "./remote-friends.ts";
+import { createSealedBox } from "./sealed-box.ts";
 
 /**
  * The server pushes new-mail notifications. Polling is only a fallback for lost notifications, and
@@ -68,10 +68,17 @@ const maxRecentPats = 10;
 
 export const friendsService = builtInService({
   name: "friends",
-  needs: { presence: presenceService, sync: deviceSyncService },
+  needs: {
+    presence: presenceService,
+    sync: deviceSyncService,
+    userData: userDataService,
+    ports: appPorts,
+  },
   messages: [directMail],
-  setup(nara, { presence, sync }) {
-    const { me, personality, userData, server, settings } = nara;
+  setup(context, { presence, sync, userData, ports }) {
+    const sealedBox = createSealedBox(context.keyPair, context.identity.soul.seed, context.crypto);
+    const nara: FriendsContext = { ...context, ...ports, userData, sealedBox };
+    const { me, personality, server, settings } = nara;
     const nowMs = (): number => msOf(nara.clock.nowNs());
     const myCard = (): NaraCard => ({
       key: me.publicKey,
@@ -161,7 +168,7 @@ export const friendsService = builtInService({
   },
 });
 
-function conversationCommands(nara: ServiceContext, conversations: Conversations) {
+function conversationCommands(nara: FriendsContext, conversations: Conversations) {
   const { userData } = nara;
   const texts = () => nara.texts().friends;
 

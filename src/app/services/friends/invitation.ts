@@ -12,11 +12,12 @@
  */
 import { sha256 } from "@noble/hashes/sha2.js";
 import * as v from "valibot";
-import { parseJsonAs, timeSchema, tokenSchema } from "../../../nara/base/schemas.ts";
+import { parseJsonAs } from "../../../nara/base/schemas.ts";
 import { decodeBase64, encodeBase64 } from "../../../nara/codec/base64.ts";
 import { sha256Hex } from "../../../nara/codec/sha256.ts";
 import { fromUtf8, utf8 } from "../../../nara/codec/utf8.ts";
-import { createTextCipher } from "../../../nara/identity/seal.ts";
+import { createTextCipher } from "../../base/ciphers.ts";
+import { timeSchema, tokenSchema } from "../../base/schemas.ts";
 import { cardSchema } from "./mail.ts";
 
 export const invitationSchema = v.object({

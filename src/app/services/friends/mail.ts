@@ -5,21 +5,18 @@
 import { bytesToHex } from "@noble/hashes/utils.js";
 import * as v from "valibot";
 import type { Random } from "../../../nara/base/ports.ts";
-import { keySchema, parseJsonAs, timeSchema, tokenSchema } from "../../../nara/base/schemas.ts";
+import { keySchema, parseJsonAs } from "../../../nara/base/schemas.ts";
 import { struct, text } from "../../../nara/codec/go-types.ts";
 import { plazaLimits } from "../../../nara/codec/json-reader.ts";
-import {
-  cleanNickname,
-  cleanText,
-  cutText,
-  letterLimit,
-} from "../../../nara/codec/written-text.ts";
-import { hands } from "../../../nara/events/gestures.ts";
+import { cleanNickname, cleanText, cutText } from "../../../nara/codec/written-text.ts";
 import type { Aura, Personality } from "../../../nara/identity/appearance.ts";
 import { isValidPeerName } from "../../../nara/identity/names.ts";
 import { meshRequest } from "../../../nara/runtime/message-patterns.ts";
+import { hands } from "../../base/hands.ts";
+import { timeSchema, tokenSchema } from "../../base/schemas.ts";
 import { apiLimits, type Notice } from "../../base/server-api.ts";
 import { dreamPictureSchema } from "../../user-data/dream-picture.ts";
+import { letterLimit } from "./letter-limit.ts";
 
 export const newToken = (random: Random): string => bytesToHex(random.bytes(16));
 

@@ -4,15 +4,15 @@
  */
 import { msOf } from "../../../nara/base/nanoseconds.ts";
 import { err, ok, type Result } from "../../../nara/base/result.ts";
-import type { SignedMail } from "../../../nara/base/schemas.ts";
 import { createBackgroundTask } from "../../../nara/runtime/background-task.ts";
 import { createItemGuard } from "../../../nara/runtime/item-guard.ts";
-import type { ServiceContext } from "../../../nara/runtime/service.ts";
+import type { SignedMail } from "../../base/schemas.ts";
 import { type ApiParams, apiLimits, isUnreadable } from "../../base/server-api.ts";
 import type { Transaction, UserData } from "../../user-data/user-data.ts";
 import type { Sync } from "../user-data/device-sync.ts";
 import {
   deleteRequestFrom,
+  type FriendsContext,
   findFriend,
   friendRequests,
   friendships,
@@ -58,7 +58,7 @@ export type Mailbox = ReturnType<typeof createMailbox>;
  * open invitations. Each update replaces the whole list, so the device pulls the synced user data
  * first. A stale list would lock out a friend who was added on another device.
  */
-export function createMailbox(nara: ServiceContext, sync: Sync, myCard: () => NaraCard) {
+export function createMailbox(nara: FriendsContext, sync: Sync, myCard: () => NaraCard) {
   const { userData, server } = nara;
   let lastResult: Exclude<MailboxState, "none"> = "open";
   let sentJson: string | undefined;
@@ -148,7 +148,7 @@ interface StoredMail {
  * it is durable. A message is durable once sync has uploaded it or, if sync is off, once this
  * device has persisted it. The user can see the message earlier.
  */
-export function createMailReceiver(nara: ServiceContext, deps: MailReceiverDeps) {
+export function createMailReceiver(nara: FriendsContext, deps: MailReceiverDeps) {
   const { userData, server } = nara;
   const { sync, mailbox, conversations } = deps;
   const unacknowledged = new Map<string, StoredMail>();
@@ -172,7 +172,7 @@ export function createMailReceiver(nara: ServiceContext, deps: MailReceiverDeps)
       nara.drops.count("malformed");
       return discard();
     }
-    if (mail.content.type === "ask" && nara.settings.hidesStrangers()) return discard();
+    if (mail.content.type === "ask" && nara.hidesStrangers()) return discard();
     const { key: friendKey, name } = mail.from;
     // A friend is identified by key, even if another nara has since taken the name.
     const isKnown = findFriend(userData, friendKey)?.card.name === name;

@@ -18,9 +18,8 @@ import { browserBadge } from "../../../nara/identity/flair.ts";
 import { createBackgroundTask } from "../../../nara/runtime/background-task.ts";
 import { namePrefix } from "../../../nara/runtime/behaviour.ts";
 import { createItemGuard } from "../../../nara/runtime/item-guard.ts";
-import type { ServiceContext } from "../../../nara/runtime/service.ts";
 import { apiLimits, type SendResult } from "../../base/server-api.ts";
-import { type Friend, isBlocked, listFriends } from "./contacts.ts";
+import { type Friend, type FriendsContext, isBlocked, listFriends } from "./contacts.ts";
 import {
   type Conversations,
   compareMessages,
@@ -57,7 +56,7 @@ const idsPerReceipt = 200;
 
 export type MailOutbox = ReturnType<typeof createOutbox>;
 
-export function createOutbox(nara: ServiceContext, deps: OutboxDeps) {
+export function createOutbox(nara: FriendsContext, deps: OutboxDeps) {
   const { userData, server, clock } = nara;
   const { mailbox, conversations } = deps;
   /** The last attempt for each undelivered message, by id. */

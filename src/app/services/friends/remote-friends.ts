@@ -6,9 +6,8 @@
 import * as v from "valibot";
 import { createBackgroundTask } from "../../../nara/runtime/background-task.ts";
 import { createItemGuard } from "../../../nara/runtime/item-guard.ts";
-import type { ServiceContext } from "../../../nara/runtime/service.ts";
 import { apiLimits, isUnreadable, type RemotePresence } from "../../base/server-api.ts";
-import { listFriends } from "./contacts.ts";
+import { type FriendsContext, listFriends } from "./contacts.ts";
 import { cardSchema, type NaraCard } from "./mail.ts";
 
 export interface RemoteFriend {
@@ -24,7 +23,7 @@ export interface RemoteFriend {
 
 /** Returns whether the nara with this key and name is online in this nara's village. */
 export const isOnlineHere = (
-  { keyring, lives }: ServiceContext,
+  { keyring, lives }: FriendsContext,
   { key, name }: Pick<NaraCard, "key" | "name">,
 ): boolean => keyring.keyOf(name) === key && lives.lifeOf(name).online === "ONLINE";
 
@@ -32,7 +31,7 @@ const pollIntervalMs = 30_000;
 
 export type RemoteFriends = ReturnType<typeof trackRemoteFriends>;
 
-export function trackRemoteFriends(nara: ServiceContext) {
+export function trackRemoteFriends(nara: FriendsContext) {
   /**
    * Remote friends by public key. An entry stays, as offline, if the server forgets the friend, for
    * example after a server restart.

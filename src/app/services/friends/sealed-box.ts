@@ -5,7 +5,7 @@
  * | part | content |
  * |---|---|
  * | signed message | `nara airmail v1`, the recipient's key in base64, and the text, joined by `\n` |
- * | encrypted plaintext | the sender's key (32 bytes), the signature (64 bytes), and the text in UTF-8 (identity/seal.ts) |
+ * | encrypted plaintext | the sender's key (32 bytes), the signature (64 bytes), and the text in UTF-8 (base/ciphers.ts) |
  *
  * The signature covers the recipient's key, which prevents surreptitious forwarding: a recipient
  * cannot re-encrypt the text as if it had been addressed to another nara. The signature is
@@ -13,10 +13,10 @@
  */
 import { concatBytes } from "@noble/hashes/utils.js";
 import type { Crypto, KeyPair } from "../../../nara/base/ports.ts";
-import type { SignedMail } from "../../../nara/base/schemas.ts";
 import { decodeBase64, encodeBase64 } from "../../../nara/codec/base64.ts";
 import { fromUtf8, utf8 } from "../../../nara/codec/utf8.ts";
-import { sealFor, type Vault } from "../../../nara/identity/seal.ts";
+import { openWith, sealFor } from "../../base/ciphers.ts";
+import type { SignedMail } from "../../base/schemas.ts";
 
 /** Seals and opens boxes. Keys and boxes are base64. */
 export type SealedBox = ReturnType<typeof createSealedBox>;
@@ -29,7 +29,7 @@ const signedBytes = (toKey: string, text: string): Uint8Array =>
 
 export const createSealedBox = (
   keyPair: KeyPair,
-  vault: Pick<Vault, "openFromOther">,
+  seed: Uint8Array,
   crypto: Pick<Crypto, "verify">,
 ) => ({
   /** Signs a text and encrypts it for `toKey`. Resolves with undefined if the key is invalid. */
@@ -46,7 +46,7 @@ export const createSealedBox = (
   async open(
     sealed: string,
   ): Promise<{ readonly fromKey: string; readonly signed: SignedMail } | undefined> {
-    const plaintext = await vault.openFromOther(decodeBase64(sealed) ?? new Uint8Array());
+    const plaintext = await openWith(seed, decodeBase64(sealed) ?? new Uint8Array());
     if (plaintext === undefined) return undefined;
     const fromKey = encodeBase64(plaintext.subarray(0, keyBytes));
     const signed = {

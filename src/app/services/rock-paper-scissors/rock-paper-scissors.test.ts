@@ -3,25 +3,25 @@
  */
 import { expect, test } from "vitest";
 import { createNobleCrypto } from "../../../adapters/crypto/noble-crypto.ts";
-import { english } from "../../../nara/base/texts.ts";
-import { compareHands, hands } from "../../../nara/events/gestures.ts";
+import { rockPaperScissors } from "../../../locales/en/nara.ts";
 import { unknownHost } from "../../../nara/identity/host.ts";
 import { defaultPreferences } from "../../../nara/identity/preferences.ts";
 import type { Neighbour } from "../../../nara/neighbours/neighbour.ts";
 import { zeroStatus } from "../../../nara/neighbours/status.ts";
-import { builtInService, type TimelineNote } from "../../../nara/runtime/service.ts";
 import {
   createMockRuntime,
   type MockPeer,
   mockAddressOf,
 } from "../../../nara/testing/mock-runtime.ts";
 import { createSeededRandom } from "../../../nara/testing/seeded-random.ts";
+import { provideAppPorts } from "../../base/app-ports.ts";
+import { compareHands, hands } from "../../base/hands.ts";
 import {
   challenge,
   chooseHand,
   commit,
   commitmentOf,
-  gameNote,
+  type FinishedGame,
   gamesPerMinute,
   maxOpenGames,
   openCommitment,
@@ -33,16 +33,8 @@ import {
 } from "./rock-paper-scissors.ts";
 
 function scene({ mood = true } = {}) {
-  const notes: TimelineNote[] = [];
-  const noteReader = builtInService({
-    name: "note-reader",
-    setup(nara) {
-      nara.onNote((note) => notes.push(note));
-      return {};
-    },
-  });
   const mock = createMockRuntime({
-    services: [rockPaperScissorsService, noteReader],
+    services: [rockPaperScissorsService, provideAppPorts({})],
     crypto: createNobleCrypto(),
     settings: {
       preferences: {
@@ -60,7 +52,9 @@ function scene({ mood = true } = {}) {
   const last = (kind: string) => sentMessages().findLast((message) => message.kind === kind);
   /** Delivers all messages in flight. */
   const pass = () => mock.clock.advance(1);
-  return { mock, game, notes, sentMessages, last, pass, bob: mock.peer("bob") };
+  const finished: FinishedGame[] = [];
+  mock.runtime.apiOf(rockPaperScissorsService).onFinished((game) => finished.push(game));
+  return { mock, game, finished, sentMessages, last, pass, bob: mock.peer("bob") };
 }
 
 type Scene = ReturnType<typeof scene>;
@@ -98,7 +92,7 @@ test("both players commit, then both reveal, and the better hand wins", async ()
   await respondAsBob(setup, "scissors", {});
   const played = { name: "bob", mine: "rock", theirs: "scissors", outcome: "won" };
   expect(await playing).toEqual({ ok: true, value: played });
-  expect(setup.notes).toMatchObject([{ about: "bob", action: "won", isChallenger: true }]);
+  expect(setup.finished).toMatchObject([{ name: "bob", outcome: "won", isChallenger: true }]);
   expect(setup.game.view()).toMatchObject({ won: 1, lost: 0, drawn: 0 });
 });
 
@@ -168,7 +162,7 @@ test("a nara that stops during a game has not won", async () => {
     ok: false,
     error: "Your nara has stopped. Reload the page.",
   });
-  expect(setup.notes).toEqual([]);
+  expect(setup.finished).toEqual([]);
 });
 
 test("a response with another game id counts as declining", async () => {
@@ -233,8 +227,8 @@ test("a challenged nara plays automatically, and reveals the hand that it commit
   await setup.pass();
   const shown = setup.last("rps:result").payload;
   expect(commitmentOf(setup.mock.me.id, shown)).toBe(seal);
-  expect(setup.notes).toMatchObject([
-    { about: "bob", action: compareHands(shown.hand, "rock"), isChallenger: false },
+  expect(setup.finished).toMatchObject([
+    { name: "bob", outcome: compareHands(shown.hand, "rock"), isChallenger: false },
   ]);
 });
 
@@ -243,7 +237,7 @@ test("a challenger whose reveal does not match its commitment forfeits", async (
   const { opened, heard } = challenged(setup, setup.bob);
   await heard;
   await setup.mock.deliver(setup.bob, reveal, { ...opened, hand: "paper" });
-  expect(setup.notes).toMatchObject([{ action: "forfeited" }]);
+  expect(setup.finished).toMatchObject([{ outcome: "forfeited" }]);
   expect(setup.mock.runtime.drops.of("broken_seal")).toBe(1);
 });
 
@@ -259,7 +253,7 @@ test("a hand is revealed only once, and not after the game has expired", async (
   await setup.mock.deliver(setup.bob, reveal, again.opened);
   await setup.mock.clock.advance(1);
   await setup.mock.deliver(setup.bob, reveal, again.opened);
-  expect(setup.notes).toHaveLength(1);
+  expect(setup.finished).toHaveLength(1);
   expect(setup.mock.runtime.drops.of("stale")).toBe(2);
 });
 
@@ -365,9 +359,8 @@ test("each nara plays all hands, weighted by its personality", () => {
 });
 
 test("the diary says who showed which hand", () => {
-  const game = { name: "fox", mine: "rock" } as const;
-  const detail = (played: Pick<Parameters<typeof gameNote>[0], "theirs" | "outcome">) =>
-    gameNote({ ...game, ...played }).words(english).detail;
+  const detail = ({ theirs, outcome }: Pick<FinishedGame, "theirs" | "outcome">) =>
+    rockPaperScissors.played("fox", "rock", theirs, outcome).detail;
   expect(detail({ theirs: "paper", outcome: "lost" })).toBe("rock against paper: a loss");
   expect(detail({ theirs: "scissors", outcome: "won" })).toBe("rock against scissors: a win");
   expect(detail({ theirs: "rock", outcome: "drawn" })).toBe("rock against rock: a draw");

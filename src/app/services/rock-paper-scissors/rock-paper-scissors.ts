@@ -12,18 +12,16 @@
 import { bytesToHex } from "@noble/hashes/utils.js";
 import * as v from "valibot";
 import { sha256Hex } from "#sha256";
+import { createListeners } from "../../../nara/base/listeners.ts";
 import { err, ok, type Result } from "../../../nara/base/result.ts";
 import { createRateLimit } from "../../../nara/base/token-bucket.ts";
 import { struct, text, type ValueOf } from "../../../nara/codec/go-types.ts";
-import { compareHands, type Hand, handIcons, hands } from "../../../nara/events/gestures.ts";
 import type { Personality } from "../../../nara/identity/appearance.ts";
 import { meshRequest } from "../../../nara/runtime/message-patterns.ts";
-import {
-  type Addressee,
-  builtInService,
-  type TimelineNote,
-} from "../../../nara/runtime/service.ts";
+import { type Addressee, builtInService } from "../../../nara/runtime/service.ts";
 import { command, shortText } from "../../../nara/runtime/service-api.ts";
+import { appPorts } from "../../base/app-ports.ts";
+import { compareHands, type Hand, hands } from "../../base/hands.ts";
 
 /**
  * The results of the games in which the user chose the hand.
@@ -48,6 +46,11 @@ export interface GameResult {
   /** Undefined if the opponent forfeited by not revealing the hand that it had committed to. */
   readonly theirs: Hand | undefined;
   readonly outcome: "won" | "lost" | "drawn" | "forfeited";
+}
+
+export interface FinishedGame extends GameResult {
+  /** Whether this nara started the game. */
+  readonly isChallenger: boolean;
 }
 
 /** `game` is a random game id. `seal` is the result of `commitmentOf`. */
@@ -81,8 +84,9 @@ type OpenGame = {
 
 export const rockPaperScissorsService = builtInService({
   name: "rock-paper-scissors",
+  needs: { ports: appPorts },
   messages: [challenge, reveal],
-  setup(nara) {
+  setup(nara, { ports }) {
     const { me, clock, random } = nara;
     const score = { won: 0, lost: 0, drawn: 0 };
     /**
@@ -93,6 +97,7 @@ export const rockPaperScissorsService = builtInService({
     /** The games that other naras have started, by the challenger's name. */
     const openGames = new Map<string, OpenGame>();
     const isPlaying = (name: string): boolean => challenged.has(name) || openGames.has(name);
+    const finished = createListeners<FinishedGame>(nara.log);
     const mayChallenge = createRateLimit(clock, 100);
     const randomText = (): string => bytesToHex(random.bytes(16));
 
@@ -109,13 +114,12 @@ export const rockPaperScissorsService = builtInService({
       if (isChallenger) score[outcome === "forfeited" ? "won" : outcome] += 1;
       const played: GameResult = { name, mine, theirs, outcome };
       nara.viewChanged();
-      nara.addNote({ ...gameNote(played), isChallenger });
+      finished.notify({ ...played, isChallenger });
       return played;
     };
 
     const playWith = async (to: Addressee, hand: Hand): Promise<Result<GameResult>> => {
-      const { silentPlayer, unreachablePlayer, unwillingPlayer, stopped } =
-        nara.texts().commandErrors;
+      const { silentPlayer, unreachablePlayer, unwillingPlayer } = ports.texts().rockPaperScissors;
       const mine = { game: randomText(), hand, nonce: randomText() };
       const sealed = { game: mine.game, seal: commitmentOf(me.id, mine) };
       const response = await nara.request(challenge, sealed, { to, timeoutMs: responseTimeoutMs });
@@ -124,16 +128,18 @@ export const rockPaperScissorsService = builtInService({
       const { game, seal: theirSeal } = response.value.payload;
       if (game !== mine.game || theirSeal === "") return err(unwillingPlayer(to.name));
       const shown = await nara.request(reveal, mine, { to, timeoutMs: responseTimeoutMs });
-      if (!shown.ok && shown.error.type === "stopped") return err(stopped);
+      if (!shown.ok && shown.error.type === "stopped")
+        return err(ports.texts().commandErrors.stopped);
       const state = { mine, theirId: to.id, theirSeal };
       return ok(finish(to.name, state, shown.ok ? shown.value.payload : undefined));
     };
 
     const play = async (name: string, hand: Hand): Promise<Result<GameResult>> => {
       const to = nara.contact(name);
-      if (to === undefined) return err(nara.texts().commandErrors.unknownPlayer(name));
-      if (isPlaying(name)) return err(nara.texts().commandErrors.stillPlaying(name));
-      if (!mayChallenge(name, gamesPerMinute)) return err(nara.texts().commandErrors.tooManyGames);
+      if (to === undefined) return err(ports.texts().rockPaperScissors.unknownPlayer(name));
+      if (isPlaying(name)) return err(ports.texts().rockPaperScissors.stillPlaying(name));
+      if (!mayChallenge(name, gamesPerMinute))
+        return err(ports.texts().rockPaperScissors.tooManyGames);
       challenged.add(name);
       return playWith(to, hand).finally(() => challenged.delete(name));
     };
@@ -161,6 +167,7 @@ export const rockPaperScissorsService = builtInService({
     });
 
     return {
+      onFinished: finished.add,
       views: { games: (): Score => ({ ...score }) },
       commands: {
         /** Challenges a neighbour. */
@@ -199,12 +206,3 @@ export function chooseHand(personality: Personality, fraction: number): Hand {
   const roll = fraction * (rock + paper + scissors);
   return roll < rock ? "rock" : roll < rock + paper ? "paper" : "scissors";
 }
-
-/** Builds the timeline entry for a finished game. */
-export const gameNote = ({ name, mine, theirs, outcome }: GameResult): TimelineNote => ({
-  kind: "game",
-  action: outcome,
-  about: name,
-  icon: handIcons[mine],
-  words: ({ timeline }) => timeline.game(name, mine, theirs, outcome),
-});

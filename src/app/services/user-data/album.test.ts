@@ -1,8 +1,9 @@
 import { expect, test } from "vitest";
-import { createIdleNara } from "../../../nara/testing/idle-nara.ts";
+import { createIdleNara } from "../../testing/idle-nara.ts";
+import { userDataService } from "../../user-data/user-data.ts";
 import type { AlbumItem } from "./album.ts";
 
-const { name, id, aura, personality } = createIdleNara().me();
+const { name, id, aura, personality } = createIdleNara().view().me;
 const albumItem = (atMs: number, kind: AlbumItem["kind"] = "game"): AlbumItem => ({
   id: `${kind} ${atMs}`,
   kind,
@@ -19,7 +20,9 @@ test("items from several pages and devices are listed once, newest first", async
   await phone.addAlbumItems([{ ...albumItem(1), text: "ignored" }]);
   await laptop.addAlbumItems([albumItem(2), albumItem(3)]);
   const { revision } = phone.view().album;
-  await phone.runtime.userData.merge([...laptop.runtime.userData.records.values()]);
+  await phone.runtime
+    .apiOf(userDataService)
+    .merge([...laptop.runtime.apiOf(userDataService).records.values()]);
   expect(phone.view().album.revision).not.toBe(revision);
   expect(await phone.listAlbumItems()).toMatchObject({
     value: [albumItem(3), albumItem(2), albumItem(1)],

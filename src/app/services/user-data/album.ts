@@ -9,6 +9,7 @@ import { ok } from "../../../nara/base/result.ts";
 import { builtInService } from "../../../nara/runtime/service.ts";
 import { command } from "../../../nara/runtime/service-api.ts";
 import { collection } from "../../user-data/records.ts";
+import { userDataService } from "../../user-data/user-data.ts";
 
 const aura = v.object({ primary: v.string(), secondary: v.string() });
 
@@ -69,8 +70,8 @@ const newestFirst = (a: AlbumItem, b: AlbumItem): number =>
 
 export const albumService = builtInService({
   name: "album",
-  setup(nara) {
-    const { userData } = nara;
+  needs: { userData: userDataService },
+  setup(nara, { userData }) {
     const list = (): AlbumItem[] =>
       collections.flatMap((source) => userData.entries(source).map(([, item]) => item));
     let revision = 0;

@@ -8,13 +8,15 @@ import { msOf } from "../../../nara/base/nanoseconds.ts";
 import type { Cancel } from "../../../nara/base/ports.ts";
 import { err, ok, type Result } from "../../../nara/base/result.ts";
 import { waitAtMost } from "../../../nara/base/retry.ts";
-import { createTextCipher } from "../../../nara/identity/seal.ts";
 import { createBackgroundTask } from "../../../nara/runtime/background-task.ts";
 import { createItemGuard } from "../../../nara/runtime/item-guard.ts";
 import { type ApiOf, builtInService } from "../../../nara/runtime/service.ts";
 import { command } from "../../../nara/runtime/service-api.ts";
+import { appPorts } from "../../base/app-ports.ts";
+import { createTextCipher } from "../../base/ciphers.ts";
 import { collection, syncSetting } from "../../user-data/records.ts";
 import { createReplication, type SyncResult } from "../../user-data/replication.ts";
+import { userDataService } from "../../user-data/user-data.ts";
 
 /**
  * The state of sync.
@@ -79,9 +81,10 @@ const flushTimeoutMs = 2000;
 export type Sync = ApiOf<typeof deviceSyncService>;
 
 export const deviceSyncService = builtInService({
-  name: "sync",
-  setup(nara) {
-    const { userData, server } = nara;
+  name: "device-sync",
+  needs: { userData: userDataService, ports: appPorts },
+  setup(nara, { userData, ports }) {
+    const { server } = ports;
     const cipher = createTextCipher(nara.identity.soul.seed, "nara:sync:v1", nara.random);
     const onGap = createItemGuard(nara, "a sync segment").setAside;
     const recoveryGuard = createItemGuard(nara, "a recovery key");
@@ -158,7 +161,7 @@ export const deviceSyncService = builtInService({
 
     const syncNow = async (): Promise<Result<void>> => {
       const result = await flush();
-      const { commandErrors, userData: texts } = nara.texts();
+      const { commandErrors, userData: texts } = ports.texts();
       // Fail even if only a wrapped soul exceeded the quota. The caller may have just added a
       // recovery key, which does not work without its wrapped soul.
       if (state === "quota") return err(texts.quota);

@@ -8,6 +8,7 @@ import * as v from "valibot";
 import { builtInService } from "../../../nara/runtime/service.ts";
 import { command } from "../../../nara/runtime/service-api.ts";
 import { collection } from "../../user-data/records.ts";
+import { userDataService } from "../../user-data/user-data.ts";
 
 /**
  * The set of visit days. A record's id is the number of days since 1970-01-01 in the user's time
@@ -17,8 +18,8 @@ export const plantDays = collection("plant-days", v.literal(true), { isAutomatic
 
 export const plantService = builtInService({
   name: "plant",
-  setup(nara) {
-    const { userData } = nara;
+  needs: { userData: userDataService },
+  setup(nara, { userData }) {
     userData.watch(plantDays, nara.viewChanged);
     return {
       views: { plant: () => ({ steps: Math.max(0, userData.ids(plantDays).length - 1) }) },

@@ -4,13 +4,14 @@
  */
 
 import * as v from "valibot";
-import { quietHoursSchema } from "../../../nara/base/schemas.ts";
 import { cleanNickname } from "../../../nara/codec/written-text.ts";
 import type { NaraPreferences } from "../../../nara/identity/preferences.ts";
 import { builtInService } from "../../../nara/runtime/service.ts";
 import { command } from "../../../nara/runtime/service-api.ts";
 import { presenceService } from "../../../nara/services/presence/presence.ts";
+import { quietHoursSchema } from "../../base/schemas.ts";
 import { collection } from "../../user-data/records.ts";
+import { userDataService } from "../../user-data/user-data.ts";
 
 const preferencesSchema = v.object({
   nickname: v.exactOptional(v.pipe(v.string(), v.transform(cleanNickname))),
@@ -29,9 +30,9 @@ export const preferences = collection("preferences", preferencesSchema);
 
 export const preferencesService = builtInService({
   name: "preferences",
-  needs: { presence: presenceService },
-  setup(nara, { presence }) {
-    const { userData, settings } = nara;
+  needs: { presence: presenceService, userData: userDataService },
+  setup(nara, { presence, userData }) {
+    const { settings } = nara;
     userData.watch(preferences, (names) => {
       const changes = names.map((name) => userData.get(preferences, name));
       presence.setPreferences(Object.assign({}, settings.preferences, ...changes));

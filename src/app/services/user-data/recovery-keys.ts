@@ -11,10 +11,11 @@ import * as v from "valibot";
 import { ok } from "../../../nara/base/result.ts";
 import { sha256Hex } from "../../../nara/codec/sha256.ts";
 import { utf8 } from "../../../nara/codec/utf8.ts";
-import { wrapSoul } from "../../../nara/identity/seal.ts";
 import { builtInService } from "../../../nara/runtime/service.ts";
 import { command } from "../../../nara/runtime/service-api.ts";
+import { wrapSoul } from "../../base/ciphers.ts";
 import { collection } from "../../user-data/records.ts";
+import { userDataService } from "../../user-data/user-data.ts";
 import { wrappedSouls } from "./device-sync.ts";
 
 export interface RecoveryKeysView {
@@ -37,8 +38,9 @@ const closedOffers = collection("closed-offers", v.boolean(), { isAutomatic: tru
 
 export const recoveryKeysService = builtInService({
   name: "recovery-keys",
-  setup(nara) {
-    const { identity, userData } = nara;
+  needs: { userData: userDataService },
+  setup(nara, { userData }) {
+    const { identity } = nara;
     // Include the name in the derivation. One soul can be used under two names, and each name needs
     // its own wrapped copy.
     const deriveKey = (purpose: string): string =>

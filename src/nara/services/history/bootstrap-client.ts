@@ -194,7 +194,7 @@ function checkNewNames(
     const owners = names.length === 0 ? [] : await findOwners(names);
     if (owners === undefined) {
       for (const name of names) {
-        if (failed.has(name) && nara.server.state() === "connected")
+        if (failed.has(name) && mesh.unreachableReason() === undefined)
           guard.setAside(name, "the server cannot answer");
         failed.add(name);
         // Move the name to the end of the queue.

@@ -16,11 +16,9 @@ import { msOf, secondsOf } from "../../base/nanoseconds.ts";
 import { err, ok, type Result } from "../../base/result.ts";
 import { createRateLimit, perMinute, TokenBucket } from "../../base/token-bucket.ts";
 import { jokeKeyOfReason } from "../../events/gestures.ts";
-import { hasQuips, quip, type TeaseReason } from "../../events/quips.ts";
+import { quip, type TeaseReason } from "../../events/quips.ts";
 import {
   type SocialPayload,
-  type TeaseTopic,
-  teaseTopics,
   userTeasePayload,
   type Wave,
   type WaveOrStamp,
@@ -47,10 +45,11 @@ import {
   wasTeasedByAnother,
 } from "./teases.ts";
 
-const teaseReasons = v.union([
-  v.picklist(teaseTopics),
-  v.custom<TeaseReason>((reason) => typeof reason === "string" && hasQuips(reason)),
-]);
+/** A reason of the protocol, or another topic. Naras that do not know it display the bare word. */
+const teaseReasons = v.pipe(
+  v.string(),
+  v.regex(/^[a-z-]{1,32}$/, "a reason must be one lowercase word"),
+);
 
 /**
  * The maximum random delay before an automatic tease, during which another nara may tease first
@@ -145,7 +144,7 @@ export const socialService = builtInService({
       });
     };
 
-    const sendAutoTease = (target: string, reason: TeaseReason | TeaseTopic) =>
+    const sendAutoTease = (target: string, reason: string) =>
       sendTease({ type: "tease", actor: me.name, target, reason });
 
     const mayTease = (target: string): boolean =>
@@ -206,10 +205,7 @@ export const socialService = builtInService({
       return sent;
     };
 
-    const tease = async (
-      name: string,
-      reason?: TeaseReason | TeaseTopic,
-    ): Promise<Result<TeaseDelivery>> => {
+    const tease = async (name: string, reason?: string): Promise<Result<TeaseDelivery>> => {
       nara.contact(name);
       if (name === me.name) return err(nara.texts().commandErrors.teasesItself);
       if (presence.neighbour(name) === undefined)

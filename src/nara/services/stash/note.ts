@@ -4,13 +4,10 @@
  * with different names can share an encryption key.
  *
  * The note is a multi-value register. A version is dropped only on evidence that the user has
- * replaced it: a newer version names it or has the same text, or the user data has its tombstone.
+ * replaced it: a newer version names it or has the same text, or the storage has its tombstone.
  * Of the remaining versions, the newest is the note, and the others are offered one at a time.
  */
 
-import * as v from "valibot";
-import { collection, recordKey } from "../../../app/user-data/records.ts";
-import type { UserData } from "../../../app/user-data/user-data.ts";
 import { err, ok, type Result } from "../../base/result.ts";
 import {
   decodeGo,
@@ -40,6 +37,32 @@ export interface Note {
 /** The versions that the user has not replaced, newest first. The user sees the first two. */
 export type CurrentVersions = readonly Note[];
 
+/** A copy of the note besides those of the confidants, for example on the user's device. */
+export interface NoteStorage {
+  /** Returns whether stored versions survive a restart. */
+  isPersistent(): boolean;
+  /** Stores the versions, and leaves a tombstone for each version that one of them replaces. */
+  store(versions: readonly Note[]): Promise<Result<void>>;
+  hasTombstone(version: Note): boolean;
+  /** Calls `listener` with all stored versions when they have been loaded, and when they change. */
+  watch(listener: (versions: readonly Note[]) => void): void;
+}
+
+/** Creates the storage of a nara that relies on its confidants alone. It keeps only tombstones. */
+export function createVolatileNoteStorage(): NoteStorage {
+  const tombstones = new Set<number>();
+  return {
+    isPersistent: () => false,
+    async store(versions) {
+      for (const version of versions)
+        if (isReplaced(version, versions)) tombstones.add(version.savedAtMs);
+      return ok(undefined);
+    },
+    hasTombstone: ({ savedAtMs }) => tombstones.has(savedAtMs),
+    watch: () => {},
+  };
+}
+
 /**
  * Bounds `Note.replaces`. A device that lacks the tombstones may offer a more distant ancestor to
  * the user again, which loses nothing.
@@ -64,10 +87,8 @@ export function createVersion(current: CurrentVersions, text: string, nowMs: num
  */
 export function selectCurrent(
   versions: readonly Note[],
-  records: UserData["records"],
+  hasTombstone: NoteStorage["hasTombstone"],
 ): CurrentVersions {
-  const hasTombstone = (version: Note): boolean =>
-    records.get(recordKey(noteVersions, idOf(version)))?.value === null;
   return [...new Map(versions.map((version) => [version.savedAtMs, version])).values()]
     .sort((a, b) => b.savedAtMs - a.savedAtMs)
     .filter(
@@ -75,13 +96,12 @@ export function selectCurrent(
     );
 }
 
-const isReplaced = (older: Note, among: readonly Note[]): boolean =>
+/** Returns whether a newer version names `older`, or has the same text. */
+export const isReplaced = (older: Note, among: readonly Note[]): boolean =>
   among.some(
     ({ text, savedAtMs, replaces = [] }) =>
       savedAtMs > older.savedAtMs && (text === older.text || replaces.includes(older.savedAtMs)),
   );
-
-const idOf = ({ savedAtMs }: Note): string => String(savedAtMs);
 
 const wire = struct({
   owner_id: text,
@@ -135,31 +155,3 @@ export function parseNote(
   if (owner_id !== ownerId) return err("wrong-owner");
   return ok({ text: note, savedAtMs, ...(replaces && { replaces }) });
 }
-
-/**
- * The note's versions in the user data, with `savedAtMs` as the record id. Each version is a
- * separate record, so that concurrent edits on two devices both survive until the user saves again.
- */
-export const noteVersions = collection<Note>(
-  "notes",
-  v.object({
-    text: v.string(),
-    savedAtMs: v.number(),
-    replaces: v.exactOptional(v.array(v.number())),
-  }),
-);
-
-/** Stores the versions, and leaves a tombstone for each version that one of them replaces. */
-export const storeVersions = (
-  userData: UserData,
-  versions: readonly Note[],
-): Promise<Result<void>> =>
-  userData.update((transaction) => {
-    // The timestamp 0 loses to every tombstone, so a confidant's stale copy cannot revive a version.
-    for (const version of versions) transaction.set(noteVersions, idOf(version), version, 0);
-    for (const version of [...versions, ...storedVersions(userData)])
-      if (isReplaced(version, versions)) transaction.delete(noteVersions, idOf(version));
-  });
-
-export const storedVersions = (userData: UserData): Note[] =>
-  userData.entries(noteVersions).map(([, version]) => version);

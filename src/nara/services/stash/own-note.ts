@@ -20,13 +20,12 @@ import type { ConfidantClient, ReturnedNote } from "./messages.ts";
 import {
   type CurrentVersions,
   createVersion,
+  createVolatileNoteStorage,
   type Note,
+  type NoteStorage,
   notePlaintext,
-  noteVersions,
   parseNote,
   selectCurrent,
-  storedVersions,
-  storeVersions,
 } from "./note.ts";
 import {
   type Candidate,
@@ -90,7 +89,8 @@ const maxRecipients = 1000;
 
 export function createOwnNote(deps: OwnNoteDeps) {
   const { nara, confidantClient } = deps;
-  const { me, clock, userData } = nara;
+  const { me, clock } = nara;
+  let storage = createVolatileNoteStorage();
   let versions: CurrentVersions = [];
   let phase: NotePhase = deps.mayHaveNote ? "searching" : "settled";
   let link: MeshLink = "new";
@@ -122,17 +122,20 @@ export function createOwnNote(deps: OwnNoteDeps) {
   /** Merges copies, and returns whether one of them is a new current version. */
   const mergeCopies = (copies: readonly Note[]): boolean => {
     const before = versions;
-    versions = selectCurrent([...copies, ...before], userData.records);
+    versions = selectCurrent([...copies, ...before], storage.hasTombstone);
     const hasNew = versions.some((version) => !before.includes(version));
     if (hasNew && before.length === 0 && phase === "searching") phase = "recovering";
     hasOtherWriters ||= hasNew;
     return hasNew;
   };
 
-  userData.watch(noteVersions, () => {
-    mergeCopies(storedVersions(userData));
-    step();
-  });
+  const useStorage = (next: NoteStorage): void => {
+    storage = next;
+    storage.watch((stored) => {
+      mergeCopies(stored);
+      step();
+    });
+  };
 
   // ── The neighbours ─────────────────────────────────────────────────────────────────────────
 
@@ -229,7 +232,7 @@ export function createOwnNote(deps: OwnNoteDeps) {
       nara.log.info(`${from} sent an invalid note: ${copy.error}`);
       return { status: "empty", atMs };
     }
-    if (mergeCopies([copy.value])) void storeVersions(userData, versions);
+    if (mergeCopies([copy.value])) void storage.store(versions);
     return { status: "holding", version: copy.value.savedAtMs, atMs };
   };
 
@@ -275,6 +278,7 @@ export function createOwnNote(deps: OwnNoteDeps) {
     isSearching: () => phase === "searching" && link !== "lost",
     situation,
     step,
+    useStorage,
 
     /**
      * Saves a new version of the note. By default, resolves when a confidant has stored it.
@@ -287,13 +291,13 @@ export function createOwnNote(deps: OwnNoteDeps) {
         return err(`a note may have at most ${maxNoteBytes} bytes`);
       }
       const known = [createVersion(versions, text, msOf(clock.nowNs())), ...versions];
-      versions = selectCurrent(known, userData.records);
+      versions = selectCurrent(known, storage.hasTombstone);
       if (phase === "recovering") phase = "settled";
-      const stored = storeVersions(userData, known);
+      const stored = storage.store(known);
       step();
       const isWithConfidant = waitForConfidant();
       if (durability !== "device") return isWithConfidant;
-      if (userData.isPersistent || (await isWithConfidant).ok) return stored;
+      if (storage.isPersistent() || (await isWithConfidant).ok) return stored;
       return err(nara.texts().commandErrors.noteNotReplicated);
     },
 

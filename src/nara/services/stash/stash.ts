@@ -161,6 +161,8 @@ export const stashService = builtInService({
     return {
       write: own.write,
       note: own.note,
+      /** Keeps a copy of the note in a storage. Call it in `setup`. */
+      useStorage: own.useStorage,
       stats,
       /** Returns whether this nara stores a note for the given name. */
       hasNoteOf,

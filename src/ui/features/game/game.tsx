@@ -4,9 +4,9 @@
  * exchanged asynchronously as mail.
  */
 import { createSignal, For, type JSX, Show } from "solid-js";
+import type { Hand } from "../../../app/base/hands.ts";
 import type { GameResult } from "../../../app/services/rock-paper-scissors/rock-paper-scissors.ts";
 import type { FriendView } from "../../../app/view/view.ts";
-import type { Hand } from "../../../nara/events/gestures.ts";
 import type { Mood } from "../../../shared/creature/face.ts";
 import { handIcons, hands } from "../../../worker/protocol.ts";
 import { describeHands, gameResult } from "../../base/action-results.ts";

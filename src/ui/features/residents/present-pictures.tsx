@@ -3,8 +3,8 @@
  * character, and each character has three presents, drawn on a 64 by 64 grid.
  */
 import { For } from "solid-js";
-import type { StoryPart } from "../../../app/services/presents.ts";
-import type { CharacterId } from "../../../nara/identity/appearance.ts";
+import type { CharacterId } from "../../../app/base/characters.ts";
+import type { StoryPart } from "../../../app/services/dreams/presents.ts";
 
 /** The attributes of an SVG path. By default, a path has an outline and no fill. */
 interface Stroke {

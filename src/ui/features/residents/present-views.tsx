@@ -5,9 +5,9 @@
  * part of the character's story (docs/explanation/residents.md).
  */
 import { createMemo, createSignal, For, Show } from "solid-js";
-import type { CharacterView, StoryPart } from "../../../app/services/presents.ts";
+import type { CharacterId } from "../../../app/base/characters.ts";
+import type { CharacterView, StoryPart } from "../../../app/services/dreams/presents.ts";
 import { withTarget } from "../../../nara/events/quips.ts";
-import type { CharacterId } from "../../../nara/identity/appearance.ts";
 import { usePage } from "../../base/page-context.ts";
 import { Face } from "../../components/creature.tsx";
 import { createFeedback, ErrorFeedback } from "../../components/feedback.tsx";

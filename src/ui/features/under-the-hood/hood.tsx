@@ -188,7 +188,7 @@ const Privacy = () => {
           onChange={(value) => change({ setting: "publicWebApi", value })}
         />
       </div>
-      <Show when={mesh.isWebApiOn}>
+      <Show when={client.settings().publicWebApi}>
         <p class="web-api">
           {mesh.address
             ? texts.openAt(<code translate="no">{webApiUrl(mesh.address)}</code>)

@@ -4,13 +4,9 @@
  */
 
 import { createMemo, createSignal, Show } from "solid-js";
+import { letterLimit } from "../../../../app/services/friends/letter-limit.ts";
 import type { FriendView } from "../../../../app/view/view.ts";
-import {
-  charactersOf,
-  cleanText,
-  excessCharacters,
-  letterLimit,
-} from "../../../../nara/codec/written-text.ts";
+import { charactersOf, cleanText, excessCharacters } from "../../../../nara/codec/written-text.ts";
 import { isCutOff, isFriendAwake } from "../../../base/connection-status.ts";
 import { relationTo, subjectOf, useFriendName, useSubject } from "../../../base/friend-names.ts";
 import { Link } from "../../../base/navigation.tsx";

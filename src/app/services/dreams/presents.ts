@@ -7,11 +7,12 @@
  */
 
 import * as v from "valibot";
-import { type CharacterId, characterName, characters } from "../../nara/identity/appearance.ts";
-import { builtInService } from "../../nara/runtime/service.ts";
-import { command } from "../../nara/runtime/service-api.ts";
-import { collection } from "../user-data/records.ts";
-import type { UserData } from "../user-data/user-data.ts";
+import { builtInService } from "../../../nara/runtime/service.ts";
+import { command } from "../../../nara/runtime/service-api.ts";
+import { type CharacterId, characterName, characters } from "../../base/characters.ts";
+import { collection } from "../../user-data/records.ts";
+import type { UserData } from "../../user-data/user-data.ts";
+import { userDataService } from "../../user-data/user-data.ts";
 
 export interface AcquaintancesView {
   /** The number of opened presents. */
@@ -67,8 +68,8 @@ export const countPresents = (userData: Pick<UserData, "ids">): number =>
 
 export const presentsService = builtInService({
   name: "acquaintances",
-  setup(nara) {
-    const { userData } = nara;
+  needs: { userData: userDataService },
+  setup(nara, { userData }) {
     userData.watch(meetings, nara.viewChanged);
     userData.watch(openedPresents, nara.viewChanged);
 

@@ -6,17 +6,22 @@
  * and reports changes with `viewChanged` or `patchView`. The feed throttles these changes, and
  * sends them as deltas.
  */
-import { createListeners, type ErrorLog } from "../../nara/base/listeners.ts";
-import type { Cancel, Clock } from "../../nara/base/ports.ts";
-import { errorMessage } from "../../nara/base/result.ts";
-import type { Runtime } from "../../nara/runtime/runtime.ts";
-import type { Service } from "../../nara/runtime/service.ts";
-import { joinTables, readViews } from "../../nara/runtime/service-api.ts";
-import type { NaraView, NaraViewDelta } from "./view-parts.ts";
+import { createListeners, type ErrorLog } from "../base/listeners.ts";
+import type { Cancel, Clock } from "../base/ports.ts";
+import { errorMessage } from "../base/result.ts";
+import type { Runtime } from "./runtime.ts";
+import type { Service } from "./service.ts";
+import { joinTables, readViews } from "./service-api.ts";
+
+/**
+ * The parts of a view that have changed. Each is the new value, or a patch if its service uses
+ * `patchView`.
+ */
+export type ViewDelta<View = object> = { readonly [Part in keyof View]?: unknown };
 
 /**
  * The default throttle interval. It is short, because most views show something that the user is
- * waiting for, such as a letter.
+ * waiting for, such as a postcard.
  */
 const defaultViewIntervalMs = 50;
 
@@ -25,7 +30,7 @@ export function createViewFeed(
   clock: Pick<Clock, "monotonicMs" | "after">,
   log: ErrorLog,
 ) {
-  const watchers = createListeners<NaraViewDelta>(log);
+  const watchers = createListeners<ViewDelta>(log);
   /** The services with unsent changes, each with the function that cancels its timer. */
   const scheduled = new Map<Service, Cancel>();
   const throttledUntilMs = new Map<Service, number>();
@@ -75,8 +80,7 @@ export function createViewFeed(
   });
 
   return {
-    view: () =>
-      joinTables([...runtime.apis.keys()].map((service) => viewsOf(service) ?? {})) as NaraView,
+    view: () => joinTables([...runtime.apis.keys()].map((service) => viewsOf(service) ?? {})),
     watch: watchers.add,
     flush(): void {
       for (const service of [...scheduled.keys()]) sendNow(service);

@@ -1,14 +1,15 @@
 import { expect, test } from "vitest";
-import { type CharacterId, characters } from "../../nara/identity/appearance.ts";
-import type { Nara } from "../../nara/nara.ts";
-import { createIdleNara } from "../../nara/testing/idle-nara.ts";
-import { syncSetting } from "../user-data/records.ts";
+import type { AppNara } from "../../app-nara.ts";
+import { type CharacterId, characters } from "../../base/characters.ts";
+import { createIdleNara } from "../../testing/idle-nara.ts";
+import { syncSetting } from "../../user-data/records.ts";
+import { userDataService } from "../../user-data/user-data.ts";
 import { countPresents } from "./presents.ts";
 
-const pimOf = (nara: Nara) => nara.view().acquaintances.characters[0];
+const pimOf = (nara: AppNara) => nara.view().acquaintances.characters[0];
 
 /** Meets the characters on `day`, opens all waiting presents, and returns who gave them. */
-async function visit(nara: Nara, day: number, met: readonly CharacterId[] = characters) {
+async function visit(nara: AppNara, day: number, met: readonly CharacterId[] = characters) {
   await nara.meetResidents(day, met);
   const givers = nara
     .view()
@@ -27,7 +28,7 @@ test("thirty daily visits bring all 21 presents, the first on day 2, and never t
   expect(days.slice(0, 2)).toEqual([[], ["pim"]]);
   expect(days.filter((givers) => givers.length === 1)).toHaveLength(21);
   expect(nara.view().acquaintances.presentCount).toBe(21);
-  expect(countPresents(nara.runtime.userData)).toBe(21);
+  expect(countPresents(nara.runtime.apiOf(userDataService))).toBe(21);
 });
 
 test("an absence loses no progress, and unopened presents queue in story order", async () => {
@@ -46,10 +47,10 @@ test("a present cannot be opened before it is due", async () => {
 
 test("meetings on two devices are merged, a day counts once, and only opening a present enables sync", async () => {
   const [phone, laptop] = [createIdleNara(), createIdleNara()];
-  const { userData } = phone.runtime;
+  const userData = phone.runtime.apiOf(userDataService);
   await phone.meetResidents(10, ["pim"]);
   for (const day of [10, 11]) await laptop.meetResidents(day, ["pim"]);
-  await userData.merge([...laptop.runtime.userData.records.values()]);
+  await userData.merge([...laptop.runtime.apiOf(userDataService).records.values()]);
   expect(pimOf(phone)?.daysMet).toBe(2);
   expect(userData.get(syncSetting, "enabled")).toBeUndefined();
   await phone.openPresent("pim");

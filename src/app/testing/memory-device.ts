@@ -1,5 +1,5 @@
 /** An in-memory `DeviceStore`, for tests. */
-import type { DeviceStore } from "../base/ports.ts";
+import type { DeviceStore } from "../base/app-ports.ts";
 
 export function createMemoryDevice(): DeviceStore {
   const stored = new Map<string, string>();

@@ -1,9 +1,9 @@
 /** Tests concurrent edits of the note on devices that merge their user data later. */
 import { expect, test } from "vitest";
+import { unwrap } from "../../../nara/testing/unwrap.ts";
+import { createVirtualClock, type VirtualClock } from "../../../nara/testing/virtual-clock.ts";
 import { createIdleNara } from "../../testing/idle-nara.ts";
 import { createMemoryDevice } from "../../testing/memory-device.ts";
-import { unwrap } from "../../testing/unwrap.ts";
-import { createVirtualClock, type VirtualClock } from "../../testing/virtual-clock.ts";
 
 function openDevice(clock: VirtualClock) {
   const nara = createIdleNara([], clock, { device: createMemoryDevice() });

@@ -1,0 +1,59 @@
+/**
+ * What a host provides to the app, in addition to the protocol's ports. A service that uses any of
+ * it lists `appPorts` in its `needs`.
+ */
+import * as english from "../../locales/en/nara.ts";
+import type { Texts } from "../../nara/base/texts.ts";
+import { hostPort, provide, type Service } from "../../nara/runtime/service.ts";
+import { noServer, type ServerApi } from "./server-api.ts";
+
+/** The texts of the protocol and of the app, in one language. */
+export type AppTexts = Texts & typeof english;
+
+/**
+ * The port for persistent storage on the user's device: a key-value store of strings. Several naras
+ * may share one store, because every key contains the public key or id of its nara.
+ *
+ * @category Nara
+ */
+export interface DeviceStore {
+  /** True for an in-memory fallback, which does not count as a copy of the user's data. */
+  readonly isVolatile?: boolean;
+  /** Returns all entries whose key starts with `prefix`, in any order. Rejects if the read fails. */
+  list(prefix: string): Promise<Iterable<readonly [key: string, value: string]>>;
+  /** Writes all entries atomically; `undefined` deletes a key. Rejects if they were not persisted. */
+  write(entries: readonly (readonly [key: string, value: string | undefined])[]): Promise<void>;
+}
+
+export interface AppPorts {
+  /** Persists the user's data on this device. Undefined keeps the data in memory. */
+  readonly device: DeviceStore | undefined;
+  /** Mail, device sync and lookups on the nara's own server. Default: `noServer`. */
+  readonly server: ServerApi;
+  /** Returns the texts of the current language. Default: English. */
+  readonly texts: () => AppTexts;
+  /**
+   * Returns whether the server is configured to show users only to their friends. If so, the nara
+   * neither sends nor accepts friend requests. Default: false.
+   */
+  readonly hidesStrangers: () => boolean;
+  /**
+   * Called when another device has opened the same soul more recently. The callback must make the
+   * nara stop with `stopWithoutChau`. If undefined, the nara ignores other devices.
+   */
+  readonly onReplaced: (() => void) | undefined;
+}
+
+export type AppPortsOptions = { readonly [Name in keyof AppPorts]?: AppPorts[Name] | undefined };
+
+export const appPorts = hostPort<AppPorts>("app-ports");
+
+/** Returns the service that a host must pass to `createNara` along with any service of the app. */
+export const provideAppPorts = ({
+  device,
+  server = noServer,
+  texts = () => english,
+  hidesStrangers = () => false,
+  onReplaced,
+}: AppPortsOptions): Service<AppPorts> =>
+  provide(appPorts, { device, server, texts, hidesStrangers, onReplaced });

@@ -1,0 +1,116 @@
+/**
+ * The app's encryption: a symmetric cipher for synced data, public-key encryption for another nara
+ * (HPKE), and key wrapping of a soul.
+ */
+
+import { ed25519 } from "@noble/curves/ed25519.js";
+import { concatBytes } from "@noble/hashes/utils.js";
+import {
+  AEAD_ChaCha20Poly1305,
+  KDF_HKDF_SHA256,
+  KEM_DHKEM_X25519_HKDF_SHA256,
+} from "@panva/hpke-noble";
+import { CipherSuite } from "hpke";
+import * as v from "valibot";
+import type { Random } from "../../nara/base/ports.ts";
+import { parseJsonAs } from "../../nara/base/schemas.ts";
+import { decodeBase64, encodeBase64 } from "../../nara/codec/base64.ts";
+import { fromUtf8, utf8 } from "../../nara/codec/utf8.ts";
+import { type Identity, identityOf } from "../../nara/identity/identity.ts";
+import { nonceLength, seal, symmetricKey, unseal } from "../../nara/identity/seal.ts";
+
+export type TextCipher = ReturnType<typeof createTextCipher>;
+
+/**
+ * Creates a symmetric cipher for strings. Its key is derived from `secret` with HKDF, and `purpose`
+ * provides domain separation.
+ */
+export function createTextCipher(
+  secret: Uint8Array,
+  purpose: string,
+  random: Pick<Random, "bytes">,
+) {
+  const key = symmetricKey(secret, purpose);
+  return {
+    /** Returns the nonce followed by the ciphertext, in base64. */
+    encrypt(plaintext: string): string {
+      const nonce = random.bytes(nonceLength);
+      return encodeBase64(concatBytes(nonce, seal(key, nonce, utf8(plaintext))));
+    },
+    /**
+     * Returns the plaintext, or undefined if the data is corrupt or was encrypted with another key.
+     */
+    decrypt(data: string): string | undefined {
+      const bytes = decodeBase64(data) ?? new Uint8Array();
+      const opened = unseal(key, bytes.subarray(0, nonceLength), bytes.subarray(nonceLength));
+      return opened.ok ? fromUtf8(opened.value) : undefined;
+    },
+  };
+}
+
+const suite = new CipherSuite(KEM_DHKEM_X25519_HKDF_SHA256, KDF_HKDF_SHA256, AEAD_ChaCha20Poly1305);
+const context = { info: utf8("nara:airmail:v1") };
+const encapsulatedBytes = 32;
+
+/**
+ * Encrypts bytes for another nara, using HPKE in base mode (RFC 9180) with DHKEM(X25519,
+ * HKDF-SHA256), HKDF-SHA256 and ChaCha20-Poly1305. The recipient's X25519 key is the Montgomery
+ * form of its Ed25519 key, as in libsodium and age, so no separate encryption key has to be
+ * distributed.
+ *
+ * @param publicKey the recipient's 32-byte Ed25519 key
+ * @returns the encapsulated secret followed by the ciphertext, or undefined if the key is invalid
+ */
+export async function sealFor(
+  publicKey: Uint8Array,
+  plaintext: Uint8Array,
+): Promise<Uint8Array | undefined> {
+  try {
+    const key = await suite.DeserializePublicKey(ed25519.utils.toMontgomery(publicKey));
+    const { encapsulatedSecret, ciphertext } = await suite.Seal(key, plaintext, context);
+    return concatBytes(encapsulatedSecret, ciphertext);
+  } catch {
+    return undefined;
+  }
+}
+
+/**
+ * Decrypts the output of {@link sealFor} with the seed of the recipient's soul. Resolves to
+ * undefined if the data is corrupt or was encrypted for another nara.
+ */
+export async function openWith(
+  seed: Uint8Array,
+  sealed: Uint8Array,
+): Promise<Uint8Array | undefined> {
+  try {
+    const key = await suite.DeserializePrivateKey(ed25519.utils.toMontgomerySecret(seed), true);
+    const encapsulated = sealed.subarray(0, encapsulatedBytes);
+    return await suite.Open(key, encapsulated, sealed.subarray(encapsulatedBytes), context);
+  } catch {
+    return undefined;
+  }
+}
+
+const contentSchema = v.object({ soul: v.string(), name: v.string() });
+
+const cipherOf = (key: string, random: Random) =>
+  createTextCipher(utf8(key), "nara:wrapped-soul:v1", random);
+
+/**
+ * Encrypts a soul and its name, and returns base64. `key` is a recovery key, or the one-time code
+ * that links a new device. The key must have high entropy, because no key stretching is applied.
+ * The server stores the result under the SHA-256 hash of `key`. That hash does not reveal the
+ * cipher key (docs/explanation/devices.md).
+ */
+export const wrapSoul = ({ soulText, name }: Identity, key: string, random: Random): string =>
+  cipherOf(key, random).encrypt(JSON.stringify({ soul: soulText, name }));
+
+/**
+ * Decrypts the output of {@link wrapSoul}. Returns undefined if the key is wrong or the data is
+ * corrupt.
+ */
+export function unwrapSoul(wrapped: string, key: string, random: Random): Identity | undefined {
+  const content = parseJsonAs(contentSchema, cipherOf(key, random).decrypt(wrapped));
+  const identity = content && identityOf(content);
+  return identity?.ok ? identity.value : undefined;
+}

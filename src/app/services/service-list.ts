@@ -1,0 +1,46 @@
+/** The services that a person's nara runs on top of the protocol. Pages import only their types. */
+
+import type { CommandsOf, ViewsOf } from "../../nara/runtime/service-api.ts";
+import type { ProtocolService } from "../../nara/services/service-list.ts";
+import { abuseReportsService } from "./abuse-reports.ts";
+import { backupService } from "./backup.ts";
+import { connectivityService } from "./connectivity.ts";
+import { dreamsService } from "./dreams/dreams.ts";
+import { presentsService } from "./dreams/presents.ts";
+import { friendsService } from "./friends/friends.ts";
+import { notificationsService } from "./notifications.ts";
+import { oneDeviceService } from "./one-device.ts";
+import { ownCloutService } from "./own-clout/own-clout.ts";
+import { recallService } from "./recall/recall.ts";
+import { rockPaperScissorsService } from "./rock-paper-scissors/rock-paper-scissors.ts";
+import { albumService } from "./user-data/album.ts";
+import { deviceSyncService } from "./user-data/device-sync.ts";
+import { plantService } from "./user-data/plant.ts";
+import { preferencesService } from "./user-data/preferences.ts";
+import { recoveryKeysService } from "./user-data/recovery-keys.ts";
+import { storedNoteService } from "./user-data/stored-note.ts";
+
+/** Services start in this order, and stop in reverse order. */
+export const appServices = [
+  oneDeviceService,
+  ownCloutService,
+  connectivityService,
+  recallService,
+  deviceSyncService,
+  storedNoteService,
+  preferencesService,
+  recoveryKeysService,
+  friendsService,
+  dreamsService,
+  albumService,
+  plantService,
+  presentsService,
+  backupService,
+  abuseReportsService,
+  notificationsService,
+  rockPaperScissorsService,
+] as const;
+
+type ListedService = ProtocolService | (typeof appServices)[number];
+export type ServiceViews = ViewsOf<ListedService>;
+export type ServiceCommands = CommandsOf<ListedService>;

@@ -1,0 +1,22 @@
+/** The in-memory network of network.ts, with naras that run the app on top of the protocol. */
+import { type AppNara, createAppNara } from "../../src/app/app-nara.ts";
+import type { AppPortsOptions } from "../../src/app/base/app-ports.ts";
+import {
+  createNetworkOf,
+  type JoinOptions,
+  type Network,
+  type NetworkSettings,
+} from "./network.ts";
+
+interface AppJoinOptions extends JoinOptions, Omit<AppPortsOptions, "device"> {
+  readonly deviceStore?: AppPortsOptions["device"];
+}
+
+export type AppNetwork = Network<AppNara, AppJoinOptions>;
+
+export const createAppNetwork = (settings: NetworkSettings = {}): AppNetwork =>
+  createNetworkOf(
+    (deps, { deviceStore, server, texts, hidesStrangers, onReplaced }: AppJoinOptions = {}) =>
+      createAppNara({ ...deps, device: deviceStore, server, texts, hidesStrangers, onReplaced }),
+    settings,
+  );
