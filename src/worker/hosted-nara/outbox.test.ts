@@ -31,7 +31,10 @@ function openPage(clock = createVirtualClock(), values = createMemoryValues(), i
     viewChanged() {},
   };
   const service = outboxService(values, async () => world.isConnected);
-  const { start, stop, views, commands } = service.setup(nara as never, { postcards } as never);
+  const { start, stop, views, commands } = service.setup(
+    nara as never,
+    { ports: nara, postcards } as never,
+  );
   start();
   const outbox = { stop, send: commands.queuePostcard.run, postcards: views.outbox };
   return { outbox, sent, world, clock, values, notify: changes.notify };
