@@ -1,10 +1,15 @@
 import * as v from "valibot";
 import { expect, test } from "vitest";
+import { createAppNetwork } from "../../tests/support/app-network.ts";
 import {
   collection,
   ephemeral,
+  local,
+  meshRequest,
+  type Service,
   type ServiceContext,
   service,
+  stashRecovered,
   text,
   type UserData,
   userDataService,
@@ -73,7 +78,45 @@ test("a write that could not be read back is rejected", async () => {
   await expect(userData.update(async () => {})).rejects.toThrow("must not be async");
 });
 
+test("a custom service and the timeline learn that the note is back", async () => {
+  const counts: number[] = [];
+  const setup = (nara: ServiceContext) => {
+    nara.on(stashRecovered, ({ payload }) => void counts.push(payload.count));
+    return {};
+  };
+  const network = createAppNetwork();
+  const join = (name: string, host: number, services: Service[] = []) =>
+    network.join(name, { meshIp: `100.64.0.${host}`, services });
+  const alice = join("alice", 1);
+  for (const [index, name] of ["bob", "carol", "dave"].entries()) join(name, index + 2);
+  await network.clock.advance(30_000);
+  void alice.writeNote("mine");
+  await network.clock.advance(5000);
+  void alice.stop();
+  await network.clock.advance(5000);
+  const reopened = join("alice", 1, [service({ name: "reader", setup })]);
+  await network.clock.advance(60_000);
+  expect(counts).toEqual([1]);
+  expect(reopened.view().timeline.filter(({ kind }) => kind === "stash")).toMatchObject([
+    { text: "your note is back" },
+  ]);
+});
+
+test("mistakes that only plain JavaScript allows have clear errors", async () => {
+  const nara = await startWithContext();
+  const response = local("reply", text);
+  expect(() => local("", text)).toThrow("non-empty string");
+  expect(() => local("a", { name: text } as never)).toThrow("must be a codec");
+  expect(() => local("a", text, { version: "2" as never })).toThrow("positive integer");
+  expect(() => meshRequest("a", text, { perMinute: 1, response })).toThrow("with meshRequest");
+  expect(() => nara.on("stash:recovered" as never, () => {})).toThrow("takes a declaration");
+  expect(() => nara.on(shout, 2 as never)).toThrow("must be a function");
+  expect(() => nara.onRequest(response as never, () => "")).toThrow("has no response");
+  expect(nara.emit(response, "")).toEqual({ ok: false, error: "no service declares reply" });
+});
+
 test.for([
+  [service({ name: "a", messages: ["shout" as never], setup: () => ({}) }), "not names"],
   [service({ name: "friends", setup: () => ({}) }), "which is taken"],
   [service({ name: "garden", setup: () => ({ views: { games: () => 1 } }) }), "which is taken"],
   [service({ name: "late", setup: (async () => ({})) as never }), "not be async"],

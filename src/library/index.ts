@@ -93,9 +93,11 @@ export type {
 export {
   type EphemeralOptions,
   ephemeral,
+  local,
   type MeshRequestOptions,
   type MessageOptions,
   meshRequest,
+  type VersionOptions,
 } from "../nara/runtime/message-patterns.ts";
 export type { PlazaView } from "../nara/runtime/plaza-connection.ts";
 export {
@@ -130,6 +132,7 @@ export type {
   PostcardHop,
   PostcardsView,
 } from "../nara/services/postcards/postcards-view.ts";
+export { stashRecovered } from "../nara/services/stash/messages.ts";
 export type { Note } from "../nara/services/stash/note.ts";
 export type { EmbedNews, NaraEmbedElement, NaraEmbedEvents } from "../ui/embed/embed-element.ts";
 export { collection } from "./collection.ts";

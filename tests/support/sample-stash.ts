@@ -21,7 +21,7 @@ export function lenientRequest<Payload>(
   payload: GoType<Payload>,
 ): Behaviour<Payload> {
   return behaviour(kind, {
-    envelope: runtimeMessage({ 1: payload }),
+    envelope: runtimeMessage(payload),
     emit: [signed, toPeer],
     receive: [verified(byId), once],
   });

@@ -231,7 +231,7 @@ function checkHop(vector: HopVector): void {
 
 function checkMessage(vector: MessageVector): void {
   const { kind, version } = JSON.parse(vector.wireJSON);
-  const envelope = runtimeMessage({ [version]: payloadOf(kind) });
+  const envelope = runtimeMessage(payloadOf(kind), version);
   const decoded = envelope.decode(vector.wireJSON, { atNs: 0n });
   if (!decoded.ok) {
     throw new Error(decoded.error);

@@ -79,7 +79,7 @@ function checkMessage(vector: MessageCase): void {
   const signature = crypto.keyPair(seedOf(vector.signer)).sign(utf8(vector.signs));
   expect(encodeBase64(signature)).toBe(vector.signature);
 
-  const envelope = runtimeMessage({ [version || 1]: type });
+  const envelope = runtimeMessage(type, version || 1);
   const decoded = envelope.decode(vector.wire, { atNs: 0n });
   const idIsItsOwn =
     id === vector.computedId ||

@@ -1,12 +1,14 @@
 /**
  * Provides the timeline that the UI shows: one entry for each recent event, each text that a
- * service adds with `addNote`, each game, and each change of the plaza connection.
+ * service adds with `addNote`, each game, each change of the plaza connection, and the recovery of
+ * the user's note.
  */
 import { msOf } from "../../nara/base/nanoseconds.ts";
 import type { Texts, Wording, Words } from "../../nara/base/texts.ts";
 import { isHeartbeat } from "../../nara/events/social.ts";
 import type { SyncEvent } from "../../nara/events/sync-event.ts";
 import { builtInService, type TimelineNote } from "../../nara/runtime/service.ts";
+import { stashRecovered } from "../../nara/services/stash/messages.ts";
 import type { KeyConflict } from "../../nara/trust/keyring.ts";
 import { appPorts } from "../base/app-ports.ts";
 import { handIcons } from "../base/hands.ts";
@@ -144,6 +146,11 @@ export const timelineService = builtInService({
     nara.onNote((note) => addLine({ ...note, isMine: true }));
     nara.plaza.onChange(addPlazaLine);
     nara.keyring.onConflict(addKeyConflict);
+    nara.on(stashRecovered, ({ payload }) => {
+      if (payload.count === 0) return;
+      const words = (texts: Texts) => texts.timeline.noteRecovered;
+      addLine({ kind: "stash", about: undefined, icon: "📝", words, isMine: true });
+    });
     return { views: { timeline: currentTimeline } };
   },
 });

@@ -112,6 +112,7 @@ const styleOf = (founder: string | undefined): string =>
 
 export const timeline: typeof english.timeline = {
   plazaOpen: { text: "llegas a la plaza", detail: "" },
+  noteRecovered: { text: "has recuperado tu nota", detail: "te la guardaba un vecino" },
   plazaLost: { text: "se ha perdido la conexión con la plaza", detail: "" },
   met: (name) => ({ text: `ves a ${name}`, detail: "" }),
   howdySent: (name) => ({ text: `le dices hola a ${name}`, detail: "" }),

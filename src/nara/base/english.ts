@@ -126,6 +126,7 @@ const styleOf = (founder: string | undefined): string =>
 /** Timeline entries that do not correspond to an event in the ledger. */
 export const timeline = {
   plazaOpen: { text: "you step onto the plaza", detail: "" },
+  noteRecovered: { text: "your note is back", detail: "a neighbour looked after it" },
   plazaLost: { text: "the plaza is out of reach", detail: "" },
   met: (name: string) => ({ text: `you see ${name}`, detail: "" }),
   howdySent: (name: string) => ({ text: `you say howdy to ${name}`, detail: "" }),

@@ -9,6 +9,9 @@
  * | emit (emitter.ts) | id → sign → transport |
  * | receive (receiver.ts) | decode → verify → deduplicate → rate limit → dispatch |
  *
+ * Each version of a kind is a behaviour of its own, with its own payload type and handlers. A local
+ * message has no receive pipeline: its only emit stage dispatches it.
+ *
  * A "runtime message" is a message in the protocol's generic envelope (message-patterns.ts). Howdys
  * and newspapers have envelopes of their own.
  */
@@ -28,7 +31,7 @@ import type { Keyring } from "../trust/keyring.ts";
 export interface Message<Payload = unknown> {
   /** `howdy`, `newspaper`, `stash:store`, … */
   readonly kind: string;
-  /** This nara sends and handles only version 1. */
+  /** The version of the payload. The signature does not cover it. */
   readonly version: number;
   /** A hash that the envelope computes from the content and the time. */
   readonly id: string;
@@ -54,7 +57,7 @@ export interface Message<Payload = unknown> {
   /** In a response, the id of the request. */
   readonly inReplyTo: string | undefined;
   readonly payload: Payload;
-  /** The Ed25519 signature in base64; "" until the message is signed. */
+  /** The Ed25519 signature in base64; "" until the message is signed, and in a local message. */
   readonly signature: string;
 }
 
@@ -144,7 +147,8 @@ export interface PlazaTopic<Payload = unknown> {
 }
 
 /**
- * The declaration of one kind of message, as returned by `meshRequest` and `ephemeral`.
+ * The declaration of one version of a kind of message, as returned by `meshRequest`, `ephemeral`
+ * and `local`.
  *
  * @category Service messages
  */
@@ -153,6 +157,10 @@ export interface Behaviour<Payload = unknown> {
   readonly type: "message";
   /** The name of this kind of message, such as `knocks:knock`. */
   readonly kind: string;
+  /** The version of the payload. */
+  readonly version: number;
+  /** A `local` message is never sent to the network, and never accepted from it. */
+  readonly scope: "network" | "local";
   /** @internal */
   readonly envelope: Envelope<Payload>;
   /** @internal */
@@ -203,6 +211,8 @@ export function behaviour<Payload>(
   return {
     type: "message",
     kind,
+    version: 1,
+    scope: "network",
     plaza: undefined,
     isRetried: false,
     alsoOverPlaza: false,
@@ -274,6 +284,8 @@ export interface EmitStageDeps {
    * the pending request fails.
    */
   sendToPeer(to: string, message: Message, behaviour: Behaviour): void;
+  /** Calls this nara's own handlers of a local message. */
+  dispatch(message: Message, behaviour: Behaviour): void;
 }
 
 export interface ReceiveContext {
@@ -319,46 +331,91 @@ export type EventBehaviour<Kind extends EventKindName = EventKindName> = Pick<
 
 export type AnyBehaviour = Behaviour | EventBehaviour;
 
-export type Registry = ReturnType<typeof createRegistry>;
+/** Returns whether a value from a plain JavaScript program has the shape of a behaviour. */
+export const isBehaviour = (value: unknown): value is AnyBehaviour =>
+  ["message", "event"].includes(Object(value).type);
+
+export const isLocal = (behaviour: AnyBehaviour): boolean =>
+  behaviour.type === "message" && behaviour.scope === "local";
 
 /**
- * Creates a registry that finds behaviours by kind or by topic.
- *
- * @throws Error if a kind or a topic is declared twice, which is a programming error
+ * Returns the key under which a behaviour's handlers are registered. It includes the scope, so that
+ * a message from the network cannot reach the handler of a local message with the same name.
  */
-export function createRegistry(behaviours: readonly AnyBehaviour[]) {
-  const kinds = new Map<string, AnyBehaviour>();
-  const byTopic = new Map<string, AnyBehaviour>();
-  const byPrefix = new Map<string, AnyBehaviour>();
-  const filters: string[] = [];
+export const behaviourKey = (behaviour: AnyBehaviour): string =>
+  behaviour.type === "event"
+    ? behaviour.kind
+    : `${behaviour.scope} ${behaviour.kind} ${behaviour.version}`;
+
+/** The behaviours that a nara's services have declared. */
+export interface Registry {
+  /** The topic filters to subscribe to. */
+  readonly filters: readonly string[];
   /**
    * Registers a behaviour and the behaviour of its response. Idempotent, because two services may
    * declare the same behaviour.
+   *
+   * @throws Error if a version is declared twice, if two kinds share a topic, or if the versions of
+   *   a kind differ in their topic or scope
    */
-  const add = (behaviour: AnyBehaviour): void => {
-    if (kinds.get(behaviour.kind) === behaviour) return;
-    if (behaviour.type === "message" && behaviour.response) add(behaviour.response);
-    if (kinds.has(behaviour.kind)) throw new Error(`${behaviour.kind} is declared twice`);
-    kinds.set(behaviour.kind, behaviour);
-    const filter = behaviour.plaza?.filter;
-    if (filter === undefined) return;
+  add(behaviour: AnyBehaviour): void;
+  has(behaviour: AnyBehaviour): boolean;
+  /** Returns all versions of a kind of message that may arrive from the network. */
+  versionsOf(kind: string): readonly Behaviour[];
+  /** Returns the behaviour of a topic. Of several versions, it returns the first declared. */
+  ofTopic(topic: string): AnyBehaviour | undefined;
+}
+
+export function createRegistry(behaviours: readonly AnyBehaviour[]): Registry {
+  const kinds = new Map<string, readonly AnyBehaviour[]>();
+  const byTopic = new Map<string, AnyBehaviour>();
+  const byPrefix = new Map<string, AnyBehaviour>();
+  const filters: string[] = [];
+  const ofKind = (kind: string) => kinds.get(kind) ?? [];
+
+  // Local behaviours are compared by key. A plugin imports the built-in ones from its own copy of
+  // the library, and not from the server's.
+  const has = (behaviour: AnyBehaviour): boolean =>
+    ofKind(behaviour.kind).some((other) =>
+      isLocal(other) ? behaviourKey(other) === behaviourKey(behaviour) : other === behaviour,
+    );
+
+  const addRoute = (behaviour: AnyBehaviour, filter: string): void => {
     const routes = filter.endsWith("/#") ? byPrefix : byTopic;
     const route = filter.endsWith("/#") ? filter.slice(0, -1) : filter;
     if (routes.has(route)) throw new Error(`two kinds have the topic ${filter}`);
     routes.set(route, behaviour);
     filters.push(filter);
   };
+
+  const add = (behaviour: AnyBehaviour): void => {
+    if (has(behaviour)) return;
+    if (behaviour.type === "message" && behaviour.response) add(behaviour.response);
+    const others = ofKind(behaviour.kind);
+    for (const other of others) assertVersionsOfOneKind(behaviour, other);
+    if (others.length === 0 && behaviour.plaza) addRoute(behaviour, behaviour.plaza.filter);
+    kinds.set(behaviour.kind, [...others, behaviour]);
+  };
+
   behaviours.forEach(add);
   return {
-    /** The topic filters to subscribe to. */
     filters,
     add,
-    ofKind: (kind: string) => kinds.get(kind),
-    ofTopic(topic: string): AnyBehaviour | undefined {
+    has,
+    versionsOf: (kind) =>
+      ofKind(kind).filter((each): each is Behaviour => each.type === "message" && !isLocal(each)),
+    ofTopic(topic) {
       const exactMatch = byTopic.get(topic);
       if (exactMatch !== undefined) return exactMatch;
       for (const [prefix, behaviour] of byPrefix) if (topic.startsWith(prefix)) return behaviour;
       return undefined;
     },
   };
+}
+
+function assertVersionsOfOneKind(a: AnyBehaviour, b: AnyBehaviour): void {
+  if (a.type === "event" || b.type === "event" || a.version === b.version)
+    throw new Error(`${a.kind} is declared twice`);
+  if (a.scope !== b.scope || a.plaza?.filter !== b.plaza?.filter)
+    throw new Error(`all versions of ${a.kind} must use the same transport and topic`);
 }

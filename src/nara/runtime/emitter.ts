@@ -24,10 +24,12 @@ import { storesEvent } from "../trust/personality-filter.ts";
 import {
   type AnyBehaviour,
   type Behaviour,
+  behaviourKey,
   type Draft,
   type EmitStageDeps,
   type EventBehaviour,
   frozen,
+  isLocal,
   type Message,
   namePrefix,
   type Registry,
@@ -51,6 +53,7 @@ export interface EmitterDeps {
   readonly connection: Pick<PlazaConnection, "publish">;
   readonly mesh: Pick<Mesh, "peers" | "client">;
   readonly log: Logger;
+  readonly dispatch: EmitStageDeps["dispatch"];
   /** Returns whether the nara is in read-only mode, in which it sends nothing but responses. */
   isReadOnly(): boolean;
   /**
@@ -74,6 +77,7 @@ export function createEmitter(deps: EmitterDeps): Emitter {
 
   const tools: EmitStageDeps = {
     keyPair,
+    dispatch: deps.dispatch,
     publish: (topic, text, qos) => connection.publish(topic, utf8(text), qos),
     sendToPeer(to, message, { envelope, isRetried, alsoOverPlaza }) {
       const text = envelope.encode(message);
@@ -96,9 +100,9 @@ export function createEmitter(deps: EmitterDeps): Emitter {
   };
 
   const validateEmit = (behaviour: AnyBehaviour, isResponse: boolean): string | undefined => {
-    if (registry.ofKind(behaviour.kind) !== behaviour)
-      return `no service declares ${behaviour.kind}`;
-    return !isResponse && isReadOnly() ? "this nara is in read-only mode" : undefined;
+    if (!registry.has(behaviour)) return `no service declares ${behaviour.kind}`;
+    if (isResponse || isLocal(behaviour)) return undefined;
+    return isReadOnly() ? "this nara is in read-only mode" : undefined;
   };
 
   const publish: Emitter["publish"] = ({ plaza }, event) => {
@@ -158,7 +162,7 @@ export function createEmitter(deps: EmitterDeps): Emitter {
     { to, inReplyTo }: EmitOptions,
   ): Draft<Payload> => ({
     kind: behaviour.kind,
-    version: 1,
+    version: behaviour.version,
     tsNs: clock.nowNs(),
     from: me.name,
     fromId: me.id,
@@ -207,10 +211,10 @@ export function createEmitter(deps: EmitterDeps): Emitter {
       const id = requestKey(behaviour.envelope.id(draft), to.name);
       // Register the request before sending it, because a peer in the same process may respond
       // synchronously.
-      const pendingResponse = requests.expect(id, behaviour.response.kind, timeoutMs);
+      const pendingResponse = requests.expect(id, behaviour.response, timeoutMs);
       const sent = emitMessage(behaviour, draft);
       if (!sent.ok) requests.cancel(id, { type: "not-sent", message: sent.error });
-      // The cast is safe, because only a response of the declared kind resolves the request.
+      // The cast is safe, because only a response of the declared version resolves the request.
       return pendingResponse as Promise<RequestResult<never>>;
     },
   };
@@ -224,13 +228,13 @@ const requestKey = (messageId: string, peerName: string): string => `${messageId
 
 /**
  * Tracks the requests that await a response. A response must come from the peer that received the
- * request, and must have the declared kind. The reference accepts a response from anybody
- * (docs/reference/differences.md, Runtime messages).
+ * request, and must have the declared kind and version. The reference accepts a response from
+ * anybody (docs/reference/differences.md, Runtime messages).
  */
 export type PendingRequests = ReturnType<typeof createPendingRequests>;
 
 interface Pending {
-  readonly kind: string;
+  readonly responseKey: string;
   readonly settle: (result: RequestResult) => void;
   readonly stopTimer: Cancel;
 }
@@ -248,22 +252,22 @@ export function createPendingRequests(clock: Pick<Clock, "after">) {
 
   return {
     /**
-     * Waits for a response of the given kind to the request `id`. Must be called before the request
-     * is sent.
+     * Waits for a response of the given behaviour to the request `id`. Must be called before the
+     * request is sent.
      */
-    expect: (id: string, kind: string, timeoutMs: number) =>
+    expect: (id: string, response: Behaviour, timeoutMs: number) =>
       new Promise<RequestResult>((resolve) => {
         const stopTimer = clock.after(timeoutMs, () => settle(id, err({ type: "timed-out" })));
-        pending.set(id, { kind, settle: resolve, stopTimer });
+        pending.set(id, { responseKey: behaviourKey(response), settle: resolve, stopTimer });
       }),
     /**
      * Resolves the pending request that a verified response belongs to. Returns false if there is
      * no such request.
      */
-    resolve(message: Message): boolean {
+    resolve(message: Message, behaviour: Behaviour): boolean {
       if (message.inReplyTo === undefined) return false;
       const id = requestKey(message.inReplyTo, message.from);
-      if (pending.get(id)?.kind !== message.kind) return false;
+      if (pending.get(id)?.responseKey !== behaviourKey(behaviour)) return false;
       settle(id, ok(message));
       return true;
     },

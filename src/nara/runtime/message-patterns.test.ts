@@ -80,7 +80,7 @@ test("a message on the topic of another kind is dropped", async () => {
   expect(mock.runtime.drops.of("wrong_topic")).toBe(1);
 });
 
-const envelope = runtimeMessage({ 1: raw });
+const envelope = runtimeMessage(raw);
 const zeroTime = "0001-01-01T00:00:00Z";
 const wire = (time: string, fields: string): string => {
   const id = messageId("x", "a", time, "{}");

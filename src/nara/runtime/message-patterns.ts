@@ -7,6 +7,7 @@
  * |---|---|
  * | `meshRequest` | sent to one nara over the mesh, or with `alsoOverPlaza` over the plaza if that nara has no mesh address |
  * | `ephemeral` | broadcast on the plaza, and not stored |
+ * | `local` | passed to the services of the same nara |
  *
  * Messages that are stored in the ledger are events, which are declared with `storedEvent`
  * (events/event-kind.ts).
@@ -46,15 +47,32 @@ import {
   signed,
   toPeer,
   toPlaza,
+  toServices,
   verified,
 } from "./stages.ts";
+
+/**
+ * The option that all declarations of messages share.
+ *
+ * @category Service messages
+ */
+export interface VersionOptions {
+  /**
+   * The version of the payload, a positive integer. Default: 1.
+   *
+   * To change a payload, declare the same kind again with a higher version. A handler receives only
+   * the version for which it is registered, and a nara drops versions that it does not declare.
+   * The signature covers the fields but not the version, so rename a field if its meaning changes.
+   */
+  readonly version?: number;
+}
 
 /**
  * The limits that a recipient applies to a kind of message.
  *
  * @category Service messages
  */
-export interface MessageOptions {
+export interface MessageOptions extends VersionOptions {
   /** The rate limit: the number of messages accepted per author and minute. */
   readonly perMinute: number;
   /** Older messages are dropped, which limits replay attacks. Default: no limit. */
@@ -89,8 +107,9 @@ export interface MeshRequestOptions extends MessageOptions {
  */
 export interface EphemeralOptions extends MessageOptions {
   /**
-   * The MQTT topic. No other kind of message may use it. For a custom service, it must have the
-   * form `nara/custom/NAME`, where the name consists of up to 64 letters, digits, `-` and `_`.
+   * The MQTT topic. All versions of a kind share it, and no other kind may use it. For a custom
+   * service, it must have the form `nara/custom/NAME`, where the name consists of up to 64 letters,
+   * digits, `-` and `_`.
    */
   readonly topic: string;
   /**
@@ -145,9 +164,11 @@ export function meshRequest<Payload>(
   payload: GoType<Payload>,
   options: MeshRequestOptions & { readonly response?: Behaviour },
 ) {
+  if (options.response !== undefined && options.response.scope !== "network")
+    throw new TypeError(`the response to ${kind} must be declared with meshRequest`);
   return behaviour(kind, {
     ...options,
-    envelope: runtimeMessage({ 1: payload }, options.limits),
+    ...versionedEnvelope(kind, payload, options),
     emit: [signed, toPeer],
     receive: checks(options),
   });
@@ -165,16 +186,55 @@ export const ephemeral = <Payload>(
   options: EphemeralOptions,
 ): Behaviour<Payload> =>
   behaviour(kind, {
-    envelope: runtimeMessage({ 1: payload }),
+    ...versionedEnvelope(kind, payload, options),
     plaza: { filter: options.topic, topic: () => options.topic, qos: 0 },
     emit: [signed, toPlaza],
     receive: [...(options.first ? [options.first] : []), ...checks(options)],
   });
 
-const idLength = 16;
+/**
+ * Declares a message between the services of one nara, which need not depend on each other. It
+ * never leaves the nara, and no other nara can send it.
+ *
+ * `nara.emit` calls all handlers before it returns, also in read-only mode. Do not emit it during
+ * `setup`, when other services may not have registered their handlers yet.
+ *
+ * @example
+ * ```js
+ * const guestArrived = local("knocks:guest-arrived", struct({ name: text }));
+ * nara.on(guestArrived, ({ payload }) => nara.log.info(`${payload.name} is here`));
+ * nara.emit(guestArrived, { name: "bob" });
+ * ```
+ * @category Service messages
+ */
+export const local = <Payload>(
+  kind: string,
+  payload: GoType<Payload>,
+  options: VersionOptions = {},
+): Behaviour<Payload> =>
+  behaviour(kind, {
+    ...versionedEnvelope(kind, payload, options),
+    scope: "local",
+    emit: [toServices],
+    receive: [],
+  });
 
-/** The type of the payload for each version. */
-export type PayloadTypes<Payload> = Readonly<Record<number, GoType<Payload>>>;
+/** Validates the arguments that all factories share, which may come from plain JavaScript. */
+function versionedEnvelope<Payload>(
+  kind: string,
+  payload: GoType<Payload>,
+  { version = 1, limits }: Pick<MeshRequestOptions, "version" | "limits">,
+): Pick<Behaviour<Payload>, "version" | "envelope"> {
+  if (typeof kind !== "string" || kind === "")
+    throw new TypeError("the kind of a message must be a non-empty string");
+  if (typeof Object(payload).print !== "function")
+    throw new TypeError(`the payload of ${kind} must be a codec, such as struct({ name: text })`);
+  if (!Number.isSafeInteger(version) || version < 1)
+    throw new TypeError(`the version of ${kind} must be a positive integer`);
+  return { version, envelope: runtimeMessage(payload, version, limits) };
+}
+
+const idLength = 16;
 
 /**
  * Creates the envelope of a runtime message, which is the protocol's generic format for messages
@@ -192,20 +252,11 @@ export type PayloadTypes<Payload> = Readonly<Record<number, GoType<Payload>>>;
  * @param limits the JSON parsing limits for the payload. The other fields have the default limits
  */
 export function runtimeMessage<Payload>(
-  payloads: PayloadTypes<Payload>,
+  type: GoType<Payload>,
+  version = 1,
   limits: JsonLimits = plazaLimits,
 ): Envelope<Payload> {
-  /**
-   * Returns the payload codec for a version. A missing version (0) is decoded as version 1 (§3
-   * "Receive").
-   */
-  const typeOf = (version: number): GoType<Payload> | undefined => payloads[version || 1];
-  const print = (message: Draft<Payload>): string => {
-    const type = typeOf(message.version);
-    if (type === undefined)
-      throw new RangeError(`${message.kind} has no version ${message.version}`);
-    return type.print(message.payload);
-  };
+  const print = (message: Draft<Payload>): string => type.print(message.payload);
 
   return {
     id: (draft) => messageId(draft.kind, draft.fromId, timeText(draft.tsNs), print(draft)),
@@ -229,8 +280,7 @@ export function runtimeMessage<Payload>(
       const read = readWireMessage(source);
       if (!read.ok) return read;
       const fields = read.value;
-      const type = typeOf(fields.version);
-      if (type === undefined) return err("unsupported_version");
+      if (payloadVersionOf(fields) !== version) return err("unsupported_version");
       if (fields.payload === "") return err("malformed");
       const payload = decodeGo(type, fields.payload, limits);
       if (!payload.ok) return payload;
@@ -260,6 +310,9 @@ export function runtimeMessage<Payload>(
     },
   };
 }
+
+/** Returns the version with which a payload is decoded. A missing one (0) means 1 (§3 "Receive"). */
+export const payloadVersionOf = ({ version }: Pick<Message, "version">): number => version || 1;
 
 /**
  * Computes the id of a runtime message.

@@ -9,7 +9,7 @@
  * | verify | trust/event-verifier.ts | the stage `verified` |
  * | rate limit and deduplicate | a limit per author, then the id again | the stages `once` and `rateLimited` |
  * | store | trust/ingestion.ts | only the author's key, in the stage `pinsKey` |
- * | dispatch | the handlers of its kind | the pending request, or the handlers of its kind |
+ * | dispatch | the handlers of its kind | the pending request, or the handlers of its kind and version |
  *
  * An event is deduplicated twice, because a copy may be accepted while the event is being verified.
  * Lists of events, such as zines, bypass the inbox: the mesh decodes them and passes them directly
@@ -27,6 +27,7 @@ import {
   type Ports,
   type SignatureClaim,
 } from "../base/ports.ts";
+import { err, ok, type Result } from "../base/result.ts";
 import { createRateLimit } from "../base/token-bucket.ts";
 import { fromUtf8 } from "../codec/utf8.ts";
 import { actorOf, decodeSyncEvent, type SyncEvent, targetOf } from "../events/sync-event.ts";
@@ -38,6 +39,7 @@ import {
   type AnyBehaviour,
   type Arrival,
   type Behaviour,
+  behaviourKey,
   type EventBehaviour,
   frozen,
   type Message,
@@ -55,6 +57,7 @@ import {
   type ReceiveResult,
   type Rejection,
 } from "./inbox.ts";
+import { payloadVersionOf } from "./message-patterns.ts";
 import type { NetworkState } from "./network-state.ts";
 import { createEchoes, peerTopic } from "./plaza-connection.ts";
 import type { EventArrival, Preview } from "./service.ts";
@@ -89,7 +92,7 @@ export function createReceiver(deps: ReceiverDeps) {
   const { keyring, drops } = networkState;
   const { tierOf } = networkState.trust;
   const noteSkew = networkState.clockSkew.note;
-  /** The handlers of each kind of event or message. */
+  /** The handlers of each behaviour, by `behaviourKey`. */
   const handlers = new Map<string, Listeners<HandlerArguments>>();
   const previews = new Map<string, Preview>();
   const verifiedIds = new BoundedMap<string, true>(maxVerifiedIds);
@@ -136,12 +139,21 @@ export function createReceiver(deps: ReceiverDeps) {
       drops.count(reason);
       return dropped(reason);
     };
-    const read = readWireMessage(text);
-    if (!read.ok) return drop(read.error);
-    const behaviour = registry.ofKind(read.value.kind);
-    if (behaviour?.type !== "message") return drop("unknown_kind");
+    const found = findBehaviour(text);
+    if (!found.ok) return drop(found.error);
+    const behaviour = found.value;
     if (arrival.path === "plaza" && !behaviour.alsoOverPlaza) return drop("wrong_topic");
     return inbox.add(behaviour, text, arrival);
+  };
+
+  /** Finds the behaviour for the kind and version that a message in the generic envelope names. */
+  const findBehaviour = (text: string): Result<Behaviour, DropReason> => {
+    const read = readWireMessage(text);
+    if (!read.ok) return read;
+    const versions = registry.versionsOf(read.value.kind);
+    if (versions.length === 0) return err("unknown_kind");
+    const behaviour = versions.find(({ version }) => version === payloadVersionOf(read.value));
+    return behaviour === undefined ? err("unsupported_version") : ok(behaviour);
   };
 
   /**
@@ -270,12 +282,20 @@ export function createReceiver(deps: ReceiverDeps) {
   };
 
   const openMessage = (
-    { kind, envelope, receive: stages }: Behaviour,
+    routed: Behaviour,
     text: string,
     arrival: Arrival,
   ): OpenedText | Rejection => {
+    const { kind } = routed;
+    // A topic identifies only the kind. The version is read here, so that a flood of broadcasts is
+    // not parsed before the inbox has admitted it.
+    const isAmbiguous = routed.plaza !== undefined && registry.versionsOf(kind).length > 1;
+    const found = isAmbiguous ? findBehaviour(text) : ok(routed);
+    if (!found.ok) return dropped(found.error);
+    const behaviour = found.value;
+    const { envelope, receive: stages } = behaviour;
     const topic = arrival.path === "plaza" ? arrival.topic : undefined;
-    const decoded = sharing.once(kind, arrival, () =>
+    const decoded = sharing.once(behaviourKey(behaviour), arrival, () =>
       envelope.decode(text, { topic, atNs: clock.nowNs() }),
     );
     if (!decoded.ok) return dropped(decoded.error);
@@ -286,30 +306,36 @@ export function createReceiver(deps: ReceiverDeps) {
       prepareStages(stages, context) ?? {
         type: "opened",
         from: message.from,
-        finish: async () => (await runStages(stages, context)) ?? dispatchMessage(message),
+        finish: async () =>
+          (await runStages(stages, context)) ?? dispatchMessage(message, behaviour),
       }
     );
   };
 
-  const dispatchMessage = (message: Message): ReceiveResult => {
+  const dispatchMessage = (message: Message, behaviour: Behaviour): ReceiveResult => {
     const isResponse = message.inReplyTo !== undefined;
-    if (isResponse && requests.resolve(message)) return accepted;
-    const handlersOfKind = handlers.get(message.kind);
-    if (message.version !== 1 || handlersOfKind === undefined)
+    if (isResponse && requests.resolve(message, behaviour)) return accepted;
+    const listeners = handlers.get(behaviourKey(behaviour));
+    // As in the reference, a message without a version is decoded, but has no handler.
+    if (message.version !== behaviour.version || listeners === undefined)
       return dropped(isResponse ? "stale" : "no_handler");
-    handlersOfKind.notify([message]);
+    listeners.notify([message]);
     return accepted;
   };
 
   return {
     ingestion,
     receiveFrame,
-    /** Registers a handler for one kind of event or message. */
-    on({ kind }: AnyBehaviour, handler: (...args: HandlerArguments) => void): void {
-      const handlersOfKind = handlers.get(kind) ?? createListeners(log);
-      handlersOfKind.add((args) => handler(...args));
-      handlers.set(kind, handlersOfKind);
+    /** Registers a handler for one kind of event, or one version of a kind of message. */
+    on(behaviour: AnyBehaviour, handler: (...args: HandlerArguments) => void): void {
+      const key = behaviourKey(behaviour);
+      const listeners = handlers.get(key) ?? createListeners(log);
+      listeners.add((args) => handler(...args));
+      handlers.set(key, listeners);
     },
+    /** Calls the handlers of a local message, which bypasses the inbox and the stages. */
+    dispatchLocal: (message: Message, behaviour: Behaviour): void =>
+      handlers.get(behaviourKey(behaviour))?.notify([message]),
     /** Handles a service message that was received over the mesh. */
     receiveFromPeer: (text: string) => receiveRuntimeMessage(text, { path: "mesh" }),
     preview: ({ kind }: AnyBehaviour, preview: Preview) => void previews.set(kind, preview),

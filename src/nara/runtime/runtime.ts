@@ -163,6 +163,7 @@ export function createRuntime(deps: RuntimeDeps): Runtime {
     connection,
     mesh,
     isReadOnly,
+    dispatch: receiver.dispatchLocal,
     isStopping: () => hasStopped,
   });
   /**

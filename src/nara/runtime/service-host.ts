@@ -6,7 +6,7 @@
 import { isolated } from "../base/listeners.ts";
 import { createLogger, type Logger, type Ports } from "../base/ports.ts";
 import { err, errorMessage, ok, type Result } from "../base/result.ts";
-import type { AnyBehaviour, Message } from "./behaviour.ts";
+import { type AnyBehaviour, isBehaviour, type Message } from "./behaviour.ts";
 import type { HandlerArguments } from "./receiver.ts";
 import type { Service, ServiceContext, ServiceLifecycle } from "./service.ts";
 import { joinTables, type ServiceApi } from "./service-api.ts";
@@ -57,7 +57,11 @@ export function createServiceHost(deps: ServiceHostDeps) {
     const existing = apis.get(service);
     if (existing !== undefined) return existing;
     const needed = Object.entries(service.needs ?? {}).map(([key, need]) => [key, setUp(need)]);
-    for (const behaviour of service.messages ?? []) deps.shared.register(behaviour);
+    for (const behaviour of service.messages ?? []) {
+      if (!isBehaviour(behaviour))
+        throw new TypeError(`the messages of ${service.name} must be declarations, not names`);
+      deps.shared.register(behaviour);
+    }
     const log = createLogger(deps.ports.log, service.name);
     const timers = createTimers(deps.ports.clock, log);
     const context = createContext(deps, service, log, timers);

@@ -13,7 +13,7 @@
  * - All other members are for other services, which declare the dependency in their `needs`.
  *
  * Dependencies must be acyclic. A service notifies its dependants through listeners, such as
- * `presence.onNeighbourChange`.
+ * `presence.onNeighbourChange`, and any other service through local messages.
  */
 
 import type { Listeners } from "../base/listeners.ts";
@@ -37,6 +37,7 @@ import type {
   RequestResult,
   Self,
 } from "./behaviour.ts";
+import { isBehaviour, isLocal } from "./behaviour.ts";
 import type { NetworkState } from "./network-state.ts";
 import type { PlazaConnection } from "./plaza-connection.ts";
 import type { ServiceApi } from "./service-api.ts";
@@ -176,7 +177,7 @@ export interface PublicContext {
     behaviour: EventBehaviour<Kind>,
     handler: EventHandler<Kind>,
   ): void;
-  /** Registers a handler for a kind of message. */
+  /** Registers a handler for a kind of message. It receives only the declaration's version. */
   on<Payload>(behaviour: Behaviour<Payload>, handler: Handler<Payload>): void;
   /**
    * Signs an event, and publishes it if its behaviour has a topic. The event is also stored in the
@@ -190,7 +191,10 @@ export interface PublicContext {
     payload: Partial<Payloads[Kind]>,
     options?: EmitEventOptions,
   ): Result<SyncEventOf<Kind>>;
-  /** Signs and sends a message, without waiting for a response. */
+  /**
+   * Signs and sends a message, without waiting for a response. A local message goes to this nara's
+   * own handlers instead.
+   */
   emit<Payload>(
     behaviour: Behaviour<Payload>,
     payload: Payload,
@@ -287,7 +291,7 @@ export interface ServiceContext extends PublicContext, SharedNetworkState {
    * Calls `listener` with a neighbour's name whenever a service calls `contact` for that neighbour.
    */
   onContact(listener: (name: string) => void): void;
-  /** Notified just before a custom service emits a message. */
+  /** Notified just before a custom service emits a message to the network. */
   readonly customEmits: Listeners<void>;
   /**
    * Calls `listener` with each stored event of any kind, including this nara's own events. Teases
@@ -352,8 +356,8 @@ export interface ServiceDeclaration<Api, Needed extends Needs, Context> {
    */
   readonly needs?: Needed;
   /**
-   * The kinds of messages that the service sends or receives. There is no need to list responses or
-   * events, which are registered automatically.
+   * The kinds of messages that the service sends or receives, in every version that it supports.
+   * There is no need to list responses, events, or the local messages of other services.
    */
   readonly messages?: readonly Behaviour[];
   /**
@@ -473,11 +477,8 @@ export const service = <Api extends object, Needed extends Needs>(
 /** Removes the internals from a context. Types alone would not hide them from plain JavaScript. */
 function withoutInternals(nara: ServiceContext): PublicContext {
   const { me, clock, random, log, texts, neighbours, isQuiet, seal, open } = nara;
-  const { on, contact, request, onRequest, after, every, viewChanged } = nara;
-  const emit = ((...args: Parameters<PublicContext["emit"]>) => {
-    nara.customEmits.notify();
-    return nara.emit(...args);
-  }) as PublicContext["emit"];
+  const { contact, after, every, viewChanged } = nara;
+  const { on, emit, request, onRequest } = customMessaging(nara);
   return {
     me,
     clock: { nowNs: clock.nowNs, monotonicMs: clock.monotonicMs },
@@ -496,6 +497,34 @@ function withoutInternals(nara: ServiceContext): PublicContext {
     after,
     every,
     viewChanged,
+  };
+}
+
+type Messaging = Pick<PublicContext, "on" | "emit" | "request" | "onRequest">;
+
+/** Wraps the messaging functions with the checks that the compiler makes for built-in services. */
+function customMessaging(nara: ServiceContext): Messaging {
+  const check = (method: keyof Messaging, behaviour: Behaviour, second: unknown): void => {
+    if (!isBehaviour(behaviour))
+      throw new TypeError(
+        `nara.${method} takes a declaration from meshRequest, ephemeral or local`,
+      );
+    if ((method === "request" || method === "onRequest") && behaviour.response === undefined)
+      throw new TypeError(`nara.${method} takes a request, but ${behaviour.kind} has no response`);
+    if ((method === "on" || method === "onRequest") && typeof second !== "function")
+      throw new TypeError(`the handler of ${behaviour.kind} must be a function`);
+  };
+  const checked = <Method extends keyof Messaging>(method: Method) =>
+    ((behaviour: Behaviour, ...rest: unknown[]) => {
+      check(method, behaviour, rest[0]);
+      if (method === "emit" && !isLocal(behaviour)) nara.customEmits.notify();
+      return Reflect.apply(nara[method], nara, [behaviour, ...rest]);
+    }) as Messaging[Method];
+  return {
+    on: checked("on"),
+    emit: checked("emit"),
+    request: checked("request"),
+    onRequest: checked("onRequest"),
   };
 }
 

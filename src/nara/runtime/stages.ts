@@ -58,6 +58,15 @@ export const toPeer: EmitStage = {
   },
 };
 
+/** Passes a local message to the handlers of this nara's services. */
+export const toServices: EmitStage = {
+  name: "transport: local",
+  run({ message, behaviour, tools }) {
+    tools.dispatch(message, behaviour);
+    return message;
+  },
+};
+
 // ── Receive ─────────────────────────────────────────────────────────────────────────────────
 
 /** Drops retained MQTT messages. Naras never publish with the retain flag. */

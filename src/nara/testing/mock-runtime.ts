@@ -20,10 +20,17 @@ import type { Personality } from "../identity/appearance.ts";
 import { type Identity, mintIdentity } from "../identity/identity.ts";
 import { createVault, type Vault } from "../identity/seal.ts";
 import { signResponse } from "../mesh/wire/auth.ts";
-import type { AnyBehaviour, Behaviour, Draft, EventBehaviour, Self } from "../runtime/behaviour.ts";
+import type {
+  AnyBehaviour,
+  Behaviour,
+  Draft,
+  EventBehaviour,
+  Message,
+  Self,
+} from "../runtime/behaviour.ts";
 import type { ReceiveResult } from "../runtime/inbox.ts";
 import { createRuntime, type Runtime } from "../runtime/runtime.ts";
-import { provide, type Service } from "../runtime/service.ts";
+import { builtInService, provide, type Service } from "../runtime/service.ts";
 import { asMethods, type CommandsOf, readViews, type ViewsOf } from "../runtime/service-api.ts";
 import { createSettings, type SettingsOptions } from "../runtime/settings.ts";
 import { createInMemoryPlaza, type InMemoryPlaza } from "./in-memory-plaza.ts";
@@ -63,6 +70,10 @@ export interface MockRuntime {
     payload: Payload,
     changes?: Partial<Draft>,
   ): Promise<ReceiveResult>;
+  /** Emits a local message, as another service of the nara under test would. */
+  emitLocal<Payload>(behaviour: Behaviour<Payload>, payload: Payload): void;
+  /** Registers a handler, and returns the list to which it appends each message. */
+  record<Payload>(behaviour: Behaviour<Payload>): readonly Message<Payload>[];
 }
 
 export interface MockRuntimeOptions {
@@ -114,6 +125,12 @@ export const mockIdentity = (
   isNewborn: false,
 });
 
+/** Stands in for the nara's other services. */
+const mockService = builtInService({
+  name: "mock",
+  setup: ({ on, emit, register }) => ({ on, emit, register }),
+});
+
 export function createMockRuntime(options: MockRuntimeOptions): MockRuntime {
   const clock = createVirtualClock({ startNs: options.startNs ?? 1_767_225_600_000_000_000n });
   const plaza = createInMemoryPlaza({ clock });
@@ -154,7 +171,7 @@ export function createMockRuntime(options: MockRuntimeOptions): MockRuntime {
     log: (line) => void log.push(line),
   };
   const runtime = createRuntime({
-    services: [...(options.stubs ?? []), ...options.services],
+    services: [mockService, ...(options.stubs ?? []), ...options.services],
     settings: createSettings(options.settings ?? {}, identity, ports),
     ports,
     keyPair: options.keyPair ?? keyPairOf(me.name),
@@ -162,6 +179,8 @@ export function createMockRuntime(options: MockRuntimeOptions): MockRuntime {
     me,
     identity,
   });
+
+  const { on, emit, register } = runtime.apiOf(mockService);
 
   const stranger = (name: string): MockPeer => {
     const self = selfOf(name);
@@ -176,7 +195,7 @@ export function createMockRuntime(options: MockRuntimeOptions): MockRuntime {
         }
         const draft = {
           kind: behaviour.kind,
-          version: 1,
+          version: behaviour.version,
           tsNs: clock.nowNs(),
           from: name,
           fromId: self.id,
@@ -216,5 +235,11 @@ export function createMockRuntime(options: MockRuntimeOptions): MockRuntime {
     },
     deliver: (from, behaviour, payload, changes) =>
       runtime.receiveFromPeer(from.say(behaviour, payload, changes)),
+    emitLocal: (behaviour, payload) => void emit(register(behaviour), payload),
+    record<Payload>(behaviour: Behaviour<Payload>) {
+      const messages: Message<Payload>[] = [];
+      on(behaviour, (message) => void messages.push(message));
+      return messages;
+    },
   };
 }

@@ -19,7 +19,13 @@ import type { ReaderDeps, TimelineNote } from "../../../nara/runtime/service.ts"
  * @category View
  * @useDeclaredType
  */
-export type TimelineKind = EventKindName | TimelineNote["kind"] | "game" | "plaza" | "key-conflict";
+export type TimelineKind =
+  | EventKindName
+  | TimelineNote["kind"]
+  | "game"
+  | "plaza"
+  | "key-conflict"
+  | "stash";
 
 /**
  * One entry of the timeline (docs/reference/protocol/ui-and-api.md §b, event table).

@@ -9,6 +9,7 @@
  * | stash:request | owner → confidant | send the note back |
  * | stash:response | confidant → owner | the note, or that there is none. Also sent unsolicited when the owner returns |
  * | stash-refresh | owner → plaza | the owner is back, and asks all its confidants for the note |
+ * | stash:recovered | local | the result of the recovery |
  *
  * Format: docs/reference/protocol/mesh-runtime-checkpoints.md §4. Where this implementation is
  * stricter: docs/reference/differences.md, Stash.
@@ -27,7 +28,7 @@ import {
 import { type JsonLimits, plazaLimits } from "../../codec/json-reader.ts";
 import { nonceLength, type Sealed } from "../../identity/seal.ts";
 import { drop, proceed, type RequestError } from "../../runtime/behaviour.ts";
-import { ephemeral, meshRequest } from "../../runtime/message-patterns.ts";
+import { ephemeral, local, meshRequest } from "../../runtime/message-patterns.ts";
 import type { Addressee, ServiceContext } from "../../runtime/service.ts";
 
 /**
@@ -147,10 +148,22 @@ export const createStashRefresh = (hasNoteOf: (ownerName: string) => boolean) =>
   });
 
 /**
- * The behaviours of the requests. Each response is registered automatically with its request.
+ * The local message with which the stash reports the recovery of this nara's note from its
+ * confidants. Handle it with `nara.on`, and read the note with the command `readNote`.
+ *
+ * - `count` is 1 whenever a confidant has returned a version of the note that this nara lacked.
+ * - `count` is 0 if, before that, a copy cannot be decrypted or the search ends. This is reported
+ *   at most once, and an intact copy may still follow.
+ *
+ * @category Service messages
+ */
+export const stashRecovered = local("stash:recovered", struct({ count: safeInt }));
+
+/**
+ * The behaviours of the stash. Each response is registered automatically with its request.
  * stash-refresh is registered separately, because it needs access to the stored notes.
  */
-export const stashBehaviours = [stashStore, stashRequest] as const;
+export const stashBehaviours = [stashStore, stashRequest, stashRecovered] as const;
 
 /** An encrypted note that a confidant has sent back. */
 export interface ReturnedNote extends Sealed {

@@ -16,7 +16,7 @@ import { err, ok, type Result } from "../../base/result.ts";
 import { backoffMs } from "../../base/retry.ts";
 import { utf8Length } from "../../codec/utf8.ts";
 import type { ServiceContext } from "../../runtime/service.ts";
-import type { ConfidantClient, ReturnedNote } from "./messages.ts";
+import { type ConfidantClient, type ReturnedNote, stashRecovered } from "./messages.ts";
 import {
   type CurrentVersions,
   createVersion,
@@ -105,6 +105,7 @@ export function createOwnNote(deps: OwnNoteDeps) {
   /** Whether a version of the note may come from an earlier run or from another device. */
   let hasOtherWriters = deps.mayHaveNote;
   const recipients = new BoundedMap<string, true>(maxRecipients);
+  let hasReportedRecovery = false;
   let onReplicated = (): void => {};
   let cancelReady: Cancel | undefined;
   let cancelSearch: Cancel | undefined;
@@ -219,20 +220,29 @@ export function createOwnNote(deps: OwnNoteDeps) {
     untilMs: clock.monotonicMs() + retryDelayMs[cause],
   });
 
+  /** Any neighbour can send an undecryptable copy, so a count of 0 is only ever the first report. */
+  const reportRecovery = (count: 0 | 1): void => {
+    if (count === 0 && hasReportedRecovery) return;
+    hasReportedRecovery = true;
+    nara.emit(stashRecovered, { count });
+  };
+
   /** Decrypts and merges a copy from the nara `from`, and returns that nara's new state. */
   const openCopy = (returned: ReturnedNote, from: string): PeerState => {
     const atMs = clock.monotonicMs();
     const opened = nara.open(returned);
-    if (!opened.ok) {
-      nara.log.error(`failed to decrypt the note returned by ${from}: ${opened.error}`);
-      return { status: "empty", atMs };
-    }
-    const copy = parseNote(opened.value, me.id, returned.storedAtS);
+    const copy = opened.ok ? parseNote(opened.value, me.id, returned.storedAtS) : opened;
     if (!copy.ok) {
-      nara.log.info(`${from} sent an invalid note: ${copy.error}`);
+      if (copy.error !== "probe") {
+        nara.log.error(`failed to decrypt the note returned by ${from}: ${copy.error}`);
+        reportRecovery(0);
+      }
       return { status: "empty", atMs };
     }
-    if (mergeCopies([copy.value])) void storage.store(versions);
+    if (mergeCopies([copy.value])) {
+      void storage.store(versions);
+      reportRecovery(1);
+    }
     return { status: "holding", version: copy.value.savedAtMs, atMs };
   };
 
@@ -249,6 +259,7 @@ export function createOwnNote(deps: OwnNoteDeps) {
           );
         phase = "settled";
         earlySenders.clear();
+        reportRecovery(0);
         deps.onChange();
       }
       step();

@@ -10,7 +10,8 @@
  * | stash-refresh, or an owner's hey_there | sends the note back unsolicited |
  * | stash:response | decrypts this nara's own note. The newest version wins |
  *
- * own-note.ts replicates this nara's note to the device and to three confidants.
+ * own-note.ts replicates this nara's note to the device and to three confidants, and reports its
+ * recovery to other services with the local message stash:recovered.
  *
  * Sources: docs/reference/protocol/mesh-runtime-checkpoints.md §4; docs/reference/differences.md,
  * Stash.

@@ -1,18 +1,21 @@
 /**
- * Tests the stash against the documentation of the Go implementation, which uses the stash as its
- * example of a service. Each statement of that page has one test here, in the same order and under
- * the same headings.
+ * Tests the specification's chapter "Sample Service (Stash)". Each statement has one test here, in
+ * the same order and under the same headings.
  */
 
 import { readdirSync, readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
 import { createNobleCrypto } from "../../src/adapters/crypto/noble-crypto.ts";
 import { fromUtf8, utf8 } from "../../src/nara/codec/utf8.ts";
-import { createIdentity } from "../../src/nara/identity/identity.ts";
-import { createVault } from "../../src/nara/identity/seal.ts";
-import { bindSoul } from "../../src/nara/identity/soul.ts";
-import { stashRequest, stashResponse, stashStore } from "../../src/nara/services/stash/messages.ts";
-import { notePlaintext, parseNote } from "../../src/nara/services/stash/note.ts";
+import { createVault, type Sealed } from "../../src/nara/identity/seal.ts";
+import { service } from "../../src/nara/runtime/service.ts";
+import {
+  stashRecovered,
+  stashRequest,
+  stashResponse,
+  stashStore,
+} from "../../src/nara/services/stash/messages.ts";
+import { notePlaintext } from "../../src/nara/services/stash/note.ts";
 import { stashService } from "../../src/nara/services/stash/stash.ts";
 import { createMockRuntime, type MockPeer } from "../../src/nara/testing/mock-runtime.ts";
 import { createSeededRandom } from "../../src/nara/testing/seeded-random.ts";
@@ -20,13 +23,22 @@ import { unwrap } from "../../src/nara/testing/unwrap.ts";
 import { createNetwork, seedOf } from "../support/network.ts";
 
 const crypto = createNobleCrypto();
+const note = { text: "mine", savedAtMs: 9 };
 const vaultOf = (seed: string) => createVault(seedOf(seed), createSeededRandom(1));
 
 /** Starts the stash service on the mock runtime. */
 function createScene() {
   const vault = vaultOf("alice of the seed");
   const mock = createMockRuntime({ services: [stashService], crypto, vault });
-  return { stash: mock.runtime.apiOf(stashService), mock, vault };
+  const recoveries = mock.record(stashRecovered);
+  return {
+    stash: mock.runtime.apiOf(stashService),
+    mock,
+    vault,
+    recoveredCounts: () => recoveries.map(({ payload }) => payload.count),
+    returnCopy: (from: string, sealed: Sealed) =>
+      mock.deliver(mock.peer(from), stashResponse, responsePayload(mock.me, sealed)),
+  };
 }
 
 const storePayloadOf = (owner: MockPeer, text = "sealed") => ({
@@ -37,10 +49,7 @@ const storePayloadOf = (owner: MockPeer, text = "sealed") => ({
   ciphertext: utf8(text),
 });
 
-function responsePayload(
-  from: { readonly id: string },
-  sealed: { nonce: Uint8Array; ciphertext: Uint8Array },
-) {
+function responsePayload(from: { readonly id: string }, sealed: Sealed) {
   return { owner_id: from.id, request_id: "", found: true, ...sealed, stored_at: 5 };
 }
 
@@ -61,8 +70,8 @@ describe("1. Purpose", () => {
     await network.clock.advance(5000);
     expect((await writing)?.ok).toBe(true);
     for (const confidant of confidants) {
-      const { owners, bytes } = confidant.view().stash.keeping;
-      expect([owners, bytes > 24 + 16]).toEqual([1, true]);
+      const { stored, bytes } = confidant.runtime.apiOf(stashService).stats();
+      expect([stored, bytes > 24 + 16]).toEqual([1, true]);
     }
   });
 
@@ -117,12 +126,19 @@ describe("3. Service logic and implementation", () => {
     });
   });
 
-  test("declaring behaviours: an external protocol with payload and handler", () => {
+  test("declaring behaviours: an external protocol and a local notification", () => {
     const declared = stashService.messages!;
     const kinds = declared.flatMap(({ kind, response }) =>
       response ? [kind, response.kind] : kind,
     );
-    expect(kinds).toEqual(["stash:store", "stash:ack", "stash:request", "stash:response"]);
+    expect(kinds).toEqual([
+      "stash:store",
+      "stash:ack",
+      "stash:request",
+      "stash:response",
+      "stash:recovered",
+    ]);
+    expect(stashRecovered.scope).toBe("local");
     expect(createScene().mock.runtime.plazaFilters).toContain("nara/plaza/stash_refresh");
     expect(stashStore.emit.map(({ name }) => name)).toEqual(["sign", "transport: peer"]);
   });
@@ -157,14 +173,23 @@ describe("3. Service logic and implementation", () => {
 });
 
 describe("4. Local message passing", () => {
-  test("a returned note is recovered locally, without any outgoing message", async () => {
-    const { stash, mock, vault } = createScene();
-    const sealed = vault.seal(notePlaintext({ text: "mine", savedAtMs: 9 }, mock.me.id));
-    await mock.deliver(mock.peer("bob"), stashResponse, responsePayload(mock.me, sealed));
-    await mock.clock.advance(10_000);
-    expect(stash.note()?.text).toBe("mine");
-    expect(mock.sent.map(({ text }) => text)).toEqual([]);
-    expect(mock.plaza.traffic).toEqual([]);
+  test("stash:recovered reports that the note is back, and does not leave the nara", async () => {
+    const { stash, mock, vault, returnCopy, recoveredCounts } = createScene();
+    await mock.runtime.start();
+    await mock.clock.advance(1000);
+    for (const name of ["bob", "carol"])
+      await returnCopy(name, vault.seal(notePlaintext(note, mock.me.id)));
+    await mock.clock.advance(1000);
+    expect(stash.note()).toEqual(note);
+    expect(recoveredCounts()).toEqual([1]);
+    expect([...mock.sent, ...mock.plaza.traffic]).toEqual([]);
+  });
+
+  test("a search that finds nothing ends with a count of 0", async () => {
+    const { mock, recoveredCounts } = createScene();
+    await mock.runtime.start();
+    await mock.clock.advance(120_000);
+    expect(recoveredCounts()).toEqual([0]);
   });
 });
 
@@ -209,8 +234,8 @@ describe("6. Testing the service", () => {
 });
 
 describe("7. Failure modes", () => {
-  test("a stash that cannot be decrypted is logged as an error", async () => {
-    const { stash, mock } = createScene();
+  test("a stash that cannot be decrypted is logged as an error, and reported with a count of 0", async () => {
+    const { stash, mock, recoveredCounts } = createScene();
     const sealed = vaultOf("somebody else").seal(utf8("text"));
     await mock.deliver(mock.peer("bob"), stashResponse, responsePayload(mock.me, sealed));
     expect(stash.note()).toBeUndefined();
@@ -219,15 +244,27 @@ describe("7. Failure modes", () => {
       service: "stash",
       text: "failed to decrypt the note returned by bob: decryption failed: invalid ciphertext or wrong key",
     });
+    expect(recoveredCounts()).toEqual([0]);
+  });
+
+  test("undecryptable copies neither prevent a recovery nor revoke it", async () => {
+    const { mock, vault, returnCopy, recoveredCounts } = createScene();
+    const garbage = vaultOf("somebody else").seal(utf8("text"));
+    await returnCopy("mallory", garbage);
+    await returnCopy("bob", vault.seal(notePlaintext(note, mock.me.id)));
+    await returnCopy("trudy", garbage);
+    expect(recoveredCounts()).toEqual([0, 1]);
   });
 
   test("a malformed response is dropped before any handler", async () => {
     const { stash, mock, vault } = createScene();
+    const handled = mock.record(stashResponse);
     const sealed = vault.seal(notePlaintext({ text: "mine", savedAtMs: 9 }, mock.me.id));
     const text = mock.peer("bob").say(stashResponse, responsePayload(mock.me, sealed));
     for (const broken of [text.slice(0, -1), text.replace('"found":true', '"found":1')]) {
       expect((await mock.runtime.receiveFromPeer(broken)).type).toBe("dropped");
     }
+    expect(handled).toEqual([]);
     expect(stash.note()).toBeUndefined();
   });
 });
@@ -248,15 +285,26 @@ describe("8. Test oracle", () => {
     });
   });
 
-  test("decrypting a stash with a different nara id fails", () => {
-    const seed = seedOf("one seed");
-    const [alice, bob] = ["alice", "bob"].map((name) => createIdentity(bindSoul(seed, name), name));
-    const note = { text: "mine", savedAtMs: 9 };
-    const sealed = vaultOf("one seed").seal(notePlaintext(note, alice?.id ?? ""));
-    const opened = vaultOf("one seed").open(sealed);
-    if (!opened.ok) throw new Error(opened.error);
-    expect(parseNote(opened.value, alice?.id ?? "", 5)).toEqual({ ok: true, value: note });
-    expect(parseNote(opened.value, bob?.id ?? "", 5)).toEqual({ ok: false, error: "wrong-owner" });
-    expect(vaultOf("another seed").open(sealed).ok).toBe(false);
+  test("emitting stash:recovered triggers every service that has a handler for it", () => {
+    const calls: string[] = [];
+    const services = ["first", "second"].map((name) =>
+      service({
+        name,
+        setup(nara) {
+          nara.on(stashRecovered, ({ payload }) => void calls.push(`${name} ${payload.count}`));
+          return {};
+        },
+      }),
+    );
+    createMockRuntime({ services, crypto }).emitLocal(stashRecovered, { count: 1 });
+    expect(calls).toEqual(["first 1", "second 1"]);
+  });
+
+  test("decrypting a stash with a different nara id fails, even with the same key", async () => {
+    const { stash, mock, vault, returnCopy, recoveredCounts } = createScene();
+    await returnCopy("bob", vault.seal(notePlaintext(note, "another-id")));
+    expect(stash.note()).toBeUndefined();
+    expect(mock.log).toMatchObject([{ level: "error", service: "stash" }]);
+    expect(recoveredCounts()).toEqual([0]);
   });
 });
