@@ -66,6 +66,8 @@ type ActivityDetails =
   | { readonly type: "game"; readonly game: GameResult; readonly isPlayedByUser: boolean }
   /** `words` is present only when the user's own nara joins or leaves a trend. */
   | { readonly type: "trend"; readonly isJoined: boolean; readonly words?: TrendWords }
+  /** A confidant has returned the user's note. */
+  | { readonly type: "note-recovered"; readonly words: Pick<TimelineEntry, "text" | "detail"> }
   | { readonly type: "checkpoint"; readonly uptimeS: number }
   /**
    * The actor has sent a zine that contains a tease between other naras. `rumour` describes that
@@ -150,6 +152,10 @@ function fromEntry(entry: TimelineEntry, myName: string): Activity | undefined {
   if (entry.kind === "trend") {
     const words = { text: entry.text, detail: entry.detail, founder: about };
     return { id, atMs, isMine, type: "trend", actor: myName, isJoined: action !== "leave", words };
+  }
+  if (entry.kind === "stash") {
+    const words = { text: entry.text, detail: entry.detail };
+    return { id, atMs, isMine, type: "note-recovered", actor: myName, words };
   }
   if (about === undefined) return undefined;
   const base = { id, atMs, isMine, actor: about };

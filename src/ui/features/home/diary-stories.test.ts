@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { loadCatalogue } from "../../../locales/catalogue.ts";
-import { type Activity, fromReturnedCard } from "../../base/activity.ts";
+import { type Activity, fromReturnedCard, listActivities } from "../../base/activity.ts";
 import type { NaraKind } from "../../base/names.ts";
 import { samplePostcard } from "../../testing/sample-postcard.ts";
 import { sampleView } from "../../testing/sample-view.ts";
@@ -47,6 +47,15 @@ const storyTexts = (...args: Parameters<typeof stories>) =>
 
 test("a new nara has a story about its start", () => {
   expect(stories([])).toMatchObject([{ text: "mochi wakes up" }]);
+});
+
+test("a recovered note links to the notebook", () => {
+  const view = sampleView(3, evening);
+  const text = "your note is back";
+  const entry = { ...view.timeline[0]!, kind: "stash", about: undefined, text } as const;
+  expect(stories(listActivities({ ...view, timeline: [entry] }))).toContainEqual(
+    expect.objectContaining({ text, link: { view: "notebook" } }),
+  );
 });
 
 test("ranks another user's action on the own nara first, even hours later, then other stories about the own nara", () => {

@@ -192,6 +192,8 @@ function describeActivity(
         isAboutMe: false,
       };
     }
+    case "note-recovered":
+      return { ...activity.words, id: `note-recovered ${day}`, link: { view: "notebook" } };
     case "letter":
       return {
         id: letterStoryId(mail?.friendKey ?? actor),
