@@ -1,5 +1,6 @@
 /** The reasons for which a nara drops an incoming message or event, and counters for them. */
 import { createListeners, type ErrorLog } from "./listeners.ts";
+import type { Cancel } from "./ports.ts";
 
 /** The number of messages and events that were dropped for one reason. */
 export interface DropCount {
@@ -72,21 +73,29 @@ export interface DropError {
 export const isSuspicious = (reason: string): boolean =>
   suspiciousDrops.some((suspicious) => suspicious === reason);
 
-export type DropCounters = ReturnType<typeof createDropCounters>;
+/** Counts dropped messages and events by reason. */
+export interface DropCounters {
+  /** Adds to a counter. `count` defaults to 1. */
+  count(reason: DropReason, count?: number): void;
+  onCount(listener: (reason: DropReason) => void): Cancel;
+  of(reason: DropReason): number;
+  /** Returns the non-zero counters, highest first. */
+  all(): readonly DropCount[];
+  readonly total: number;
+}
 
 /** Creates one counter per drop reason. `log` receives exceptions thrown by `onCount` listeners. */
-export function createDropCounters(log?: ErrorLog) {
+export function createDropCounters(log?: ErrorLog): DropCounters {
   const listeners = createListeners<DropReason>(log);
   const counts = new Map<DropReason, number>();
   return {
-    count(reason: DropReason, count = 1): void {
+    count(reason, count = 1) {
       counts.set(reason, (counts.get(reason) ?? 0) + count);
       listeners.notify(reason);
     },
     onCount: listeners.add,
-    of: (reason: DropReason): number => counts.get(reason) ?? 0,
-    /** Returns the non-zero counters, highest first. */
-    all: (): readonly DropCount[] =>
+    of: (reason) => counts.get(reason) ?? 0,
+    all: () =>
       [...counts]
         .map(([reason, count]) => ({ reason, count }))
         .sort((a, b) => b.count - a.count || (a.reason < b.reason ? -1 : 1)),

@@ -30,11 +30,68 @@ import {
   type SlotList,
 } from "./slots.ts";
 
-export type EventStore = ReturnType<typeof createEventStore>;
+/** The ledger's storage and indexes. It addresses events by slot number. */
+export interface EventStore {
+  /** Returns the slot of the event with this id, or undefined if there is no such event. */
+  find(id: string): number | undefined;
+  /** Adds an event. The store must not already contain its id. */
+  add(event: SyncEvent, trust: EventTrust): void;
+  /** Removes and returns the event in an occupied slot. */
+  remove(slot: number): SyncEvent;
+  eventAt(slot: number): SyncEvent;
+  trustAt(slot: number): EventTrust;
+  /**
+   * Returns whether an event may be forwarded to peers. Hearsay is withheld, and so are
+   * observations that an untrusted nara has signed (docs/reference/differences.md, Lists of
+   * events).
+   * Forwarding such an observation would allow an attack. This nara signs each list of events that
+   * it sends, but the signature covers only the event ids. An attacker could remove the
+   * observation's own signature and replay the list. This nara would then appear to vouch for the
+   * observation.
+   */
+  mayShareAt(slot: number): boolean;
+  /**
+   * Replaces the vouchers of a hearsay event. The new list must include all previous vouchers.
+   */
+  setVouchers(slot: number, names: readonly string[]): void;
+  nextToEvict(): number | undefined;
+  wouldBeEvictedFirst(event: SyncEvent, trust: EventTrust): boolean;
+  size(): number;
+  vouchedSize(): number;
+  /** Returns the slots of the hearsay for which the named nara vouches. */
+  vouchedBy(name: string): Iterable<number>;
+  criticalSize(): number;
+  /** Returns the number of large events (see {@link isLarge}). */
+  largeSize(): number;
+  sizesByKind(): ReadonlyMap<EventKindName, number>;
+  /** Iterates over all slots in order of arrival. */
+  all(): Iterable<number>;
+  /**
+   * Returns all events in order of arrival. This is a hot path, so it avoids the generator behind
+   * `all`.
+   */
+  events(): readonly SyncEvent[];
+  /** Returns the events that may be forwarded to peers, as a pool to sample from. */
+  sharedSamplePool(): SamplePool;
+  countNaming(named: (name: string) => boolean, wanted: (event: SyncEvent) => boolean): number;
+  ofKind(kind: EventKindName): Iterable<number>;
+  about(name: string): Iterable<number>;
+  byActor(name: string): Iterable<number>;
+  targeting(name: string): Iterable<number>;
+  checkpointsOf(name: string): Iterable<number>;
+  rivalsOf(event: SyncEvent): Iterable<number>;
+  rivalCount(event: SyncEvent): number;
+  countAbout(name: string): number;
+  matchNames(matches: (name: string) => boolean): (slot: number) => boolean;
+  /** Iterates over the slots of events later than `tsNs`, oldest first. */
+  since(tsNs: bigint): Iterable<number>;
+  /** Iterates over the slots, newest first, skipping events later than `upToNs`. */
+  newestFirst(upToNs?: bigint): Iterable<number>;
+}
 
 export const provenTrust: EventTrust = { proof: "proven", vouchers: [] };
 
-export function createEventStore(naras: KnownNaras) {
+export function createEventStore(naras: KnownNaras): EventStore {
   const { tierOf = trustAll } = naras;
   const events: (SyncEvent | undefined)[] = [];
   const freeSlots: number[] = [];
@@ -63,15 +120,6 @@ export function createEventStore(naras: KnownNaras) {
     return names === undefined ? provenTrust : { proof: "vouched", vouchers: names };
   };
 
-  /**
-   * Returns whether an event may be forwarded to peers. Hearsay is withheld, and so are
-   * observations that an untrusted nara has signed (docs/reference/differences.md, Lists of
-   * events).
-   * Forwarding such an observation would allow an attack. This nara signs each list of events that
-   * it sends, but the signature covers only the event ids. An attacker could remove the
-   * observation's own signature and replay the list. This nara would then appear to vouch for the
-   * observation.
-   */
   const mayShareAt = (slot: number): boolean => {
     const { kind, emitter } = eventAt(slot);
     return !vouchers.has(slot) && (kind !== "observation" || isTrustedTier(tierOf(emitter)));
@@ -104,10 +152,8 @@ export function createEventStore(naras: KnownNaras) {
   const queue = createEvictionQueue({ isBefore, eventAt, trustAt, ...naras });
 
   return {
-    /** Returns the slot of the event with this id, or undefined if there is no such event. */
     find: ids.find,
-    /** Adds an event. The store must not already contain its id. */
-    add(event: SyncEvent, trust: EventTrust): void {
+    add(event, trust) {
       internStrings(event);
       const slot = freeSlots.pop() ?? events.length;
       events[slot] = event;
@@ -124,8 +170,7 @@ export function createEventStore(naras: KnownNaras) {
       if (priorityOf(event) === 0) criticalCount++;
       if (isLarge(event)) largeCount++;
     },
-    /** Removes and returns the event in an occupied slot. */
-    remove(slot: number): SyncEvent {
+    remove(slot) {
       const event = eventAt(slot);
       queue.remove(slot);
       timeline.remove(slot);
@@ -148,36 +193,25 @@ export function createEventStore(naras: KnownNaras) {
     eventAt,
     trustAt,
     mayShareAt,
-    /**
-     * Replaces the vouchers of a hearsay event. The new list must include all previous vouchers.
-     */
     setVouchers,
     nextToEvict: queue.nextToEvict,
     wouldBeEvictedFirst: queue.wouldBeEvictedFirst,
     size: () => allSlots.size,
     vouchedSize: () => vouchers.size,
-    /** Returns the slots of the hearsay for which the named nara vouches. */
-    vouchedBy: (name: string): Iterable<number> => slotsByVoucher.get(name) ?? [],
+    vouchedBy: (name) => slotsByVoucher.get(name) ?? [],
     criticalSize: () => criticalCount,
-    /** Returns the number of large events (see {@link isLarge}). */
     largeSize: () => largeCount,
-    sizesByKind: (): ReadonlyMap<EventKindName, number> =>
+    sizesByKind: () =>
       new Map([...listsByKind].flatMap(([kind, { size }]) => (size > 0 ? [[kind, size]] : []))),
-    /** Iterates over all slots in order of arrival. */
     all: () => arrivalOrder.walk(allSlots),
-    /**
-     * Returns all events in order of arrival. This is a hot path, so it avoids the generator behind
-     * `all`.
-     */
-    events(): readonly SyncEvent[] {
+    events() {
       const all: SyncEvent[] = [];
       for (let slot = allSlots.first; slot !== noSlot; slot = arrivalOrder.next(slot)) {
         all.push(eventAt(slot));
       }
       return all;
     },
-    /** Returns the events that may be forwarded to peers, as a pool to sample from. */
-    sharedSamplePool(): SamplePool {
+    sharedSamplePool() {
       const slots = timeline.toArray();
       return {
         size: slots.length,
@@ -189,7 +223,7 @@ export function createEventStore(naras: KnownNaras) {
         [Symbol.iterator]: () => Array.from(slots.filter(mayShareAt), eventAt).values(),
       };
     },
-    countNaming(named: (name: string) => boolean, wanted: (event: SyncEvent) => boolean): number {
+    countNaming(named, wanted) {
       const isNamed = names.matchNames(named);
       let count = 0;
       for (let slot = allSlots.first; slot !== noSlot; slot = arrivalOrder.next(slot)) {
@@ -197,8 +231,8 @@ export function createEventStore(naras: KnownNaras) {
       }
       return count;
     },
-    ofKind: (kind: EventKindName) => kindOrder.walk(listOf(kind)),
-    about(name: string): Iterable<number> {
+    ofKind: (kind) => kindOrder.walk(listOf(kind)),
+    about(name) {
       const received = [...names.targeting(name)];
       const acted = [...names.byActor(name)].filter((slot) => targetOf(eventAt(slot)) !== name);
       return [...received, ...acted].sort((left, right) => arrivals.at(left) - arrivals.at(right));
@@ -210,10 +244,8 @@ export function createEventStore(naras: KnownNaras) {
     rivalCount: names.rivalCount,
     countAbout: names.countAbout,
     matchNames: names.matchNames,
-    /** Iterates over the slots of events later than `tsNs`, oldest first. */
-    since: (tsNs: bigint): Iterable<number> => timeline.from((slot) => eventAt(slot).tsNs > tsNs),
-    /** Iterates over the slots, newest first, skipping events later than `upToNs`. */
-    newestFirst: (upToNs?: bigint): Iterable<number> =>
+    since: (tsNs) => timeline.from((slot) => eventAt(slot).tsNs > tsNs),
+    newestFirst: (upToNs) =>
       timeline.backwards(upToNs === undefined ? undefined : (slot) => eventAt(slot).tsNs > upToNs),
   };
 }

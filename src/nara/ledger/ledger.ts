@@ -18,7 +18,7 @@
  */
 
 import { createListeners, type ErrorLog } from "../base/listeners.ts";
-import type { Clock } from "../base/ports.ts";
+import type { Cancel, Clock } from "../base/ports.ts";
 import { err, ok, type Result } from "../base/result.ts";
 import { isTrustedTier } from "../base/tiers.ts";
 import {
@@ -30,7 +30,13 @@ import {
   type SyncEvent,
   type SyncEventOf,
 } from "../events/sync-event.ts";
-import { createEventStore, type EventStore, isLarge, provenTrust } from "./event-store.ts";
+import {
+  createEventStore,
+  type EventStore,
+  isLarge,
+  provenTrust,
+  type SamplePool,
+} from "./event-store.ts";
 import {
   alreadyChecked,
   type CheckedEvent,
@@ -122,13 +128,100 @@ const maxVouchers = 64;
  */
 const maxTrimmedEvents = 250;
 
-export type Ledger = ReturnType<typeof createLedger>;
-
 /**
- * Creates an empty ledger. Each query returns a new array, in order of arrival unless stated
- * otherwise.
+ * A nara's bounded store of events. Each query returns a new array, in order of arrival unless
+ * stated otherwise.
  */
-export function createLedger({ capacity: initialCapacity, log, ...naras }: LedgerOptions) {
+export interface Ledger {
+  /**
+   * Maximum number of events. After a reduction, the ledger may exceed it until trimming has
+   * finished, but does not grow meanwhile.
+   */
+  readonly capacity: number;
+  /** Changes the capacity and calls `trim` once. */
+  setCapacity(newCapacity: number): void;
+  /**
+   * Evicts up to a few hundred events if the ledger is over capacity, and returns whether it is
+   * now within capacity. The batch is small so that a large ledger does not block the event loop;
+   * see {@link trimInSteps}.
+   */
+  trim(): boolean;
+  /**
+   * Adds an event, as `proven` by default, and calls the listeners synchronously. Never throws.
+   */
+  add(event: CheckedEvent, options?: AddOptions): AddResult;
+  /**
+   * Removes all events that mention or are signed by any of these naras, and returns the number
+   * removed. Makes a single pass over the ledger, regardless of the number of names.
+   */
+  removeNaras(names: readonly string[]): number;
+  /**
+   * Call this when a key is pinned for a name, so that the new key does not inherit the events of
+   * a previous key. Removes:
+   * - All observations that the named nara signed or vouched for. An observation stays if another
+   *   nara also vouches for it.
+   * - All other events that the named nara signed, but only if one of its hey_there or chau
+   *   events contains a different key.
+   */
+  purgeOnNewKey(name: string, publicKey: string): void;
+  has(id: string): boolean;
+  get(id: string): SyncEvent | undefined;
+  /** Returns how the authorship of a stored event is established. */
+  trustOf(id: string): EventTrust | undefined;
+  /**
+   * Returns the vouchers of hearsay, or otherwise the signer. Empty if the event is not in the
+   * ledger.
+   */
+  reportersOf(id: string): readonly string[];
+  /** Returns whether the event is in the ledger and has a trusted signer or voucher. */
+  isTrusted(id: string): boolean;
+  /** Returns whether a stored event may be forwarded to peers. */
+  mayShare(event: SyncEvent): boolean;
+  events(): readonly SyncEvent[];
+  /** Returns the events that may be forwarded to peers, as a pool to sample from. */
+  sharedSamplePool(): SamplePool;
+  ofKind<Kind extends EventKindName>(kind: Kind): readonly SyncEventOf<Kind>[];
+  /** Returns all events whose actor or target has this name. */
+  about(name: string): readonly SyncEvent[];
+  /** Returns all events of one kind whose target has this name. */
+  targeting<Kind extends EventKindName>(kind: Kind, name: string): readonly SyncEventOf<Kind>[];
+  /**
+   * Returns up to `limit` events later than `tsNs` that satisfy `wanted`, oldest first. Events
+   * with equal timestamps are in order of arrival.
+   */
+  since(tsNs: bigint, limit?: number, wanted?: EventPredicate): readonly SyncEvent[];
+  /**
+   * Returns up to `limit` events that satisfy `wanted`, newest first. Events with equal
+   * timestamps are in reverse order of arrival.
+   */
+  newest(limit: number, wanted?: EventPredicate, filter?: NewestFilter): readonly SyncEvent[];
+  /**
+   * Counts the events that satisfy `wanted` and whose actor, target or emitter satisfies `named`.
+   */
+  countNaming(named: (name: string) => boolean, wanted: (event: SyncEvent) => boolean): number;
+  count(): number;
+  /** Returns the number of hearsay events. */
+  vouchedCount(): number;
+  /** Returns the number of events per kind, omitting kinds without events. */
+  countsByKind(): ReadonlyMap<EventKindName, number>;
+  /** Returns the number of events with priority 0: checkpoints, restarts and first sightings. */
+  criticalCount(): number;
+  /**
+   * Returns a counter that increases whenever events are removed, but not when events are added.
+   */
+  version(): number;
+  /** Returns the number of events removed since the ledger was created, by kind and reason. */
+  removalCounts(): Record<EventKindName, Record<RemovalReason, number>>;
+  /** Calls `listener` for each added event, until cancelled. */
+  onAdd(listener: (added: AddedEvent) => void): Cancel;
+  /**
+   * Calls `listener` for each removed event, until cancelled. If a new event displaces an old
+   * event, the removal is reported before the addition.
+   */
+  onRemove(listener: (removed: RemovedEvent) => void): Cancel;
+}
+
+export function createLedger({ capacity: initialCapacity, log, ...naras }: LedgerOptions): Ledger {
   const store = createEventStore(naras);
   let capacity = initialCapacity;
   let version = 0;
@@ -325,108 +418,50 @@ export function createLedger({ capacity: initialCapacity, log, ...naras }: Ledge
   const isTrustedAt = (slot: number) => isTrusted(store.eventAt(slot), store.trustAt(slot), tierOf);
 
   return {
-    /**
-     * Maximum number of events. After a reduction, the ledger may exceed it until trimming has
-     * finished, but does not grow meanwhile.
-     */
     get capacity() {
       return capacity;
     },
-    /** Changes the capacity and calls `trim` once. */
-    setCapacity(newCapacity: number): void {
+    setCapacity(newCapacity) {
       capacity = newCapacity;
       trim();
     },
-    /**
-     * Evicts up to a few hundred events if the ledger is over capacity, and returns whether it is
-     * now within capacity. The batch is small so that a large ledger does not block the event loop;
-     * see {@link trimInSteps}.
-     */
     trim,
-    /**
-     * Adds an event, as `proven` by default, and calls the listeners synchronously. Never throws.
-     */
     add,
-    /**
-     * Removes all events that mention or are signed by any of these naras, and returns the number
-     * removed. Makes a single pass over the ledger, regardless of the number of names.
-     */
-    removeNaras: (names: readonly string[]) =>
-      removeAndNotify(slotsNaming(store, names), "removed"),
-    /**
-     * Call this when a key is pinned for a name, so that the new key does not inherit the events of
-     * a previous key. Removes:
-     * - All observations that the named nara signed or vouched for. An observation stays if another
-     *   nara also vouches for it.
-     * - All other events that the named nara signed, but only if one of its hey_there or chau
-     *   events contains a different key.
-     */
+    removeNaras: (names) => removeAndNotify(slotsNaming(store, names), "removed"),
     purgeOnNewKey,
 
-    has: (id: string) => store.find(id) !== undefined,
-    get: (id: string) => readById(id, store.eventAt),
-    trustOf: (id: string) => readById(id, store.trustAt),
-    /**
-     * Returns the vouchers of hearsay, or otherwise the signer. Empty if the event is not in the
-     * ledger.
-     */
-    reportersOf: (id: string) => readById(id, reportersAt) ?? [],
-    /** Returns whether the event is in the ledger and has a trusted signer or voucher. */
-    isTrusted: (id: string) => readById(id, isTrustedAt) ?? false,
-    /** Returns whether a stored event may be forwarded to peers. */
-    mayShare: ({ id }: SyncEvent) => readById(id, store.mayShareAt) ?? false,
+    has: (id) => store.find(id) !== undefined,
+    get: (id) => readById(id, store.eventAt),
+    trustOf: (id) => readById(id, store.trustAt),
+    reportersOf: (id) => readById(id, reportersAt) ?? [],
+    isTrusted: (id) => readById(id, isTrustedAt) ?? false,
+    mayShare: ({ id }) => readById(id, store.mayShareAt) ?? false,
     events: store.events,
-    /** Returns the events that may be forwarded to peers, as a pool to sample from. */
     sharedSamplePool: store.sharedSamplePool,
     ofKind: <Kind extends EventKindName>(kind: Kind) =>
       eventsAt(store.ofKind(kind)) as readonly SyncEventOf<Kind>[],
-    /** Returns all events whose actor or target has this name. */
-    about: (name: string) => eventsAt(store.about(name)),
-    /** Returns all events of one kind whose target has this name. */
+    about: (name) => eventsAt(store.about(name)),
     targeting: <Kind extends EventKindName>(kind: Kind, name: string) =>
       // Checkpoints have their own index, because every incoming checkpoint triggers this lookup
       // even before it is verified.
       eventsAt(kind === "checkpoint" ? store.checkpointsOf(name) : store.targeting(name)).filter(
         (event) => event.kind === kind,
       ) as readonly SyncEvent[] as readonly SyncEventOf<Kind>[],
-    /**
-     * Returns up to `limit` events later than `tsNs` that satisfy `wanted`, oldest first. Events
-     * with equal timestamps are in order of arrival.
-     */
-    since: (tsNs: bigint, limit = Number.POSITIVE_INFINITY, wanted?: EventPredicate) =>
+    since: (tsNs, limit = Number.POSITIVE_INFINITY, wanted) =>
       takeFirst(limit, store.since(tsNs), store.eventAt, wanted),
-    /**
-     * Returns up to `limit` events that satisfy `wanted`, newest first. Events with equal
-     * timestamps are in reverse order of arrival.
-     */
-    newest(limit: number, wanted?: EventPredicate, { upToNs, named }: NewestFilter = {}) {
+    newest(limit, wanted, { upToNs, named } = {}) {
       const isNamed = named && store.matchNames(named);
       return takeFirst(limit, store.newestFirst(upToNs), store.eventAt, wanted, isNamed);
     },
 
-    /**
-     * Counts the events that satisfy `wanted` and whose actor, target or emitter satisfies `named`.
-     */
     countNaming: store.countNaming,
     count: store.size,
-    /** Returns the number of hearsay events. */
     vouchedCount: store.vouchedSize,
-    /** Returns the number of events per kind, omitting kinds without events. */
     countsByKind: store.sizesByKind,
-    /** Returns the number of events with priority 0: checkpoints, restarts and first sightings. */
     criticalCount: store.criticalSize,
-    /**
-     * Returns a counter that increases whenever events are removed, but not when events are added.
-     */
     version: () => version,
-    /** Returns the number of events removed since the ledger was created, by kind and reason. */
     removalCounts: () => perKind((kind) => ({ ...removalCounts[kind] })),
-    /** Calls `listener` for each added event, until cancelled. */
     onAdd: addListeners.add,
-    /**
-     * Calls `listener` for each removed event, until cancelled. If a new event displaces an old
-     * event, the removal is reported before the addition.
-     */
     onRemove: removeListeners.add,
   };
 }

@@ -13,7 +13,32 @@ import { msOf } from "../base/nanoseconds.ts";
 import type { Clock } from "../base/ports.ts";
 import { livenessTtlMs, type OfflineInterval } from "./fold.ts";
 
-export type OfflineTracker = ReturnType<typeof createOfflineTracker>;
+/** The intervals in which this nara could not receive messages. */
+export interface OfflineTracker {
+  /**
+   * Returns all offline intervals, oldest first. The result is the same array until the intervals
+   * change.
+   * Call this at least once a second, because a long time between calls is interpreted as a
+   * suspension.
+   */
+  intervals(): readonly OfflineInterval[];
+  /** Returns the latest interval in which this nara could not receive anything. */
+  lastInterval(): OfflineInterval;
+  /**
+   * Returns the time since the latest offline interval ended, or 0 while this nara is offline.
+   */
+  connectedForMs(): number;
+  /**
+   * Returns whether this nara was offline at any time in the last `ms` milliseconds. The time
+   * before its start does not count.
+   */
+  wasOfflineWithin(ms: number): boolean;
+  /**
+   * Records that a message was dropped unread, or that an expected message did not arrive in
+   * time.
+   */
+  recordLoss(): void;
+}
 
 /**
  * The tracker is polled every second. If a poll is more than 10 s late, so that more than 11 s have
@@ -49,7 +74,7 @@ const beforeStart: OfflineInterval = { fromMs: undefined, toMs: undefined };
 export function createOfflineTracker(
   clock: Pick<Clock, "nowNs" | "monotonicMs">,
   canReceive: () => boolean,
-) {
+): OfflineTracker {
   let earlier: readonly OfflineInterval[] = [];
   let last = beforeStart;
   let intervals: readonly OfflineInterval[] = [last];
@@ -79,41 +104,23 @@ export function createOfflineTracker(
   };
 
   return {
-    /**
-     * Returns all offline intervals, oldest first. The result is the same array until the intervals
-     * change.
-     * Call this at least once a second, because a long time between calls is interpreted as a
-     * suspension.
-     */
-    intervals(): readonly OfflineInterval[] {
+    intervals() {
       check();
       return intervals;
     },
-    /** Returns the latest interval in which this nara could not receive anything. */
-    lastInterval(): OfflineInterval {
+    lastInterval() {
       check();
       return last;
     },
-    /**
-     * Returns the time since the latest offline interval ended, or 0 while this nara is offline.
-     */
-    connectedForMs(): number {
+    connectedForMs() {
       check();
       return last.toMs === undefined ? 0 : Math.max(0, checkedAtMs - last.toMs);
     },
-    /**
-     * Returns whether this nara was offline at any time in the last `ms` milliseconds. The time
-     * before its start does not count.
-     */
-    wasOfflineWithin(ms: number): boolean {
+    wasOfflineWithin(ms) {
       check();
       return earlier.length > 0 && (last.toMs === undefined || last.toMs > checkedAtMs - ms);
     },
-    /**
-     * Records that a message was dropped unread, or that an expected message did not arrive in
-     * time.
-     */
-    recordLoss(): void {
+    recordLoss() {
       const nowMs = msOf(clock.nowNs());
       const sinceLastMs = lostAtMs === undefined ? undefined : Math.abs(nowMs - lostAtMs);
       if (sinceLastMs !== undefined && sinceLastMs < lossCoalesceMs) return;

@@ -124,7 +124,60 @@ interface PeerRequest extends MeshRequestLimits, ListRequestHooks {
 
 type PeerResult<Value> = Promise<Result<Value, PeerRequestError>>;
 
-export type MeshClient = ReturnType<typeof createMeshClient>;
+/** Sends requests to peers, which it addresses by name. */
+export interface MeshClient {
+  /** Measures the round-trip time to a peer. */
+  ping(name: string): PeerResult<PingResult>;
+  /**
+   * Pings a peer only at its proven address. Ping responses are not signed, so a response from a
+   * hinted address would not show that the peer is online.
+   */
+  pingProvenAddress(name: string): PeerResult<PingResult>;
+  /** Fetches the peer's network coordinates. The value is undefined if the peer has none. */
+  fetchCoordinates(name: string): PeerResult<Coordinate | undefined>;
+  /**
+   * Queries the peer `name` for the public key and address of `target`.
+   *
+   * @param asked the naras that have been queried so far, including this nara
+   */
+  queryPeer(name: string, target: string, asked: readonly string[]): PeerResult<PeerHint>;
+  /**
+   * Fetches events from a peer, and verifies the peer's signature of the list. The caller must
+   * still verify each event.
+   */
+  fetchEvents(name: string, query: SyncOptions): PeerResult<SyncResponse>;
+  /**
+   * Sends a zine with the given events, and returns the peer's zine after verifying its signature
+   * and age.
+   */
+  exchangeZine(name: string, mine: readonly PrintedEvent[]): PeerResult<Zine>;
+  /**
+   * Sends one event. The value is false if the peer has not stored it, for example because it is
+   * a duplicate.
+   */
+  sendEvent(name: string, event: SyncEvent): PeerResult<boolean>;
+  /**
+   * Forwards a postcard to its next hop. If the peer rejects it, the error contains the peer's
+   * reason.
+   */
+  relayPostcard(name: string, card: Postcard): PeerResult<void>;
+  /**
+   * Sends an encoded message from a service of this nara to `/mesh/message`. Resolves with an
+   * error message, or with undefined on success.
+   */
+  sendMessage(name: string, message: string): Promise<string | undefined>;
+  /**
+   * Queries a resident of this nara's own server for the naras that the resident knows
+   * (`/acquaintances`), or for the resident's clout scores (`/clout`). The reference has neither
+   * endpoint.
+   */
+  queryBootstrapPeer<Value>(
+    name: string,
+    path: "/acquaintances" | "/clout",
+    responseType: GoType<Value>,
+    query?: string,
+  ): PeerResult<Value>;
+}
 
 /** The timeout of a GET request, including its response body (§1). */
 const queryTimeoutMs = 5000;
@@ -159,7 +212,7 @@ export interface MeshClientDeps {
   noteSkew?(name: string, aheadMs: number): void;
 }
 
-export function createMeshClient(deps: MeshClientDeps) {
+export function createMeshClient(deps: MeshClientDeps): MeshClient {
   const { transport, me, keyring, clock, crypto, peers } = deps;
   let openRequests = 0;
   const withListRequest = transport.withListRequest ?? ((requestNow) => requestNow({}));
@@ -298,24 +351,14 @@ export function createMeshClient(deps: MeshClientDeps) {
 
   return {
     ping: (name: string): PeerResult<PingResult> => ping(name, peers.addressesOf(name)),
-    /**
-     * Pings a peer only at its proven address. Ping responses are not signed, so a response from a
-     * hinted address would not show that the peer is online.
-     */
     pingProvenAddress: (name: string): PeerResult<PingResult> =>
       ping(name, peers.isProven(name) ? peers.addressesOf(name).slice(0, 1) : []),
 
-    /** Fetches the peer's network coordinates. The value is undefined if the peer has none. */
     async fetchCoordinates(name: string): PeerResult<Coordinate | undefined> {
       const response = await requestJson(name, coordinatesResponse, get("/coordinates"));
       return response.ok ? ok(response.value.coordinates) : response;
     },
 
-    /**
-     * Queries the peer `name` for the public key and address of `target`.
-     *
-     * @param asked the naras that have been queried so far, including this nara
-     */
     async queryPeer(name: string, target: string, asked: readonly string[]): PeerResult<PeerHint> {
       const names = asked.map(encodeURIComponent).join(",");
       const query = `target=${encodeURIComponent(target)}&asked=${names}`;
@@ -337,10 +380,6 @@ export function createMeshClient(deps: MeshClientDeps) {
       return ok({ type: "known", publicKey, meshIp: meshIp || undefined });
     },
 
-    /**
-     * Fetches events from a peer, and verifies the peer's signature of the list. The caller must
-     * still verify each event.
-     */
     fetchEvents: (name: string, query: SyncOptions): PeerResult<SyncResponse> =>
       withListRequest(async (hostHooks) => {
         const body = encodeGo(syncRequest, toSyncRequest(me.name, query));
@@ -358,10 +397,6 @@ export function createMeshClient(deps: MeshClientDeps) {
         return read;
       }),
 
-    /**
-     * Sends a zine with the given events, and returns the peer's zine after verifying its signature
-     * and age.
-     */
     exchangeZine: (name: string, mine: readonly PrintedEvent[]): PeerResult<Zine> =>
       withListRequest(async (hostHooks) => {
         const request = { ...post("/gossip/zine", zineOf(mine)), ...hostHooks };
@@ -375,20 +410,12 @@ export function createMeshClient(deps: MeshClientDeps) {
         return read;
       }),
 
-    /**
-     * Sends one event. The value is false if the peer has not stored it, for example because it is
-     * a duplicate.
-     */
     async sendEvent(name: string, event: SyncEvent): PeerResult<boolean> {
       const request = post("/dm", encodeSyncEvent(event));
       const response = await requestJson(name, successBody, request);
       return response.ok ? ok(response.value.success) : response;
     },
 
-    /**
-     * Forwards a postcard to its next hop. If the peer rejects it, the error contains the peer's
-     * reason.
-     */
     async relayPostcard(name: string, card: Postcard): PeerResult<void> {
       // Send an empty list of hops instead of null, which the reference cannot read
       // (docs/reference/differences.md, Postcards and places).
@@ -400,10 +427,6 @@ export function createMeshClient(deps: MeshClientDeps) {
         : untrusted("invalid", "the response does not report success");
     },
 
-    /**
-     * Sends an encoded message from a service of this nara to `/mesh/message`. Resolves with an
-     * error message, or with undefined on success.
-     */
     async sendMessage(name: string, message: string): Promise<string | undefined> {
       // runtime/emitter.ts has already checked for read-only mode. It lets replies to peers
       // through, so they must not be blocked here.
@@ -414,11 +437,6 @@ export function createMeshClient(deps: MeshClientDeps) {
       return response.ok ? undefined : response.error.message;
     },
 
-    /**
-     * Queries a resident of this nara's own server for the naras that the resident knows
-     * (`/acquaintances`), or for the resident's clout scores (`/clout`). The reference has neither
-     * endpoint.
-     */
     queryBootstrapPeer: <Value>(
       name: string,
       path: "/acquaintances" | "/clout",

@@ -6,15 +6,44 @@
  * forwards HTTP through a WebSocket.
  */
 import { type ErrorLog, isolated } from "../base/listeners.ts";
-import type { MeshHint, MeshHints, MeshTransport } from "../base/ports.ts";
+import type { BootstrapPeer, Cancel, MeshHint, MeshHints, MeshTransport } from "../base/ports.ts";
 import { type Neighbour, reachableNeighbours } from "../neighbours/neighbour.ts";
 import type { Keyring } from "../trust/keyring.ts";
-import { createMeshClient, type MeshClientDeps } from "./client.ts";
+import { createMeshClient, type MeshClient, type MeshClientDeps } from "./client.ts";
+import type { PeerRegistry } from "./peers.ts";
 import { createPeerLocator } from "./private-mesh.ts";
 import { createKeyResolver } from "./resolve-key.ts";
 import { isPrivateAddress } from "./wire/protocol.ts";
 
-export type Mesh = ReturnType<typeof createMesh>;
+/** The mesh as services see it. */
+export interface Mesh {
+  readonly client: MeshClient;
+  /** The addresses of other naras. */
+  readonly peers: PeerRegistry;
+  /** In a private mesh, adds the address of a peer to `peers`. Otherwise does nothing. */
+  locate(name: string): Promise<void>;
+  /** Looks up a nara's key over the mesh, and resolves with whether that succeeded. */
+  resolveKey(name: string, candidate?: MeshHint): Promise<boolean>;
+  /** Looks up peers in the relay's directory. Without a relay, the result is empty. */
+  readonly hints: MeshHints;
+  bootstrapPeers(): readonly BootstrapPeer[];
+  /** See `MeshTransport`. */
+  readonly setLastWill: MeshTransport["setLastWill"];
+  readonly findOwners: MeshTransport["findOwners"];
+  /** Returns the number of this nara's village on its server; 1 if there is no relay. */
+  village(): number;
+  /** Returns the address at which peers reach this nara (`MeshIP`), if it has one. */
+  address(): string | undefined;
+  /** Returns the address for the hey_there and the Status. A private mesh announces none. */
+  announcedAddress(): string | undefined;
+  /** Returns a human-readable reason why peers cannot reach this nara; undefined if they can. */
+  unreachableReason(): string | undefined;
+  /**
+   * Calls `listener` whenever the state of the transport changes, such as this nara's address or
+   * reachability.
+   */
+  onChange(listener: () => void): Cancel;
+}
 
 export interface MeshDeps extends MeshClientDeps {
   readonly transport: MeshTransport;
@@ -23,7 +52,7 @@ export interface MeshDeps extends MeshClientDeps {
   neighbours(): readonly Neighbour[];
 }
 
-export function createMesh(deps: MeshDeps) {
+export function createMesh(deps: MeshDeps): Mesh {
   const { transport, me, clock, keyring, peers } = deps;
   const client = createMeshClient(deps);
   const hints: MeshHints = transport.hints ?? (async () => []);
@@ -39,31 +68,18 @@ export function createMesh(deps: MeshDeps) {
   });
   return {
     client,
-    /** The addresses of other naras. */
     peers,
-    /** In a private mesh, adds the address of a peer to `peers`. Otherwise does nothing. */
     locate: createPeerLocator(deps),
-    resolveKey: async (name: string, candidate?: MeshHint) =>
-      !deps.isReadOnly?.() && resolveKey(name, candidate),
-    /** Looks up peers in the relay's directory. Without a relay, the result is empty. */
+    resolveKey: async (name, candidate) => !deps.isReadOnly?.() && resolveKey(name, candidate),
     hints,
     bootstrapPeers: transport.bootstrapPeers ?? (() => []),
-    /** See `MeshTransport`. */
     setLastWill: transport.setLastWill,
     findOwners: transport.findOwners,
-    /** Returns the number of this nara's village on its server; 1 if there is no relay. */
     village: transport.village ?? (() => 1),
-    /** Returns the address at which peers reach this nara (`MeshIP`), if it has one. */
     address: transport.address,
-    /** Returns the address for the hey_there and the Status. A private mesh announces none. */
     announcedAddress: () =>
       isPrivateAddress(transport.address()) ? undefined : transport.address(),
-    /** Returns a human-readable reason why peers cannot reach this nara; undefined if they can. */
     unreachableReason: transport.unreachableReason,
-    /**
-     * Calls `listener` whenever the state of the transport changes, such as this nara's address or
-     * reachability.
-     */
-    onChange: (listener: () => void) => transport.onChange(isolated(listener, deps.log)),
+    onChange: (listener) => transport.onChange(isolated(listener, deps.log)),
   };
 }

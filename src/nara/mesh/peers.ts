@@ -12,7 +12,32 @@ import { maxFieldBytes } from "../base/limits.ts";
 import { createTieredStore, type TierOf } from "../base/tiers.ts";
 import { isPrivateAddress } from "./wire/protocol.ts";
 
-export type PeerRegistry = ReturnType<typeof createPeerRegistry>;
+/** The mesh addresses of other naras, both proven and hinted. */
+export interface PeerRegistry {
+  /**
+   * Sets the proven address of a peer. A missing or empty `meshIp` removes it, unless it is
+   * private, and therefore never announced.
+   */
+  setProven(name: string, meshIp: string | undefined): void;
+  /** Records an address that a third party has reported, replacing any earlier hint. */
+  addHint(name: string, meshIp: string | undefined): void;
+  /**
+   * Deletes the hint if it equals `meshIp`. Call it when a different nara has responded at that
+   * address.
+   */
+  removeHint(name: string, meshIp: string): void;
+  /**
+   * Records that `meshIp` was unreachable. A hint is deleted after three consecutive failures.
+   */
+  countMiss(name: string, meshIp: string): void;
+  /** Returns the addresses to try, the proven address first. */
+  addressesOf(name: string): readonly string[];
+  /** Returns the number of peers with a proven address. */
+  provenCount(): number;
+  isProven(name: string): boolean;
+  forget(name: string): void;
+  readonly size: number;
+}
 
 /**
  * The capacity of the registry: the maximum of 2000 neighbours, plus naras that are known only from
@@ -37,7 +62,7 @@ interface Peer {
 export function createPeerRegistry(
   tierOf: TierOf = () => "new",
   ownAddress: () => string | undefined = () => undefined,
-) {
+): PeerRegistry {
   const peers = createTieredStore<Peer>({ max: maxPeers, tierOf });
 
   const store = (name: string, peer: Peer): void => {
@@ -48,54 +73,40 @@ export function createPeerRegistry(
   const peerOf = (name: string): Peer => peers.get(name) ?? { misses: 0 };
 
   return {
-    /**
-     * Sets the proven address of a peer. A missing or empty `meshIp` removes it, unless it is
-     * private, and therefore never announced.
-     */
-    setProven(name: string, meshIp: string | undefined): void {
+    setProven(name, meshIp) {
       const proven = meshIp || undefined;
       if (proven === undefined && isPrivateAddress(peerOf(name).proven)) return;
       if (proven !== undefined && proven.length > maxFieldBytes) return;
       const { hinted, misses } = peerOf(name);
       store(name, { proven, hinted: hinted === proven ? undefined : hinted, misses });
     },
-    /** Records an address that a third party has reported, replacing any earlier hint. */
-    addHint(name: string, meshIp: string | undefined): void {
+    addHint(name, meshIp) {
       const { proven } = peerOf(name);
       if (!meshIp || meshIp.length > maxFieldBytes || meshIp === proven) return;
       store(name, { proven, hinted: meshIp, misses: 0 });
     },
-    /**
-     * Deletes the hint if it equals `meshIp`. Call it when a different nara has responded at that
-     * address.
-     */
-    removeHint(name: string, meshIp: string): void {
+    removeHint(name, meshIp) {
       const peer = peerOf(name);
       if (peer.hinted === meshIp) store(name, { ...peer, hinted: undefined });
     },
-    /**
-     * Records that `meshIp` was unreachable. A hint is deleted after three consecutive failures.
-     */
-    countMiss(name: string, meshIp: string): void {
+    countMiss(name, meshIp) {
       const peer = peerOf(name);
       if (peer.hinted !== meshIp) return;
       const misses = peer.misses + 1;
       store(name, misses < maxMisses ? { ...peer, misses } : { ...peer, hinted: undefined });
     },
-    /** Returns the addresses to try, the proven address first. */
-    addressesOf(name: string): readonly string[] {
+    addressesOf(name) {
       const { proven, hinted } = peerOf(name);
       const known = [proven, hinted].filter((address) => address !== undefined);
       return isPrivateAddress(ownAddress()) ? known.filter(isPrivateAddress) : known;
     },
-    /** Returns the number of peers with a proven address. */
-    provenCount(): number {
+    provenCount() {
       let count = 0;
       for (const [, { proven }] of peers.entries()) if (proven !== undefined) count++;
       return count;
     },
-    isProven: (name: string): boolean => peerOf(name).proven !== undefined,
-    forget: (name: string): void => peers.delete(name),
+    isProven: (name) => peerOf(name).proven !== undefined,
+    forget: (name) => peers.delete(name),
     get size() {
       return peers.size;
     },

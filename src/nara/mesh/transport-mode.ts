@@ -27,7 +27,20 @@ interface TransportOptions {
   onAddressChange(listener: () => void): Cancel;
 }
 
-export function createTransport(options: TransportOptions, log?: ErrorLog) {
+/** The user's choice of transport, and the mode that results from it. */
+export interface TransportSetting {
+  chosen(): TransportChoice;
+  mode(): TransportMode;
+  choose(choice: TransportChoice): void;
+  /** Calls a listener after each `choose`, even if the effective mode stays the same. */
+  onChoice(listener: () => void): Cancel;
+  /**
+   * Calls a listener when the effective mode changes, because of a new choice or a new address.
+   */
+  onChange(listener: () => void): Cancel;
+}
+
+export function createTransport(options: TransportOptions, log?: ErrorLog): TransportSetting {
   const changes = createListeners<void>(log);
   const choices = createListeners<void>(log);
   let { chosen } = options;
@@ -48,16 +61,12 @@ export function createTransport(options: TransportOptions, log?: ErrorLog) {
   return {
     chosen: () => chosen,
     mode,
-    choose(choice: TransportChoice): void {
+    choose(choice) {
       chosen = choice;
       notifyIfChanged();
       choices.notify();
     },
-    /** Calls a listener after each `choose`, even if the effective mode stays the same. */
     onChoice: choices.add,
-    /**
-     * Calls a listener when the effective mode changes, because of a new choice or a new address.
-     */
     onChange: changes.add,
   };
 }

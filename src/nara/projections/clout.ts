@@ -15,7 +15,24 @@ import type { SyncEvent } from "../events/sync-event.ts";
 import type { Personality } from "../identity/appearance.ts";
 import { createSortedList, type SortedList } from "./sorted-list.ts";
 
-export type Clout = ReturnType<typeof createClout>;
+/** This nara's subjective score for each nara, derived from the events in its ledger. */
+export interface Clout {
+  add(event: SyncEvent): void;
+  /** Removes the contribution of an event that has left the ledger. */
+  remove(event: SyncEvent): void;
+  /** Returns the score of every nara that has one, by name. `nowS` is in Unix seconds. */
+  scores(nowS: number): ReadonlyMap<string, number>;
+  /** Returns the score of one nara, or 0 if no event affects it. */
+  scoreOf(name: string, nowS: number): number;
+  /**
+   * Returns the points that an event contributes and their recipient, or undefined if the event
+   * does not affect clout.
+   */
+  contributionOf(
+    event: SyncEvent,
+    nowS: number,
+  ): { readonly name: string; readonly points: number } | undefined;
+}
 
 /** A combination of weight and factor that many events share. */
 interface WeightClass {
@@ -36,7 +53,7 @@ interface CountedCloutChange {
   readonly weightClass: WeightClass;
 }
 
-export function createClout(giver: CloutGiver) {
+export function createClout(giver: CloutGiver): Clout {
   const { personality } = giver;
   const resonates = createResonance(giver);
   const halfLife = halfLifeS(personality);
@@ -79,7 +96,7 @@ export function createClout(giver: CloutGiver) {
   };
 
   return {
-    add(event: SyncEvent): void {
+    add(event) {
       const change = changeBy(event);
       if (change === undefined) return;
       const tally = tallies.get(change.name) ?? {
@@ -93,8 +110,7 @@ export function createClout(giver: CloutGiver) {
       seconds.add(secondsOf(event.tsNs));
       tally.sum = undefined;
     },
-    /** Removes the contribution of an event that has left the ledger. */
-    remove(event: SyncEvent): void {
+    remove(event) {
       const change = changeBy(event);
       if (change === undefined) return;
       const tally = tallies.get(change.name);
@@ -105,22 +121,12 @@ export function createClout(giver: CloutGiver) {
       if (seconds.size === 0) tally.secondsByClass.delete(change.weightClass);
       if (tally.secondsByClass.size === 0) tallies.delete(change.name);
     },
-    /** Returns the score of every nara that has one, by name. `nowS` is in Unix seconds. */
-    scores: (nowS: number): ReadonlyMap<string, number> =>
-      new Map([...tallies].map(([name, tally]) => [name, sumOf(tally, nowS)])),
-    /** Returns the score of one nara, or 0 if no event affects it. */
-    scoreOf(name: string, nowS: number): number {
+    scores: (nowS) => new Map([...tallies].map(([name, tally]) => [name, sumOf(tally, nowS)])),
+    scoreOf(name, nowS) {
       const tally = tallies.get(name);
       return tally === undefined ? 0 : sumOf(tally, nowS);
     },
-    /**
-     * Returns the points that an event contributes and their recipient, or undefined if the event
-     * does not affect clout.
-     */
-    contributionOf(
-      event: SyncEvent,
-      nowS: number,
-    ): { readonly name: string; readonly points: number } | undefined {
+    contributionOf(event, nowS) {
       const change = changeBy(event);
       if (change === undefined) return undefined;
       return {

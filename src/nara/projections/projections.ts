@@ -48,28 +48,33 @@ export function createProjections(
   return projections;
 }
 
-export type RoundTrips = ReturnType<typeof createRoundTrips>;
+/** The projection of ping events. */
+export interface RoundTrips {
+  add(event: SyncEvent): void;
+  remove(event: SyncEvent): void;
+  /** Returns the cell size of the barrio grid, in milliseconds. */
+  gridMs(): number;
+}
 
 /**
  * Tracks the median round-trip time between naras, which is the cell size of the barrio grid
  * (docs/reference/protocol/identity.md §6).
  */
-export function createRoundTrips() {
+export function createRoundTrips(): RoundTrips {
   const rttsMs = createSortedList();
   let gridMs: number | undefined;
   return {
-    add(event: SyncEvent): void {
+    add(event) {
       if (event.kind !== "ping") return;
       rttsMs.add(event.payload.rtt);
       gridMs = undefined;
     },
-    remove(event: SyncEvent): void {
+    remove(event) {
       if (event.kind !== "ping") return;
       rttsMs.remove(event.payload.rtt);
       gridMs = undefined;
     },
-    /** Returns the cell size of the barrio grid, in milliseconds. */
-    gridMs(): number {
+    gridMs() {
       gridMs ??= gridSize(rttsMs.items());
       return gridMs;
     },
@@ -90,7 +95,22 @@ export interface TeasePartners {
   readonly to: TeasePartner | undefined;
 }
 
-export type Teases = ReturnType<typeof createTeases>;
+/** The projection of teases. */
+export interface Teases {
+  add(event: SyncEvent): void;
+  remove(event: SyncEvent): void;
+  /** Returns the number of teases that each nara has received, by name. */
+  receivedByName(): ReadonlyMap<string, number>;
+  /** Returns the number of teases that each nara has sent, by name. */
+  givenByName(): ReadonlyMap<string, number>;
+  /**
+   * Returns a nara's top partners as the Go implementation does: one tease is enough, and ties
+   * are broken by name.
+   */
+  topPartnersOf(name: string): TeasePartners;
+  /** Returns a nara's top partners, but only those with at least two teases and no tie. */
+  clearTopPartnersOf(name: string): TeasePartners;
+}
 
 interface GivenTeases {
   /** Number of teases by target. */
@@ -102,7 +122,7 @@ interface GivenTeases {
  * Counts who teases whom (docs/reference/protocol/ui-and-api.md: the profile's "best friends", and
  * /social/teases).
  */
-export function createTeases() {
+export function createTeases(): Teases {
   const teasers = new Map<string, GivenTeases>();
   const received = new Map<string, number>();
 
@@ -131,20 +151,12 @@ export function createTeases() {
   };
 
   return {
-    add: (event: SyncEvent): void => count(event, 1),
-    remove: (event: SyncEvent): void => count(event, -1),
-    /** Returns the number of teases that each nara has received, by name. */
-    receivedByName: (): ReadonlyMap<string, number> => received,
-    /** Returns the number of teases that each nara has sent, by name. */
-    givenByName: (): ReadonlyMap<string, number> =>
-      new Map([...teasers].map(([name, { total }]) => [name, total])),
-    /**
-     * Returns a nara's top partners as the Go implementation does: one tease is enough, and ties
-     * are broken by name.
-     */
-    topPartnersOf: (name: string): TeasePartners => partnersBy(([first]) => first, name),
-    /** Returns a nara's top partners, but only those with at least two teases and no tie. */
-    clearTopPartnersOf: (name: string): TeasePartners => partnersBy(clearLeader, name),
+    add: (event) => count(event, 1),
+    remove: (event) => count(event, -1),
+    receivedByName: () => received,
+    givenByName: () => new Map([...teasers].map(([name, { total }]) => [name, total])),
+    topPartnersOf: (name) => partnersBy(([first]) => first, name),
+    clearTopPartnersOf: (name) => partnersBy(clearLeader, name),
   };
 }
 

@@ -4,12 +4,19 @@
  */
 import { firstIndex } from "../ledger/slots.ts";
 
-export type SortedList = ReturnType<typeof createSortedList>;
+export interface SortedList {
+  add(item: number): void;
+  /** Removes one occurrence of `item`. Returns false if there is none. */
+  remove(item: number): boolean;
+  /** Returns the internal array, which callers must neither retain nor modify. */
+  items(): readonly number[];
+  readonly size: number;
+}
 
 /** The array is compacted when removed items at its front exceed this fraction of its length. */
 const wastedShare = 1 / 2;
 
-export function createSortedList() {
+export function createSortedList(): SortedList {
   let list: number[] = [];
   /** Items before this index have been removed. */
   let front = 0;
@@ -23,20 +30,18 @@ export function createSortedList() {
   };
 
   return {
-    add(item: number): void {
+    add(item) {
       if (item >= (list.at(-1) ?? item)) list.push(item);
       else list.splice(indexFor(item), 0, item);
     },
-    /** Removes one occurrence of `item`. Returns false if there is none. */
-    remove(item: number): boolean {
+    remove(item) {
       const index = list[front] === item ? front : indexFor(item);
       if (list[index] !== item) return false;
       if (index > front) list.splice(index, 1);
       else if (++front > list.length * wastedShare) compact();
       return true;
     },
-    /** Returns the internal array, which callers must neither retain nor modify. */
-    items(): readonly number[] {
+    items() {
       if (front > 0) compact();
       return list;
     },

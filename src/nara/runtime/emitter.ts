@@ -231,7 +231,21 @@ const requestKey = (messageId: string, peerName: string): string => `${messageId
  * request, and must have the declared kind and version. The reference accepts a response from
  * anybody (docs/reference/differences.md, Runtime messages).
  */
-export type PendingRequests = ReturnType<typeof createPendingRequests>;
+export interface PendingRequests {
+  /**
+   * Waits for a response of the given behaviour to the request `id`. Must be called before the
+   * request is sent.
+   */
+  expect(id: string, response: Behaviour, timeoutMs: number): Promise<RequestResult>;
+  /**
+   * Resolves the pending request that a verified response belongs to. Returns false if there is
+   * no such request.
+   */
+  resolve(message: Message, behaviour: Behaviour): boolean;
+  cancel(id: string, error: RequestError): void;
+  /** Fails all pending requests. */
+  cancelAll(): void;
+}
 
 interface Pending {
   readonly responseKey: string;
@@ -239,7 +253,7 @@ interface Pending {
   readonly stopTimer: Cancel;
 }
 
-export function createPendingRequests(clock: Pick<Clock, "after">) {
+export function createPendingRequests(clock: Pick<Clock, "after">): PendingRequests {
   const pending = new Map<string, Pending>();
 
   const settle = (id: string, result: RequestResult): void => {
@@ -251,28 +265,19 @@ export function createPendingRequests(clock: Pick<Clock, "after">) {
   };
 
   return {
-    /**
-     * Waits for a response of the given behaviour to the request `id`. Must be called before the
-     * request is sent.
-     */
-    expect: (id: string, response: Behaviour, timeoutMs: number) =>
+    expect: (id, response, timeoutMs) =>
       new Promise<RequestResult>((resolve) => {
         const stopTimer = clock.after(timeoutMs, () => settle(id, err({ type: "timed-out" })));
         pending.set(id, { responseKey: behaviourKey(response), settle: resolve, stopTimer });
       }),
-    /**
-     * Resolves the pending request that a verified response belongs to. Returns false if there is
-     * no such request.
-     */
-    resolve(message: Message, behaviour: Behaviour): boolean {
+    resolve(message, behaviour) {
       if (message.inReplyTo === undefined) return false;
       const id = requestKey(message.inReplyTo, message.from);
       if (pending.get(id)?.responseKey !== behaviourKey(behaviour)) return false;
       settle(id, ok(message));
       return true;
     },
-    cancel: (id: string, error: RequestError) => settle(id, err(error)),
-    /** Fails all pending requests. */
+    cancel: (id, error) => settle(id, err(error)),
     cancelAll() {
       for (const id of [...pending.keys()]) settle(id, err({ type: "stopped" }));
     },

@@ -5,21 +5,21 @@
  * views read it.
  */
 import { BoundedMap } from "../base/bounded-map.ts";
-import { createDropCounters } from "../base/drops.ts";
-import { createListeners, type ErrorLog } from "../base/listeners.ts";
+import { createDropCounters, type DropCounters } from "../base/drops.ts";
+import { createListeners, type ErrorLog, type Listeners } from "../base/listeners.ts";
 import type { Cancel, Ports } from "../base/ports.ts";
 import type { TierOf } from "../base/tiers.ts";
 import { namesIn, type SyncEvent } from "../events/sync-event.ts";
-import { createLedger, trimInSteps } from "../ledger/ledger.ts";
+import { createLedger, type Ledger, trimInSteps } from "../ledger/ledger.ts";
 import { heartbeatPeriodMs, livenessTtlMs } from "../life/fold.ts";
-import { createLives } from "../life/lives.ts";
-import { createOfflineTracker } from "../life/offline-tracker.ts";
-import { createPeerRegistry } from "../mesh/peers.ts";
+import { createLives, type Lives } from "../life/lives.ts";
+import { createOfflineTracker, type OfflineTracker } from "../life/offline-tracker.ts";
+import { createPeerRegistry, type PeerRegistry } from "../mesh/peers.ts";
 import { canReach, type Neighbour } from "../neighbours/neighbour.ts";
 import type { CloutGiver } from "../projections/clout.ts";
-import { createProjections } from "../projections/projections.ts";
-import { createIgnoredTeases } from "../trust/ingestion.ts";
-import { createKeyring } from "../trust/keyring.ts";
+import { createProjections, type Projections } from "../projections/projections.ts";
+import { createIgnoredTeases, type IgnoredTeases } from "../trust/ingestion.ts";
+import { createKeyring, type Keyring } from "../trust/keyring.ts";
 import { createTrust, type Trust } from "../trust/trust.ts";
 import type { Self } from "./behaviour.ts";
 import type { NaraSettings } from "./settings.ts";
@@ -51,12 +51,38 @@ const silenceTimeoutMs = {
   gossipOnly: 3_600_000,
 };
 
-export type NetworkState = ReturnType<typeof createNetworkState>;
+/** Everything that a nara knows about the network. It is held only in memory. */
+export interface NetworkState {
+  readonly keyring: Keyring;
+  readonly peers: PeerRegistry;
+  readonly neighbourStore: NeighbourStore;
+  readonly ledger: Ledger;
+  readonly offlineTracker: OfflineTracker;
+  readonly lives: Lives;
+  readonly trust: Trust;
+  readonly ignoredTeases: IgnoredTeases;
+  readonly eventListeners: Listeners<SyncEvent>;
+  readonly projections: Projections;
+  readonly drops: DropCounters;
+  readonly clockSkew: ClockSkew;
+  /**
+   * Sets whether this nara can currently receive messages. While it cannot, the silence of a peer
+   * does not count towards a timeout.
+   */
+  setConnected(canReceive: boolean): void;
+  /**
+   * Deletes all data about the naras that the server's operator has erased, now and after each
+   * later erasure.
+   */
+  followErasures(): Cancel | undefined;
+  /** Calls `listener` with the name of each nara that is erased. */
+  onErased(listener: (name: string) => void): Cancel;
+}
 
 export function createNetworkState(
   { me, ports, identity, settings }: NetworkStateDeps,
   log: ErrorLog,
-) {
+): NetworkState {
   const { clock, erasures } = ports;
   const bootstrapPeers = ports.mesh.bootstrapPeers ?? (() => []);
   // Late-bound to break a cycle: `trust` derives tiers from `keyring` and `lives`, which in turn
@@ -131,18 +157,10 @@ export function createNetworkState(
     projections: createProjections(ledger, identity),
     drops: createDropCounters(log),
     clockSkew: createClockSkew(),
-    /**
-     * Sets whether this nara can currently receive messages. While it cannot, the silence of a peer
-     * does not count towards a timeout.
-     */
-    setConnected(canReceive: boolean): void {
+    setConnected(canReceive) {
       isConnected = canReceive;
     },
-    /**
-     * Deletes all data about the naras that the server's operator has erased, now and after each
-     * later erasure.
-     */
-    followErasures(): Cancel | undefined {
+    followErasures() {
       // Apply past erasures too, because the state may come from a backup that predates them.
       if (erasures !== undefined) forgetErased();
       return erasures?.onChange(forgetErased);
@@ -151,23 +169,28 @@ export function createNetworkState(
   };
 }
 
-export type NeighbourStore = ReturnType<typeof createNeighbourStore>;
+/** The record of each neighbour. Only the presence service writes to it. */
+export interface NeighbourStore {
+  get(name: string): Neighbour | undefined;
+  /** Returns all neighbours, in the order in which they became known. */
+  all(): readonly Neighbour[];
+  size(): number;
+  /** Stores a record, or deletes it if `neighbour` is undefined. */
+  set(name: string, neighbour: Neighbour | undefined): void;
+}
 
-/** Creates the store of neighbour records. Only the presence service writes to it. */
-function createNeighbourStore() {
+function createNeighbourStore(): NeighbourStore {
   const byName = new Map<string, Neighbour>();
   /** Caches the result of `all()`, which is read more often than a neighbour changes. */
   let all: readonly Neighbour[] | undefined;
   return {
-    get: (name: string) => byName.get(name),
-    /** Returns all neighbours, in the order in which they became known. */
-    all(): readonly Neighbour[] {
+    get: (name) => byName.get(name),
+    all() {
       all ??= [...byName.values()];
       return all;
     },
     size: () => byName.size,
-    /** Stores a record, or deletes it if `neighbour` is undefined. */
-    set(name: string, neighbour: Neighbour | undefined): void {
+    set(name, neighbour) {
       if (neighbour === undefined) byName.delete(name);
       else byName.set(name, neighbour);
       all = undefined;
@@ -178,24 +201,29 @@ function createNeighbourStore() {
 /** The number of most recent authors whose skew is tracked. */
 const maxSkewAuthors = 50;
 
+export interface ClockSkew {
+  /**
+   * Records a sample.
+   * @param aheadMs the local time of arrival minus the author's timestamp
+   */
+  note(author: string, aheadMs: number): void;
+  /**
+   * Returns how far the local clock is ahead, including network latency; null if there are no
+   * samples.
+   */
+  medianMs(): number | null;
+}
+
 /**
  * Creates an estimator for the skew between the local clock and the neighbours' clocks. The
  * estimate is the median over the last verified message of each author, so that one wrong clock
  * cannot dominate it.
  */
-export function createClockSkew() {
+export function createClockSkew(): ClockSkew {
   const aheadMsByAuthor = new BoundedMap<string, number>(maxSkewAuthors);
   return {
-    /**
-     * Records a sample.
-     * @param aheadMs the local time of arrival minus the author's timestamp
-     */
-    note: (author: string, aheadMs: number): void => void aheadMsByAuthor.set(author, aheadMs),
-    /**
-     * Returns how far the local clock is ahead, including network latency; null if there are no
-     * samples.
-     */
-    medianMs(): number | null {
+    note: (author, aheadMs) => void aheadMsByAuthor.set(author, aheadMs),
+    medianMs() {
       const sorted = [...aheadMsByAuthor.values()].sort((a, b) => a - b);
       return sorted[Math.floor(sorted.length / 2)] ?? null;
     },

@@ -44,7 +44,34 @@ const reconnectDelayS = { min: 5, choices: 30 };
 /** A subscription is attempted up to three times (presence-and-life.md §1). */
 const subscribeBackoff = { firstMs: 1000, maxRetries: 2 };
 
-export type PlazaConnection = ReturnType<typeof createPlazaConnection>;
+/** The connection to the MQTT broker, which reconnects automatically. */
+export interface PlazaConnection {
+  /** Connects. Can be called again after `leave`. */
+  start(): void;
+  /** Skips the retry delay, if one is running. */
+  reconnectNow(): void;
+  /**
+   * Disconnects until `start` is called again.
+   * @param reason returns the text to show to the user. It is a function so that it follows
+   *   language changes
+   */
+  leave(reason: () => string): void;
+  /** Flushes pending messages and disconnects permanently. */
+  stop(): Promise<void>;
+  /**
+   * Publishes a message. Returns false while the connection is not open. The message is then
+   * lost, as in the reference.
+   */
+  publish(topic: string, payload: Uint8Array, qos: PlazaQos): boolean;
+  state(): PlazaView;
+  isOpen(): boolean;
+  /**
+   * Calls a listener each time the connection has opened and all subscriptions have completed.
+   */
+  onOpen(listener: () => void): Cancel;
+  /** Calls `listener` whenever `state` changes. */
+  onChange(listener: (state: PlazaView) => void): Cancel;
+}
 
 export interface PlazaConnectionDeps {
   readonly plaza: Plaza;
@@ -57,7 +84,7 @@ export interface PlazaConnectionDeps {
   onSubscribeRejected(filter: string): void;
 }
 
-export function createPlazaConnection(deps: PlazaConnectionDeps) {
+export function createPlazaConnection(deps: PlazaConnectionDeps): PlazaConnection {
   const { plaza, clock, random } = deps;
   const address = plaza.address;
   let link: PlazaLink | undefined;
@@ -139,24 +166,17 @@ export function createPlazaConnection(deps: PlazaConnectionDeps) {
     if (openedEarly && generation === ownGeneration) void finishOpening(current);
   };
   return {
-    /** Connects. Can be called again after `leave`. */
-    start(): void {
+    start() {
       if (link !== undefined || cancelRetry !== undefined || stopped) return;
       attempt = 0;
       connect();
     },
-    /** Skips the retry delay, if one is running. */
-    reconnectNow(): void {
+    reconnectNow() {
       if (cancelRetry === undefined || stopped) return;
       cancelRetry();
       connect();
     },
-    /**
-     * Disconnects until `start` is called again.
-     * @param reason returns the text to show to the user. It is a function so that it follows
-     *   language changes
-     */
-    leave(reason: () => string): void {
+    leave(reason) {
       if (stopped) return;
       cancelRetry?.();
       cancelRetry = undefined;
@@ -175,8 +195,7 @@ export function createPlazaConnection(deps: PlazaConnectionDeps) {
       });
       void leaving?.close();
     },
-    /** Flushes pending messages and disconnects permanently. */
-    async stop(): Promise<void> {
+    async stop() {
       stopped = true;
       cancelRetry?.();
       const leaving = link;
@@ -184,18 +203,11 @@ export function createPlazaConnection(deps: PlazaConnectionDeps) {
       await leaving?.close();
       generation += 1;
     },
-    /**
-     * Publishes a message. Returns false while the connection is not open. The message is then
-     * lost, as in the reference.
-     */
-    publish(topic: string, payload: Uint8Array, qos: PlazaQos): boolean {
+    publish(topic, payload, qos) {
       return state.state === "open" && link !== undefined && link.publish(topic, payload, qos);
     },
-    state: (): PlazaView => state,
-    isOpen: (): boolean => state.state === "open",
-    /**
-     * Calls a listener each time the connection has opened and all subscriptions have completed.
-     */
+    state: () => state,
+    isOpen: () => state.state === "open",
     onOpen: openings.add,
     onChange: changes.add,
   };

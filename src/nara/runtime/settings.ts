@@ -3,12 +3,16 @@
  * configuration from `nara.settings`.
  */
 import { createListeners } from "../base/listeners.ts";
-import { createLogger, type Ports } from "../base/ports.ts";
+import { type Cancel, createLogger, type Ports } from "../base/ports.ts";
 import { type HostInfo, type MemoryProfile, memoryProfile, unknownHost } from "../identity/host.ts";
 import type { Identity } from "../identity/identity.ts";
 import { defaultPreferences, isQuiet, type NaraPreferences } from "../identity/preferences.ts";
 import type { Life } from "../life/lives.ts";
-import { createTransport, type TransportChoice } from "../mesh/transport-mode.ts";
+import {
+  createTransport,
+  type TransportChoice,
+  type TransportSetting,
+} from "../mesh/transport-mode.ts";
 
 /**
  * When a nara proposes a checkpoint about itself.
@@ -55,13 +59,25 @@ export interface SettingsOptions {
  * The settings of a running nara. Do not cache `memory`, `preferences` or the mode of `transport`,
  * because they can change.
  */
-export type NaraSettings = ReturnType<typeof createSettings>;
+export interface NaraSettings {
+  readonly memory: MemoryProfile;
+  setMemory(memory: MemoryProfile): void;
+  onMemoryChange(listener: (memory: MemoryProfile) => void): Cancel;
+  preferences: NaraPreferences;
+  readonly transport: TransportSetting;
+  readonly host: HostInfo;
+  readonly checkpointSchedule: CheckpointSchedule;
+  readonly mayHaveNote: boolean;
+  readonly earlierLife: EarlierLife | undefined;
+  /** Returns whether the nara is in read-only mode or in its quiet hours. */
+  isQuiet(): boolean;
+}
 
 export function createSettings(
   options: SettingsOptions,
   { isNewborn }: Pick<Identity, "isNewborn">,
   { mesh, log }: Pick<Ports, "mesh" | "log">,
-) {
+): NaraSettings {
   const memoryChanges = createListeners<MemoryProfile>(createLogger(log, "settings"));
   const settings = {
     memory: options.memory ?? memoryProfile("short"),
@@ -83,7 +99,6 @@ export function createSettings(
     checkpointSchedule: options.checkpointSchedule ?? "daily",
     mayHaveNote: options.mayHaveNote ?? !isNewborn,
     earlierLife: options.earlierLife,
-    /** Returns whether the nara is in read-only mode or in its quiet hours. */
     isQuiet: (): boolean =>
       settings.preferences.readOnly || isQuiet(settings.preferences, settings.host.minuteOfDay()),
   };

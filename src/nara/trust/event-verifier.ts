@@ -80,7 +80,16 @@ export interface EventVerifierDeps {
   noteSkew?(author: string, aheadMs: number): void;
 }
 
-export type EventVerifier = ReturnType<typeof createEventVerifier>;
+/** Checks the ids and the authorship of events. */
+export interface EventVerifier {
+  /**
+   * Verifies events, and returns one result for each, in the same order. Never rejects.
+   *
+   * All signatures are verified as one batch. So an event that introduces a key must be verified in
+   * an earlier call than the events that need the key.
+   */
+  verify(events: readonly SyncEvent[], source: EventOrigin): Promise<readonly VerificationResult[]>;
+}
 
 const digestBytes = 32;
 const signatureBytes = 64;
@@ -89,7 +98,7 @@ const sliceBytes = digestBytes + signatureBytes;
 /** The capacity of the cache of decoded keys. */
 const maxDecodedKeys = 4096;
 
-export function createEventVerifier(deps: EventVerifierDeps) {
+export function createEventVerifier(deps: EventVerifierDeps): EventVerifier {
   const { clock, crypto, keyring, tierOf, me } = deps;
   const hasher = createTextHasher();
   const keyBytes = createKeyDecoder();
@@ -207,12 +216,6 @@ export function createEventVerifier(deps: EventVerifierDeps) {
     return { proof: "proven", event, signedWith, claimedId };
   };
 
-  /**
-   * Verifies events, and returns one result for each, in the same order. Never rejects.
-   *
-   * All signatures are verified as one batch. So an event that introduces a key must be verified in
-   * an earlier call than the events that need the key.
-   */
   const verify = async (
     events: readonly SyncEvent[],
     source: EventOrigin,

@@ -75,7 +75,54 @@ export interface IngestionResult {
   readonly dropped: ReadonlyMap<DropReason, number>;
 }
 
-export type Ingestion = ReturnType<typeof createIngestion>;
+/** The path by which other naras' events are verified and enter the ledger. */
+export interface Ingestion {
+  /**
+   * Returns the reason to drop an event regardless of its signature, for example that it is a
+   * duplicate. Returns undefined if there is no such reason.
+   */
+  unwantedReason(event: SyncEvent): DropReason | undefined;
+  /**
+   * Sets an additional validation rule for verified events of one kind. The rule returns a drop
+   * reason if this nara knows the event to be false.
+   */
+  setValidator<Kind extends EventKindName>(
+    behaviour: { readonly kind: Kind },
+    rule: (event: SyncEventOf<Kind>, source: EventOrigin) => DropReason | undefined,
+  ): void;
+  /**
+   * Returns how an event arrived; undefined for this nara's own events, and for events that are
+   * no longer tracked.
+   */
+  arrivalOf(id: string): EventOrigin | undefined;
+  /** Returns whether a recent event was received from a nara other than its author. */
+  isSecondHand(id: string): boolean;
+  /**
+   * Starts verifying a single queued event ahead of its turn. If the author's key is unknown,
+   * verification is deferred until the returned function is called.
+   *
+   * @param validate an additional check that runs after successful verification, and returns a
+   *   drop reason or undefined
+   * @returns a function that stores the event. It resolves with an error if the event is dropped
+   */
+  begin(
+    event: SyncEvent,
+    source: EventOrigin,
+    validate: () => DropReason | undefined,
+  ): () => Promise<DropError | undefined>;
+  /**
+   * Verifies and stores a list of events. Events beyond `maxBatchEvents` are dropped. Never
+   * rejects.
+   *
+   * @param measure wraps the storing of each event, so that its CPU time can be charged to the
+   *   sender's rate limit
+   */
+  ingest(
+    events: readonly SyncEvent[],
+    source: EventOrigin,
+    measure?: <Output>(work: () => Output) => Output,
+  ): Promise<IngestionResult>;
+}
 
 /**
  * The number of events that are verified as one batch. It is large enough for efficient
@@ -99,7 +146,7 @@ const maxSecondHand = 12_000;
  */
 const maxArrivals = 6000;
 
-export function createIngestion(deps: IngestionDeps) {
+export function createIngestion(deps: IngestionDeps): Ingestion {
   const {
     verifier,
     ledger,
@@ -276,37 +323,16 @@ export function createIngestion(deps: IngestionDeps) {
   };
 
   return {
-    /**
-     * Returns the reason to drop an event regardless of its signature, for example that it is a
-     * duplicate. Returns undefined if there is no such reason.
-     */
     unwantedReason,
-    /**
-     * Sets an additional validation rule for verified events of one kind. The rule returns a drop
-     * reason if this nara knows the event to be false.
-     */
     setValidator<Kind extends EventKindName>(
       { kind }: { readonly kind: Kind },
       rule: (event: SyncEventOf<Kind>, source: EventOrigin) => DropReason | undefined,
     ): void {
       rules.set(kind, rule);
     },
-    /**
-     * Returns how an event arrived; undefined for this nara's own events, and for events that are
-     * no longer tracked.
-     */
-    arrivalOf: (id: string) => arrivals.get(id),
-    /** Returns whether a recent event was received from a nara other than its author. */
-    isSecondHand: (id: string) => secondHand.has(id),
-    /**
-     * Starts verifying a single queued event ahead of its turn. If the author's key is unknown,
-     * verification is deferred until the returned function is called.
-     *
-     * @param validate an additional check that runs after successful verification, and returns a
-     *   drop reason or undefined
-     * @returns a function that stores the event. It resolves with an error if the event is dropped
-     */
-    begin(event: SyncEvent, source: EventOrigin, validate: () => DropReason | undefined) {
+    arrivalOf: (id) => arrivals.get(id),
+    isSecondHand: (id) => secondHand.has(id),
+    begin(event, source, validate) {
       // An earlier event in the queue may still provide a missing key. Checkpoints have no author,
       // so they need no author's key.
       const lacksKey =
@@ -325,18 +351,7 @@ export function createIngestion(deps: IngestionDeps) {
         return reason === undefined ? undefined : { reason };
       };
     },
-    /**
-     * Verifies and stores a list of events. Events beyond `maxBatchEvents` are dropped. Never
-     * rejects.
-     *
-     * @param measure wraps the storing of each event, so that its CPU time can be charged to the
-     *   sender's rate limit
-     */
-    async ingest(
-      events: readonly SyncEvent[],
-      source: EventOrigin,
-      measure = <Output>(work: () => Output): Output => work(),
-    ): Promise<IngestionResult> {
+    async ingest(events, source, measure = <Output>(work: () => Output): Output => work()) {
       const dropped = new Map<DropReason, number>();
       const senderKey = "from" in source ? keyring.keyOf(source.from) : undefined;
       let added = 0;
@@ -456,29 +471,38 @@ export function createSubjectLimiter(
  * (personality-filter.ts). They are not in the ledger or in zines, and do not affect clout. They
  * are stored separately so that the user can still see them.
  */
-export type IgnoredTeases = ReturnType<typeof createIgnoredTeases>;
+export interface IgnoredTeases {
+  /** Returns whether an event is a tease from or to this nara. */
+  isWanted(event: SyncEvent): boolean;
+  /** Stores a tease. The event must be verified, and must pass `isWanted`. */
+  add(event: SyncEvent): void;
+  get(id: string): SyncEvent | undefined;
+  /** Deletes all teases that involve the nara `name`. */
+  forget(name: string): void;
+  /** Returns all teases, in order of arrival. */
+  all(): readonly SyncEvent[];
+}
 
 const maxTeases = 200;
 
-export function createIgnoredTeases(me: string, onAdd: (tease: SyncEvent) => void = () => {}) {
+export function createIgnoredTeases(
+  me: string,
+  onAdd: (tease: SyncEvent) => void = () => {},
+): IgnoredTeases {
   const teases = new BoundedMap<string, SyncEvent>(maxTeases);
   return {
-    /** Returns whether an event is a tease from or to this nara. */
-    isWanted: ({ kind, payload }: SyncEvent): boolean =>
+    isWanted: ({ kind, payload }) =>
       kind === "social" &&
       payload.type === "tease" &&
       (payload.target === me || payload.actor === me),
-    /** Stores a tease. The event must be verified, and must pass `isWanted`. */
-    add(event: SyncEvent): void {
+    add(event) {
       teases.set(event.id, event);
       onAdd(event);
     },
-    get: (id: string): SyncEvent | undefined => teases.get(id),
-    /** Deletes all teases that involve the nara `name`. */
-    forget(name: string): void {
+    get: (id) => teases.get(id),
+    forget(name) {
       for (const [id, tease] of teases) if (namesIn(tease).includes(name)) teases.delete(id);
     },
-    /** Returns all teases, in order of arrival. */
-    all: (): readonly SyncEvent[] => [...teases.values()],
+    all: () => [...teases.values()],
   };
 }

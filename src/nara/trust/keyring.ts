@@ -12,7 +12,7 @@
  */
 import type { DropReason } from "../base/drops.ts";
 import { createListeners, type ErrorLog } from "../base/listeners.ts";
-import type { Crypto, ErasedNaras, SignatureClaim } from "../base/ports.ts";
+import type { Cancel, Crypto, ErasedNaras, SignatureClaim } from "../base/ports.ts";
 import { createTieredStore, isTrustedTier, type TierOf, type TrustTier } from "../base/tiers.ts";
 import { decodeBase64 } from "../codec/base64.ts";
 
@@ -29,7 +29,89 @@ export interface IdOwner {
 
 export type PinResult = "pinned" | "known" | Extract<DropReason, "key_conflict" | "id_conflict">;
 
-export type Keyring = ReturnType<typeof createKeyring>;
+/** The public key and the id of each known nara, pinned to its name on first use. */
+export interface Keyring {
+  /**
+   * Returns the base64 public key that is pinned for a name; undefined if the name is unknown.
+   */
+  keyOf(name: string): string | undefined;
+  /** Returns the key of the nara to which an id is pinned. */
+  keyOfId(id: string): string | undefined;
+  /**
+   * Returns the candidate owners of an id: the pinned owner first, then the unproven claimants.
+   */
+  ownersOfId(id: string): readonly IdOwner[];
+  /**
+   * Records an unproven claim that `id` belongs to `name`. Checkpoint votes identify their voters
+   * by id, so the signature of a vote can later show which claim is true. Does nothing if the
+   * name has no key, or already has an id.
+   */
+  claimId(id: string | undefined, name: string): void;
+  /**
+   * Returns when the key of a name was pinned, in monotonic milliseconds; undefined if the name
+   * is unknown.
+   */
+  pinnedAtMs(name: string): number | undefined;
+  /** Returns the id that is pinned for a name; undefined if there is none. */
+  idOf(name: string): string | undefined;
+  nameOfId(id: string): string | undefined;
+  /** A dry run of `pin`: returns the same result without changing or recording anything. */
+  checkPin(
+    name: string,
+    id: string | undefined,
+    publicKey: string,
+    nameIsSigned?: boolean,
+  ): PinResult;
+  /**
+   * Pins a key whose signature has been verified.
+   * - If the id is missing, empty or too long, only the key is pinned. The id can be added later.
+   * - If the id belongs to another key, the id is ignored.
+   * - If the id belongs to the same key under another name, the call fails, because that
+   *   indicates a newspaper replayed under a different name.
+   * Ignored and rejected claims are recorded as conflicts.
+   * @param nameIsSigned whether the signature covers the author's name. A newspaper's signature
+   *   does not. If false, the pin is provisional: another key can replace it until `confirm` is
+   *   called
+   */
+  pin(
+    name: string,
+    claimedId: string | undefined,
+    publicKey: string,
+    nameIsSigned?: boolean,
+  ): PinResult;
+  /**
+   * Pins a key that this nara's own server has provided, replacing any other key for that name.
+   * This nara's own key is never replaced.
+   */
+  pinFromServer(owner: IdOwner): void;
+  /**
+   * Marks a name as proven, because a signature with `publicKey` has covered it. From then on,
+   * other keys for that name are rejected. Returns false if the name is pinned to another key,
+   * for example because the pin changed during verification.
+   */
+  confirm(name: string, publicKey: string): boolean;
+  /** Calls a listener when a known name or id is used with another key. */
+  onConflict(listener: (conflict: KeyConflict) => void): Cancel;
+  /** Calls a listener when a key is pinned. */
+  onKeyPinned(listener: (owner: IdOwner) => void): Cancel;
+  /** Calls a listener when a signature first proves a name. */
+  onNameProven(listener: (owner: IdOwner) => void): Cancel;
+  /**
+   * Calls a listener when a key is unpinned. If a key is replaced, this precedes `onKeyPinned`.
+   */
+  onKeyForgotten(listener: (name: string) => void): Cancel;
+  /**
+   * Returns whether a signature with the pinned key has covered the name. If not, the pin is
+   * provisional.
+   */
+  isProven(name: string): boolean;
+  /** Returns how often another key has claimed a name. */
+  conflictsOf(name: string): number;
+  /** Removes a nara's key and id. This nara's own are never removed. */
+  forget(name: string): void;
+  names(): string[];
+  readonly size: number;
+}
 
 /**
  * The capacity of the keyring. It exceeds `maxLives` (life/lives.ts), so that a nara's key is not
@@ -80,7 +162,7 @@ export function createKeyring(
   self: { readonly name: string; readonly id: string; readonly publicKey: string },
   nowMs: () => number,
   { tierOf = () => "new", erasures, log }: KeyringOptions = {},
-) {
+): Keyring {
   const nameOfId = new Map<string, string>();
   const conflictListeners = createListeners<KeyConflict>(log);
   const pinListeners = createListeners<IdOwner>(log);
@@ -184,26 +266,15 @@ export function createKeyring(
   };
 
   return {
-    /**
-     * Returns the base64 public key that is pinned for a name; undefined if the name is unknown.
-     */
-    keyOf: (name: string) => byName.get(name)?.publicKey,
-    keyOfId: (id: string) => ownerOf(id)?.publicKey,
-    /**
-     * Returns the candidate owners of an id: the pinned owner first, then the unproven claimants.
-     */
-    ownersOfId(id: string): readonly IdOwner[] {
+    keyOf: (name) => byName.get(name)?.publicKey,
+    keyOfId: (id) => ownerOf(id)?.publicKey,
+    ownersOfId(id) {
       const [name, pin] = [nameOfId.get(id), ownerOf(id)];
       const pinned = name && pin ? [{ name, publicKey: pin.publicKey }] : [];
       const claimed = (claims.get(id) ?? []).filter(hasKey);
       return [...pinned, ...claimed.filter(({ publicKey }) => publicKey !== pin?.publicKey)];
     },
-    /**
-     * Records an unproven claim that `id` belongs to `name`. Checkpoint votes identify their voters
-     * by id, so the signature of a vote can later show which claim is true. Does nothing if the
-     * name has no key, or already has an id.
-     */
-    claimId(id: string | undefined, name: string): void {
+    claimId(id, name) {
       const pin = byName.get(name);
       if (pin === undefined || pin.id !== undefined || !isUsableId(id)) return;
       const { publicKey } = pin;
@@ -213,33 +284,11 @@ export function createKeyring(
       );
       claims.set(id, owners.slice(0, maxClaimsOfId));
     },
-    /**
-     * Returns when the key of a name was pinned, in monotonic milliseconds; undefined if the name
-     * is unknown.
-     */
-    pinnedAtMs: (name: string) => byName.get(name)?.atMs,
-    /** Returns the id that is pinned for a name; undefined if there is none. */
-    idOf: (name: string) => byName.get(name)?.id,
-    nameOfId: (id: string) => nameOfId.get(id),
-    /** A dry run of `pin`: returns the same result without changing or recording anything. */
+    pinnedAtMs: (name) => byName.get(name)?.atMs,
+    idOf: (name) => byName.get(name)?.id,
+    nameOfId: (id) => nameOfId.get(id),
     checkPin,
-    /**
-     * Pins a key whose signature has been verified.
-     * - If the id is missing, empty or too long, only the key is pinned. The id can be added later.
-     * - If the id belongs to another key, the id is ignored.
-     * - If the id belongs to the same key under another name, the call fails, because that
-     *   indicates a newspaper replayed under a different name.
-     * Ignored and rejected claims are recorded as conflicts.
-     * @param nameIsSigned whether the signature covers the author's name. A newspaper's signature
-     *   does not. If false, the pin is provisional: another key can replace it until `confirm` is
-     *   called
-     */
-    pin(
-      name: string,
-      claimedId: string | undefined,
-      publicKey: string,
-      nameIsSigned = true,
-    ): PinResult {
+    pin(name, claimedId, publicKey, nameIsSigned = true) {
       const id = isUsableId(claimedId) ? claimedId : undefined;
       const result = checkPin(name, id, publicKey, nameIsSigned);
       if (result !== "pinned" && result !== "known") {
@@ -259,36 +308,17 @@ export function createKeyring(
       nameOfId.set(id, name);
       return result;
     },
-    /**
-     * Pins a key that this nara's own server has provided, replacing any other key for that name.
-     * This nara's own key is never replaced.
-     */
-    pinFromServer({ name, publicKey }: IdOwner): void {
+    pinFromServer({ name, publicKey }) {
       if (name !== self.name && !erasures?.has(name, publicKey))
         setKey(name, publicKey).isNameProven = true;
     },
-    /**
-     * Marks a name as proven, because a signature with `publicKey` has covered it. From then on,
-     * other keys for that name are rejected. Returns false if the name is pinned to another key,
-     * for example because the pin changed during verification.
-     */
     confirm,
-    /** Calls a listener when a known name or id is used with another key. */
     onConflict: conflictListeners.add,
-    /** Calls a listener when a key is pinned. */
     onKeyPinned: pinListeners.add,
-    /** Calls a listener when a signature first proves a name. */
     onNameProven: proofListeners.add,
-    /**
-     * Calls a listener when a key is unpinned. If a key is replaced, this precedes `onKeyPinned`.
-     */
     onKeyForgotten: forgetListeners.add,
-    /**
-     * Returns whether a signature with the pinned key has covered the name. If not, the pin is
-     * provisional.
-     */
-    isProven: (name: string) => byName.get(name)?.isNameProven === true,
-    conflictsOf: (name: string) => byName.get(name)?.conflicts ?? 0,
+    isProven: (name) => byName.get(name)?.isNameProven === true,
+    conflictsOf: (name) => byName.get(name)?.conflicts ?? 0,
     forget,
     names: () => Array.from(byName.entries(), ([name]) => name),
     get size() {

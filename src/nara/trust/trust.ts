@@ -87,7 +87,25 @@ const policies = {
   },
 } as const satisfies Record<string, BootstrapPolicy>;
 
-export type Trust = ReturnType<typeof createTrust>;
+/** Assigns each nara a trust tier. */
+export interface Trust {
+  readonly tierOf: TierOf;
+  /** A comparator for names: by tier, and then by minutes online, both descending. */
+  mostTrustedFirst(a: string, b: string): number;
+  /**
+   * Returns whether this nara is in its initial trust window, which ends ten minutes after it has
+   * met its first peer. A nara without bootstrap peers has no other basis for trust, so it trusts
+   * every nara that it meets in this window.
+   */
+  trustsEverybody(): boolean;
+  /**
+   * Returns the current policy. Do not cache it, because the bootstrap peers become known only
+   * when the connection to the server opens.
+   */
+  policy(): BootstrapPolicy;
+  /** Replaces the list of the naras that the bootstrap peers trust. */
+  setRecommended(naras: readonly BootstrapPeer[]): void;
+}
 
 export interface TrustDeps {
   /** The name of this nara. */
@@ -102,7 +120,13 @@ const minutesToStay = 10;
 const minutesToBeTrusted = 1440;
 const initialTrustWindowMs = 600_000;
 
-export function createTrust({ me, clock, keyring, bootstrapPeers, onlineMinutesOf }: TrustDeps) {
+export function createTrust({
+  me,
+  clock,
+  keyring,
+  bootstrapPeers,
+  onlineMinutesOf,
+}: TrustDeps): Trust {
   let keysOfRecommended: ReadonlyMap<string, string> = new Map();
   // The end of the initial trust window. Undefined until the first peer's key is pinned.
   let trustsUntilMs: number | undefined;
@@ -128,26 +152,15 @@ export function createTrust({ me, clock, keyring, bootstrapPeers, onlineMinutesO
 
   return {
     tierOf,
-    /** A comparator for names: by tier, and then by minutes online, both descending. */
-    mostTrustedFirst: (a: string, b: string): number =>
+    mostTrustedFirst: (a, b) =>
       trustTiers.indexOf(tierOf(b)) - trustTiers.indexOf(tierOf(a)) ||
       onlineMinutesOf(b) - onlineMinutesOf(a),
-    /**
-     * Returns whether this nara is in its initial trust window, which ends ten minutes after it has
-     * met its first peer. A nara without bootstrap peers has no other basis for trust, so it trusts
-     * every nara that it meets in this window.
-     */
     trustsEverybody: () => bootstrapPeers().length === 0 && isInInitialWindow(clock.monotonicMs()),
-    /**
-     * Returns the current policy. Do not cache it, because the bootstrap peers become known only
-     * when the connection to the server opens.
-     */
-    policy(): BootstrapPolicy {
+    policy() {
       if (bootstrapPeers().length === 0) return policies.standalone;
       return tierOf(me) === "bootstrap" ? policies.bootstrapPeer : policies.bootstrapped;
     },
-    /** Replaces the list of the naras that the bootstrap peers trust. */
-    setRecommended(naras: readonly BootstrapPeer[]): void {
+    setRecommended(naras) {
       keysOfRecommended = new Map(naras.map(({ name, publicKey }) => [name, publicKey]));
     },
   };

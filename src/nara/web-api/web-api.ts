@@ -107,13 +107,19 @@ export const maxListeners = 32;
 /** Events older than this are not streamed. */
 const maxEventAgeNs = 60_000_000_000n;
 
-export type Stream = ReturnType<typeof createStream>;
+export interface Stream {
+  /**
+   * Sends `listener` a `connected` event, and then each relevant new event. Returns the function
+   * that unsubscribes, or undefined if the listener limit is reached.
+   */
+  subscribe(listener: StreamListener): Cancel | undefined;
+}
 
 /**
  * Creates the `/events` stream, which delivers new events as server-sent events
  * (docs/reference/protocol/ui-and-api.md §b, SSE).
  */
-function createStream({ me, clock, ledger, logger }: WebApiDeps) {
+function createStream({ me, clock, ledger, logger }: WebApiDeps): Stream {
   const listeners = createListeners<string>(logger);
   let stopListening: Cancel = () => {};
 
@@ -133,11 +139,7 @@ function createStream({ me, clock, ledger, logger }: WebApiDeps) {
   };
 
   return {
-    /**
-     * Sends `listener` a `connected` event, and then each relevant new event. Returns the function
-     * that unsubscribes, or undefined if the listener limit is reached.
-     */
-    subscribe(listener: StreamListener): Cancel | undefined {
+    subscribe(listener) {
       if (listeners.size >= maxListeners) return undefined;
       if (listeners.size === 0) {
         stopListening = ledger.onAdd(({ event, proof }) => {

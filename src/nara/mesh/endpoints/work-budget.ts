@@ -18,7 +18,25 @@ import type { TierOf, TrustTier } from "../../base/tiers.ts";
 import { TokenBucket } from "../../base/token-bucket.ts";
 import type { Caller } from "../wire/http.ts";
 
-export type WorkBudget = ReturnType<typeof createWorkBudget>;
+/** Limits the processing time that callers of the mesh endpoints can consume. */
+export interface WorkBudget {
+  /**
+   * Returns undefined if the caller may be served now, and otherwise the seconds to wait, for the
+   * `Retry-After` header.
+   *
+   * @param expectedMs the estimated duration of the work, if known
+   */
+  retryAfterS(caller: Caller, expectedMs?: number): number | undefined;
+  /** Charges milliseconds of work to a caller, before or after the work is done. */
+  spend(caller: Caller, workMs: number): void;
+  /**
+   * Runs `work`, and charges its synchronous duration to the caller.
+   *
+   * @param credit the time that was charged in advance. It is used up first, and is updated in
+   *   place
+   */
+  measure<Output>(caller: Caller, work: () => Output, credit?: { workMs: number }): Output;
+}
 
 interface WorkBudgetDeps {
   readonly clock: Pick<Clock, "monotonicMs">;
@@ -47,7 +65,7 @@ const shareOfTier: Record<TrustTier, number> = {
   bootstrap: 1,
 };
 
-export function createWorkBudget({ clock, tierOf }: WorkBudgetDeps) {
+export function createWorkBudget({ clock, tierOf }: WorkBudgetDeps): WorkBudget {
   const publicBucket = new TokenBucket(bucketRate, clock);
   const tieredBucket = new TokenBucket(bucketRate, clock);
   const bucketsByClientIp = new BoundedMap<Caller["clientIp"], TokenBucket>(maxTrackedClientIps);
@@ -75,24 +93,11 @@ export function createWorkBudget({ clock, tierOf }: WorkBudgetDeps) {
   };
 
   return {
-    /**
-     * Returns undefined if the caller may be served now, and otherwise the seconds to wait, for the
-     * `Retry-After` header.
-     *
-     * @param expectedMs the estimated duration of the work, if known
-     */
-    retryAfterS(caller: Caller, expectedMs = 0): number | undefined {
+    retryAfterS(caller, expectedMs = 0) {
       const missingMs = expectedMs - Math.max(publicMs(caller), tieredMs(caller));
       return missingMs < 0 ? undefined : 1 + Math.floor(missingMs / clientIpRate.perSecond);
     },
-    /** Charges milliseconds of work to a caller, before or after the work is done. */
     spend,
-    /**
-     * Runs `work`, and charges its synchronous duration to the caller.
-     *
-     * @param credit the time that was charged in advance. It is used up first, and is updated in
-     *   place
-     */
     measure<Output>(
       caller: Caller,
       work: () => Output,

@@ -191,7 +191,22 @@ const compareTexts = (a: string, b: string): number => (a < b ? -1 : a > b ? 1 :
  */
 const maxVotes = 500;
 
-export type Round = ReturnType<typeof createRound>;
+export interface Round {
+  readonly proposal: Proposal;
+  /**
+   * The number of online neighbours whose votes can be verified. The round ends early when this
+   * many trusted naras have voted.
+   */
+  readonly expected: number;
+  /** Returns the counted votes in order of arrival. */
+  votes(): readonly CheckpointVote[];
+  /**
+   * Adds a verified vote to the round. Returns the drop reason if the vote does not count.
+   *
+   * @param publicKey The voter's key, so that one key cannot vote under two ids.
+   */
+  count(vote: CheckpointVote, publicKey: string): DropReason | undefined;
+}
 
 /**
  * Creates a voting round, which collects the votes on one proposal of this nara, one per voter
@@ -201,24 +216,14 @@ export function createRound(
   proposal: Proposal,
   expected: number,
   isTrusted: (name: string) => boolean,
-) {
+): Round {
   const votes: CheckpointVote[] = [];
   const seen = new Set<string>();
   return {
     proposal,
-    /**
-     * The number of online neighbours whose votes can be verified. The round ends early when this
-     * many trusted naras have voted.
-     */
     expected,
-    /** Returns the counted votes in order of arrival. */
-    votes: (): readonly CheckpointVote[] => votes,
-    /**
-     * Adds a verified vote to the round. Returns the drop reason if the vote does not count.
-     *
-     * @param publicKey The voter's key, so that one key cannot vote under two ids.
-     */
-    count(vote: CheckpointVote, publicKey: string): DropReason | undefined {
+    votes: () => votes,
+    count(vote, publicKey) {
       const { as_of_time, round } = proposal;
       if (vote.proposal_ts !== as_of_time || vote.round !== round) return "stale";
       // Check `as_of_time` as well, because it is signed and `proposal_ts` is not.

@@ -59,9 +59,54 @@ export interface PendingJourney {
   readonly sinceMs: number;
 }
 
-export type Journeys = ReturnType<typeof createJourneys>;
+/** The state of the postcards that this nara has sent or forwarded. */
+export interface Journeys {
+  /**
+   * Registers a new postcard of this nara. A returning postcard is accepted only if it was
+   * registered.
+   */
+  start(card: Postcard, sentAtMs: number): void;
+  markTaken(id: string, takenBy: string): void;
+  /**
+   * Records that the nara `by` has reported forwarding a postcard of this nara. Such a report
+   * does not identify the postcard, so it is used only while exactly one postcard is in transit.
+   * Returns whether anything changed.
+   */
+  addSighting(by: string, atMs: number, nowMs: number): boolean;
+  /** Marks own postcards as lost if they have timed out. Returns whether any was marked. */
+  markLost(nowMs: number): boolean;
+  /**
+   * Returns the state of an own postcard. It also counts as `lost` if no nara has confirmed
+   * receiving it. A lost postcard may still return.
+   */
+  progressOf(id: string): "home" | "travelling" | "lost";
+  /** Removes an own postcard that no carrier accepted. */
+  forget(id: string): void;
+  /**
+   * Runs all checks on an incoming postcard except signature verification. Returns the reason for
+   * rejecting it, or undefined.
+   *
+   * @param sender The nara whose request delivered the postcard.
+   */
+  validateIncoming(card: Postcard, sender: string): string | undefined;
+  /** Registers a postcard of another nara after this nara has added its hop. */
+  addPending(journey: PendingJourney): void;
+  /** Records that an own postcard has returned. */
+  complete(card: Postcard, homeAtMs: number): void;
+  /**
+   * Ends a pending journey, after its originator has announced the postcard's return. Returns the
+   * postcard's author, or undefined if the author is unverified or the journey is unknown.
+   */
+  endPending(notice: JourneyNotice): string | undefined;
+  /** Removes the expired pending journeys, and returns them. */
+  removeExpired(nowMs: number): readonly PendingJourney[];
+  isPending(id: string): boolean;
+  /** Returns the own postcards that have returned, newest first. */
+  gallery(): readonly Postcard[];
+  view(): Pick<PostcardsView, "underWay" | "home">;
+}
 
-export function createJourneys(me: string) {
+export function createJourneys(me: string): Journeys {
   const started = new BoundedMap<string, PendingPostcard>(maxStarted);
   const pending = new Map<string, PendingJourney>();
   let home: readonly { card: Postcard; sentAtMs: number; homeAtMs: number }[] = [];
@@ -78,19 +123,10 @@ export function createJourneys(me: string) {
   };
 
   return {
-    /**
-     * Registers a new postcard of this nara. A returning postcard is accepted only if it was
-     * registered.
-     */
-    start: ({ id, message }: Postcard, sentAtMs: number) =>
+    start: ({ id, message }, sentAtMs) =>
       started.set(id, { id, message, sentAtMs, takenBy: undefined, seenBy: [], isLost: false }),
-    markTaken: (id: string, takenBy: string) => update(id, { takenBy }),
-    /**
-     * Records that the nara `by` has reported forwarding a postcard of this nara. Such a report
-     * does not identify the postcard, so it is used only while exactly one postcard is in transit.
-     * Returns whether anything changed.
-     */
-    addSighting(by: string, atMs: number, nowMs: number): boolean {
+    markTaken: (id, takenBy) => update(id, { takenBy }),
+    addSighting(by, atMs, nowMs) {
       const [only, second] = [...started.values()].filter(
         (journey) => !hasTimedOut(journey, nowMs),
       );
@@ -100,31 +136,19 @@ export function createJourneys(me: string) {
       update(id, { seenBy: [...seenBy, by] });
       return true;
     },
-    /** Marks own postcards as lost if they have timed out. Returns whether any was marked. */
-    markLost(nowMs: number): boolean {
+    markLost(nowMs) {
       const lost = [...started.values()].filter((card) => !card.isLost && hasTimedOut(card, nowMs));
       for (const { id } of lost) update(id, { isLost: true });
       return lost.length > 0;
     },
-    /**
-     * Returns the state of an own postcard. It also counts as `lost` if no nara has confirmed
-     * receiving it. A lost postcard may still return.
-     */
-    progressOf(id: string): "home" | "travelling" | "lost" {
+    progressOf(id) {
       if (home.some(({ card }) => card.id === id)) return "home";
       const journey = started.get(id);
       if (journey === undefined || journey.isLost) return "lost";
       return journey.takenBy !== undefined || journey.seenBy.length > 0 ? "travelling" : "lost";
     },
-    /** Removes an own postcard that no carrier accepted. */
-    forget: (id: string) => void started.delete(id),
-    /**
-     * Runs all checks on an incoming postcard except signature verification. Returns the reason for
-     * rejecting it, or undefined.
-     *
-     * @param sender The nara whose request delivered the postcard.
-     */
-    validateIncoming(card: Postcard, sender: string): string | undefined {
+    forget: (id) => void started.delete(id),
+    validateIncoming(card, sender) {
       const invalid = validatePostcard(card);
       if (invalid !== undefined) return invalid;
       if ((hopsOf(card).at(-1)?.nara ?? card.originator) !== sender) {
@@ -138,35 +162,27 @@ export function createJourneys(me: string) {
       if (pending.has(card.id) || hasVisited(card, me)) return "this postcard came by before";
       return pending.size < maxPending ? undefined : "too many postcards are under way";
     },
-    /** Registers a postcard of another nara after this nara has added its hop. */
-    addPending: (journey: PendingJourney) => void pending.set(journey.id, journey),
-    /** Records that an own postcard has returned. */
-    complete(card: Postcard, homeAtMs: number): void {
+    addPending: (journey) => void pending.set(journey.id, journey),
+    complete(card, homeAtMs) {
       const sentAtMs = started.get(card.id)?.sentAtMs ?? homeAtMs;
       started.delete(card.id);
       home = [{ card, sentAtMs, homeAtMs }, ...home].slice(0, maxReturned);
     },
-    /**
-     * Ends a pending journey, after its originator has announced the postcard's return. Returns the
-     * postcard's author, or undefined if the author is unverified or the journey is unknown.
-     */
-    endPending({ journey_id }: JourneyNotice): string | undefined {
+    endPending({ journey_id }) {
       const journey = pending.get(journey_id);
       pending.delete(journey_id);
       return journey?.author;
     },
-    /** Removes the expired pending journeys, and returns them. */
-    removeExpired(nowMs: number): readonly PendingJourney[] {
+    removeExpired(nowMs) {
       const expired = [...pending.values()].filter(
         ({ sinceMs }) => nowMs - sinceMs > journeyTimeoutMs,
       );
       for (const { id } of expired) pending.delete(id);
       return expired;
     },
-    isPending: (id: string) => pending.has(id),
-    /** Returns the own postcards that have returned, newest first. */
-    gallery: (): readonly Postcard[] => home.map(({ card }) => card),
-    view: (): Pick<PostcardsView, "underWay" | "home"> => ({
+    isPending: (id) => pending.has(id),
+    gallery: () => home.map(({ card }) => card),
+    view: () => ({
       underWay: [...started.values()].map((journey) => ({ ...journey })).reverse(),
       home: home.map(({ card, ...times }) => ({
         id: card.id,

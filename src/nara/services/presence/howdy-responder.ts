@@ -41,14 +41,34 @@ const recountAfterMs = 200;
 /** A timer that fires later than this indicates that the machine was suspended or overloaded. */
 const maxTimerLateMs = 500;
 
-export type HowdyResponder = ReturnType<typeof createHowdyResponder>;
+/** Decides whether and when this nara sends a howdy. */
+export interface HowdyResponder {
+  /** Counts a verified howdy from another nara. */
+  count(received: Howdy): HowdyCountResult;
+  /**
+   * Records that this nara has sent a hey_there. No howdy is sent before the first hey_there,
+   * because Go naras that still have an old chau from this nara would count two restarts.
+   */
+  heyThereSent(): void;
+  /**
+   * Replies to the hey_there of `target` after a delay, unless enough other naras reply first.
+   *
+   * @param ageMs The time since the hey_there was sent.
+   */
+  reply(target: string, ageMs: number): void;
+  /**
+   * Sends an unsolicited howdy, unless this nara has sent any howdy since the plaza connected. It
+   * goes to `to` in a small village, and otherwise to a random neighbour.
+   */
+  introduceMyself(to: string): void;
+}
 
 export function createHowdyResponder(
   nara: ServiceContext,
   own: OwnState,
   neighbourhood: Neighbourhood,
   announcer: Announcer,
-) {
+): HowdyResponder {
   const { me, clock, random } = nara;
   const coordinator = createHowdyCoordinator();
   const budget = new TokenBucket(perMinute(repliesPerMinute(1)), clock);
@@ -195,24 +215,14 @@ export function createHowdyResponder(
   });
 
   return {
-    /** Counts a verified howdy from another nara. */
     count: (received: Howdy): HowdyCountResult =>
       coordinator.countHowdy(received, clock.monotonicMs()),
-    /**
-     * Records that this nara has sent a hey_there. No howdy is sent before the first hey_there,
-     * because Go naras that still have an old chau from this nara would count two restarts.
-     */
     heyThereSent(): void {
       coordinator.startGreeting(me.name, clock.monotonicMs());
       if (firstHeyThereMs !== undefined) return;
       firstHeyThereMs = clock.monotonicMs();
       if (lastAgeMs !== undefined) scheduleEarlierReplies();
     },
-    /**
-     * Replies to the hey_there of `target` after a delay, unless enough other naras reply first.
-     *
-     * @param ageMs The time since the hey_there was sent.
-     */
     reply(target: string, ageMs: number): void {
       const nowMs = clock.monotonicMs();
       if (lastAgeMs === undefined && firstHeyThereMs !== undefined) scheduleEarlierReplies();
@@ -234,10 +244,6 @@ export function createHowdyResponder(
       );
       scheduleReply(coordinator.startGreeting(target, nowMs, suppressAfter, ageMs), delayMs);
     },
-    /**
-     * Sends an unsolicited howdy, unless this nara has sent any howdy since the plaza connected. It
-     * goes to `to` in a small village, and otherwise to a random neighbour.
-     */
     introduceMyself(to: string): void {
       // Go naras learn a nara's id from its howdy, but never from its hey_there
       // (presence-and-life.md §2).

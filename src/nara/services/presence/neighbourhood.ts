@@ -7,6 +7,7 @@
 
 import { createListeners } from "../../base/listeners.ts";
 import { msOf, secondsOf } from "../../base/nanoseconds.ts";
+import type { Cancel } from "../../base/ports.ts";
 import { isForgettable, isLongGone, maxLives } from "../../life/lives.ts";
 import { averageRtt } from "../../neighbours/life-record.ts";
 import { isOnline, type Neighbour } from "../../neighbours/neighbour.ts";
@@ -23,9 +24,41 @@ type NeighbourPatch = (known: Neighbour) => Partial<Omit<Neighbour, "life">>;
 
 export const forgetPeriodMs = 300_000;
 
-export type Neighbourhood = ReturnType<typeof createNeighbourhood>;
+/** Maintains the neighbours' records, and reports their changes. */
+export interface Neighbourhood {
+  get(name: string): Neighbour | undefined;
+  all(): readonly Neighbour[];
+  /** Refreshes the records of all naras whose lives have changed. */
+  refresh(): void;
+  /**
+   * Refreshes a neighbour's record from its life, and applies an optional patch. Removes the record
+   * if the nara is no longer a neighbour.
+   */
+  update(name: string, patch?: NeighbourPatch): void;
+  /**
+   * Updates a neighbour from which a message has just arrived, and notifies the `onSighting`
+   * listeners.
+   */
+  updateAsSeen(name: string, patch?: NeighbourPatch): void;
+  /**
+   * Records the round-trip time of a request to a neighbour, which also shows that the neighbour
+   * is online.
+   */
+  noteRoundTrip(name: string, lastMs: number): void;
+  /** Exempts the naras that match `rule` from `forgetLongAbsent`. */
+  retain(rule: (name: string) => boolean): void;
+  /** Deletes the keys and events of naras whose retention period has expired. */
+  forgetLongAbsent(): void;
+  onChange(listener: (change: NeighbourChange) => void): Cancel;
+  /**
+   * Subscribes to messages that show a neighbour online, each of which may trigger a tease
+   * (presence-and-life.md §7).
+   */
+  onSighting(listener: (change: NeighbourChange) => void): Cancel;
+  onForgotten(listener: (name: string) => void): Cancel;
+}
 
-export function createNeighbourhood(nara: ServiceContext) {
+export function createNeighbourhood(nara: ServiceContext): Neighbourhood {
   const {
     me,
     clock,
@@ -54,10 +87,6 @@ export function createNeighbourhood(nara: ServiceContext) {
     return { name, status, life, greetedMe: false };
   };
 
-  /**
-   * Refreshes a neighbour's record from its life, and applies an optional patch. Removes the record
-   * if the nara is no longer a neighbour.
-   */
   const update = (name: string, patch?: NeighbourPatch): void => {
     const [before, known] = [neighbours.get(name), current(name)];
     if (before === undefined && known === undefined) return;
@@ -73,7 +102,6 @@ export function createNeighbourhood(nara: ServiceContext) {
     if (neighbours.size() > maxLives) refresh();
   };
 
-  /** Refreshes the records of all naras whose lives have changed. */
   const refresh = (): void => {
     for (const name of lives.drainChanged()) update(name);
   };
@@ -83,11 +111,7 @@ export function createNeighbourhood(nara: ServiceContext) {
     all: neighbours.all,
     refresh,
     update,
-    /**
-     * Updates a neighbour from which a message has just arrived, and notifies the `onSighting`
-     * listeners.
-     */
-    updateAsSeen(name: string, patch?: NeighbourPatch): void {
+    updateAsSeen(name, patch) {
       const before = neighbours.get(name);
       update(name, patch);
       const after = neighbours.get(name);
@@ -95,11 +119,7 @@ export function createNeighbourhood(nara: ServiceContext) {
       if (before && after && isOnline(before) && isOnline(after))
         sightings.notify({ before, after });
     },
-    /**
-     * Records the round-trip time of a request to a neighbour, which also shows that the neighbour
-     * is online.
-     */
-    noteRoundTrip(name: string, lastMs: number): void {
+    noteRoundTrip(name, lastMs) {
       lives.recordContact(name, msOf(clock.nowNs()));
       update(name, ({ roundTrip }) => ({
         roundTrip: {
@@ -109,12 +129,10 @@ export function createNeighbourhood(nara: ServiceContext) {
         },
       }));
     },
-    /** Exempts the naras that match `rule` from `forgetLongAbsent`. */
-    retain(rule: (name: string) => boolean): void {
+    retain(rule) {
       retentionRules.push(rule);
     },
-    /** Deletes the keys and events of naras whose retention period has expired. */
-    forgetLongAbsent(): void {
+    forgetLongAbsent() {
       // Wait after an offline interval, because until new messages arrive, every nara appears long
       // absent.
       if (offlineTracker.connectedForMs() < forgetPeriodMs) return;
@@ -128,10 +146,6 @@ export function createNeighbourhood(nara: ServiceContext) {
       ledger.removeNaras(names);
     },
     onChange: changes.add,
-    /**
-     * Subscribes to messages that show a neighbour online, each of which may trigger a tease
-     * (presence-and-life.md §7).
-     */
     onSighting: sightings.add,
     onForgotten: forgotten.add,
   };

@@ -67,9 +67,43 @@ export interface StatusSources {
   trend(): Trend;
 }
 
-export type OwnState = ReturnType<typeof createOwnState>;
+/** This nara's own state, from which it builds its Status. */
+export interface OwnState {
+  /**
+   * Returns this nara's life. As in the reference, `lastRestartS` is the time of its latest
+   * start.
+   */
+  life(): Life;
+  /** Records that this nara has sent a hey_there or a newspaper. */
+  noteAnnouncement(): void;
+  /**
+   * Returns whether this nara is in its first two minutes, in which it only gathers information
+   * about others.
+   */
+  booting(): boolean;
+  /** Returns the whole seconds since this nara started. */
+  uptimeS(): number;
+  chattiness(): number;
+  /** Returns whether the user's quiet hours are in effect. */
+  isQuiet(): boolean;
+  /** Returns the buzz as published in the Status. */
+  buzz(): number;
+  addBuzz(by: number): void;
+  /**
+   * Decays the buzz for the time elapsed since the last call, and recomputes the published value.
+   */
+  reduceBuzz(): void;
+  aura(): Aura;
+  flair(): string;
+  /** Returns the trend that this nara follows. */
+  trend(): Trend;
+  barrio(): Barrio;
+  barrioOf(neighbour: Neighbour): Barrio;
+  contributeToStatus(contributed: Partial<StatusSources>): void;
+  status(): NaraStatus;
+}
 
-export function createOwnState(nara: ServiceContext, neighbourhood: Neighbourhood) {
+export function createOwnState(nara: ServiceContext, neighbourhood: Neighbourhood): OwnState {
   const { identity, settings, clock, ledger, lives, mesh } = nara;
   const { host, earlierLife } = settings;
   const sources: StatusSources = {
@@ -173,31 +207,16 @@ export function createOwnState(nara: ServiceContext, neighbourhood: Neighbourhoo
   });
 
   return {
-    /**
-     * Returns this nara's life. As in the reference, `lastRestartS` is the time of its latest
-     * start.
-     */
     life,
-    /** Records that this nara has sent a hey_there or a newspaper. */
     noteAnnouncement(): void {
       announcedAtS = nowS();
     },
-    /**
-     * Returns whether this nara is in its first two minutes, in which it only gathers information
-     * about others.
-     */
     booting,
-    /** Returns the whole seconds since this nara started. */
     uptimeS,
     chattiness: currentChattiness,
-    /** Returns whether the user's quiet hours are in effect. */
     isQuiet: isQuietNow,
-    /** Returns the buzz as published in the Status. */
     buzz: (): number => statusBuzz,
     addBuzz,
-    /**
-     * Decays the buzz for the time elapsed since the last call, and recomputes the published value.
-     */
     reduceBuzz(): void {
       const periods = Math.floor((clock.monotonicMs() - reducedAtMs) / (buzzPeriodS * 1000));
       if (periods === 0) return;
@@ -214,7 +233,6 @@ export function createOwnState(nara: ServiceContext, neighbourhood: Neighbourhoo
     },
     aura,
     flair,
-    /** Returns the trend that this nara follows. */
     trend: (): Trend => sources.trend(),
     barrio: ownBarrio,
     barrioOf: (neighbour: Neighbour): Barrio => barrios.current()(locatedNara(neighbour)),

@@ -50,7 +50,23 @@ export function maxOwners(memoryMode: string): number {
   }
 }
 
-export type NoteStore = ReturnType<typeof createNoteStore>;
+/** The encrypted notes that this nara holds as a confidant. */
+export interface NoteStore {
+  /**
+   * Validates and stores a note. `owner` is the verified sender. `isNew` is true if the owner had
+   * no note here before.
+   */
+  store(
+    owner: Addressee,
+    payload: StorePayload,
+    nowS: number,
+  ): Result<{ isNew: boolean }, StoreError>;
+  of(ownerName: string): StoredNote | undefined;
+  delete(ownerName: string): void;
+  readonly count: number;
+  /** The total size of all nonces and ciphertexts. */
+  readonly bytes: number;
+}
 
 /**
  * Creates the store for other naras' notes. A few Sybil identities could fill the store, so a new
@@ -59,7 +75,7 @@ export type NoteStore = ReturnType<typeof createNoteStore>;
  * @param limit Returns the maximum number of owners. If the limit decreases, existing notes stay,
  *   and their owners may still update them.
  */
-export function createNoteStore(limit: () => number, tierOf: TierOf = () => "new") {
+export function createNoteStore(limit: () => number, tierOf: TierOf = () => "new"): NoteStore {
   /** The notes by owner name. Ids are not used as keys, because only names are authenticated. */
   const notes = new Map<string, StoredNote>();
 
@@ -72,15 +88,7 @@ export function createNoteStore(limit: () => number, tierOf: TierOf = () => "new
   };
 
   return {
-    /**
-     * Validates and stores a note. `owner` is the verified sender. `isNew` is true if the owner had
-     * no note here before.
-     */
-    store(
-      owner: Addressee,
-      payload: StorePayload,
-      nowS: number,
-    ): Result<{ isNew: boolean }, StoreError> {
+    store(owner, payload, nowS) {
       const invalid = validateStorePayload(payload);
       if (invalid !== undefined) return storeError(invalid, "invalid");
       const { nonce, ciphertext, ts } = payload;
@@ -106,12 +114,11 @@ export function createNoteStore(limit: () => number, tierOf: TierOf = () => "new
       notes.set(owner.name, { ...sealed, owner, ts, storedAtS: nowS });
       return ok({ isNew: before === undefined });
     },
-    of: (ownerName: string): StoredNote | undefined => notes.get(ownerName),
-    delete: (ownerName: string) => void notes.delete(ownerName),
+    of: (ownerName) => notes.get(ownerName),
+    delete: (ownerName) => void notes.delete(ownerName),
     get count() {
       return notes.size;
     },
-    /** The total size of all nonces and ciphertexts. */
     get bytes() {
       let sum = 0;
       for (const { nonce, ciphertext } of notes.values()) sum += nonce.length + ciphertext.length;

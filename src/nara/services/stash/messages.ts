@@ -182,19 +182,24 @@ export type ConfidantResult<Value> = Result<Value> & {
 /** The response timeout (§4). */
 const responseTimeoutMs = 30_000;
 
-export type ConfidantClient = ReturnType<typeof createConfidantClient>;
+export interface ConfidantClient {
+  storeWith(to: Addressee, note: Sealed): Promise<ConfidantResult<void>>;
+  requestFrom(to: Addressee): Promise<ConfidantResult<ReturnedNote>>;
+}
 
 /**
  * Creates the client that asks confidants to store or return this nara's note. Errors are worded as
  * in the Go reference implementation (docs/reference/protocol/mesh-runtime-checkpoints.md §4).
  */
-export function createConfidantClient(nara: Pick<ServiceContext, "me" | "clock" | "request">) {
+export function createConfidantClient(
+  nara: Pick<ServiceContext, "me" | "clock" | "request">,
+): ConfidantClient {
   const { me, clock } = nara;
   /** Keeps request timestamps monotonic, even if the clock is set back. */
   let latestS = 0;
 
   return {
-    async storeWith(to: Addressee, { nonce, ciphertext }: Sealed): Promise<ConfidantResult<void>> {
+    async storeWith(to, { nonce, ciphertext }) {
       latestS = Math.max(latestS, secondsOf(clock.nowNs()));
       const payload = { owner_id: me.id, owner: me.name, nonce, ciphertext, ts: latestS };
       const response = await nara.request(stashStore, payload, {
@@ -207,7 +212,7 @@ export function createConfidantClient(nara: Pick<ServiceContext, "me" | "clock" 
       return { ...err(`store failed: ${ack.reason}`), isDeclined: true };
     },
 
-    async requestFrom(to: Addressee): Promise<ConfidantResult<ReturnedNote>> {
+    async requestFrom(to) {
       const payload = { owner_id: me.id, request_id: "" };
       const response = await nara.request(stashRequest, payload, {
         to,

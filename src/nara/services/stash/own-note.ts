@@ -55,7 +55,39 @@ interface OwnNoteDeps {
   onChange(): void;
 }
 
-export type OwnNote = ReturnType<typeof createOwnNote>;
+/** This nara's note, and the state of its replication. */
+export interface OwnNote {
+  note(): Note | undefined;
+  /** Returns a concurrent older version that the user has not overwritten. */
+  earlier(): Note | undefined;
+  isSearching(): boolean;
+  situation(): NoteSituation;
+  /** Runs one iteration of the reconciliation loop. */
+  step(): void;
+  /** Sets where the note is persisted on the device. */
+  useStorage(storage: NoteStorage): void;
+  /**
+   * Saves a new version of the note. By default, resolves when a confidant has stored it.
+   *
+   * @param durability With `device`, resolves when the device has persisted the note, and errors
+   *   are localised. A device without storage still waits for a confidant.
+   */
+  write(text: string, durability?: "device"): Promise<Result<void>>;
+  /** Handles an unsolicited copy. It makes its sender a confidant only during recovery. */
+  receiveCopy(returned: ReturnedNote, from: string): void;
+  /**
+   * Handles a neighbour's hey_there. A neighbour that has restarted has lost its copy of the
+   * note, and may have free capacity again.
+   */
+  handleHeyThere(name: string, ageMs: number): void;
+  /**
+   * Handles a change in plaza or mesh connectivity. Invalidates all peer states, because
+   * neighbours may have restarted unnoticed.
+   */
+  connectionChanged(): void;
+  /** Sends the note to neighbours that can fill the free slots, without waiting for responses. */
+  stop(): void;
+}
 
 /**
  * The state of the mesh connection. Requests are sent only while it is `ready`. While it is `new`,
@@ -87,7 +119,7 @@ const firstConfidantTimeoutMs = 12_000;
  */
 const maxRecipients = 1000;
 
-export function createOwnNote(deps: OwnNoteDeps) {
+export function createOwnNote(deps: OwnNoteDeps): OwnNote {
   const { nara, confidantClient } = deps;
   const { me, clock } = nara;
   let storage = createVolatileNoteStorage();
@@ -291,12 +323,6 @@ export function createOwnNote(deps: OwnNoteDeps) {
     step,
     useStorage,
 
-    /**
-     * Saves a new version of the note. By default, resolves when a confidant has stored it.
-     *
-     * @param durability With `device`, resolves when the device has persisted the note, and errors
-     *   are localised. A device without storage still waits for a confidant.
-     */
     async write(text: string, durability?: "device"): Promise<Result<void>> {
       if (utf8Length(text) > maxNoteBytes) {
         return err(`a note may have at most ${maxNoteBytes} bytes`);
@@ -312,7 +338,6 @@ export function createOwnNote(deps: OwnNoteDeps) {
       return err(nara.texts().commandErrors.noteNotReplicated);
     },
 
-    /** Handles an unsolicited copy. It makes its sender a confidant only during recovery. */
     receiveCopy(returned: ReturnedNote, from: string): void {
       const state = openCopy(returned, from);
       if (phase === "recovering" && state.status === "holding") {
@@ -322,10 +347,6 @@ export function createOwnNote(deps: OwnNoteDeps) {
       step();
     },
 
-    /**
-     * Handles a neighbour's hey_there. A neighbour that has restarted has lost its copy of the
-     * note, and may have free capacity again.
-     */
     handleHeyThere(name: string, ageMs: number): void {
       if (!hasWork() || clock.monotonicMs() - ageMs < invalidatedAtMs) return;
       nara.after(keysKnownMs, () => {
@@ -336,10 +357,6 @@ export function createOwnNote(deps: OwnNoteDeps) {
       });
     },
 
-    /**
-     * Handles a change in plaza or mesh connectivity. Invalidates all peer states, because
-     * neighbours may have restarted unnoticed.
-     */
     connectionChanged(): void {
       cancelReady?.();
       link = nara.mesh.unreachableReason() === undefined ? "new" : "lost";
@@ -355,7 +372,6 @@ export function createOwnNote(deps: OwnNoteDeps) {
       deps.onChange();
     },
 
-    /** Sends the note to neighbours that can fill the free slots, without waiting for responses. */
     stop(): void {
       link = "lost";
       const [note] = versions;
