@@ -214,7 +214,6 @@ async function startVillage(residents: number) {
       bootstrapPeers,
       isNewborn,
       memory: memoryProfile(memory),
-      checkpointSchedule: "when-asked",
       host: browserHost,
       plaza: {
         ...broker.plaza,

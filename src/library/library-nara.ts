@@ -171,8 +171,6 @@ export function createLibraryNara<Custom extends Service>(
     ports,
     preferences: { ...defaultPreferences, nickname: cleanNickname(deps.nickname ?? "") },
     services: [appPorts, ...libraryServices, ...(deps.services ?? [])],
-    // Other naras store checkpoints for a long time, which is wasteful for a short-lived program.
-    checkpointSchedule: "when-asked",
   });
   const { runtime } = nara;
   const events = runtime.apiOf(eventsService);

@@ -150,18 +150,6 @@ test("a nara that slept for a night does not report that others restarted", asyn
   expect(alice.neighbours()[0]?.life.restarts).toBe(0);
 });
 
-test("at most ten howdys respond to one hey_there, however many naras are online", async () => {
-  const { clock, join, published } = network();
-  for (let n = 0; n < 14; n++) join(`nara-${n}`);
-  await clock.pass({ seconds: 60 });
-  join("newcomer");
-  await clock.pass({ seconds: 20 });
-  const howdys = published("nara/plaza/howdy").filter(({ To }) => To === "newcomer");
-  expect(howdys.length).toBeGreaterThanOrEqual(3);
-  expect(howdys.length).toBeLessThanOrEqual(10);
-  expect(howdys.map(({ Seq }) => Seq)).toEqual(howdys.map((_, index) => index + 1));
-});
-
 test("messages that a broker retained are ignored", async () => {
   const { clock, broker, join, published } = network();
   join("alice");

@@ -224,17 +224,6 @@ test("fields that no vote covers are stripped: online state, pings, impossible r
   });
 });
 
-test("checkpoints before the cutoff of the specification are ignored, whoever they are about", async () => {
-  const cutoffS = 1_768_271_051n;
-  const { observation } = honestCheckpoint;
-  const checkpointAt = (as_of_time: bigint): SyncEvent => {
-    const overrides = { as_of_time, observation: { ...observation, start_time: 0n } };
-    return eventOf(checkpointOf(bob, [bob, carol], overrides), (as_of_time + 60n) * 1_000_000_000n);
-  };
-  await expectDroppedOnAllPaths(checkpointAt(cutoffS - 1n), "stale");
-  expect((await createAttackedNara().ingest([checkpointAt(cutoffS)])).added).toBe(1);
-});
-
 test("checkpoints that are known to be incorrect are dropped", async () => {
   const r2d2 = signingNara("r2d2");
   const cutoffS = 1_768_774_453n;

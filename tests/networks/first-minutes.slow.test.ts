@@ -128,7 +128,7 @@ test("after five minutes, the residents of a new server get checkpoints with cor
   const naras = names.map((name, index) =>
     join(name, { meshIp: `10.0.0.${index + 1}`, bootstrapPeers, checkpointSchedule: "early" }),
   );
-  const page = join("page", { bootstrapPeers, checkpointSchedule: "when-asked" });
+  const page = join("page", { bootstrapPeers });
   await clock.pass({ seconds: 299 });
   expect(published("nara/checkpoint/propose")).toEqual([]);
   await clock.pass({ seconds: 66 });

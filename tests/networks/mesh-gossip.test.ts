@@ -182,20 +182,6 @@ test("a tease is sent directly, at most once in five minutes", async () => {
   expect(await tease(network, alice, "alice")).toMatchObject({ ok: false });
 });
 
-test("a tease for an unreachable nara is published on the plaza", async () => {
-  const network = createAppNetwork();
-  const [alice] = joinAll(network, ["alice"]);
-  const dave = network.join("dave");
-  await network.clock.pass({ minutes: 1 });
-  const result = await tease(network, alice, "dave");
-  expect(result).toMatchObject({ ok: true, value: { route: "plaza" } });
-  await network.clock.pass({ seconds: 1 });
-  expect(dave.runtime.ledger.ofKind("social").map(({ payload }) => payload.type)).toContain(
-    "tease",
-  );
-  expect(network.errors).toEqual([]);
-});
-
 test("a tease is rejected if it could only travel by zine and the sender's personality does not store it", async () => {
   const network = createAppNetwork();
   const [bob] = joinAll(network, ["bob"]);

@@ -129,7 +129,6 @@ export function createServer(options: ServerOptions = {}) {
         // Like the real tunnel, the transport keeps its address while the relay is down.
         wrapMesh: (transport) => ({ ...transport, address: () => addressOf(name) }),
         bootstrapPeers: hasBootstrapPeers ? keysOf("soul") : [],
-        checkpointSchedule: "when-asked",
       });
     },
     closePage: (page: Nara) => advanceWhile(page.stop(), 3000),

@@ -73,7 +73,6 @@ export async function startWatchedNetwork(hasBootstrapPeers: boolean) {
     const nara = createNara({
       identity: identityOf(name),
       earlierLife,
-      checkpointSchedule: "when-asked",
       extraEndpoints: [acquaintancesEndpoint],
       ports: {
         clock: machine.clock,

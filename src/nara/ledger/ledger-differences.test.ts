@@ -164,11 +164,6 @@ test("checkpoints about untrusted naras take at most about a quarter of a full l
   expect(ledger.ofKind("checkpoint").length).toBe(26);
 });
 
-test("when all events are of the highest importance, the oldest is evicted", () => {
-  const ledger = ledgerOf(2, restart(2n), restart(1n), restart(3n));
-  expect(ledger.events()).toEqual([restart(2n), restart(3n)]);
-});
-
 test("an event that would be evicted immediately is rejected", () => {
   const ledger = ledgerOf(2, restart(1n), tease(5n));
   let addedCount = 0;

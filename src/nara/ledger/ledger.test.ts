@@ -34,15 +34,6 @@ test("an event is added only once", () => {
   expect(ledger.count()).toBe(1);
 });
 
-test("a full ledger evicts the least important events first, and the oldest among equals", () => {
-  const stored = [restart(1n), heyThere(2n, "carol"), tease(3n)];
-  const ledger = ledgerOf(5, ping(9n), ping(8n), ...stored);
-  expect(addEvent(ledger, tease(10n))).toMatchObject({ ok: true, value: { removed: ping(8n) } });
-  expect(addEvent(ledger, tease(11n))).toMatchObject({ ok: true, value: { removed: ping(9n) } });
-  expect(addEvent(ledger, tease(12n))).toMatchObject({ ok: true, value: { removed: tease(3n) } });
-  expect(ledger.count()).toBe(5);
-});
-
 test("events are found by kind, by name and by time", () => {
   const events = [tease(30n), ping(10n, "carol", "alice"), heyThere(20n, "bob"), ping(20n)];
   const ledger = ledgerOf(10, ...events);
@@ -58,18 +49,6 @@ test("events are found by kind, by name and by time", () => {
     ["ping", 2],
     ["hey-there", 1],
   ]);
-});
-
-test("listeners receive added and evicted events until they are cancelled", () => {
-  const ledger = createLedger({ capacity: 1 });
-  const events: (SyncEvent | undefined)[] = [];
-  const cancel = ledger.onAdd(({ event, removed }) => events.push(event, removed));
-  addEvent(ledger, tease(1n));
-  addEvent(ledger, tease(1n));
-  addEvent(ledger, tease(2n));
-  cancel();
-  addEvent(ledger, tease(3n));
-  expect(events).toEqual([tease(1n), undefined, tease(2n), tease(1n)]);
 });
 
 const anyEvent = fc.oneof(

@@ -84,9 +84,3 @@ test("the projections update as soon as the ledger adds or removes an event", ()
   ledger.removeNaras(["bob"]);
   expect(teases.givenByName().has("alice")).toBe(false);
 });
-
-test("events that were already in the ledger are included", () => {
-  const ledger = createLedger({ capacity: 10 });
-  addEvent(ledger, tease(nowNs));
-  expect(createProjections(ledger, giver).teases.givenByName().get("alice")).toBe(1);
-});

@@ -19,9 +19,8 @@ import {
  *
  * - `daily`: a day after its last checkpoint, or a day after its start if it has none.
  * - `early`: like `daily`, but five minutes after its start if it has no checkpoint.
- * - `when-asked`: never automatically.
  */
-export type CheckpointSchedule = "daily" | "early" | "when-asked";
+export type CheckpointSchedule = "daily" | "early";
 
 /**
  * The start time, restarts and uptime that a nara carries over from the last time that it ran, for

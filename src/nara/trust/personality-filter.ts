@@ -15,9 +15,9 @@ const highestAgreeableness = 80;
 const lowestSociability = { random: 20, journeys: 30 };
 
 /**
- * Returns whether a nara with this personality stores the event. Unlike in the reference,
- * observations that a nara went online or offline are always stored, because uptimes are computed
- * from them (docs/reference/differences.md, Trust).
+ * Returns whether a nara with this personality stores the event. Status changes are always stored,
+ * because uptimes are computed from them. The reference also stores them unfiltered when they arrive
+ * in a zine or at startup (docs/reference/differences.md, Ledger).
  */
 export const storesEvent = (personality: Personality, event: SyncEvent): boolean =>
   (event.kind === "observation" && event.payload.type === "status-change") ||

@@ -239,6 +239,7 @@ const sampleCheckpoints = (
   nowMs: number,
 ): CheckpointsView => ({
   ballot: {
+    trigger: "user",
     round: 1,
     proposed: sampleStatistics(7, nowMs),
     expected: 9,

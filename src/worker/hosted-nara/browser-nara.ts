@@ -100,9 +100,6 @@ export async function createNaraFactory(
         hidesStrangers: () => policy.current() === "hidden",
         // In a website village, reveal nothing about the device to other guests.
         host: isOnWebsite ? unknownHost : machine,
-        // Do not propose checkpoints periodically: other naras store them for a long time, whereas
-        // most pages are short-lived.
-        checkpointSchedule: "when-asked",
         ports: { ...shared, crypto, mesh: connection.mesh, plaza },
         server: connection.server,
         services: [

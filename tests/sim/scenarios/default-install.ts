@@ -33,7 +33,6 @@ export const defaultInstall = scenario("default-install", {
     const pages = world.addNaras(3, {
       hasMeshAddress: true,
       memory: "short",
-      checkpointSchedule: "when-asked",
       bootstrapPeers,
     });
     const [early, visitor, late] = pages;

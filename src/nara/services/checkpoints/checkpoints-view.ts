@@ -43,14 +43,22 @@ export const castVoteView = (vote: CheckpointVote) => ({
 export type BallotView = ReturnType<typeof ballotView>;
 export type BallotVoteView = BallotView["votes"][number];
 
+/** Whether the user requested a checkpoint, or it was due. */
+export type BallotTrigger = "user" | "schedule";
+
 export type BallotOutcome =
   | { readonly status: "agreed"; readonly id: string }
   /** `reason` is a localised message for the user. */
   | { readonly status: "failed"; readonly reason: string };
 
-export function ballotView({ proposal, expected, votes }: Round, outcome: BallotOutcome | null) {
+export function ballotView(
+  { proposal, expected, votes }: Round,
+  trigger: BallotTrigger,
+  outcome: BallotOutcome | null,
+) {
   const proposed = statsView(proposal);
   return {
+    trigger,
     round: Number(proposal.round),
     proposed,
     endsAtMs: Number(proposal.as_of_time + voteWindowS) * 1000,

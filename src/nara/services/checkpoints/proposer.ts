@@ -28,7 +28,12 @@ import { newSyncEvent, type SyncEventOf } from "../../events/sync-event.ts";
 import { latestCheckpointOf } from "../../ledger/queries.ts";
 import type { Neighbour } from "../../neighbours/neighbour.ts";
 import type { ServiceContext } from "../../runtime/service.ts";
-import { type BallotOutcome, type BallotView, ballotView } from "./checkpoints-view.ts";
+import {
+  type BallotOutcome,
+  type BallotTrigger,
+  type BallotView,
+  ballotView,
+} from "./checkpoints-view.ts";
 import {
   attestationVersion,
   type CheckpointStats,
@@ -93,6 +98,7 @@ export function createProposer(nara: ServiceContext, deps: ProposerDeps) {
       ? early.afterS + Math.floor(nara.random.fraction() * early.spreadS)
       : intervalS);
   let state: ProposerState = { status: "idle" };
+  let trigger: BallotTrigger = "schedule";
 
   const enter = (next: ProposerState): void => {
     state = next;
@@ -110,7 +116,7 @@ export function createProposer(nara: ServiceContext, deps: ProposerDeps) {
     return Math.max(dueAtS, triedAtS + (last.round === 1n ? retryS : intervalS));
   };
 
-  const proposeNow = (): Result<void> => {
+  const openBallot = (by: BallotTrigger): Result<void> => {
     const texts = nara.texts().commandErrors;
     if (state.status !== "idle") return err(texts.stillVoting);
     const reason = deps.staleReason();
@@ -124,7 +130,9 @@ export function createProposer(nara: ServiceContext, deps: ProposerDeps) {
     // Use the whole ledger, including unverified checkpoints: Go voters sign the id of the latest
     // checkpoint that they accepted, even if this nara could not verify it.
     const previousId = latestCheckpointOf(nara.ledger, me.name)?.id ?? "";
-    return propose("first vote", stats, previousId) ? ok(undefined) : err(texts.notSent);
+    if (!propose("first vote", stats, previousId)) return err(texts.notSent);
+    trigger = by;
+    return ok(undefined);
   };
 
   /** Publishes a proposal and opens its round. Returns whether the proposal was sent. */
@@ -225,7 +233,7 @@ export function createProposer(nara: ServiceContext, deps: ProposerDeps) {
 
   const followSchedule = (): void => {
     const waitS = nextProposalAtS() - nowS();
-    if (waitS <= 0) proposeNow();
+    if (waitS <= 0) openBallot("schedule");
     nara.after(1000 * (waitS > 0 ? Math.min(waitS, checkPeriodS) : checkPeriodS), followSchedule);
   };
 
@@ -238,13 +246,13 @@ export function createProposer(nara: ServiceContext, deps: ProposerDeps) {
         const round = openRound();
         if (round !== undefined) fail(round, (texts) => texts.voteCutOff);
       });
-      if (schedule !== "when-asked") followSchedule();
+      followSchedule();
     },
     /** Proposes a checkpoint now. The error is a localised message for the user. */
-    proposeNow,
+    proposeNow: () => openBallot("user"),
     ballot: (): BallotView | null =>
       state.round === undefined
         ? null
-        : ballotView(state.round, (state.status === "idle" && state.outcome) || null),
+        : ballotView(state.round, trigger, (state.status === "idle" && state.outcome) || null),
   };
 }

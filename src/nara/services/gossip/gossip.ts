@@ -136,6 +136,15 @@ export const gossipService = builtInService({
 
     const discovery = createDiscovery(nara, (name) => exchangeZine(name, zineContents(name)));
 
+    /**
+     * Returns false while Go naras may consider this nara absent, because they would count its zine
+     * as a restart. An outage of the plaza alone does not stop gossip.
+     */
+    const maySendZines = (): boolean =>
+      !presence.hasJustReturned() ||
+      presence.canGossipHeartbeat() ||
+      (!nara.plaza.isOpen() && nara.lives.runningGoNaras().length === 0);
+
     /** Sends a zine to a random selection of neighbours. Resolves when all exchanges have ended. */
     const sendZines = async (): Promise<void> => {
       if (mode() === "mqtt" || nara.mesh.address() === undefined) return;
@@ -201,9 +210,7 @@ export const gossipService = builtInService({
           nara.every(
             () => gossipIntervalMs(presence.own.chattiness()),
             () => {
-              // After this nara was offline, wait until its neighbours have received a heartbeat.
-              // Until then, a neighbour would mistake the zine for a restart of this nara.
-              if (!presence.hasJustReturned()) void sendZines();
+              if (maySendZines()) void sendZines();
             },
           );
         });

@@ -12,6 +12,7 @@ import type { GameResult } from "../../../app/services/rock-paper-scissors/rock-
 import type { AlbumItem } from "../../../app/services/user-data/album.ts";
 import type {
   Aura,
+  BallotView,
   CarriedPostcard,
   CheckpointView,
   CompletedPostcard,
@@ -186,6 +187,13 @@ export const createCheckpointItem = (checkpoint: CheckpointView, view: AlbumNara
   marks: checkpoint.voters.map(({ name }) => markOf(name ?? "", "✓", view)),
 });
 
+/**
+ * Returns the id of a ballot's checkpoint, if the user requested it. Daily checkpoints would fill
+ * the album, and turn on sync for a user who has not created anything.
+ */
+export const requestedCheckpointId = (ballot: BallotView | null): string | undefined =>
+  ballot?.trigger === "user" && ballot.outcome?.status === "agreed" ? ballot.outcome.id : undefined;
+
 const postcardPrefix = "postcard ";
 
 /** Converts an item back to a returned postcard. Returns undefined for other kinds. */
@@ -271,7 +279,7 @@ export const collectAlbumItems = (): Accessor<string | undefined> => {
         ({ id }) => id,
       ),
       activities().findLast(({ type, isMine }) => type === "stamp" && isMine)?.id,
-      view.memory.kinds.find(({ kind }) => kind === "checkpoint")?.held,
+      requestedCheckpointId(view.checkpoints.ballot),
     ].join();
 
   const save = async () => {
@@ -280,9 +288,9 @@ export const collectAlbumItems = (): Accessor<string | undefined> => {
     const ownCards = returnedCards(albumItemsOf(album.value, view.me.id), view.postcards.home);
     const found = [...albumItemsFromActivities(activities(), ownCards, view), ...fromResidents()];
     const checkpoints = await client.request("listCheckpoints", [view.me.name]);
-    if (checkpoints.ok) {
-      found.push(...checkpoints.value.map((checkpoint) => createCheckpointItem(checkpoint, view)));
-    }
+    const requestedId = requestedCheckpointId(view.checkpoints.ballot);
+    const requested = checkpoints.ok && checkpoints.value.find(({ id }) => id === requestedId);
+    if (requested) found.push(createCheckpointItem(requested, view));
     return client.request("addAlbumItems", [found]);
   };
 

@@ -145,6 +145,7 @@ const vote = (name: string, restarts = 7) => ({
   signed: { ...stats, restarts },
 });
 const ballot: BallotView = {
+  trigger: "user",
   round: 1,
   proposed: stats,
   endsAtMs: nowMs + 60_000,

@@ -11,6 +11,7 @@ import {
   createGameItem,
   createPostcardItem,
   postcardOf,
+  requestedCheckpointId,
 } from "../album-items.ts";
 import { describeAlbumItem } from "./draw-album-item.ts";
 
@@ -72,6 +73,12 @@ test("a checkpoint has a postmark for each nara that signed it", () => {
   const { marks, kind } = createCheckpointItem(checkpoint!, view);
   expect(kind).toBe("checkpoint");
   expect(marks.map(({ nara }) => nara)).toEqual(["alice", "bob"]);
+});
+
+test("a checkpoint is added to the album only if the user requested it", () => {
+  const agreed = { ...view.checkpoints.ballot!, outcome: { status: "agreed", id: "c" } } as const;
+  expect(requestedCheckpointId({ ...agreed, trigger: "user" })).toBe("c");
+  expect(requestedCheckpointId({ ...agreed, trigger: "schedule" })).toBeUndefined();
 });
 
 const signedByBob = { ...card, hops: [{ nara: "bob", stamp: "⭐", atMs: 1, signature: "" }] };
