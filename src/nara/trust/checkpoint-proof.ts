@@ -28,7 +28,7 @@ import type { IdOwner, Keyring } from "./keyring.ts";
 export const minCheckpointVotes = 2;
 /**
  * Checkpoints before this time (Unix seconds) are dropped, as the nara protocol's specification
- * requires. The reference accepts them (docs/reference/differences.md, Checkpoints).
+ * requires. The reference accepts them (docs/reference/differences.md, Text and Go code).
  */
 const cutoffS = 1_768_271_051n;
 /**

@@ -42,8 +42,8 @@ interface Named {
 }
 
 /**
- * The emoji in the flair of a nara that runs in a browser (docs/reference/differences.md, Social
- * life).
+ * The emoji in the flair of a nara that runs in a browser (docs/reference/differences.md,
+ * Extensions).
  */
 export const browserBadge = "🪟";
 
