@@ -3,6 +3,7 @@ import { encodeBase64 } from "../../src/nara/codec/base64.ts";
 import { fromUtf8, utf8 } from "../../src/nara/codec/utf8.ts";
 import { checkpoint } from "../../src/nara/events/checkpoint.ts";
 import { encodeSyncEvent, signSyncEvent } from "../../src/nara/events/sync-event.ts";
+import { memoryProfile } from "../../src/nara/identity/host.ts";
 import { proposal, vote } from "../../src/nara/services/checkpoints/messages.ts";
 import { unwrap } from "../../src/nara/testing/unwrap.ts";
 import { alice, mallory } from "../attacks/attacked-nara.ts";
@@ -152,6 +153,8 @@ describe("External Behavior", () => {
 describe("Failure Modes", () => {
   test("Broker Downtime: naras continue to exchange events in zines", async () => {
     const { clock, broker, ana, cleo } = await startTrio();
+    // In the smallest memory mode, a round of gossip may reach only one of the two peers.
+    ana.setMemory(memoryProfile("medium"));
     broker.down();
     await clock.pass({ minutes: 6 });
     void ana.tease("ben", "comeback");
