@@ -37,11 +37,14 @@ test.each(["../app/app-nara.ts", "../locales/en/nara.ts"])(
   },
 );
 
-test.each(["tests/vectors", "tests/sim"])("%s runs without the app", (folder) => {
-  const loaded = reachableFrom(sourcesIn(folder), read);
-  expect(loaded).toContain("src/nara/nara.ts");
-  expect(loaded.filter((file) => /^src\/(app|locales)\//.test(file))).toEqual([]);
-});
+test.each(["tests/vectors", "tests/sim", "tests/specification"])(
+  "%s runs without the app",
+  (folder) => {
+    const loaded = reachableFrom(sourcesIn(folder), read);
+    expect(loaded).toContain("src/nara/nara.ts");
+    expect(loaded.filter((file) => /^src\/(app|locales)\//.test(file))).toEqual([]);
+  },
+);
 
 test("a folder imports only itself and the folders before it", () => {
   const post = "src/ui/features/post/album/album-sheet.tsx";
