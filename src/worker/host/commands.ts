@@ -9,9 +9,7 @@ import * as v from "valibot";
 import { unwrapSoul, wrapSoul } from "../../app/base/ciphers.ts";
 import { parseSnapshot } from "../../app/services/backup.ts";
 import type { ServiceCommands } from "../../app/services/service-list.ts";
-import type { NaraAppearance } from "../../app/view/view.ts";
 import { err, ok, type Result } from "../../nara/base/result.ts";
-import { auraOf } from "../../nara/identity/aura.ts";
 import {
   type Identity,
   identityOf,
@@ -25,6 +23,7 @@ import {
   shortText,
 } from "../../nara/runtime/service-api.ts";
 import type { DeviceCommands, HostedNara } from "../hosted-nara/hosted-nara.ts";
+import type { NaraPreview } from "../messaging/messages.ts";
 import { settingChange } from "../storage/settings.ts";
 import {
   isSameIdentity,
@@ -40,7 +39,8 @@ import {
   summariseUserData,
   type UserDataSummary,
 } from "../storage/stored-user-data.ts";
-import type { NaraRunner, NaraRunnerDeps } from "./nara-runner.ts";
+import { type NaraRunner, previewOf } from "./nara-runner.ts";
+import type { NaraRunnerDeps } from "./runner-startup.ts";
 
 type HostCommands = ReturnType<typeof createHostCommands>;
 type Commands = ServiceCommands &
@@ -59,8 +59,7 @@ export type CommandResults = {
   >["value"];
 };
 
-export interface InspectedSoul
-  extends Pick<NaraAppearance, "name" | "id" | "aura" | "personality"> {
+export interface InspectedSoul extends NaraPreview {
   readonly bondValid: boolean;
   /** True if this is the soul of the current nara. */
   readonly same: boolean;
@@ -144,10 +143,9 @@ export function createHostCommands(runner: NaraRunner, deps: CommandDeps) {
     });
 
   const describeSoul = (identity: Identity): InspectedSoul => {
-    const { name, id, personality, bondValid } = identity;
     const current = runner.identity();
     const same = current.ok && isSameIdentity(identity, current.value);
-    return { name, id, personality, aura: auraOf({ ...identity, uptimeS: 0 }), bondValid, same };
+    return { ...previewOf(identity), bondValid: identity.bondValid, same };
   };
 
   /**
@@ -303,7 +301,7 @@ export function createHostCommands(runner: NaraRunner, deps: CommandDeps) {
       const replaced = await findReplaced(id);
       if (!replaced.ok) return replaced;
       const { identity, settings } = replaced.value;
-      return runner.changeIdentity(identity, { continuation: { settings } });
+      return runner.changeIdentity(identity, { settings });
     }),
     /** Deletes a replaced nara from this device. Its soul goes last, so the user can retry. */
     removeReplaced: queued([shortText], async (id: string): Promise<Result<void>> => {

@@ -38,7 +38,8 @@ import {
   type ToHost,
 } from "../messaging/messages.ts";
 import { createDispatcher } from "./commands.ts";
-import { createNaraRunner, type NaraRunner, type NaraRunnerDeps } from "./nara-runner.ts";
+import { createNaraRunner, type NaraRunner } from "./nara-runner.ts";
+import type { NaraRunnerDeps } from "./runner-startup.ts";
 import { filterDelta, filterResult, filterView } from "./stranger-filter.ts";
 
 interface HostDeps extends NaraRunnerDeps, Pick<HostLanguage, "chooseLanguage"> {

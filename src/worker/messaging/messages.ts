@@ -23,6 +23,7 @@
  * and `loadedAtMs` must keep their meaning in all builds (docs/explanation/updates.md).
  */
 
+import type { NaraAppearance } from "../../app/view/view.ts";
 import type { NaraView, NaraViewDelta } from "../../app/view/view-parts.ts";
 import type { Language } from "../../locales/languages.ts";
 import type { Result } from "../../nara/base/result.ts";
@@ -149,12 +150,19 @@ export interface WorkerPort {
   close(): void;
 }
 
+/** A nara's name and look, as far as they follow from its soul. */
+export type NaraPreview = Pick<NaraAppearance, "name" | "id" | "aura" | "personality">;
+
 /**
  * The host's state. It is resent in full when the status, a setting or the clock offset changes.
  * Deltas update only `view`.
  */
 export type HostState =
-  | { readonly status: "starting" }
+  /**
+   * `me` is sent as soon as the soul is known, without waiting for the runtime. The nara may still
+   * turn out to be erased or running elsewhere, or have to take another name.
+   */
+  | { readonly status: "starting"; readonly me?: NaraPreview }
   | {
       readonly status: "running";
       readonly view: PageView;

@@ -1,0 +1,300 @@
+/**
+ * The changes that a user, the server or another device can make to the runner's nara. A change
+ * checks its preconditions, updates the storage, and sends events to the machine (runner-states.ts).
+ *
+ * A stop does not cancel a change, so nothing is left half written. The stopped machine ignores the
+ * change's remaining events, and retains the lock until the change is complete.
+ */
+
+import type { AppTexts } from "../../app/base/app-ports.ts";
+import { msOf } from "../../nara/base/nanoseconds.ts";
+import { err, ok, type Result } from "../../nara/base/result.ts";
+import { waitAtMost } from "../../nara/base/retry.ts";
+import { type Identity, identityOf, withNextName } from "../../nara/identity/identity.ts";
+import { isGeneratedName } from "../../nara/identity/names.ts";
+import { parseBlockedReason } from "../../shared/server-contract.ts";
+import { villageOf } from "../base/worker-names.ts";
+import {
+  type HostedNara,
+  type StartSettings,
+  settingAppliers,
+  startSettings,
+  validatePlazaUrl,
+} from "../hosted-nara/hosted-nara.ts";
+import { isEmptyNewborn, type NaraCopy } from "../messaging/messages.ts";
+import type { SettingChange, Settings } from "../storage/settings.ts";
+import { isSameIdentity, namedSoulOf, type SoulStore } from "../storage/soul-store.ts";
+import { markNameEstablished } from "../storage/stored-user-data.ts";
+import type { RunnerMachine } from "./runner-machine.ts";
+import { lockOf, type NaraRunnerDeps, readStartConditions } from "./runner-startup.ts";
+import {
+  type Claim,
+  type Farewell,
+  isIn,
+  isStarting,
+  type Launch,
+  noNaraError,
+  type StateOf,
+} from "./runner-states.ts";
+
+/** The runner's dependencies, and the data that outlives its states. */
+export interface RunnerContext extends NaraRunnerDeps {
+  readonly machine: RunnerMachine;
+  /** The origin of the pages. */
+  origin: string;
+  /** The name of the nara whose village a nara asks to join if it has none yet. */
+  invitedBy: string | undefined;
+}
+
+export interface ChangeIdentityOptions {
+  /** The settings with which the next nara starts, in place of the current ones. */
+  readonly settings?: Settings;
+  /** Discards the current nara instead of archiving it, if it is new and has no data. */
+  readonly discardsNewborn?: boolean;
+}
+
+type Running = StateOf<"running">;
+
+const unsubscribeTimeoutMs = 3000;
+
+export async function changeIdentity(
+  context: RunnerContext,
+  next: Identity,
+  { settings, discardsNewborn }: ChangeIdentityOptions = {},
+): Promise<Result<void>> {
+  const { machine, texts } = context;
+  const old = machine.state();
+  if (isStarting(old) || old.status === "elsewhere") return err(noNaraError(old, texts()));
+  const current = "identity" in old ? old.identity : undefined;
+  const isSame = current !== undefined && isSameIdentity(next, current);
+  if (isSame && old.status === "running" && settings === undefined) return ok(undefined);
+  // Another tab may have stored a soul in the meantime.
+  if (current === undefined && (await hasValidSoul(context.store))) {
+    await machine.send({ type: "load" });
+    return err(texts().host.storedMeanwhile);
+  }
+  const lock = await lockOf(context, next);
+  if (!(await machine.tryLock(lock))) return err(texts().host.closeOtherTab(next.name));
+  const replaced = isSame ? undefined : current;
+  // A guest is replaced once the app has adopted it. An embed could never remove an archived soul.
+  const isDiscarded =
+    villageOf(context.workerName) !== undefined ||
+    (discardsNewborn &&
+      old.status === "running" &&
+      context.storage.state() === "working" &&
+      isEmptyNewborn(old.nara.view()));
+  const written = await replaceSoul(context, next, isDiscarded ? undefined : replaced, settings);
+  if (!written.ok) return written;
+  await suspend(context, isSame ? "silent" : "chau");
+  // Delete the obsolete cookie. A failure can be ignored, because the new nara overwrites the
+  // cookie when it first syncs its user data with the server.
+  if (replaced !== undefined || (old.status === "no-nara" && old.reason === "not-found"))
+    void context.cookie.remove();
+  // The server assigns villages by name, and puts a new name into its inviter's village. Pass the
+  // old name as the inviter, so that a renamed nara stays in its village.
+  context.invitedBy = replaced?.name ?? context.invitedBy;
+  if (!next.isNewborn) await markNameEstablished(context, next);
+  return run(context, { identity: next, lock });
+}
+
+/**
+ * Restarts the nara under another name, because its name is taken. It keeps its key, and so its lock
+ * and its data. Nothing is lost, so nothing is archived.
+ */
+export async function takeNextName(
+  context: RunnerContext,
+  old: Running,
+  ownedName?: string,
+): Promise<Result<void>> {
+  const identity = withNextName(old.identity, ownedName);
+  if (identity === undefined) return err(context.texts().host.takenName(old.identity.name));
+  await suspend(context);
+  await context.store.write(namedSoulOf(identity));
+  return run(context, { identity, lock: old.lock });
+}
+
+export async function restart(context: RunnerContext, old: Running): Promise<Result<void>> {
+  await suspend(context);
+  return run(context, old, { villageVisit: old.villageVisit });
+}
+
+export async function changeSetting(
+  context: RunnerContext,
+  old: Running,
+  { setting, value }: SettingChange,
+): Promise<Result<void>> {
+  const signal = context.machine.signal();
+  const settings: Settings = { ...old.settings, [setting]: value };
+  const plaza = validatePlazaUrl(settings.plazaUrl, context.origin, context.texts());
+  if (!plaza.ok) return plaza;
+  const apply = settingAppliers[setting];
+  if (apply === "restart" && value === old.settings[setting]) return ok(undefined);
+  await context.store.writeSettings(settings);
+  if (apply === "restart") return restart(context, old);
+  if (!signal.aborted) apply(old.nara, startSettingsOf(context, { ...old, settings }));
+  return ok(await context.machine.send({ type: "configured", settings }));
+}
+
+export async function goToVillage(
+  context: RunnerContext,
+  old: Running,
+  village: string | undefined,
+): Promise<Result<void>> {
+  if (village === old.villageVisit?.village) return ok(undefined);
+  if (village !== undefined && !isGeneratedName(old.identity.name))
+    return err(context.texts().host.hiddenName(old.identity.name));
+  const signal = context.machine.signal();
+  const copy = await copyOf(old);
+  if (!copy.ok) return copy;
+  if (signal.aborted) return err(context.texts().host.starting);
+  const { memories } = copy.value;
+  await suspend(context);
+  return run(
+    context,
+    old,
+    village === undefined
+      ? { continuation: { memories } }
+      : { villageVisit: { village, memories } },
+  );
+}
+
+/**
+ * Stops the nara because another device has opened it. The lock stays held, so that no other host
+ * in this browser restarts the nara.
+ */
+export async function yieldToOtherDevice({ machine }: RunnerContext, old: Running): Promise<void> {
+  const copy = await copyOf(old);
+  const { state, isEnabled } = old.nara.view().sync;
+  await machine.send({
+    type: "displaced",
+    continuation: copy.ok ? copy.value : { life: old.nara.life() },
+    isSyncOff: !isEnabled || state === "unsupported",
+    // Upload changes that were made offline. The other device pulls them when it reconnects to the
+    // server.
+    farewell: state === "syncing" || state === "offline" ? "after-sync" : "silent",
+  });
+}
+
+export async function useHere(context: RunnerContext): Promise<Result<void>> {
+  const old = context.machine.state();
+  if (old.status !== "on-other-device") return ok(undefined);
+  return run(context, old, { continuation: old.continuation });
+}
+
+/**
+ * Stops a nara that the server reports as erased. The operator may have erased it without the
+ * user's consent, so local data is kept until the user removes it.
+ */
+export async function handleErasure(context: RunnerContext, old: Running): Promise<void> {
+  await suspend(context);
+  await context.store.markErased(old.identity);
+  await context.machine.send({ type: "erased" });
+}
+
+export async function erase(context: RunnerContext, old: Running): Promise<Result<void>> {
+  const { store, texts } = context;
+  if (old.villageVisit !== undefined || old.nara.serverState() === "disconnected")
+    return err(eraseUnavailableError(old.nara, texts()));
+  if (old.nara.serverState() === "unsupported") return signOut(context);
+  await suspend(context, "by-caller");
+  const erased = await old.nara.erase();
+  if (!erased.ok) {
+    // Restart the nara. If the erasure succeeded and only the response was lost, the nara finds
+    // out when it reconnects.
+    await run(context, old);
+    return err(texts().host[erased.error === "quota" ? "eraseQuota" : "eraseUnconfirmed"]);
+  }
+  await store.markErased(old.identity);
+  return signOut(context, { isErased: true });
+}
+
+export async function signOut(
+  context: RunnerContext,
+  options?: { readonly isErased: true },
+): Promise<Result<void>> {
+  const { machine, cookie, storage, clock, texts } = context;
+  const old = machine.state();
+  if (!isIn(old, "running", "suspended", "on-other-device", "erased"))
+    return err(noNaraError(old, texts()));
+  const isErased = options?.isErased ?? old.status === "erased";
+  // Only the server can delete the HttpOnly cookie. Abort if the request fails, because the
+  // cookie would sign in the next user of this browser.
+  const isCookieHarmless = (await cookie.remove()) || isErased;
+  if (!isCookieHarmless) return err(texts().host.signOutOffline);
+  if (old.status === "running") {
+    // A failure is harmless: pages also cancel the browser's push subscription, so the server
+    // only retains a stale entry.
+    await waitAtMost(clock, unsubscribeTimeoutMs, old.nara.unsubscribePush());
+    await suspend(context);
+  }
+  if (await storage.clear()) return ok(await machine.send({ type: "cleared", isErased }));
+  await run(context, old);
+  return err(texts().host.signOutFailed);
+}
+
+/** Exports the state from which the nara can resume, without the events of a website village. */
+export async function copyOf({ identity, nara, villageVisit }: Running): Promise<Result<NaraCopy>> {
+  const life = nara.life();
+  const exported = villageVisit ? ok({ dump: villageVisit.memories }) : await nara.exportEvents();
+  return exported.ok ? ok({ naraId: identity.id, life, memories: exported.value.dump }) : exported;
+}
+
+export function startSettingsOf(
+  { workerName, origin, deviceGib, invitedBy }: RunnerContext,
+  { settings, villageVisit }: StateOf<"launching" | "running">,
+): StartSettings {
+  const village = villageVisit?.village ?? villageOf(workerName);
+  return { ...startSettings(settings, origin, deviceGib, village), invitedBy };
+}
+
+/** Stops the nara if it is running, and retains its lock. */
+const suspend = ({ machine }: RunnerContext, farewell: Farewell = "chau"): Promise<void> =>
+  machine.send({ type: "suspend", farewell });
+
+/** Starts a nara whose lock is held. A failure to start is reported through the state. */
+const run = (
+  { machine }: RunnerContext,
+  { identity, lock }: Claim,
+  launch?: Launch,
+): Promise<Result<void>> => machine.send({ type: "run", identity, lock, ...launch }).then(ok);
+
+/**
+ * Stores the next soul. The old soul and its settings are archived first, so that the user can
+ * undo the replacement.
+ */
+async function replaceSoul(
+  { store, clock }: RunnerContext,
+  next: Identity,
+  old: Identity | undefined,
+  nextSettings: Settings | undefined,
+): Promise<Result<undefined>> {
+  if (old !== undefined) {
+    const replacedAtMs = msOf(clock.nowNs());
+    // Fail while the old nara is still running, if the next one could not start.
+    const conditions = await readStartConditions(store, next);
+    if (!conditions.ok) return conditions;
+    const { settings } = conditions.value;
+    const archived = await store.addReplaced({ ...namedSoulOf(old), settings, replacedAtMs });
+    if (!archived.ok) return archived;
+  }
+  await store.write(namedSoulOf(next));
+  if (nextSettings !== undefined) await store.writeSettings(nextSettings);
+  return ok(undefined);
+}
+
+async function hasValidSoul(store: SoulStore): Promise<boolean> {
+  const read = await store.read();
+  return read.status === "found" && identityOf(read.value).ok;
+}
+
+/**
+ * Returns the error message for an erasure that cannot reach the server. If the operator has
+ * blocked the nara, the message says so.
+ */
+function eraseUnavailableError(nara: HostedNara, { host }: AppTexts): string {
+  const { plaza } = nara.view();
+  const block = plaza.state === "offline" ? parseBlockedReason(plaza.reason) : undefined;
+  if (block === undefined) return host.eraseOffline;
+  if (block.contact === undefined) return host.eraseBlocked;
+  return `${host.eraseBlocked} ${host.operatorContact} ${block.contact}`;
+}

@@ -1,0 +1,121 @@
+/**
+ * The steps by which the nara runner gets from the browser's storage to a running nara. Each step is
+ * the work of one state (runner-states.ts), and returns its outcome as an event. The steps up to
+ * `load` do not need the runtime (`naraFactory`).
+ */
+
+import type { AppTexts } from "../../app/base/app-ports.ts";
+import type { Clock, Log, Random } from "../../nara/base/ports.ts";
+import { ok, type Result } from "../../nara/base/result.ts";
+import type { Identity } from "../../nara/identity/identity.ts";
+import type { Locks } from "../base/locks.ts";
+import { type NaraFactory, validatePlazaUrl } from "../hosted-nara/hosted-nara.ts";
+import type { RecoveryCookie } from "../storage/recovery-cookie.ts";
+import type { Settings } from "../storage/settings.ts";
+import { loadIdentity, namedSoulOf, type SoulStore } from "../storage/soul-store.ts";
+import type { HostStorage } from "../storage/storage.ts";
+import type { RunnerMachine } from "./runner-machine.ts";
+import type { RunnerEvent, StartingHello, StateOf } from "./runner-states.ts";
+
+export interface NaraRunnerDeps {
+  /**
+   * Namespaces the locks. For a worker in a third-party site, it also identifies the website
+   * village (worker-names.ts).
+   */
+  readonly workerName: string;
+  readonly clock: Clock;
+  readonly random: Random;
+  readonly log: Log;
+  readonly texts: () => AppTexts;
+  readonly storage: HostStorage;
+  readonly store: SoulStore;
+  readonly locks: Locks;
+  readonly cookie: RecoveryCookie;
+  /** Resolves when the runtime has loaded, and has detected the browser's crypto support. */
+  readonly naraFactory: Promise<NaraFactory>;
+  /** The device's approximate RAM in GiB, or undefined if the browser does not report it. */
+  readonly deviceGib: number | undefined;
+}
+
+/**
+ * Looks for a stored soul, and then for the recovery cookie, which holds the key to a backup on the
+ * server. While the server is unreachable, no nara may be created: it would overwrite the cookie.
+ */
+export async function recover(
+  { store, cookie }: NaraRunnerDeps,
+  hello: StartingHello,
+  retries: number,
+): Promise<RunnerEvent> {
+  const read = await store.read();
+  if (read.status === "unreadable")
+    return { type: "unreadable", stored: read.stored, message: read.message };
+  if (read.status === "found") return { type: "load", copy: hello.copy };
+  const restored = await cookie.restore();
+  if (restored.ok) {
+    return restored.value === undefined && hello.bringsNara
+      ? { type: "no-soul", reason: "requested" }
+      : { type: "load", restored: restored.value, copy: hello.copy };
+  }
+  if (restored.error !== "erased")
+    return { type: "no-soul", reason: restored.error, retry: { hello, count: retries } };
+  return { type: "no-soul", reason: "erased" };
+}
+
+/** Loads the stored identity. If there is none, stores the restored identity or a new one. */
+export async function load(
+  { store, random, texts }: NaraRunnerDeps,
+  { restored }: StateOf<"loading">,
+): Promise<RunnerEvent> {
+  if (restored !== undefined) {
+    const written = await store.writeIfNone(namedSoulOf(restored));
+    if (!written.ok) return { type: "unreadable", message: written.error };
+  }
+  const loaded = await loadIdentity(store, random, texts());
+  return loaded.ok
+    ? { type: "identified", identity: loaded.value }
+    : { type: "unreadable", ...loaded.error };
+}
+
+/** Tries to become the only host that runs the nara. */
+export async function claim(
+  deps: NaraRunnerDeps,
+  { identity, continuation }: StateOf<"locking">,
+  machine: RunnerMachine,
+): Promise<RunnerEvent> {
+  const lock = await lockOf(deps, identity);
+  return (await machine.tryLock(lock))
+    ? { type: "run", identity, lock, continuation }
+    : { type: "lock-busy", lock };
+}
+
+/** Gathers what the nara is created from. A plaza URL that `origin` may not use is ignored. */
+export async function prepare(
+  deps: NaraRunnerDeps,
+  { identity }: StateOf<"preparing">,
+  origin: string,
+): Promise<RunnerEvent> {
+  const conditions = await readStartConditions(deps.store, identity);
+  if (!conditions.ok) return { type: "unreadable", message: conditions.error };
+  const { settings: stored, isErased } = conditions.value;
+  if (isErased) return { type: "erased" };
+  const plaza = validatePlazaUrl(stored.plazaUrl, origin, deps.texts());
+  const settings = { ...stored, plazaUrl: plaza.ok ? plaza.value : "" };
+  return { type: "prepared", settings, naraFactory: await deps.naraFactory };
+}
+
+export const lockOf = async (deps: NaraRunnerDeps, identity: Identity): Promise<string> =>
+  `${deps.workerName} ${(await deps.naraFactory).publicKeyOf(identity)}`;
+
+/**
+ * Reads what decides whether and where a nara runs. Defaults are no substitute: they could revive
+ * an erased nara, or connect to a plaza that the user has not chosen.
+ */
+export async function readStartConditions(
+  store: SoulStore,
+  identity: Identity,
+): Promise<Result<{ settings: Settings; isErased: boolean }>> {
+  const settings = await store.readSettings();
+  if (!settings.ok) return settings;
+  const isErased = await store.isErased(identity);
+  return isErased.ok ? ok({ settings: settings.value, isErased: isErased.value }) : isErased;
+}
