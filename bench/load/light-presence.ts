@@ -24,7 +24,7 @@ import {
   type PlazaConnection,
   peerTopic,
 } from "../../src/nara/runtime/plaza-connection.ts";
-import { heartbeatDelayMs } from "../../src/nara/services/presence/announcer.ts";
+import { heartbeatDelayMs } from "../../src/nara/services/presence/heartbeats.ts";
 import {
   chooseNeighbours,
   encodeHowdy,

@@ -49,7 +49,7 @@ const stillHere = "still-here";
 
 /**
  * Returns the payload of a heartbeat: a periodic social event by a nara about itself
- * (services/presence/announcer.ts).
+ * (services/presence/heartbeats.ts).
  *
  * The protocol has no heartbeat, so this uses the type `observation` with a reason that Go naras do
  * not know. Go naras filter most social events by their personality, but always store this kind.

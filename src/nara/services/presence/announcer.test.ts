@@ -1,34 +1,57 @@
-import { expect, test } from "vitest";
-import { heartbeatPayload } from "../../events/social.ts";
-import { livenessTtlMs } from "../../life/fold.ts";
-import { heartbeatDelayMs } from "./announcer.ts";
+import { describe, expect, test, vi } from "vitest";
+import { builtInService } from "../../runtime/service.ts";
+import { createMockRuntime } from "../../testing/mock-runtime.ts";
+import { createSimulatedCrypto } from "../../testing/simulated-crypto.ts";
+import { presenceService } from "./presence.ts";
 
-test("if one heartbeat is lost, the next arrives before the nara becomes MISSING", () => {
-  for (const fraction of [0, 0.25, 0.5, 0.75, 0.999_999]) {
-    const delayMs = heartbeatDelayMs(fraction);
-    expect(delayMs).toBeGreaterThanOrEqual(115_000);
-    expect(2 * delayMs).toBeLessThanOrEqual(livenessTtlMs - 30_000);
-  }
-});
+/** Starts a nara with a second service, which tries to send after the presence has stopped. */
+async function startNara() {
+  const straggler = builtInService({
+    name: "straggler",
+    setup: (nara) => ({
+      stop() {
+        nara.customEmits.notify();
+        nara.contact("bob");
+      },
+    }),
+  });
+  const { runtime, clock, plaza } = createMockRuntime({
+    services: [straggler, presenceService],
+    crypto: createSimulatedCrypto(),
+  });
+  runtime.setPlazaEnabled(false);
+  await runtime.start();
+  return {
+    runtime,
+    clock,
+    topics: () => plaza.traffic.map(({ topic }) => topic.replace("nara/plaza/", "")),
+    async connect(forMs: number) {
+      runtime.setPlazaEnabled(false);
+      await clock.pass({ ms: 1 });
+      runtime.setPlazaEnabled(true);
+      await clock.pass({ ms: forMs });
+      expect(runtime.plaza().state).toBe("open");
+    },
+  };
+}
 
-test("a heartbeat names no other nara", () => {
-  const payload = heartbeatPayload("alice");
-  expect(payload).toMatchObject({ type: "observation", actor: "alice", target: "alice" });
-});
+// `greeting` is left synchronously, so no stop can arrive in it.
+describe("after a stop, nothing is published but the chau of a nara that has said hey_there", () => {
+  test.for([
+    { state: "idle", connectionsMs: [], heyTheres: 0 },
+    { state: "awaiting-go", connectionsMs: [30_000], heyTheres: 0, hasGoNeighbour: true },
+    { state: "holding at first", connectionsMs: [36_000], heyTheres: 0, hasGoNeighbour: true },
+    { state: "holding after a reconnect", connectionsMs: [20_000, 1000], heyTheres: 1 },
+    { state: "jitter", connectionsMs: [1], heyTheres: 0 },
+    { state: "announced", connectionsMs: [20_000], heyTheres: 1 },
+  ])("$state", async ({ connectionsMs, heyTheres, hasGoNeighbour }) => {
+    const { runtime, clock, topics, connect } = await startNara();
+    if (hasGoNeighbour) vi.spyOn(runtime.lives, "runningGoNaras").mockReturnValue(["gopher"]);
+    for (const forMs of connectionsMs) await connect(forMs);
+    const before = topics();
+    expect(before.filter((topic) => topic === "hey_there")).toHaveLength(heyTheres);
 
-test("the reason of a heartbeat has no meaning for filters or clout", () => {
-  const meaningful = [
-    "online",
-    "offline",
-    "journey-pass",
-    "journey-complete",
-    "journey-timeout",
-    "random",
-    "comeback",
-    "high-restarts",
-    "trend-abandon",
-    "nice-number",
-    "stash-stored",
-  ];
-  expect(meaningful).not.toContain(heartbeatPayload("alice").reason);
+    await Promise.all([runtime.stop(), clock.pass({ minutes: 10 })]);
+    expect(topics().slice(before.length)).toEqual(heyTheres === 0 ? [] : ["chau"]);
+  });
 });

@@ -1,0 +1,106 @@
+/**
+ * Publishes this nara's newspapers: periodically, and when its badges or its nickname must be made
+ * known (docs/reference/protocol/presence-and-life.md §3).
+ */
+import { newspaperIntervalS } from "../../neighbours/buzz.ts";
+import { isOnline } from "../../neighbours/neighbour.ts";
+import type { ServiceContext } from "../../runtime/service.ts";
+import type { Heartbeats } from "./heartbeats.ts";
+import type { Neighbourhood } from "./neighbourhood.ts";
+import { newspaper, newspaperStatusText } from "./newspaper.ts";
+import type { OwnState } from "./own-state.ts";
+
+export interface NewspaperPublisher {
+  /** Schedules the first newspaper and the periodic ones. Idempotent. */
+  start(): void;
+  /** Publishes a newspaper as soon as messages are not being held. */
+  publish(): void;
+  /**
+   * Records that a newcomer has sent a hey_there. It can learn this nara's nickname only from a
+   * newspaper.
+   */
+  neighbourArrived(): void;
+  /**
+   * Publishes a throttled extra newspaper if the nickname has changed, or if a newcomer lacks it.
+   * Call this every second.
+   */
+  shareNickname(nickname: string): void;
+}
+
+/** The delay between the first hey_there and the first newspaper (presence-and-life.md §3). */
+const firstNewspaperMs = 1000;
+/**
+ * How often to check whether this nara has gained or lost the badge for the oldest or youngest
+ * nara. Badges are emoji in the `flair` field of its newspaper.
+ */
+const badgeCheckPeriodMs = 30_000;
+/**
+ * Throttles the extra newspapers that share a nickname. Every nara with a nickname publishes an
+ * extra newspaper when a newcomer arrives. The interval grows with the number of neighbours, so
+ * that all naras together publish at most two a second.
+ */
+const nicknameIntervalMs = { min: 5000, perNeighbour: 500 };
+
+const ageBadgesIn = (flair: string): string | undefined => flair.match(/🧓|🐤/gu)?.join();
+
+export function createNewspaperPublisher(
+  nara: ServiceContext,
+  own: OwnState,
+  neighbourhood: Neighbourhood,
+  heartbeats: Heartbeats,
+): NewspaperPublisher {
+  const { me, clock } = nara;
+  let hasStarted = false;
+  let publishedBadges: string | undefined;
+  /** The nickname in the last newspaper, or undefined before the first newspaper. */
+  let publishedNickname: string | undefined;
+  let lastNewspaperMs = 0;
+  let hasNewcomer = false;
+
+  const publish = (): void => {
+    lastNewspaperMs = clock.monotonicMs();
+    const waitMs = heartbeats.breakSilence();
+    if (waitMs > 0) {
+      nara.after(waitMs, publish);
+      return;
+    }
+    own.noteAnnouncement();
+    const status = { ...own.status(), observations: null };
+    publishedBadges = ageBadgesIn(status.flair);
+    const statusText = newspaperStatusText(status);
+    const sent = nara.emit(newspaper, { from: me.name, status, statusText, signature: "" });
+    if (!sent.ok || !nara.plaza.isOpen()) return;
+    publishedNickname = status.nickname;
+    hasNewcomer = false;
+  };
+
+  return {
+    start() {
+      if (hasStarted) return;
+      hasStarted = true;
+      nara.after(firstNewspaperMs, () => {
+        publish();
+        nara.every(() => newspaperIntervalS(own.chattiness()) * 1000, publish);
+        nara.every(
+          () => badgeCheckPeriodMs,
+          () => ageBadgesIn(own.flair()) !== publishedBadges && publish(),
+        );
+      });
+    },
+    publish,
+    neighbourArrived(): void {
+      hasNewcomer = true;
+    },
+    shareNickname(nickname: string): void {
+      if (publishedNickname === undefined || !nara.plaza.isOpen()) return;
+      const isChanged = nickname !== publishedNickname;
+      if (!isChanged && !(hasNewcomer && nickname !== "")) return;
+      const onlineCount = isChanged ? 0 : neighbourhood.all().filter(isOnline).length;
+      const intervalMs = Math.max(
+        nicknameIntervalMs.min,
+        onlineCount * nicknameIntervalMs.perNeighbour,
+      );
+      if (clock.monotonicMs() - lastNewspaperMs >= intervalMs) publish();
+    },
+  };
+}
